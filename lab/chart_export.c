@@ -8,12 +8,12 @@
 #include "lab/base/files/alloc.h"
 #include "lab/output/export/run_chart_world.h"
 
-#define VITAL_COLUMNS 32
+#define STATUS_VALUE_COLUMNS 32
 
 static bool is_hidden(void *user, const char *metric)
 {
-    const struct session *const *hides = user;
-    return *hides && session_hidden(*hides, metric);
+    const struct session *const *session = user;
+    return *session && session_hidden(*session, metric);
 }
 
 /* Draws the status bar and copies its text, so that the chart and the screen always agree. */
@@ -23,12 +23,12 @@ static void chart_copy_status_text(struct chart_world *to, struct frame_context 
                                                            STATUS_THROUGHPUT};
     const struct status_bar bar = status_bar_of(frame);
     struct canvas row;
-    if (!canvas_init(&row, 1, VITAL_COLUMNS))
+    if (!canvas_init(&row, 1, STATUS_VALUE_COLUMNS))
         return;
     for (int i = 0; i < CHART_VITALS; i++) {
         canvas_clear(&row);
         status_value_draw(&row, 0, 0, row.columns, &bar, bar.cases[0].status, fields[i]);
-        canvas_row(&row, 0, to->vitals[i].words, sizeof to->vitals[i].words);
+        canvas_row(&row, 0, to->vitals[i].value, sizeof to->vitals[i].value);
         text_add(&TEXT(to->vitals[i].label), fields[i] == STATUS_LOST
                                                  ? status_bar_lost_label(&bar)
                                                  : status_label(fields[i], bar.language));
@@ -41,19 +41,19 @@ static void chart_draw_status_and_map(struct chart_world *to, struct frame_conte
 {
     const struct map_options options = {.hosts = true};
     chart_copy_status_text(to, frame);
-    if (canvas_init(&to->parts, map_height(frame, CHART_WORLD_COLUMNS, rows, &options),
+    if (canvas_init(&to->canvas, map_height(frame, CHART_WORLD_COLUMNS, rows, &options),
                     CHART_WORLD_COLUMNS))
-        map_show(frame, &to->parts, ui_whole(&to->parts), &options);
+        map_show(frame, &to->canvas, ui_whole(&to->canvas), &options);
 }
 
 static void chart_capture_world(struct chart_world *to, struct world *world, enum language language,
-                                const struct session *hides, int rows)
+                                const struct session *session, int rows)
 {
     struct model *model = xcalloc(1, sizeof *model);
     struct frame_context *frame = xmalloc(sizeof *frame);
     model->language = language;
     keepers_init(model);
-    look_take(&model->look, world, is_hidden, &hides);
+    look_take(&model->look, world, is_hidden, &session);
     frame_context_init(frame, model);
     if (look_has_process(&model->look))
         chart_draw_status_and_map(to, frame, rows);
@@ -65,5 +65,5 @@ static void chart_capture_world(struct chart_world *to, struct world *world, enu
 
 void charts_show_worlds(void)
 {
-    chart_world_take = chart_capture_world;
+    chart_world_capture = chart_capture_world;
 }

@@ -48,27 +48,28 @@ static bool is_lesson(const char *folder)
 }
 
 /* Sets `shelf` to SHELVES if the target is a path. */
-static char *open_resolve_word(const char *word, enum shelf *shelf)
+static char *open_resolve_target(const char *target, enum shelf *shelf)
 {
     struct address address;
-    if (address_is_link(word)) {
-        address_read(word, &address);
+    if (address_is_link(target)) {
+        address_read(target, &address);
         return address.run || address.embed || address.meets || address.explore[0]
                    ? NULL
                    : address_content_path(&address, shelf);
     }
-    char *path =
-        content_is_path(word) || strchr(word, '/') ? NULL : content_paths_look_up(word, shelf);
+    char *path = content_is_path(target) || strchr(target, '/')
+                     ? NULL
+                     : content_paths_look_up(target, shelf);
     if (path)
         return path;
     *shelf = SHELVES;
-    return xstrdup(word);
+    return xstrdup(target);
 }
 
-char *open_path_of(const char *word)
+char *open_resolve_path(const char *target)
 {
     enum shelf shelf;
-    return open_resolve_word(word, &shelf);
+    return open_resolve_target(target, &shelf);
 }
 
 bool open_is_project(const char *path)
@@ -93,11 +94,11 @@ static bool open_deployment(struct model *model, const char *path)
 static bool open_path(struct model *model, const char *path)
 {
     struct error error;
-    struct text why = TEXT(model->message);
+    struct text message = TEXT(model->message);
     if (incident_is_folder(path))
         return on_call_open(model, path);
     if (brief_is_folder(path))
-        return designing_open(model, path);
+        return design_screen_open(model, path);
     if (is_lesson(path))
         return open_lesson(model, path);
     if (import_is_project(path))
@@ -109,22 +110,22 @@ static bool open_path(struct model *model, const char *path)
     if (opened)
         model_start_system(model);
     if (!world)
-        error_add(&why, &error, model->language);
+        error_add(&message, &error, model->language);
     free(world);
     return opened;
 }
 
-bool open_word(struct model *model, const char *word)
+bool open_word(struct model *model, const char *target)
 {
     enum shelf shelf;
-    char *path = open_resolve_word(word, &shelf);
-    if (path && shelf == SHELF_EXPERIMENTS && !address_is_link(word)) {
+    char *path = open_resolve_target(target, &shelf);
+    if (path && shelf == SHELF_EXPERIMENTS && !address_is_link(target)) {
         free(path);
-        return explore_open_from_request(model, &(struct explore_request){.name = word});
+        return explore_open_from_request(model, &(struct explore_request){.name = target});
     }
     bool opened = path && open_path(model, path);
     if (opened && !model->message[0])
-        content_paths_collision(word, model->language, &TEXT(model->message));
+        content_paths_collision(target, model->language, &TEXT(model->message));
     free(path);
     return opened;
 }
@@ -133,19 +134,19 @@ bool open_word(struct model *model, const char *word)
 
 static void report_unknown_address(struct model *model, const char *name)
 {
-    char near[ADDRESS_NAME_BYTES] = "";
-    struct text nearest = TEXT(near), words = TEXT(model->message);
-    const char *const arguments[4] = {name, near};
+    char nearest_name[ADDRESS_NAME_BYTES] = "";
+    struct text nearest = TEXT(nearest_name), message = TEXT(model->message);
+    const char *const arguments[4] = {name, nearest_name};
     content_paths_append_nearest(name, &nearest);
-    text_clear(&words);
-    text_add_template(&words,
+    text_clear(&message);
+    text_add_template(&message,
                       tr(model->language, "No lesson, world or incident has the address #{0}.",
                          "#{0} 주소에 해당하는 강의, 시나리오, 온콜 장애가 없습니다."),
                       arguments);
-    if (near[0])
-        text_add_template(&words, tr(model->language, " Did you mean #{1}?", " #{1}인가요?"),
+    if (nearest_name[0])
+        text_add_template(&message, tr(model->language, " Did you mean #{1}?", " #{1}인가요?"),
                           arguments);
-    language_clean(&words, 0);
+    language_clean(&message, 0);
 }
 
 /* Opens an address in an embedded frame. If it cannot be played, the frame shows the reason. */
@@ -154,7 +155,7 @@ static bool open_embedded(struct model *model, const struct address *address)
     enum shelf shelf = SHELVES;
     uint32_t at = 0;
     char *path = address->run ? NULL : address_content_path(address, &shelf);
-    bool lesson = path && shelf == SHELF_LESSONS && home_folder(model, path, &at);
+    bool is_lesson_loaded = path && shelf == SHELF_LESSONS && home_folder(model, path, &at);
     if (address->run)
         linked_run_open(model, address);
     else if (!path)
@@ -169,18 +170,18 @@ static bool open_embedded(struct model *model, const struct address *address)
                       "온콜 장애는 구성도에 원인이 드러나므로 삽입할 수 없습니다. URL에서 &embed를 "
                       "제거하세요."));
     free(path);
-    screen_enter(model, "embed", lesson ? at + 1 : 0);
+    screen_enter(model, "embed", is_lesson_loaded ? at + 1 : 0);
     return model->session != NULL;
 }
 
 static void warn_version_mismatch(struct model *model, const struct address *address)
 {
-    struct text words = TEXT(model->message);
+    struct text message = TEXT(model->message);
     if (!address->version[0] || strcmp(address->version, OUTAGE_VERSION) == 0)
         return;
-    text_clear(&words);
+    text_clear(&message);
     TEXT_TEMPLATE(
-        &words,
+        &message,
         tr(model->language,
            "The link is from version {0}, but you are running {1}, so your result will not be "
            "accepted.",
@@ -191,9 +192,9 @@ static void warn_version_mismatch(struct model *model, const struct address *add
 static bool is_experiment_name(const char *name)
 {
     const struct experiment_tour *tour;
-    char why[LINE_BYTES] = "";
+    char reason[LINE_BYTES] = "";
     struct experiment *experiment =
-        experiment_open_by_name_or_path(name, false, &tour, LANGUAGE_EN, &TEXT(why));
+        experiment_open_by_name_or_path(name, false, &tour, LANGUAGE_EN, &TEXT(reason));
     bool exists = experiment != NULL;
     experiment_free(experiment);
     return exists;
@@ -205,10 +206,10 @@ static bool open_experiment_link(struct model *model, const struct address *addr
         location_restore(model, address);
         return true;
     }
-    char name[ADDRESS_NAME_BYTES] = "", why[LINE_BYTES] = "";
-    struct text reason = TEXT(why);
-    const char *words = address->explore;
-    text_list_next(&words, name, sizeof name);
+    char name[ADDRESS_NAME_BYTES] = "", reason_text[LINE_BYTES] = "";
+    struct text reason = TEXT(reason_text);
+    const char *list = address->explore;
+    text_list_next(&list, name, sizeof name);
     /* The usual advice names a subcommand, which the page lacks. Home lists the experiments. */
     if (host_is_page() && !is_experiment_name(name))
         text_printf(&reason,
@@ -218,7 +219,7 @@ static bool open_experiment_link(struct model *model, const struct address *addr
     else
         text_add(&reason, model->message);
     language_clean(&reason, 0);
-    model_tell(model, tr(model->language, "Invalid link: %s", "잘못된 링크: %s"), why);
+    model_tell(model, tr(model->language, "Invalid link: %s", "잘못된 링크: %s"), reason_text);
     return false;
 }
 
@@ -232,7 +233,7 @@ bool open_address(struct model *model, const struct address *address)
     if (address->run) {
         bool opened = linked_run_open(model, address);
         if (opened)
-            linked_run_follow(model);
+            linked_run_replay(model);
         return opened;
     }
     char *path = address_content_path(address, &shelf);
@@ -242,7 +243,7 @@ bool open_address(struct model *model, const struct address *address)
         free(path);
         return open_experiment_link(model, &link);
     }
-    bool opened = address->meets           ? invited_open(model, address->lessons)
+    bool opened = address->meets           ? guest_open(model, address->lessons)
                   : !path                  ? !address->name[0]
                   : shelf == SHELF_ON_CALL ? on_call_open_with_seed(model, path, address->seed)
                                            : open_path(model, path);
@@ -271,22 +272,22 @@ static const struct {
 /* A running meeting has an address of its own, so that the browser's Forward returns to it. */
 #define RESUME_STEP "resume"
 
-static const struct list {
+static const struct list_screen {
     const char *name, *screen;
     struct words title;
-} lists[] = {{"sandbox", "sandbox", {{"Sandbox", "샌드박스"}}},
-             {"on-call", "calls", {{"On call", "온콜"}}},
-             {"briefs", "briefs", {{"Design briefs", "설계 과제"}}},
-             {"meeting", "meeting", {{"Study group", "스터디 모임"}}},
-             {"summary", "summary", {{"Meeting summary", "모임 요약"}}},
-             {0}};
+} list_screens[] = {{"sandbox", "sandbox", {{"Sandbox", "샌드박스"}}},
+                    {"on-call", "calls", {{"On call", "온콜"}}},
+                    {"briefs", "briefs", {{"Design briefs", "설계 과제"}}},
+                    {"meeting", "meeting", {{"Study group", "스터디 모임"}}},
+                    {"summary", "summary", {{"Meeting summary", "모임 요약"}}},
+                    {0}};
 
-static const struct list *current_list_screen(const struct model *model)
+static const struct list_screen *current_list_screen(const struct model *model)
 {
-    const struct list *list = lists;
-    while (list->name && strcmp(list->screen, model->screen->name) != 0)
-        list++;
-    return list->name ? list : NULL;
+    const struct list_screen *list_screen = list_screens;
+    while (list_screen->name && strcmp(list_screen->screen, model->screen->name) != 0)
+        list_screen++;
+    return list_screen->name ? list_screen : NULL;
 }
 
 static const struct oncall *current_incident(const struct model *model)
@@ -295,116 +296,116 @@ static const struct oncall *current_incident(const struct model *model)
 }
 
 /* A run that is replayed only to reach the Why step has the address of that step. */
-static enum lesson_step shown_step(const struct flow *flow)
+static enum lesson_step displayed_step(const struct flow *flow)
 {
     if (flow->then_why)
         return STEP_EXPLAIN;
     return flow->step < STEP_TRY || flow->step > STEP_WORK ? STEP_PREDICT : flow->step;
 }
 
-static bool is_own_lesson(const struct flow *flow)
+static bool is_solo_lesson(const struct flow *flow)
 {
     return flow->lesson && flow->mode == FLOW_LESSON && !flow->group;
 }
 
 /* Appends the world's address. A world has one only if looking up its name leads back to its
  * file. */
-static bool append_world_address(struct text *to, const struct model *model)
+static bool append_world_address(struct text *out, const struct model *model)
 {
     /* Cached, because the lookup reads folders. */
-    static char file[LINE_BYTES], word[ADDRESS_NAME_BYTES];
+    static char file[LINE_BYTES], short_name[ADDRESS_NAME_BYTES];
     if (strcmp(file, model->file) != 0) {
         enum shelf shelf;
         memcpy(file, model->file, sizeof file);
-        content_short_name(file, &TEXT_CLEARED(word));
-        char *path = content_paths_look_up(word, &shelf);
+        content_short_name(file, &TEXT_CLEARED(short_name));
+        char *path = content_paths_look_up(short_name, &shelf);
         if (!path || shelf != SHELF_WORLDS || strcmp(path, file) != 0)
-            word[0] = 0;
+            short_name[0] = 0;
         free(path);
     }
-    text_printf(to, "#%s", word);
-    return word[0];
+    text_printf(out, "#%s", short_name);
+    return short_name[0];
 }
 
 /* A run that has left the tour's path has no stop. A lesson opens at its first stop anyway. */
-static void append_tour_stop(struct text *to, const struct model *model)
+static void append_tour_stop(struct text *out, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     if (explore_is_shown(model) && explore_get_tour_stop(explore) && !tradeoffs_is_open(explore) &&
         (explore->position.stop > 0 || !flow_of(model)->lesson))
-        text_printf(to, "&stop=%d", explore->position.stop + 1);
+        text_printf(out, "&stop=%d", explore->position.stop + 1);
 }
 
-bool location_address_add(struct text *to, const struct model *model)
+bool location_address_add(struct text *out, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     const struct oncall *oncall = current_incident(model);
     if (oncall) {
-        text_printf(to, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
+        text_printf(out, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
     } else if (current_list_screen(model)) {
-        text_printf(to, "#list=%s", current_list_screen(model)->name);
+        text_printf(out, "#list=%s", current_list_screen(model)->name);
     } else if (meeting_is_on(model) || model->screen == &discussion_screen) {
-        text_add(to, "#list=meeting&step=" RESUME_STEP);
+        text_add(out, "#list=meeting&step=" RESUME_STEP);
     } else if (!flow->lesson && explore_is_shown(model)) {
-        text_add(to, "#");
-        if (!explore_append_url_parameters(to, explore_get_state(model)))
+        text_add(out, "#");
+        if (!explore_append_url_parameters(out, explore_get_state(model)))
             return false;
-        append_tour_stop(to, model);
-    } else if (is_own_lesson(flow)) {
-        text_printf(to, "#%u&step=%s", flow->lesson->number, steps[shown_step(flow)].name);
+        append_tour_stop(out, model);
+    } else if (is_solo_lesson(flow)) {
+        text_printf(out, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);
         if (flow->act && flow->step <= STEP_EXPLAIN)
-            text_printf(to, "&part=%u", flow->act + 1);
-        append_tour_stop(to, model);
+            text_printf(out, "&part=%u", flow->act + 1);
+        append_tour_stop(out, model);
     } else if (model->screen != model->screens[0]) {
-        return invited_address_add(to, model) ||
-               (model->session && !flow->lesson && append_world_address(to, model));
+        return guest_address_add(out, model) ||
+               (model->session && !flow->lesson && append_world_address(out, model));
     }
     return true;
 }
 
-bool location_append_place(struct text *to, const struct model *model)
+bool location_append_history_key(struct text *out, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    if (!explore_is_shown(model) || (flow->lesson && !is_own_lesson(flow)))
-        return location_address_add(to, model);
+    if (!explore_is_shown(model) || (flow->lesson && !is_solo_lesson(flow)))
+        return location_address_add(out, model);
     if (flow->lesson) {
-        text_printf(to, "#%u&step=%s", flow->lesson->number, steps[shown_step(flow)].name);
+        text_printf(out, "#%u&step=%s", flow->lesson->number, steps[displayed_step(flow)].name);
         return true;
     }
-    text_printf(to, "#explore=%s", explore_get_state(model)->experiment->name);
+    text_printf(out, "#explore=%s", explore_get_state(model)->experiment->name);
     /* Typing a number must not add an entry to the browser's history, but another question does. */
     const struct experiment *experiment = explore_get_state(model)->experiment;
     if (experiment->parent || (tradeoffs_is_shown(model) && questions_find_selected(experiment) !=
                                                                 questions_find_default(experiment)))
-        text_printf(to, "," QUESTION_WORD "%s",
+        text_printf(out, "," QUESTION_WORD "%s",
                     questions_get_name(experiment, questions_find_selected(experiment)));
     if (tradeoffs_is_shown(model))
-        text_add(to, "&step=" TRADEOFFS_STEP);
+        text_add(out, "&step=" TRADEOFFS_STEP);
     return explore_get_state(model)->experiment->is_built_in;
 }
 
-void location_title_add(struct text *to, const struct model *model)
+void location_title_add(struct text *out, const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     if (current_incident(model))
-        text_printf(to, "%s %.2s", tr(model->language, "On call", "온콜"),
+        text_printf(out, "%s %.2s", tr(model->language, "On call", "온콜"),
                     oncall_incident(current_incident(model))->id);
     else if (current_list_screen(model))
-        text_add(to, model_say(model, &current_list_screen(model)->title));
+        text_add(out, model_say(model, &current_list_screen(model)->title));
     else if (flow->lesson)
-        text_printf(to, "%s · %s", flow_text(model)->title,
-                    model_say(model, &steps[shown_step(flow)].title));
+        text_printf(out, "%s · %s", flow_text(model)->title,
+                    model_say(model, &steps[displayed_step(flow)].title));
     else if (explore_is_shown(model))
-        text_add(to, explore_get_state(model)->experiment->title.in[model->language]);
+        text_add(out, explore_get_state(model)->experiment->title.in[model->language]);
     else if (model->session && model->screen != model->screens[0])
-        session_title_add(model->session, model->language, to);
+        session_title_add(model->session, model->language, out);
 }
 
 /* A link never skips a guess: it leads only to a step that this learner has reached. */
 static void restore_step(struct model *model, enum lesson_step step, uint32_t act)
 {
     struct flow *flow = flow_of(model);
-    uint32_t index = flow_lesson_index(model), guessed = flow_acts_guessed(model);
+    uint32_t index = flow_lesson_index(model), guessed_mask = flow_acts_guessed(model);
     if (step == STEP_WORK && home_of(model)->done[index] && !home_of(model)->begun[index]) {
         memset(flow->locked, true, sizeof flow->locked);
         flow->completed = true;
@@ -421,7 +422,7 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
     if (step > flow->furthest && step > flow->resumed)
         return;
     if (step <= STEP_EXPLAIN && act != flow->act) {
-        if (act >= flow_acts(model) || (act > flow->act && !(guessed >> (act - 1) & 1)))
+        if (act >= flow_acts(model) || (act > flow->act && !(guessed_mask >> (act - 1) & 1)))
             return;
         flow->act = act;
         flow->ended = false;
@@ -456,27 +457,27 @@ static void restore_tour_stop(struct model *model, const struct address *address
 void location_restore(struct model *model, const struct address *address)
 {
     for (enum lesson_step step = STEP_TRY; step <= STEP_WORK; step++)
-        if (is_own_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
+        if (is_solo_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
             restore_step(model, step, address->part ? address->part - 1 : 0);
     restore_tour_stop(model, address);
-    for (const struct list *list = lists; list->name; list++)
-        if (model->screen == model->screens[0] && strcmp(address->list, list->name) == 0)
-            screen_enter(model, list->screen, 0);
+    for (const struct list_screen *list_screen = list_screens; list_screen->name; list_screen++)
+        if (model->screen == model->screens[0] && strcmp(address->list, list_screen->name) == 0)
+            screen_enter(model, list_screen->screen, 0);
     if (model->screen == &meeting_screen && meeting_is_unfinished(model) &&
         strcmp(address->step, RESUME_STEP) == 0)
         meeting_resume(model);
     if (address->meets)
-        invited_resume(model, address->part, address->question, address->round);
+        guest_resume(model, address->part, address->question, address->round);
 }
 
-static bool names_open_question(const struct model *model, const struct address *address)
+static bool is_current_question(const struct model *model, const struct address *address)
 {
-    char word[LINE_BYTES + ADDRESS_LIST_BYTES] = "";
-    struct address open;
-    invited_address_add(&TEXT(word), model);
-    address_read(word, &open);
-    return open.question && open.question == address->question && open.part == address->part &&
-           strcmp(open.lessons, address->lessons) == 0;
+    char link[LINE_BYTES + ADDRESS_LIST_BYTES] = "";
+    struct address current;
+    guest_address_add(&TEXT(link), model);
+    address_read(link, &current);
+    return current.question && current.question == address->question &&
+           current.part == address->part && strcmp(current.lessons, address->lessons) == 0;
 }
 
 /* Goes home as Esc does. Returns false if the screen stays, for example to ask first. */
@@ -490,17 +491,17 @@ static bool leave_screen(struct model *model)
     return model->screen == model->screens[0];
 }
 
-void location_go(struct model *model, const char *word)
+void location_go(struct model *model, const char *link)
 {
     struct address address;
-    address_read(word, &address);
+    address_read(link, &address);
     const struct flow *flow = flow_of(model);
     model->overlay = OVERLAY_NONE;
-    if (is_own_lesson(flow) && !task_is_on(model) && address.step[0] &&
+    if (is_solo_lesson(flow) && !task_is_on(model) && address.step[0] &&
         strtoul(address.name, NULL, 10) == flow->lesson->number) {
         location_restore(model, &address);
-    } else if (!task_is_on(model) && names_open_question(model, &address)) {
-        invited_switch_round(model, address.round);
+    } else if (!task_is_on(model) && is_current_question(model, &address)) {
+        guest_switch_round(model, address.round);
     } else if (leave_screen(model)) {
         open_address(model, &address);
     }

@@ -7,14 +7,14 @@
 
 /* Resolves a path, a name or an address to a path, which the caller frees. Returns NULL for an
  * address that does not name a file or folder. */
-char *open_path_of(const char *word);
+char *open_resolve_path(const char *target);
 /* Returns true if the path is the folder of a user's project, and not of a lesson, incident or
  * brief. */
 bool open_is_project(const char *path);
 /* Opens a world, lesson, experiment, incident, project or deployment file, by path or by name.
  * Returns false with the reason in the message, which is empty if an import has already printed its
  * errors. */
-bool open_word(struct model *model, const char *word);
+bool open_word(struct model *model, const char *target);
 /* On failure, returns false with the reason in the message. Home stays open, or the embedded
  * frame stays empty. */
 bool open_address(struct model *model, const struct address *address);

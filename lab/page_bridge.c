@@ -34,7 +34,7 @@ static void write_script_field_kind(struct json *json, const struct script_field
                                     enum language language)
 {
     char unit[NAME_BYTES] = "";
-    text_printf(&TEXT(unit), "%s%s", field->unit ? field->unit->words : "",
+    text_printf(&TEXT(unit), "%s%s", field->unit ? field->unit->text : "",
                 field->is_per_second ? "/s" : "");
     json_bool(json, "numeric", true);
     json_string(json, "unit", unit);
@@ -48,12 +48,12 @@ static void write_field_kind(struct json *json, struct model *model)
         flow->lesson && flow->step == STEP_PREDICT && model->asking->field ? flow_question(model)
                                                                            : NULL;
     const char *label = model->asking->label[model->language];
-    bool numeric = question && question->form == QUESTION_NUMBER;
-    const char *unit = numeric ? question_unit(model, flow->question) : NULL;
+    bool is_numeric = question && question->form == QUESTION_NUMBER;
+    const char *unit = is_numeric ? question_unit(model, flow->question) : NULL;
     if (!label)
         label = question ? tr(model->language, "Your guess", "예측")
                          : tr(model->language, "Input", "입력");
-    json_bool(json, "numeric", numeric);
+    json_bool(json, "numeric", is_numeric);
     json_string(json, "unit", unit ? unit : "");
     json_string(json, "label", label);
 }
@@ -97,7 +97,7 @@ static struct spot area_spot_at(const struct canvas *canvas, int row, int column
 }
 
 /* Returns how many cells from this one on have the same spot, or 0 if the run starts earlier. */
-static int run_at(const struct canvas *canvas, int row, int column, struct spot spot)
+static int spot_run_length(const struct canvas *canvas, int row, int column, struct spot spot)
 {
     int end = column;
     if (row < 0 || row >= canvas->rows ||
@@ -130,10 +130,10 @@ static void write_targets(struct json *json, const struct model *model, const st
         for (int column = 0; column < canvas->columns; column++) {
             struct spot spot = area_spot_at(canvas, row, column);
             bool is_target = spot.kind != SPOT_NONE && (spot.kind != SPOT_TIME || can_seek);
-            int columns = is_target ? run_at(canvas, row, column, spot) : 0, rows = 1;
-            if (!columns || run_at(canvas, row - 1, column, spot) == columns)
+            int columns = is_target ? spot_run_length(canvas, row, column, spot) : 0, rows = 1;
+            if (!columns || spot_run_length(canvas, row - 1, column, spot) == columns)
                 continue;
-            while (run_at(canvas, row + rows, column, spot) == columns)
+            while (spot_run_length(canvas, row + rows, column, spot) == columns)
                 rows++;
             json_open(json, NULL, '{');
             json_u64(json, "row", (uint64_t)row);
@@ -156,9 +156,9 @@ static void print_plain(const struct model *model)
     if (model->overlay != OVERLAY_NONE)
         return;
     if (model->screen->tell || model->screen->describe) {
-        char words[ANSWER_BYTES] = "";
-        (model->screen->tell ? model->screen->tell : model->screen->describe)(model, &TEXT(words));
-        puts(words);
+        char buffer[ANSWER_BYTES] = "";
+        (model->screen->tell ? model->screen->tell : model->screen->describe)(model, &TEXT(buffer));
+        puts(buffer);
     }
     if (!flow->lesson || flow->mode != FLOW_LESSON || flow->step == STEP_VARY ||
         strcmp(model->screen->name, lesson_step_name(flow->step)) != 0)
@@ -192,9 +192,9 @@ static bool uses_tab(const struct model *model)
 
 static void write_without_styles(struct json *json, const char *key, const char *styled)
 {
-    char words[2 * EXPLORE_TEXT_BYTES] = "";
-    lesson_plain(&TEXT(words), styled, styled + strlen(styled));
-    json_string(json, key, words);
+    char buffer[2 * EXPLORE_TEXT_BYTES] = "";
+    lesson_plain(&TEXT(buffer), styled, styled + strlen(styled));
+    json_string(json, key, buffer);
 }
 
 static void write_shown_tradeoffs(struct json *json, const struct explore *explore,
@@ -241,11 +241,11 @@ static void write_code(struct json *json, const struct model *model)
 }
 
 static void write_location(struct json *json, const char *key, const struct model *model,
-                           bool (*append)(struct text *to, const struct model *model))
+                           bool (*append)(struct text *out, const struct model *model))
 {
-    char words[LINE_BYTES] = "";
-    if (append(&TEXT(words), model))
-        json_string(json, key, words);
+    char buffer[LINE_BYTES] = "";
+    if (append(&TEXT(buffer), model))
+        json_string(json, key, buffer);
     else
         json_null(json, key);
 }
@@ -254,27 +254,27 @@ static void write_location(struct json *json, const char *key, const struct mode
 static void write_article(struct json *json, const struct model *model)
 {
     const struct home_experiments *experiments = home_get_experiments(model);
-    const struct experiment *shown = explore_get_state(model)->experiment;
+    const struct experiment *current = explore_get_state(model)->experiment;
     char name[LINE_BYTES] = "";
     if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
         text_add(&TEXT(name), flow_of(model)->lesson->id);
-    for (uint32_t i = 0; !flow_active(model) && shown && i < experiments->count; i++)
-        if (strcmp(experiments->items[i]->name, shown->name) == 0)
-            text_printf(&TEXT(name), "explore-%s", shown->name);
+    for (uint32_t i = 0; !flow_active(model) && current && i < experiments->count; i++)
+        if (strcmp(experiments->items[i]->name, current->name) == 0)
+            text_printf(&TEXT(name), "explore-%s", current->name);
     json_string(json, "article", name);
 }
 
 void page_bridge_report(struct screen_loop *screen)
 {
     struct model *model = &screen->model;
-    char title[LINE_BYTES] = "", *written = NULL;
+    char title[LINE_BYTES] = "", *json_text = NULL;
     size_t bytes;
-    struct json json = {.file = open_memstream(&written, &bytes)};
+    struct json json = {.file = open_memstream(&json_text, &bytes)};
     if (!json.file)
         return;
     json_open(&json, NULL, '{');
     write_location(&json, "address", model, location_address_add);
-    write_location(&json, "place", model, location_append_place);
+    write_location(&json, "place", model, location_append_history_key);
     location_title_add(&TEXT(title), model);
     json_string(&json, "title", title);
     write_article(&json, model);
@@ -297,7 +297,7 @@ void page_bridge_report(struct screen_loop *screen)
     if (fclose(json.file) == 0) {
         host_state_begin();
         print_plain(model);
-        host_state(written);
+        host_state(json_text);
     }
-    free(written);
+    free(json_text);
 }

@@ -9,13 +9,13 @@
 void page_bridge_report(struct screen_loop *screen);
 
 /* Appends the open screen's address, which is empty for home. Returns false if it has none. */
-bool location_address_add(struct text *to, const struct model *model);
+bool location_address_add(struct text *out, const struct model *model);
 /* Like location_address_add, but without Explore's settings, faults and tour stop. The browser's
  * history has one entry for each key. */
-bool location_append_place(struct text *to, const struct model *model);
-void location_title_add(struct text *to, const struct model *model);
+bool location_append_history_key(struct text *out, const struct model *model);
+void location_title_add(struct text *out, const struct model *model);
 /* Leaves the open screen for an address, as the browser's Back and Forward buttons do. */
-void location_go(struct model *model, const char *word);
+void location_go(struct model *model, const char *link);
 /* Moves to the step, tour stop or list that an address names, after its screen was opened. */
 void location_restore(struct model *model, const struct address *address);
 

@@ -16,14 +16,14 @@ const struct screen *const screens[] = {
     /* Any world. */
     &world_screen, &event_log_screen, &menu_screen, &found_screen,
     /* On call. */
-    &calls_screen, &phone_screen, &call_screen, &retro_screen,
+    &incident_list_screen, &phone_screen, &call_screen, &retro_screen,
     /* Analyses. */
     &project_screen, &spof_report_screen, &limit_screen,
     /* Experiments. */
     &experiment_screen,
     /* Lessons. */
     &lesson_screen, &lesson_hit_screen, &explore_step_screen, &try_screen, &guess_screen,
-    &watch_screen, &explain_screen, &vary_screen, &replay_screen, &work_screen, &values_screen,
+    &watch_screen, &explain_screen, &fix_screen, &replay_screen, &work_screen, &values_screen,
     &review_screen, &meeting_screen, &takeaway_screen, &what_if_screen, &conclusion_screen,
     &discussion_screen, &summary_screen, &guest_screen,
     /* A single component. */

@@ -40,31 +40,31 @@ static const struct entry variables[] = {
     {"NO_COLOR", "Disables color if it is set.", "설정하면 색상을 사용하지 않습니다."},
     {NULL, NULL, NULL}};
 
-static const char *either(const char *en, const char *ko)
+static const char *localized(const char *en, const char *ko)
 {
     return language == LANGUAGE_KO ? ko : en;
 }
 
 /* Escapes text for roff, so that no line starts with a control character and dashes are not
  * typeset as hyphens. */
-static void put(const char *words)
+static void put_escaped(const char *text)
 {
-    if (*words == '.' || *words == '\'')
+    if (*text == '.' || *text == '\'')
         fputs("\\&", stdout);
-    for (; *words; words++)
-        if (*words == '-')
+    for (; *text; text++)
+        if (*text == '-')
             fputs("\\-", stdout);
-        else if (*words == '\\')
+        else if (*text == '\\')
             fputs("\\e", stdout);
         else
-            putchar(*words);
+            putchar(*text);
 }
 
-static void put_line(const char *before, const char *words, const char *after)
+static void put_line(const char *prefix, const char *text, const char *suffix)
 {
-    fputs(before, stdout);
-    put(words);
-    puts(after);
+    fputs(prefix, stdout);
+    put_escaped(text);
+    puts(suffix);
 }
 
 static void put_entries(const char *heading, const struct entry *entry)
@@ -72,7 +72,7 @@ static void put_entries(const char *heading, const struct entry *entry)
     put_line(".SH ", heading, "");
     for (; entry->name; entry++) {
         put_line(".TP\n.B ", entry->name, "");
-        put_line("", either(entry->en, entry->ko), "");
+        put_line("", localized(entry->en, entry->ko), "");
     }
 }
 
@@ -82,35 +82,35 @@ static void put_options(const struct manual_row *row)
         if (row->type != MANUAL_OPTION)
             continue;
         fputs(".TP\n\\fB\\-\\-", stdout);
-        put(row->name);
+        put_escaped(row->name);
         put_line("\\fR \\fI", row->argument ? row->argument : "", "\\fR");
-        put_line("", either(row->en, row->ko), "");
+        put_line("", localized(row->en, row->ko), "");
     }
 }
 
 static void put_examples(const struct manual_row *row)
 {
-    bool begun = false;
+    bool in_block = false;
     for (; row; row = manual_next(row)) {
         if (row->type != MANUAL_EXAMPLE || !manual_offers(row))
             continue;
-        if (!begun)
+        if (!in_block)
             puts(".PP\n.nf\n.RS");
-        begun = true;
+        in_block = true;
         put_line("", row->name, "");
     }
-    if (begun)
+    if (in_block)
         puts(".RE\n.fi\n.PP");
 }
 
 static void put_command(const struct manual_row *command)
 {
     fputs(".SS outage ", stdout);
-    put(command->name);
+    put_escaped(command->name);
     put_line(" ", command->argument, "");
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_NOTE)
-            put_line("", either(row->en, row->ko), "");
+            put_line("", localized(row->en, row->ko), "");
     put_examples(command);
     put_options(command);
 }
@@ -121,28 +121,29 @@ int main(int argc, char **argv)
         return 2;
     language = strcmp(argv[1], "ko") == 0 ? LANGUAGE_KO : LANGUAGE_EN;
     put_line(".TH OUTAGE 1 \"\" \"outage ", argv[2], "\"");
-    put_line(".SH ", either("NAME", "이름"), "");
-    put_line("outage \\- ", either(manual->en, manual->ko), "");
-    put_line(".SH ", either("SYNOPSIS", "사용법"), "");
+    put_line(".SH ", localized("NAME", "이름"), "");
+    put_line("outage \\- ", localized(manual->en, manual->ko), "");
+    put_line(".SH ", localized("SYNOPSIS", "사용법"), "");
     puts(".B outage\n[\\fIFILE\\fR|\\fINAME\\fR] [\\fIOPTION\\fR]...\n.br\n.B "
          "outage\n\\fICOMMAND\\fR "
          "[\\fIARGUMENT\\fR]... [\\fIOPTION\\fR]...");
-    put_line(".SH ", either("DESCRIPTION", "설명"), "");
-    put_line("",
-             either("outage simulates a small backend in the terminal and lets you inject faults "
-                    "into it. Commands that take a FILE also accept the name of a lesson or a "
-                    "world; outage list shows the names.",
-                    "outage는 터미널에서 작은 백엔드 시스템을 시뮬레이션하고 장애를 주입해 보는 "
-                    "도구입니다. FILE을 받는 명령에는 강의나 시나리오의 이름도 쓸 수 있으며, "
-                    "이름은 outage list로 확인합니다."),
-             "");
+    put_line(".SH ", localized("DESCRIPTION", "설명"), "");
+    put_line(
+        "",
+        localized("outage simulates a small backend in the terminal and lets you inject faults "
+                  "into it. Commands that take a FILE also accept the name of a lesson or a "
+                  "world; outage list shows the names.",
+                  "outage는 터미널에서 작은 백엔드 시스템을 시뮬레이션하고 장애를 주입해 보는 "
+                  "도구입니다. FILE을 받는 명령에는 강의나 시나리오의 이름도 쓸 수 있으며, "
+                  "이름은 outage list로 확인합니다."),
+        "");
     put_examples(manual);
     put_options(manual);
-    put_line(".SH ", either("COMMANDS", "명령"), "");
+    put_line(".SH ", localized("COMMANDS", "명령"), "");
     for (const struct manual_row *row = manual; row->type != MANUAL_END; row++)
         if (row->type == MANUAL_COMMAND && manual_offers(row))
             put_command(row);
-    put_entries(either("FILES", "파일"), files);
-    put_entries(either("ENVIRONMENT", "환경 변수"), variables);
+    put_entries(localized("FILES", "파일"), files);
+    put_entries(localized("ENVIRONMENT", "환경 변수"), variables);
     return 0;
 }

@@ -17,14 +17,14 @@ static bool copy_with_expr_pair(const struct command *command, struct command *p
     pairs->count = command->count;
     for (unsigned i = 0; i < command->count; i++) {
         const char *word = command_word(command, i);
-        size_t bytes = strlen(word) + 1, before = i == 2 ? EXPR_BYTES : 0;
-        if (pairs->used + before + bytes > sizeof pairs->bytes)
+        size_t bytes = strlen(word) + 1, prefix_bytes = i == 2 ? EXPR_BYTES : 0;
+        if (pairs->used + prefix_bytes + bytes > sizeof pairs->bytes)
             return false;
         pairs->words[i] = command->words[i];
         pairs->words[i].start = pairs->used;
-        memcpy(pairs->bytes + pairs->used, EXPR, before);
-        memcpy(pairs->bytes + pairs->used + before, word, bytes);
-        pairs->used = (uint16_t)(pairs->used + before + bytes);
+        memcpy(pairs->bytes + pairs->used, EXPR, prefix_bytes);
+        memcpy(pairs->bytes + pairs->used + prefix_bytes, word, bytes);
+        pairs->used = (uint16_t)(pairs->used + prefix_bytes + bytes);
     }
     return true;
 }
@@ -55,7 +55,7 @@ bool act_silence(struct world *world, const struct command *command, struct text
                  struct error *error)
 {
     static const char usage[] = "silence ALERT for 1h";
-    uint64_t for_ns;
+    uint64_t duration_ns;
     (void)answer;
     if (!need_count(command, 4, 4, usage, error))
         return false;
@@ -67,8 +67,8 @@ bool act_silence(struct world *world, const struct command *command, struct text
                          component_kind(world, alert)->name);
     if (strcmp(command_word(command, 2), "for") != 0)
         return error_set(error, ERROR_MISSING_WORD, 2, command_word(command, 1), usage);
-    if (!need_value(command, 3, UNIT_DURATION, NULL, &for_ns, error))
+    if (!need_value(command, 3, UNIT_DURATION, NULL, &duration_ns, error))
         return false;
-    alert_silence(world, alert, for_ns);
+    alert_silence(world, alert, duration_ns);
     return true;
 }

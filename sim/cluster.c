@@ -9,20 +9,20 @@ static const char usage[] = "cluster create A,B,C [replicas=D,E,F]";
 
 /* Appends the Redis servers in a list of names to `nodes`. Returns false and sets the error if a
  * name is invalid or there are too many. */
-static bool parse_cluster_nodes(struct world *world, const char *names, uint16_t word,
-                                uint32_t *stores, unsigned *count, struct error *error)
+static bool parse_cluster_nodes(struct world *world, const char *names, uint16_t arg_index,
+                                uint32_t *nodes, unsigned *count, struct error *error)
 {
     char name[NAME_BYTES];
     while (text_list_next(&names, name, sizeof name)) {
         uint32_t id = component_find(world, name);
         if (id == 0)
-            return error_set(error, ERROR_NOTHING_NAMED, word, name);
+            return error_set(error, ERROR_NOTHING_NAMED, arg_index, name);
         if (component_at(world, id)->kind != KIND_STORE)
-            return error_set(error, ERROR_CLUSTER_STORES, word, name,
+            return error_set(error, ERROR_CLUSTER_STORES, arg_index, name,
                              component_kind(world, id)->name);
         if (*count == REDIS_CLUSTER_NODES_MAX)
-            return error_set(error, ERROR_EXTRA_WORD, word, name, usage);
-        stores[(*count)++] = id;
+            return error_set(error, ERROR_EXTRA_WORD, arg_index, name, usage);
+        nodes[(*count)++] = id;
     }
     return true;
 }

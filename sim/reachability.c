@@ -12,22 +12,22 @@
  * needs both directions. */
 static bool is_cut_off(const struct world *world, uint32_t machine)
 {
-    bool others = false;
+    bool has_other_machines = false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
         if (id == machine)
             continue;
-        others = true;
+        has_other_machines = true;
         if (!way_is_cut(world, machine, id) && !way_is_cut(world, id, machine))
             return false;
     }
-    return others;
+    return has_other_machines;
 }
 
-struct reachability world_reach(const struct world *world, uint32_t id)
+struct reachability reachability_check(const struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
     if (component->machine == 0)
-        return (struct reachability){REACHABILITY_ANSWERS, 0};
+        return (struct reachability){REACHABILITY_OK, 0};
     if (!component_at(world, component->machine)->up)
         return (struct reachability){REACHABILITY_NO_ROUTE, NO_ROUTE_NS};
     if (is_cut_off(world, component->machine))
@@ -35,25 +35,25 @@ struct reachability world_reach(const struct world *world, uint32_t id)
     if (!component->up)
         return (struct reachability){REACHABILITY_REFUSED, 0};
     if (component->paused)
-        return (struct reachability){REACHABILITY_SILENT, TIME_NEVER};
-    return (struct reachability){REACHABILITY_ANSWERS, 0};
+        return (struct reachability){REACHABILITY_NO_RESPONSE, TIME_NEVER};
+    return (struct reachability){REACHABILITY_OK, 0};
 }
 
 void reachability_append_error(struct text *text, const struct world *world, uint32_t id,
-                               enum reachability_end end)
+                               enum reachability_status status)
 {
     static const char *const reasons[] = {[REACHABILITY_NO_ROUTE] = "No route to host",
                                           [REACHABILITY_TIMED_OUT] = "Connection timed out",
                                           [REACHABILITY_REFUSED] = "Connection refused"};
     const struct component *component = component_at(world, id);
-    bool redis = component->kind == KIND_STORE || component->kind == KIND_SENTINEL;
-    if (end == REACHABILITY_ANSWERS || end == REACHABILITY_SILENT)
+    bool is_redis = component->kind == KIND_STORE || component->kind == KIND_SENTINEL;
+    if (status == REACHABILITY_OK || status == REACHABILITY_NO_RESPONSE)
         return;
-    text_add(text, redis                             ? "Could not connect to Redis at "
+    text_add(text, is_redis                          ? "Could not connect to Redis at "
                    : component->kind == KIND_MACHINE ? "ssh: connect to host "
                                                      : "nc: connect to ");
-    text_printf(text, "%s%s", component->name, redis ? ":" : " port ");
+    text_printf(text, "%s%s", component->name, is_redis ? ":" : " port ");
     text_add_u64(text, component->kind == KIND_MACHINE ? SSH_PORT : component_port(world, id));
-    text_add(text, redis || component->kind == KIND_MACHINE ? ": " : " (tcp) failed: ");
-    text_printf(text, "%s\n", reasons[end]);
+    text_add(text, is_redis || component->kind == KIND_MACHINE ? ": " : " (tcp) failed: ");
+    text_printf(text, "%s\n", reasons[status]);
 }

@@ -17,29 +17,29 @@ ROUTE_ERROR(SEVERAL_LINES,
             "번호를 지정하세요");
 
 static bool need_line(const struct world *world, uint32_t id, const struct command *command,
-                      uint16_t word, unsigned *line, struct error *error)
+                      uint16_t argument, unsigned *line, struct error *error)
 {
     const struct route_definition *definition =
         route_definition_at(world, route_of(world, id)->definition);
-    const char *words = command_word(command, word);
+    const char *selector = command_word(command, argument);
     uint64_t number = 0;
     unsigned matches;
-    if (value_parse(words, UNIT_COUNT, NULL, &number, error)) {
+    if (value_parse(selector, UNIT_COUNT, NULL, &number, error)) {
         *line = (unsigned)number - 1;
         matches = number >= 1 && number <= definition->line_count;
     } else {
-        matches = route_match_lines(world, definition, words, line);
+        matches = route_match_lines(world, definition, selector, line);
     }
-    return matches == 1 || error_set(error, matches ? SEVERAL_LINES : NO_SUCH_LINE, word, words,
-                                     component_at(world, id)->name, GROUPED(matches));
+    return matches == 1 || error_set(error, matches ? SEVERAL_LINES : NO_SUCH_LINE, argument,
+                                     selector, component_at(world, id)->name, GROUPED(matches));
 }
 
 /* Returns the index of the word in "a|b|c", or -1 with the error. */
-static int need_choice(const struct command *command, unsigned word, const char *choices,
+static int need_choice(const struct command *command, unsigned argument, const char *choices,
                        struct error *error)
 {
     uint64_t choice;
-    return need_value(command, word, UNIT_CHOICE, choices, &choice, error) ? (int)choice : -1;
+    return need_value(command, argument, UNIT_CHOICE, choices, &choice, error) ? (int)choice : -1;
 }
 
 /* Keeps a line as it was typed, but with single spaces. */
@@ -54,7 +54,7 @@ static ref store_text(struct world *world, const char *typed)
 }
 
 /* Makes a compiled draft the route's definition. */
-static bool install(struct world *world, uint32_t id, struct draft *draft)
+static bool install_draft(struct world *world, uint32_t id, struct draft *draft)
 {
     struct route *route = route_of(world, id);
     struct route_definition *definition = &draft->definition;
@@ -67,7 +67,7 @@ static bool install(struct world *world, uint32_t id, struct draft *draft)
     if (route->definition != 0)
         route_sites_inherit(world, definition, route_definition_at(world, route->definition));
     definition->route = id;
-    definition->older = route->definition;
+    definition->previous = route->definition;
     ref stored = world->region.full ? 0 : route_definition_store(world, definition);
     if (stored == 0) {
         if (route->definition == 0)
@@ -75,8 +75,8 @@ static bool install(struct world *world, uint32_t id, struct draft *draft)
         return need_room(world, draft->error);
     }
     route->definition = stored;
-    route_definition_release(world, definition->older);
-    route->pending = (struct route_break){0};
+    route_definition_release(world, definition->previous);
+    route->pending_break = (struct route_break){0};
     for (unsigned i = 0; i < 2 * definition->line_count; i++) {
         const struct route_step *step = definition_step(definition, i);
         uint32_t table = component_find(world, name_text(world, step->name));
@@ -95,11 +95,11 @@ static bool install(struct world *world, uint32_t id, struct draft *draft)
 /* Returns the new route, or 0 with the error. */
 static uint32_t add_route(struct world *world, const struct command *command, struct error *error)
 {
-    bool taken[ROUTES_MAX + 1] = {false};
+    bool is_slot_used[ROUTES_MAX + 1] = {false};
     uint32_t slot = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_ROUTE)) != 0;)
-        taken[route_of(world, other)->slot] = true;
-    while (taken[slot])
+        is_slot_used[route_of(world, other)->slot] = true;
+    while (is_slot_used[slot])
         slot++;
     if (slot == ROUTES_MAX)
         return error_set(error, TOO_MANY_ROUTES, 1, NULL);
@@ -125,7 +125,7 @@ bool act_route(struct world *world, const struct command *command, struct text *
     if (!draft_insert(&draft, 0, command_word(command, 2), 2) || !draft_compile(&draft))
         return false;
     uint32_t id = draft.id ? draft.id : add_route(world, command, error);
-    return id != 0 && install(world, id, &draft);
+    return id != 0 && install_draft(world, id, &draft);
 }
 
 enum edit_action { EDIT_MOVE, EDIT_ADD, EDIT_REPLACE, EDIT_REMOVE };
@@ -182,7 +182,7 @@ bool act_edit(struct world *world, const struct command *command, struct text *a
 {
     static const struct {
         const char *usage;
-        unsigned words;
+        unsigned word_count;
     } forms[] = {{"edit ROUTE move LINE before|after LINE", 6},
                  {"edit ROUTE add \"STEPS\" [before|after LINE]", 6},
                  {"edit ROUTE replace LINE \"STEPS\"", 5},
@@ -195,18 +195,18 @@ bool act_edit(struct world *world, const struct command *command, struct text *a
     int action = need_choice(command, 2, "move|add|replace|remove", error);
     if (action < 0)
         return false;
-    unsigned words = action == EDIT_ADD && command->count == 4 ? 4 : forms[action].words;
-    if (!need_count(command, words, words, forms[action].usage, error))
+    unsigned word_count = action == EDIT_ADD && command->count == 4 ? 4 : forms[action].word_count;
+    if (!need_count(command, word_count, word_count, forms[action].usage, error))
         return false;
     const struct route_definition *old =
         route_definition_at(world, route_of(world, draft.id)->definition);
     for (; draft.count < old->line_count; draft.count++) {
         struct draft_line *line = &draft.lines[draft.count];
-        *line = (struct draft_line){.word = 3, .stats = old->lines[draft.count].stats};
+        *line = (struct draft_line){.argument = 3, .stats = old->lines[draft.count].stats};
         route_print_line(&TEXT(line->text), world, old, draft.count);
     }
     return edit_lines(&draft, old, (enum edit_action)action, command) && draft_compile(&draft) &&
-           install(world, draft.id, &draft);
+           install_draft(world, draft.id, &draft);
 }
 
 bool act_break(struct world *world, const struct command *command, struct text *answer,
@@ -221,21 +221,22 @@ bool act_break(struct world *world, const struct command *command, struct text *
     if (id == 0 || !need_line(world, id, command, 2, &line, error))
         return false;
     int fault = ROUTE_FAULT_KILL + need_choice(command, 3, "kill|pause|sleep", error);
-    unsigned words = fault == ROUTE_FAULT_SLEEP                         ? 5
-                     : fault == ROUTE_FAULT_PAUSE && command->count > 4 ? 6
-                                                                        : 4;
-    if (fault == ROUTE_FAULT_NONE || (words == 6 && need_choice(command, 4, "for", error) < 0) ||
-        !need_count(command, words, words, usage, error))
+    unsigned word_count = fault == ROUTE_FAULT_SLEEP                         ? 5
+                          : fault == ROUTE_FAULT_PAUSE && command->count > 4 ? 6
+                                                                             : 4;
+    if (fault == ROUTE_FAULT_NONE ||
+        (word_count == 6 && need_choice(command, 4, "for", error) < 0) ||
+        !need_count(command, word_count, word_count, usage, error))
         return false;
-    if (words > 4 &&
-        !parameter_parse(world, &step_options[OPTION_TIMEOUT], command_word(command, words - 1),
-                         &pending.duration_ns, error)) {
-        error->word = (uint16_t)(words - 1);
+    if (word_count > 4 &&
+        !parameter_parse(world, &step_options[OPTION_TIMEOUT],
+                         command_word(command, word_count - 1), &pending.duration_ns, error)) {
+        error->word = (uint16_t)(word_count - 1);
         return false;
     }
     pending.fault = (uint32_t)fault;
     pending.line = line;
-    route_of(world, id)->pending = pending;
+    route_of(world, id)->pending_break = pending;
     trace(world, id, TRACE_ROUTE_ARMED, line + 1, 0);
     return true;
 }

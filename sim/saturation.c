@@ -17,23 +17,23 @@
 #include "sim/server/server_state.h"
 #include "sim/redis/store.h"
 
-#define ALL  (100 * PERCENT_ONE)
-#define NONE UINT64_MAX
+#define ALL      (100 * PERCENT_ONE)
+#define NO_LIMIT UINT64_MAX
 
 /* Resources that are fully described by a kind's metrics and one of its parameters. */
-static const struct row {
+static const struct metric_limit {
     enum kind_id kind; /* KIND_POSTGRES represents all databases. */
     const char *used;
     /* The parameter with the limit, unless the `used` metric is a percentage. */
     const char *setting;
-    const char *waiting, *refused;
-    const char *words[LANGUAGES];
-} rows[] = {
+    const char *waiting, *failures;
+    const char *label[LANGUAGES];
+} metric_limits[] = {
     /* clang-format off */
     {KIND_MACHINE, "cpu", "cores", NULL, NULL, {"CPU (all cores, last second)",
         "CPU(전체 코어, 최근 1초)"}},
     {KIND_MACHINE, "ram_used", "ram", NULL, "oom_kills", {"memory (ram)", "메모리(ram)"}},
-    {KIND_MACHINE, "disk_busy", WALL_DISK, NULL, NULL, {"disk I/O", "디스크 I/O"}},
+    {KIND_MACHINE, "disk_busy", BOTTLENECK_DISK, NULL, NULL, {"disk I/O", "디스크 I/O"}},
     {KIND_MACHINE, "disk_used", "disk-size", NULL, NULL, {"disk space (disk-size)", "디스크 공간(disk-size)"}},
     {KIND_MACHINE, "network_transmit_busy", "bandwidth", NULL, "network_transmit_drop", {
         "outbound network (bandwidth)",
@@ -68,84 +68,88 @@ static const struct row {
 struct list {
     const struct world *world;
     uint32_t id;
-    struct resource_usage *at;
+    struct resource_usage *usages;
     unsigned count;
 };
 
-static bool has_metric(const struct list *list, const char *name, struct value *value)
+static bool try_read_metric(const struct list *list, const char *name, struct value *value)
 {
-    int row = name ? metric_find(component_kind(list->world, list->id), name) : -1;
+    int index = name ? metric_find(component_kind(list->world, list->id), name) : -1;
     /* Reading a metric changes nothing. */
-    return row >= 0 && metric_read((struct world *)list->world, list->id, (unsigned)row, value);
+    return index >= 0 && metric_read((struct world *)list->world, list->id, (unsigned)index, value);
 }
 
 static uint64_t read_metric_or_zero(const struct list *list, const char *metric)
 {
     struct value value;
-    return has_metric(list, metric, &value) ? (uint64_t)value.number : 0;
+    return try_read_metric(list, metric, &value) ? (uint64_t)value.number : 0;
 }
 
 static struct resource_usage *append_resource_usage(struct list *list, struct resource_usage usage)
 {
-    struct resource_usage *to =
-        &list->at[list->count < RESOURCE_USAGES_MAX ? list->count++ : list->count - 1];
-    *to = usage;
-    to->of = usage.of ? usage.of : "";
-    to->full = usage.used >= (usage.unit == UNIT_PERCENT ? CORE_FULL : usage.limit);
-    return to;
+    struct resource_usage *slot =
+        &list->usages[list->count < RESOURCE_USAGES_MAX ? list->count++ : list->count - 1];
+    *slot = usage;
+    slot->target = usage.target ? usage.target : "";
+    slot->is_saturated = usage.used >= (usage.unit == UNIT_PERCENT ? CORE_FULL : usage.limit);
+    return slot;
 }
 
 static void collect_metric_limits(struct list *list)
 {
     unsigned kind = component_at(list->world, list->id)->kind;
-    for (const struct row *row = rows; row < rows + sizeof rows / sizeof *rows; row++) {
+    for (const struct metric_limit *metric_limit = metric_limits;
+         metric_limit < metric_limits + sizeof metric_limits / sizeof *metric_limits;
+         metric_limit++) {
         struct value used;
-        if (row->kind != (sql_is_database(kind) ? KIND_POSTGRES : kind) ||
-            !has_metric(list, row->used, &used))
+        if (metric_limit->kind != (sql_is_database(kind) ? KIND_POSTGRES : kind) ||
+            !try_read_metric(list, metric_limit->used, &used))
             continue;
         uint64_t limit = used.unit == UNIT_PERCENT
                              ? ALL
-                             : parameter_by_name(list->world, list->id, row->setting);
-        bool is_replaced = kind == KIND_WORKER && strcmp(row->setting, "threads") == 0 &&
+                             : parameter_by_name(list->world, list->id, metric_limit->setting);
+        bool is_replaced = kind == KIND_WORKER && strcmp(metric_limit->setting, "threads") == 0 &&
                            parameter_by_name(list->world, list->id, "concurrency") != 0;
         if (limit == 0 || is_replaced) /* A limit of 0 means that none is set. */
             continue;
         struct resource_usage *usage = append_resource_usage(
-            list, (struct resource_usage){.words = row->words,
-                                          .setting = row->setting,
-                                          .used = (uint64_t)used.number,
-                                          .limit = limit,
-                                          .unit = used.unit,
-                                          .waiting = read_metric_or_zero(list, row->waiting),
-                                          .refused = read_metric_or_zero(list, row->refused)});
-        if (row->waiting)
-            usage->full = usage->full && usage->waiting != 0;
+            list,
+            (struct resource_usage){.label = metric_limit->label,
+                                    .setting = metric_limit->setting,
+                                    .used = (uint64_t)used.number,
+                                    .limit = limit,
+                                    .unit = used.unit,
+                                    .waiting = read_metric_or_zero(list, metric_limit->waiting),
+                                    .failures = read_metric_or_zero(list, metric_limit->failures)});
+        if (metric_limit->waiting)
+            usage->is_saturated = usage->is_saturated && usage->waiting != 0;
         else if (sql_is_database(kind))
-            usage->full = usage->used + parameter_by_name(list->world, list->id,
-                                                          "superuser_reserved_connections") >=
-                          limit;
+            usage->is_saturated =
+                usage->used +
+                    parameter_by_name(list->world, list->id, "superuser_reserved_connections") >=
+                limit;
     }
 }
 
 static void collect_database_locks(struct list *list)
 {
-    static const char *const words[] = {"active sessions and lock waits",
+    static const char *const label[] = {"active sessions and lock waits",
                                         "실행 중인 세션과 락 대기"};
     append_resource_usage(
-        list, (struct resource_usage){.words = words,
-                                      .setting = WALL_LOCKS,
+        list, (struct resource_usage){.label = label,
+                                      .setting = BOTTLENECK_LOCKS,
                                       .used = read_metric_or_zero(list, "active"),
-                                      .limit = NONE,
+                                      .limit = NO_LIMIT,
                                       .waiting = read_metric_or_zero(list, "waiting"),
-                                      .refused = read_metric_or_zero(list, "lock_timeouts")})
-        ->full = read_metric_or_zero(list, "waiting") > 1;
+                                      .failures = read_metric_or_zero(list, "lock_timeouts")})
+        ->is_saturated = read_metric_or_zero(list, "waiting") > 1;
 }
 
 /* A lock is saturated when most runs wait for it.  Those that wait for a connection do not count,
  * because the lock's waiters may be holding the whole pool. */
 static void collect_route_locks(struct list *list)
 {
-    static const char *const words[] = {"runs in progress and lock waits",
+    static const char *const label[] = {"runs in progress and lock waits",
                                         "진행 중인 실행과 락 대기"};
     const struct route *route = route_of(list->world, list->id);
     struct line_view lines[ROUTE_LINES_MAX];
@@ -155,61 +159,61 @@ static void collect_route_locks(struct list *list)
         active += lines[i].requests - lines[i].waiting[RUN_WAIT_POOL];
     }
     if (waiting != 0)
-        append_resource_usage(list, (struct resource_usage){.words = words,
-                                                            .setting = WALL_ROUTE_LOCK,
+        append_resource_usage(list, (struct resource_usage){.label = label,
+                                                            .setting = BOTTLENECK_ROUTE_LOCK,
                                                             .used = route->running,
-                                                            .limit = NONE,
+                                                            .limit = NO_LIMIT,
                                                             .waiting = waiting})
-            ->full = waiting > 3 && 2 * waiting > active;
+            ->is_saturated = waiting > 3 && 2 * waiting > active;
 }
 
 static void collect_redis_core(struct list *list)
 {
-    static const char *const words[] = {"Redis's single thread", "Redis 싱글 스레드"};
+    static const char *const label[] = {"Redis's single thread", "Redis 싱글 스레드"};
     struct value used;
-    if (has_metric(list, "cpu", &used))
-        append_resource_usage(list, (struct resource_usage){.words = words,
-                                                            .setting = WALL_ONE_CORE,
+    if (try_read_metric(list, "cpu", &used))
+        append_resource_usage(list, (struct resource_usage){.label = label,
+                                                            .setting = BOTTLENECK_ONE_CORE,
                                                             .used = (uint64_t)used.number,
                                                             .limit = ALL,
                                                             .unit = UNIT_PERCENT})
-            ->full = store_core_is_full(list->world, list->id);
+            ->is_saturated = store_core_is_full(list->world, list->id);
 }
 
 static void collect_ephemeral_ports(struct list *list)
 {
-    static const char *const words[] = {"ephemeral ports (ip_local_port_range)",
+    static const char *const label[] = {"ephemeral ports (ip_local_port_range)",
                                         "임시 포트(ip_local_port_range)"};
     uint32_t machine = component_at(list->world, list->id)->machine;
-    uint32_t all = tcp_ports_all(list->world, machine);
+    uint32_t total = tcp_ports_all(list->world, machine);
     append_resource_usage(
-        list, (struct resource_usage){.words = words,
+        list, (struct resource_usage){.label = label,
                                       .setting = "ip_local_port_range",
-                                      .used = all - tcp_ports_free(list->world, machine),
-                                      .limit = all});
+                                      .used = total - tcp_ports_free(list->world, machine),
+                                      .limit = total});
 }
 
 static void collect_worker_connections(struct list *list)
 {
-    static const char *const words[] = {"connection limit (worker_connections)",
+    static const char *const label[] = {"connection limit (worker_connections)",
                                         "커넥션 한도(worker_connections)"};
     struct balancer_workers workers = balancer_workers_of(list->world, list->id);
     if (workers.limit != 0)
         append_resource_usage(
-            list, (struct resource_usage){.words = words,
+            list, (struct resource_usage){.label = label,
                                           .setting = "worker_connections",
                                           .used = workers.used,
                                           .limit = workers.limit,
-                                          .refused = read_metric_or_zero(list, "dropped")})
-            ->full = workers.scarce;
+                                          .failures = read_metric_or_zero(list, "dropped")})
+            ->is_saturated = workers.scarce;
 }
 
 static void collect_accept_queue(struct list *list)
 {
-    static const char *const words[] = {"accept queue", "accept 큐"};
+    static const char *const label[] = {"accept queue", "accept 큐"};
     if (tcp_listening(list->world, list->id)) /* The queue holds backlog + 1 connections. */
         append_resource_usage(
-            list, (struct resource_usage){.words = words,
+            list, (struct resource_usage){.label = label,
                                           .setting = "acceptCount",
                                           .used = tcp_accept_queue(list->world, list->id),
                                           .limit = tcp_backlog(list->world, list->id) + 1ull});
@@ -222,58 +226,58 @@ static void collect_server_limits(struct list *list)
                                                 [WALL_THREADS] = "maxThreads",
                                                 [WALL_GC] = "heap",
                                                 [WALL_HEAP] = "heap"};
-    struct server_walls walls;
-    server_walls_of(list->world, list->id, &walls);
+    struct server_walls limits;
+    server_walls_of(list->world, list->id, &limits);
     for (unsigned i = 0; i < WALLS; i++)
         if (settings[i])
             append_resource_usage(
-                list, (struct resource_usage){.setting = i == WALL_THREADS ? walls.threads_setting
+                list, (struct resource_usage){.setting = i == WALL_THREADS ? limits.threads_setting
                                                                            : settings[i],
-                                              .used = walls.of[i].used,
-                                              .limit = walls.of[i].limit,
-                                              .unit = walls.of[i].unit})
-                ->full = walls.of[i].full;
+                                              .used = limits.of[i].used,
+                                              .limit = limits.of[i].limit,
+                                              .unit = limits.of[i].unit})
+                ->is_saturated = limits.of[i].full;
 }
 
 static void collect_outbound_pools(struct list *list)
 {
-    static const char *const words[] = {"connection pool (calls_connections)",
+    static const char *const label[] = {"connection pool (calls_connections)",
                                         "커넥션 풀(calls_connections)"};
     static const char *const pool_names[POOL_CALLS] = {"bus", "sessions", "cache"};
     for (uint32_t i = 0; i < calls_of(list->world, list->id)->targets.count; i++) {
         const struct call_target *call =
             call_target_at(list->world, list->id, i < POOLS ? server_target_index(i) : i + 1);
-        if (call->settings.sql || call->settings.connections == UINT32_MAX ||
+        if (call->settings.is_sql || call->settings.max_connections == UINT32_MAX ||
             (call->connection_count == 0 && call->queued == 0))
             continue;
-        const char *of = i < POOL_CALLS ? pool_names[i] : call->settings.name;
-        struct resource_usage *usage =
-            append_resource_usage(list, (struct resource_usage){.words = words,
-                                                                .setting = "calls_connections",
-                                                                .of = of,
-                                                                .used = call->busy.in_use,
-                                                                .limit = call->settings.connections,
-                                                                .waiting = call->queued});
-        usage->full = usage->full && usage->waiting != 0;
+        const char *target = i < POOL_CALLS ? pool_names[i] : call->settings.name;
+        struct resource_usage *usage = append_resource_usage(
+            list, (struct resource_usage){.label = label,
+                                          .setting = "calls_connections",
+                                          .target = target,
+                                          .used = call->busy.in_use,
+                                          .limit = call->settings.max_connections,
+                                          .waiting = call->queued});
+        usage->is_saturated = usage->is_saturated && usage->waiting != 0;
     }
 }
 
 static void collect_database_pools(struct list *list)
 {
-    static const char *const words[] = {"connection pool (maximumPoolSize)",
+    static const char *const label[] = {"connection pool (maximumPoolSize)",
                                         "커넥션 풀(maximumPoolSize)"};
     struct pool_status pool;
     for (uint32_t i = 0; pool_status(list->world, list->id, i, &pool); i++) {
         if (pool.database == 0)
             continue;
         struct resource_usage *usage = append_resource_usage(
-            list, (struct resource_usage){.words = words,
+            list, (struct resource_usage){.label = label,
                                           .setting = "maximumPoolSize",
-                                          .of = component_at(list->world, pool.database)->name,
+                                          .target = component_at(list->world, pool.database)->name,
                                           .used = pool.active,
-                                          .limit = pool.size != 0 ? pool.size : NONE,
+                                          .limit = pool.size != 0 ? pool.size : NO_LIMIT,
                                           .waiting = pool.waiting});
-        usage->full = usage->full && usage->waiting != 0;
+        usage->is_saturated = usage->is_saturated && usage->waiting != 0;
     }
 }
 
@@ -312,14 +316,15 @@ static void append_limit(struct text_table *table, const struct resource_usage *
     enum language language = table->language;
     server_walls_append_value(table, usage->used, usage->unit);
     server_walls_append_value(table, usage->limit, usage->unit);
-    text_add(text_table_cell(table), usage->full ? tr(language, "saturated", "포화") : "");
+    text_add(text_table_cell(table), usage->is_saturated ? tr(language, "saturated", "포화") : "");
     struct text *cell = text_table_cell(table);
-    text_printf(cell, "%s%s%s", usage->of, usage->of[0] ? ": " : "", usage->words[language]);
+    text_printf(cell, "%s%s%s", usage->target, usage->target[0] ? ": " : "",
+                usage->label[language]);
     if (usage->waiting != 0)
         text_printf(cell, tr(language, "; waiting: %s", ", 대기 %s"), GROUPED(usage->waiting));
-    if (usage->refused != 0)
+    if (usage->failures != 0)
         text_printf(cell, tr(language, "; failed so far: %s", ", 누적 실패 %s"),
-                    GROUPED(usage->refused));
+                    GROUPED(usage->failures));
     text_table_end_row(table);
 }
 
@@ -336,7 +341,7 @@ static void append_component(struct text_table *table, const struct world *world
     if (count != 0)
         text_table_heading(table, tr(table->language, "used\tlimit", "사용\t한도"));
     for (unsigned i = 0; i < count; i++)
-        if (usages[i].words)
+        if (usages[i].label)
             append_limit(table, &usages[i]);
 }
 
@@ -345,14 +350,14 @@ static void append_saturation_report(const struct world *world, struct text *tex
 {
     static const enum role order[] = {ROLE_SERVICE, ROLE_RULES, ROLE_USER, ROLE_GROUND};
     struct text_table table = text_table_begin(text, language);
-    size_t before = text->used;
+    size_t start_length = text->used;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         append_component(&table, world, id);
     for (unsigned i = 0; i < sizeof order / sizeof *order; i++)
         for (uint32_t id = 0; (id = component_next_in(world, id, order[i])) != 0;)
             if (component_at(world, id)->kind != KIND_SERVER)
                 append_component(&table, world, id);
-    if (text->used == before)
+    if (text->used == start_length)
         text_add(text,
                  tr(language, "No component is running.\n", "실행 중인 구성 요소가 없습니다.\n"));
     text_table_end(&table);

@@ -9,21 +9,21 @@
 
 /* The usage of one limited resource of a component. */
 struct resource_usage {
-    const char *const *words; /* The resource's label in each language. */
+    const char *const *label; /* The resource's label in each language. */
     /* The parameter that raises the limit, or one of the BOTTLENECK_* strings below. */
     const char *setting;
-    const char *of;       /* The name of a pool's target, or "". */
+    const char *target;   /* The name of a pool's target, or "". */
     uint64_t used, limit; /* The limit is UINT64_MAX if there is none. */
     uint32_t unit;
-    bool full;
-    uint64_t waiting; /* The number currently waiting for the resource. */
-    uint64_t refused; /* Total failures caused by the limit. */
+    bool is_saturated;
+    uint64_t waiting;  /* The number currently waiting for the resource. */
+    uint64_t failures; /* Total failures caused by the limit. */
 };
 
-#define WALL_ONE_CORE   "one core"
-#define WALL_LOCKS      "locks"
-#define WALL_ROUTE_LOCK "route locks"
-#define WALL_DISK       "disk"
+#define BOTTLENECK_ONE_CORE   "one core"
+#define BOTTLENECK_LOCKS      "locks"
+#define BOTTLENECK_ROUTE_LOCK "route locks"
+#define BOTTLENECK_DISK       "disk"
 
 #define RESOURCE_USAGES_MAX 64
 

@@ -89,7 +89,7 @@ static void visit_option_values(struct world_choice *choice, int argc, char **ar
                                 const struct option *options,
                                 void (*visit)(struct world_choice *, const struct command *))
 {
-    struct command line, part;
+    struct command line, command;
     optind = 0;
     for (int index = 0; getopt_long(argc, argv, ":", options, &index) != -1;) {
         if (!word_listed(options[index].name, OPTIONS_WITH_NAMES))
@@ -98,21 +98,22 @@ static void visit_option_values(struct world_choice *choice, int argc, char **ar
         if (!language_split(&line, timed_command ? timed_command + 1 : optarg, 0,
                             &(struct error){0}))
             continue;
-        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);)
-            visit(choice, &part);
+        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &command);)
+            visit(choice, &command);
     }
 }
 
-void earlier_world_substitute(int argc, char **argv, int file, const struct option *options,
+void earlier_world_substitute(int argc, char **argv, int file_index, const struct option *options,
                               enum language language)
 {
     static char earlier_name[CONTENT_PATH_BYTES];
-    text_printf(&TEXT_CLEARED(earlier_name), "%s@" EARLIER_VERSION, argv[file]);
+    text_printf(&TEXT_CLEARED(earlier_name), "%s@" EARLIER_VERSION, argv[file_index]);
     struct world_choice choice = {0};
     choice.earlier = read_world_quietly(content_paths_find_versioned_world(earlier_name));
-    choice.current = choice.earlier
-                         ? read_world_quietly(content_paths_world(argv[file], &(struct error){0}))
-                         : NULL;
+    choice.current =
+        choice.earlier
+            ? read_world_quietly(content_paths_world(argv[file_index], &(struct error){0}))
+            : NULL;
     if (choice.current) {
         visit_option_values(&choice, argc, argv, options, collect_added_name);
         visit_option_values(&choice, argc, argv, options, classify_names_in_command);
@@ -125,5 +126,5 @@ void earlier_world_substitute(int argc, char **argv, int file, const struct opti
             tr(language, "outage: this lesson no longer has `%s`, so its earlier world runs: %s\n",
                "outage: 현재 강의에는 없는 이름(`%s`)이므로 이전 시나리오를 실행합니다: %s\n"),
             choice.removed_name, PRINTABLE(earlier_name));
-    argv[file] = earlier_name;
+    argv[file_index] = earlier_name;
 }

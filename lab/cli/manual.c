@@ -9,18 +9,18 @@
 #include "lab/tui/canvas/canvas.h"
 #include "lab/tui/term/sockets.h"
 
-#define PAGE_CELLS 80
-#define EXAMPLE_CELLS                                                                              \
-    37                  /* The column at which an example's description starts in the overview.    \
-                         */
-#define COLUMN_CELLS 40 /* The width of each of the two columns of subcommands. */
-#define NAME_CELLS   13
-#define OPTION_CELLS 28
+#define PAGE_COLUMNS 80
+#define EXAMPLE_COLUMNS                                                                            \
+    37                     /* The column at which an example's description starts in the overview. \
+                            */
+#define COMMAND_COLUMNS 40 /* The width of each of the two columns of subcommands. */
+#define NAME_CELLS      13
+#define OPTION_CELLS    28
 
 const struct manual_row manual[] = {
 #define LAB(arguments, en, ko)                     {MANUAL_LAB, 0, "", arguments, en, ko},
 #define COMMAND(function, name, arguments, en, ko) {MANUAL_COMMAND, 0, name, arguments, en, ko},
-#define PART(name, arguments, en, ko)              {MANUAL_PART, 0, name, arguments, en, ko},
+#define PART(name, arguments, en, ko)              {MANUAL_NESTED_COMMAND, 0, name, arguments, en, ko},
 #define NOTE(en, ko)                               {MANUAL_NOTE, 0, NULL, NULL, en, ko},
 #define EXAMPLE(line, en, ko)                      {MANUAL_EXAMPLE, 0, line, NULL, en, ko},
 #define OPTION(name, letter, argument, en, ko)     {MANUAL_OPTION, letter, name, argument, en, ko},
@@ -33,14 +33,14 @@ static const struct manual_row global_options[] = {
     {MANUAL_OPTION, 0, "help", NULL, "shows this help", "이 도움말을 출력합니다"},
     {MANUAL_END, 0, NULL, NULL, NULL, NULL}};
 
-static const char *words_of(const struct manual_row *row, enum language language)
+static const char *description_of(const struct manual_row *row, enum language language)
 {
     return language == LANGUAGE_KO ? row->ko : row->en;
 }
 
 static bool starts_manual_section(const struct manual_row *row)
 {
-    return row->type <= MANUAL_PART || row->type == MANUAL_END;
+    return row->type <= MANUAL_NESTED_COMMAND || row->type == MANUAL_END;
 }
 
 bool manual_offers_serve(void)
@@ -50,9 +50,9 @@ bool manual_offers_serve(void)
 
 bool manual_offers(const struct manual_row *row)
 {
-    const struct manual_row *of = row->type == MANUAL_EXAMPLE ? manual_find(row->name) : row;
-    return sockets_supported() || !of || of->type != MANUAL_COMMAND ||
-           strcmp(of->name, "serve") != 0;
+    const struct manual_row *command = row->type == MANUAL_EXAMPLE ? manual_find(row->name) : row;
+    return sockets_supported() || !command || command->type != MANUAL_COMMAND ||
+           strcmp(command->name, "serve") != 0;
 }
 
 const struct manual_row *manual_next(const struct manual_row *row)
@@ -67,8 +67,9 @@ const struct manual_row *manual_find(const char *words)
     if (strncmp(words, "outage ", 7) == 0)
         words += 7;
     for (const struct manual_row *row = manual; row->type != MANUAL_END; row++) {
-        size_t bytes =
-            row->type == MANUAL_COMMAND || row->type == MANUAL_PART ? strlen(row->name) : 0;
+        size_t bytes = row->type == MANUAL_COMMAND || row->type == MANUAL_NESTED_COMMAND
+                           ? strlen(row->name)
+                           : 0;
         if (bytes <= longest || strncmp(words, row->name, bytes) != 0 ||
             (words[bytes] && words[bytes] != ' '))
             continue;
@@ -123,40 +124,40 @@ const char *manual_nearest_option(const char *word, const struct manual_row *com
 /* Wrapped text with a hanging indent. */
 struct paragraph {
     struct text *text;
-    int cells;
-    bool begun;
+    int indent;
+    bool needs_indent;
 };
 
-static void line_add(void *user, const char *line)
+static void append_wrapped_line(void *user, const char *line)
 {
     struct paragraph *paragraph = user;
-    if (paragraph->begun)
-        text_printf(paragraph->text, "%*s", paragraph->cells, "");
-    paragraph->begun = true;
+    if (paragraph->needs_indent)
+        text_printf(paragraph->text, "%*s", paragraph->indent, "");
+    paragraph->needs_indent = true;
     text_printf(paragraph->text, "%s\n", line);
 }
 
 /* Appends `prefix`, followed by its description starting at column `indent`. */
-static void entry_add(struct text *text, const char *head, const char *words, int cells)
+static void append_entry(struct text *text, const char *prefix, const char *description, int indent)
 {
-    int width = canvas_width(head);
-    struct paragraph paragraph = {text, cells, true};
-    text_add(text, head);
-    if (width + 2 > cells) {
+    int width = canvas_width(prefix);
+    struct paragraph paragraph = {text, indent, true};
+    text_add(text, prefix);
+    if (width + 2 > indent) {
         text_add_char(text, '\n');
     } else {
-        text_printf(text, "%*s", cells - width, "");
-        paragraph.begun = false;
+        text_printf(text, "%*s", indent - width, "");
+        paragraph.needs_indent = false;
     }
-    canvas_wrap(words, PAGE_CELLS - cells, line_add, &paragraph);
+    canvas_wrap(description, PAGE_COLUMNS - indent, append_wrapped_line, &paragraph);
 }
 
 /* Returns the offset of a line's last column, which starts after the last run of several spaces
  * in the first two thirds of the page. Without such a run, it returns the line's indentation. */
-static size_t column_of(const char *line)
+static size_t last_column_offset(const char *line)
 {
     size_t column = strspn(line, " ");
-    for (size_t i = column; line[i] && i < PAGE_CELLS * 2 / 3; i++)
+    for (size_t i = column; line[i] && i < PAGE_COLUMNS * 2 / 3; i++)
         if (line[i] == ' ' && line[i + 1] == ' ' && line[i + 2] != ' ')
             column = i + 2;
     return column;
@@ -164,34 +165,35 @@ static size_t column_of(const char *line)
 
 void manual_wrap(struct text *text, const char *lines)
 {
-    char line[2048], head[PAGE_CELLS];
+    char line[2048], prefix[PAGE_COLUMNS];
     while (*lines) {
-        size_t bytes = strcspn(lines, "\n"), room = sizeof line - 1;
-        struct text begin = TEXT(head);
-        text_add_bytes(&TEXT(line), lines, bytes < room ? bytes : room);
+        size_t bytes = strcspn(lines, "\n"), max_bytes = sizeof line - 1;
+        struct text prefix_text = TEXT(prefix);
+        text_add_bytes(&TEXT(line), lines, bytes < max_bytes ? bytes : max_bytes);
         lines += bytes + (lines[bytes] == '\n');
-        if (canvas_width(line) <= PAGE_CELLS) {
+        if (canvas_width(line) <= PAGE_COLUMNS) {
             text_printf(text, "%s\n", line);
             continue;
         }
-        text_add_bytes(&begin, line, column_of(line));
-        text_add(text, head);
-        struct paragraph paragraph = {text, canvas_width(head), false};
-        canvas_wrap(line + begin.used, PAGE_CELLS - paragraph.cells, line_add, &paragraph);
+        text_add_bytes(&prefix_text, line, last_column_offset(line));
+        text_add(text, prefix);
+        struct paragraph paragraph = {text, canvas_width(prefix), false};
+        canvas_wrap(line + prefix_text.used, PAGE_COLUMNS - paragraph.indent, append_wrapped_line,
+                    &paragraph);
     }
 }
 
-static void option_add(struct text *text, const struct manual_row *row, enum language language)
+static void append_option(struct text *text, const struct manual_row *row, enum language language)
 {
-    char head[80];
-    struct text words = TEXT(head);
-    text_printf(&words, "  --%s", row->name);
+    char prefix[80];
+    struct text label = TEXT(prefix);
+    text_printf(&label, "  --%s", row->name);
     if (row->argument)
-        text_printf(&words, " %s", row->argument);
-    entry_add(text, head, words_of(row, language), OPTION_CELLS);
+        text_printf(&label, " %s", row->argument);
+    append_entry(text, prefix, description_of(row, language), OPTION_CELLS);
 }
 
-const char *manual_no_serve(enum language language)
+const char *manual_no_serve_message(enum language language)
 {
     return tr(language, "`serve` opens ports for your app and is available only on Linux.",
               "`serve`는 앱이 접속할 포트를 열어야 하므로 Linux에서만 사용할 수 있습니다.");
@@ -200,27 +202,27 @@ const char *manual_no_serve(enum language language)
 void manual_page(struct text *text, const struct manual_row *command, enum language language)
 {
     if (!manual_offers(command)) {
-        entry_add(text, "", manual_no_serve(language), 2);
+        append_entry(text, "", manual_no_serve_message(language), 2);
         return;
     }
     text_printf(text, "outage %s%s%s [OPTION]...\n", command->name, command->argument[0] ? " " : "",
                 command->argument);
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_NOTE)
-            entry_add(text, "", words_of(row, language), 2);
+            append_entry(text, "", description_of(row, language), 2);
     text_add_char(text, '\n');
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_EXAMPLE)
-            entry_add(text, "", row->name, 4);
+            append_entry(text, "", row->name, 4);
     text_add_char(text, '\n');
     for (const struct manual_row *row = command; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
-            option_add(text, row, language);
+            append_option(text, row, language);
     for (const struct manual_row *row = global_options; row->type != MANUAL_END; row++)
-        option_add(text, row, language);
+        append_option(text, row, language);
 }
 
-static const struct manual_row *command_from(const struct manual_row *row)
+static const struct manual_row *next_command(const struct manual_row *row)
 {
     while ((row->type != MANUAL_COMMAND || !manual_offers(row)) && row->type != MANUAL_END)
         row++;
@@ -231,53 +233,54 @@ static const struct manual_row *command_from(const struct manual_row *row)
 static void commands_add(struct text *text, enum language language)
 {
     int column = 0;
-    for (const struct manual_row *row = command_from(manual); row; row = command_from(row + 1)) {
-        const char *words = words_of(row, language);
+    for (const struct manual_row *row = next_command(manual); row; row = next_command(row + 1)) {
+        const char *description = description_of(row, language);
         column = !column;
         text_printf(text, "  %-*s", NAME_CELLS - 2, row->name);
-        if (column && command_from(row + 1))
-            text_printf(text, "%-*s", COLUMN_CELLS - NAME_CELLS, words);
+        if (column && next_command(row + 1))
+            text_printf(text, "%-*s", COMMAND_COLUMNS - NAME_CELLS, description);
         else
-            text_printf(text, "%s\n", words);
+            text_printf(text, "%s\n", description);
     }
 }
 
-void manual_front(struct text *text, enum language language)
+void manual_append_overview(struct text *text, enum language language)
 {
-    char head[120];
-    text_printf(text, "outage: %s\n", words_of(manual, language));
+    char prefix[120];
+    text_printf(text, "outage: %s\n", description_of(manual, language));
     for (const struct manual_row *row = manual; row; row = manual_next(row)) {
-        text_printf(&TEXT(head), "  %s", row->name);
+        text_printf(&TEXT(prefix), "  %s", row->name);
         if (row->type == MANUAL_EXAMPLE && manual_offers(row))
-            entry_add(text, head, words_of(row, language), EXAMPLE_CELLS);
+            append_entry(text, prefix, description_of(row, language), EXAMPLE_COLUMNS);
     }
     text_add_char(text, '\n');
     commands_add(text, language);
     for (const struct manual_row *row = manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
-            option_add(text, row, language);
-    option_add(text, global_options, language);
+            append_option(text, row, language);
+    append_option(text, global_options, language);
     text_add(text, tr(language, "More: outage run --help, outage help power-cut\n",
                       "더 보기: outage run --help, outage help power-cut\n"));
 }
 
 /* --- Machine-readable lists ------------------------------------------------------------------- */
 
-static void columns_add(struct text *text, const char *dashes, const struct manual_row *row,
-                        enum language language)
+static void append_list_row(struct text *text, const char *dashes, const struct manual_row *row,
+                            enum language language)
 {
     text_printf(text, "%s%s\t%s\t%s\n", dashes, row->name, row->argument ? row->argument : "",
-                words_of(row, language));
+                description_of(row, language));
 }
 
-void manual_list(struct text *text, const struct manual_row *command, enum language language)
+void manual_append_list(struct text *text, const struct manual_row *command, enum language language)
 {
     for (const struct manual_row *row = manual; !command && row->type != MANUAL_END; row++)
-        if ((row->type == MANUAL_COMMAND || row->type == MANUAL_PART) && manual_offers(row))
-            columns_add(text, "", row, language);
+        if ((row->type == MANUAL_COMMAND || row->type == MANUAL_NESTED_COMMAND) &&
+            manual_offers(row))
+            append_list_row(text, "", row, language);
     for (const struct manual_row *row = command ? command : manual; row; row = manual_next(row))
         if (row->type == MANUAL_OPTION)
-            columns_add(text, "--", row, language);
+            append_list_row(text, "--", row, language);
     for (const struct manual_row *row = global_options; row->type != MANUAL_END; row++)
-        columns_add(text, "--", row, language);
+        append_list_row(text, "--", row, language);
 }

@@ -31,20 +31,22 @@ static void build_getopt_list(const struct manual_row *command, struct option *l
 
 /* Reports the option that getopt rejected. A long option is a whole argv element, but in `-xy`
  * only one letter is wrong. */
-static int report_bad_option(int what, char **argv, const char *command, enum language language)
+static int report_bad_option(int getopt_result, char **argv, const char *command,
+                             enum language language)
 {
     const char *word = argv[optind - 1];
-    const char one[] = {'-', (char)optopt, '\0'};
-    if (what == ':')
+    const char short_option[] = {'-', (char)optopt, '\0'};
+    if (getopt_result == ':')
         batch_misuse(ERROR_OPTION_VALUE, word, NULL, command, language);
     else
-        batch_usage(optopt && optopt < FIRST_OPTION_VALUE ? one : word, command, language);
+        batch_usage(optopt && optopt < FIRST_OPTION_VALUE ? short_option : word, command, language);
     return 0;
 }
 
 /* Checks the number of positional arguments against the syntax. "FILE [TO]" allows one or two,
  * and "[FILE]..." allows any number. */
-static bool argument_count_fits(const char *arguments, char **words, int count, const char **wrong)
+static bool argument_count_fits(const char *arguments, char **positional, int count,
+                                const char **extra_argument)
 {
     int min_count = 0, max_count = 0;
     while (*arguments) {
@@ -53,30 +55,30 @@ static bool argument_count_fits(const char *arguments, char **words, int count, 
         max_count = arguments[bytes - 1] == '.' ? INT_MAX : max_count + 1;
         arguments += bytes + strspn(arguments + bytes, " ");
     }
-    *wrong = count > max_count ? words[max_count] : "";
+    *extra_argument = count > max_count ? positional[max_count] : "";
     return count >= min_count && count <= max_count;
 }
 
-int batch_options(const char *command, int argc, char **argv, const struct option_taker *taker)
+int batch_options(const char *command, int argc, char **argv, const struct option_taker *handler)
 {
     struct option list[MAX_OPTIONS + 1];
     const struct manual_row *row = manual_find(command);
-    const char *wrong;
+    const char *extra_argument;
     int number;
     build_getopt_list(row, list);
     opterr = optind = 0;
     while ((number = getopt_long(argc, argv, ":", list, NULL)) != -1) {
         if (number < FIRST_OPTION_VALUE)
-            return report_bad_option(number, argv, command, taker->language);
-        if (!taker->take(taker->user, row + number - FIRST_OPTION_VALUE, optarg))
+            return report_bad_option(number, argv, command, handler->language);
+        if (!handler->handle(handler->user, row + number - FIRST_OPTION_VALUE, optarg))
             return 0;
     }
     int first = optind;
-    if (!argument_count_fits(row->argument, argv + first, argc - first, &wrong)) {
-        batch_usage(wrong, command, taker->language);
+    if (!argument_count_fits(row->argument, argv + first, argc - first, &extra_argument)) {
+        batch_usage(extra_argument, command, handler->language);
         return 0;
     }
     if (word_listed(command, "run spof limit"))
-        earlier_world_substitute(argc, argv, first, list, taker->language);
+        earlier_world_substitute(argc, argv, first, list, handler->language);
     return first;
 }

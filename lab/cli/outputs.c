@@ -6,7 +6,7 @@
 #include "lab/base/files/output_file.h"
 
 /* Commits the file, or discards it if the run did not complete. */
-static bool file_end(struct output_file *file, bool completed, struct error *error)
+static bool finish_file(struct output_file *file, bool completed, struct error *error)
 {
     if (completed)
         return output_file_commit(file, error);
@@ -52,7 +52,7 @@ static bool svg_end(struct outputs *outputs, struct session *session, bool compl
         run_chart_write(outputs->chart, session, file->stream);
     run_chart_close(outputs->chart);
     outputs->chart = NULL;
-    return file_end(file, completed, error);
+    return finish_file(file, completed, error);
 }
 
 static void openmetrics_begin(struct outputs *outputs)
@@ -69,7 +69,7 @@ static bool openmetrics_end(struct outputs *outputs, struct session *session, bo
         openmetrics_write(outputs->metrics, file->stream);
     openmetrics_close(outputs->metrics);
     outputs->metrics = NULL;
-    return file_end(file, completed, error);
+    return finish_file(file, completed, error);
 }
 
 static void share_begin(struct outputs *outputs)
@@ -113,10 +113,10 @@ bool outputs_begin(struct outputs *outputs, struct error *error)
 {
     for (unsigned i = 0; i < OUTPUTS; i++) {
         const char *path = outputs->paths[i];
-        bool folder = i == OUTPUT_files;
-        if (path && !folder)
+        bool is_folder = i == OUTPUT_files;
+        if (path && !is_folder)
             outputs->files[i] = output_file_open(path, outputs->input, error);
-        if (path && !(folder ? folder_can_export(path, error) : outputs->files[i] != NULL)) {
+        if (path && !(is_folder ? folder_can_export(path, error) : outputs->files[i] != NULL)) {
             outputs_discard(outputs);
             return false;
         }
@@ -151,9 +151,9 @@ void outputs_rewound(struct outputs *outputs, int variant, const struct world *w
     if (outputs->pcap.output)
         pcap_file_rewound(&outputs->pcap, variant, world);
     if (outputs->chart)
-        run_chart_rewound(outputs->chart, variant, world);
+        run_chart_on_rewind(outputs->chart, variant, world);
     if (outputs->metrics)
-        openmetrics_rewound(outputs->metrics, world->now_ns);
+        openmetrics_rewind(outputs->metrics, world->now_ns);
 }
 
 void outputs_closed(struct outputs *outputs, int variant)
@@ -163,13 +163,13 @@ void outputs_closed(struct outputs *outputs, int variant)
     if (outputs->pcap.output)
         pcap_file_closed(&outputs->pcap, variant);
     if (outputs->chart)
-        run_chart_closed(outputs->chart, variant);
+        run_chart_on_variant_closed(outputs->chart, variant);
 }
 
 void outputs_acted(struct outputs *outputs, uint64_t time_ns, const struct command *command)
 {
     if (outputs->chart)
-        run_chart_acted(outputs->chart, time_ns, command);
+        run_chart_on_command(outputs->chart, time_ns, command);
 }
 
 void outputs_sample(struct outputs *outputs, struct session *session)
@@ -198,15 +198,15 @@ const char *outputs_failed_path(const struct outputs *outputs)
 bool outputs_end(struct outputs *outputs, struct session *session, bool completed,
                  struct error *error)
 {
-    struct error later;
-    bool good = true;
+    struct error later_error;
+    bool ok = true;
     for (unsigned i = 0; i < OUTPUTS; i++) {
         bool requested = outputs->files[i] || (i == OUTPUT_files && outputs->paths[i]);
-        if (requested && !rows[i].end(outputs, session, completed, good ? error : &later))
-            good = false;
+        if (requested && !rows[i].end(outputs, session, completed, ok ? error : &later_error))
+            ok = false;
         outputs->files[i] = NULL;
     }
-    return good;
+    return ok;
 }
 
 void outputs_discard(struct outputs *outputs)

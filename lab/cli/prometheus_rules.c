@@ -14,43 +14,43 @@ struct unknown {
     struct text text;
 };
 
-static const char *name_write(void *user, struct text *text, const struct kind *kind,
-                              unsigned metric)
+static const char *write_metric_name(void *user, struct text *text, const struct kind *kind,
+                                     unsigned metric)
 {
     struct unknown *unknown = user;
-    size_t before = text->used;
+    size_t name_start = text->used;
     bool known;
-    const char *labels = exporter_name_add(text, kind, metric, &known);
-    const char *name = text->at + before;
+    const char *labels = exporter_name_append(text, kind, metric, &known);
+    const char *name = text->at + name_start;
     if (!known && !strstr(unknown->names, name))
         text_printf(&unknown->text, "%s%s", unknown->names[0] ? ", " : "", name);
     return labels;
 }
 
-static uint64_t word_value(void *user, const struct kind *kind, unsigned metric, uint64_t place)
+static uint64_t choice_value(void *user, const struct kind *kind, unsigned metric, uint64_t index)
 {
     (void)user;
-    return exporter_word(kind, metric, place);
+    return exporter_choice_value(kind, metric, index);
 }
 
 /* A duration of 0 is omitted, because it is the Prometheus default. */
-static void duration_print(const struct world *world, uint32_t id, const char *parameter)
+static void print_duration(const struct world *world, uint32_t id, const char *parameter)
 {
-    int row = parameter_find(component_kind(world, id), parameter);
-    uint64_t ns = parameter_get(world, id, (unsigned)row);
-    char words[32];
-    promql_duration_add(&TEXT(words), ns);
+    int index = parameter_find(component_kind(world, id), parameter);
+    uint64_t ns = parameter_get(world, id, (unsigned)index);
+    char duration[32];
+    promql_append_duration(&TEXT(duration), ns);
     if (ns > 0)
-        printf("        %s: %s\n", parameter, words);
+        printf("        %s: %s\n", parameter, duration);
 }
 
-static bool alert_print(struct world *world, uint32_t id, enum language language)
+static bool print_alert(struct world *world, uint32_t id, enum language language)
 {
-    char words[4 * PROMQL_BYTES];
-    struct text text = TEXT(words);
+    char expression[4 * PROMQL_BYTES];
+    struct text text = TEXT(expression);
     struct unknown unknown = {.names = ""};
     unknown.text = TEXT(unknown.names);
-    const struct promql_names names = {&unknown, name_write, word_value};
+    const struct promql_names names = {&unknown, write_metric_name, choice_value};
     const struct kind *kind = component_kind(world, id);
     int severity = parameter_find(kind, "severity");
     char level[32];
@@ -62,14 +62,14 @@ static bool alert_print(struct world *world, uint32_t id, enum language language
                unknown.names);
     value_add_exact(&TEXT(level), parameter_get(world, id, (unsigned)severity), UNIT_CHOICE,
                     kind->parameters[severity].named);
-    printf("      - alert: %s\n        expr: '%s'\n", component_at(world, id)->name, words);
-    duration_print(world, id, "for");
-    duration_print(world, id, "keep_firing_for");
+    printf("      - alert: %s\n        expr: '%s'\n", component_at(world, id)->name, expression);
+    print_duration(world, id, "for");
+    print_duration(world, id, "keep_firing_for");
     printf("        labels:\n          severity: %s\n", level);
     return true;
 }
 
-static int rules_print(struct world *world, const char *file, enum language language)
+static int print_rules(struct world *world, const char *file, enum language language)
 {
     uint32_t id = component_next(world, 0, KIND_ALERT);
     if (!id) {
@@ -86,7 +86,7 @@ static int rules_print(struct world *world, const char *file, enum language lang
             "name 레이블이 필요합니다\n# (static_configs의 labels 또는 relabel_configs로 지정)."));
     puts("groups:\n  - name: outage\n    rules:");
     for (; id; id = component_next(world, id, KIND_ALERT))
-        if (!alert_print(world, id, language))
+        if (!print_alert(world, id, language))
             return STATUS_DEFECT;
     return STATUS_HELD;
 }
@@ -109,7 +109,7 @@ int batch_rules(int argc, char **argv, enum language language)
     else if (session_build(session) == SESSION_FAILED)
         batch_error(argv[1], session_failed_command(session), session_error(session), language);
     else
-        status = rules_print(session_variant(session, 0)->world, argv[1], language);
+        status = print_rules(session_variant(session, 0)->world, argv[1], language);
     session_close(session);
     free(script);
     return batch_flush(status, language);

@@ -54,12 +54,12 @@ void batch_warn(const char *file, const char *script, const char *const *sets,
  * uses standard error, which keeps the output document intact. */
 void batch_say_skipped(const char *file, const struct session *session, enum language language)
 {
-    uint32_t left = session_expects_left(session);
-    if (left)
+    uint32_t skipped = session_expects_left(session);
+    if (skipped)
         fprintf(stderr,
                 tr(language, "%s: expect lines skipped because they come after --until: %u\n",
                    "%s: --until 이후에 있어 검사하지 않은 expect: %u개\n"),
-                PRINTABLE(file), left);
+                PRINTABLE(file), skipped);
 }
 
 /* Warns about an expect line that passed before the first run, because such a check proves

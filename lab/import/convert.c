@@ -16,22 +16,22 @@ static const struct import_kind kinds[] = {
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
 
 /* `format` is the value of --as, or NULL to detect it. Returns NULL if no format has that name. */
-static const struct import_kind *import_kind_of(const struct import *import, const char *as)
+static const struct import_kind *import_kind_of(const struct import *import, const char *format)
 {
     for (size_t i = 0; i < KINDS; i++)
-        if (as ? strcmp(kinds[i].name, as) == 0 : kinds[i].is(import))
+        if (format ? strcmp(kinds[i].name, format) == 0 : kinds[i].detect(import))
             return &kinds[i];
     return NULL;
 }
 
-static void import_kinds_add(struct text *text)
+static void append_format_names(struct text *text)
 {
     for (size_t i = 0; kinds[i].name[0]; i++)
         text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
 }
 
 /* Sets Linux's receive window on each host, because the lab's default is larger. */
-static void windows_write(const char *world, FILE *to)
+static void write_receive_windows(const char *world, FILE *to)
 {
     bool first = true;
     for (const char *line = world; line; line = strchr(line, '\n')) {
@@ -44,7 +44,7 @@ static void windows_write(const char *world, FILE *to)
     }
 }
 
-static void remarks_write(const struct import *import, enum remark_type type, FILE *to)
+static void write_remarks(const struct import *import, enum remark_type type, FILE *to)
 {
     const struct remarks *remarks = &import->facts.remarks[type];
     if (remarks->count > 0)
@@ -60,7 +60,7 @@ static void remarks_write(const struct import *import, enum remark_type type, FI
     }
 }
 
-static char *world_compose(struct import *import, const char *world)
+static char *compose_world(struct import *import, const char *world)
 {
     enum language language = import->language;
     char *script, file[256];
@@ -72,7 +72,7 @@ static char *world_compose(struct import *import, const char *world)
                "# %s 파일에서 가져옴 (outage import)\n"),
             make_printable(file));
     fputs(world, to);
-    windows_write(world, to);
+    write_receive_windows(world, to);
     if (strstr(world, "add server ")) {
         import_assume_setting(
             import, "service", "%s",
@@ -89,33 +89,33 @@ static char *world_compose(struct import *import, const char *world)
     for (uint32_t i = 0; i < import->facts.notes.count; i++)
         fprintf(to, tr(language, "# Not read: %s\n", "# 읽지 않음: %s\n"),
                 import->facts.notes.rows[i].name);
-    remarks_write(import, REMARK_CHANGED, to);
-    remarks_write(import, REMARK_LEFT_OUT, to);
+    write_remarks(import, REMARK_CHANGED, to);
+    write_remarks(import, REMARK_OMITTED, to);
     if (fclose(to) != 0)
         abort();
     return script;
 }
 
-char *import_text_to_world(struct import *import, const char *as)
+char *import_text_to_world(struct import *import, const char *format)
 {
     char names[200], *world = NULL;
     size_t bytes;
-    const struct import_kind *kind = import_kind_of(import, as);
-    import_kinds_add(&TEXT_CLEARED(names));
+    const struct import_kind *kind = import_kind_of(import, format);
+    append_format_names(&TEXT_CLEARED(names));
     if (!kind ||
         (import->more_files.count > 0 && !import_has_word(kind->name, "compose|kubernetes"))) {
         if (kind)
             batch_usage(import->more_files.rows[0].name, "import", import->language);
         else
-            batch_misuse(ERROR_NOT_A_CHOICE, as, names, "import", import->language);
+            batch_misuse(ERROR_NOT_A_CHOICE, format, names, "import", import->language);
         return NULL;
     }
     FILE *stream = or_abort(open_memstream(&world, &bytes));
     import->world = stream;
     import->world_text = &world;
     import->facts.main_file = make_printable(xstrdup(import->file));
-    if (import->text[strspn(import->text, " \t\r\n")] == 0 && !(import->project && as))
-        import_refuse(import, 1, ERROR_IMPORT_NO_TEXT, NULL);
+    if (import->text[strspn(import->text, " \t\r\n")] == 0 && !(import->project && format))
+        import_reject(import, 1, ERROR_IMPORT_NO_TEXT, NULL);
     else
         kind->import(import);
     if (fclose(stream) != 0)
@@ -124,9 +124,9 @@ char *import_text_to_world(struct import *import, const char *as)
     import->world_text = NULL;
     /* Print the notes, because they may explain the errors and there is no world to include them
      * in. */
-    for (uint32_t i = 0; import->wrong > 0 && i < import->facts.notes.count; i++)
+    for (uint32_t i = 0; import->error_count > 0 && i < import->facts.notes.count; i++)
         fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
-    char *script = import->wrong == 0 ? world_compose(import, world) : NULL;
+    char *script = import->error_count == 0 ? compose_world(import, world) : NULL;
     free(world);
     return script;
 }

@@ -7,6 +7,6 @@
 /* Returns the world's text, which the caller frees, or NULL after printing the errors. The
  * caller sets the text and the options of `import`, uses it only once, and frees its facts.
  * `format` names the format, or is NULL to detect it. */
-char *import_text_to_world(struct import *import, const char *as);
+char *import_text_to_world(struct import *import, const char *format);
 
 #endif

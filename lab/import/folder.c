@@ -14,9 +14,9 @@
 
 bool import_is_project(const char *path)
 {
-    char own[FILE_PATH_BYTES];
-    snprintf(own, sizeof own, "%s/world.lab", path);
-    return file_type_of(path) == FILE_TYPE_FOLDER && file_type_of(own) == FILE_TYPE_MISSING;
+    char world_path[FILE_PATH_BYTES];
+    snprintf(world_path, sizeof world_path, "%s/world.lab", path);
+    return file_type_of(path) == FILE_TYPE_FOLDER && file_type_of(world_path) == FILE_TYPE_MISSING;
 }
 
 static void *report_import_error(const char *file, struct error *error, uint32_t line,
@@ -52,7 +52,7 @@ static bool corrections_are_allowed(const struct import *import, const char *pat
 }
 
 /* Records the parameters that the owner sets, because they are no longer assumed. */
-static void corrections_record(struct import *import, const char *text)
+static void record_corrections(struct import *import, const char *text)
 {
     struct script_cursor cursor = {.rest = text};
     struct script_line line;
@@ -61,7 +61,7 @@ static void corrections_record(struct import *import, const char *text)
             char parameter[NAME_BYTES];
             const char *word = command_word(&line.command, i);
             text_add_bytes(&TEXT_CLEARED(parameter), word, strcspn(word, "="));
-            facts_correct(&import->facts, parameter);
+            facts_mark_corrected(&import->facts, parameter);
         }
 }
 
@@ -89,28 +89,28 @@ static bool imported_script_builds(const struct import *import, const char *scri
 }
 
 /* Takes ownership of `world`. */
-static char *corrections_append(struct import *import, char *world)
+static char *append_corrections(struct import *import, char *world)
 {
     char *path = path_join(import->project->prefix, CORRECTIONS_FILE), *text = NULL;
     struct error error;
     size_t bytes = 0, used = strlen(world);
     uint32_t lines = 0;
-    bool is_good = true;
+    bool is_valid = true;
     for (const char *at = world; (at = strchr(at, '\n')) != NULL; at++)
         lines++;
     if (import->one_host && import_is_file(import, path)) {
         text = text_file_read(path, &bytes, &error);
-        is_good = text ? corrections_are_allowed(import, path, text)
-                       : report_import_error(path, &error, 0, import->language) != NULL;
+        is_valid = text ? corrections_are_allowed(import, path, text)
+                        : report_import_error(path, &error, 0, import->language) != NULL;
         import_file_read(import, path);
     }
     world = xrealloc(world, used + bytes + 2);
     snprintf(world + used, bytes + 2, "%s%s", text ? text : "", text ? "\n" : "");
-    if (!is_good || !imported_script_builds(import, world, path, lines)) {
+    if (!is_valid || !imported_script_builds(import, world, path, lines)) {
         free(world);
         world = NULL;
     } else if (text) {
-        corrections_record(import, text);
+        record_corrections(import, text);
     }
     free(text);
     free(path);
@@ -143,13 +143,13 @@ static char *files_to_world(struct import *import, const char *folder)
     } else if (!first) {
         error_set(&error, ERROR_PROJECT_EMPTY, 0, NULL);
         report_import_error(folder, &error, 0, import->language);
-        project_ignored_note(import->project, import);
+        project_note_ignored(import->project, import);
         for (uint32_t i = 0; i < import->facts.notes.count; i++)
             fprintf(stderr, "%s\n", import->facts.notes.rows[i].name);
     }
     if (world)
-        project_ignored_note(import->project, import);
-    world = world ? corrections_append(import, world) : NULL;
+        project_note_ignored(import->project, import);
+    world = world ? append_corrections(import, world) : NULL;
     import->file = import->text = NULL;
     free(text);
     variables_free(&chosen);

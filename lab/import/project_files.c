@@ -7,7 +7,7 @@
 #include "lab/import/common/project.h"
 #include "lab/import/common/quotes.h"
 
-static const char not_production[] =
+static const char non_production_words[] =
     "test|tests|ci|e2e|example|examples|sample|samples|docs|monitor|monitoring|k6|load|perf|"
     "ngrinder|override|devcontainer|elk|cypress|playwright|loadtest|loadtests|stress|benchmark|"
     "testing|extras|contrib|addons|jenkins|sonar|sonarqube|migrate|templ|tmpl|template|apm|"
@@ -64,9 +64,9 @@ static unsigned apps_count(const char *text)
     const char *line;
     size_t bytes;
     while ((line = import_line(&text, &bytes)) != NULL) {
-        char words[256], image[256];
-        text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-        const char *key = words + strspn(words, " "), *at = strstr(key, "image:");
+        char line_text[256], image[256];
+        text_add_bytes(&TEXT_CLEARED(line_text), line, bytes);
+        const char *key = line_text + strspn(line_text, " "), *at = strstr(key, "image:");
         if (key[0] == '#')
             continue;
         builds += strstr(key, "build:") != NULL;
@@ -94,7 +94,7 @@ static bool defines_service(const char *text, const char *name, size_t inner_ind
 }
 
 /* Counts the services of the overlay that the other file defines too. */
-static unsigned shared_services(const char *overlay, const char *other)
+static unsigned shared_services_count(const char *overlay, const char *other)
 {
     enum { SERVICES_MAX = 200 };
     const char *at = strstr(overlay, "services:"), *line;
@@ -103,14 +103,15 @@ static unsigned shared_services(const char *overlay, const char *other)
     for (at = at ? at + strcspn(at, "\n") : "";
          services < SERVICES_MAX && (line = import_line(&at, &bytes)) != NULL;) {
         char name[64];
-        size_t blanks = strspn(line, " ");
-        if (blanks >= bytes || line[blanks] == '#')
+        size_t line_indent = strspn(line, " ");
+        if (line_indent >= bytes || line[line_indent] == '#')
             continue;
-        if (blanks == 0)
+        if (line_indent == 0)
             break;
-        indent = indent ? indent : blanks;
-        services += blanks == indent;
-        count += blanks == indent && sscanf(line + blanks, "%63[a-zA-Z0-9_.-]", name) == 1 &&
+        indent = indent ? indent : line_indent;
+        services += line_indent == indent;
+        count += line_indent == indent &&
+                 sscanf(line + line_indent, "%63[a-zA-Z0-9_.-]", name) == 1 &&
                  defines_service(other, name, 2 * indent);
     }
     return count;
@@ -152,11 +153,11 @@ static int compose_file_score(const struct import *import, const char *path, con
         import->profile && import->profile[0] && import_has_word(name, import->profile) ? 70 : 0;
     /* Without --profile, a file in which every service has a profile starts nothing. */
     score -= !import->profile && !strstr(text, "PROFILE:-}") &&
-                     count_occurrences(text, "profiles:") >= shared_services(text, text) &&
+                     count_occurrences(text, "profiles:") >= shared_services_count(text, text) &&
                      count_occurrences(text, "profiles:") > 0
                  ? 30
                  : 0;
-    return score - (import_has_word(name, not_production) || is_for_tests(text) ? 70 : 0);
+    return score - (import_has_word(name, non_production_words) || is_for_tests(text) ? 70 : 0);
 }
 
 /* Some projects keep each backend in a file of its own, such as docker-compose-redis.yml. */
@@ -165,7 +166,7 @@ static void backend_files_add(struct import *import, const struct variables *can
 {
     static const char *const backends[] = {"redis", "kafka", "rabbit|rabbitmq",
                                            "mysql|mariadb|postgres|db"};
-    size_t folder = (size_t)(path_base(best->name) - best->name);
+    size_t folder_bytes = (size_t)(path_base(best->name) - best->name);
     if (import_has_word(path_base(best->name), "prod|production|prd"))
         return;
     for (size_t kind = 0; kind < sizeof backends / sizeof *backends; kind++) {
@@ -173,9 +174,10 @@ static void backend_files_add(struct import *import, const struct variables *can
             continue;
         for (uint32_t i = 0; i < candidates->count; i++) {
             const char *path = candidates->rows[i].name, *name = path_base(path);
-            if (name != path + folder || strncmp(path, best->name, folder) != 0 ||
-                !import_has_word(name, backends[kind]) || import_has_word(name, not_production) ||
-                variables_find(files, path) || apps_count(candidates->rows[i].value) > 0)
+            if (name != path + folder_bytes || strncmp(path, best->name, folder_bytes) != 0 ||
+                !import_has_word(name, backends[kind]) ||
+                import_has_word(name, non_production_words) || variables_find(files, path) ||
+                apps_count(candidates->rows[i].value) > 0)
                 continue;
             variables_add(files, path, "");
             import_assume(import,
@@ -196,9 +198,10 @@ static void manifests_add(const struct import *import, const struct variables *m
     for (unsigned rank = 0; rank <= RANK_MAX; rank++)
         for (uint32_t i = 0; i < manifests->count; i++) {
             const char *name = import_short_path(import, manifests->rows[i].name);
-            unsigned own = count_occurrences(name, "/") +
-                           (import_has_word(name, "dev|development|local|staging|stage") ? 2 : 0);
-            if (rank == (own < RANK_MAX ? own : RANK_MAX))
+            unsigned manifest_rank =
+                count_occurrences(name, "/") +
+                (import_has_word(name, "dev|development|local|staging|stage") ? 2 : 0);
+            if (rank == (manifest_rank < RANK_MAX ? manifest_rank : RANK_MAX))
                 variables_add(files, manifests->rows[i].name, "");
         }
 }
@@ -224,10 +227,10 @@ static bool depends_on_undefined(const char *text, char name[64])
     size_t bytes, list_indent = 0, item_indent = 0;
     for (unsigned count = 0; count < LINES_MAX && (line = import_line(&rest, &bytes)) != NULL;
          count++) {
-        char words[256];
-        text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-        size_t indent = strspn(words, " ");
-        const char *items = words + indent;
+        char line_text[256];
+        text_add_bytes(&TEXT_CLEARED(line_text), line, bytes);
+        size_t indent = strspn(line_text, " ");
+        const char *items = line_text + indent;
         if (strncmp(items, "depends_on:", 11) == 0) {
             list_indent = indent;
             item_indent = 0;
@@ -258,22 +261,24 @@ static const char *base_find(const struct variables *candidates, const struct va
         !strstr(overlay->value, "include:") && depends_on_undefined(overlay->value, missing);
     if (!is_incomplete && !compose_is_overlay(overlay->value))
         return NULL;
-    const size_t folder = (size_t)(path_base(overlay->name) - overlay->name);
+    const size_t folder_bytes = (size_t)(path_base(overlay->name) - overlay->name);
     const char *base = NULL;
     unsigned best_score = 0;
-    for (const struct variable *row = candidates->rows; row < candidates->rows + candidates->count;
-         row++) {
-        if (row == overlay || path_base(row->name) != row->name + folder ||
-            strncmp(row->name, overlay->name, folder) != 0 || compose_is_overlay(row->value) ||
-            (!is_default_name(row->name) && import_has_word(path_base(row->name), not_production)))
+    for (const struct variable *candidate = candidates->rows;
+         candidate < candidates->rows + candidates->count; candidate++) {
+        if (candidate == overlay || path_base(candidate->name) != candidate->name + folder_bytes ||
+            strncmp(candidate->name, overlay->name, folder_bytes) != 0 ||
+            compose_is_overlay(candidate->value) ||
+            (!is_default_name(candidate->name) &&
+             import_has_word(path_base(candidate->name), non_production_words)))
             continue;
-        unsigned score = 2 * shared_services(overlay->value, row->value) +
-                         is_default_name(row->name) +
-                         (is_incomplete && defines_service(row->value, missing, 5) ? 2 : 0);
+        unsigned score = 2 * shared_services_count(overlay->value, candidate->value) +
+                         is_default_name(candidate->name) +
+                         (is_incomplete && defines_service(candidate->value, missing, 5) ? 2 : 0);
         /* Development and staging files have the same services, but they are alternatives. */
         if (score > best_score &&
-            !import_has_word(path_base(row->name), "dev|development|local|staging|stage")) {
-            base = row->name;
+            !import_has_word(path_base(candidate->name), "dev|development|local|staging|stage")) {
+            base = candidate->name;
             best_score = score;
         }
     }
@@ -287,14 +292,14 @@ static bool looks_like_development(const struct import *import, const struct var
                                 "- .:/|- '.:/|:dev\n|:develop\n";
     const char *name = import_short_path(import, file->name);
     return import_has_word(name, "local|dev|develop|development|debug") ||
-           import_has_word(name, not_production) || is_for_tests(file->value) ||
+           import_has_word(name, non_production_words) || is_for_tests(file->value) ||
            import_has(file->value, signs) ||
            (apps_count(file->value) + includes_count(file->value) == 0 && !has_base &&
             !import_has_word(name, "prod|production|prd"));
 }
 
-static void compose_choose(struct import *import, const struct variables *candidates,
-                           struct variables *files)
+static void compose_file_choose(struct import *import, const struct variables *candidates,
+                                struct variables *files)
 {
     enum { MIN_SCORE = -20 };
     const struct variable *best = NULL;
@@ -324,17 +329,17 @@ static void compose_choose(struct import *import, const struct variables *candid
     /* `docker compose up` adds the override file automatically. */
     for (uint32_t i = 0; i < candidates->count && is_default_name(best->name); i++) {
         const char *other = candidates->rows[i].name;
-        size_t stem = (size_t)(strrchr(best->name, '.') - best->name);
-        if (strncmp(other, best->name, stem) == 0 &&
-            fnmatch(".override.y*ml", other + stem, 0) == 0)
+        size_t stem_bytes = (size_t)(strrchr(best->name, '.') - best->name);
+        if (strncmp(other, best->name, stem_bytes) == 0 &&
+            fnmatch(".override.y*ml", other + stem_bytes, 0) == 0)
             variables_add(files, other, "");
     }
     if (files->count == 1)
         backend_files_add(import, candidates, best, files);
 }
 
-static void others_note(struct import *import, const struct variables *others,
-                        const struct variables *chosen, const char *format)
+static void unchosen_files_note(struct import *import, const struct variables *others,
+                                const struct variables *chosen, const char *format)
 {
     enum { NAMED_MAX = 4 };
     char names[400];
@@ -351,28 +356,28 @@ static void others_note(struct import *import, const struct variables *others,
         import_note(import, format, names);
 }
 
-static void others_record(struct import *import, const struct variables *candidates)
+static void unchosen_files_record(struct import *import, const struct variables *candidates)
 {
     for (uint32_t i = 0; i < candidates->count; i++) {
         const char *name = import_short_path(import, candidates->rows[i].name);
         bool is_chosen = strstr(name, ".override.") != NULL;
-        char *real = realpath(candidates->rows[i].name, NULL);
-        for (uint32_t j = 0; real && j < import->facts.deployment.count; j++)
-            is_chosen = is_chosen || strcmp(import->facts.deployment.rows[j].value, real) == 0;
+        char *real_path = realpath(candidates->rows[i].name, NULL);
+        for (uint32_t j = 0; real_path && j < import->facts.deployment.count; j++)
+            is_chosen = is_chosen || strcmp(import->facts.deployment.rows[j].value, real_path) == 0;
         if (!is_chosen)
             variables_add(&import->facts.other_deployments, name, "");
-        free(real);
+        free(real_path);
     }
 }
 
 /* The value of each chosen file is its real path, because --file can spell a path in many ways. */
-static void chosen_record(struct import *import, const struct variables *files)
+static void chosen_files_record(struct import *import, const struct variables *files)
 {
     for (uint32_t i = 0; i < files->count; i++) {
-        char *real = realpath(files->rows[i].name, NULL);
+        char *real_path = realpath(files->rows[i].name, NULL);
         variables_add(&import->facts.deployment, import_short_path(import, files->rows[i].name),
-                      real ? real : "");
-        free(real);
+                      real_path ? real_path : "");
+        free(real_path);
     }
 }
 
@@ -381,7 +386,7 @@ void project_choose_files(struct import *import, struct variables *files)
     const struct project *project = import->project;
     struct variables compose = {0}, manifests = {0}, proxies = {0}, workloads = {0};
     unsigned deployments = 0, compose_apps = 0;
-    bool is_given = files->count > 0;
+    bool has_explicit_files = files->count > 0;
     for (uint32_t i = 0; i < project->count; i++) {
         const char *path = project->paths[i], *name = import_short_path(import, path);
         char *text = is_yaml(path) || fnmatch("*.conf", path, 0) == 0 ? project_read(path) : NULL;
@@ -390,7 +395,7 @@ void project_choose_files(struct import *import, struct variables *files)
         if (!is_yaml(path)) {
             if (strstr(text, "proxy_pass "))
                 variables_add(&proxies, path, "");
-        } else if (strcmp(path_base(path), "Chart.yaml") == 0 && !is_given) {
+        } else if (strcmp(path_base(path), "Chart.yaml") == 0 && !has_explicit_files) {
             import_note(import,
                         tr(import->language,
                            "The Helm chart has to be rendered first: helm template ./%.*s | outage "
@@ -403,7 +408,7 @@ void project_choose_files(struct import *import, struct variables *files)
             const unsigned apps = apps_count(text);
             compose_apps = apps > compose_apps ? apps : compose_apps;
         } else if (kubernetes_has_objects(text) && !strstr(text, "{{ ") && !strstr(text, "{{- ") &&
-                   !import_has_word(name, not_production)) {
+                   !import_has_word(name, non_production_words)) {
             variables_add(&manifests, path, "");
             deployments += count_occurrences(text, "kind: Deployment");
             if (strstr(text, "kind: Deployment"))
@@ -413,22 +418,22 @@ void project_choose_files(struct import *import, struct variables *files)
     }
     /* A few manifests beside a much larger Compose file are probably experimental or out of
      * date. */
-    if (!is_given && deployments > 0 && compose_apps <= 2 * deployments)
+    if (!has_explicit_files && deployments > 0 && compose_apps <= 2 * deployments)
         manifests_add(import, &manifests, files);
-    else if (!is_given)
-        compose_choose(import, &compose, files);
-    chosen_record(import, files);
-    others_record(import, &compose);
-    others_record(import, &workloads);
-    if (!is_given && !import->one_host) /* A review lists them in its model. */
-        others_note(import, &compose, files,
-                    tr(import->language, "Other Compose files, which --file selects: %s",
-                       "다른 Compose 파일(--file로 선택할 수 있습니다): %s"));
+    else if (!has_explicit_files)
+        compose_file_choose(import, &compose, files);
+    chosen_files_record(import, files);
+    unchosen_files_record(import, &compose);
+    unchosen_files_record(import, &workloads);
+    if (!has_explicit_files && !import->one_host) /* A review lists them in its model. */
+        unchosen_files_note(import, &compose, files,
+                            tr(import->language, "Other Compose files, which --file selects: %s",
+                               "다른 Compose 파일(--file로 선택할 수 있습니다): %s"));
     if (files->count == 0)
-        others_note(import, &proxies, files,
-                    tr(import->language,
-                       "nginx configuration that no deployment file refers to: %s",
-                       "배포 파일에서 참조하지 않는 nginx 설정: %s"));
+        unchosen_files_note(import, &proxies, files,
+                            tr(import->language,
+                               "nginx configuration that no deployment file refers to: %s",
+                               "배포 파일에서 참조하지 않는 nginx 설정: %s"));
     variables_free(&workloads);
     variables_free(&proxies);
     variables_free(&compose);

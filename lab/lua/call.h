@@ -11,8 +11,8 @@ struct script_call {
     /* The RESP version of the commands that the script calls, set by redis.setresp. */
     int protocol;
     /* The reply so far. It is allocated in the Lua heap and passed to the host once complete. */
-    char *answer;
-    size_t length, room;
+    char *reply;
+    size_t reply_length, capacity;
 };
 
 struct script_call *script_call(void);

@@ -28,26 +28,26 @@ static pthread_mutex_t script_engine_mutex = PTHREAD_MUTEX_INITIALIZER;
 #define TEXT(number)    TEXT_OF(number)
 
 enum {
-    HOOK_STEP = 100,
+    HOOK_INTERVAL = 100,
     STEPS_PER_REPLY_APPEND = 10,
     ALLOCATED_BYTES_PER_STEP = 64,
-    IMAGES = 128,
-    MAX_IMAGE_BYTES = 512 << 10,
+    SNAPSHOT_COUNT = 128,
+    MAX_SNAPSHOT_BYTES = 512 << 10,
     MAX_SCRIPT_CPU_SECONDS = 10
 };
-enum escape { AT_LIMIT = 1, OUT_OF_MEMORY };
+enum escape { LIMIT_EXCEEDED = 1, OUT_OF_MEMORY };
 
 /* A copy of the block taken after compiling a script, followed by the script's text. */
 struct image {
     char *bytes;
     size_t used, text_bytes;
     lua_State *lua;
-    uint64_t last_call;
+    uint64_t last_used;
 };
 
 static struct {
     struct lua_block *block;
-    struct image images[IMAGES];
+    struct image snapshots[SNAPSHOT_COUNT];
     uint64_t calls;
     struct script_call call;
     jmp_buf escape;
@@ -63,16 +63,16 @@ struct script_call *script_call(void)
     return &machine.call;
 }
 
-void script_spend(uint64_t steps)
+void script_charge_steps(uint64_t steps)
 {
     machine.steps += steps;
     if (machine.steps + machine.memory_steps > machine.limit)
-        longjmp(machine.escape, AT_LIMIT);
+        longjmp(machine.escape, LIMIT_EXCEEDED);
 }
 
-void script_need_room(uint64_t bytes)
+void script_require_memory(uint64_t bytes)
 {
-    if (bytes > lua_block_room(machine.block))
+    if (bytes > lua_block_max_alloc(machine.block))
         longjmp(machine.escape, OUT_OF_MEMORY);
 }
 
@@ -80,38 +80,39 @@ void script_need_room(uint64_t bytes)
  * cjson would leak its buffers. */
 static void *reallocate_script_memory(void *user, void *old, size_t old_size, size_t size)
 {
-    void *piece = lua_block_resize(user, old, old_size, size);
-    if (size && !piece)
+    void *allocation = lua_block_resize(user, old, old_size, size);
+    if (size && !allocation)
         longjmp(machine.escape, OUT_OF_MEMORY);
     machine.memory_steps += size / ALLOCATED_BYTES_PER_STEP;
-    return piece;
+    return allocation;
 }
 
 void script_reply_append(const char *bytes, size_t length)
 {
     struct script_call *call = &machine.call;
-    script_spend(STEPS_PER_REPLY_APPEND);
-    if (length >= call->room - call->length) {
-        size_t room = call->length + call->length / 2 + length + 256;
-        call->answer = reallocate_script_memory(machine.block, call->answer, call->room, room);
-        call->room = room;
+    script_charge_steps(STEPS_PER_REPLY_APPEND);
+    if (length >= call->capacity - call->reply_length) {
+        size_t capacity = call->reply_length + call->reply_length / 2 + length + 256;
+        call->reply =
+            reallocate_script_memory(machine.block, call->reply, call->capacity, capacity);
+        call->capacity = capacity;
     }
-    memcpy(call->answer + call->length, bytes, length);
-    call->length += length;
+    memcpy(call->reply + call->reply_length, bytes, length);
+    call->reply_length += length;
 }
 
 /* A single instruction can take milliseconds, for example when it compares two huge strings. A
  * limit on CPU time stops a loop of such instructions. */
-static bool took_too_long(void)
+static bool is_cpu_time_exceeded(void)
 {
     time_t second = time(NULL);
     if (second == machine.second)
         return false;
     machine.second = second;
 #ifndef __wasm__
-    struct timespec used;
-    if (clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) == 0)
-        second = used.tv_sec;
+    struct timespec cpu_time;
+    if (clock_gettime(CLOCK_THREAD_CPUTIME_ID, &cpu_time) == 0)
+        second = cpu_time.tv_sec;
 #endif
     if (machine.first_cpu_second < 0)
         machine.first_cpu_second = second;
@@ -119,13 +120,13 @@ static bool took_too_long(void)
 }
 
 /* Coroutines inherit the hook. */
-static void count_instructions(lua_State *lua, lua_Debug *where)
+static void count_instructions(lua_State *lua, lua_Debug *frame)
 {
-    if (lua_getinfo(lua, "l", where) && where->currentline > 0)
-        machine.call.job->line = (uint32_t)where->currentline;
-    if (took_too_long())
-        longjmp(machine.escape, AT_LIMIT);
-    script_spend(HOOK_STEP);
+    if (lua_getinfo(lua, "l", frame) && frame->currentline > 0)
+        machine.call.job->line = (uint32_t)frame->currentline;
+    if (is_cpu_time_exceeded())
+        longjmp(machine.escape, LIMIT_EXCEEDED);
+    script_charge_steps(HOOK_INTERVAL);
 }
 
 /* Lua's error handler. It builds the error reply, including the line that raised the error or
@@ -142,13 +143,13 @@ static int describe_error(lua_State *lua)
         lua_call(lua, 1, 1);
         lua_pushfstring(lua, "ERR %s", lua_tostring(lua, -1));
     }
-    lua_Debug where;
-    bool found = lua_getstack(lua, 1, &where) && lua_getinfo(lua, "Sl", &where);
-    if (found && *where.what == 'C')
-        found = lua_getstack(lua, 2, &where) && lua_getinfo(lua, "Sl", &where);
+    lua_Debug frame;
+    bool found = lua_getstack(lua, 1, &frame) && lua_getinfo(lua, "Sl", &frame);
+    if (found && *frame.what == 'C')
+        found = lua_getstack(lua, 2, &frame) && lua_getinfo(lua, "Sl", &frame);
     if (found)
         lua_pushfstring(lua, "%s script: %s, on %s:%d.", lua_tostring(lua, -1),
-                        machine.call.job->sha, where.source, where.currentline);
+                        machine.call.job->sha, frame.source, frame.currentline);
     return 1;
 }
 
@@ -177,20 +178,21 @@ static lua_State *compile(struct script_bytes text)
 
 static lua_State *new_state(struct script_bytes text)
 {
-    struct image *oldest = machine.images;
-    for (struct image *image = machine.images; image < machine.images + IMAGES; image++) {
-        if (image->bytes && image->text_bytes == text.bytes &&
-            !memcmp(image->bytes + image->used, text.at, text.bytes)) {
-            memcpy(machine.block, image->bytes, image->used);
-            image->last_call = ++machine.calls;
-            return image->lua;
+    struct image *oldest = machine.snapshots;
+    for (struct image *snapshot = machine.snapshots; snapshot < machine.snapshots + SNAPSHOT_COUNT;
+         snapshot++) {
+        if (snapshot->bytes && snapshot->text_bytes == text.bytes &&
+            !memcmp(snapshot->bytes + snapshot->used, text.at, text.bytes)) {
+            memcpy(machine.block, snapshot->bytes, snapshot->used);
+            snapshot->last_used = ++machine.calls;
+            return snapshot->lua;
         }
-        if (image->last_call < oldest->last_call)
-            oldest = image;
+        if (snapshot->last_used < oldest->last_used)
+            oldest = snapshot;
     }
     lua_State *lua = compile(text);
     size_t used = lua_block_used(machine.block);
-    char *bytes = lua && used + text.bytes <= MAX_IMAGE_BYTES ? malloc(used + text.bytes) : NULL;
+    char *bytes = lua && used + text.bytes <= MAX_SNAPSHOT_BYTES ? malloc(used + text.bytes) : NULL;
     if (bytes) {
         memcpy(bytes, machine.block, used);
         memcpy(bytes + used, text.at, text.bytes);
@@ -201,53 +203,53 @@ static lua_State *new_state(struct script_bytes text)
 }
 
 static void set_string_array_global(lua_State *lua, const char *name,
-                                    const struct script_bytes *words, uint32_t first,
+                                    const struct script_bytes *arguments, uint32_t first,
                                     uint32_t count)
 {
     lua_getfield(lua, LUA_REGISTRYINDEX, SCRIPT_GLOBALS);
     lua_createtable(lua, (int)count, 0);
     for (uint32_t i = 0; i < count; i++) {
-        lua_pushlstring(lua, words[first + i].bytes ? words[first + i].at : "",
-                        words[first + i].bytes);
+        lua_pushlstring(lua, arguments[first + i].bytes ? arguments[first + i].at : "",
+                        arguments[first + i].bytes);
         lua_rawseti(lua, -2, (int)i + 1);
     }
     lua_setfield(lua, -2, name);
     lua_pop(lua, 1);
 }
 
-static enum script_end execute(lua_State *lua, const struct script_job *job)
+static enum script_outcome execute(lua_State *lua, const struct script_job *job)
 {
-    set_string_array_global(lua, "KEYS", job->words, 0, job->keys);
-    set_string_array_global(lua, "ARGV", job->words, job->keys, job->arguments);
+    set_string_array_global(lua, "KEYS", job->args, 0, job->key_count);
+    set_string_array_global(lua, "ARGV", job->args, job->key_count, job->arg_count);
     machine.steps = machine.memory_steps = 0;
     machine.limit = job->instruction_limit;
     machine.second = time(NULL);
     machine.first_cpu_second = -1;
-    lua_sethook(lua, count_instructions, LUA_MASKCOUNT, HOOK_STEP);
-    int failure = lua_pcall(lua, 0, 1, 1);
-    if (!failure)
+    lua_sethook(lua, count_instructions, LUA_MASKCOUNT, HOOK_INTERVAL);
+    int status = lua_pcall(lua, 0, 1, 1);
+    if (!status)
         script_reply_append_value(lua);
-    else if (failure == LUA_ERRRUN)
+    else if (status == LUA_ERRRUN)
         script_reply_append_error(lua_tostring(lua, -1));
     else
         script_reply_append_error(lua_pushfstring(lua, "ERR Error running script %s, %s", job->sha,
                                                   lua_tostring(lua, -1)));
     machine.call.job->instructions = machine.steps;
-    return failure ? SCRIPT_FAILED : SCRIPT_DONE;
+    return status ? SCRIPT_FAILED : SCRIPT_DONE;
 }
 
-static enum script_end run_within_limits(bool should_execute)
+static enum script_outcome run_within_limits(bool should_execute)
 {
-    static const char full[] =
+    static const char out_of_memory_reply[] =
         "-ERR not enough memory: a script may use " TEXT(LUA_BLOCK_MB) " MB\r\n";
     const struct script_call *call = &machine.call;
     switch (setjmp(machine.escape)) {
-    case AT_LIMIT:
+    case LIMIT_EXCEEDED:
         call->job->instructions = machine.limit;
         return SCRIPT_ENDLESS;
     case OUT_OF_MEMORY:
         call->job->instructions = machine.limit == UINT64_MAX ? 0 : machine.steps;
-        call->host->answer(call->host->user, full, sizeof full - 1);
+        call->host->reply(call->host->user, out_of_memory_reply, sizeof out_of_memory_reply - 1);
         return SCRIPT_FAILED;
     default:
         break;
@@ -258,16 +260,16 @@ static enum script_end run_within_limits(bool should_execute)
         longjmp(machine.escape, OUT_OF_MEMORY);
     lua_State *lua =
         new_state(call->job->text.bytes ? call->job->text : (struct script_bytes){"", 0});
-    enum script_end end = !lua             ? SCRIPT_FAILED
-                          : should_execute ? execute(lua, call->job)
-                                           : SCRIPT_DONE;
-    if (call->length)
-        call->host->answer(call->host->user, call->answer, (uint32_t)call->length);
+    enum script_outcome end = !lua             ? SCRIPT_FAILED
+                              : should_execute ? execute(lua, call->job)
+                                               : SCRIPT_DONE;
+    if (call->reply_length)
+        call->host->reply(call->host->user, call->reply, (uint32_t)call->reply_length);
     return end;
 }
 
-static enum script_end run_script_locked(struct script_job *job, const struct script_host *host,
-                                         bool should_execute)
+static enum script_outcome run_script_locked(struct script_job *job, const struct script_host *host,
+                                             bool should_execute)
 {
     lock_script_engine();
     machine.call = (struct script_call){.job = job, .host = host, .protocol = 2};
@@ -275,19 +277,19 @@ static enum script_end run_script_locked(struct script_job *job, const struct sc
     machine.limit = UINT64_MAX;
     job->instructions = 0;
     job->line = 1;
-    enum script_end end = run_within_limits(should_execute);
+    enum script_outcome end = run_within_limits(should_execute);
     unlock_script_engine();
     return end;
 }
 
-static bool check(struct script_job *job, const struct script_host *host)
+static bool check_script(struct script_job *job, const struct script_host *host)
 {
     return run_script_locked(job, host, false) == SCRIPT_DONE;
 }
 
-static enum script_end run(struct script_job *job, const struct script_host *host)
+static enum script_outcome run(struct script_job *job, const struct script_host *host)
 {
     return run_script_locked(job, host, true);
 }
 
-const struct script_engine lua_script_engine = {check, run};
+const struct script_engine lua_script_engine = {check_script, run};

@@ -13,11 +13,11 @@
 
 #define BLOCK_BYTES ((size_t)LUA_BLOCK_MB << 20)
 enum {
-    GRAIN = 16,
-    FINE = 512,
-    COARSE_GRAIN = 256,
-    LARGE = 8192,
-    SIZES = FINE / GRAIN + LARGE / COARSE_GRAIN + 1
+    FINE_GRANULARITY = 16,
+    MAX_FINE_BYTES = 512,
+    COARSE_GRANULARITY = 256,
+    MAX_SMALL_BYTES = 8192,
+    SIZE_CLASS_COUNT = MAX_FINE_BYTES / FINE_GRANULARITY + MAX_SMALL_BYTES / COARSE_GRANULARITY + 1
 };
 
 struct free_chunk {
@@ -27,19 +27,21 @@ struct free_chunk {
 
 struct lua_block {
     size_t used;
-    struct free_chunk *small[SIZES];
+    struct free_chunk *small[SIZE_CLASS_COUNT];
     struct free_chunk *large; /* Sorted by address. */
 };
 
-static size_t rounded(size_t size)
+static size_t round_up_size(size_t size)
 {
-    size_t grain = size <= FINE ? GRAIN : COARSE_GRAIN;
-    return (size + grain - 1) & ~(grain - 1);
+    size_t granularity = size <= MAX_FINE_BYTES ? FINE_GRANULARITY : COARSE_GRANULARITY;
+    return (size + granularity - 1) & ~(granularity - 1);
 }
 
 static struct free_chunk **size_class_free_list(struct lua_block *block, size_t size)
 {
-    return &block->small[size <= FINE ? size / GRAIN : FINE / GRAIN + size / COARSE_GRAIN];
+    return &block->small[size <= MAX_FINE_BYTES
+                             ? size / FINE_GRANULARITY
+                             : MAX_FINE_BYTES / FINE_GRANULARITY + size / COARSE_GRANULARITY];
 }
 
 /* Reserves the block at an address whose low 32 bits are 0. Lua hashes a table that is used as a
@@ -47,16 +49,16 @@ static struct free_chunk **size_class_free_list(struct lua_block *block, size_t 
 static void *reserve_aligned_block(void)
 {
 #if UINTPTR_MAX > UINT32_MAX
-    const size_t step = (size_t)1 << 32;
-    char *wide = mmap(NULL, step + BLOCK_BYTES, PROT_NONE, MAP_PRIVATE | MAP_ANON, -1, 0);
-    if (wide != MAP_FAILED) {
-        size_t before = (step - (uintptr_t)wide % step) % step;
-        if (before)
-            munmap(wide, before);
-        munmap(wide + before + BLOCK_BYTES, step - before);
-        if (mprotect(wide + before, BLOCK_BYTES, PROT_READ | PROT_WRITE) == 0)
-            return wide + before;
-        munmap(wide + before, BLOCK_BYTES);
+    const size_t alignment = (size_t)1 << 32;
+    char *mapping = mmap(NULL, alignment + BLOCK_BYTES, PROT_NONE, MAP_PRIVATE | MAP_ANON, -1, 0);
+    if (mapping != MAP_FAILED) {
+        size_t lead_bytes = (alignment - (uintptr_t)mapping % alignment) % alignment;
+        if (lead_bytes)
+            munmap(mapping, lead_bytes);
+        munmap(mapping + lead_bytes + BLOCK_BYTES, alignment - lead_bytes);
+        if (mprotect(mapping + lead_bytes, BLOCK_BYTES, PROT_READ | PROT_WRITE) == 0)
+            return mapping + lead_bytes;
+        munmap(mapping + lead_bytes, BLOCK_BYTES);
     }
     return malloc(BLOCK_BYTES);
 #else
@@ -79,7 +81,7 @@ struct lua_block *lua_block_new(void)
 
 void lua_block_clear(struct lua_block *block)
 {
-    *block = (struct lua_block){.used = rounded(sizeof *block)};
+    *block = (struct lua_block){.used = round_up_size(sizeof *block)};
 }
 
 size_t lua_block_used(const struct lua_block *block)
@@ -87,24 +89,24 @@ size_t lua_block_used(const struct lua_block *block)
     return block->used;
 }
 
-size_t lua_block_room(const struct lua_block *block)
+size_t lua_block_max_alloc(const struct lua_block *block)
 {
-    size_t room = BLOCK_BYTES - block->used;
+    size_t largest = BLOCK_BYTES - block->used;
     for (const struct free_chunk *free_chunk = block->large; free_chunk;
          free_chunk = free_chunk->next)
-        if (free_chunk->size > room)
-            room = free_chunk->size;
-    return room;
+        if (free_chunk->size > largest)
+            largest = free_chunk->size;
+    return largest;
 }
 
 static void *allocate_block_chunk(struct lua_block *block, size_t size)
 {
-    if (size <= LARGE && *size_class_free_list(block, size)) {
+    if (size <= MAX_SMALL_BYTES && *size_class_free_list(block, size)) {
         struct free_chunk *chunk = *size_class_free_list(block, size);
         *size_class_free_list(block, size) = chunk->next;
         return chunk;
     }
-    if (size > LARGE || size > BLOCK_BYTES - block->used)
+    if (size > MAX_SMALL_BYTES || size > BLOCK_BYTES - block->used)
         for (struct free_chunk **link = &block->large; *link; link = &(*link)->next) {
             struct free_chunk *free_chunk = *link;
             if (free_chunk->size < size)
@@ -145,15 +147,15 @@ void *lua_block_resize(struct lua_block *block, void *old, size_t old_size, size
 {
     if (size > BLOCK_BYTES)
         return NULL;
-    size_t old_rounded = old ? rounded(old_size) : 0, wanted = rounded(size);
-    if (old_rounded == wanted)
+    size_t old_rounded = old ? round_up_size(old_size) : 0, new_rounded = round_up_size(size);
+    if (old_rounded == new_rounded)
         return old;
-    void *chunk = wanted ? allocate_block_chunk(block, wanted) : NULL;
-    if (!old_rounded || (wanted && !chunk))
+    void *chunk = new_rounded ? allocate_block_chunk(block, new_rounded) : NULL;
+    if (!old_rounded || (new_rounded && !chunk))
         return chunk;
     if (chunk)
         memcpy(chunk, old, size < old_size ? size : old_size);
-    if (old_rounded > LARGE) {
+    if (old_rounded > MAX_SMALL_BYTES) {
         free_large_chunk(block, old, old_rounded);
     } else {
         ((struct free_chunk *)old)->next = *size_class_free_list(block, old_rounded);

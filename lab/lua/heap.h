@@ -20,6 +20,6 @@ void *lua_block_resize(struct lua_block *block, void *old, size_t old_size, size
 /* Returns the number of bytes from the start of the block to the end of the last allocation. */
 size_t lua_block_used(const struct lua_block *block);
 /* Returns the size of the largest allocation that can currently succeed. */
-size_t lua_block_room(const struct lua_block *block);
+size_t lua_block_max_alloc(const struct lua_block *block);
 
 #endif

@@ -13,16 +13,16 @@ enum {
     MAX_JSON_ESCAPE_BYTES = 6,
     BYTES_PER_JSON_VALUE = 160,
     MAX_JSON_DEPTH = 2000,
-    SETTINGS = 3
+    SETTINGS_UPVALUE = 3
 };
 
 /* Reads a setting of the instance whose encode is running. */
-static double setting(lua_State *lua, const char *name, int which)
+static double read_setting(lua_State *lua, const char *name, int result_index)
 {
-    lua_getfield(lua, lua_upvalueindex(SETTINGS), name);
-    lua_call(lua, 0, which);
+    lua_getfield(lua, lua_upvalueindex(SETTINGS_UPVALUE), name);
+    lua_call(lua, 0, result_index);
     double value = lua_tonumber(lua, -1);
-    lua_pop(lua, which);
+    lua_pop(lua, result_index);
     return value;
 }
 
@@ -35,7 +35,7 @@ static uint64_t string_size(lua_State *lua, int index)
         if ((uint8_t)text[i] < ' ' || text[i] == '"' || text[i] == '\\' || text[i] == '/' ||
             text[i] == 127)
             size += MAX_JSON_ESCAPE_BYTES - 1;
-    script_spend(length / 4);
+    script_charge_steps(length / 4);
     return size;
 }
 
@@ -43,28 +43,28 @@ static uint64_t string_size(lua_State *lua, int index)
  * negative. */
 static uint64_t encoded_size(lua_State *lua, int index, int depth, int max_depth)
 {
-    script_spend(8);
+    script_charge_steps(8);
     if (!lua_istable(lua, index))
         return lua_type(lua, index) == LUA_TSTRING ? string_size(lua, index)
                                                    : MAX_JSON_SCALAR_BYTES;
     if (depth > max_depth || !lua_checkstack(lua, 6))
         luaL_error(lua, "Cannot serialise, excessive nesting (%d)", depth);
     uint64_t size = 3;
-    double count = 0, highest = 0;
+    double count = 0, max_index = 0;
     for (lua_pushnil(lua); lua_next(lua, index - 1); lua_pop(lua, 1)) {
         bool is_number = lua_type(lua, -2) == LUA_TNUMBER;
-        highest = is_number ? fmax(highest, lua_tonumber(lua, -2)) : INFINITY;
+        max_index = is_number ? fmax(max_index, lua_tonumber(lua, -2)) : INFINITY;
         count += 1;
         size += encoded_size(lua, -1, depth + 1, max_depth) +
                 (lua_type(lua, -2) == LUA_TSTRING ? string_size(lua, -2) : 0);
     }
-    if (highest > count &&
-        highest <= INT32_MAX) { /* The gaps in an array become nulls, unless it is too sparse. */
-        double ratio = setting(lua, "encode_sparse_array", 2);
-        if (ratio == 0 || highest <= count * ratio ||
-            highest <= setting(lua, "encode_sparse_array", 3)) {
-            script_spend((uint64_t)highest);
-            size += sizeof "null" * (uint64_t)highest;
+    if (max_index > count &&
+        max_index <= INT32_MAX) { /* The gaps in an array become nulls, unless it is too sparse. */
+        double ratio = read_setting(lua, "encode_sparse_array", 2);
+        if (ratio == 0 || max_index <= count * ratio ||
+            max_index <= read_setting(lua, "encode_sparse_array", 3)) {
+            script_charge_steps((uint64_t)max_index);
+            size += sizeof "null" * (uint64_t)max_index;
         }
     }
     return size;
@@ -73,9 +73,9 @@ static uint64_t encoded_size(lua_State *lua, int index, int depth, int max_depth
 static int encode(lua_State *lua)
 {
     if (lua_gettop(lua) == 1)
-        script_need_room(encoded_size(
-            lua, -1, 1, (int)fmin(setting(lua, "encode_max_depth", 1), MAX_JSON_DEPTH)));
-    return script_guarded(lua);
+        script_require_memory(encoded_size(
+            lua, -1, 1, (int)fmin(read_setting(lua, "encode_max_depth", 1), MAX_JSON_DEPTH)));
+    return script_call_original(lua);
 }
 
 static int decode(lua_State *lua)
@@ -85,14 +85,14 @@ static int decode(lua_State *lua)
     uint64_t values = 1;
     for (size_t i = 0; i < length; i++)
         values += text[i] == ',' || text[i] == ':' || text[i] == '[' || text[i] == '{';
-    script_spend(length / 2);
-    script_need_room(length + values * BYTES_PER_JSON_VALUE);
-    return script_guarded(lua);
+    script_charge_steps(length / 2);
+    script_require_memory(length + values * BYTES_PER_JSON_VALUE);
+    return script_call_original(lua);
 }
 
 /* A buffer that cjson kept would outlive the state. The setting does not affect any result, so
  * it is only stored. */
-static int keep_buffer(lua_State *lua)
+static int store_keep_buffer(lua_State *lua)
 {
     static const char *const options[] = {"off", "on", NULL};
     if (!lua_isnoneornil(lua, 1)) {
@@ -106,14 +106,14 @@ static int keep_buffer(lua_State *lua)
 
 static int new_instance(lua_State *lua)
 {
-    script_need_room(1 << 16);
+    script_require_memory(1 << 16);
     lua_pushcfunction(lua, luaopen_cjson);
     lua_call(lua, 0, 1);
     lua_getfield(lua, -1, "encode_keep_buffer");
     lua_pushboolean(lua, false);
     lua_call(lua, 1, 0);
     lua_pushboolean(lua, true);
-    lua_pushcclosure(lua, keep_buffer, 1);
+    lua_pushcclosure(lua, store_keep_buffer, 1);
     lua_setfield(lua, -2, "encode_keep_buffer");
     lua_pushcfunction(lua, new_instance);
     lua_setfield(lua, -2, "new");
@@ -129,7 +129,7 @@ static int new_instance(lua_State *lua)
     lua_setfield(lua, -2, "encode_sparse_array");
     lua_getfield(lua, -4, "encode_max_depth");
     lua_setfield(lua, -2, "encode_max_depth");
-    lua_pushcclosure(lua, encode, SETTINGS);
+    lua_pushcclosure(lua, encode, SETTINGS_UPVALUE);
     lua_setfield(lua, -2, "encode");
     return 1;
 }

@@ -13,9 +13,9 @@
 
 /* Counts work against the script's limit, where a step is about one instruction. Does not return
  * once the limit is exceeded. */
-void script_spend(uint64_t steps);
+void script_charge_steps(uint64_t steps);
 /* Aborts the script unless its heap has room for `bytes`. */
-void script_need_room(uint64_t bytes);
+void script_require_memory(uint64_t bytes);
 
 /* Each function registers the globals of one library. */
 void script_open_standard(lua_State *lua);
@@ -34,13 +34,13 @@ void script_seal_globals(lua_State *lua);
 void script_guard(lua_State *lua, const char *name, lua_CFunction guard);
 /* Called by a guard to run the original function in the guard's own frame, so that errors report
  * the script's line. */
-int script_guarded(lua_State *lua);
+int script_call_original(lua_State *lua);
 /* Works like luaL_loadbuffer, but never treats the text as a precompiled chunk. */
 int script_load_text(lua_State *lua, const char *text, size_t length, const char *name);
 
 /* Converts a number to an integer as x86-64 does, on every platform. A value that does not fit
  * becomes INT64_MIN. */
-static inline int64_t script_integer(double number)
+static inline int64_t script_to_integer(double number)
 {
     return number >= -0x1p63 && number < 0x1p63 ? (int64_t)number : INT64_MIN;
 }

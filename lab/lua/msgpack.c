@@ -17,15 +17,15 @@ struct packer {
     lua_State *lua;
     int slot;
     char *bytes;
-    size_t length, room;
+    size_t length, capacity;
 };
 
 static void packer_append(struct packer *packer, const void *bytes, size_t length)
 {
-    if (length > packer->room - packer->length) {
-        packer->room = 2 * packer->length + length;
+    if (length > packer->capacity - packer->length) {
+        packer->capacity = 2 * packer->length + length;
         packer->bytes =
-            memcpy(lua_newuserdata(packer->lua, packer->room), packer->bytes, packer->length);
+            memcpy(lua_newuserdata(packer->lua, packer->capacity), packer->bytes, packer->length);
         lua_replace(packer->lua, packer->slot);
     }
     memcpy(packer->bytes + packer->length, bytes, length);
@@ -43,32 +43,34 @@ static void packer_append_tagged(struct packer *packer, unsigned tag, uint64_t v
 
 /* Writes an array or map header. `tag16` is the tag for a 16-bit count, and the next tag is for
  * a 32-bit count. */
-static void packer_append_count(struct packer *packer, unsigned fixed, unsigned wide, size_t count)
+static void packer_append_count(struct packer *packer, unsigned fix_tag, unsigned tag16,
+                                size_t count)
 {
     if (count < 16)
-        packer_append_tagged(packer, fixed | (unsigned)count, 0, 0);
+        packer_append_tagged(packer, fix_tag | (unsigned)count, 0, 0);
     else
-        packer_append_tagged(packer, wide + (count > UINT16_MAX), count,
+        packer_append_tagged(packer, tag16 + (count > UINT16_MAX), count,
                              count > UINT16_MAX ? 4 : 2);
 }
 
 static void pack_number(struct packer *packer, double number)
 {
-    int64_t whole = script_integer(number);
-    if ((double)whole == number) {
+    int64_t integer = script_to_integer(number);
+    if ((double)integer == number) {
         unsigned size =
-            whole >= 0
-                ? (unsigned)((whole > UINT8_MAX) + (whole > UINT16_MAX) + (whole > UINT32_MAX))
-                : (unsigned)((whole < INT8_MIN) + (whole < INT16_MIN) + (whole < INT32_MIN));
-        if (whole >= -32 && whole < 128)
-            packer_append_tagged(packer, (uint8_t)whole, 0, 0);
+            integer >= 0
+                ? (unsigned)((integer > UINT8_MAX) + (integer > UINT16_MAX) +
+                             (integer > UINT32_MAX))
+                : (unsigned)((integer < INT8_MIN) + (integer < INT16_MIN) + (integer < INT32_MIN));
+        if (integer >= -32 && integer < 128)
+            packer_append_tagged(packer, (uint8_t)integer, 0, 0);
         else
-            packer_append_tagged(packer, (whole >= 0 ? 0xccU : 0xd0U) + size, (uint64_t)whole,
+            packer_append_tagged(packer, (integer >= 0 ? 0xccU : 0xd0U) + size, (uint64_t)integer,
                                  1U << size);
     } else if (isinf(number) || (fabs(number) <= FLT_MAX && (double)(float)number == number)) {
-        float narrow = (float)number;
+        float as_float = (float)number;
         uint32_t bits;
-        memcpy(&bits, &narrow, sizeof bits);
+        memcpy(&bits, &as_float, sizeof bits);
         packer_append_tagged(packer, 0xca, bits, 4);
     } else {
         uint64_t bits;
@@ -83,13 +85,13 @@ static void pack_table(struct packer *packer, int depth)
 {
     lua_State *lua = packer->lua;
     int count = 0;
-    int64_t highest = 0;
+    int64_t max_index = 0;
     for (lua_pushnil(lua); lua_next(lua, -2); lua_pop(lua, 1), count++) {
         double key = lua_type(lua, -2) == LUA_TNUMBER ? lua_tonumber(lua, -2) : 0;
         int64_t index = key >= 1 && floor(key) == key && key <= INT_MAX ? (int64_t)key : INT64_MAX;
-        highest = index > highest ? index : highest;
+        max_index = index > max_index ? index : max_index;
     }
-    if (highest == count) {
+    if (max_index == count) {
         packer_append_count(packer, 0x90, 0xdc, (size_t)count);
         for (int i = 1; i <= count; i++) {
             lua_rawgeti(lua, -1, i);
@@ -110,7 +112,7 @@ static void pack_top(struct packer *packer, int depth)
 {
     lua_State *lua = packer->lua;
     int type = lua_type(lua, -1);
-    script_spend(4);
+    script_charge_steps(4);
     luaL_checkstack(lua, 4, "in function mp_encode_lua_table_as_map");
     if (type == LUA_TSTRING) {
         size_t length;
@@ -155,32 +157,32 @@ struct unpacker {
     const char *at, *end;
 };
 
-static const char *unpacker_read_bytes(struct unpacker *from, uint64_t length)
+static const char *unpacker_read_bytes(struct unpacker *unpacker, uint64_t length)
 {
-    if (length > (uint64_t)(from->end - from->at))
-        luaL_error(from->lua, "Missing bytes in input.");
-    from->at += length;
-    return from->at - length;
+    if (length > (uint64_t)(unpacker->end - unpacker->at))
+        luaL_error(unpacker->lua, "Missing bytes in input.");
+    unpacker->at += length;
+    return unpacker->at - length;
 }
 
-static uint64_t unpacker_read_uint(struct unpacker *from, unsigned width)
+static uint64_t unpacker_read_uint(struct unpacker *unpacker, unsigned width)
 {
-    const char *bytes = unpacker_read_bytes(from, width);
+    const char *bytes = unpacker_read_bytes(unpacker, width);
     uint64_t value = 0;
     for (unsigned i = 0; i < width; i++)
         value = value << 8 | (uint8_t)bytes[i];
     return value;
 }
 
-static double unpack_number(struct unpacker *from, unsigned tag)
+static double unpack_number(struct unpacker *unpacker, unsigned tag)
 {
     unsigned width = 1U << (tag & 3);
-    uint64_t bits = unpacker_read_uint(from, width), sign = (uint64_t)1 << (8 * width - 1);
+    uint64_t bits = unpacker_read_uint(unpacker, width), sign = (uint64_t)1 << (8 * width - 1);
     if (tag == 0xca) {
         uint32_t low = (uint32_t)bits;
-        float narrow;
-        memcpy(&narrow, &low, sizeof narrow);
-        return isnan(narrow) ? NAN : narrow;
+        float as_float;
+        memcpy(&as_float, &low, sizeof as_float);
+        return isnan(as_float) ? NAN : as_float;
     }
     if (tag == 0xcb) {
         double number;
@@ -191,79 +193,79 @@ static double unpack_number(struct unpacker *from, unsigned tag)
                                          : bits); /* Redis also reads a uint64 as signed. */
 }
 
-static void unpack_value(struct unpacker *from, int depth)
+static void unpack_value(struct unpacker *unpacker, int depth)
 {
-    lua_State *lua = from->lua;
-    script_spend(4);
+    lua_State *lua = unpacker->lua;
+    script_charge_steps(4);
     luaL_checkstack(lua, depth < MAX_UNPACK_DEPTH ? 3 : LUAI_MAXCSTACK,
                     "too many return values at once; use unpack_one or unpack_limit instead.");
-    unsigned tag = (unsigned)unpacker_read_uint(from, 1);
+    unsigned tag = (unsigned)unpacker_read_uint(unpacker, 1);
     if (tag < 0x80 || tag >= 0xe0) {
         lua_pushinteger(lua, tag < 0x80 ? (int)tag : (int)tag - 256);
     } else if (tag < 0xa0 || tag >= 0xdc) {
         bool is_map = tag < 0x90 || tag >= 0xde;
-        uint64_t count = tag < 0xa0 ? tag & 15 : unpacker_read_uint(from, 2U << (tag & 1));
+        uint64_t count = tag < 0xa0 ? tag & 15 : unpacker_read_uint(unpacker, 2U << (tag & 1));
         lua_newtable(lua);
         for (uint64_t i = 1; i <= count; i++) {
             if (is_map)
-                unpack_value(from, depth + 1);
+                unpack_value(unpacker, depth + 1);
             else
                 lua_pushnumber(lua, (double)i);
-            unpack_value(from, depth + 1);
+            unpack_value(unpacker, depth + 1);
             lua_rawset(lua, -3);
         }
     } else if (tag < 0xc0 || tag >= 0xd9) {
-        uint64_t length = tag < 0xc0 ? tag & 31 : unpacker_read_uint(from, 1U << (tag - 0xd9));
-        lua_pushlstring(lua, unpacker_read_bytes(from, length), (size_t)length);
+        uint64_t length = tag < 0xc0 ? tag & 31 : unpacker_read_uint(unpacker, 1U << (tag - 0xd9));
+        lua_pushlstring(lua, unpacker_read_bytes(unpacker, length), (size_t)length);
     } else if (tag == 0xc0) {
         lua_pushnil(lua);
     } else if (tag == 0xc2 || tag == 0xc3) {
         lua_pushboolean(lua, tag == 0xc3);
     } else if (tag >= 0xca && tag <= 0xd3) {
-        lua_pushnumber(lua, unpack_number(from, tag));
+        lua_pushnumber(lua, unpack_number(unpacker, tag));
     } else {
         luaL_error(lua, "Bad data format in input.");
     }
 }
 
 /* With a limit or an offset, the first result is the next offset, or -1 at the end. */
-static int unpack_some(lua_State *lua, double limit, double offset)
+static int unpack_values(lua_State *lua, double limit, double offset)
 {
     size_t length;
     const char *bytes = luaL_checklstring(lua, 1, &length);
-    int64_t max_count = script_integer(limit), first = script_integer(offset);
+    int64_t max_count = script_to_integer(limit), first = script_to_integer(offset);
     if (first < 0 || max_count < 0)
         return luaL_error(lua, "Invalid request to unpack with offset of %d and limit of %d.",
                           (int)first, (int)length);
     if (first > (int64_t)length)
         return luaL_error(lua, "Start offset %d greater than input length %d.", (int)first,
                           (int)length);
-    struct unpacker from = {lua, bytes + first, bytes + length};
-    bool all = !max_count && !first;
+    struct unpacker unpacker = {lua, bytes + first, bytes + length};
+    bool unpacks_all = !max_count && !first;
     int count = 0;
-    for (; from.at < from.end && (all || count < max_count); count++)
-        unpack_value(&from, 0);
-    if (all)
+    for (; unpacker.at < unpacker.end && (unpacks_all || count < max_count); count++)
+        unpack_value(&unpacker, 0);
+    if (unpacks_all)
         return count;
-    lua_pushinteger(lua, from.at == from.end ? -1 : from.at - bytes);
+    lua_pushinteger(lua, unpacker.at == unpacker.end ? -1 : unpacker.at - bytes);
     lua_insert(lua, -count - 1);
     return count + 1;
 }
 
 static int unpack(lua_State *lua)
 {
-    return unpack_some(lua, 0, 0);
+    return unpack_values(lua, 0, 0);
 }
 
 static int unpack_one(lua_State *lua)
 {
-    return unpack_some(lua, 1, luaL_optnumber(lua, 2, 0));
+    return unpack_values(lua, 1, luaL_optnumber(lua, 2, 0));
 }
 
 static int unpack_limit(lua_State *lua)
 {
     double limit = luaL_checknumber(lua, 2);
-    return unpack_some(lua, limit, luaL_optnumber(lua, 3, 0));
+    return unpack_values(lua, limit, luaL_optnumber(lua, 3, 0));
 }
 
 void script_open_msgpack(lua_State *lua)

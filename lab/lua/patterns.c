@@ -9,12 +9,12 @@
 
 #include "sim/engine/ascii.h"
 
-enum { OPEN = -1, POSITION = -2, MAX_PATTERN_DEPTH = 500 };
+enum { CAPTURE_OPEN = -1, CAPTURE_POSITION = -2, MAX_PATTERN_DEPTH = 500 };
 
 struct matcher {
     lua_State *lua;
     const char *start, *end;
-    int count, depth;
+    int capture_count, depth;
     struct {
         const char *at;
         ptrdiff_t length; /* A length, or CAPTURE_OPEN or CAPTURE_POSITION. */
@@ -28,35 +28,35 @@ static bool in_class(int byte, int letter)
     static bool (*const tests[])(char) = {ascii_is_letter, ascii_is_control, ascii_is_digit,
                                           ascii_is_lower,  ascii_is_punct,   ascii_is_space,
                                           ascii_is_upper,  ascii_is_alnum,   ascii_is_hex_digit};
-    int small = letter | ' ';
-    const char *known = letter >= 'A' ? strchr(letters, small) : NULL;
-    if (!known && small != 'z')
+    int lowercase = letter | ' ';
+    const char *class_letter = letter >= 'A' ? strchr(letters, lowercase) : NULL;
+    if (!class_letter && lowercase != 'z')
         return byte == letter;
-    bool is = known ? tests[known - letters]((char)byte) : byte == 0;
-    return is == (letter == small);
+    bool is_member = class_letter ? tests[class_letter - letters]((char)byte) : byte == 0;
+    return is_member == (letter == lowercase);
 }
 
 /* Returns true if the pattern item from `item` to `item_end` matches the character. The item is
  * a byte, a dot, %x or [set]. */
-static bool pattern_item_matches(const char *item, const char *after, char character)
+static bool pattern_item_matches(const char *item, const char *item_end, char character)
 {
     int byte = (uint8_t)character;
-    script_spend(1 + (uint64_t)(after - item) / 4);
+    script_charge_steps(1 + (uint64_t)(item_end - item) / 4);
     if (*item != '[')
         return *item == '%' ? in_class(byte, (uint8_t)item[1]) : *item == '.' || *item == character;
-    bool wanted = item[1] != '^';
-    for (const char *at = item + (wanted ? 1 : 2), *last = after - 1; at < last; at++) {
+    bool is_positive_set = item[1] != '^';
+    for (const char *at = item + (is_positive_set ? 1 : 2), *last = item_end - 1; at < last; at++) {
         bool is_range = *at != '%' && at[1] == '-' && at + 2 < last;
         if (is_range     ? (uint8_t)*at <= byte && byte <= (uint8_t)at[2]
             : *at == '%' ? in_class(byte, (uint8_t)at[1])
                          : *at == character)
-            return wanted;
+            return is_positive_set;
         at += is_range ? 2 : *at == '%';
     }
-    return !wanted;
+    return !is_positive_set;
 }
 
-static const char *after_item(const struct matcher *matcher, const char *item)
+static const char *find_item_end(const struct matcher *matcher, const char *item)
 {
     if (*item == '%' && !item[1])
         luaL_error(matcher->lua, "malformed pattern (ends with '%%')");
@@ -68,32 +68,33 @@ static const char *after_item(const struct matcher *matcher, const char *item)
             luaL_error(matcher->lua, "malformed pattern (missing ']')");
         at += *at == '%' && at[1] ? 2 : 1;
     } while (*at != ']');
-    script_spend((uint64_t)(at - item) / 4);
+    script_charge_steps((uint64_t)(at - item) / 4);
     return at + 1;
 }
 
-static const char *match_deeper(struct matcher *matcher, const char *text, const char *pattern);
+static const char *match_recursive(struct matcher *matcher, const char *text, const char *pattern);
 
-static const char *match_bracket(struct matcher *matcher, const char *text, const char *pattern)
+static const char *match_capture(struct matcher *matcher, const char *text, const char *pattern)
 {
-    int index = matcher->count;
+    int index = matcher->capture_count;
     if (*pattern == '(') {
         if (index == LUA_MAXCAPTURES)
             luaL_error(matcher->lua, "too many captures");
         matcher->captures[index].at = text;
-        matcher->captures[matcher->count++].length = pattern[1] == ')' ? POSITION : OPEN;
-        const char *end = match_deeper(matcher, text, pattern + (pattern[1] == ')' ? 2 : 1));
-        matcher->count -= !end;
+        matcher->captures[matcher->capture_count++].length =
+            pattern[1] == ')' ? CAPTURE_POSITION : CAPTURE_OPEN;
+        const char *end = match_recursive(matcher, text, pattern + (pattern[1] == ')' ? 2 : 1));
+        matcher->capture_count -= !end;
         return end;
     }
-    while (--index >= 0 && matcher->captures[index].length != OPEN)
+    while (--index >= 0 && matcher->captures[index].length != CAPTURE_OPEN)
         ;
     if (index < 0)
         luaL_error(matcher->lua, "invalid pattern capture");
     matcher->captures[index].length = text - matcher->captures[index].at;
-    const char *end = match_deeper(matcher, text, pattern + 1);
+    const char *end = match_recursive(matcher, text, pattern + 1);
     if (!end)
-        matcher->captures[index].length = OPEN;
+        matcher->captures[index].length = CAPTURE_OPEN;
     return end;
 }
 
@@ -104,7 +105,7 @@ static const char *match_balanced(const struct matcher *matcher, const char *tex
     if (text == matcher->end || *text != pair[0])
         return NULL;
     for (size_t open = 1; ++text < matcher->end;) {
-        script_spend(1);
+        script_charge_steps(1);
         if (*text != pair[1])
             open += *text == pair[0];
         else if (!--open)
@@ -126,7 +127,7 @@ static const char *match_special(const struct matcher *matcher, const char *text
     if (letter == 'f') {
         if (*rest != '[')
             luaL_error(matcher->lua, "missing '[' after '%%f' in pattern");
-        *pattern = after_item(matcher, rest);
+        *pattern = find_item_end(matcher, rest);
         return !pattern_item_matches(rest, *pattern,
                                      (char)(text == matcher->start ? 0 : text[-1])) &&
                        pattern_item_matches(rest, *pattern, *text)
@@ -134,33 +135,34 @@ static const char *match_special(const struct matcher *matcher, const char *text
                    : NULL;
     }
     int index = letter - '1';
-    if (index < 0 || index >= matcher->count || matcher->captures[index].length == OPEN) {
+    if (index < 0 || index >= matcher->capture_count ||
+        matcher->captures[index].length == CAPTURE_OPEN) {
         luaL_error(matcher->lua, "invalid capture index");
         return NULL;
     }
     ptrdiff_t length = matcher->captures[index].length;
     *pattern = rest;
-    if (length == POSITION || length > matcher->end - text)
+    if (length == CAPTURE_POSITION || length > matcher->end - text)
         return NULL;
-    script_spend(1 + (uint64_t)length / 16);
+    script_charge_steps(1 + (uint64_t)length / 16);
     return memcmp(matcher->captures[index].at, text, (size_t)length) ? NULL : text + length;
 }
 
 /* Matches an item that is followed by *, + or -, and then the rest of the pattern. */
 static const char *match_repeated(struct matcher *matcher, const char *text, const char *item,
-                                  const char *after)
+                                  const char *item_end)
 {
-    if (*after == '-')
+    if (*item_end == '-')
         for (;; text++) {
-            const char *end = match_deeper(matcher, text, after + 1);
-            if (end || text == matcher->end || !pattern_item_matches(item, after, *text))
+            const char *end = match_recursive(matcher, text, item_end + 1);
+            if (end || text == matcher->end || !pattern_item_matches(item, item_end, *text))
                 return end;
         }
     ptrdiff_t count = 0;
-    while (text + count < matcher->end && pattern_item_matches(item, after, text[count]))
+    while (text + count < matcher->end && pattern_item_matches(item, item_end, text[count]))
         count++;
-    for (; count >= (*after == '+'); count--) {
-        const char *end = match_deeper(matcher, text + count, after + 1);
+    for (; count >= (*item_end == '+'); count--) {
+        const char *end = match_recursive(matcher, text + count, item_end + 1);
         if (end)
             return end;
     }
@@ -172,7 +174,7 @@ static const char *match_here(struct matcher *matcher, const char *text, const c
 {
     while (text && *pattern) {
         if (*pattern == '(' || *pattern == ')')
-            return match_bracket(matcher, text, pattern);
+            return match_capture(matcher, text, pattern);
         if (*pattern == '$' && !pattern[1])
             return text == matcher->end ? text : NULL;
         if (*pattern == '%' &&
@@ -180,28 +182,28 @@ static const char *match_here(struct matcher *matcher, const char *text, const c
             text = match_special(matcher, text, &pattern);
             continue;
         }
-        const char *after = after_item(matcher, pattern);
-        if (*after == '*' || *after == '+' || *after == '-')
-            return match_repeated(matcher, text, pattern, after);
-        bool matched = text < matcher->end && pattern_item_matches(pattern, after, *text);
-        if (*after == '?') {
-            const char *end = matched ? match_deeper(matcher, text + 1, after + 1) : NULL;
+        const char *item_end = find_item_end(matcher, pattern);
+        if (*item_end == '*' || *item_end == '+' || *item_end == '-')
+            return match_repeated(matcher, text, pattern, item_end);
+        bool matched = text < matcher->end && pattern_item_matches(pattern, item_end, *text);
+        if (*item_end == '?') {
+            const char *end = matched ? match_recursive(matcher, text + 1, item_end + 1) : NULL;
             if (end)
                 return end;
-            after++;
+            item_end++;
         } else {
             text = matched ? text + 1 : NULL;
         }
-        pattern = after;
+        pattern = item_end;
     }
     return text;
 }
 
-static const char *match_deeper(struct matcher *matcher, const char *text, const char *pattern)
+static const char *match_recursive(struct matcher *matcher, const char *text, const char *pattern)
 {
     if (++matcher->depth > MAX_PATTERN_DEPTH)
         luaL_error(matcher->lua, "pattern too complex");
-    script_spend(1);
+    script_charge_steps(1);
     const char *end = match_here(matcher, text, pattern);
     matcher->depth--;
     return end;
@@ -209,8 +211,8 @@ static const char *match_deeper(struct matcher *matcher, const char *text, const
 
 static const char *match_at(struct matcher *matcher, const char *text, const char *pattern)
 {
-    matcher->count = matcher->depth = 0;
-    return match_deeper(matcher, text, pattern);
+    matcher->capture_count = matcher->depth = 0;
+    return match_recursive(matcher, text, pattern);
 }
 
 static void init_pattern_matcher(struct matcher *matcher, lua_State *lua, int index)
@@ -224,13 +226,13 @@ static void init_pattern_matcher(struct matcher *matcher, lua_State *lua, int in
 /* If the pattern has no captures, index 0 is the whole match. */
 static void push_capture(const struct matcher *matcher, int index, const char *from, const char *to)
 {
-    if (index >= matcher->count && index)
+    if (index >= matcher->capture_count && index)
         luaL_error(matcher->lua, "invalid capture index");
-    else if (index >= matcher->count)
+    else if (index >= matcher->capture_count)
         lua_pushlstring(matcher->lua, from, (size_t)(to - from));
-    else if (matcher->captures[index].length == OPEN)
+    else if (matcher->captures[index].length == CAPTURE_OPEN)
         luaL_error(matcher->lua, "unfinished capture");
-    else if (matcher->captures[index].length == POSITION)
+    else if (matcher->captures[index].length == CAPTURE_POSITION)
         lua_pushinteger(matcher->lua, matcher->captures[index].at - matcher->start + 1);
     else
         lua_pushlstring(matcher->lua, matcher->captures[index].at,
@@ -239,23 +241,23 @@ static void push_capture(const struct matcher *matcher, int index, const char *f
 
 static int push_captures(const struct matcher *matcher, const char *from, const char *to)
 {
-    int count = matcher->count || !from ? matcher->count : 1;
+    int count = matcher->capture_count || !from ? matcher->capture_count : 1;
     luaL_checkstack(matcher->lua, count, "too many captures");
     for (int i = 0; i < count; i++)
         push_capture(matcher, i, from, to);
     return count;
 }
 
-static const char *match_plain(const struct matcher *matcher, const char *text, const char *word,
+static const char *match_plain(const struct matcher *matcher, const char *text, const char *needle,
                                size_t length)
 {
     if (length > (size_t)(matcher->end - text))
         return NULL;
-    size_t same = 0;
-    while (same < length && text[same] == word[same])
-        same++;
-    script_spend(1 + same / 4);
-    return same == length ? text + length : NULL;
+    size_t matched_bytes = 0;
+    while (matched_bytes < length && text[matched_bytes] == needle[matched_bytes])
+        matched_bytes++;
+    script_charge_steps(1 + matched_bytes / 4);
+    return matched_bytes == length ? text + length : NULL;
 }
 
 static int search(lua_State *lua, bool returns_position)
@@ -263,11 +265,12 @@ static int search(lua_State *lua, bool returns_position)
     struct matcher matcher;
     size_t length;
     init_pattern_matcher(&matcher, lua, 1);
-    matcher.count = 0;
+    matcher.capture_count = 0;
     const char *pattern = luaL_checklstring(lua, 2, &length);
-    int64_t size = matcher.end - matcher.start, first = script_integer(luaL_optnumber(lua, 3, 1));
+    int64_t size = matcher.end - matcher.start,
+            first = script_to_integer(luaL_optnumber(lua, 3, 1));
     first = first < 0 ? first + size : first - 1;
-    script_spend(length / 4);
+    script_charge_steps(length / 4);
     bool plain = returns_position && (lua_toboolean(lua, 4) || !strpbrk(pattern, "^$*+?.([%-")),
          anchored = !plain && *pattern == '^';
     for (const char *text = matcher.start + (first < 0      ? 0
@@ -333,7 +336,7 @@ static void add_template(const struct matcher *matcher, luaL_Buffer *out, const 
 {
     size_t length;
     const char *template = lua_tolstring(matcher->lua, 3, &length);
-    script_spend(length);
+    script_charge_steps(length);
     for (size_t i = 0; i < length; i++) {
         bool escaped = template[i] == '%';
         i += escaped;

@@ -40,13 +40,13 @@ static bool unwrap_readonly_proxy(lua_State *lua)
 static int guard_raw_read(lua_State *lua)
 {
     unwrap_readonly_proxy(lua);
-    return script_guarded(lua);
+    return script_call_original(lua);
 }
 
 static int guard_raw_write(lua_State *lua)
 {
     if (!unwrap_readonly_proxy(lua))
-        return script_guarded(lua);
+        return script_call_original(lua);
     lua_pushliteral(lua, READ_ONLY);
     return lua_error(lua);
 }

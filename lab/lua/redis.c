@@ -5,7 +5,7 @@
 #include <string.h>
 
 /* This exceeds every limit, so charging it aborts a script that the server has killed. */
-#define PAST_ANY_LIMIT ((uint64_t)1 << 62)
+#define ABORT_STEPS ((uint64_t)1 << 62)
 
 enum {
     STEPS_PER_COMMAND = 50,
@@ -39,11 +39,11 @@ static const char *stringify_command_arguments(lua_State *lua)
     return NULL;
 }
 
-static struct script_bytes word_at(lua_State *lua, int index)
+static struct script_bytes argument_at(lua_State *lua, int index)
 {
     size_t length = 0;
     const char *at = lua_tolstring(lua, index, &length);
-    script_spend(length / 8);
+    script_charge_steps(length / 8);
     return (struct script_bytes){at ? at : "", (uint32_t)length};
 }
 
@@ -57,16 +57,16 @@ static bool run_command(lua_State *lua)
     }
     const struct script_call *call = script_call();
     int count = lua_gettop(lua);
-    struct script_bytes inline_words[INLINE_COMMAND_ARGUMENTS],
-        *words = count <= INLINE_COMMAND_ARGUMENTS
-                     ? inline_words
-                     : lua_newuserdata(lua, (size_t)count * sizeof *words);
+    struct script_bytes inline_arguments[INLINE_COMMAND_ARGUMENTS],
+        *arguments = count <= INLINE_COMMAND_ARGUMENTS
+                         ? inline_arguments
+                         : lua_newuserdata(lua, (size_t)count * sizeof *arguments);
     for (int i = 0; i < count; i++)
-        words[i] = word_at(lua, i + 1);
-    script_spend(STEPS_PER_COMMAND + 10 * (uint64_t)count);
+        arguments[i] = argument_at(lua, i + 1);
+    script_charge_steps(STEPS_PER_COMMAND + 10 * (uint64_t)count);
     struct script_bytes reply =
-        call->host->call(call->host->user, words, (uint32_t)count, call->protocol);
-    script_spend(reply.at ? reply.bytes / 4 : PAST_ANY_LIMIT);
+        call->host->call(call->host->user, arguments, (uint32_t)count, call->protocol);
+    script_charge_steps(reply.at ? reply.bytes / 4 : ABORT_STEPS);
     lua_settop(lua, 0);
     script_push_reply(lua, reply);
     return reply.bytes && reply.at[0] == '-';
@@ -90,10 +90,10 @@ static int acl_check_cmd(lua_State *lua)
     if (error_text)
         return raise_error(lua, error_text);
     const struct script_host *host = script_call()->host;
-    struct script_bytes words[] = {{"COMMAND", 7}, {"INFO", 4}, word_at(lua, 1)};
-    script_spend(STEPS_PER_COMMAND);
-    const struct script_bytes reply = host->call(host->user, words, 3, 2);
-    script_spend(reply.at ? 0 : PAST_ANY_LIMIT);
+    struct script_bytes arguments[] = {{"COMMAND", 7}, {"INFO", 4}, argument_at(lua, 1)};
+    script_charge_steps(STEPS_PER_COMMAND);
+    const struct script_bytes reply = host->call(host->user, arguments, 3, 2);
+    script_charge_steps(reply.at ? 0 : ABORT_STEPS);
     script_push_reply(lua, reply);
     if (lua_istable(lua, -1))
         lua_rawgeti(lua, -1, 1);
@@ -108,8 +108,8 @@ static int sha1hex(lua_State *lua)
     if (lua_gettop(lua) != 1)
         return raise_error(lua, "ERR wrong number of arguments");
     char hex[SHA1_HEX_BYTES + 1];
-    struct script_bytes text = word_at(lua, 1);
-    script_spend(text.bytes);
+    struct script_bytes text = argument_at(lua, 1);
+    script_charge_steps(text.bytes);
     script_call()->host->sha1(text.at, text.bytes, hex);
     lua_pushstring(lua, hex);
     return 1;
@@ -143,7 +143,7 @@ static int status_reply(lua_State *lua)
 static int log_line(lua_State *lua)
 {
     int count = lua_gettop(lua);
-    int64_t level = script_integer(lua_tonumber(lua, 1));
+    int64_t level = script_to_integer(lua_tonumber(lua, 1));
     if (count < 2)
         return raise_error(lua, "ERR redis.log() requires two arguments or more.");
     if (!lua_isnumber(lua, 1))
@@ -155,18 +155,18 @@ static int log_line(lua_State *lua)
     for (int i = 2; i <= count; i++) {
         if (i > 2 && lua_isstring(lua, i))
             luaL_addchar(&line, ' ');
-        struct script_bytes word = word_at(lua, i);
-        luaL_addlstring(&line, word.at, word.bytes);
+        struct script_bytes argument = argument_at(lua, i);
+        luaL_addlstring(&line, argument.at, argument.bytes);
     }
     luaL_pushresult(&line);
-    script_spend(STEPS_PER_COMMAND);
-    script_call()->host->log(script_call()->host->user, (int)level, word_at(lua, -1));
+    script_charge_steps(STEPS_PER_COMMAND);
+    script_call()->host->log(script_call()->host->user, (int)level, argument_at(lua, -1));
     return 0;
 }
 
 static int setresp(lua_State *lua)
 {
-    int64_t protocol = script_integer(lua_tonumber(lua, 1));
+    int64_t protocol = script_to_integer(lua_tonumber(lua, 1));
     if (lua_gettop(lua) != 1)
         return raise_error(lua, "ERR redis.setresp() requires one argument.");
     if (protocol != 2 && protocol != 3)
@@ -177,7 +177,7 @@ static int setresp(lua_State *lua)
 
 static int set_repl(lua_State *lua)
 {
-    int64_t repl = script_integer(lua_tonumber(lua, 1));
+    int64_t repl = script_to_integer(lua_tonumber(lua, 1));
     if (lua_gettop(lua) != 1)
         return raise_error(lua, "ERR redis.set_repl() requires two arguments.");
     if (repl < 0 || repl > REPL_ALL)
@@ -210,31 +210,31 @@ static int debug(lua_State *lua)
 
 /* math.random uses POSIX's lrand48, which Redis 7.0 seeds once at startup. The job stores the
  * state XORed with that seed, so 0 represents a freshly started server. */
-#define FIRST_STATE UINT64_C(0x1234abcd330e)
+#define INITIAL_RANDOM_STATE UINT64_C(0x1234abcd330e)
 
 static int random_number(lua_State *lua)
 {
     uint64_t *stored_state = &script_call()->job->random;
-    uint64_t state =
-        ((*stored_state ^ FIRST_STATE) * UINT64_C(0x5deece66d) + 11) & ((UINT64_C(1) << 48) - 1);
-    *stored_state = state ^ FIRST_STATE;
-    double share = (double)((state >> 17) % INT32_MAX) / INT32_MAX;
+    uint64_t state = ((*stored_state ^ INITIAL_RANDOM_STATE) * UINT64_C(0x5deece66d) + 11) &
+                     ((UINT64_C(1) << 48) - 1);
+    *stored_state = state ^ INITIAL_RANDOM_STATE;
+    double value = (double)((state >> 17) % INT32_MAX) / INT32_MAX;
     int count = lua_gettop(lua);
     if (count > 2)
         return luaL_error(lua, "wrong number of arguments");
     if (count) {
         double low = count == 2 ? luaL_checkint(lua, 1) : 1, high = luaL_checkint(lua, count);
         luaL_argcheck(lua, low <= high, count, "interval is empty");
-        share = floor(share * (high - low + 1)) + low;
+        value = floor(value * (high - low + 1)) + low;
     }
-    lua_pushnumber(lua, share);
+    lua_pushnumber(lua, value);
     return 1;
 }
 
 static int random_seed(lua_State *lua)
 {
-    uint64_t seed = (uint32_t)script_integer(luaL_checknumber(lua, 1));
-    script_call()->job->random = (seed << 16 | 0x330e) ^ FIRST_STATE;
+    uint64_t seed = (uint32_t)script_to_integer(luaL_checknumber(lua, 1));
+    script_call()->job->random = (seed << 16 | 0x330e) ^ INITIAL_RANDOM_STATE;
     return 0;
 }
 
@@ -260,7 +260,7 @@ void script_open_redis(lua_State *lua)
     static const struct {
         const char *name;
         int value;
-    } numbers[] = {
+    } constants[] = {
         {"LOG_DEBUG", 0},
         {"LOG_VERBOSE", 1},
         {"LOG_NOTICE", 2},
@@ -273,9 +273,9 @@ void script_open_redis(lua_State *lua)
         {"REDIS_VERSION_NUM", 0x07000f},
     };
     luaL_register(lua, "redis", functions);
-    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
-        lua_pushinteger(lua, numbers[i].value);
-        lua_setfield(lua, -2, numbers[i].name);
+    for (size_t i = 0; i < sizeof constants / sizeof *constants; i++) {
+        lua_pushinteger(lua, constants[i].value);
+        lua_setfield(lua, -2, constants[i].name);
     }
     lua_pushliteral(lua, "7.0.15");
     lua_setfield(lua, -2, "REDIS_VERSION");

@@ -21,37 +21,37 @@ void script_guard(lua_State *lua, const char *name, lua_CFunction guard)
     lua_setfield(lua, -2, name);
 }
 
-int script_guarded(lua_State *lua)
+int script_call_original(lua_State *lua)
 {
     return lua_tocfunction(lua, lua_upvalueindex(2))(lua);
 }
 
-struct pieces {
+struct chunk_reader {
     const char *text;
     size_t length;
-    bool begun;
+    bool has_started;
 };
 
 /* Lua recognizes a precompiled chunk by its first byte, so the reader returns a space before the
  * text. */
-static const char *next_piece(lua_State *lua, void *data, size_t *length)
+static const char *read_chunk(lua_State *lua, void *data, size_t *length)
 {
-    struct pieces *pieces = data;
+    struct chunk_reader *chunk_reader = data;
     (void)lua;
-    if (!pieces->begun) {
-        pieces->begun = true;
+    if (!chunk_reader->has_started) {
+        chunk_reader->has_started = true;
         *length = 1;
         return " ";
     }
-    *length = pieces->length;
-    pieces->length = 0;
-    return pieces->text;
+    *length = chunk_reader->length;
+    chunk_reader->length = 0;
+    return chunk_reader->text;
 }
 
 int script_load_text(lua_State *lua, const char *text, size_t length, const char *name)
 {
-    script_spend(length);
-    return lua_load(lua, next_piece, &(struct pieces){text, length, false}, name);
+    script_charge_steps(length);
+    return lua_load(lua, read_chunk, &(struct chunk_reader){text, length, false}, name);
 }
 
 static int load_string(lua_State *lua)
@@ -65,7 +65,7 @@ static int load_string(lua_State *lua)
     return 2;
 }
 
-static int load_pieces(lua_State *lua)
+static int load_from_reader(lua_State *lua)
 {
     luaL_checktype(lua, 1, LUA_TFUNCTION);
     lua_pushstring(lua, luaL_optstring(lua, 2, "=(load)"));
@@ -74,7 +74,7 @@ static int load_pieces(lua_State *lua)
     luaL_Buffer text;
     luaL_buffinit(lua, &text);
     for (;;) {
-        script_spend(8);
+        script_charge_steps(8);
         lua_pushvalue(lua, 1);
         bool failed = lua_pcall(lua, 0, 1, 0) != 0;
         if (failed || (!lua_isnil(lua, -1) && !lua_isstring(lua, -1))) {
@@ -104,7 +104,7 @@ static int to_string(lua_State *lua)
     if (luaL_callmeta(lua, 1, "__tostring"))
         return 1;
     if (!lua_topointer(lua, 1) && !lua_islightuserdata(lua, 1))
-        return script_guarded(lua);
+        return script_call_original(lua);
     lua_settop(lua, 1);
     lua_pushvalue(lua, 1);
     lua_rawget(lua, numbers);
@@ -141,85 +141,85 @@ static int protected_call(lua_State *lua)
     return lua_gettop(lua);
 }
 
-static double length_of_first(lua_State *lua)
+static double first_argument_length(lua_State *lua)
 {
     return lua_istable(lua, 1) || lua_type(lua, 1) == LUA_TSTRING ? (double)lua_objlen(lua, 1) : 0;
 }
 
-static int spend_then_call_guarded(lua_State *lua, double steps)
+static int charge_and_call_original(lua_State *lua, double steps)
 {
-    script_spend(steps > 0 ? (uint64_t)fmin(steps, 0x1p40) : 0);
-    return script_guarded(lua);
+    script_charge_steps(steps > 0 ? (uint64_t)fmin(steps, 0x1p40) : 0);
+    return script_call_original(lua);
 }
 
 static int guard_by_length(lua_State *lua)
 {
-    return spend_then_call_guarded(lua, length_of_first(lua));
+    return charge_and_call_original(lua, first_argument_length(lua));
 }
 
 /* Each round of the sort may compare a string up to its end. */
-static int sort(lua_State *lua)
+static int guard_table_sort(lua_State *lua)
 {
     luaL_checktype(lua, 1, LUA_TTABLE);
-    uint64_t round = 0, rounds = 0;
+    uint64_t steps_per_round = 0, rounds = 0;
     for (size_t i = lua_objlen(lua, 1); i > 0; i /= 2)
         rounds++;
-    script_spend(lua_objlen(lua, 1));
+    script_charge_steps(lua_objlen(lua, 1));
     for (int i = (int)lua_objlen(lua, 1); i > 0; i--) {
         lua_rawgeti(lua, 1, i);
-        round += 4 + (lua_type(lua, -1) == LUA_TSTRING ? lua_objlen(lua, -1) / 64 : 0);
+        steps_per_round += 4 + (lua_type(lua, -1) == LUA_TSTRING ? lua_objlen(lua, -1) / 64 : 0);
         lua_pop(lua, 1);
     }
-    return spend_then_call_guarded(lua, (double)(round * rounds));
+    return charge_and_call_original(lua, (double)(steps_per_round * rounds));
 }
 
-static int repeat(lua_State *lua)
+static int guard_string_rep(lua_State *lua)
 {
     luaL_checkstring(lua, 1);
     double times = fmax(luaL_checkint(lua, 2), 0);
-    script_need_room((uint64_t)(times * length_of_first(lua)));
-    return spend_then_call_guarded(lua, times);
+    script_require_memory((uint64_t)(times * first_argument_length(lua)));
+    return charge_and_call_original(lua, times);
 }
 
-static int insert(lua_State *lua)
+static int guard_table_insert(lua_State *lua)
 {
-    return spend_then_call_guarded(
-        lua, lua_gettop(lua) == 3 ? length_of_first(lua) - (int)lua_tointeger(lua, 2) : 0);
+    return charge_and_call_original(
+        lua, lua_gettop(lua) == 3 ? first_argument_length(lua) - (int)lua_tointeger(lua, 2) : 0);
 }
 
 static int guard_table_remove(lua_State *lua)
 {
     int position = (int)lua_tointeger(lua, 2);
-    return spend_then_call_guarded(lua, position > 0 ? length_of_first(lua) - position : 0);
+    return charge_and_call_original(lua, position > 0 ? first_argument_length(lua) - position : 0);
 }
 
-static int collect(lua_State *lua)
+static int guard_collectgarbage(lua_State *lua)
 {
     const char *option = luaL_optstring(lua, 1, "collect");
-    return spend_then_call_guarded(lua, !strcmp(option, "collect") || !strcmp(option, "step")
-                                            ? 64.0 * lua_gc(lua, LUA_GCCOUNT, 0)
-                                            : 0);
+    return charge_and_call_original(lua, !strcmp(option, "collect") || !strcmp(option, "step")
+                                             ? 64.0 * lua_gc(lua, LUA_GCCOUNT, 0)
+                                             : 0);
 }
 
 /* Lua 5.1 counts the results in an int, which can overflow. */
-static int unpack(lua_State *lua)
+static int guard_unpack(lua_State *lua)
 {
     luaL_checktype(lua, 1, LUA_TTABLE);
     double first = luaL_optint(lua, 2, 1), last = luaL_optint(lua, 3, (int)lua_objlen(lua, 1));
     if (last - first >= LUAI_MAXCSTACK)
         return luaL_error(lua, "too many results to unpack");
-    return spend_then_call_guarded(lua, last - first);
+    return charge_and_call_original(lua, last - first);
 }
 
 /* lua-bitop negates the number of digits, which overflows for INT_MIN, so the number is clamped
  * first. */
-static int to_hex(lua_State *lua)
+static int guard_tohex(lua_State *lua)
 {
     if (lua_isnumber(lua, 2)) {
         lua_pushnumber(lua, fmax(-8, fmin(8, lua_tonumber(lua, 2))));
         lua_replace(lua, 2);
     }
-    return script_guarded(lua);
+    return script_call_original(lua);
 }
 
 static void open_base(lua_State *lua)
@@ -228,11 +228,11 @@ static void open_base(lua_State *lua)
      * the hook that counts instructions. */
     static const char *const removed[] = {"dofile",   "loadfile", "print",
                                           "newproxy", "getfenv",  "setfenv"};
-    static const luaL_Reg own[] = {{"loadstring", load_string},
-                                   {"load", load_pieces},
-                                   {"pcall", protected_call},
-                                   {NULL, NULL}};
-    luaL_register(lua, "_G", own);
+    static const luaL_Reg overrides[] = {{"loadstring", load_string},
+                                         {"load", load_from_reader},
+                                         {"pcall", protected_call},
+                                         {NULL, NULL}};
+    luaL_register(lua, "_G", overrides);
     for (size_t i = 0; i < sizeof removed / sizeof *removed; i++) {
         lua_pushnil(lua);
         lua_setfield(lua, -2, removed[i]);
@@ -252,20 +252,20 @@ void script_open_standard(lua_State *lua)
         const char *library, *name;
         lua_CFunction guard;
     } guards[] = {
-        {"_G", "collectgarbage", collect},
-        {"_G", "unpack", unpack},
+        {"_G", "collectgarbage", guard_collectgarbage},
+        {"_G", "unpack", guard_unpack},
         {"_G", "tonumber", guard_by_length},
-        {"table", "sort", sort},
-        {"table", "insert", insert},
+        {"table", "sort", guard_table_sort},
+        {"table", "insert", guard_table_insert},
         {"table", "remove", guard_table_remove},
         {"table", "concat", guard_by_length},
         {"table", "maxn", guard_by_length},
         {"table", "foreachi", guard_by_length},
-        {"string", "rep", repeat},
+        {"string", "rep", guard_string_rep},
         {"string", "upper", guard_by_length},
         {"string", "lower", guard_by_length},
         {"string", "reverse", guard_by_length},
-        {"bit", "tohex", to_hex},
+        {"bit", "tohex", guard_tohex},
     };
     for (size_t i = 0; i < sizeof libraries / sizeof *libraries; i++) {
         lua_pushcfunction(lua, libraries[i]);

@@ -23,10 +23,10 @@ static struct format format_of(lua_State *lua)
     return (struct format){.lua = lua, .at = luaL_checkstring(lua, 1), .alignment = 1};
 }
 
-static size_t read_count(struct format *format, size_t otherwise)
+static size_t read_count(struct format *format, size_t fallback)
 {
     if (*format->at < '0' || *format->at > '9')
-        return otherwise;
+        return fallback;
     uint64_t count = 0;
     while (*format->at >= '0' && *format->at <= '9') {
         count = count * 10 + (uint64_t)(*format->at++ - '0');
@@ -44,11 +44,11 @@ static bool next_field(struct format *format)
     static const unsigned char sizes[] = {0, 1, 1, 1, 2, 2, 4, 8, 8, 8, 8};
     while (*format->at) {
         char letter = format->letter = *format->at++;
-        const char *fixed = strchr(letters, letter);
-        script_spend(2);
-        if (fixed || letter == 'c' || letter == 'i' || letter == 'I') {
-            format->size =
-                fixed ? sizes[fixed - letters] : read_count(format, letter == 'c' ? 1 : 4);
+        const char *fixed_letter = strchr(letters, letter);
+        script_charge_steps(2);
+        if (fixed_letter || letter == 'c' || letter == 'i' || letter == 'I') {
+            format->size = fixed_letter ? sizes[fixed_letter - letters]
+                                        : read_count(format, letter == 'c' ? 1 : 4);
             if (letter != 'c' && format->size > MAX_STRUCT_INTEGER_BYTES)
                 luaL_error(format->lua, "integral size %d is larger than limit of %d",
                            (int)format->size, MAX_STRUCT_INTEGER_BYTES);
@@ -77,13 +77,13 @@ static size_t padding(const struct format *format, uint64_t offset)
 static void pack_number(const struct format *format, luaL_Buffer *out, double number)
 {
     uint64_t bits = number >= 0x1p63 ? (number < 0x1p64 ? (uint64_t)number : 0)
-                                     : (uint64_t)script_integer(number);
+                                     : (uint64_t)script_to_integer(number);
     if (format->letter == 'd') {
         memcpy(&bits, &number, sizeof bits);
     } else if (format->letter == 'f') {
-        float narrow = (float)number;
+        float as_float = (float)number;
         uint32_t low;
-        memcpy(&low, &narrow, sizeof low);
+        memcpy(&low, &as_float, sizeof low);
         bits = low;
     }
     for (size_t i = 0; i < format->size; i++) {
@@ -133,9 +133,9 @@ static double unpack_number(const struct format *format, const char *bytes)
     }
     if (format->letter == 'f') {
         uint32_t low = (uint32_t)bits;
-        float narrow;
-        memcpy(&narrow, &low, sizeof narrow);
-        return narrow;
+        float as_float;
+        memcpy(&as_float, &low, sizeof as_float);
+        return as_float;
     }
     if (format->letter < 'a' || !format->size)
         return (double)bits;
@@ -148,7 +148,7 @@ static int unpack(lua_State *lua)
     struct format format = format_of(lua);
     size_t length;
     const char *bytes = luaL_checklstring(lua, 2, &length);
-    uint64_t offset = (uint64_t)script_integer(luaL_optnumber(lua, 3, 1));
+    uint64_t offset = (uint64_t)script_to_integer(luaL_optnumber(lua, 3, 1));
     luaL_argcheck(lua, offset > 0, 3, "offset must be 1 or greater");
     offset--;
     lua_settop(lua, 2);
@@ -159,7 +159,7 @@ static int unpack(lua_State *lua)
         if (format.letter == 'c' && !size) {
             if (lua_gettop(lua) == 2 || !lua_isnumber(lua, -1))
                 return luaL_error(lua, "format 'c0' needs a previous size");
-            size = (uint64_t)script_integer(lua_tonumber(lua, -1));
+            size = (uint64_t)script_to_integer(lua_tonumber(lua, -1));
             lua_pop(lua, 1);
         }
         luaL_argcheck(lua, size <= length && offset <= length - size, 2, "data string too short");

@@ -7,14 +7,14 @@
 
 enum { MAX_SCRIPT_REPLY_DEPTH = 1000 };
 
-static void push_field(lua_State *lua, const char *name)
+static void wrap_in_table(lua_State *lua, const char *name)
 {
     lua_createtable(lua, 0, 1);
     lua_insert(lua, -2);
     lua_setfield(lua, -2, name);
 }
 
-static size_t without_line_ends(const char *text)
+static size_t trimmed_length(const char *text)
 {
     size_t length = strlen(text);
     while (length && (text[length - 1] == '\r' || text[length - 1] == '\n'))
@@ -24,12 +24,12 @@ static size_t without_line_ends(const char *text)
 
 void script_push_error(lua_State *lua, const char *text)
 {
-    const char *space = strchr(text, ' '), *words = space ? space + 1 : text;
-    lua_pushlstring(lua, space ? text : "ERR ", space ? (size_t)(words - text) : 4);
-    words += strspn(words, "\r\n");
-    lua_pushlstring(lua, words, without_line_ends(words));
+    const char *space = strchr(text, ' '), *message = space ? space + 1 : text;
+    lua_pushlstring(lua, space ? text : "ERR ", space ? (size_t)(message - text) : 4);
+    message += strspn(message, "\r\n");
+    lua_pushlstring(lua, message, trimmed_length(message));
     lua_concat(lua, 2);
-    push_field(lua, "err");
+    wrap_in_table(lua, "err");
 }
 
 static const char *push_value(lua_State *lua, const char *at, const char *end);
@@ -51,7 +51,7 @@ static const char *push_resp_aggregate(lua_State *lua, char type, int count, con
         lua_rawset(lua, -3);
     }
     if (type != '*')
-        push_field(lua, type == '~' ? "set" : "map");
+        wrap_in_table(lua, type == '~' ? "set" : "map");
     return at;
 }
 
@@ -59,7 +59,7 @@ static void push_line(lua_State *lua, char type, const char *line, size_t length
 {
     lua_pushlstring(lua, line, length);
     if (type != '-') {
-        push_field(lua, type == '+' ? "ok" : "big_number");
+        wrap_in_table(lua, type == '+' ? "ok" : "big_number");
         return;
     }
     script_push_error(lua, lua_tostring(lua, -1));
@@ -87,10 +87,10 @@ static const char *push_value(lua_State *lua, const char *at, const char *end)
         next += number + 2;
     } else if (type == '=' && number >= 4) {
         lua_pushlstring(lua, next + 4, (size_t)number - 4);
-        push_field(lua, "string");
+        wrap_in_table(lua, "string");
         lua_pushlstring(lua, next, 3);
         lua_setfield(lua, -2, "format");
-        push_field(lua, "verbatim_string");
+        wrap_in_table(lua, "verbatim_string");
         next += number + 2;
     } else if (type == '|') {
         next = push_resp_aggregate(lua, type, (int)number, next, end);
@@ -100,7 +100,7 @@ static const char *push_value(lua_State *lua, const char *at, const char *end)
         next = push_resp_aggregate(lua, (char)(type == '>' ? '*' : type), (int)number, next, end);
     } else if (type == ',') {
         lua_pushnumber(lua, strtod(at, NULL));
-        push_field(lua, "double");
+        wrap_in_table(lua, "double");
     } else if (type == '_') {
         lua_pushnil(lua);
     } else {
@@ -138,7 +138,7 @@ static void write_resp_bulk(const char *text, size_t length)
 static void write_resp_line(const char *text, size_t length)
 {
     script_reply_append(text, length);
-    char *copy = script_call()->answer + script_call()->length - length;
+    char *copy = script_call()->reply + script_call()->reply_length - length;
     for (size_t i = 0; i < length; i++)
         if (copy[i] == '\r' || copy[i] == '\n')
             copy[i] = ' ';
@@ -148,7 +148,7 @@ static void write_resp_line(const char *text, size_t length)
 void script_reply_append_error(const char *text)
 {
     write_resp_text("-");
-    write_resp_line(text, without_line_ends(text));
+    write_resp_line(text, trimmed_length(text));
 }
 
 /* If the table on top of the stack has a field of this name and type, pushes it and returns
@@ -245,17 +245,17 @@ static void write_resp_lua_value(lua_State *lua, int depth)
 {
     const struct script_call *call = script_call();
     int top = lua_gettop(lua), type = lua_type(lua, top);
-    bool is_resp3 = call->job->protocol == 3, truth = lua_toboolean(lua, top);
+    bool is_resp3 = call->job->protocol == 3, is_true = lua_toboolean(lua, top);
     if (depth > MAX_SCRIPT_REPLY_DEPTH || !lua_checkstack(lua, 5)) {
         script_reply_append_error("ERR reached lua stack limit");
     } else if (type == LUA_TSTRING) {
         write_resp_bulk(lua_tostring(lua, top), lua_objlen(lua, top));
     } else if (type == LUA_TNUMBER) {
-        write_resp_header(':', script_integer(lua_tonumber(lua, top)));
+        write_resp_header(':', script_to_integer(lua_tonumber(lua, top)));
     } else if (type == LUA_TBOOLEAN && call->protocol == 3 && is_resp3) {
-        write_resp_text(truth ? "#t\r\n" : "#f\r\n");
-    } else if (type == LUA_TBOOLEAN && (truth || call->protocol == 3)) {
-        write_resp_header(':', truth);
+        write_resp_text(is_true ? "#t\r\n" : "#f\r\n");
+    } else if (type == LUA_TBOOLEAN && (is_true || call->protocol == 3)) {
+        write_resp_header(':', is_true);
     } else if (type != LUA_TTABLE) {
         write_resp_text(is_resp3 ? "_\r\n" : "$-1\r\n");
     } else if (!write_resp_single_table(lua, is_resp3)) {

@@ -42,17 +42,17 @@ static void timeout_basis_find(const struct review *review, uint32_t caller, boo
 {
     const char *name = review_name(review, caller),
                *key = is_sql ? "connectionTimeout" : FACT_TIMEOUT;
-    const struct fact *known = review_fact(review, caller, FACT_TIMEOUT, call->address),
+    const struct fact *timeout_fact = review_fact(review, caller, FACT_TIMEOUT, call->address),
                       *unknown = review_unknown(review, name, key, call->address);
     call->has_value =
         review_fact(review, caller, FACT_SPRING, NULL) &&
         !facts_find_unknown(&review->facts, name, key, call->address) &&
         !review_unmatched(review, name) &&
-        (is_sql ? !review_fact(review, caller, FACT_OTHER_POOL, NULL) : known != NULL);
+        (is_sql ? !review_fact(review, caller, FACT_OTHER_POOL, NULL) : timeout_fact != NULL);
     call->unknown = unknown ? *unknown : (struct fact){.basis = BASIS_UNKNOWN};
     /* A configuration file that was not read cannot override a timeout that is fixed in the
      * code. */
-    if (call->has_value && (!unknown || (known && known->number)))
+    if (call->has_value && (!unknown || (timeout_fact && timeout_fact->number)))
         call->unknown.basis = BASIS_READ;
 }
 
@@ -114,9 +114,11 @@ const struct fact *review_blocking_read(const struct review *review, const char 
     for (const struct fact *read = facts->rows; read < facts->rows + facts->count; read++) {
         if (strcmp(read->key, FACT_BLOCKING_READ) != 0)
             continue;
-        const bool is_own = strcmp(read->component, app) == 0 && strcmp(read->target, address) == 0;
-        if (!is_own && !facts_have_same_place(setting, facts_find(facts, read->component,
-                                                                  FACT_TIMEOUT_KEY, read->target)))
+        const bool is_same_call =
+            strcmp(read->component, app) == 0 && strcmp(read->target, address) == 0;
+        if (!is_same_call &&
+            !facts_have_same_location(
+                setting, facts_find(facts, read->component, FACT_TIMEOUT_KEY, read->target)))
             continue;
         /* A read of unknown length may block forever. */
         if (!longest ||

@@ -23,7 +23,7 @@ struct invocation {
     unsigned file_count;
     enum format format;
     bool fails_on_high, fails_on_medium;
-    bool all;
+    bool shows_all;
 };
 
 static bool parse_number_option(const char *option, const char *value, enum unit unit,
@@ -59,7 +59,7 @@ static bool apply_review_option(void *user, const struct manual_row *option, con
     struct review_options *options = &invocation->options;
     enum language language = options->language;
     uint64_t number = 0;
-    bool is_good = true;
+    bool is_valid = true;
     switch (option->letter) {
     case 'f':
         invocation->files[invocation->file_count++] = value;
@@ -72,24 +72,24 @@ static bool apply_review_option(void *user, const struct manual_row *option, con
         options->k6_summary = value;
         return true;
     case 'l':
-        is_good =
+        is_valid =
             parse_number_option("--load", value, UNIT_RATE, "1/s", "100000/s", &number, language);
         options->load = (number + RATE_ONE / 2) / RATE_ONE;
-        return is_good;
+        return is_valid;
     case 'c':
         return parse_number_option("--cpu", value, UNIT_DURATION, "10us", "10s", &options->cpu_ns,
                                    language);
     case 'n':
-        is_good = parse_number_option("--jobs", value, UNIT_COUNT, "0", "64", &number, language);
+        is_valid = parse_number_option("--jobs", value, UNIT_COUNT, "0", "64", &number, language);
         options->jobs = (unsigned)number;
-        return is_good;
+        return is_valid;
     case 'o':
         invocation->fails_on_medium = strcmp(value, "medium") == 0;
         invocation->fails_on_high = invocation->fails_on_medium || strcmp(value, "high") == 0;
         return invocation->fails_on_high || batch_misuse(ERROR_NOT_A_CHOICE, value, "high|medium",
                                                          "review", language) == STATUS_HELD;
     case 'a':
-        return invocation->all = true;
+        return invocation->shows_all = true;
     case 'j':
         return set_review_format(invocation, FORMAT_JSON);
     case 'm':
@@ -134,12 +134,12 @@ static int review_print(const struct invocation *invocation, struct review *revi
     bool is_finished = review_run(review, is_terminal ? progress_show : NULL, review);
     fputs(is_terminal ? WIPE : "", stderr);
     if (invocation->format == FORMAT_TEXT)
-        review_write_text(review, stdout, invocation->all);
+        review_write_text(review, stdout, invocation->shows_all);
     else if (invocation->format == FORMAT_JSON)
         review_write_json(review, stdout);
     else
-        review_write_markdown(review, stdout, invocation->all);
-    if (!is_finished || review->trouble[0])
+        review_write_markdown(review, stdout, invocation->shows_all);
+    if (!is_finished || review->error_message[0])
         return STATUS_WRONG;
     for (uint32_t i = 0; i < review->finding_count; i++)
         if (!review->findings[i].is_question && review->findings[i].severity != SEVERITY_NOTE &&
@@ -153,10 +153,10 @@ int review_command(int argc, char **argv, enum language language)
 {
     struct invocation invocation = {.options = {.language = language},
                                     .files = xcalloc((size_t)argc, sizeof(const char *))};
-    const struct option_taker taker = {language, apply_review_option, &invocation};
+    const struct option_taker handler = {language, apply_review_option, &invocation};
     int status = STATUS_WRONG;
     batch_guard();
-    int first = batch_options("review", argc, argv, &taker);
+    int first = batch_options("review", argc, argv, &handler);
     invocation.options.folder = first < argc ? argv[first] : ".";
     struct review *review = first > 0 ? review_open(&invocation.options) : NULL;
     if (review && invocation.format == FORMAT_INIT)

@@ -17,7 +17,7 @@ static bool is_repeated(const struct facts *facts, const struct fact *fact)
     return false;
 }
 
-static void no_effect_add(struct review *review, const struct fact *fact)
+static void no_effect_finding_add(struct review *review, const struct fact *fact)
 {
     struct review_finding *finding = finding_add(review, FINDING_NO_EFFECT, fact->component);
     const struct fact *version =
@@ -54,7 +54,7 @@ static void no_effect_add(struct review *review, const struct fact *fact)
 
 /* An image may declare a VOLUME, but that volume is anonymous, so a new container gets a
  * different one. */
-static void no_volume_add(struct review *review, const struct fact *fact)
+static void no_volume_finding_add(struct review *review, const struct fact *fact)
 {
     uint32_t id = component_find(review->search->world, fact->component);
     if (id == 0)
@@ -73,12 +73,13 @@ static void no_volume_add(struct review *review, const struct fact *fact)
     char change[REVIEW_TEXT_BYTES];
     text_printf(&TEXT(change), TR("Mount a named volume at %s", "%s에 이름 있는 볼륨 마운트"),
                 fact->detail);
-    const struct fix_words words = volume_words(review, id, change);
-    finding_add_fix(finding, words.change, words.precondition, words.risk)->is_recommended = true;
+    const struct fix_description description = volume_fix_description(review, id, change);
+    finding_add_fix(finding, description.change, description.precondition, description.risk)
+        ->is_recommended = true;
 }
 
 /* None of the review's faults replaces a pod, so the simulation never loses an emptyDir. */
-static void empty_dir_add(struct review *review, const struct fact *fact)
+static void empty_dir_finding_add(struct review *review, const struct fact *fact)
 {
     const struct world *world = review->search->world;
     uint32_t id = component_find(world, fact->component);
@@ -102,11 +103,12 @@ static void empty_dir_add(struct review *review, const struct fact *fact)
     text_printf(&TEXT(change),
                 TR("Mount a PersistentVolumeClaim at %s", "%s에 PersistentVolumeClaim 마운트"),
                 fact->detail);
-    const struct fix_words words = volume_words(review, id, change);
-    finding_add_fix(finding, words.change, words.precondition, words.risk)->is_recommended = true;
+    const struct fix_description description = volume_fix_description(review, id, change);
+    finding_add_fix(finding, description.change, description.precondition, description.risk)
+        ->is_recommended = true;
 }
 
-static void background_add(struct review *review, const struct fact *fact)
+static void background_finding_add(struct review *review, const struct fact *fact)
 {
     struct review_finding *finding = finding_add(review, FINDING_BACKGROUND_CALL, fact->target);
     TEXT_TEMPLATE(&TEXT(finding->title),
@@ -128,10 +130,10 @@ void file_findings_collect(struct review *review)
     for (uint32_t i = 0; i < review->facts.count; i++) {
         const struct fact *fact = &review->facts.rows[i];
         void (*add)(struct review *, const struct fact *) =
-            strcmp(fact->key, FACT_NO_EFFECT) == 0         ? no_effect_add
-            : strcmp(fact->key, FACT_NO_VOLUME) == 0       ? no_volume_add
-            : strcmp(fact->key, FACT_EMPTY_DIR) == 0       ? empty_dir_add
-            : strcmp(fact->key, FACT_BACKGROUND_CALL) == 0 ? background_add
+            strcmp(fact->key, FACT_NO_EFFECT) == 0         ? no_effect_finding_add
+            : strcmp(fact->key, FACT_NO_VOLUME) == 0       ? no_volume_finding_add
+            : strcmp(fact->key, FACT_EMPTY_DIR) == 0       ? empty_dir_finding_add
+            : strcmp(fact->key, FACT_BACKGROUND_CALL) == 0 ? background_finding_add
                                                            : NULL;
         if (add && fact->basis != BASIS_UNKNOWN && !is_repeated(&review->facts, fact))
             add(review, fact);

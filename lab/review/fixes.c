@@ -14,24 +14,27 @@ bool planner_cite(const struct planner *planner, uint32_t id, const char *key, c
     return fact != NULL;
 }
 
-void fix_try(const struct planner *planner, struct fix_words words, const char *commands)
+void fix_try(const struct planner *planner, struct fix_description description,
+             const char *commands)
 {
     struct review_finding *finding = planner->finding;
     if (finding->fix_count == REVIEW_FIXES_MAX || !commands[0] ||
         strlen(commands) + 1 >= sizeof finding->fixes->commands)
         return;
-    struct review_fix *fix = finding_add_fix(finding, words.change, words.precondition, words.risk);
-    fix->is_trial_value = words.is_trial_value;
+    struct review_fix *fix =
+        finding_add_fix(finding, description.change, description.precondition, description.risk);
+    fix->is_trial_value = description.is_trial_value;
     text_add(&TEXT(fix->commands), commands);
-    trial_add(planner->review, TRIAL_FAULT, commands, &planner->origin->trial->part)->fix = fix;
+    trial_add(planner->review, TRIAL_FAULT, commands, &planner->origin->trial->target)->fix = fix;
 }
 
-void fix_set(const struct planner *planner, struct fix_words words, const char *settings)
+void fix_try_settings(const struct planner *planner, struct fix_description description,
+                      const char *settings)
 {
     char commands[512];
     snprintf(commands, sizeof commands, "set %s %s\n", review_name(planner->review, planner->id),
              settings);
-    fix_try(planner, words, commands);
+    fix_try(planner, description, commands);
 }
 
 /* --- Instance failures ------------------------------------------------------------------------ */
@@ -39,7 +42,7 @@ void fix_set(const struct planner *planner, struct fix_words words, const char *
 static void replicas_plan(const struct planner *planner, bool is_single)
 {
     struct review *review = planner->review;
-    const struct fix_words more = {
+    const struct fix_description add_replica = {
         TR("replicas: 2 (or minReplicas of an HPA), with a readinessProbe",
            "replicas: 2(HPA가 있으면 minReplicas), 그리고 readinessProbe"),
         TR("The app keeps no state in memory or on its own disk, and its scheduled jobs take a "
@@ -49,15 +52,15 @@ static void replicas_plan(const struct planner *planner, bool is_single)
         TR("A scheduled job without a lock runs twice, and database connections double.",
            "락이 없는 스케줄 작업은 두 번 실행되고 DB 커넥션은 두 배가 됩니다."),
         false};
-    const struct fix_words probe = {
+    const struct fix_description add_probe = {
         TR("A readinessProbe with periodSeconds: 2", "periodSeconds: 2인 readinessProbe"),
         TR("The probe checks only the pod itself.", "프로브가 파드 자체만 검사해야 합니다."),
         TR("A pod that is only slow stops receiving requests.",
            "느릴 뿐인 파드도 요청을 받지 못하게 됩니다."),
         false};
-    fix_set(planner, is_single ? more : probe,
-            is_single ? "replicas=2 readinessProbe=/health readiness_periodSeconds=2"
-                      : "readinessProbe=/health readiness_periodSeconds=2");
+    fix_try_settings(planner, is_single ? add_replica : add_probe,
+                     is_single ? "replicas=2 readinessProbe=/health readiness_periodSeconds=2"
+                               : "readinessProbe=/health readiness_periodSeconds=2");
 }
 
 static void proxy_plan(const struct planner *planner, uint32_t proxy)
@@ -74,7 +77,7 @@ static void proxy_plan(const struct planner *planner, uint32_t proxy)
     snprintf(commands, sizeof commands, "set %s timeout_server=1s timeout_connect=1s\n",
              review_name(review, proxy));
     fix_try(planner,
-            (struct fix_words){
+            (struct fix_description){
                 TR("Shorten proxy_read_timeout and proxy_connect_timeout",
                    "proxy_read_timeout과 proxy_connect_timeout 단축"),
                 TR("You have measured the slowest normal response and stay above it.",
@@ -96,7 +99,7 @@ static void declaration_cite(const struct planner *planner)
         return;
     for (uint32_t i = 0; i < review->component_count; i++) {
         const struct review_evidence *source = &review->components[i].source;
-        count += !review->components[i].is_outside &&
+        count += !review->components[i].is_external &&
                  strcmp(review->components[i].kind,
                         component_kind(planner->world, planner->id)->name) == 0 &&
                  source->file && source->line == fact->line &&
@@ -152,22 +155,22 @@ static void instance_plan(const struct planner *planner)
 }
 
 /* Tries one setting in every component that has this fact and fails or restarts in the trial. */
-static void supervisor_plan(const struct planner *planner, const char *key, struct fix_words words,
-                            const char *settings)
+static void supervisor_plan(const struct planner *planner, const char *key,
+                            struct fix_description description, const char *settings)
 {
     char commands[sizeof planner->finding->fixes->commands];
     struct text text = TEXT_CLEARED(commands);
     for (uint32_t id = 0; (id = component_next_in(planner->world, id, ROLE_SERVICE)) != 0;) {
-        bool is_hit =
+        bool is_affected =
             planner->origin->harm == HARM_RESTARTS
                 ? review_calls(planner->review, id, planner->id)
                 : id == planner->id || component_at(planner->world, id)->machine == planner->id;
-        if (!is_hit || !review_fact(planner->review, id, key, NULL))
+        if (!is_affected || !review_fact(planner->review, id, key, NULL))
             continue;
         planner_cite(planner, id, key, NULL);
         text_printf(&text, "set %s %s\n", review_name(planner->review, id), settings);
     }
-    fix_try(planner, words, commands);
+    fix_try(planner, description, commands);
 }
 
 static void restart_plan(const struct planner *planner)
@@ -178,16 +181,17 @@ static void restart_plan(const struct planner *planner)
                 "someone starts it.",
                 "이 파일로 운영한다면 restart 정책이 없는 컨테이너는 누군가 직접 시작할 때까지 "
                 "멈춰 있습니다."));
-    supervisor_plan(planner, "restart",
-                    (struct fix_words){"restart: unless-stopped",
-                                       TR("The service should run all the time, and no script "
-                                          "restarts it or waits for it to exit.",
-                                          "항상 실행되어야 하고 재시작하거나 종료를 확인하는 "
-                                          "스크립트가 없는 서비스여야 합니다."),
-                                       TR("A job that should run once is started again and again.",
-                                          "한 번만 실행할 작업은 계속 다시 시작됩니다."),
-                                       false},
-                    "restart=unless-stopped");
+    supervisor_plan(
+        planner, "restart",
+        (struct fix_description){"restart: unless-stopped",
+                                 TR("The service should run all the time, and no script "
+                                    "restarts it or waits for it to exit.",
+                                    "항상 실행되어야 하고 재시작하거나 종료를 확인하는 "
+                                    "스크립트가 없는 서비스여야 합니다."),
+                                 TR("A job that should run once is started again and again.",
+                                    "한 번만 실행할 작업은 계속 다시 시작됩니다."),
+                                 false},
+        "restart=unless-stopped");
 }
 
 static void liveness_plan(const struct planner *planner)
@@ -201,7 +205,7 @@ static void liveness_plan(const struct planner *planner)
                 planner->finding->component);
     supervisor_plan(
         planner, "livenessProbe",
-        (struct fix_words){
+        (struct fix_description){
             TR("A livenessProbe that checks only the app, such as /actuator/health/liveness",
                "앱 자체만 검사하는 livenessProbe(예: /actuator/health/liveness)"),
             TR("The path exists and needs no login.", "해당 경로가 있고 인증 없이 열려야 합니다."),
@@ -237,8 +241,8 @@ void fixes_plan(struct review *review, struct finding_draft *draft)
 static uint64_t harm_count(enum harm harm, const struct review_counts *counts)
 {
     const uint64_t by_harm[] = {
-        [HARM_SPREADS] = counts->unrelated_failed, [HARM_RESTARTS] = counts->restarts,
-        [HARM_LOSS] = counts->writes_lost,         [HARM_WAITS] = counts->timed_out,
+        [HARM_CASCADE] = counts->unrelated_failed, [HARM_RESTARTS] = counts->restarts,
+        [HARM_LOSS] = counts->writes_lost,         [HARM_LONG_WAIT] = counts->timed_out,
         [HARM_STAYS_DOWN] = counts->stays_down,    [HARM_FAILURES] = counts->failed};
     return by_harm[harm];
 }
@@ -249,18 +253,18 @@ static const char *outcome_of(const struct review *review, const struct finding_
 {
     enum harm harm = draft->origin.harm;
     uint64_t before = harm_count(harm, &draft->finding.counts), after = harm_count(harm, counts);
-    const char *const resolved[] = {
-        [HARM_SPREADS] = TR("unrelated requests succeed", "무관한 요청은 성공"),
+    const char *const resolved_texts[] = {
+        [HARM_CASCADE] = TR("unrelated requests succeed", "무관한 요청은 성공"),
         [HARM_RESTARTS] = TR("no healthy pod is restarted", "정상 파드는 재시작되지 않음"),
         [HARM_LOSS] = TR("no write is lost", "쓰기 유실 없음"),
-        [HARM_WAITS] = TR("requests fail fast", "요청이 빨리 실패"),
+        [HARM_LONG_WAIT] = TR("requests fail fast", "요청이 빨리 실패"),
         [HARM_STAYS_DOWN] = TR("the containers start again", "컨테이너가 다시 시작됨"),
         [HARM_FAILURES] = TR("almost all requests succeed", "거의 모든 요청이 성공")};
     if (harm != HARM_LOSS && harm != HARM_STAYS_DOWN && counts->requests > 0 &&
         after * 50 <= before && counts->failed + counts->unrelated_failed == 0)
         return TR("all requests succeed", "모든 요청이 성공");
     if (after == 0 || (harm != HARM_LOSS && after * 50 <= before))
-        return resolved[harm];
+        return resolved_texts[harm];
     if (2 * after > before)
         return TR("this alone is not enough", "이것만으로는 부족함");
     return harm == HARM_LOSS       ? TR("fewer writes are lost", "쓰기 유실 감소")
@@ -268,20 +272,20 @@ static const char *outcome_of(const struct review *review, const struct finding_
                                    : TR("fewer requests are affected", "영향받는 요청 감소");
 }
 
-void fixes_judge(struct review *review, struct finding_draft *draft)
+void fixes_evaluate(struct review *review, struct finding_draft *draft)
 {
     const struct review_search *search = review->search;
     const struct finding_origin *origin = &draft->origin;
     struct review_finding *finding = &draft->finding;
     struct review_fix *best = NULL;
     uint64_t before = harm_count(origin->harm, &finding->counts), best_cost = UINT64_MAX;
-    for (uint32_t i = search->stage_first; i < search->trial_count; i++) {
+    for (uint32_t i = search->stage_first_trial; i < search->trial_count; i++) {
         const struct trial *trial = search->trials[i];
         struct review_fix *fix = trial->fix;
-        bool is_own = false;
+        bool belongs_to_finding = false;
         for (uint32_t k = 0; k < finding->fix_count; k++)
-            is_own |= fix == &finding->fixes[k];
-        if (!is_own)
+            belongs_to_finding |= fix == &finding->fixes[k];
+        if (!belongs_to_finding)
             continue;
         fix->counts = trial->counts;
         fix->counts.writes_lost = trial->lost[origin->component];
@@ -289,7 +293,8 @@ void fixes_judge(struct review *review, struct finding_draft *draft)
             text_add(&TEXT(fix->outcome), trial->error);
             continue;
         }
-        if (!finding->is_vague) /* The model has only a placeholder for the value in question. */
+        if (!finding
+                 ->lacks_evidence) /* The model has only a placeholder for the value in question. */
             text_printf(&TEXT(fix->outcome),
                         fix->is_trial_value ? TR("in the model with a short timeout, %s",
                                                  "타임아웃을 짧게 잡은 모델에서는 %s")
@@ -297,7 +302,7 @@ void fixes_judge(struct review *review, struct finding_draft *draft)
                         outcome_of(review, draft, &fix->counts));
         /* The fixes are ordered by effort, so a later one has to be clearly better. */
         uint64_t after = harm_count(origin->harm, &fix->counts),
-                 cost = after + (origin->harm == HARM_SPREADS || origin->harm == HARM_WAITS
+                 cost = after + (origin->harm == HARM_CASCADE || origin->harm == HARM_LONG_WAIT
                                      ? fix->counts.failed
                                      : 0);
         if (2 * after <= before && (!best || (cost < best_cost / 2 && (origin->harm != HARM_LOSS ||
@@ -309,7 +314,7 @@ void fixes_judge(struct review *review, struct finding_draft *draft)
     if (best) {
         best->is_best = true;
         best->is_recommended =
-            !best->is_trial_value && !finding->is_vague && finding->severity != SEVERITY_NOTE;
+            !best->is_trial_value && !finding->lacks_evidence && finding->severity != SEVERITY_NOTE;
     } else if (finding->fix_count > 0 && !finding_main_fix(finding)) {
         struct text remark = TEXT(finding->remark);
         remark.used = strlen(finding->remark);

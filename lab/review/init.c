@@ -62,7 +62,8 @@ static bool setting_add(struct text *text, const struct script_line *declaration
 
 /* Returns true if the component is the user's own. That excludes the client that the review adds
  * after outage.lab, and hosts that have only clients or simulated infrastructure. */
-static bool is_owners(const struct review *review, const struct topic *topic, const char *name)
+static bool is_user_component(const struct review *review, const struct topic *topic,
+                              const char *name)
 {
     if (review->search->has_unrelated && strcmp(name, UNRELATED) == 0)
         return false;
@@ -78,7 +79,7 @@ static bool is_owners(const struct review *review, const struct topic *topic, co
     return false;
 }
 
-static void topic_write(const struct review *review, const struct topic *topic, FILE *to)
+static void topic_write(const struct review *review, const struct topic *topic, FILE *out)
 {
     struct script_cursor cursor = {.rest = review->world};
     struct script_line line;
@@ -92,17 +93,17 @@ static void topic_write(const struct review *review, const struct topic *topic, 
         text_list_next(&keys, key, sizeof key);
         if (!setting_add(&text, &line, cursor, name, key) && topic->fallback)
             text_printf(&text, " %s=%s", key, topic->fallback);
-        if (text.used == 0 || !is_owners(review, topic, name))
+        if (text.used == 0 || !is_user_component(review, topic, name))
             continue;
         while (text_list_next(&keys, key, sizeof key))
             setting_add(&text, &line, cursor, name, key);
         if (count++ == 0)
-            fprintf(to, "\n# %s\n", topic->comment.in[review->options.language]);
-        fprintf(to, "# set %s%s\n", name, settings);
+            fprintf(out, "\n# %s\n", topic->comment.in[review->options.language]);
+        fprintf(out, "# set %s%s\n", name, settings);
     }
 }
 
-void review_write_corrections(const struct review *review, FILE *to)
+void review_write_corrections(const struct review *review, FILE *out)
 {
     enum language language = review->options.language;
     fputs(tr(language,
@@ -110,19 +111,19 @@ void review_write_corrections(const struct review *review, FILE *to)
              "# Uncomment a command and replace the assumed value with your own.\n",
              "# outage review는 프로젝트를 읽은 뒤 이 파일의 명령을 적용합니다.\n"
              "# 주석을 해제하고 가정한 값을 실제 값으로 바꾸세요.\n"),
-          to);
+          out);
     for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
-        topic_write(review, &topics[i], to);
+        topic_write(review, &topics[i], out);
     for (uint32_t i = 0; i < review->facts.count; i++) {
         const struct fact *fact = &review->facts.rows[i];
         if (strcmp(fact->key, FACT_CORRECTION) != 0)
             continue;
-        fputc('\n', to);
+        fputc('\n', out);
         if (fact->file)
-            fprintf(to,
+            fprintf(out,
                     tr(language, "# From %s:%u. Uncomment this if your code uses it.\n",
                        "# %s:%u의 설정입니다. 코드에서 사용한다면 주석을 해제하세요.\n"),
                     fact->file, fact->line);
-        fprintf(to, "# %s\n", fact->text);
+        fprintf(out, "# %s\n", fact->text);
     }
 }

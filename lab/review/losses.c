@@ -9,12 +9,13 @@
 #include "sim/server/server.h"
 #include "sim/engine/ascii.h"
 
-struct fix_words volume_words(const struct review *review, uint32_t id, const char *change)
+struct fix_description volume_fix_description(const struct review *review, uint32_t id,
+                                              const char *change)
 {
     const struct world *world = review->search->world;
     const enum kind_id kind = component_at(world, id)->kind;
     bool has_peer = component_next(world, component_next(world, 0, kind), kind) != 0;
-    return (struct fix_words){
+    return (struct fix_description){
         change,
         TR("You back up the data first and restore it afterwards.",
            "데이터를 먼저 백업하고 나중에 복원해야 합니다."),
@@ -63,9 +64,9 @@ static void aof_plan(const struct planner *planner, bool is_ephemeral)
                      : TR(", keeping any other options", "(기존 옵션은 유지)"));
         snprintf(settings, sizeof settings, "%sappendonly=yes%s",
                  is_ephemeral ? "storage=disk " : "", is_always ? " appendfsync=always" : "");
-        fix_set(
+        fix_try_settings(
             planner,
-            (struct fix_words){
+            (struct fix_description){
                 change,
                 TR("A new container gets the same data directory, which has room for the AOF, and "
                    "you have a backup.",
@@ -111,7 +112,7 @@ static enum redis_content content_cite(const struct planner *planner)
                                      : CONTENT_UNKNOWN;
 }
 
-static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, struct text *to)
+static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, struct text *out)
 {
     struct review *review = planner->review;
     struct review_finding *finding = planner->finding;
@@ -131,7 +132,7 @@ static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, st
                     TR("Does %s keep an AOF on a persistent disk?",
                        "%s에서 AOF를 영구 디스크에 저장합니까?"),
                     name);
-        text_add(to, TR("If not, ", "아니라면 "));
+        text_add(out, TR("If not, ", "아니라면 "));
     } else if (content == CONTENT_UNKNOWN && finding->severity != SEVERITY_NOTE) {
         finding_cite_text(
             finding, BASIS_UNKNOWN, NULL,
@@ -140,10 +141,10 @@ static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, st
                     TR("Does %s hold data that cannot be rebuilt?",
                        "%s에 다시 만들 수 없는 데이터가 있습니까?"),
                     name);
-        text_add(to, TR("If so, ", "그렇다면 "));
+        text_add(out, TR("If so, ", "그렇다면 "));
     }
     text_add(
-        to,
+        out,
         is_ephemeral
             ? TR("its data is not on a persistent volume, so a new container or pod starts empty.",
                  "퍼시스턴트 볼륨이 없으므로 새 컨테이너나 파드는 데이터 없이 시작합니다.")
@@ -152,14 +153,14 @@ static void redis_loss_plan(const struct planner *planner, bool is_ephemeral, st
                   : TR("every write that is not yet in an RDB snapshot is lost.",
                        "RDB 스냅샷에 아직 없는 쓰기는 모두 유실됩니다."));
     if (content != CONTENT_UNKNOWN)
-        text_add(to, content == CONTENT_CACHE
-                         ? TR(" It is only a cache, so the entries are loaded again.",
-                              " 캐시로만 쓰이므로 값은 다시 채워집니다.")
-                     : content == CONTENT_JOBS
-                         ? TR(" A job that is lost from the queue never runs.",
-                              " 큐에서 유실된 작업은 실행되지 않습니다.")
-                         : TR(" Users whose session is lost are logged out.",
-                              " 세션이 유실된 사용자는 로그아웃됩니다."));
+        text_add(out, content == CONTENT_CACHE
+                          ? TR(" It is only a cache, so the entries are loaded again.",
+                               " 캐시로만 쓰이므로 값은 다시 채워집니다.")
+                      : content == CONTENT_JOBS
+                          ? TR(" A job that is lost from the queue never runs.",
+                               " 큐에서 유실된 작업은 실행되지 않습니다.")
+                          : TR(" Users whose session is lost are logged out.",
+                               " 세션이 유실된 사용자는 로그아웃됩니다."));
     if (content != CONTENT_CACHE)
         aof_plan(planner, is_ephemeral);
 }
@@ -169,29 +170,32 @@ static bool durability_plan(const struct planner *planner, bool is_ephemeral)
 {
     struct review *review = planner->review;
     bool is_postgres = component_at(planner->world, planner->id)->kind == KIND_POSTGRES;
-    const char *durable = is_postgres ? "fsync=on synchronous_commit=on"
-                                      : "innodb_flush_log_at_trx_commit=1 sync_binlog=1";
+    const char *durable_settings = is_postgres ? "fsync=on synchronous_commit=on"
+                                               : "innodb_flush_log_at_trx_commit=1 sync_binlog=1";
     char change[REVIEW_TEXT_BYTES], settings[128];
     bool is_set = planner_cite(planner, planner->id,
                                is_postgres ? "fsync" : "innodb_flush_log_at_trx_commit", NULL);
     is_set |= planner_cite(planner, planner->id, is_postgres ? "synchronous_commit" : "sync_binlog",
                            NULL);
     text_printf(&TEXT(change), "%s%s",
-                is_ephemeral ? TR("A persistent volume and ", "퍼시스턴트 볼륨과 ") : "", durable);
-    text_printf(&TEXT(settings), "%s%s", is_ephemeral ? "storage=disk " : "", durable);
+                is_ephemeral ? TR("A persistent volume and ", "퍼시스턴트 볼륨과 ") : "",
+                durable_settings);
+    text_printf(&TEXT(settings), "%s%s", is_ephemeral ? "storage=disk " : "", durable_settings);
     if (is_set)
-        fix_set(planner,
-                is_ephemeral
-                    ? volume_words(review, planner->id, change)
-                    : (struct fix_words){change,
-                                         TR("The disk can sustain an fsync for each commit.",
-                                            "디스크가 커밋마다 fsync를 감당할 수 있어야 합니다."),
-                                         TR("Commits become slower.", "커밋이 느려집니다."), false},
-                settings);
+        fix_try_settings(
+            planner,
+            is_ephemeral
+                ? volume_fix_description(review, planner->id, change)
+                : (struct fix_description){change,
+                                           TR("The disk can sustain an fsync for each commit.",
+                                              "디스크가 커밋마다 fsync를 감당할 수 있어야 합니다."),
+                                           TR("Commits become slower.", "커밋이 느려집니다."),
+                                           false},
+            settings);
     return is_set;
 }
 
-static void broker_loss_write(const struct planner *planner, struct text *to)
+static void broker_loss_write(const struct planner *planner, struct text *out)
 {
     struct review *review = planner->review;
     struct review_finding *finding = planner->finding;
@@ -201,19 +205,20 @@ static void broker_loss_write(const struct planner *planner, struct text *to)
                                     "토픽의 레플리카가 다른 호스트에 있는지 여부")
                                : TR("whether the app waits for publisher confirms",
                                     "앱이 publisher confirm을 기다리는지 여부"));
-    finding->is_vague = true;
+    finding->lacks_evidence = true;
     text_printf(&TEXT(finding->question),
                 is_kafka ? TR("Are the topics of %s replicated to another host?",
                               "%s의 토픽을 다른 호스트에 복제합니까?")
                          : TR("Does the app wait for publisher confirms from %s?",
                               "앱이 %s의 publisher confirm을 기다립니까?"),
                 finding->component);
-    text_add(to, is_kafka ? TR("If not, the latest records can be lost even with acks=all, because "
-                               "Kafka does not fsync each one.",
-                               "아니라면 Kafka는 레코드마다 fsync하지 않으므로 acks=all이어도 최근 "
-                               "레코드가 유실될 수 있습니다.")
-                          : TR("If not, the latest messages can be lost without an error.",
-                               "아니라면 최근 메시지가 에러 없이 유실될 수 있습니다."));
+    text_add(out, is_kafka
+                      ? TR("If not, the latest records can be lost even with acks=all, because "
+                           "Kafka does not fsync each one.",
+                           "아니라면 Kafka는 레코드마다 fsync하지 않으므로 acks=all이어도 최근 "
+                           "레코드가 유실될 수 있습니다.")
+                      : TR("If not, the latest messages can be lost without an error.",
+                           "아니라면 최근 메시지가 에러 없이 유실될 수 있습니다."));
 }
 
 void loss_plan(const struct planner *planner)
@@ -231,7 +236,8 @@ void loss_plan(const struct planner *planner)
         text_printf(&TEXT(change),
                     TR("Mount a persistent volume at %s", "%s에 퍼시스턴트 볼륨 마운트"),
                     storage->detail);
-        fix_set(planner, volume_words(review, planner->id, change), "storage=disk");
+        fix_try_settings(planner, volume_fix_description(review, planner->id, change),
+                         "storage=disk");
     }
     finding->lesson = is_sql ? "commit" : "queue";
     if (kind == KIND_STORE) {

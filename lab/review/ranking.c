@@ -74,14 +74,14 @@ const struct fact *review_unmatched(const struct review *review, const char *com
 }
 
 void finding_cite_text(struct review_finding *finding, enum fact_basis basis,
-                       const struct fact *place, const char *text)
+                       const struct fact *location, const char *text)
 {
     char copy[REVIEW_TEXT_BYTES];
     text_add(&TEXT_CLEARED(copy), text);
     finding_cite(finding, &(struct fact){.basis = basis,
                                          .text = copy,
-                                         .file = place ? place->file : NULL,
-                                         .line = place ? place->line : 0});
+                                         .file = location ? location->file : NULL,
+                                         .line = location ? location->line : 0});
 }
 
 const struct fact *review_unknown(const struct review *review, const char *component,
@@ -156,7 +156,7 @@ static unsigned rank_of(const struct review_search *search, uint32_t index)
     unsigned group = finding->severity == SEVERITY_HIGH         ? 0
                      : finding->severity == SEVERITY_NOTE       ? 6
                      : finding->kind == FINDING_SINGLE_INSTANCE ? 5
-                     : finding->is_vague                        ? 4
+                     : finding->lacks_evidence                  ? 4
                      : finding->kind == FINDING_STAYS_DOWN      ? 3
                      : finding->is_question                     ? 2
                                                                 : 1;

@@ -21,8 +21,8 @@ static const struct layout layouts[] = {
 static void evidence_write(struct writer *writer, const struct review_evidence *evidence,
                            const struct review_evidence *previous)
 {
-    char place[LINE_BYTES], basis[32] = "";
-    struct text text = TEXT_CLEARED(place);
+    char location[LINE_BYTES], basis[32] = "";
+    struct text text = TEXT_CLEARED(location);
     text_add(&text, evidence->file ? evidence->file : "");
     if (evidence->file && evidence->line > 0)
         text_printf(&text, ":%u", evidence->line);
@@ -32,13 +32,13 @@ static void evidence_write(struct writer *writer, const struct review_evidence *
     if (!writer->is_markdown && previous && previous->file && evidence->file &&
         previous->line == evidence->line && strcmp(previous->file, evidence->file) == 0) {
         report_printf(writer, ITEM, "       ", "%s%s", basis, evidence->text);
-    } else if (!writer->is_markdown && place[0] &&
-               canvas_width(place) + canvas_width(basis) + canvas_width(evidence->text) + 7 >
-                   writer->cells) {
-        fprintf(writer->to, "     %s\n", place);
+    } else if (!writer->is_markdown && location[0] &&
+               canvas_width(location) + canvas_width(basis) + canvas_width(evidence->text) + 7 >
+                   writer->columns) {
+        fprintf(writer->out, "     %s\n", location);
         report_printf(writer, ITEM, "       ", "%s%s", basis, evidence->text);
     } else {
-        report_printf(writer, ITEM, "     ", "%s%s%s%s", place, place[0] ? "  " : "", basis,
+        report_printf(writer, ITEM, "     ", "%s%s%s%s", location, location[0] ? "  " : "", basis,
                       evidence->text);
     }
 }
@@ -46,9 +46,9 @@ static void evidence_write(struct writer *writer, const struct review_evidence *
 /* Notes that the list is incomplete, because restart policies for only the listed containers
  * would still leave an outage. */
 static void omitted_write(struct writer *writer, const struct review_finding *finding,
-                          uint32_t shown)
+                          uint32_t shown_count)
 {
-    if (finding->kind == FINDING_STAYS_DOWN && finding->evidence_count > shown)
+    if (finding->kind == FINDING_STAYS_DOWN && finding->evidence_count > shown_count)
         report_printf(writer, ITEM, "     ", "%s",
                       TR("(--all lists more)", "(나머지는 --all 참고)"));
 }
@@ -65,15 +65,15 @@ static void fix_write(struct writer *writer, const struct review_finding *findin
                   fix->precondition, fix->risk);
 }
 
-static void finding_write(struct writer *writer, uint32_t index, uint32_t place)
+static void finding_write(struct writer *writer, uint32_t index, uint32_t position)
 {
     const struct review_finding *finding = &writer->review->findings[index];
     const struct review_fix *main_fix = finding_main_fix(finding);
     const char *label = finding_label(finding, writer->review->options.language);
-    if (place >= writer->layout.findings + writer->layout.briefs)
+    if (position >= writer->layout.findings + writer->layout.summaries)
         return;
-    if (place >= writer->layout.findings) {
-        fputs(place == writer->layout.findings && !writer->is_markdown ? "\n" : "", writer->to);
+    if (position >= writer->layout.findings) {
+        fputs(position == writer->layout.findings && !writer->is_markdown ? "\n" : "", writer->out);
         report_printf(writer, PARAGRAPH, "", "%u. %s (%s)", index + 1, finding->title, label);
         if (finding->is_question || finding->kind == FINDING_NO_EFFECT)
             report_printf(writer, PARAGRAPH, "   ", "%s",
@@ -94,11 +94,11 @@ static void finding_write(struct writer *writer, uint32_t index, uint32_t place)
     omitted_write(writer, finding, writer->layout.facts);
     if (main_fix)
         fix_write(writer, finding, main_fix);
-    for (uint32_t i = 0; writer->all && i < finding->fix_count; i++)
+    for (uint32_t i = 0; writer->shows_all && i < finding->fix_count; i++)
         if (&finding->fixes[i] != main_fix)
             fix_write(writer, finding, &finding->fixes[i]);
     if (finding->lesson)
-        fprintf(writer->to, writer->is_markdown ? "- %s `outage %s`\n" : "   %s outage %s\n",
+        fprintf(writer->out, writer->is_markdown ? "- %s `outage %s`\n" : "   %s outage %s\n",
                 TR("Lesson:", "강의:"), finding->lesson);
 }
 
@@ -115,7 +115,7 @@ static void capacity_write(struct writer *writer)
                           TR("Capacity: about %s requests a second at %s of CPU time each",
                              "최대 처리량: 초당 약 %s건 (요청당 CPU 시간 %s)"),
                           GROUPED(capacity->requests_per_second), cpu);
-        else if (writer->all)
+        else if (writer->shows_all)
             report_printf(writer, ITEM, "  ",
                           TR("If all requests lock the same row (%s:%u): %s/s",
                              "모든 요청이 같은 행을 잠그는 경우(%s:%u): %s/s"),
@@ -158,8 +158,8 @@ static void next_steps_write(struct writer *writer)
     while (first < review->finding_count && !review->findings[first].script)
         first++;
     text_printf(&TEXT(number), " %u", first + 1);
-    fputs(writer->is_markdown && !writer->all ? "\n" : "", writer->to);
-    if (writer->all)
+    fputs(writer->is_markdown && !writer->shows_all ? "\n" : "", writer->out);
+    if (writer->shows_all)
         report_printf(writer, HEADING, "", "%s", TR("Next steps", "다음 단계"));
     else
         report_printf(writer, writer->is_markdown ? ITEM : HEADING, "",
@@ -167,7 +167,8 @@ static void next_steps_write(struct writer *writer)
                          "--all 옵션으로 모든 항목(%u개)과 근거, 가정을 볼 수 있습니다."),
                       review->finding_count);
     if (first < review->finding_count &&
-        (writer->all || (writer->shown_count > 0 && first == writer->shown[0])) && is_replayable)
+        (writer->shows_all || (writer->shown_count > 0 && first == writer->shown[0])) &&
+        is_replayable)
         report_command(writer, TR("Replay:", "재현:"), "outage ", number);
     if (!writer->layout.has_extras)
         return;
@@ -182,11 +183,11 @@ static void next_steps_write(struct writer *writer)
 static void report_write(struct writer *writer)
 {
     const struct review *review = writer->review;
-    fputs(writer->is_markdown ? "## outage review\n" : "", writer->to);
+    fputs(writer->is_markdown ? "## outage review\n" : "", writer->out);
     report_model(writer);
     report_printf(writer, PARAGRAPH, "", "%s", review_scope(review->options.language));
-    if (review->trouble[0])
-        report_printf(writer, HEADING, "", "%s", review->trouble);
+    if (review->error_message[0])
+        report_printf(writer, HEADING, "", "%s", review->error_message);
     else if (review->finding_count == 0 && review->faults_tried == 0)
         report_printf(
             writer, HEADING, "", "%s",
@@ -199,15 +200,15 @@ static void report_write(struct writer *writer)
                "이 범위에서는 발견한 문제가 없지만(시험한 장애 %u개) 다른 문제는 있을 수 "
                "있습니다."),
             review->faults_tried);
-    else if (!writer->all && writer->shown_count == 0)
+    else if (!writer->shows_all && writer->shown_count == 0)
         report_printf(
             writer, HEADING, "", "%s",
             TR("These checks found single points of failure, and other problems may exist.",
                "이 범위에서는 단일 장애 지점을 발견했으며 다른 문제도 있을 수 있습니다."));
-    for (uint32_t i = 0; i < (writer->all ? review->finding_count : writer->shown_count); i++)
-        finding_write(writer, writer->all ? i : writer->shown[i], i);
+    for (uint32_t i = 0; i < (writer->shows_all ? review->finding_count : writer->shown_count); i++)
+        finding_write(writer, writer->shows_all ? i : writer->shown[i], i);
     capacity_write(writer);
-    if (writer->all) {
+    if (writer->shows_all) {
         list_write(writer, TR("Assumptions", "가정"), &review->assumptions);
         list_write(writer, TR("Not read", "읽지 않은 내용"), &review->facts.notes);
         for (enum remark_type type = 0; type < REMARK_TYPES; type++)
@@ -221,18 +222,18 @@ static bool layout_fits(struct writer writer)
 {
     char *report;
     size_t bytes;
-    int lines = 0;
-    writer.to = or_abort(open_memstream(&report, &bytes));
-    writer.cells = writer.cells < CELLS_USUAL ? CELLS_USUAL : writer.cells;
+    int line_count = 0;
+    writer.out = or_abort(open_memstream(&report, &bytes));
+    writer.columns = writer.columns < COLUMNS_DEFAULT ? COLUMNS_DEFAULT : writer.columns;
     report_write(&writer);
-    if (fclose(writer.to) != 0)
+    if (fclose(writer.out) != 0)
         abort();
     for (char *line = report, *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
         *end = 0;
-        lines += 1 + (writer.is_markdown ? 0 : (canvas_width(line) - 1) / writer.cells);
+        line_count += 1 + (writer.is_markdown ? 0 : (canvas_width(line) - 1) / writer.columns);
     }
     free(report);
-    return lines <= LINES_MAX;
+    return line_count <= LINES_MAX;
 }
 
 /* Chooses the findings for a short report. Single instances are skipped because the user already
@@ -245,7 +246,8 @@ static void findings_choose(struct writer *writer)
     for (uint32_t i = 0; i < review->finding_count; i++) {
         const struct review_finding *finding = &review->findings[i];
         if (finding->kind == FINDING_SINGLE_INSTANCE ||
-            (writer->shown_count > 0 && (finding->is_vague || finding->severity == SEVERITY_NOTE)))
+            (writer->shown_count > 0 &&
+             (finding->lacks_evidence || finding->severity == SEVERITY_NOTE)))
             continue;
         if (writer->shown_count < FINDINGS_SHOWN)
             writer->shown[writer->shown_count++] = i;
@@ -259,7 +261,7 @@ static void report_fit(struct writer *writer)
 {
     findings_choose(writer);
     writer->layout = (struct layout){ALL, 0, ALL, ALL, true};
-    for (size_t i = 0; !writer->all && i < sizeof layouts / sizeof *layouts; i++) {
+    for (size_t i = 0; !writer->shows_all && i < sizeof layouts / sizeof *layouts; i++) {
         writer->layout = layouts[i];
         if (layout_fits(*writer))
             break;
@@ -267,16 +269,18 @@ static void report_fit(struct writer *writer)
     report_write(writer);
 }
 
-void review_write_text(const struct review *review, FILE *to, bool all)
+void review_write_text(const struct review *review, FILE *out, bool shows_all)
 {
     struct winsize size = {0};
-    struct writer writer = {.review = review, .to = to, .all = all, .cells = CELLS_MAX};
-    if (ioctl(fileno(to), TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_col < CELLS_MAX)
-        writer.cells = size.ws_col < CELLS_MIN ? CELLS_MIN : size.ws_col;
+    struct writer writer = {
+        .review = review, .out = out, .shows_all = shows_all, .columns = CELLS_MAX};
+    if (ioctl(fileno(out), TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_col < CELLS_MAX)
+        writer.columns = size.ws_col < COLUMNS_MIN ? COLUMNS_MIN : size.ws_col;
     report_fit(&writer);
 }
 
-void review_write_markdown(const struct review *review, FILE *to, bool all)
+void review_write_markdown(const struct review *review, FILE *out, bool shows_all)
 {
-    report_fit(&(struct writer){.review = review, .to = to, .is_markdown = true, .all = all});
+    report_fit(&(struct writer){
+        .review = review, .out = out, .is_markdown = true, .shows_all = shows_all});
 }

@@ -58,7 +58,7 @@ static void write_json_review_component(struct json *json, const struct review_c
     for (uint32_t i = 0; i < component->calls.count; i++)
         json_string(json, NULL, component->calls.rows[i].name);
     json_close(json, ']');
-    json_bool(json, "outside", component->is_outside);
+    json_bool(json, "outside", component->is_external);
     write_json_evidence(json, "source", &component->source);
     json_close(json, '}');
 }
@@ -104,9 +104,9 @@ static void write_json_finding(struct json *json, const struct review_finding *f
     json_close(json, '}');
 }
 
-void review_write_json(const struct review *review, FILE *to)
+void review_write_json(const struct review *review, FILE *out)
 {
-    struct json json = {.file = to};
+    struct json json = {.file = out};
     json_open(&json, NULL, '{');
     json_string(&json, "schema", "outage.review/1");
     json_string(&json, "folder", review->options.folder);
@@ -117,13 +117,13 @@ void review_write_json(const struct review *review, FILE *to)
     write_json_name_list(&json, "unmatched_modules", &review->facts.unmatched_modules);
     write_json_name_list(&json, "unreached_apps", &review->unreached);
     write_json_name_list(&json, "files", &review->facts.files);
-    json_u64(&json, "source_files", review->source_files);
+    json_u64(&json, "source_files", review->source_file_count);
     json_open(&json, "components", '[');
     for (uint32_t i = 0; i < review->component_count; i++)
         write_json_review_component(&json, &review->components[i]);
     json_close(&json, ']');
     write_json_optional_string(&json, "shared_host", review->shared_host);
-    write_json_optional_string(&json, "trouble", review->trouble);
+    write_json_optional_string(&json, "trouble", review->error_message);
     json_u64(&json, "faults_tried", review->faults_tried);
     json_open(&json, "findings", '[');
     for (uint32_t i = 0; i < review->finding_count; i++)
@@ -142,5 +142,5 @@ void review_write_json(const struct review *review, FILE *to)
     write_json_name_list(&json, "assumptions", &review->assumptions);
     write_json_name_list(&json, "not_read", &review->facts.notes);
     json_close(&json, '}');
-    fputc('\n', to);
+    fputc('\n', out);
 }

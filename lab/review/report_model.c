@@ -12,13 +12,13 @@ static void calls_write(struct writer *writer)
         writer, ITEM, "", "%s",
         TR("Components and calls that the model assumes:", "모델이 가정한 구성 요소와 호출:"));
     for (uint32_t i = 0; i < review->component_count; i++) {
-        const struct review_component *row = &review->components[i];
+        const struct review_component *component = &review->components[i];
         char calls[LINE_BYTES / 2];
         struct text text = TEXT_CLEARED(calls);
-        for (uint32_t k = 0; k < row->calls.count; k++)
-            text_printf(&text, "%s%s", k > 0 ? ", " : " → ", row->calls.rows[k].name);
-        report_printf(writer, ITEM, "  ", row->summary[0] ? "%s (%s)%s" : "%s%s%s", row->name,
-                      row->summary, calls);
+        for (uint32_t k = 0; k < component->calls.count; k++)
+            text_printf(&text, "%s%s", k > 0 ? ", " : " → ", component->calls.rows[k].name);
+        report_printf(writer, ITEM, "  ", component->summary[0] ? "%s (%s)%s" : "%s%s%s",
+                      component->name, component->summary, calls);
     }
 }
 
@@ -30,17 +30,18 @@ static void apps_write(struct writer *writer)
     bool has_spring = false;
     for (unsigned pass = 0; pass < 2; pass++)
         for (uint32_t i = 0; i < review->component_count; i++) {
-            const struct review_component *row = &review->components[i];
-            char words[2 * REVIEW_TEXT_BYTES];
-            has_spring |= facts_find(&review->facts, row->name, FACT_SPRING, NULL) != NULL;
-            bool has_settings =
-                row->settings_bytes > 0 && !facts_find(&review->facts, row->name, FACT_JOBS, NULL);
-            text_printf(&TEXT_CLEARED(words), has_settings ? "%s (%.*s)" : "%s",
-                        review_label(review, row->name), row->settings_bytes, row->summary);
+            const struct review_component *component = &review->components[i];
+            char label[2 * REVIEW_TEXT_BYTES];
+            has_spring |= facts_find(&review->facts, component->name, FACT_SPRING, NULL) != NULL;
+            bool has_settings = component->settings_bytes > 0 &&
+                                !facts_find(&review->facts, component->name, FACT_JOBS, NULL);
+            text_printf(&TEXT_CLEARED(label), has_settings ? "%s (%.*s)" : "%s",
+                        review_label(review, component->name), component->settings_bytes,
+                        component->summary);
             if (has_settings == (pass == 0) &&
-                facts_find(&review->facts, row->name, FACT_APP, NULL) &&
-                !variables_find(&review->unmatched, row->name))
-                variables_add(&apps, words, "");
+                facts_find(&review->facts, component->name, FACT_APP, NULL) &&
+                !variables_find(&review->unmatched, component->name))
+                variables_add(&apps, label, "");
         }
     if (apps.count == 0 && review->unmatched.count == 0)
         report_printf(writer, ITEM, "", "%s",
@@ -67,7 +68,7 @@ static void unread_write(struct writer *writer)
     if (unread) /* A long path would be wrapped, and the findings cite it anyway. */
         report_printf(writer, ITEM, "", strlen(unread->file) < 60 ? "%s: %s (%s:%u)" : "%s: %s",
                       TR("Unknown", "미확인"), unread->text, unread->file, unread->line);
-    else if (!writer->all && writer->layout.has_extras && notes->count > 0 &&
+    else if (!writer->shows_all && writer->layout.has_extras && notes->count > 0 &&
              review->facts.deployment.count == 0)
         report_printf(writer, ITEM, "", "%s: %s%s", TR("Not read", "읽지 않은 내용"),
                       notes->rows[0].name,
@@ -75,7 +76,7 @@ static void unread_write(struct writer *writer)
 }
 
 /* Returns the length of the folder that contains all the paths. */
-static size_t common_folder(const struct variables *paths)
+static size_t common_folder_bytes(const struct variables *paths)
 {
     const char *first = paths->count > 0 ? paths->rows[0].name : "";
     size_t bytes = strlen(first);
@@ -90,14 +91,14 @@ void report_model(struct writer *writer)
 {
     const struct review *review = writer->review;
     const struct facts *facts = &review->facts;
-    size_t folder = common_folder(&facts->deployment);
+    size_t folder_bytes = common_folder_bytes(&facts->deployment);
     if (facts->deployment.count > writer->layout.names &&
-        (folder > 0 || facts->deployment.count > 4))
+        (folder_bytes > 0 || facts->deployment.count > 4))
         report_printf(
             writer, ITEM, "",
             TR("Deployment chosen: %u files in %.*s", "선택한 배포 구성: 파일 %u개(%.*s)"),
-            facts->deployment.count, folder ? (int)folder : 2,
-            folder ? facts->deployment.rows[0].name : "./");
+            facts->deployment.count, folder_bytes ? (int)folder_bytes : 2,
+            folder_bytes ? facts->deployment.rows[0].name : "./");
     else if (facts->deployment.count > 0)
         report_names(writer, TR("Deployment chosen", "선택한 배포 구성"), &facts->deployment);
     else
@@ -117,7 +118,7 @@ void report_model(struct writer *writer)
                          "개발이나 테스트 전용일 수 있으므로 운영 환경과 다를 수 있습니다."));
     report_names(writer, TR("Others (select with --file)", "다른 배포 구성(--file로 선택)"),
                  &facts->other_deployments);
-    (writer->all ? calls_write : apps_write)(writer);
+    (writer->shows_all ? calls_write : apps_write)(writer);
     report_names(
         writer, TR("Not matched to sources, so reviewed less", "소스를 찾지 못해 일부만 검토한 앱"),
         &review->unmatched);
@@ -130,13 +131,13 @@ void report_model(struct writer *writer)
                     "경로를 읽지 못해 요청을 시뮬레이션하지 않은 앱"),
                  &review->unreached);
     unread_write(writer);
-    if (!writer->all)
+    if (!writer->shows_all)
         return;
     if (review->shared_host[0])
         report_printf(writer, PARAGRAPH, "", "%s", review->shared_host);
     report_names(writer, TR("Read", "읽은 파일"), &facts->files);
-    if (review->source_files > 0)
+    if (review->source_file_count > 0)
         report_printf(writer, ITEM, "",
                       TR("Java and Kotlin files searched: %s", "검색한 Java, Kotlin 파일: %s개"),
-                      GROUPED(review->source_files));
+                      GROUPED(review->source_file_count));
 }

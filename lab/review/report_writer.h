@@ -8,7 +8,7 @@
 
 #define TR(en, ko) tr(writer->review->options.language, en, ko)
 
-enum { LINE_BYTES = 4096, CELLS_MIN = 40, CELLS_USUAL = 80, CELLS_MAX = 100 };
+enum { LINE_BYTES = 4096, COLUMNS_MIN = 40, COLUMNS_DEFAULT = 80, CELLS_MAX = 100 };
 enum { LINES_MAX = 30, FINDINGS_SHOWN = 3, ALL = UINT16_MAX };
 enum block { HEADING, PARAGRAPH, ITEM };
 
@@ -16,7 +16,7 @@ enum block { HEADING, PARAGRAPH, ITEM };
 struct layout {
     uint32_t findings; /* The number of findings shown in full. */
     /* The number of further findings shown with only their question or their first fact. */
-    uint32_t briefs;
+    uint32_t summaries;
     uint32_t facts;  /* The facts shown per finding. */
     uint32_t names;  /* The names shown per list. */
     bool has_extras; /* Minor notes, and how to correct the model. */
@@ -24,11 +24,11 @@ struct layout {
 
 struct writer {
     const struct review *review;
-    FILE *to;
-    bool is_markdown, all;
+    FILE *out;
+    bool is_markdown, shows_all;
     struct layout layout;
     uint32_t shown[FINDINGS_SHOWN], shown_count; /* The findings of a short report. */
-    int cells;
+    int columns;
     /* The prefix of the next line of text. Continuation lines are indented by its width. */
     const char *prefix;
     int indent;
@@ -40,8 +40,8 @@ report_printf(struct writer *writer, enum block block, const char *prefix, const
 /* Writes a line that lists names, omitting whole names if the list is too long. */
 void report_names(struct writer *writer, const char *label, const struct variables *names);
 /* Writes a command that has the project's folder between these two texts. */
-void report_command(struct writer *writer, const char *label, const char *before,
-                    const char *after);
+void report_command(struct writer *writer, const char *label, const char *prefix,
+                    const char *suffix);
 
 /* --- report_model.c --- */
 

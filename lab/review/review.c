@@ -15,32 +15,32 @@
 #define CALIBRATION_ROUNDS 5U
 #define CPU_MIN_NS         (MS_NS / 20)
 #define LOAD_MAX           10000U
-#define PARTS_MAX          256U
+#define COMPONENTS_MAX     256U
 
 /* --- capacity --- */
 
 /* A closed loop of many users saturates the system, which takes far fewer runs than `limit` does.
  */
-static void capacity_plan(struct review *review, uint64_t cpu_ns, uint32_t locking)
+static void capacity_plan(struct review *review, uint64_t cpu_ns, uint32_t locking_app)
 {
     const struct review_search *search = review->search;
     const struct world *world = search->world;
     char *commands;
     size_t bytes;
-    FILE *to = or_abort(open_memstream(&commands, &bytes));
+    FILE *out = or_abort(open_memstream(&commands, &bytes));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        fprintf(to,
+        fprintf(out,
                 id == search->client ? "set %s rate=max connections=100 timeout=1min\n"
                                      : "set %s rate=0/s\n",
                 review_name(review, id));
-    fputs(search->has_unrelated ? "set " UNRELATED " rate=0/s\n" : "", to);
+    fputs(search->has_unrelated ? "set " UNRELATED " rate=0/s\n" : "", out);
     for (uint32_t id = 0; cpu_ns && (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (review_fact(review, id, FACT_APP, NULL))
-            fprintf(to, "set %s service=%" PRIu64 "us\n", review_name(review, id),
+            fprintf(out, "set %s service=%" PRIu64 "us\n", review_name(review, id),
                     (uint64_t)(cpu_ns / 1000));
-    if (locking)
-        fprintf(to, "set %s calls_keys=1 autocommit=no\n", review_name(review, locking));
-    if (fclose(to) != 0)
+    if (locking_app)
+        fprintf(out, "set %s calls_keys=1 autocommit=no\n", review_name(review, locking_app));
+    if (fclose(out) != 0)
         abort();
     /* Threads share the CPU and finish in waves, so slow requests need a longer window. */
     trial_add(review, TRIAL_CAPACITY, commands, NULL)->window_ns =
@@ -58,31 +58,32 @@ static void capacities_plan(struct review *review)
     static const uint64_t range_ns[] = {20 * MS_NS, 4 * MS_NS, MS_NS};
     const struct review_search *search = review->search;
     uint64_t cpu_ns = search->cpu_ns;
-    uint32_t locking = 0, apps = 0;
+    uint32_t locking_app = 0, app_count = 0;
     /* A stack preset also sets `service`, so the parameter alone does not show whether the user
      * chose it. */
     bool is_corrected = facts_is_corrected(&review->facts, "service");
     for (uint32_t id = 0; (id = component_next(search->world, id, KIND_SERVER)) != 0;) {
         bool is_app = review_fact(review, id, FACT_APP, NULL) != NULL;
-        apps += is_app;
+        app_count += is_app;
         if (!search->cpu_ns && is_app && is_corrected &&
             parameter_get(search->world, id, SERVER_SERVICE) > cpu_ns)
             cpu_ns = parameter_get(search->world, id, SERVER_SERVICE);
         if (search->is_entry[id] && review_fact(review, id, FACT_ROW_LOCK, NULL))
-            locking = id;
+            locking_app = id;
     }
     review->is_cpu_measured = cpu_ns != 0;
-    for (size_t i = 0; apps > 0 && i < (cpu_ns ? 1 : sizeof range_ns / sizeof *range_ns); i++) {
+    for (size_t i = 0; app_count > 0 && i < (cpu_ns ? 1 : sizeof range_ns / sizeof *range_ns);
+         i++) {
         review->capacities[review->capacity_count++].cpu_ns = cpu_ns ? cpu_ns : range_ns[i];
         capacity_plan(review, cpu_ns ? search->cpu_ns : range_ns[i], 0);
     }
-    if (!locking)
+    if (!locking_app)
         return;
-    const struct fact *lock = review_fact(review, locking, FACT_ROW_LOCK, NULL);
+    const struct fact *lock = review_fact(review, locking_app, FACT_ROW_LOCK, NULL);
     review->capacities[review->capacity_count++] = (struct review_capacity){
         .cpu_ns = cpu_ns ? cpu_ns : MS_NS, .row_lock = {.file = lock->file, .line = lock->line}};
     text_add(&TEXT(review->capacities[review->capacity_count - 1].row_lock.text), lock->text);
-    capacity_plan(review, search->cpu_ns, locking);
+    capacity_plan(review, search->cpu_ns, locking_app);
 }
 
 /* Throughput is about inversely proportional to CPU time, so a few rounds find the time at which
@@ -120,31 +121,31 @@ static bool calibration_continue(struct review *review, const struct trial *last
 static void faults_plan(struct review *review)
 {
     const struct review_search *search = review->search;
-    struct spof_part *parts = xcalloc(PARTS_MAX, sizeof *parts);
-    uint32_t count = spof_parts(search->world, parts, PARTS_MAX);
+    struct spof_part *components = xcalloc(COMPONENTS_MAX, sizeof *components);
+    uint32_t count = spof_parts(search->world, components, COMPONENTS_MAX);
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t id = component_find(search->world, parts[i].name), listed = 0;
+        uint32_t id = component_find(search->world, components[i].name), listed_index = 0;
         const struct fact *fact = review_fact(review, id, FACT_COMPONENT, NULL);
-        bool is_machine = review_is_machine(review, &parts[i]);
+        bool is_machine = review_is_machine(review, &components[i]);
         bool is_undeclared = review_fact(review, id, FACT_UNDECLARED, NULL) != NULL;
         bool is_replica = review_fact(review, id, FACT_EXTRA_INSTANCE, NULL) &&
                           !review_fact(review, id, FACT_OUTSIDE, NULL);
-        while (listed < review->component_count &&
-               strcmp(review->components[listed].name, parts[i].name) != 0)
-            listed++;
-        if ((is_machine ? !fact : listed == review->component_count) || is_replica ||
+        while (listed_index < review->component_count &&
+               strcmp(review->components[listed_index].name, components[i].name) != 0)
+            listed_index++;
+        if ((is_machine ? !fact : listed_index == review->component_count) || is_replica ||
             review_fact(review, id, FACT_PLUMBING, NULL) || review_is_background(review, id) ||
             (is_undeclared && (search->is_entry[id] || (review_fact(review, id, FACT_APP, NULL) &&
                                                         !review_caller(review, id)))) ||
-            (parts[i].use != SPOF_CALLED && parts[i].use != SPOF_BEHIND_QUEUE))
+            (components[i].use != SPOF_CALLED && components[i].use != SPOF_BEHIND_QUEUE))
             continue;
         for (enum spof_fault fault = 0; fault < SPOF_PARTITION; fault++) {
-            struct spof_part part = parts[i];
-            if ((!is_undeclared || fault == SPOF_HANG) && spof_choose_fault(&part, fault))
-                trial_add(review, TRIAL_FAULT, "", &part);
+            struct spof_part component = components[i];
+            if ((!is_undeclared || fault == SPOF_HANG) && spof_choose_fault(&component, fault))
+                trial_add(review, TRIAL_FAULT, "", &component);
         }
     }
-    free(parts);
+    free(components);
 }
 
 static void baseline_plan(struct review *review)
@@ -156,30 +157,30 @@ static void baseline_plan(struct review *review)
 
 /* Evaluates the baseline run. If the system cannot handle an assumed load, that says nothing
  * about the real load, so the assumption is lowered. */
-static void baseline_judge(struct review *review, const struct trial *trial)
+static void baseline_evaluate(struct review *review, const struct trial *trial)
 {
     struct review_search *search = review->search;
-    uint64_t written = parameter_get(search->world, search->client, CLIENT_RATE) / RATE_ONE;
-    uint64_t load = search->load ? search->load : written;
+    uint64_t configured_load = parameter_get(search->world, search->client, CLIENT_RATE) / RATE_ONE;
+    uint64_t load = search->load ? search->load : configured_load;
     /* Arrivals are random, so a small load needs some slack. */
     bool is_healthy = trial->counts.requests > 0 &&
                       trial->counts.failed * 100 <= trial->counts.requests &&
                       (throughput_of(trial) + 3) * 100 >= load * 92;
     if (!is_healthy && !trial->error[0] && !review->options.load && load >= 8 &&
-        (search->load || written == 200)) {
+        (search->load || configured_load == 200)) {
         search->load = load / 4;
         baseline_plan(review);
         return;
     }
     search->stage = STAGE_FAULTS;
-    search->stage_first = search->trial_count;
+    search->stage_first_trial = search->trial_count;
     capacities_plan(review);
     if (is_healthy)
         faults_plan(review);
     else if (trial->error[0])
-        text_add(&TEXT(review->trouble), trial->error);
+        text_add(&TEXT(review->error_message), trial->error);
     else
-        text_printf(&TEXT(review->trouble),
+        text_printf(&TEXT(review->error_message),
                     TR("Even without a fault, the model does not keep up with %s requests/s. Lower "
                        "--load, or correct the model in outage.lab.",
                        "장애가 없어도 모델이 초당 %s건을 처리하지 못합니다. --load를 낮추거나 "
@@ -214,20 +215,20 @@ static void assumptions_collect(struct review *review)
 static void stage_advance(struct review *review)
 {
     struct review_search *search = review->search;
-    while (search->stage != STAGE_DONE && search->next == search->trial_count) {
+    while (search->stage != STAGE_DONE && search->next_trial == search->trial_count) {
         const struct trial *last = search->trials[search->trial_count - 1];
         if (search->stage == STAGE_CALIBRATION) {
             if (!calibration_continue(review, last))
                 baseline_plan(review);
         } else if (search->stage == STAGE_BASELINE) {
-            baseline_judge(review, last);
+            baseline_evaluate(review, last);
         } else if (search->stage == STAGE_FAULTS) {
             for (uint32_t i = 0; i < review->capacity_count; i++)
                 review->capacities[i].requests_per_second =
-                    throughput_of(search->trials[search->stage_first + i]);
+                    throughput_of(search->trials[search->stage_first_trial + i]);
             findings_collect(review);
             search->stage = STAGE_FIXES;
-            search->stage_first = search->trial_count;
+            search->stage_first_trial = search->trial_count;
             for (uint32_t i = 0; i < search->draft_count; i++)
                 fixes_plan(review, search->drafts[i]);
             file_findings_collect(review);
@@ -235,8 +236,8 @@ static void stage_advance(struct review *review)
         } else {
             for (uint32_t i = 0; i < search->draft_count; i++)
                 if (search->drafts[i]->origin.trial)
-                    fixes_judge(review, search->drafts[i]);
-            transactions_judge(review);
+                    fixes_evaluate(review, search->drafts[i]);
+            transactions_evaluate(review);
             findings_rank(review);
             assumptions_collect(review);
             search->stage = STAGE_DONE;
@@ -251,10 +252,10 @@ static bool worker_start(void *user, void *state, uint64_t index)
     struct review_search *search = ((struct review *)user)->search;
     struct trial_worker *worker = state;
     (void)index;
-    if (search->next == search->trial_count)
+    if (search->next_trial == search->trial_count)
         return false;
-    *worker =
-        (struct trial_worker){.trial = search->trials[search->next++], .session = worker->session};
+    *worker = (struct trial_worker){.trial = search->trials[search->next_trial++],
+                                    .session = worker->session};
     return true;
 }
 
@@ -351,7 +352,7 @@ static bool project_import(struct review *review)
         variables_add(&import.more_files, options->files[i], "");
     search->imported = import_folder_to_world(&import, options->folder);
     review->facts = import.facts;
-    review->source_files = import.source_files;
+    review->source_file_count = import.source_files;
     variables_free(&import.more_files);
     if (!search->imported)
         return false;

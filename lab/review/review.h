@@ -91,9 +91,9 @@ enum finding_kind {
 struct review_finding {
     enum finding_kind kind;
     enum review_severity severity;
-    bool is_question;   /* It depends on an unknown fact, so it is never high and never fails CI. */
-    bool is_vague;      /* The files say nothing about the answer to its question. */
-    const char *lesson; /* The id for `outage ID`, or NULL. */
+    bool is_question; /* It depends on an unknown fact, so it is never high and never fails CI. */
+    bool lacks_evidence; /* The files say nothing about the answer to its question. */
+    const char *lesson;  /* The id for `outage ID`, or NULL. */
     char component[NAME_BYTES];
     enum spof_fault fault;            /* Meaningful only if there is a command. */
     char command[2 * NAME_BYTES];     /* "pause redis", or "" if no fault was injected. */
@@ -119,7 +119,7 @@ struct review_component {
     int settings_bytes;     /* The length of the summary before its list of startup dependencies. */
     struct variables calls; /* Its names are the components that it calls. */
     struct review_evidence source; /* Its file is NULL if the review has added it. */
-    bool is_outside;               /* No deployment file declares it. */
+    bool is_external;              /* No deployment file declares it. */
 };
 
 /* The maximum throughput at this CPU time per request. */
@@ -130,8 +130,8 @@ struct review_capacity {
 
 struct review {
     struct review_options options;
-    struct facts facts;    /* `files` lists what was read, and `notes` says what was not. */
-    uint32_t source_files; /* The Java and Kotlin files that were searched. */
+    struct facts facts;         /* `files` lists what was read, and `notes` says what was not. */
+    uint32_t source_file_count; /* The Java and Kotlin files that were searched. */
     char *world; /* The imported world with the corrections and options, without a fault. */
     struct review_component *components; /* Clients first, and callers before what they call. */
     uint32_t component_count;
@@ -148,7 +148,7 @@ struct review {
     uint32_t capacity_count;
     /* Set by --cpu, a k6 summary or outage.lab. Otherwise capacity is a range. */
     bool is_cpu_measured;
-    char trouble[REVIEW_TEXT_BYTES]; /* Why no fault could be tried, or "". */
+    char error_message[REVIEW_TEXT_BYTES]; /* Why no fault could be tried, or "". */
 
     uint32_t runs_done, runs_planned; /* The progress. `runs_planned` grows as findings appear. */
     struct review_search *search;

@@ -14,12 +14,12 @@ enum trial_type { TRIAL_CAPACITY, TRIAL_BASELINE, TRIAL_FAULT, TRIAL_SCRIPT };
 struct trial {
     enum trial_type type;
     char *script;
-    struct spof_part part; /* TRIAL_FAULT: what fails, and how. */
-    uint64_t window_ns;    /* TRIAL_CAPACITY: how long it measures. */
+    struct spof_part target; /* TRIAL_FAULT: what fails, and how. */
+    uint64_t window_ns;      /* TRIAL_CAPACITY: how long it measures. */
     /* TRIAL_SCRIPT: if set, a worker thread calls this at the end to read more from the world. */
     void (*inspect)(struct trial *trial, struct world *world);
-    uint64_t inspected;     /* The value that `inspect` has read. */
-    struct review_fix *fix; /* The fix that it tries, or NULL. */
+    uint64_t inspected_value; /* The value that `inspect` has read. */
+    struct review_fix *fix;   /* The fix that it tries, or NULL. */
     struct review_counts counts;
     uint64_t *lost;     /* Lost acknowledged writes, by the ID of the component that stored them. */
     uint32_t caller;    /* The app that waits longest for the failing component, or 0. */
@@ -29,7 +29,14 @@ struct trial {
 };
 
 /* The harm that makes a result a finding, and that its fixes have to reduce. */
-enum harm { HARM_SPREADS, HARM_RESTARTS, HARM_LOSS, HARM_WAITS, HARM_STAYS_DOWN, HARM_FAILURES };
+enum harm {
+    HARM_CASCADE,
+    HARM_RESTARTS,
+    HARM_LOSS,
+    HARM_LONG_WAIT,
+    HARM_STAYS_DOWN,
+    HARM_FAILURES
+};
 
 struct finding_origin {
     enum harm harm;
@@ -48,8 +55,8 @@ struct review_search {
     char *imported;          /* The world before the options are applied. */
     struct session *session; /* A session that has built `imported` and is never run. */
     struct world *world;
-    uint32_t ids;    /* One more than the highest id of a component. */
-    uint32_t client; /* The first client, which carries the main load. */
+    uint32_t id_limit; /* One more than the highest id of a component. */
+    uint32_t client;   /* The first client, which carries the main load. */
     /* By ID: the component is on the first client's path, up to and including its first servers. */
     bool *is_entry;
     bool *is_reached; /* By ID: some client's requests reach the component. */
@@ -59,7 +66,7 @@ struct review_search {
     uint64_t measured_rate; /* The request rate in the k6 summary, or 0. */
     unsigned rounds;        /* The rounds of the current stage. */
     struct trial **trials;
-    uint32_t trial_count, next, stage_first;
+    uint32_t trial_count, next_trial, stage_first_trial;
     struct finding_draft **drafts;
     uint32_t draft_count;
     struct runner *runner;
@@ -73,7 +80,7 @@ const char *review_name(const struct review *review, uint32_t id);
 const char *review_label_of(const struct review *review, uint32_t id);
 const struct fact *review_fact(const struct review *review, uint32_t id, const char *key,
                                const char *target);
-bool review_is_machine(const struct review *review, const struct spof_part *part);
+bool review_is_machine(const struct review *review, const struct spof_part *component);
 bool review_is_sql(const struct world *world, uint32_t id);
 /* Fills `components`, `shared_host` and what the search needs to know about the world. */
 void review_describe(struct review *review);
@@ -86,7 +93,7 @@ bool review_calls(const struct review *review, uint32_t caller, uint32_t target)
 /* Returns true if the server has a thread pool that can be exhausted. */
 bool review_has_threads(const struct review *review, uint32_t id);
 /* Writes the client whose requests need only a thread of the server at this address. */
-void review_unrelated_write(const struct review *review, FILE *to, const char *address);
+void review_unrelated_write(const struct review *review, FILE *out, const char *address);
 
 /* --- callers.c --- */
 
@@ -119,13 +126,13 @@ struct trial_worker {
     struct session *session;
     enum { PHASE_NEW, PHASE_WARM_UP, PHASE_MEASURING, PHASE_BOOTING, PHASE_RECOVERING } phase;
     uint64_t until_ns;
-    struct review_counts before;
+    struct review_counts start_counts;
 };
 
 /* Queues a run of the review's world with these commands. `target` is NULL except for
  * TRIAL_FAULT. */
 struct trial *trial_add(struct review *review, enum trial_type type, const char *commands,
-                        const struct spof_part *part);
+                        const struct spof_part *target);
 /* Queues a run of another world, and copies the script.  The trial counts requests for
  * REVIEW_FAULT_NS from REVIEW_FAULT_AT_NS on, and those of a client named UNRELATED separately. */
 struct trial *trial_add_script(struct review *review, const char *script);
@@ -174,27 +181,30 @@ struct planner {
     const struct finding_origin *origin;
 };
 
-struct fix_words {
+struct fix_description {
     const char *change, *precondition, *risk;
     bool is_trial_value;
 };
 
 /* Cites the fact, or else why it is unknown.  Returns whether there is either. */
 bool planner_cite(const struct planner *planner, uint32_t id, const char *key, const char *target);
-/* Cites a sentence that the review has written itself. `place` may be NULL. */
+/* Cites a sentence that the review has written itself. `location` may be NULL. */
 void finding_cite_text(struct review_finding *finding, enum fact_basis basis,
-                       const struct fact *place, const char *text);
+                       const struct fact *location, const char *text);
 /* Adds a fix and queues its trial, unless the finding is full or there are no commands. */
-void fix_try(const struct planner *planner, struct fix_words words, const char *commands);
+void fix_try(const struct planner *planner, struct fix_description description,
+             const char *commands);
 /* Tries these settings in the finding's component. */
-void fix_set(const struct planner *planner, struct fix_words words, const char *settings);
+void fix_try_settings(const struct planner *planner, struct fix_description description,
+                      const char *settings);
 /* Returns the precondition and the risk of giving this component a volume. */
-struct fix_words volume_words(const struct review *review, uint32_t id, const char *change);
+struct fix_description volume_fix_description(const struct review *review, uint32_t id,
+                                              const char *change);
 /* Each adds a finding's facts, consequence and fixes. */
 void timeout_plan(const struct planner *planner);
 void loss_plan(const struct planner *planner);
 void fixes_plan(struct review *review, struct finding_draft *draft);
 /* Describes the outcomes of the finished trials, and recommends a fix if one has helped. */
-void fixes_judge(struct review *review, struct finding_draft *draft);
+void fixes_evaluate(struct review *review, struct finding_draft *draft);
 
 #endif

@@ -17,7 +17,7 @@ enum { REDIS_TIMEOUT_MS = 200, TRIAL_TIMEOUT_MS = 500, BLOCKING_MARGIN_MS = 1000
 /* Appends the settings that give the calls to the component this timeout, and leave other calls
  * unchanged. */
 static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t timeout_ns,
-                        struct text *to)
+                        struct text *out)
 {
     const struct world *world = planner->world;
     const char *calls = parameter_text(world, caller, SERVER_CALLS), *list = calls,
@@ -27,26 +27,26 @@ static void timeout_add(const struct planner *planner, uint32_t caller, uint64_t
     unsigned count = 0;
     if (parameter_get(world, caller, SERVER_REDIS_OPTIONS + REDIS_OPTION_TIMEOUT) != 0 &&
         call_names_are_redis(world, address, LOOKUP_DIRECT)) {
-        text_add(to, " spring.data.redis.timeout=");
-        value_add_exact(to, timeout_ns, UNIT_DURATION, NULL);
+        text_add(out, " spring.data.redis.timeout=");
+        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
         return;
     }
     if (word_listed(address, parameter_text(world, caller, SERVER_CACHE))) {
-        text_add(to, " cache_timeout=");
-        value_add_exact(to, timeout_ns, UNIT_DURATION, NULL);
+        text_add(out, " cache_timeout=");
+        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
         if (!word_listed(address, calls))
             return;
     }
     while (parameter_is_list(current) && text_list_next(&list, name, sizeof name))
         count++;
-    text_add(to, " calls_timeout=");
+    text_add(out, " calls_timeout=");
     if (count == 0)
-        value_add_exact(to, timeout_ns, UNIT_DURATION, NULL);
+        value_add_exact(out, timeout_ns, UNIT_DURATION, NULL);
     for (unsigned i = 0; i < count && text_list_next(&calls, name, sizeof name) &&
                          parameter_item(world, current, i, count, &item);
          i++) {
-        text_add(to, i > 0 ? "," : "");
-        value_add_exact(to, strcmp(name, address) == 0 ? timeout_ns : item, UNIT_DURATION, NULL);
+        text_add(out, i > 0 ? "," : "");
+        value_add_exact(out, strcmp(name, address) == 0 ? timeout_ns : item, UNIT_DURATION, NULL);
     }
 }
 
@@ -58,7 +58,7 @@ struct caller_change {
 };
 
 /* Tries a change in every server that calls the component. */
-static void callers_try(const struct planner *planner, struct fix_words words,
+static void callers_try(const struct planner *planner, struct fix_description description,
                         struct caller_change change)
 {
     char commands[sizeof planner->finding->fixes->commands];
@@ -81,13 +81,13 @@ static void callers_try(const struct planner *planner, struct fix_words words,
             text_printf(&text, " %s", change.settings);
         text_add(&text, "\n");
     }
-    fix_try(planner, words, commands);
+    fix_try(planner, description, commands);
 }
 
 /* --- fixes --- */
 
-static void database_fixes(const struct planner *planner, uint32_t caller,
-                           const struct backend_call *call)
+static void database_fixes_plan(const struct planner *planner, uint32_t caller,
+                                const struct backend_call *call)
 {
     struct review *review = planner->review;
     const struct fact *primary = review_fact(review, caller, FACT_POOL_PREFIX, "primary"),
@@ -108,7 +108,7 @@ static void database_fixes(const struct planner *planner, uint32_t caller,
     text_add(&text, has_validation ? ", validation-timeout: 250" : "");
     if (call->has_value && call->timeout_ns > TRIAL_TIMEOUT_MS * MS_NS)
         callers_try(planner,
-                    (struct fix_words){
+                    (struct fix_description){
                         change,
                         TR("Even at peak load, getting or opening a connection takes less time.",
                            "최대 부하에서도 커넥션을 얻거나 여는 시간이 이보다 짧아야 합니다."),
@@ -118,37 +118,38 @@ static void database_fixes(const struct planner *planner, uint32_t caller,
                     (struct caller_change){
                         .settings = has_validation ? "connectionTimeout=500 validationTimeout=250"
                                                    : "connectionTimeout=500"});
-    callers_try(planner,
-                (struct fix_words){TR("Set timeouts for connections and queries",
-                                      "커넥션 획득과 쿼리에 타임아웃 설정"),
-                                   TR("You have measured your slowest query and stay above it.",
-                                      "가장 느린 쿼리를 측정해 그보다 길게 잡아야 합니다."),
-                                   TR("Longer queries fail, including migrations and batch jobs.",
-                                      "마이그레이션과 배치 작업도 더 오래 걸리면 실패합니다."),
-                                   true},
-                (struct caller_change){.settings = "connectionTimeout=250 socketTimeout=250"});
+    callers_try(
+        planner,
+        (struct fix_description){
+            TR("Set timeouts for connections and queries", "커넥션 획득과 쿼리에 타임아웃 설정"),
+            TR("You have measured your slowest query and stay above it.",
+               "가장 느린 쿼리를 측정해 그보다 길게 잡아야 합니다."),
+            TR("Longer queries fail, including migrations and batch jobs.",
+               "마이그레이션과 배치 작업도 더 오래 걸리면 실패합니다."),
+            true},
+        (struct caller_change){.settings = "connectionTimeout=250 socketTimeout=250"});
 }
 
 /* Tries the change alone, and then together with a cache error handler or a circuit breaker if
  * one may be needed. */
-static void timeout_fixes(const struct planner *planner, uint32_t caller, const char *address,
-                          struct fix_words words, struct caller_change change)
+static void timeout_fixes_plan(const struct planner *planner, uint32_t caller, const char *address,
+                               struct fix_description description, struct caller_change change)
 {
     struct review *review = planner->review;
-    char both[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES], needs[REVIEW_TEXT_BYTES];
+    char combined[REVIEW_TEXT_BYTES], risk[REVIEW_TEXT_BYTES], precondition[REVIEW_TEXT_BYTES];
     bool is_cache = review_fact(review, caller, FACT_CACHE_ERRORS, address) != NULL;
-    const char *more = is_cache ? TR("a CacheErrorHandler that treats errors as cache misses",
-                                     "오류를 캐시 미스로 처리하는 CacheErrorHandler")
-                                : TR("a circuit breaker", "서킷 브레이커");
-    callers_try(planner, words, change);
-    if (!is_cache && planner->origin->harm == HARM_WAITS)
+    const char *addition = is_cache ? TR("a CacheErrorHandler that treats errors as cache misses",
+                                         "오류를 캐시 미스로 처리하는 CacheErrorHandler")
+                                    : TR("a circuit breaker", "서킷 브레이커");
+    callers_try(planner, description, change);
+    if (!is_cache && planner->origin->harm == HARM_LONG_WAIT)
         return;
-    text_printf(&TEXT(both), TR("%s, and %s", "%s, 그리고 %s"), words.change, more);
-    text_printf(&TEXT(needs), "%s%s", words.precondition,
+    text_printf(&TEXT(combined), TR("%s, and %s", "%s, 그리고 %s"), description.change, addition);
+    text_printf(&TEXT(precondition), "%s%s", description.precondition,
                 is_cache ? TR(" The database can carry the load without the cache.",
                               " DB가 캐시 없이도 부하를 감당해야 합니다.")
                          : "");
-    text_printf(&TEXT(risk), "%s %s", words.risk,
+    text_printf(&TEXT(risk), "%s %s", description.risk,
                 is_cache ? TR("An ignored eviction leaves a stale entry until its TTL.",
                               "캐시 삭제 실패를 무시하면 TTL까지 오래된 값이 남습니다.")
                          : TR("An open breaker rejects every call.",
@@ -157,13 +158,15 @@ static void timeout_fixes(const struct planner *planner, uint32_t caller, const 
         change.optional = address;
     else
         change.settings = change.settings ? "retryAttempts=0 breaker=yes" : "breaker=yes";
-    callers_try(planner, (struct fix_words){both, needs, risk, words.is_trial_value}, change);
+    callers_try(planner,
+                (struct fix_description){combined, precondition, risk, description.is_trial_value},
+                change);
 }
 
 /* The service's normal latency is unknown, so the advice has no number. A reader would copy it,
  * and a slower payment would then be charged even though its order fails. */
-static void http_fixes(const struct planner *planner, uint32_t caller,
-                       const struct backend_call *call)
+static void http_fixes_plan(const struct planner *planner, uint32_t caller,
+                            const struct backend_call *call)
 {
     struct review *review = planner->review;
     const struct fact *key = review_fact(review, caller, FACT_TIMEOUT_KEY, call->address);
@@ -175,9 +178,9 @@ static void http_fixes(const struct planner *planner, uint32_t caller,
                     ? TR("Set %s", "%s 설정")
                     : TR("Check %s, and set one if there is none", "%s 확인, 없으면 설정"),
                 key && call->has_value ? key->text : TR("the read timeout", "읽기 타임아웃"));
-    timeout_fixes(
+    timeout_fixes_plan(
         planner, caller, call->address,
-        (struct fix_words){
+        (struct fix_description){
             change,
             TR("You measure every call that it applies to, and stay above the slowest normal "
                "response.",
@@ -194,22 +197,22 @@ static void http_fixes(const struct planner *planner, uint32_t caller,
 }
 
 /* By default, Lettuce keeps using a master that has stopped responding, even after a failover. */
-static void failover_fix(const struct planner *planner, const struct fact *key,
-                         struct fix_words words, struct caller_change change)
+static void failover_fix_plan(const struct planner *planner, const struct fact *key,
+                              struct fix_description description, struct caller_change change)
 {
     struct review *review = planner->review;
-    char both[REVIEW_TEXT_BYTES];
-    text_printf(&TEXT(both), TR("%s, and %s", "%s, 그리고 %s"), words.change, key->text);
-    words.change = both;
+    char combined[REVIEW_TEXT_BYTES];
+    text_printf(&TEXT(combined), TR("%s, and %s", "%s, 그리고 %s"), description.change, key->text);
+    description.change = combined;
     change.settings = key->number ? "cluster.refresh.period=5s" : "lettuce.read-from=upstream";
-    callers_try(planner, words, change);
+    callers_try(planner, description, change);
 }
 
-static void blocking_read_fix(const struct planner *planner)
+static void blocking_read_fix_plan(const struct planner *planner)
 {
     struct review *review = planner->review;
     callers_try(planner,
-                (struct fix_words){
+                (struct fix_description){
                     TR("Give the blocking read a separate connection factory, and shorten only the "
                        "other factory's timeout",
                        "블로킹 읽기에 별도의 커넥션 팩토리를 쓰고 나머지 팩토리의 타임아웃만 단축"),
@@ -221,8 +224,8 @@ static void blocking_read_fix(const struct planner *planner)
                 (struct caller_change){.timeout_ns = REDIS_TIMEOUT_MS * MS_NS});
 }
 
-static void redis_fixes(const struct planner *planner, uint32_t caller,
-                        const struct backend_call *call)
+static void redis_fixes_plan(const struct planner *planner, uint32_t caller,
+                             const struct backend_call *call)
 {
     struct review *review = planner->review;
     const struct fact *key = review_fact(review, caller, FACT_TIMEOUT_KEY, call->address),
@@ -231,7 +234,7 @@ static void redis_fixes(const struct planner *planner, uint32_t caller,
                       *failover = review_fact(review, caller, FACT_FAILOVER_KEY, call->address);
     bool is_unknown = !key || !call->has_value;
     /* Redisson's retries would turn a timeout of 200 ms into about 6 s. */
-    bool resends = parameter_get(planner->world, caller, SERVER_RETRY_ATTEMPTS) != 0;
+    bool has_retries = parameter_get(planner->world, caller, SERVER_RETRY_ATTEMPTS) != 0;
     uint64_t timeout_ms =
         blocking ? (uint64_t)blocking->number + BLOCKING_MARGIN_MS : REDIS_TIMEOUT_MS;
     if (!is_unknown && call->timeout_ns && call->timeout_ns < timeout_ms * MS_NS)
@@ -246,8 +249,8 @@ static void redis_fixes(const struct planner *planner, uint32_t caller,
                     GROUPED(timeout_ms));
     else
         text_printf(&text, "%s: %" PRIu64 "%s", key->text, timeout_ms, key->number ? "" : "ms");
-    text_add(&text, resends ? ", Redisson retryAttempts: 0" : "");
-    const struct fix_words words = {
+    text_add(&text, has_retries ? ", Redisson retryAttempts: 0" : "");
+    const struct fix_description description = {
         timeout,
         blocking ? TR("The timeout stays above every blocking read.",
                       "타임아웃이 모든 블로킹 읽기보다 길어야 합니다.")
@@ -263,23 +266,23 @@ static void redis_fixes(const struct planner *planner, uint32_t caller,
                       "있습니다."),
         is_unknown || call->unknown.basis == BASIS_UNKNOWN};
     const struct caller_change change = {.timeout_ns = timeout_ms * MS_NS,
-                                         .settings = resends ? "retryAttempts=0" : NULL};
+                                         .settings = has_retries ? "retryAttempts=0" : NULL};
     if (!blocking || (blocking->number != 0 && timeout_ms != 0)) {
-        timeout_fixes(planner, caller, call->address, words, change);
+        timeout_fixes_plan(planner, caller, call->address, description, change);
         if (failover)
-            failover_fix(planner, failover, words, change);
+            failover_fix_plan(planner, failover, description, change);
     }
     if (blocking)
-        blocking_read_fix(planner);
+        blocking_read_fix_plan(planner);
 }
 
 /* --- Evidence and text ------------------------------------------------------------------------ */
 
-static void default_cite(const struct planner *planner, uint32_t caller, const struct fact *place,
-                         const char *text)
+static void default_cite(const struct planner *planner, uint32_t caller,
+                         const struct fact *location, const char *text)
 {
     bool is_known = review_fact(planner->review, caller, FACT_BOOT_VERSION, NULL) != NULL;
-    finding_cite_text(planner->finding, is_known ? BASIS_DEFAULT : BASIS_ASSUMED, place, text);
+    finding_cite_text(planner->finding, is_known ? BASIS_DEFAULT : BASIS_ASSUMED, location, text);
 }
 
 static void no_effect_cite(const struct planner *planner, const struct fact *fact)
@@ -298,13 +301,13 @@ static void timeout_cite(const struct planner *planner, uint32_t caller,
 {
     const struct review *review = planner->review;
     const bool is_sql = review_is_sql(planner->world, planner->id);
-    const struct fact *set = is_sql ? review_fact(review, caller, "connectionTimeout", NULL)
-                                    : review_fact(review, caller, FACT_TIMEOUT, call->address),
+    const struct fact *setting = is_sql ? review_fact(review, caller, "connectionTimeout", NULL)
+                                        : review_fact(review, caller, FACT_TIMEOUT, call->address),
                       *url = is_sql ? review_fact(review, caller, FACT_DATASOURCE, NULL) : NULL,
-                      *place = set ? set
-                               : url && url->file
-                                   ? url
-                                   : review_fact(review, caller, FACT_CALL, call->address);
+                      *location = setting ? setting
+                                  : url && url->file
+                                      ? url
+                                      : review_fact(review, caller, FACT_CALL, call->address);
     char text[REVIEW_TEXT_BYTES];
     text_printf(&TEXT(text),
                 TR("the timeout that %s uses was not read", "%s에서 쓰는 타임아웃은 읽지 못함"),
@@ -314,16 +317,16 @@ static void timeout_cite(const struct planner *planner, uint32_t caller,
                           call->unknown.text ? call->unknown.text : text);
     if (!call->has_value)
         return;
-    if (set && (set->basis == BASIS_READ || call->unknown.basis != BASIS_UNKNOWN))
-        finding_cite(planner->finding, set);
+    if (setting && (setting->basis == BASIS_READ || call->unknown.basis != BASIS_UNKNOWN))
+        finding_cite(planner->finding, setting);
     else if (call->unknown.basis == BASIS_UNKNOWN)
-        finding_cite_text(planner->finding, BASIS_READ, place,
+        finding_cite_text(planner->finding, BASIS_READ, location,
                           is_sql ? TR("the files that were read set no connection-timeout",
                                       "읽은 파일에는 connection-timeout 설정 없음")
                                  : TR("the files that were read set no timeout for this client",
                                       "읽은 파일에는 이 클라이언트의 타임아웃 설정 없음"));
     else
-        default_cite(planner, caller, place,
+        default_cite(planner, caller, location,
                      TR("this pool has no connection-timeout (the default is 30 s)",
                         "이 커넥션 풀에 connection-timeout 설정 없음(기본값은 30초)"));
 }
@@ -345,25 +348,25 @@ static void timeout_facts_cite(const struct planner *planner, uint32_t caller,
      * assumptions. */
     for (uint32_t i = 0;
          i < review->facts.count && finding->evidence_count < REVIEW_EVIDENCE_MAX - 5; i++) {
-        const struct fact *user = &review->facts.rows[i];
-        if (strcmp(user->key, FACT_USER) == 0 && strcmp(user->target, call->address) == 0 &&
-            strcmp(user->component, review_name(review, caller)) == 0)
-            finding_cite(finding, user);
+        const struct fact *usage = &review->facts.rows[i];
+        if (strcmp(usage->key, FACT_USER) == 0 && strcmp(usage->target, call->address) == 0 &&
+            strcmp(usage->component, review_name(review, caller)) == 0)
+            finding_cite(finding, usage);
     }
     if (review_is_sql(planner->world, planner->id))
         finding_cite(finding, review_fact(review, caller, "socketTimeout", NULL));
     else if (component_at(planner->world, planner->id)->kind == KIND_STORE)
         finding_cite(finding, review_fact(review, caller, FACT_REDISSON_RETRIES, NULL));
     /* The address adds nothing to a call or to a missing setting that is cited at the same line. */
-    bool has_user = review_fact(review, caller, FACT_USER, call->address) ||
-                    review_fact(review, caller, FACT_CACHE_ERRORS, call->address) ||
-                    review_fact(review, caller, FACT_UNSAFE_CALL, call->address);
+    bool has_usage = review_fact(review, caller, FACT_USER, call->address) ||
+                     review_fact(review, caller, FACT_CACHE_ERRORS, call->address) ||
+                     review_fact(review, caller, FACT_UNSAFE_CALL, call->address);
     for (uint32_t i = 0; connection_fact && connection_fact->file && i < finding->evidence_count;
          i++)
-        has_user |= finding->evidence[i].file &&
-                    finding->evidence[i].line == connection_fact->line &&
-                    strcmp(finding->evidence[i].file, connection_fact->file) == 0;
-    if (connection_fact && !has_user &&
+        has_usage |= finding->evidence[i].file &&
+                     finding->evidence[i].line == connection_fact->line &&
+                     strcmp(finding->evidence[i].file, connection_fact->file) == 0;
+    if (connection_fact && !has_usage &&
         !(call->has_value && review_is_sql(planner->world, planner->id)))
         finding_cite(finding, connection_fact);
 }
@@ -395,7 +398,7 @@ static void threads_cite(const struct planner *planner, uint32_t caller)
 }
 
 static void wait_write(const struct planner *planner, uint32_t caller,
-                       const struct backend_call *call, struct text *to)
+                       const struct backend_call *call, struct text *out)
 {
     struct review *review = planner->review;
     const char *app = review_label_of(review, caller), *name = review_label_of(review, planner->id);
@@ -406,10 +409,11 @@ static void wait_write(const struct planner *planner, uint32_t caller,
                        parameter_get(planner->world, caller, SERVER_RETRY_ATTEMPTS) == 0);
     const uint64_t threads = parameter_get(planner->world, caller, SERVER_MAX_THREADS);
     char limit[32];
-    bool is_whole = call->timeout_ns % SECOND_NS == 0;
-    text_printf(&TEXT(limit), "%s%s", GROUPED(call->timeout_ns / (is_whole ? SECOND_NS : MS_NS)),
-                is_whole ? TR(" s", "초") : " ms");
-    TEXT_TEMPLATE(to,
+    bool is_whole_seconds = call->timeout_ns % SECOND_NS == 0;
+    text_printf(&TEXT(limit), "%s%s",
+                GROUPED(call->timeout_ns / (is_whole_seconds ? SECOND_NS : MS_NS)),
+                is_whole_seconds ? TR(" s", "초") : " ms");
+    TEXT_TEMPLATE(out,
                   !has_number ? TR("a request to {0} that calls {1} can wait a long time.",
                                    "{0}에서 {1} 호출이 필요한 요청은 오래 기다릴 수 있습니다.")
                   : is_sql ? TR("a request to {0} that needs {1} waits up to {2} for a connection.",
@@ -417,8 +421,8 @@ static void wait_write(const struct planner *planner, uint32_t caller,
                            : TR("a request to {0} that calls {1} waits up to {2}.",
                                 "{0}에서 {1} 호출이 필요한 요청은 최대 {2} 동안 기다립니다."),
                   app, name, limit);
-    if (planner->origin->harm == HARM_SPREADS)
-        TEXT_TEMPLATE(to,
+    if (planner->origin->harm == HARM_CASCADE)
+        TEXT_TEMPLATE(out,
                       review_unknown(review, review_name(review, caller), "maxThreads", NULL) ||
                               threads == 1
                           ? TR(" If no thread remains free, unrelated requests fail too.",
@@ -427,10 +431,11 @@ static void wait_write(const struct planner *planner, uint32_t caller,
                                " 스레드 {0}개가 모두 대기하면 무관한 요청도 실패합니다."),
                       GROUPED(threads));
     if (call->has_sessions)
-        text_add(to, TR(" Every request with a session needs it, so a timeout only makes them fail "
-                        "fast, and only failover keeps them working.",
-                        " 세션이 있는 요청은 모두 영향을 받으므로 타임아웃은 빨리 실패하게 할 "
-                        "뿐이고, 계속 처리하려면 페일오버가 필요합니다."));
+        text_add(out,
+                 TR(" Every request with a session needs it, so a timeout only makes them fail "
+                    "fast, and only failover keeps them working.",
+                    " 세션이 있는 요청은 모두 영향을 받으므로 타임아웃은 빨리 실패하게 할 "
+                    "뿐이고, 계속 처리하려면 페일오버가 필요합니다."));
 }
 
 static void long_timeout_write(const struct planner *planner, uint32_t caller,
@@ -448,14 +453,14 @@ static void long_timeout_write(const struct planner *planner, uint32_t caller,
                          "{0}의 요청이 짧은 타임아웃 없이 {1}에 접근합니까?"),
                       review_label_of(review, caller), review_label_of(review, planner->id));
         text_add(&text, TR("If so, ", "그렇다면 "));
-        finding->is_vague = true;
+        finding->lacks_evidence = true;
     } else if (call->unknown.basis == BASIS_UNKNOWN) {
         TEXT_TEMPLATE(&TEXT(finding->question),
                       TR("Does {0} have a short timeout for {1}?",
                          "{0}의 {1} 호출에 짧은 타임아웃이 있습니까?"),
                       review_label_of(review, caller), review_label_of(review, planner->id));
         text_add(&text, TR("If not, ", "아니라면 "));
-        finding->is_vague = !call->has_value;
+        finding->lacks_evidence = !call->has_value;
     }
     wait_write(planner, caller, call, &text);
     /* A Korean sentence starts with the app's name, which must keep its case. */
@@ -473,7 +478,7 @@ void timeout_plan(const struct planner *planner)
     if (finding->kind == FINDING_CACHE_ERRORS)
         planner_cite(planner, caller, FACT_CACHE_ERRORS, call.address);
     timeout_facts_cite(planner, caller, &call);
-    if (planner->origin->harm == HARM_SPREADS)
+    if (planner->origin->harm == HARM_CASCADE)
         threads_cite(planner, caller);
     if (finding->kind == FINDING_LONG_TIMEOUT) {
         long_timeout_write(planner, caller, &call);
@@ -495,9 +500,9 @@ void timeout_plan(const struct planner *planner)
                       review_label_of(review, caller), review_label_of(review, planner->id));
     }
     if (is_sql)
-        database_fixes(planner, caller, &call);
+        database_fixes_plan(planner, caller, &call);
     else if (component_at(planner->world, planner->id)->kind == KIND_STORE)
-        redis_fixes(planner, caller, &call);
+        redis_fixes_plan(planner, caller, &call);
     else if (call.is_direct)
-        http_fixes(planner, caller, &call);
+        http_fixes_plan(planner, caller, &call);
 }

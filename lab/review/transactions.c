@@ -64,11 +64,11 @@ static void trials_add(struct review *review, struct review_finding *finding,
                        struct review_fix *fix, const char *script,
                        void (*inspect)(struct trial *, struct world *))
 {
-    char fixed[SCRIPT_BYTES + sizeof fix->commands];
-    text_printf(&TEXT_CLEARED(fixed), "%s%s", script, fix->commands);
+    char fixed_script[SCRIPT_BYTES + sizeof fix->commands];
+    text_printf(&TEXT_CLEARED(fixed_script), "%s%s", script, fix->commands);
     finding->script = xstrdup(script);
     trial_add_script(review, script)->inspect = inspect;
-    struct trial *trial = trial_add_script(review, fixed);
+    struct trial *trial = trial_add_script(review, fixed_script);
     trial->inspect = inspect;
     trial->fix = fix;
 }
@@ -108,11 +108,12 @@ static void http_script_write(const struct review *review, const char *name, str
                 is_server ? http_timeout_ms(review, app) : 60000);
     for (size_t i = 0; is_server && i < sizeof parameters / sizeof *parameters; i++) {
         const struct kind *kind = component_kind(world, app);
-        unsigned row = (unsigned)parameter_find(kind, parameters[i]);
+        unsigned parameter_index = (unsigned)parameter_find(kind, parameters[i]);
         if (!review_fact(review, app, parameters[i], NULL))
             continue;
         text_printf(script, " %s=", parameters[i]);
-        value_add_exact(script, parameter_get(world, app, row), kind->parameters[row].unit, NULL);
+        value_add_exact(script, parameter_get(world, app, parameter_index),
+                        kind->parameters[parameter_index].unit, NULL);
     }
     text_add(script,
              "\nadd client callers on users to=app route=with-call rate=5/s connections=200 "
@@ -184,7 +185,7 @@ static void http_plan(struct review *review, const struct fact *call)
 
 static void orphans_count(struct trial *trial, struct world *world)
 {
-    trial->inspected =
+    trial->inspected_value =
         (uint64_t)metric_by_name(world, component_find(world, "orders"), "events_without_row");
 }
 
@@ -244,19 +245,19 @@ void transactions_plan(struct review *review)
     }
 }
 
-static void finding_judge(struct review *review, struct review_finding *finding,
-                          const struct trial *before, const struct trial *after)
+static void finding_evaluate(struct review *review, struct review_finding *finding,
+                             const struct trial *before, const struct trial *after)
 {
     bool is_http = finding->kind == FINDING_HTTP_IN_TRANSACTION;
-    uint64_t harm = is_http ? before->counts.unrelated_failed : before->inspected,
-             rest = is_http ? after->counts.unrelated_failed : after->inspected;
+    uint64_t harm = is_http ? before->counts.unrelated_failed : before->inspected_value,
+             remaining_harm = is_http ? after->counts.unrelated_failed : after->inspected_value;
     if (before->error[0] || after->error[0])
         return;
     finding->counts = before->counts;
     after->fix->counts = after->counts;
     if (harm == 0) /* The app's timeout or pool contained the problem, at least at this load. */
         finding->severity = SEVERITY_MEDIUM;
-    else if (rest == 0)
+    else if (remaining_harm == 0)
         text_add(&TEXT(after->fix->outcome),
                  is_http
                      ? TR("in the model, database-only requests succeed",
@@ -264,13 +265,13 @@ static void finding_judge(struct review *review, struct review_finding *finding,
                      : TR("a rollback no longer leaves a message", "롤백 후에 메시지가 남지 않음"));
 }
 
-void transactions_judge(struct review *review)
+void transactions_evaluate(struct review *review)
 {
     const struct review_search *search = review->search;
     for (uint32_t i = 0; i < search->draft_count; i++) {
         struct review_finding *finding = &search->drafts[i]->finding;
         for (uint32_t j = 1; j < search->trial_count; j++)
             if (search->trials[j]->type == TRIAL_SCRIPT && search->trials[j]->fix == finding->fixes)
-                finding_judge(review, finding, search->trials[j - 1], search->trials[j]);
+                finding_evaluate(review, finding, search->trials[j - 1], search->trials[j]);
     }
 }

@@ -10,6 +10,6 @@
 /* Called once after the fault trials.  It may call finding_add and trial_add_script. */
 void transactions_plan(struct review *review);
 /* Called when those trials have finished, just before the findings are ranked. */
-void transactions_judge(struct review *review);
+void transactions_evaluate(struct review *review);
 
 #endif

@@ -10,31 +10,30 @@
 #include "sim/redis/store.h"
 
 #define CHECK_INTERVAL_NS (100 * MS_NS)
-#define SILENCE_NS        (1 * SECOND_NS)
+#define RESPONSE_WAIT_NS  (1 * SECOND_NS)
 /* Shorter gaps are not reported, because redis-cli connects and disconnects all the time. */
 #define RECONNECT_GAP_NS (10 * SECOND_NS)
-#define NAMED_KEYS_MAX                                                                             \
-    12u /* Further lost keys are counted but not listed by name. */
+#define NAMED_KEYS_MAX   12u /* Further lost keys are counted but not listed by name. */
 #define CHECKED_KEYS_MAX 1000u
 #define SLOW_SPEED_PERCENT                                                                         \
     90u /* Below this percentage of real time, the simulation is reported as slow. */
 #define LINE_BYTES 1000u
 
-static void emit_app_event(struct serve *serve, const char *words)
+static void emit_app_event(struct serve *serve, const char *message)
 {
     char line[LINE_BYTES + 32];
     struct text text = TEXT(line);
     clock_add(&text, session_now(serve->session), 1);
-    text_printf(&text, "  %s", words);
+    text_printf(&text, "  %s", message);
     if (serve->options.news)
         serve->options.news(serve->options.user, line);
 }
 
-static void emit_app_event_template(struct serve *serve, const char *about, const char *en,
+static void emit_app_event_template(struct serve *serve, const char *argument, const char *en,
                                     const char *ko)
 {
     char line[LINE_BYTES];
-    TEXT_TEMPLATE(&TEXT_CLEARED(line), tr(serve->options.language, en, ko), about);
+    TEXT_TEMPLATE(&TEXT_CLEARED(line), tr(serve->options.language, en, ko), argument);
     emit_app_event(serve, line);
 }
 
@@ -42,9 +41,9 @@ void app_events_report_input_full(struct serve *serve)
 {
     char line[LINE_BYTES];
     struct error error;
-    if (serve->told.full || !session_input_full(serve->session, &error))
+    if (serve->reported.full || !session_input_full(serve->session, &error))
         return;
-    serve->told.full = true;
+    serve->reported.full = true;
     error_add(&TEXT_CLEARED(line), &error, serve->options.language);
     emit_app_event(serve, line);
 }
@@ -63,7 +62,7 @@ static uint64_t read_app_metric(const struct serve *serve, const char *metric)
 {
     char name[NAME_BYTES + 32];
     struct value value = {0};
-    snprintf(name, sizeof name, "%s.%s", component_at(served_world(serve), serve->guest)->name,
+    snprintf(name, sizeof name, "%s.%s", component_at(served_world(serve), serve->app)->name,
              metric);
     return session_figure(serve->session, name, &value) ? (uint64_t)value.number : 0;
 }
@@ -74,7 +73,7 @@ static uint64_t read_app_metric(const struct serve *serve, const char *metric)
 static bool key_is_reportable(const struct serve *serve, const struct external_app_key *key,
                               uint32_t state)
 {
-    return key->state == state && component_at(served_world(serve), key->store)->up;
+    return key->state == state && component_at(served_world(serve), key->redis)->up;
 }
 
 static bool report_keys_in_state(struct serve *serve, const struct external_app_key *keys,
@@ -105,135 +104,141 @@ static void check_lost_keys(struct serve *serve)
 {
     static struct external_app_key keys[CHECKED_KEYS_MAX];
     uint64_t lost = read_app_metric(serve, "acked_lost");
-    uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->guest);
+    uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->app);
     uint64_t now_ns = session_now(serve->session);
     /* `acked_lost` alone is not enough: an app that rewrites a lost key immediately removes it
      * from that count. */
-    bool has_unreported_fault = fault_ns != 0 && fault_ns >= serve->told.lost_ns &&
-                                now_ns >= serve->told.keys_ns + SECOND_NS;
-    if (lost <= serve->told.lost && !has_unreported_fault) {
-        serve->told.lost = lost;
+    bool has_unreported_fault = fault_ns != 0 && fault_ns >= serve->reported.lost_ns &&
+                                now_ns >= serve->reported.keys_checked_ns + SECOND_NS;
+    if (lost <= serve->reported.lost && !has_unreported_fault) {
+        serve->reported.lost = lost;
         return;
     }
-    serve->told.keys_ns = now_ns;
-    const struct external_app_key_counts found = external_app_keys_since(
-        served_world(serve), serve->guest, serve->told.lost_ns, keys, CHECKED_KEYS_MAX);
-    uint32_t count = found.lost + found.back; /* These keys come first in `keys`. */
+    serve->reported.keys_checked_ns = now_ns;
+    const struct external_app_key_counts counts = external_app_keys_since(
+        served_world(serve), serve->app, serve->reported.lost_ns, keys, CHECKED_KEYS_MAX);
+    uint32_t count = counts.lost + counts.resurrected; /* These keys come first in `keys`. */
     count = count < CHECKED_KEYS_MAX ? count : CHECKED_KEYS_MAX;
-    bool gone = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_LOST,
-                                     "Acknowledged keys were lost: {0}",
-                                     "성공 응답을 받은 키가 유실됐습니다: {0}");
-    bool old = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_REVERTED,
-                                    "Acknowledged keys reverted to an older value: {0}",
-                                    "성공 응답을 받은 키가 이전 값으로 돌아갔습니다: {0}");
-    bool back =
+    bool has_lost = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_LOST,
+                                         "Acknowledged keys were lost: {0}",
+                                         "성공 응답을 받은 키가 유실됐습니다: {0}");
+    bool has_reverted = report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_REVERTED,
+                                             "Acknowledged keys reverted to an older value: {0}",
+                                             "성공 응답을 받은 키가 이전 값으로 돌아갔습니다: {0}");
+    bool has_reappeared =
         report_keys_in_state(serve, keys, count, EXTERNAL_APP_KEY_RESURRECTED,
                              "Deleted keys reappeared: {0}", "삭제한 키가 되살아났습니다: {0}");
-    if (!gone && !old && !back)
+    if (!has_lost && !has_reverted && !has_reappeared)
         return;
-    serve->told.lost = lost;
-    serve->told.lost_ns = session_now(serve->session);
+    serve->reported.lost = lost;
+    serve->reported.lost_ns = session_now(serve->session);
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
 static void check_app_connections(struct serve *serve)
 {
-    char words[24] = "";
-    struct text text = TEXT(words);
+    char number[24] = "";
+    struct text text = TEXT(number);
     uint64_t connections = read_app_metric(serve, "connections"),
-             broken = read_app_metric(serve, "broken");
+             resets = read_app_metric(serve, "broken");
     uint64_t now_ns = session_now(serve->session);
-    const char *program = external_app_program(served_world(serve), serve->guest);
+    const char *program = external_app_program(served_world(serve), serve->app);
     if (connections > 0) {
-        if (serve->told.here_ns == 0 || now_ns > serve->told.here_ns + RECONNECT_GAP_NS)
+        if (serve->reported.connected_ns == 0 ||
+            now_ns > serve->reported.connected_ns + RECONNECT_GAP_NS)
             emit_app_event_template(serve, NULL, "An app connected.", "앱이 접속했습니다.");
-        serve->told.here_ns = now_ns;
+        serve->reported.connected_ns = now_ns;
     }
-    if (strcmp(program, serve->told.program) != 0) {
-        snprintf(serve->told.program, sizeof serve->told.program, "%s", program);
+    if (strcmp(program, serve->reported.program) != 0) {
+        snprintf(serve->reported.program, sizeof serve->reported.program, "%s", program);
         emit_app_event_template(serve, program, "The app identifies itself as {0}.",
                                 "앱이 설정한 클라이언트 이름: {0}");
     }
-    if (broken > serve->told.broken) {
-        text_add_u64(&text, broken - serve->told.broken);
-        emit_app_event_template(serve, words, "Connections reset: {0}",
+    if (resets > serve->reported.resets) {
+        text_add_u64(&text, resets - serve->reported.resets);
+        emit_app_event_template(serve, number, "Connections reset: {0}",
                                 "커넥션 {0}개가 리셋됐습니다.");
     }
-    serve->told.broken = broken;
+    serve->reported.resets = resets;
 }
 
 static void check_response_wait(struct serve *serve)
 {
-    char words[24] = "";
-    struct text text = TEXT(words);
-    uint64_t silence_ns = read_app_metric(serve, "no_answer");
-    uint64_t since_ns = session_now(serve->session) - silence_ns;
-    if (silence_ns > SILENCE_NS && serve->told.silent_ns == 0) {
+    char time[24] = "";
+    struct text text = TEXT(time);
+    uint64_t waiting_ns = read_app_metric(serve, "no_answer");
+    uint64_t since_ns = session_now(serve->session) - waiting_ns;
+    if (waiting_ns > RESPONSE_WAIT_NS && serve->reported.wait_start_ns == 0) {
         clock_add(&text, since_ns, 1);
-        emit_app_event_template(serve, words, "The app has been waiting for a response since {0}.",
+        emit_app_event_template(serve, time, "The app has been waiting for a response since {0}.",
                                 "앱이 {0}부터 응답을 받지 못하고 있습니다.");
-        serve->told.silent_ns = since_ns;
-    } else if (silence_ns < SILENCE_NS) {
-        serve->told.silent_ns = 0;
+        serve->reported.wait_start_ns = since_ns;
+    } else if (waiting_ns < RESPONSE_WAIT_NS) {
+        serve->reported.wait_start_ns = 0;
     }
 }
 
 static void check_simulation_speed(struct serve *serve)
 {
-    char words[24] = "";
-    struct text text = TEXT(words);
+    char number[24] = "";
+    struct text text = TEXT(number);
     uint32_t speed = serve_speed(serve);
-    if (speed < SLOW_SPEED_PERCENT && !serve->told.slow) {
+    if (speed < SLOW_SPEED_PERCENT && !serve->reported.slow) {
         text_add_fixed(&text, speed / 10, 1);
         emit_app_event_template(
-            serve, words, "This computer cannot keep up, so the simulation runs at {0}x real time.",
+            serve, number,
+            "This computer cannot keep up, so the simulation runs at {0}x real time.",
             "컴퓨터 성능이 부족해 시뮬레이션이 {0}배속으로 진행됩니다.");
     }
-    serve->told.slow = speed < SLOW_SPEED_PERCENT;
+    serve->reported.slow = speed < SLOW_SPEED_PERCENT;
 }
 
 /* Returns true if the half-open connections have changed. A keepalive timer that is merely
  * counting down is not a change. */
 static bool half_open_changed(struct serve *serve)
 {
-    const struct serve_half_open *was = &serve->told.deaf, *is = &serve->deaf;
-    uint64_t timer_ns = serve->deaf_looked_ns + is->timer_ns;
-    bool changed = was->listen != is->listen || was->wait != is->wait || was->timed != is->timed ||
-                   (is->timed > 0 && timer_ns > serve->told.timer_ns + SECOND_NS);
-    if (was->listen + was->wait > 0 && is->listen + is->wait == 0)
+    const struct serve_half_open *previous = &serve->reported.half_open,
+                                 *current = &serve->half_open;
+    uint64_t timer_ns = serve->half_open_checked_ns + current->timer_ns;
+    bool changed = previous->subscribers != current->subscribers ||
+                   previous->blocked != current->blocked ||
+                   previous->keepalive_on != current->keepalive_on ||
+                   (current->keepalive_on > 0 && timer_ns > serve->reported.timer_ns + SECOND_NS);
+    if (previous->subscribers + previous->blocked > 0 &&
+        current->subscribers + current->blocked == 0)
         emit_app_event(serve, tr(serve->options.language, "No half-open connections remain.",
                                  "half-open 커넥션이 모두 정리됐습니다."));
-    serve->told.deaf = *is;
-    serve->told.timer_ns = changed ? timer_ns : serve->told.timer_ns;
+    serve->reported.half_open = *current;
+    serve->reported.timer_ns = changed ? timer_ns : serve->reported.timer_ns;
     return changed;
 }
 
 static void check_app_notes(struct serve *serve)
 {
     for (enum serve_note note = 0; note < SERVE_NOTES; note++) {
-        char words[SERVE_NOTE_BYTES] = "";
-        serve_note_add(&TEXT(words), note, served_world(serve), &serve->deaf,
-                       serve->options.language);
+        char message[SERVE_NOTE_BYTES] = "";
+        serve_append_note(&TEXT(message), note, served_world(serve), &serve->half_open,
+                          serve->options.language);
         bool changed = note == NOTE_HALF_OPEN ? half_open_changed(serve)
-                                              : strcmp(words, serve->told.notes[note]) != 0;
-        if (changed && words[0])
-            emit_app_event(serve, words);
-        memcpy(serve->told.notes[note], words, sizeof words);
+                                              : strcmp(message, serve->reported.notes[note]) != 0;
+        if (changed && message[0])
+            emit_app_event(serve, message);
+        memcpy(serve->reported.notes[note], message, sizeof message);
     }
 }
 
 void app_events_check(struct serve *serve)
 {
     uint64_t now_ns = session_now(serve->session);
-    if (now_ns < serve->told.looked_ns)
-        serve->told = (struct told){.lost = read_app_metric(serve, "acked_lost"),
-                                    .broken = read_app_metric(serve, "broken"),
-                                    .lost_ns = now_ns};
-    else if (now_ns < serve->told.looked_ns + CHECK_INTERVAL_NS)
+    if (now_ns < serve->reported.checked_ns)
+        serve->reported = (struct reported){.lost = read_app_metric(serve, "acked_lost"),
+                                            .resets = read_app_metric(serve, "broken"),
+                                            .lost_ns = now_ns};
+    else if (now_ns < serve->reported.checked_ns + CHECK_INTERVAL_NS)
         return;
-    serve->told.looked_ns = now_ns;
-    if (!component_is_process(served_world(serve), serve->guest))
+    serve->reported.checked_ns = now_ns;
+    if (!component_is_process(served_world(serve), serve->app))
         return;
     check_app_connections(serve);
     check_response_wait(serve);

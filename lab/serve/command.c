@@ -8,15 +8,15 @@
 #include "lab/serve/serve.h"
 
 /* Parses a port number. On failure, prints the reason to standard error and returns false. */
-static bool port_read(const char *words, uint16_t *port, enum language language)
+static bool port_read(const char *text, uint16_t *port, enum language language)
 {
     char *end;
-    unsigned long number = strtoul(words, &end, 10);
-    if (words[0] >= '0' && words[0] <= '9' && *end == '\0' && number > 0 && number <= UINT16_MAX) {
+    unsigned long number = strtoul(text, &end, 10);
+    if (text[0] >= '0' && text[0] <= '9' && *end == '\0' && number > 0 && number <= UINT16_MAX) {
         *port = (uint16_t)number;
         return true;
     }
-    batch_misuse(ERROR_BAD_PORT, words, NULL, "", language);
+    batch_misuse(ERROR_BAD_PORT, text, NULL, "", language);
     return false;
 }
 
@@ -24,46 +24,48 @@ static bool port_read(const char *words, uint16_t *port, enum language language)
 static bool check_target_error(enum target_error error, enum language language)
 {
     if (error != TARGET_OK)
-        fprintf(stderr, "outage: --through: %s\n", target_error_words(error, language));
+        fprintf(stderr, "outage: --through: %s\n", target_error_message(error, language));
     return error == TARGET_OK;
 }
 
-struct reading {
-    struct serve_arguments *asked;
+struct option_context {
+    struct serve_arguments *arguments;
     enum language language;
 };
 
 static bool apply_serve_option(void *user, const struct manual_row *option, const char *value)
 {
-    const struct reading *reading = user;
+    const struct option_context *option_context = user;
     if (option->letter == 'p')
-        return port_read(value, &reading->asked->port, reading->language);
+        return port_read(value, &option_context->arguments->port, option_context->language);
     if (option->letter == 't')
-        return check_target_error(targets_add(&reading->asked->through, value), reading->language);
-    return reading->asked->plain = true;
+        return check_target_error(targets_add(&option_context->arguments->through, value),
+                                  option_context->language);
+    return option_context->arguments->plain = true;
 }
 
 int serve_parse_arguments(int argc, char **argv, enum language language,
-                          struct serve_arguments *asked)
+                          struct serve_arguments *arguments)
 {
-    struct reading reading = {asked, language};
-    *asked = (struct serve_arguments){0};
+    struct option_context option_context = {arguments, language};
+    *arguments = (struct serve_arguments){0};
     if (serve_unavailable_reason(language)) {
         fprintf(stderr, "outage: %s\n", serve_unavailable_reason(language));
         return STATUS_WRONG;
     }
     int file = batch_options("serve", argc, argv,
-                             &(struct option_taker){language, apply_serve_option, &reading});
+                             &(struct option_taker){language, apply_serve_option, &option_context});
     if (!file)
         return STATUS_WRONG;
-    if (asked->through.count) {
-        enum target_error error =
-            file < argc ? TARGET_WITH_FILE : targets_check_ports(&asked->through, asked->port);
+    if (arguments->through.count) {
+        enum target_error error = file < argc
+                                      ? TARGET_WITH_FILE
+                                      : targets_check_ports(&arguments->through, arguments->port);
         return check_target_error(error, language) ? 0 : STATUS_WRONG;
     }
     if (file < argc)
-        snprintf(asked->path, sizeof asked->path, "%s", argv[file]);
+        snprintf(arguments->path, sizeof arguments->path, "%s", argv[file]);
     else
-        serve_world_path(asked->path, sizeof asked->path);
+        serve_world_path(arguments->path, sizeof arguments->path);
     return 0;
 }

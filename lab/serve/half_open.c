@@ -12,28 +12,29 @@
 /* Grace period, so that the app's last, delayed ACK is not mistaken for a probe. */
 #define ACK_GRACE_NS (300 * MS_NS)
 
-static void half_open_clear(struct line *line)
+static void half_open_clear(struct app_connection *connection)
 {
-    line->deaf_ns = line->timer_ns = 0;
-    line->counted = line->looked = line->probed = false;
+    connection->half_open_ns = connection->timer_ns = 0;
+    connection->has_segments = connection->has_keepalive_state = connection->probed = false;
 }
 
 /* Forwards a keepalive probe if one has arrived and the machine is back. Returns false during
  * the grace period and once a probe has been forwarded. */
-static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uint64_t wall_ns)
+static bool watch_for_probe(struct serve *serve, uint32_t number, bool is_machine_up,
+                            uint64_t wall_ns)
 {
-    struct line *line = &serve->lines[number];
-    line->deaf_ns = line->deaf_ns ? line->deaf_ns : wall_ns;
-    if (line->probed || wall_ns < line->deaf_ns + ACK_GRACE_NS)
+    struct app_connection *connection = &serve->connections[number];
+    connection->half_open_ns = connection->half_open_ns ? connection->half_open_ns : wall_ns;
+    if (connection->probed || wall_ns < connection->half_open_ns + ACK_GRACE_NS)
         return false;
-    if (!line->counted)
-        line->segments = sockets_segments(serve->sockets, number);
-    line->counted = true;
-    if (!back || sockets_segments(serve->sockets, number) == line->segments)
+    if (!connection->has_segments)
+        connection->segments = sockets_segments(serve->sockets, number);
+    connection->has_segments = true;
+    if (!is_machine_up || sockets_segments(serve->sockets, number) == connection->segments)
         return true;
-    line->probed =
-        session_input(serve->session,
-                      &(struct external_app_input){.kind = EXTERNAL_APP_PROBES, .number = number});
+    connection->probed =
+        session_input(serve->session, &(struct external_app_input){.kind = EXTERNAL_APP_KEEPALIVE,
+                                                                   .number = number});
     return false;
 }
 
@@ -45,16 +46,17 @@ static void timers_read(struct serve *serve, const uint32_t *numbers, uint32_t c
     struct peer peers[SOCKETS_MAX];
     bool due = false;
     for (uint32_t i = 0; i < count; i++) {
-        const struct line *line = &serve->lines[numbers[i]];
-        due |= !line->looked || (line->keepalive == PEER_KEEPALIVE && line->timer_ns <= wall_ns);
+        const struct app_connection *connection = &serve->connections[numbers[i]];
+        due |= !connection->has_keepalive_state ||
+               (connection->keepalive == PEER_KEEPALIVE && connection->timer_ns <= wall_ns);
         peers[i].number = numbers[i];
     }
     if (!due)
         return;
     sockets_peers(serve->sockets, peers, count);
     for (uint32_t i = 0; i < count; i++) {
-        struct line *line = &serve->lines[numbers[i]];
-        line->looked = true;
+        struct app_connection *line = &serve->connections[numbers[i]];
+        line->has_keepalive_state = true;
         line->keepalive = (uint8_t)peers[i].keepalive;
         line->timer_ns = wall_ns + peers[i].timer_ns;
     }
@@ -63,14 +65,14 @@ static void timers_read(struct serve *serve, const uint32_t *numbers, uint32_t c
 static void timers_count(struct serve *serve, const uint32_t *numbers, uint32_t count,
                          uint64_t wall_ns)
 {
-    struct serve_half_open *deaf = &serve->deaf;
+    struct serve_half_open *half_open = &serve->half_open;
     for (uint32_t i = 0; i < count; i++) {
-        const struct line *line = &serve->lines[numbers[i]];
-        deaf->timed += line->keepalive == PEER_KEEPALIVE;
-        deaf->never += line->keepalive == PEER_NO_KEEPALIVE;
-        deaf->unseen += line->keepalive == PEER_UNSEEN;
-        if (line->timer_ns > wall_ns + deaf->timer_ns)
-            deaf->timer_ns = line->timer_ns - wall_ns;
+        const struct app_connection *connection = &serve->connections[numbers[i]];
+        half_open->keepalive_on += connection->keepalive == PEER_KEEPALIVE;
+        half_open->keepalive_off += connection->keepalive == PEER_NO_KEEPALIVE;
+        half_open->keepalive_unknown += connection->keepalive == PEER_UNKNOWN;
+        if (connection->timer_ns > wall_ns + half_open->timer_ns)
+            half_open->timer_ns = connection->timer_ns - wall_ns;
     }
 }
 
@@ -78,28 +80,31 @@ void half_open_update(struct serve *serve)
 {
     uint64_t wall_ns = serve->options.wall_ns();
     uint32_t numbers[SOCKETS_MAX], count = 0;
-    if (wall_ns < serve->deaf_looked_ns + HALF_OPEN_CHECK_NS)
+    if (wall_ns < serve->half_open_checked_ns + HALF_OPEN_CHECK_NS)
         return;
-    serve->deaf_looked_ns = wall_ns;
-    serve->deaf = (struct serve_half_open){0};
-    if (!component_is_process(served_world(serve), serve->guest))
+    serve->half_open_checked_ns = wall_ns;
+    serve->half_open = (struct serve_half_open){0};
+    if (!component_is_process(served_world(serve), serve->app))
         return;
     for (uint32_t number = 1; number <= SOCKETS_MAX; number++) {
         const struct world *world = served_world(serve);
-        uint32_t to = 0;
-        enum external_app_half_open how =
-            serve->lines[number].open ? external_app_half_open(world, serve->guest, number, &to)
-                                      : HALF_OPEN_NO;
-        if (how == HALF_OPEN_NO) {
-            half_open_clear(&serve->lines[number]);
+        uint32_t target = 0;
+        enum external_app_half_open state =
+            serve->connections[number].open
+                ? external_app_half_open(world, serve->app, number, &target)
+                : HALF_OPEN_NO;
+        if (state == HALF_OPEN_NO) {
+            half_open_clear(&serve->connections[number]);
             continue;
         }
-        bool back = component_is_process(world, to) &&
-                    external_app_connect_result(world, serve->guest, to) != APP_CONNECT_NO_RESPONSE;
-        if (!watch_for_probe(serve, number, back, wall_ns) || !back || how == HALF_OPEN_IDLE)
+        bool is_machine_up =
+            component_is_process(world, target) &&
+            external_app_connect_result(world, serve->app, target) != APP_CONNECT_NO_RESPONSE;
+        if (!watch_for_probe(serve, number, is_machine_up, wall_ns) || !is_machine_up ||
+            state == HALF_OPEN_IDLE)
             continue;
-        serve->deaf.listen += how == HALF_OPEN_SUBSCRIBED;
-        serve->deaf.wait += how == HALF_OPEN_WAITING;
+        serve->half_open.subscribers += state == HALF_OPEN_SUBSCRIBED;
+        serve->half_open.blocked += state == HALF_OPEN_WAITING;
         numbers[count++] = number;
     }
     timers_read(serve, numbers, count, wall_ns);
@@ -108,5 +113,5 @@ void half_open_update(struct serve *serve)
 
 struct serve_half_open serve_half_open(const struct serve *serve)
 {
-    return serve->deaf;
+    return serve->half_open;
 }

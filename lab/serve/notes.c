@@ -11,18 +11,18 @@
 
 /* `templates` holds the English singular, English plural and Korean templates. {0} is the count
  * and {1} the seconds. */
-static void counted_add(struct text *to, const char *const words[3], uint32_t count,
-                        uint64_t seconds, enum language language)
+static void append_count_sentence(struct text *to, const char *const templates[3], uint32_t count,
+                                  uint64_t seconds, enum language language)
 {
     if (count != 0)
-        TEXT_TEMPLATE(to, words[language == LANGUAGE_KO ? 2 : count > 1], GROUPED(count),
+        TEXT_TEMPLATE(to, templates[language == LANGUAGE_KO ? 2 : count > 1], GROUPED(count),
                       GROUPED(seconds));
 }
 
-static void append_half_open_note(struct text *to, const struct serve_half_open *deaf,
+static void append_half_open_note(struct text *to, const struct serve_half_open *half_open,
                                   enum language language)
 {
-    static const char *const words[][3] = {
+    static const char *const templates[][3] = {
         {"1 idle connection has been half-open since the power cut.",
          "{0} idle connections have been half-open since the power cut.",
          "정전 이후 유휴 커넥션 {0}개가 half-open 상태입니다."},
@@ -37,15 +37,15 @@ static void append_half_open_note(struct text *to, const struct serve_half_open 
         {" 1 socket cannot be inspected; it may be in a container.",
          " {0} sockets cannot be inspected; they may be in a container.",
          " {0}개는 소켓을 확인할 수 없습니다(컨테이너 내부일 수 있음)."}};
-    const uint32_t counts[] = {deaf->listen + deaf->wait,
-                               deaf->listen,
-                               deaf->wait,
-                               deaf->timed,
-                               deaf->never,
-                               deaf->unseen};
+    const uint32_t counts[] = {half_open->subscribers + half_open->blocked,
+                               half_open->subscribers,
+                               half_open->blocked,
+                               half_open->keepalive_on,
+                               half_open->keepalive_off,
+                               half_open->keepalive_unknown};
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
-        counted_add(to, words[i], counts[i], (deaf->timer_ns + SECOND_NS - 1) / SECOND_NS,
-                    language);
+        append_count_sentence(to, templates[i], counts[i],
+                              (half_open->timer_ns + SECOND_NS - 1) / SECOND_NS, language);
 }
 
 /* Lists the unsupported commands. An app sends the same commands to every Redis server, so only
@@ -66,8 +66,8 @@ static void append_unsupported_commands_note(struct text *to, const struct world
 
 static void append_password_note(struct text *to, const struct world *world, enum language language)
 {
-    uint32_t guest = external_app_find(world);
-    if (guest != 0 && external_app_sent_password(world, guest))
+    uint32_t app = external_app_find(world);
+    if (app != 0 && external_app_sent_password(world, app))
         text_add(to, tr(language,
                         "This Redis has no password. Remove the password from your app, or set the "
                         "username to default.",
@@ -80,7 +80,7 @@ static void append_password_note(struct text *to, const struct world *world, enu
 static void append_disk_full_note(struct text *to, const struct world *world,
                                   enum language language)
 {
-    static const char *const words[][2] = {
+    static const char *const templates[][2] = {
         {"The disk on {0} is full, but Redis is unaffected because persistence is off.",
          "{0}의 디스크가 가득 찼지만 영속화가 꺼져 있어 Redis에는 영향이 없습니다."},
         {"The disk on {0} is full. Redis rejects writes only after a snapshot fails (save "
@@ -94,18 +94,18 @@ static void append_disk_full_note(struct text *to, const struct world *world,
         const char *rules = parameter_text(world, id, STORE_SAVE);
         if (!state->disk_filled || parameter_get(world, id, STORE_APPENDONLY))
             continue;
-        TEXT_TEMPLATE(to, words[*rules != '\0'][language == LANGUAGE_KO],
+        TEXT_TEMPLATE(to, templates[*rules != '\0'][language == LANGUAGE_KO],
                       component_at(world, machine)->name, rules);
         return;
     }
 }
 
-void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
-                    const struct serve_half_open *deaf, enum language language)
+void serve_append_note(struct text *to, enum serve_note note, const struct world *world,
+                       const struct serve_half_open *half_open, enum language language)
 {
     if (note == NOTE_HALF_OPEN)
-        append_half_open_note(to, deaf, language);
-    else if (note == NOTE_MISSING)
+        append_half_open_note(to, half_open, language);
+    else if (note == NOTE_UNSUPPORTED)
         append_unsupported_commands_note(to, world, language);
     else if (note == NOTE_PASSWORD)
         append_password_note(to, world, language);

@@ -7,7 +7,7 @@ void pace_begin(struct pace *pace, uint64_t wall_ns, uint64_t world_ns)
 {
     *pace = (struct pace){.wall_ns = wall_ns,
                           .world_ns = world_ns,
-                          .seen_ns = wall_ns,
+                          .latest_wall_ns = wall_ns,
                           .since_wall_ns = wall_ns,
                           .since_world_ns = world_ns,
                           .speed = 100};
@@ -25,24 +25,24 @@ static void speed_measure(struct pace *pace, uint64_t wall_ns, uint64_t world_ns
     pace->since_world_ns = world_ns;
 }
 
-uint64_t pace_due(struct pace *pace, uint64_t wall_ns)
+uint64_t pace_due_ns(struct pace *pace, uint64_t wall_ns)
 {
-    if (wall_ns > pace->seen_ns + PACE_MAX_GAP_NS)
-        pace->wall_ns += wall_ns - pace->seen_ns - PACE_MAX_GAP_NS;
-    if (wall_ns > pace->seen_ns)
-        pace->seen_ns = wall_ns;
-    uint64_t world_ns = pace->world_ns + (pace->seen_ns - pace->wall_ns);
-    speed_measure(pace, pace->seen_ns, world_ns);
+    if (wall_ns > pace->latest_wall_ns + PACE_MAX_GAP_NS)
+        pace->wall_ns += wall_ns - pace->latest_wall_ns - PACE_MAX_GAP_NS;
+    if (wall_ns > pace->latest_wall_ns)
+        pace->latest_wall_ns = wall_ns;
+    uint64_t world_ns = pace->world_ns + (pace->latest_wall_ns - pace->wall_ns);
+    speed_measure(pace, pace->latest_wall_ns, world_ns);
     return world_ns;
 }
 
 void pace_fell_behind(struct pace *pace, uint64_t world_ns)
 {
-    pace->wall_ns = pace->seen_ns;
+    pace->wall_ns = pace->latest_wall_ns;
     pace->world_ns = world_ns;
 }
 
-uint64_t pace_wall(const struct pace *pace, uint64_t world_ns)
+uint64_t pace_wall_ns(const struct pace *pace, uint64_t world_ns)
 {
     return world_ns < pace->world_ns ? pace->wall_ns : pace->wall_ns + (world_ns - pace->world_ns);
 }

@@ -14,11 +14,11 @@
 
 #define SLICE_EVENTS 2000
 /* Maximum wall-clock time to simulate before apps and user input are served again. */
-#define TURN_NS (20 * MS_NS)
+#define CATCH_UP_MAX_NS (20 * MS_NS)
 
 const char *serve_unavailable_reason(enum language language)
 {
-    return sockets_supported() ? NULL : manual_no_serve(language);
+    return sockets_supported() ? NULL : manual_no_serve_message(language);
 }
 
 struct serve *serve_open(struct session *session, const struct serve_options *options,
@@ -65,7 +65,7 @@ void serve_handle_output(struct serve *serve, const struct external_app_output *
     app_connections_deliver(serve, output);
 }
 
-void serve_set_ports(struct serve *serve)
+void serve_update_ports(struct serve *serve)
 {
     ports_update(serve);
 }
@@ -80,25 +80,25 @@ uint32_t serve_speed(const struct serve *serve)
     return pace_speed(&serve->pace);
 }
 
-void serve_set_paused(struct serve *serve, bool stands)
+void serve_set_paused(struct serve *serve, bool paused)
 {
-    if (serve->stands && !stands)
+    if (serve->paused && !paused)
         pace_begin(&serve->pace, serve->options.wall_ns(), session_now(serve->session));
-    serve->stands = stands;
+    serve->paused = paused;
 }
 
 /* Advances the simulation to the wall-clock time, or as far as it gets within CATCH_UP_MAX_NS. */
 static bool catch_up(struct serve *serve)
 {
-    uint64_t begun_ns = serve->options.wall_ns();
-    uint64_t due_ns = pace_due(&serve->pace, begun_ns);
-    if (serve->stands)
+    uint64_t start_ns = serve->options.wall_ns();
+    uint64_t due_ns = pace_due_ns(&serve->pace, start_ns);
+    if (serve->paused)
         return true;
     while (!session_advance(serve->session, due_ns, SLICE_EVENTS)) {
         enum session_state state = session_state(serve->session);
         if (state == SESSION_FAILED || state == SESSION_OVER)
             return false;
-        if (serve->options.wall_ns() - begun_ns > TURN_NS)
+        if (serve->options.wall_ns() - start_ns > CATCH_UP_MAX_NS)
             break;
     }
     if (session_now(serve->session) < due_ns)
@@ -119,13 +119,13 @@ static void handle_clock_change(struct serve *serve)
 
 static void schedule_next_wakeup(struct serve *serve)
 {
-    uint64_t wakes_ns = serve->options.wall_ns() + PACE_POLL_NS;
-    for (uint32_t i = 0; !serve->stands && i < session_variants(serve->session); i++) {
+    uint64_t wakeup_ns = serve->options.wall_ns() + PACE_POLL_NS;
+    for (uint32_t i = 0; !serve->paused && i < session_variants(serve->session); i++) {
         uint64_t next_ns = world_next(session_variant(serve->session, i)->world);
-        uint64_t wall_ns = next_ns == TIME_NEVER ? wakes_ns : pace_wall(&serve->pace, next_ns);
-        wakes_ns = wall_ns < wakes_ns ? wall_ns : wakes_ns;
+        uint64_t wall_ns = next_ns == TIME_NEVER ? wakeup_ns : pace_wall_ns(&serve->pace, next_ns);
+        wakeup_ns = wall_ns < wakeup_ns ? wall_ns : wakeup_ns;
     }
-    sockets_wake(serve->sockets, wakes_ns);
+    sockets_wake(serve->sockets, wakeup_ns);
 }
 
 /* The simulation catches up before the sockets are read, so that requests arrive at the current

@@ -23,9 +23,9 @@ struct serve_options {
     uint64_t date_ms; /* The current time, in milliseconds since 1970. */
     uint64_t (*wall_ns)(void); /* The monotonic clock. Tests supply their own. */
     /* Receives one line for each event that affects the app. May be NULL. */
-    void (*news)(void *user, const char *words);
+    void (*news)(void *user, const char *message);
     void *user;
-    /* A screen draws the notes (serve_note_add), so they are not reported as events. */
+    /* A screen draws the notes (serve_append_note), so they are not reported as events. */
     bool shows_notes;
     enum language language;
 };
@@ -44,32 +44,34 @@ int serve_descriptor(const struct serve *serve);
  * session_error) or is over. */
 bool serve_turn(struct serve *serve);
 /* Updates the port states from the simulation immediately. serve_turn also does this. */
-void serve_set_ports(struct serve *serve);
+void serve_update_ports(struct serve *serve);
 
 /* Pauses or resumes the simulation. While it is paused, apps wait, and the session can be
  * inspected and changed. */
-void serve_set_paused(struct serve *serve, bool stands);
+void serve_set_paused(struct serve *serve, bool paused);
 /* Returns the speed as a percentage of real time, which is below 100 if the computer cannot keep
  * up. */
 uint32_t serve_speed(const struct serve *serve);
 
 /* Counts the half-open connections to a Redis server that has come back after a power cut. */
 struct serve_half_open {
-    uint32_t listen, wait; /* Subscribers, and connections that wait on a blocking command. */
-    uint32_t timed, never, unseen; /* How many of these have keepalive on, off or unknown. */
-    uint64_t timer_ns;             /* Time until the last keepalive timer expires. */
+    uint32_t subscribers,
+        blocked; /* Subscribers, and connections that wait on a blocking command. */
+    uint32_t keepalive_on, keepalive_off,
+        keepalive_unknown; /* How many of these have keepalive on, off or unknown. */
+    uint64_t timer_ns;     /* Time until the last keepalive timer expires. */
 };
 struct serve_half_open serve_half_open(const struct serve *serve);
 
 /* One-line notes that tell the user about the app's current state. */
-enum serve_note { NOTE_HALF_OPEN, NOTE_MISSING, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
+enum serve_note { NOTE_HALF_OPEN, NOTE_UNSUPPORTED, NOTE_PASSWORD, NOTE_DISK, SERVE_NOTES };
 #define SERVE_NOTE_BYTES 480u
 /* Appends the note's text, or nothing if the note does not apply. */
-void serve_note_add(struct text *to, enum serve_note note, const struct world *world,
-                    const struct serve_half_open *deaf, enum language language);
+void serve_append_note(struct text *to, enum serve_note note, const struct world *world,
+                       const struct serve_half_open *half_open, enum language language);
 
 struct serve_port {
-    uint32_t part; /* Component ID. */
+    uint32_t component; /* Component ID. */
     uint16_t port;
     enum port_state state;
 };
@@ -93,6 +95,6 @@ const char *serve_unavailable_reason(enum language language);
 /* Parses the arguments after `serve`. Returns 0 on success; otherwise prints the reason and
  * returns the exit status. */
 int serve_parse_arguments(int argc, char **argv, enum language language,
-                          struct serve_arguments *asked);
+                          struct serve_arguments *arguments);
 
 #endif

@@ -7,33 +7,35 @@
 #include "lab/serve/resp_parser.h"
 
 /* One connection of the app. Connections are indexed by socket number. */
-struct line {
-    struct resp_parser split;
+struct app_connection {
+    struct resp_parser parser;
     /* Request bytes sent since the connection last had no unanswered requests. */
-    uint64_t owed_bytes;
-    uint64_t ended_ns; /* When the app closed its sending side (plus 1), or 0 if it has not. */
-    uint64_t deaf_ns;  /* Wall-clock time at which the connection was found half-open, or 0. */
-    uint64_t timer_ns; /* Wall-clock time at which the app's keepalive timer expires. */
-    uint32_t segments; /* TCP segments received from the app by the end of the grace period. */
-    uint8_t keepalive; /* An enum peer_keepalive, valid if `has_keepalive_state` is set. */
-    bool counted, looked, probed;
-    bool open;  /* The connection is open in the simulation. */
-    bool wrong; /* After the outstanding responses, send parser.error and close the connection. */
-    bool waits; /* There is work to do once all requests have been answered. */
+    uint64_t unanswered_bytes;
+    uint64_t ended_ns;     /* When the app closed its sending side (plus 1), or 0 if it has not. */
+    uint64_t half_open_ns; /* Wall-clock time at which the connection was found half-open, or 0. */
+    uint64_t timer_ns;     /* Wall-clock time at which the app's keepalive timer expires. */
+    uint32_t segments;     /* TCP segments received from the app by the end of the grace period. */
+    uint8_t keepalive;     /* An enum peer_keepalive, valid if `has_keepalive_state` is set. */
+    bool has_segments, has_keepalive_state, probed;
+    bool open;               /* The connection is open in the simulation. */
+    bool has_protocol_error; /* After the outstanding responses, send parser.error and close the
+                                connection. */
+    bool awaits_drain;       /* There is work to do once all requests have been answered. */
 };
 
 /* What has already been reported about the app. */
-struct told {
-    uint64_t looked_ns;
-    uint64_t here_ns; /* When the app was last seen connected, or 0 if never. */
-    uint64_t broken;
-    uint64_t silent_ns; /* Start of the reported wait for a response, or 0 if none was reported. */
-    uint64_t lost;      /* Number of lost writes. */
-    uint64_t lost_ns;   /* Writes lost after this time have not been reported yet. */
-    uint64_t keys_ns;   /* When the app's keys were last checked. */
+struct reported {
+    uint64_t checked_ns;
+    uint64_t connected_ns; /* When the app was last seen connected, or 0 if never. */
+    uint64_t resets;
+    uint64_t
+        wait_start_ns; /* Start of the reported wait for a response, or 0 if none was reported. */
+    uint64_t lost;     /* Number of lost writes. */
+    uint64_t lost_ns;  /* Writes lost after this time have not been reported yet. */
+    uint64_t keys_checked_ns; /* When the app's keys were last checked. */
     bool slow, full;
     char notes[SERVE_NOTES][SERVE_NOTE_BYTES];
-    struct serve_half_open deaf;
+    struct serve_half_open half_open;
     uint64_t timer_ns; /* When the keepalive timer in `half_open` expires. */
     char program[48];
 };
@@ -48,17 +50,17 @@ struct serve {
     bool port_taken[PORTS_MAX];
     uint32_t port_count;
     /* The world's component count at the last search for components to serve. */
-    uint32_t components;
-    uint32_t guest;
+    uint32_t component_count;
+    uint32_t app;
     uint64_t opened_ns; /* The wall-clock time that corresponds to options.date_ms. */
     uint64_t now_ns;    /* Simulated time at the end of the last serve_turn. */
-    bool stands;
+    bool paused;
     bool connected;   /* session_connected at the end of the last serve_turn. */
     uint32_t waiting; /* Number of connections that have `awaits_drain` set. */
-    struct line lines[SOCKETS_MAX + 1];
-    struct told told;
-    struct serve_half_open deaf;
-    uint64_t deaf_looked_ns; /* Wall-clock time of the last half-open check. */
+    struct app_connection connections[SOCKETS_MAX + 1];
+    struct reported reported;
+    struct serve_half_open half_open;
+    uint64_t half_open_checked_ns; /* Wall-clock time of the last half-open check. */
 };
 
 static inline struct world *served_world(const struct serve *serve)

@@ -11,19 +11,19 @@ static bool parse_text_operand(struct session *session, const struct command *co
                                unsigned word, struct condition *condition, struct error *error)
 {
     const struct world *world = session->variants[condition->left_variant].world;
-    const char *words = command_word(command, word), *named = NULL;
+    const char *operand = command_word(command, word), *choices = NULL;
     if (!metric_is_of_run(condition->left)) {
         const struct kind *kind = component_kind(world, condition->left.component);
-        named = kind->metric_named ? kind->metric_named(condition->left.metric) : NULL;
+        choices = kind->metric_named ? kind->metric_named(condition->left.metric) : NULL;
     }
     uint64_t choice_index;
     struct text text = TEXT(condition->words);
-    if (named && !value_parse(words, UNIT_CHOICE, named, &choice_index, error)) {
+    if (choices && !value_parse(operand, UNIT_CHOICE, choices, &choice_index, error)) {
         error->word = (uint16_t)word;
         return false;
     }
     text_clear(&text);
-    text_add(&text, words);
+    text_add(&text, operand);
     return true;
 }
 
@@ -33,7 +33,7 @@ static bool parse_right_operand(struct session *session, uint32_t variant,
 {
     const struct metric *left =
         session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
-    const char *words = command_word(command, word);
+    const char *operand = command_word(command, word);
     if (unit_is_words(left->unit) &&
         condition->operator!= OP_EQUAL && condition->operator!= OP_NOT_EQUAL)
         return error_set(error, ERROR_NO_ORDER, (uint16_t)(word - 1), left->name);
@@ -52,7 +52,7 @@ static bool parse_right_operand(struct session *session, uint32_t variant,
     }
     if (unit_is_words(left->unit))
         return parse_text_operand(session, command, word, condition, error);
-    if (language_number(words, left->unit, &condition->number, error))
+    if (language_number(operand, left->unit, &condition->number, error))
         return true;
     error->word = (uint16_t)word;
     return false;
@@ -63,13 +63,13 @@ static bool parse_tolerance(struct session *session, const struct command *comma
 {
     const struct metric *left =
         session_metric_row(session, (uint32_t)condition->left_variant, condition->left);
-    const char *words = command_word(command, word + 1);
-    size_t bytes = strlen(words);
+    const char *operand = command_word(command, word + 1);
+    size_t bytes = strlen(operand);
     if (bytes == 0)
         return error_set(error, ERROR_MISSING_WORD, (uint16_t)word, "within", USAGE);
-    condition->within_percent = words[bytes - 1] == '%';
+    condition->within_percent = operand[bytes - 1] == '%';
     enum unit unit = condition->within_percent ? UNIT_PERCENT : left->unit;
-    if (language_number(words, unit, &condition->within, error))
+    if (language_number(operand, unit, &condition->within, error))
         return true;
     error->word = (uint16_t)(word + 1);
     return false;
@@ -91,13 +91,13 @@ bool condition_read(struct session *session, uint32_t variant, const struct comm
         !parse_right_operand(session, variant, command, word + 2, condition, error))
         return false;
     *end = word + 3;
-    bool near = strcmp(command_word(command, *end), "within") == 0;
-    if (near && condition->operator!= OP_NEAR)
+    bool has_tolerance = strcmp(command_word(command, *end), "within") == 0;
+    if (has_tolerance && condition->operator!= OP_NEAR)
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)*end, "within",
                          "METRIC ~= VALUE within W");
-    if (near && !parse_tolerance(session, command, *end, condition, error))
+    if (has_tolerance && !parse_tolerance(session, command, *end, condition, error))
         return false;
-    *end += near ? 2 : 0;
+    *end += has_tolerance ? 2 : 0;
     return true;
 }
 
@@ -122,12 +122,12 @@ bool condition_holds(struct session *session, uint32_t variant, const struct con
 }
 
 /* Returns true if `current` is worse than `previous` with respect to the condition's bound. */
-static bool is_worse(const struct condition *condition, int64_t now, int64_t before)
+static bool is_worse(const struct condition *condition, int64_t current, int64_t previous)
 {
     bool is_lower_bound =
         condition->operator== OP_GREATER || condition->operator== OP_GREATER_EQUAL;
     bool is_upper_bound = condition->operator== OP_LESS || condition->operator== OP_LESS_EQUAL;
-    return (is_lower_bound && now < before) || (is_upper_bound && now > before);
+    return (is_lower_bound && current < previous) || (is_upper_bound && current > previous);
 }
 
 bool session_holds_in(struct session *session, uint32_t variant, const char *condition_words,
@@ -143,27 +143,27 @@ bool session_holds_in(struct session *session, uint32_t variant, const char *con
            condition_holds(session, variant, &condition, found, known);
 }
 
-bool session_holds(struct session *session, const char *condition_words, bool *held,
-                   struct value *found, struct error *error)
+bool session_holds(struct session *session, const char *text, bool *held, struct value *found,
+                   struct error *error)
 {
     struct command command;
     struct condition condition;
     unsigned end = 0;
     bool known;
-    if (!language_split(&command, condition_words, 0, error))
+    if (!language_split(&command, text, 0, error))
         return false;
     *held = true;
     for (uint32_t i = 0; i < session->variant_count; i++) {
-        struct value one;
+        struct value variant_value;
         if (!condition_read(session, i, &command, 0, &condition, &end, error))
             return false;
         if (end < command.count)
             return error_set(error, ERROR_EXTRA_WORD, (uint16_t)end, command_word(&command, end),
                              USAGE);
-        bool holds = condition_holds(session, i, &condition, &one, &known);
+        bool holds = condition_holds(session, i, &condition, &variant_value, &known);
         if (i == 0 || (*held && !holds) ||
-            (*held == holds && is_worse(&condition, one.number, found->number)))
-            *found = one;
+            (*held == holds && is_worse(&condition, variant_value.number, found->number)))
+            *found = variant_value;
         *held = *held && holds;
     }
     return true;

@@ -14,20 +14,20 @@ static bool needs_no_history(const struct command *command)
 {
     unsigned word = command_innermost(command);
     const char *name = command_word(command, word);
-    const struct lab_command *row = lab_command_find(name);
+    const struct lab_command *definition = lab_command_find(name);
     if (strcmp(name, "report") == 0)
         return !word_listed(command_word(command, word + 1), "ladder collision");
-    return word_listed(name, "mark variant twins scheduled") || !row || row->act == act_schedule ||
-           session_only_looks(name);
+    return word_listed(name, "mark variant twins scheduled") || !definition ||
+           definition->act == act_schedule || session_only_looks(name);
 }
 
 static bool can_copy_whole(const struct session *session)
 {
     struct command command;
-    bool shared = session->made_with[0] || session->action_count || session->heard_count ||
-                  session->heard_parts || session->wanted_count;
-    if (shared || !session->floor || session->fork_open || session->failed || session->over ||
-        session->options.branches || session->hidden || session->app.port_count)
+    bool is_shared_run = session->made_with[0] || session->action_count || session->heard_count ||
+                         session->heard_parts || session->wanted_count;
+    if (is_shared_run || !session->floor || session->fork_open || session->failed ||
+        session->over || session->options.branches || session->hidden || session->app.port_count)
         return false;
     for (uint32_t i = 0; i < session->peak_count; i++)
         if (!session->peaks[i].known) /* This peak would have to be computed by a replay. */
@@ -174,9 +174,9 @@ bool session_only_looks(const char *name)
 
 bool session_is_told(struct session *session)
 {
-    struct shared_deed deed;
+    struct shared_deed pending;
     for (uint32_t i = 0; i < session->variant_count; i++)
-        if (session->held[i].waits || shared_deed(session, i, &deed))
+        if (session->held[i].waits || shared_deed(session, i, &pending))
             return false;
     for (uint32_t i = session->cursor; i < session->line_count; i++)
         if (!session_only_looks(command_packed_word(session->lines[i], 0)))

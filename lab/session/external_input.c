@@ -8,15 +8,16 @@
 static bool deliver_input_to_variants(struct session *session,
                                       const struct external_app_input *input)
 {
-    bool done = false, in_first = false;
+    bool accepted = false, accepted_by_first = false;
     const struct history *history = session->variants[0].history;
     session->app.full = !history_room(history, input, session->variant_count);
     for (uint32_t i = 0; i < session->variant_count && !session->app.full; i++) {
         struct variant *variant = &session->variants[i];
-        session->app.full = !history_input(variant->history, variant->world, input, false, &done);
-        in_first = i == 0 ? done : in_first;
+        session->app.full =
+            !history_input(variant->history, variant->world, input, false, &accepted);
+        accepted_by_first = i == 0 ? accepted : accepted_by_first;
     }
-    return in_first && !session->app.full;
+    return accepted_by_first && !session->app.full;
 }
 
 /* --- Served ports and the date ---------------------------------------------------------------- */
@@ -65,19 +66,20 @@ static void close_stale_connections(struct session *session)
 {
     for (uint32_t i = 0; i < session->variant_count; i++) {
         struct variant *variant = &session->variants[i];
-        struct external_app_input closes = {.kind = EXTERNAL_APP_LEAVES};
-        bool done;
-        while ((closes.number = external_app_connection(variant->world, closes.number)) != 0)
-            history_input(variant->history, variant->world, &closes, false, &done);
+        struct external_app_input close_input = {.kind = EXTERNAL_APP_CLOSE_NOW};
+        bool accepted;
+        while ((close_input.number =
+                    external_app_next_connection(variant->world, close_input.number)) != 0)
+            history_input(variant->history, variant->world, &close_input, false, &accepted);
     }
 }
 
 static bool is_port_or_date_input(const struct external_app_input *input)
 {
-    return input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE;
+    return input->kind == EXTERNAL_APP_EXPOSE_PORT || input->kind == EXTERNAL_APP_DATE;
 }
 
-static bool app_begin(struct session *session, const struct external_app_input *input)
+static bool on_app_connect(struct session *session, const struct external_app_input *input)
 {
     struct error error;
     bool korean = session->options.language == LANGUAGE_KO, diverges = session->ahead != NULL;
@@ -103,13 +105,13 @@ bool session_input(struct session *session, const struct external_app_input *inp
     if (session->fork_open && !session_set_floor(session))
         return false;
     if (is_port_or_date_input(input)) {
-        if (input->kind == EXTERNAL_APP_SERVES)
+        if (input->kind == EXTERNAL_APP_EXPOSE_PORT)
             remember_served_port(app, input);
         else
             app->date_ms = input->date_ms;
         return session->ahead || deliver_input_to_variants(session, input);
     }
-    if (!app->connected && (input->kind != EXTERNAL_APP_OPENS || !app_begin(session, input)))
+    if (!app->connected && (input->kind != EXTERNAL_APP_CONNECT || !on_app_connect(session, input)))
         return false;
     return deliver_input_to_variants(session, input);
 }

@@ -27,11 +27,12 @@
 /* A request that may continue on the next line. */
 struct heard_request {
     bool open;
-    uint32_t heard, line; /* Index into session->heard, and the line where the request begins. */
+    uint32_t recording_index,
+        line; /* Index into session->heard, and the line where the request begins. */
     struct input_log_input input;
     char *bytes; /* The arguments, concatenated. */
     uint32_t *ends;
-    uint32_t count, limit, used, room;
+    uint32_t count, ends_capacity, used, capacity;
 };
 
 static bool report_missing_word(const struct command *command, struct error *error)
@@ -62,27 +63,27 @@ static int upper_hex_value(char c)
     return at ? (int)(at - digits) : -1;
 }
 
-static void byte_add(struct heard_request *request, char byte)
+static void append_byte(struct heard_request *request, char byte)
 {
-    if (request->used == request->room) {
-        request->room = request->room ? request->room * 2 : 256;
-        request->bytes = xrealloc(request->bytes, request->room);
+    if (request->used == request->capacity) {
+        request->capacity = request->capacity ? request->capacity * 2 : 256;
+        request->bytes = xrealloc(request->bytes, request->capacity);
     }
     request->bytes[request->used++] = byte;
 }
 
-static bool word_add(struct heard_request *request, const struct command *command, unsigned word,
-                     struct error *error)
+static bool decode_argument(struct heard_request *request, const struct command *command,
+                            unsigned word, struct error *error)
 {
     for (const char *at = command_word(command, word); *at; at++) {
         if (*at != '%') {
-            byte_add(request, *at);
+            append_byte(request, *at);
             continue;
         }
         int high = upper_hex_value(at[1]), low = high < 0 ? -1 : upper_hex_value(at[2]);
         if (low < 0)
             return error_set(error, ERROR_BAD_BYTE, (uint16_t)word, command_word(command, word));
-        byte_add(request, (char)(high * 16 + low));
+        append_byte(request, (char)(high * 16 + low));
         at += 2;
     }
     if (request->used > REQUEST_BYTES_MAX)
@@ -92,14 +93,14 @@ static bool word_add(struct heard_request *request, const struct command *comman
     return true;
 }
 
-static bool words_add(struct heard_request *request, const struct command *command, unsigned from,
-                      struct error *error)
+static bool decode_arguments(struct heard_request *request, const struct command *command,
+                             unsigned from, struct error *error)
 {
     for (unsigned word = from; word < command->count; word++) {
-        request->ends =
-            array_grow(request->ends, request->count, &request->limit, sizeof *request->ends);
+        request->ends = array_grow(request->ends, request->count, &request->ends_capacity,
+                                   sizeof *request->ends);
         request->count++;
-        if (!word_add(request, command, word, error))
+        if (!decode_argument(request, command, word, error))
             return false;
     }
     return true;
@@ -107,7 +108,7 @@ static bool words_add(struct heard_request *request, const struct command *comma
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-static uint32_t digits_of(uint32_t number)
+static uint32_t count_digits(uint32_t number)
 {
     uint32_t digits = 1;
     while (number >= 10) {
@@ -121,10 +122,10 @@ uint32_t heard_wire_bytes(const char *words, uint32_t bytes)
 {
     const char *end = words + bytes;
     struct string word;
-    uint32_t count = 0, all = 0;
+    uint32_t count = 0, total = 0;
     for (; string_next(&words, end, &word); count++)
-        all += 1 + digits_of(word.bytes) + 2 + word.bytes + 2;
-    return all + 1 + digits_of(count) + 2;
+        total += 1 + count_digits(word.bytes) + 2 + word.bytes + 2;
+    return total + 1 + count_digits(count) + 2;
 }
 
 static bool report_input_log_full(struct session *session, uint32_t line, struct error *error)
@@ -150,13 +151,14 @@ bool heard_end(struct session *session, struct error *error)
     for (uint32_t i = 0; i < request->count; from = request->ends[i++])
         to = string_pack(to, (struct string){request->bytes + from, request->ends[i] - from});
     struct external_app_input *input = &request->input.input;
-    input->words = packed;
+    input->packed_args = packed;
     input->bytes = bytes;
     if (input->wire_bytes == 0)
         input->wire_bytes = heard_wire_bytes(packed, bytes);
-    bool room = input_log_append(&session->heard[request->heard].tape, &request->input);
+    bool has_room =
+        input_log_append(&session->heard[request->recording_index].tape, &request->input);
     free(packed);
-    return room || report_input_log_full(session, request->line, error);
+    return has_room || report_input_log_full(session, request->line, error);
 }
 
 static struct heard_request *request_of(struct session *session)
@@ -186,8 +188,8 @@ static bool parse_continuation_line(struct session *session, const struct comman
         return error_set(error, ERROR_NOTHING_SAID, 1, command_word(command, 1));
     if (command->count < 3)
         return report_missing_word(command, error);
-    return (!rest || word_add(request, command, 2, error)) &&
-           words_add(request, command, rest ? 3 : 2, error);
+    return (!rest || decode_argument(request, command, 2, error)) &&
+           decode_arguments(request, command, rest ? 3 : 2, error);
 }
 
 /* --- Lines ------------------------------------------------------------------------------------ */
@@ -208,9 +210,9 @@ static bool parse_component_name(struct session *session, const struct command *
             return true;
     session->heard_parts = array_grow(session->heard_parts, session->heard_part_count,
                                       &session->heard_part_limit, sizeof *session->heard_parts);
-    struct heard_part *part = &session->heard_parts[session->heard_part_count++];
-    part->line = command->line;
-    strcpy(part->name, name);
+    struct heard_part *component = &session->heard_parts[session->heard_part_count++];
+    component->line = command->line;
+    strcpy(component->name, name);
     return true;
 }
 
@@ -220,11 +222,16 @@ static bool kind_read(const struct command *command, unsigned word,
     static const struct {
         const char *name;
         enum external_app_input_kind kind;
-    } kinds[] = {{"opens", EXTERNAL_APP_OPENS},         {"says", EXTERNAL_APP_SENDS},
-                 {"inline", EXTERNAL_APP_SENDS},        {"reads", EXTERNAL_APP_READS},
-                 {"rests", EXTERNAL_APP_STOPS_READING}, {"closes", EXTERNAL_APP_CLOSES},
-                 {"writes", EXTERNAL_APP_WRITES},       {"leaves", EXTERNAL_APP_LEAVES},
-                 {"probes", EXTERNAL_APP_PROBES},       {"pipes", EXTERNAL_APP_PIPES}};
+    } kinds[] = {{"opens", EXTERNAL_APP_CONNECT},
+                 {"says", EXTERNAL_APP_SEND},
+                 {"inline", EXTERNAL_APP_SEND},
+                 {"reads", EXTERNAL_APP_RESUME_READING},
+                 {"rests", EXTERNAL_APP_STOP_READING},
+                 {"closes", EXTERNAL_APP_CLOSE},
+                 {"writes", EXTERNAL_APP_LEGACY_PIPELINE},
+                 {"leaves", EXTERNAL_APP_CLOSE_NOW},
+                 {"probes", EXTERNAL_APP_KEEPALIVE},
+                 {"pipes", EXTERNAL_APP_PIPELINE}};
     if (word >= command->count)
         return report_missing_word(command, error);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
@@ -249,7 +256,7 @@ static bool input_read(struct session *session, const struct command *command, u
         return parse_bounded_count(command, word + 1, UINT64_MAX / 2, &input->date_ms, error);
     }
     if (strcmp(first, "serves") == 0) {
-        input->kind = EXTERNAL_APP_SERVES;
+        input->kind = EXTERNAL_APP_EXPOSE_PORT;
         *end = word + 3;
         bool valid = parse_component_name(session, command, word + 1, input, error) &&
                      parse_bounded_count(command, word + 2, UINT16_MAX, &number, error);
@@ -260,44 +267,44 @@ static bool input_read(struct session *session, const struct command *command, u
         !kind_read(command, word + 1, input, error))
         return false;
     input->number = (uint32_t)number;
-    *end = input->kind == EXTERNAL_APP_OPENS   ? word + 3
-           : input->kind == EXTERNAL_APP_SENDS ? 0
+    *end = input->kind == EXTERNAL_APP_CONNECT ? word + 3
+           : input->kind == EXTERNAL_APP_SEND  ? 0
                                                : word + 2;
-    return input->kind != EXTERNAL_APP_OPENS ||
+    return input->kind != EXTERNAL_APP_CONNECT ||
            parse_component_name(session, command, word + 2, input, error);
 }
 
 static bool request_begin(struct session *session, const struct command *command, unsigned word,
-                          const struct heard *heard, const struct input_log_input *input,
+                          const struct heard *recording, const struct input_log_input *input,
                           struct error *error)
 {
     struct heard_request *request = request_of(session);
-    bool typed = strcmp(command_word(command, word), "inline") == 0;
+    bool is_inline = strcmp(command_word(command, word), "inline") == 0;
     uint64_t wire_bytes = 0;
-    if (typed && !parse_bounded_count(command, ++word, REQUEST_BYTES_MAX, &wire_bytes, error))
+    if (is_inline && !parse_bounded_count(command, ++word, REQUEST_BYTES_MAX, &wire_bytes, error))
         return false;
     if (command->count <= word + 1)
         return report_missing_word(command, error);
     request->input = *input;
     request->input.input.wire_bytes = (uint32_t)wire_bytes;
-    request->heard = (uint32_t)(heard - session->heard);
+    request->recording_index = (uint32_t)(recording - session->heard);
     request->line = command->line;
     request->open = true;
     request->count = request->used = 0;
-    return words_add(request, command, word + 1, error);
+    return decode_arguments(request, command, word + 1, error);
 }
 
 static struct heard *find_or_add_recording(struct session *session, const char *name,
                                            struct error *error)
 {
     char max[8];
-    struct heard *heard = heard_find(session, name);
-    if (!heard && (heard = heard_new(session, name)) != NULL)
-        heard->named = true;
+    struct heard *recording = heard_find(session, name);
+    if (!recording && (recording = heard_new(session, name)) != NULL)
+        recording->named = true;
     text_add_u64(&TEXT(max), VARIANTS_MAX);
-    if (!heard)
+    if (!recording)
         error_set(error, ERROR_TOO_MANY_VARIANTS, 3, max);
-    return heard;
+    return recording;
 }
 
 bool heard_read(struct session *session, const struct command *command, struct error *error)
@@ -316,16 +323,16 @@ bool heard_read(struct session *session, const struct command *command, struct e
         !need_value(command, 2, UNIT_COUNT, NULL, &input.events, error))
         return false;
     unsigned word = shared_label(command, 3, name);
-    struct heard *heard = find_or_add_recording(session, name, error);
-    if (!heard || !input_read(session, command, word, &input.input, &end, error))
+    struct heard *recording = find_or_add_recording(session, name, error);
+    if (!recording || !input_read(session, command, word, &input.input, &end, error))
         return false;
-    if (input.time_ns < heard->tape.time_ns || input.events < heard->tape.events)
+    if (input.time_ns < recording->tape.time_ns || input.events < recording->tape.events)
         return error_set(error, ERROR_HEARD_EARLIER, 1, first);
     if (end == 0)
-        return request_begin(session, command, word + 1, heard, &input, error);
+        return request_begin(session, command, word + 1, recording, &input, error);
     if (command->count > end)
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)end, command_word(command, end),
                          lab_command_find("heard")->usage);
-    return input_log_append(&heard->tape, &input) ||
+    return input_log_append(&recording->tape, &input) ||
            report_input_log_full(session, command->line, error);
 }

@@ -19,10 +19,10 @@ struct heard *heard_new(struct session *session, const char *name)
 {
     if (session->heard_count == HEARD_MAX)
         return NULL;
-    struct heard *heard = &session->heard[session->heard_count++];
-    *heard = (struct heard){.tape.memory = &session->heard_memory};
-    strcpy(heard->name, name);
-    return heard;
+    struct heard *recording = &session->heard[session->heard_count++];
+    *recording = (struct heard){.tape.memory = &session->heard_memory};
+    strcpy(recording->name, name);
+    return recording;
 }
 
 void heard_close(struct session *session)
@@ -34,11 +34,11 @@ void heard_close(struct session *session)
 void heard_unforked(struct session *session)
 {
     for (uint32_t i = session->heard_count; i-- > 0;) {
-        struct heard *heard = &session->heard[i];
-        if (heard->named)
+        struct heard *recording = &session->heard[i];
+        if (recording->named)
             continue; /* Loaded from a file, which will fork again. */
-        input_log_clear(&heard->tape);
-        *heard = session->heard[--session->heard_count];
+        input_log_clear(&recording->tape);
+        *recording = session->heard[--session->heard_count];
     }
     heard_moved(session);
 }
@@ -67,62 +67,64 @@ static uint64_t count_replayed_inputs(const struct history *history, bool *live_
     struct input_log_input input;
     *live_app_connected = false;
     while (reader.number < inputs && input_log_next(&reader, &input)) {
-        replayed += input.repeated;
+        replayed += input.is_replayed;
         *live_app_connected =
-            *live_app_connected || (!input.repeated && input.input.kind == EXTERNAL_APP_OPENS);
+            *live_app_connected || (!input.is_replayed && input.input.kind == EXTERNAL_APP_CONNECT);
     }
     return replayed;
 }
 
-static void place(const struct variant *variant, struct heard *heard)
+static void seek_recording(const struct variant *variant, struct heard *recording)
 {
     bool live_app_connected;
     uint64_t replayed = count_replayed_inputs(variant->history, &live_app_connected);
-    uint64_t passed = input_log_before(&heard->tape, variant->world->now_ns);
-    heard->reader = input_log_at(&heard->tape, replayed > passed ? replayed : passed);
-    heard->comes = !live_app_connected && input_log_next(&heard->reader, &heard->next);
-    heard->placed = true;
+    uint64_t elapsed = input_log_before(&recording->tape, variant->world->now_ns);
+    recording->reader = input_log_at(&recording->tape, replayed > elapsed ? replayed : elapsed);
+    recording->comes = !live_app_connected && input_log_next(&recording->reader, &recording->next);
+    recording->placed = true;
 }
 
-static struct heard *heard_next(struct session *session, uint32_t variant)
+static struct heard *next_recording(struct session *session, uint32_t variant)
 {
-    struct heard *heard = heard_find(session, variant_label(session, (int32_t)variant));
-    if (heard == NULL || session->variants[variant].history == NULL)
+    struct heard *recording = heard_find(session, variant_label(session, (int32_t)variant));
+    if (recording == NULL || session->variants[variant].history == NULL)
         return NULL;
-    if (!heard->placed)
-        place(&session->variants[variant], heard);
-    return heard->comes ? heard : NULL;
+    if (!recording->placed)
+        seek_recording(&session->variants[variant], recording);
+    return recording->comes ? recording : NULL;
 }
 
 bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *deed)
 {
     struct shared_action *action = session->action_count ? shared_next(session, variant) : NULL;
-    struct heard *heard = session->heard_count ? heard_next(session, variant) : NULL;
+    struct heard *recording = session->heard_count ? next_recording(session, variant) : NULL;
     /* All variants of a fork are created before any of them receives input. */
     bool forks =
         action && session->forked && strcmp(command_word(&action->command, 0), "variant") == 0;
-    if (action && heard && !forks && action->inputs >= heard->reader.number)
+    if (action && recording && !forks && action->inputs >= recording->reader.number)
         action = NULL;
     if (action)
         *deed = (struct shared_deed){action, NULL, action->time_ns, action->events};
-    else if (heard)
-        *deed = (struct shared_deed){NULL, heard, heard->next.time_ns, heard->next.events};
-    return action || heard;
+    else if (recording)
+        *deed =
+            (struct shared_deed){NULL, recording, recording->next.time_ns, recording->next.events};
+    return action || recording;
 }
 
 static bool resolve_input_component(struct session *session, uint32_t variant,
-                                    const struct heard *heard, struct external_app_input *input)
+                                    const struct heard *recording, struct external_app_input *input)
 {
     struct error error;
-    if (!heard->named || (input->kind != EXTERNAL_APP_OPENS && input->kind != EXTERNAL_APP_SERVES))
+    if (!recording->named ||
+        (input->kind != EXTERNAL_APP_CONNECT && input->kind != EXTERNAL_APP_EXPOSE_PORT))
         return true;
-    const struct heard_part *part = &session->heard_parts[input->to];
-    const struct command place = {.line = part->line};
-    input->to = component_find(session->variants[variant].world, part->name);
+    const struct heard_part *component = &session->heard_parts[input->to];
+    const struct command location = {.line = component->line};
+    input->to = component_find(session->variants[variant].world, component->name);
     if (input->to != 0)
         return true;
-    error_set(&error, ERROR_NOTHING_NAMED, 0, part->name);
-    session_fail(session, &place, &error);
+    error_set(&error, ERROR_NOTHING_NAMED, 0, component->name);
+    session_fail(session, &location, &error);
     return false;
 }
 
@@ -131,10 +133,10 @@ bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard
     struct variant *current = &session->variants[variant];
     struct external_app_input input = heard->next.input;
     struct error error;
-    bool done;
+    bool accepted;
     if (!resolve_input_component(session, variant, heard, &input))
         return false;
-    if (!history_input(current->history, current->world, &input, true, &done)) {
+    if (!history_input(current->history, current->world, &input, true, &accepted)) {
         session->app.full = true;
         session_input_full(session, &error);
         session_fail(session, &(struct command){0}, &error);
@@ -146,16 +148,16 @@ bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard
 
 void heard_kept(struct session *session, const char *name)
 {
-    struct heard *before = heard_find(session, ""), *kept = heard_find(session, name);
+    struct heard *unforked = heard_find(session, ""), *kept = heard_find(session, name);
     bool live_app_connected;
     if (kept == NULL)
         return;
-    if (before == NULL) {
+    if (unforked == NULL) {
         kept->name[0] = '\0';
     } else {
-        input_log_truncate(&before->tape,
+        input_log_truncate(&unforked->tape,
                            count_replayed_inputs(session->base_history, &live_app_connected));
-        if (!input_log_join(&before->tape, &kept->tape))
+        if (!input_log_join(&unforked->tape, &kept->tape))
             abort(); /* Out of memory for the small array of segments. */
         input_log_clear(&kept->tape);
         *kept = session->heard[--session->heard_count];

@@ -23,24 +23,24 @@ static bool is_external_app_setup(const struct session *session, uint32_t i)
            strcmp(command_word(command, 1), "guest") == 0;
 }
 
-static void lines_copy(struct input_history *typed, const struct session *session, uint32_t from,
+static void copy_lines(struct input_history *history, const struct session *session, uint32_t from,
                        uint32_t to)
 {
-    typed->count = 0;
-    typed->lines = xcalloc(to - from + 1, sizeof *typed->lines);
+    history->count = 0;
+    history->lines = xcalloc(to - from + 1, sizeof *history->lines);
     for (uint32_t i = from; i < to; i++) {
         const struct shared_action *action = &session->typed[i];
-        struct input_history_line *line = &typed->lines[typed->count++];
+        struct input_history_line *line = &history->lines[history->count++];
         *line = (struct input_history_line){.command = action->command,
-                                            .joins = action->joins,
-                                            .repeated = action->repeated,
-                                            .of_guest = is_external_app_setup(session, i)};
+                                            .continues_keypress = action->joins,
+                                            .is_replayed = action->repeated,
+                                            .is_app_setup = is_external_app_setup(session, i)};
         memcpy(line->variant, action->name, sizeof line->variant);
     }
 }
 
 /* Unwraps a line such as `variant b set cache save=""` into a command that applies only to b. */
-static void fork_unwrap(struct input_history_line *line)
+static void unwrap_fork_line(struct input_history_line *line)
 {
     struct command fork = line->command;
     if (strcmp(command_word(&fork, 0), "variant") != 0 || fork.count < 3)
@@ -49,23 +49,23 @@ static void fork_unwrap(struct input_history_line *line)
     command_tail(&line->command, &fork, 2);
 }
 
-void input_history_collect(struct input_history *typed, struct session *session)
+void input_history_collect(struct input_history *history, struct session *session)
 {
     if (session->ahead)
         snapshot_restore(session, session->ahead);
-    lines_copy(typed, session, 0, session->typed_count);
+    copy_lines(history, session, 0, session->typed_count);
     snapshot_here(session);
-    for (uint32_t i = 0; i < typed->count; i++)
-        fork_unwrap(&typed->lines[i]);
+    for (uint32_t i = 0; i < history->count; i++)
+        unwrap_fork_line(&history->lines[i]);
 }
 
-void input_history_release(struct input_history *typed)
+void input_history_release(struct input_history *history)
 {
-    free(typed->lines);
-    *typed = (struct input_history){0};
+    free(history->lines);
+    *history = (struct input_history){0};
 }
 
-bool input_history_is_for(const struct input_history_line *line, const char *variant)
+bool input_history_applies_to(const struct input_history_line *line, const char *variant)
 {
     return !line->variant[0] || strcmp(line->variant, variant) == 0;
 }
@@ -91,22 +91,22 @@ static void reexecute_history_line(struct session *session, const struct input_h
     session_execute(session, &line->command, variant < 0 ? UINT32_MAX : 1u << variant, SOURCE_TYPED,
                     &error);
     if (session->typed_count > before)
-        session->typed[before].joins = line->joins;
+        session->typed[before].joins = line->continues_keypress;
 }
 
 /* Appends the commands of one keypress. Each variant records its own copy, so only the first
  * variant's commands are listed. */
-static void append_keypress_commands(struct text *what, const struct session *session,
+static void append_keypress_commands(struct text *undone, const struct session *session,
                                      uint32_t first)
 {
     for (uint32_t i = first; i < session->typed_count; i++)
         if (strcmp(session->typed[i].name, session->typed[first].name) == 0) {
-            text_add(what, i > first ? "; " : "");
-            language_join(what, &session->typed[i].command);
+            text_add(undone, i > first ? "; " : "");
+            language_join(undone, &session->typed[i].command);
         }
 }
 
-bool input_history_undo(struct session *session, struct text *what)
+bool input_history_undo(struct session *session, struct text *undone)
 {
     struct input_history same_instant;
     uint32_t first = typed_count(session), floor = session->floor_typed;
@@ -121,8 +121,8 @@ bool input_history_undo(struct session *session, struct text *what)
     while (from > floor && session->typed[from - 1].time_ns == time_ns &&
            !session->typed[from - 1].repeated)
         from--;
-    append_keypress_commands(what, session, first);
-    lines_copy(&same_instant, session, from, first);
+    append_keypress_commands(undone, session, first);
+    copy_lines(&same_instant, session, from, first);
     bool rewound = session_rewind(session, time_ns);
     if (rewound)
         session_forget(session);
@@ -135,7 +135,8 @@ bool input_history_undo(struct session *session, struct text *what)
 }
 
 /* Reduces `variant NAME COMMAND` and `NAME: COMMAND` to the command, if NAME is this variant. */
-static void variant_unwrap(const struct session *session, uint32_t variant, struct command *command)
+static void strip_variant_prefix(const struct session *session, uint32_t variant,
+                                 struct command *command)
 {
     struct command line = *command;
     unsigned prefix = strcmp(command_word(&line, 0), "variant") == 0 ? 2 : 1;
@@ -153,7 +154,7 @@ bool session_file_line(const struct session *session, uint32_t variant, uint32_t
     if (i >= session->cursor)
         return false;
     command_unpack(command, session->lines[i]);
-    variant_unwrap(session, variant, command);
+    strip_variant_prefix(session, variant, command);
     *building = session->batch_count == 0 || i < session->batches[0].cursor;
     return true;
 }

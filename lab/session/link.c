@@ -25,7 +25,7 @@ static void store_script_crc(unsigned char sum[CRC_BYTES], const char *script, s
 
 static char *base64url_encode(const unsigned char *bytes, size_t count)
 {
-    char *letters = xmalloc(count / 3 * 4 + 5), *to = letters;
+    char *encoded = xmalloc(count / 3 * 4 + 5), *to = encoded;
     unsigned accumulator = 0, bits = 0;
     for (size_t i = 0; i < count; i++) {
         accumulator = (accumulator & 0xff) << 8 | bytes[i];
@@ -35,7 +35,7 @@ static char *base64url_encode(const unsigned char *bytes, size_t count)
     if (bits)
         *to++ = alphabet[accumulator << (6 - bits) & 63];
     *to = 0;
-    return letters;
+    return encoded;
 }
 
 char *link_pack(const char *script, size_t bytes)
@@ -49,10 +49,10 @@ char *link_pack(const char *script, size_t bytes)
     if (deflate(&stream, Z_FINISH) != Z_STREAM_END)
         abort();
     store_script_crc(stream.next_out, script, bytes);
-    char *letters = base64url_encode(packed, stream.total_out + CRC_BYTES);
+    char *encoded = base64url_encode(packed, stream.total_out + CRC_BYTES);
     deflateEnd(&stream);
     free(packed);
-    return letters;
+    return encoded;
 }
 
 /* --- Decoding --------------------------------------------------------------------------------- */
@@ -64,13 +64,13 @@ static size_t base64url_decode(const char *at, const char *end, unsigned char *b
     unsigned accumulator = 0, bits = 0;
     size_t count = 0;
     while (at < end) {
-        char letter = address_byte(&at, end);
-        const char *place = letter ? strchr(alphabet, letter) : NULL;
-        if (letter && strchr(" \t\r\n", letter))
+        char character = address_decode_byte(&at, end);
+        const char *match = character ? strchr(alphabet, character) : NULL;
+        if (character && strchr(" \t\r\n", character))
             continue;
-        if (!place)
+        if (!match)
             break;
-        accumulator = (accumulator & 0xff) << 6 | (unsigned)(place - alphabet);
+        accumulator = (accumulator & 0xff) << 6 | (unsigned)(match - alphabet);
         bits += 6;
         if (bits >= 8) {
             bits -= 8;
@@ -92,31 +92,31 @@ static enum link_verdict inflate_link_script(const unsigned char *packed, size_t
     if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)
         abort();
     int result = inflate(&stream, Z_FINISH);
-    size_t bytes = stream.total_out, left = stream.avail_in;
+    size_t bytes = stream.total_out, remaining = stream.avail_in;
     inflateEnd(&stream);
     script[bytes] = 0;
     if (bytes > LINK_RUN_MAX_BYTES)
-        return LINK_HUGE;
+        return LINK_TOO_LARGE;
     if (result != Z_STREAM_END)
         return result == Z_BUF_ERROR ? LINK_TRUNCATED : LINK_DAMAGED;
-    if (left < CRC_BYTES)
+    if (remaining < CRC_BYTES)
         return LINK_TRUNCATED;
     store_script_crc(sum, script, bytes);
-    if (left > CRC_BYTES || memcmp(packed + count - left, sum, left) != 0 ||
+    if (remaining > CRC_BYTES || memcmp(packed + count - remaining, sum, remaining) != 0 ||
         strlen(script) != bytes)
         return LINK_DAMAGED;
     return link_check(script);
 }
 
-char *link_unpack(const char *letters, size_t count, enum link_verdict *state)
+char *link_unpack(const char *encoded, size_t count, enum link_verdict *state)
 {
-    *state = LINK_HUGE;
+    *state = LINK_TOO_LARGE;
     if (count > LINK_RUN_MAX_BYTES)
         return NULL;
     unsigned char *packed = xmalloc(count + 1);
     char *script = xmalloc(LINK_RUN_MAX_BYTES + 2);
     *state =
-        inflate_link_script(packed, base64url_decode(letters, letters + count, packed), script);
+        inflate_link_script(packed, base64url_decode(encoded, encoded + count, packed), script);
     free(packed);
     if (*state == LINK_VALID)
         return script;
@@ -128,14 +128,15 @@ char *link_unpack(const char *letters, size_t count, enum link_verdict *state)
 
 static bool is_newer(const char *version)
 {
-    const char *own = OUTAGE_VERSION;
+    const char *current = OUTAGE_VERSION;
     for (unsigned part = 0; part < 3; part++) {
         char *ends[2];
-        unsigned long theirs = strtoul(version, &ends[0], 10), ours = strtoul(own, &ends[1], 10);
+        unsigned long theirs = strtoul(version, &ends[0], 10),
+                      ours = strtoul(current, &ends[1], 10);
         if (theirs != ours)
             return theirs > ours;
         version = ends[0] + (*ends[0] == '.');
-        own = ends[1] + (*ends[1] == '.');
+        current = ends[1] + (*ends[1] == '.');
     }
     return false;
 }
@@ -146,15 +147,15 @@ static bool command_writes_file(const struct command *command)
 {
     for (unsigned at = 0; at < command->count;) {
         const char *word = command_word(command, at);
-        const struct lab_command *row = lab_command_find(word);
+        const struct lab_command *definition = lab_command_find(word);
         if (word[0] && word[strlen(word) - 1] == ':')
             at++;
         else if (strcmp(word, "act") == 0)
             at += 3;
-        else if (row && ((row->flags & COMMAND_FILES) || strcmp(word, "again") == 0))
+        else if (definition && ((definition->flags & COMMAND_FILES) || strcmp(word, "again") == 0))
             return true;
-        else if (row && row->holds)
-            at += row->holds;
+        else if (definition && definition->holds)
+            at += definition->holds;
         else
             break;
     }
@@ -180,7 +181,7 @@ enum link_verdict link_check(const char *script)
     struct command command;
     struct error error;
     enum link_verdict state = is_terminal_safe_text(script) ? LINK_VALID : LINK_DAMAGED;
-    bool shared = false;
+    bool has_header = false;
     uint32_t count;
     char *lines = xstrdup(script), *rest = lines;
     for (char *line; state == LINK_VALID && (line = language_next_line(&rest, &count)) != NULL;) {
@@ -189,21 +190,21 @@ enum link_verdict link_check(const char *script)
         bool split = language_split(&command, line, 0, &error);
         if (split && !command.count)
             continue;
-        if (!split || (!shared && strcmp(command_word(&command, 0), "made-with") != 0))
+        if (!split || (!has_header && strcmp(command_word(&command, 0), "made-with") != 0))
             state = LINK_DAMAGED;
-        else if (!shared && is_newer(command_word(&command, 1)))
+        else if (!has_header && is_newer(command_word(&command, 1)))
             state = LINK_NEWER;
         else if (command_writes_file(&command))
-            state = LINK_WRITES;
-        shared = true;
+            state = LINK_WRITES_FILE;
+        has_header = true;
     }
     free(lines);
-    return shared ? state : LINK_DAMAGED;
+    return has_header ? state : LINK_DAMAGED;
 }
 
-const char *link_refusal(enum link_verdict state, enum language language)
+const char *link_error_message(enum link_verdict state, enum language language)
 {
-    static const char *const words[][2] = {
+    static const char *const messages[][2] = {
         [LINK_VALID] = {"", ""},
         [LINK_TRUNCATED] =
             {"This link is truncated. Copy the whole link, or ask the sender to resend it.",
@@ -214,11 +215,11 @@ const char *link_refusal(enum link_verdict state, enum language language)
                         ". Upgrade to open it.",
                         "더 최신 버전의 outage에서 만든 링크입니다. 현재 버전은 " OUTAGE_VERSION
                         "입니다. 업데이트한 뒤 열어 주세요."},
-        [LINK_HUGE] = {"This link contains more than 2 MB. Ask the sender for a file instead.",
-                       "링크에 담긴 데이터가 2 MB를 넘습니다. 링크 대신 파일을 요청하세요."},
-        [LINK_WRITES] =
+        [LINK_TOO_LARGE] = {"This link contains more than 2 MB. Ask the sender for a file instead.",
+                            "링크에 담긴 데이터가 2 MB를 넘습니다. 링크 대신 파일을 요청하세요."},
+        [LINK_WRITES_FILE] =
             {"This link was not opened because it contains a command that writes a file.",
              "파일을 쓰는 명령이 들어 있어 링크를 열지 않았습니다."},
     };
-    return words[state][language == LANGUAGE_KO];
+    return messages[state][language == LANGUAGE_KO];
 }

@@ -18,8 +18,8 @@ enum link_verdict {
     LINK_TRUNCATED,
     LINK_DAMAGED,
     LINK_NEWER, /* A later version created the link. */
-    LINK_HUGE,
-    LINK_WRITES /* One of its commands would write a file. */
+    LINK_TOO_LARGE,
+    LINK_WRITES_FILE /* One of its commands would write a file. */
 };
 
 /* --- link.c: encoding and validation ---------------------------------------------------------- */
@@ -28,10 +28,10 @@ enum link_verdict {
 char *link_pack(const char *script, size_t bytes);
 /* Decodes a link into a NUL-terminated script, which the caller frees. Whitespace in the input
  * is ignored. On failure, returns NULL and stores the reason in *state. */
-char *link_unpack(const char *letters, size_t count, enum link_verdict *state);
+char *link_unpack(const char *encoded, size_t count, enum link_verdict *state);
 /* Checks whether the script is allowed in a link. */
 enum link_verdict link_check(const char *script);
-const char *link_refusal(enum link_verdict state, enum language language);
+const char *link_error_message(enum link_verdict state, enum language language);
 
 /* --- linking.c: creating a link for a session ------------------------------------------------- */
 
@@ -49,6 +49,7 @@ struct link {
 bool session_append_link_lines(struct text *to, struct session *session);
 /* Creates the link for a session. A page must be configured. Returns false and sets the error if
  * the run cannot be shared at all. */
-bool session_link(struct session *session, bool no_values, struct link *link, struct error *error);
+bool session_link(struct session *session, bool hide_values, struct link *link,
+                  struct error *error);
 
 #endif

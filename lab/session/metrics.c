@@ -26,8 +26,8 @@ bool metric_is_of_run(struct metric_ref metric)
 }
 
 /* Finds the group of run metrics named before the dot, unless a component has that name. */
-static const struct run_metrics *const *run_metrics_named(const struct world *world,
-                                                          const char *name)
+static const struct run_metrics *const *find_run_metrics(const struct world *world,
+                                                         const char *name)
 {
     size_t bytes = strcspn(name, ".");
     for (const struct run_metrics *const *found = run_metrics; *found; found++)
@@ -37,23 +37,23 @@ static const struct run_metrics *const *run_metrics_named(const struct world *wo
     return NULL;
 }
 
-static bool run_metric(const struct run_metrics *const *group, const char *name,
-                       struct metric_ref *metric, struct error *error)
+static bool resolve_run_metric(const struct run_metrics *const *group, const char *name,
+                               struct metric_ref *metric, struct error *error)
 {
     const char *best = NULL;
     unsigned distance = 99;
-    size_t before = strlen((*group)->name) + 1;
+    size_t prefix_bytes = strlen((*group)->name) + 1;
     for (uint16_t i = 0; i < (*group)->count; i++) {
-        nearest_try(name + before, (*group)->rows[i].name, &best, &distance);
-        if (strcmp(name + before, (*group)->rows[i].name) != 0)
+        nearest_try(name + prefix_bytes, (*group)->rows[i].name, &best, &distance);
+        if (strcmp(name + prefix_bytes, (*group)->rows[i].name) != 0)
             continue;
         *metric = (struct metric_ref){.component = UINT32_MAX - (uint32_t)(group - run_metrics),
                                       .metric = i};
         return true;
     }
-    error_set(error, ERROR_UNKNOWN_METRIC, 0, name + before, (*group)->name,
+    error_set(error, ERROR_UNKNOWN_METRIC, 0, name + prefix_bytes, (*group)->name,
               best ? best : (*group)->rows[0].name);
-    error->byte = (uint16_t)before;
+    error->byte = (uint16_t)prefix_bytes;
     return false;
 }
 
@@ -84,21 +84,21 @@ static bool may_read_hidden_metrics(const struct command *command)
 
 /* Resolves a variant prefix such as "a" or "a,b,c". Keeps *variant if it is listed, and
  * otherwise selects the first in the list. */
-static bool variant_of_list(const struct session *session, const char *names, size_t bytes,
-                            unsigned word, uint32_t *variant, struct error *error)
+static bool resolve_variant_list(const struct session *session, const char *names, size_t bytes,
+                                 unsigned word, uint32_t *variant, struct error *error)
 {
     int32_t first = -1;
     bool listed = false;
     for (size_t at = 0; at <= bytes; at++) {
         size_t length = strcspn(names + at, ",:");
-        int32_t named = variant_find(session, names + at, length);
-        if (named < 0) {
+        int32_t index = variant_find(session, names + at, length);
+        if (index < 0) {
             variant_unknown(session, names + at, length, word, error);
             error->byte = (uint16_t)at;
             return false;
         }
-        first = first < 0 ? named : first;
-        listed = listed || (uint32_t)named == *variant;
+        first = first < 0 ? index : first;
+        listed = listed || (uint32_t)index == *variant;
         at += length;
     }
     if (!listed)
@@ -109,20 +109,20 @@ static bool variant_of_list(const struct session *session, const char *names, si
 bool metric_word(struct session *session, const struct command *command, unsigned word,
                  uint32_t *variant, bool *written, struct metric_ref *metric, struct error *error)
 {
-    const char *words = command_word(command, word);
-    struct metric_name parsed = metric_name_of(words);
-    size_t before = strlen(parsed.variants);
-    *written = words[before] == ':';
-    if (*written && !variant_of_list(session, words, before, word, variant, error))
+    const char *text = command_word(command, word);
+    struct metric_name parsed = metric_name_of(text);
+    size_t prefix_bytes = strlen(parsed.variants);
+    *written = text[prefix_bytes] == ':';
+    if (*written && !resolve_variant_list(session, text, prefix_bytes, word, variant, error))
         return false;
-    const char *name = *written ? words + before + 1 : words;
-    const struct run_metrics *const *of_run;
+    const char *name = *written ? text + prefix_bytes + 1 : text;
+    const struct run_metrics *const *run_group;
     if (!strchr(name, '.')) {
         error_set(error, ERROR_NOT_A_METRIC, (uint16_t)word, name);
     } else if (!may_read_hidden_metrics(command) && !hidden_refuses(session, name, word, error)) {
         return false;
-    } else if ((of_run = run_metrics_named(session->variants[*variant].world, name)) != NULL) {
-        if (run_metric(of_run, name, metric, error))
+    } else if ((run_group = find_run_metrics(session->variants[*variant].world, name)) != NULL) {
+        if (resolve_run_metric(run_group, name, metric, error))
             return true;
     } else if (world_metric(session->variants[*variant].world, name, metric, error)) {
         if (metric->form != METRIC_NOW)
@@ -130,7 +130,7 @@ bool metric_word(struct session *session, const struct command *command, unsigne
         return true;
     }
     error->word = (uint16_t)word;
-    error->byte = (uint16_t)(error->byte + (name - words));
+    error->byte = (uint16_t)(error->byte + (name - text));
     return false;
 }
 
@@ -140,8 +140,8 @@ bool session_figure(struct session *session, const char *name, struct value *val
     struct metric_ref metric = {0};
     struct error error;
     uint32_t variant = 0;
-    bool written;
+    bool has_variant;
     return language_split(&command, name, 0, &error) &&
-           metric_word(session, &command, 0, &variant, &written, &metric, &error) &&
+           metric_word(session, &command, 0, &variant, &has_variant, &metric, &error) &&
            session_read(session, variant, metric, value);
 }

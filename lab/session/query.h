@@ -8,8 +8,8 @@
 #include "lab/session/language/language.h"
 
 struct query_words {
-    char words[COMMAND_BYTES]; /* The PromQL expression. */
-    uint32_t alert;            /* The alert that owns the expression, or 0 if the user typed it. */
+    char expression[COMMAND_BYTES]; /* The PromQL expression. */
+    uint32_t alert; /* The alert that owns the expression, or 0 if the user typed it. */
 };
 
 /* Parses the arguments of `print` as a query. Returns false if they are metric names or plain

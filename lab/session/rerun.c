@@ -30,7 +30,7 @@ static void word_copy(struct command *to, const struct command *from, unsigned w
 }
 
 /* Splits the line at each && or ; that is or ends a word.  Returns the number of commands. */
-static unsigned changes_read(const struct command *line, struct change changes[CHANGES_MOST])
+static unsigned parse_changes(const struct command *line, struct change changes[CHANGES_MOST])
 {
     unsigned count = 0;
     bool open = false;
@@ -57,77 +57,78 @@ static unsigned changes_read(const struct command *line, struct change changes[C
 
 /* Validates the changes on a copy of the initial world, so that nothing is applied if any of
  * them fails. */
-static bool changes_try(struct session *session, const struct change *changes, unsigned count,
-                        struct error *error)
+static bool validate_changes(struct session *session, const struct change *changes, unsigned count,
+                             struct error *error)
 {
     const struct history *history = session->variants[0].history;
-    char nothing[1];
-    struct text answer = TEXT(nothing);
+    char discarded[1];
+    struct text answer = TEXT(discarded);
     struct world *trial = session_world_open(session, NULL, error);
-    bool right = trial != NULL;
-    if (right)
+    bool ok = trial != NULL;
+    if (ok)
         history_show(history, trial, history_start(history));
-    for (unsigned i = 0; i < count && right; i++) {
+    for (unsigned i = 0; i < count && ok; i++) {
         const struct command *command = &changes[i].command;
-        right =
+        ok =
             command_check(command, 0, true, error) &&
             (!verb_find(command_word(command, 0)) || world_command(trial, command, &answer, error));
-        if (!right)
+        if (!ok)
             error->word = (uint16_t)(error->word + changes[i].from);
     }
     session_world_close(session, trial);
-    return right;
+    return ok;
 }
 
 /* --- The commands and input to replay --------------------------------------------------------- */
 
-struct past {
+struct replay_input {
     struct shared_action *actions;
-    uint32_t count, limit;
-    struct input_log tape;
+    uint32_t count, capacity;
+    struct input_log log;
     uint64_t end_ns;
 };
 
-static void past_add(struct past *past, const struct shared_action *action)
+static void add_replay_action(struct replay_input *replay_input, const struct shared_action *action)
 {
-    past->actions = array_grow(past->actions, past->count, &past->limit, sizeof *past->actions);
-    past->actions[past->count++] = *action;
+    replay_input->actions = array_grow(replay_input->actions, replay_input->count,
+                                       &replay_input->capacity, sizeof *replay_input->actions);
+    replay_input->actions[replay_input->count++] = *action;
 }
 
 /* Collects the commands and app input so far, plus the actions that a shared run has yet to
  * replay. */
-static void past_take(struct session *session, struct past *past)
+static void collect_replay_input(struct session *session, struct replay_input *replay_input)
 {
     uint64_t inputs;
-    const struct input_log *tape = history_tape(session->variants[0].history, &inputs);
-    past->end_ns = session_now(session);
-    past->tape.memory = tape->memory;
-    if (!input_log_share(&past->tape, tape, inputs))
+    const struct input_log *log = history_tape(session->variants[0].history, &inputs);
+    replay_input->end_ns = session_now(session);
+    replay_input->log.memory = log->memory;
+    if (!input_log_share(&replay_input->log, log, inputs))
         abort(); /* Out of memory for the small array of segments. */
     for (uint32_t i = session->floor_typed; i < session->typed_count; i++)
-        past_add(past, &session->typed[i]);
+        add_replay_action(replay_input, &session->typed[i]);
     for (uint32_t i = 0; i < session->action_count; i++)
         if (!session->actions[i].done && !session->actions[i].name[0])
-            past_add(past, &session->actions[i]);
+            add_replay_action(replay_input, &session->actions[i]);
 }
 
-static bool past_give(struct session *session, const struct past *past, const char *name,
-                      struct error *error)
+static bool assign_replay_input(struct session *session, const struct replay_input *replay_input,
+                                const char *name, struct error *error)
 {
-    struct heard *heard = heard_find(session, name);
-    if (heard)
-        input_log_clear(&heard->tape);
-    else if (!(heard = heard_new(session, name)))
+    struct heard *recording = heard_find(session, name);
+    if (recording)
+        input_log_clear(&recording->tape);
+    else if (!(recording = heard_new(session, name)))
         return error_set(error, ERROR_TOO_MANY_VARIANTS, 0, "8");
-    heard->tape.memory = past->tape.memory;
-    heard->named = false;
-    if (!input_log_share(&heard->tape, &past->tape, past->tape.count))
+    recording->tape.memory = replay_input->log.memory;
+    recording->named = false;
+    if (!input_log_share(&recording->tape, &replay_input->log, replay_input->log.count))
         abort();
-    for (uint32_t i = 0; i < past->count; i++) {
+    for (uint32_t i = 0; i < replay_input->count; i++) {
         session->actions = array_grow(session->actions, session->action_count,
                                       &session->action_limit, sizeof *session->actions);
         struct shared_action *action = &session->actions[session->action_count++];
-        *action = past->actions[i];
+        *action = replay_input->actions[i];
         action->done = false;
         action->alone = true;
         strcpy(action->name, name);
@@ -137,25 +138,26 @@ static bool past_give(struct session *session, const struct past *past, const ch
 
 /* --- Forking and replaying -------------------------------------------------------------------- */
 
-static bool typed(struct session *session, const struct command *command, struct error *error)
+static bool execute_typed(struct session *session, const struct command *command,
+                          struct error *error)
 {
     return session_execute(session, command, UINT32_MAX, SOURCE_TYPED, error);
 }
 
-static bool fork(struct session *session, const struct change *changes, unsigned count,
-                 struct error *error)
+static bool fork_variants(struct session *session, const struct change *changes, unsigned count,
+                          struct error *error)
 {
     struct command command;
-    char words[COMMAND_BYTES * 2];
-    struct text text = TEXT(words);
+    char line[COMMAND_BYTES * 2];
+    struct text text = TEXT(line);
     command_of(&command, "variant", first_name, (const char *)NULL);
-    if (!typed(session, &command, error))
+    if (!execute_typed(session, &command, error))
         return false;
     for (unsigned i = 0; i < count; i++) {
         text_clear(&text);
         text_add(&text, i == 0 ? "variant again " : "again: ");
         language_join(&text, &changes[i].command);
-        if (!language_split(&command, words, 0, error) || !typed(session, &command, error))
+        if (!language_split(&command, line, 0, error) || !execute_typed(session, &command, error))
             return false;
     }
     return true;
@@ -163,9 +165,9 @@ static bool fork(struct session *session, const struct change *changes, unsigned
 
 /* Replays up to `end_ns`. Most errors are ignored, because a command that succeeded the first
  * time may fail now, and vice versa. */
-static void go_on(struct session *session, uint64_t end_ns)
+static void replay_until(struct session *session, uint64_t end_ns)
 {
-    struct session_output *output = &session->options.output, said = *output;
+    struct session_output *output = &session->options.output, saved = *output;
     output->text = NULL; /* The user saw this output during the first run. */
     output->error = NULL;
     output->acted = NULL;
@@ -173,12 +175,12 @@ static void go_on(struct session *session, uint64_t end_ns)
            session->error.id != ERROR_NO_MEMORY && session->error.id != ERROR_TAPE_FULL)
         ;
     session->failed = false;
-    output->text = said.text;
-    output->error = said.error;
-    output->acted = said.acted;
+    output->text = saved.text;
+    output->error = saved.error;
+    output->acted = saved.acted;
 }
 
-static bool may_begin(struct session *session, const struct call *call, unsigned count)
+static bool check_preconditions(struct session *session, const struct call *call, unsigned count)
 {
     const char *usage = lab_command_find("again")->usage;
     if (call->source == SOURCE_FILE)
@@ -192,38 +194,40 @@ static bool may_begin(struct session *session, const struct call *call, unsigned
     return true;
 }
 
-static bool begin_anew(struct session *session, const struct call *call,
-                       const struct change *changes, unsigned count, const struct past *past)
+static bool restart_with_changes(struct session *session, const struct call *call,
+                                 const struct change *changes, unsigned count,
+                                 const struct replay_input *replay_input)
 {
     uint64_t start_ns = history_start(session->variants[0].history);
     if (!session_rewind_from(session, start_ns, SOURCE_TYPED) ||
         !branch_begin(session, call->command, call->error))
         return false;
-    uint32_t home = branch_number(session, session->here.from);
-    if (!fork(session, changes, count, call->error) ||
-        !past_give(session, past, first_name, call->error) ||
-        !past_give(session, past, again_name, call->error))
+    uint32_t home_branch = branch_number(session, session->here.from);
+    if (!fork_variants(session, changes, count, call->error) ||
+        !assign_replay_input(session, replay_input, first_name, call->error) ||
+        !assign_replay_input(session, replay_input, again_name, call->error))
         return false;
-    session->fork.home = home;
-    go_on(session, past->end_ns);
+    session->fork.home = home_branch;
+    replay_until(session, replay_input->end_ns);
     return true;
 }
 
 bool again_begin(struct session *session, struct call *call)
 {
     static struct change changes[CHANGES_MOST];
-    struct past past = {0};
-    unsigned count = changes_read(call->command, changes);
-    if (!may_begin(session, call, count) || !changes_try(session, changes, count, call->error))
+    struct replay_input replay_input = {0};
+    unsigned count = parse_changes(call->command, changes);
+    if (!check_preconditions(session, call, count) ||
+        !validate_changes(session, changes, count, call->error))
         return false;
     bool connected = session->app.connected;
     session->app.connected = false; /* Responses from a replay must not reach the app. */
     snapshot_here(session);
-    past_take(session, &past);
-    bool done = begin_anew(session, call, changes, count, &past);
+    collect_replay_input(session, &replay_input);
+    bool done = restart_with_changes(session, call, changes, count, &replay_input);
     session->fork.connected = done && connected;
-    input_log_clear(&past.tape);
-    free(past.actions);
+    input_log_clear(&replay_input.log);
+    free(replay_input.actions);
     return done;
 }
 

@@ -15,7 +15,7 @@
 #include "sim/warnings/loaded_entity.h"
 
 /* A step of a route.  `index` counts steps and handlers, as definition_step does. */
-struct judged_step {
+struct step_context {
     const struct session *session;
     const struct world *world;
     const struct route_definition *definition;
@@ -24,7 +24,8 @@ struct judged_step {
     enum language language;
 };
 
-typedef bool step_test(const struct world *world, const struct route_step *step, const void *with);
+typedef bool step_test(const struct world *world, const struct route_step *step,
+                       const void *argument);
 
 static const struct route_definition *current_definition(const struct world *world, uint32_t route)
 {
@@ -32,19 +33,19 @@ static const struct route_definition *current_definition(const struct world *wor
 }
 
 static bool any_step_before(const struct world *world, const struct route_definition *definition,
-                            unsigned end, step_test *test, const void *with)
+                            unsigned end, step_test *test, const void *argument)
 {
     for (unsigned i = 0; i < end; i++)
-        if (test(world, definition_step(definition, i), with))
+        if (test(world, definition_step(definition, i), argument))
             return true;
     return false;
 }
 
-static bool any_step(const struct world *world, step_test *test, const void *with)
+static bool any_step(const struct world *world, step_test *test, const void *argument)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;) {
         const struct route_definition *definition = current_definition(world, id);
-        if (any_step_before(world, definition, 2 * definition->line_count, test, with))
+        if (any_step_before(world, definition, 2 * definition->line_count, test, argument))
             return true;
     }
     return false;
@@ -68,8 +69,8 @@ static bool may_insert_key_zero(const struct world *world, const struct route_st
             step->key.type == TERM_NIL);
 }
 
-bool key_zero_warning(const struct world *world, uint32_t table, struct text *text,
-                      enum language language)
+bool append_key_zero_warning(const struct world *world, uint32_t table, struct text *text,
+                             enum language language)
 {
     if (table == 0 || component_at(world, table)->kind != KIND_TABLE ||
         any_step(world, may_insert_key_zero, &table))
@@ -81,20 +82,22 @@ bool key_zero_warning(const struct world *world, uint32_t table, struct text *te
     return true;
 }
 
-static bool warn_key_zero(const struct judged_step *at, struct text *text)
+static bool warn_key_zero(const struct step_context *context, struct text *text)
 {
-    const uint32_t table = route_step_target(at->world, at->step);
-    return uses_key_zero(at->world, at->step, &table) &&
-           !any_step_before(at->world, at->definition, at->index, uses_key_zero, &table) &&
-           key_zero_warning(at->world, table, text, at->language);
+    const uint32_t table = route_step_target(context->world, context->step);
+    return uses_key_zero(context->world, context->step, &table) &&
+           !any_step_before(context->world, context->definition, context->index, uses_key_zero,
+                            &table) &&
+           append_key_zero_warning(context->world, table, text, context->language);
 }
 
 /* --- A lock that is also a key ---------------------------------------------------------------- */
 
 /* Returns whether `step` is a Redis command on the key that the lock takes. */
-static bool uses_key_of(const struct world *world, const struct route_step *step, const void *with)
+static bool uses_key_of(const struct world *world, const struct route_step *step,
+                        const void *argument)
 {
-    const struct route_step *lock = with;
+    const struct route_step *lock = argument;
     const struct route_term *a = &step->key, *b = &lock->key;
     const bool differ =
         (a->type == TERM_ABSENT) != (b->type == TERM_ABSENT) ||
@@ -104,13 +107,14 @@ static bool uses_key_of(const struct world *world, const struct route_step *step
 }
 
 /* A SET with options such as PX is left alone, because it imitates another holder of the lock. */
-static bool file_sets_key(const struct judged_step *at, const char *key)
+static bool file_sets_key(const struct step_context *context, const char *key)
 {
-    const char *store = component_at(at->world, at->step->target)->name;
-    for (uint32_t i = 0; at->step->key.type == TERM_ABSENT && i < at->session->line_count; i++) {
-        const struct command_packed *line = at->session->lines[i];
+    const char *redis = component_at(context->world, context->step->target)->name;
+    for (uint32_t i = 0; context->step->key.type == TERM_ABSENT && i < context->session->line_count;
+         i++) {
+        const struct command_packed *line = context->session->lines[i];
         if (line->count == 5 && strcmp(command_packed_word(line, 0), "tell") == 0 &&
-            strcmp(command_packed_word(line, 1), store) == 0 &&
+            strcmp(command_packed_word(line, 1), redis) == 0 &&
             text_same_key(command_packed_word(line, 2), "set") &&
             strcmp(command_packed_word(line, 3), key) == 0)
             return true;
@@ -118,15 +122,15 @@ static bool file_sets_key(const struct judged_step *at, const char *key)
     return false;
 }
 
-static bool warn_lock_is_key(const struct judged_step *at, struct text *text)
+static bool warn_lock_is_key(const struct step_context *context, struct text *text)
 {
-    if (at->step->type != STEP_LOCK || at->step->target == 0)
+    if (context->step->type != STEP_LOCK || context->step->target == 0)
         return false;
-    const char *item = name_text(at->world, at->step->name);
-    if (!any_step(at->world, uses_key_of, at->step) && !file_sets_key(at, item))
+    const char *item = name_text(context->world, context->step->name);
+    if (!any_step(context->world, uses_key_of, context->step) && !file_sets_key(context, item))
         return false;
     TEXT_TEMPLATE(text,
-                  tr(at->language,
+                  tr(context->language,
                      "`{0}` is both a lock and a key in Redis, so its value blocks the lock and "
                      "the lock's token is read as data; name the lock `{0}-lock`",
                      "`{0}` 이름을 Redis의 락과 키에 함께 쓰고 있어, 값이 있으면 락을 얻지 못하고 "
@@ -137,69 +141,75 @@ static bool warn_lock_is_key(const struct judged_step *at, struct text *text)
 
 /* --- Other mistakes in a step ----------------------------------------------------------------- */
 
-static bool warn_returns_variable(const struct judged_step *at, struct text *text)
+static bool warn_returns_variable(const struct step_context *context, struct text *text)
 {
-    for (unsigned i = 0; at->step->type == STEP_RETURN && i < at->definition->variable_count; i++) {
-        if (at->definition->variables[i] != at->step->name || at->step->name == NAME_OK)
+    for (unsigned i = 0;
+         context->step->type == STEP_RETURN && i < context->definition->variable_count; i++) {
+        if (context->definition->variables[i] != context->step->name ||
+            context->step->name == NAME_OK)
             continue;
         TEXT_TEMPLATE(text,
-                      tr(at->language,
+                      tr(context->language,
                          "`return {0}` counts an outcome named {0} and does not return the "
                          "variable; write `return`, or give the outcome another name",
                          "`return {0}` 단계는 변수의 값을 반환하지 않고 {0} 이름의 결과로 "
                          "집계됩니다. `return`만 쓰거나 결과에 다른 이름을 지정하세요"),
-                      name_text(at->world, at->step->name));
+                      name_text(context->world, context->step->name));
         return true;
     }
     return false;
 }
 
 /* Returns the database of the statement's innermost transaction if the statement uses another. */
-static uint32_t transaction_left(const struct judged_step *at, unsigned index, unsigned *begin)
+static uint32_t find_bypassed_database(const struct step_context *context, unsigned index,
+                                       unsigned *begin)
 {
-    const struct route_step *step = definition_step(at->definition, index);
-    const uint32_t table = step_is_sql(step) ? route_step_target(at->world, step) : 0;
+    const struct route_step *step = definition_step(context->definition, index);
+    const uint32_t table = step_is_sql(step) ? route_step_target(context->world, step) : 0;
     for (*begin = index / 2; table != 0 && (*begin)-- > 0;) {
-        const struct route_step *opener = &at->definition->lines[*begin].step;
+        const struct route_step *opener = &context->definition->lines[*begin].step;
         if (opener->type != STEP_BEGIN || opener->partner <= index / 2)
             continue;
-        const uint32_t first = route_step_target(at->world, opener);
-        const uint32_t own = table_database(at->world, table);
-        const uint32_t database = first != 0 ? table_database(at->world, first) : 0;
-        return own != 0 && own != database ? database : 0;
+        const uint32_t first = route_step_target(context->world, opener);
+        const uint32_t statement_database = table_database(context->world, table);
+        const uint32_t database = first != 0 ? table_database(context->world, first) : 0;
+        return statement_database != 0 && statement_database != database ? database : 0;
     }
     return 0;
 }
 
-static bool warn_second_database(const struct judged_step *at, struct text *text)
+static bool warn_second_database(const struct step_context *context, struct text *text)
 {
     unsigned begin, other;
-    const uint32_t database = transaction_left(at, at->index, &begin);
+    const uint32_t database = find_bypassed_database(context, context->index, &begin);
     if (database == 0)
         return false;
-    for (unsigned i = 2 * begin; i < at->index; i++)
-        if (transaction_left(at, i, &other) != 0 && other == begin)
+    for (unsigned i = 2 * begin; i < context->index; i++)
+        if (find_bypassed_database(context, i, &other) != 0 && other == begin)
             return false;
-    const uint32_t own = table_database(at->world, route_step_target(at->world, at->step));
+    const uint32_t statement_database =
+        table_database(context->world, route_step_target(context->world, context->step));
     TEXT_TEMPLATE(text,
-                  tr(at->language,
+                  tr(context->language,
                      "the transaction is on {0}, where its first statement goes, so statements "
                      "on {1} autocommit and are not rolled back; move them out of the transaction",
                      "트랜잭션은 첫 쿼리가 가는 {0}에서 열리므로 {1}의 쿼리는 자동 커밋되고 "
                      "롤백되지 않습니다. 이 쿼리를 트랜잭션 밖으로 옮기세요"),
-                  component_at(at->world, database)->name, component_at(at->world, own)->name);
+                  component_at(context->world, database)->name,
+                  component_at(context->world, statement_database)->name);
     return true;
 }
 
-static bool warn_indented(const struct judged_step *at, struct text *text)
+static bool warn_indented(const struct step_context *context, struct text *text)
 {
-    const struct route_line *line = &at->definition->lines[at->index / 2], *above = line - 1;
+    const struct route_line *line = &context->definition->lines[context->index / 2],
+                            *above = line - 1;
     const bool loops = above->list.type != TERM_ABSENT;
     if (!loops && (above->condition.left.type == TERM_ABSENT ||
                    memcmp(&above->condition, &line->condition, sizeof line->condition) == 0))
         return false;
     TEXT_TEMPLATE(text,
-                  tr(at->language,
+                  tr(context->language,
                      "the `{0}` above does not apply to this indented line, because a route has "
                      "no blocks; repeat the `{0}` on this line, or remove the indentation",
                      "라우트에는 블록이 없으므로 들여 써도 윗줄의 `{0}` 구문이 이 줄에는 적용되지 "
@@ -278,44 +288,44 @@ static bool is_unused(const struct session *session, const struct world *world, 
     return !is_named_by_request(session->script, name) && !lesson_uses(session->options.file, name);
 }
 
-enum route_rule route_warning(const struct session *session, const struct touched_setting *touched,
-                              struct text *text)
+enum route_rule route_append_warning(const struct session *session,
+                                     const struct touched_setting *touched, struct text *text)
 {
     const struct world *world = session->variants[touched->variant].world;
     const char *name = component_at(world, touched->id)->name;
-    struct judged_step at = {.session = session,
-                             .world = world,
-                             .definition = current_definition(world, touched->id),
-                             .index = 2 * touched->parameter,
-                             .language = session->options.language};
+    struct step_context context = {.session = session,
+                                   .world = world,
+                                   .definition = current_definition(world, touched->id),
+                                   .index = 2 * touched->parameter,
+                                   .language = session->options.language};
     text_printf(text, "%s: ", name);
     if (touched->parameter == ROUTE_LINES_MAX && is_unused(session, world, touched->id)) {
         text_printf(text,
-                    tr(at.language,
+                    tr(context.language,
                        "nothing runs this route; add route=%s to a client, a server or a worker",
                        "이 라우트를 실행하는 곳이 없습니다. 클라이언트, 서버, 워커 중 하나에 "
                        "route=%s 설정을 추가하세요"),
                     name);
         return ROUTE_RULE_UNUSED;
     }
-    if (touched->parameter >= at.definition->line_count)
+    if (touched->parameter >= context.definition->line_count)
         return ROUTE_RULE_NONE;
-    if (touched->is_indented && warn_indented(&at, text))
+    if (touched->is_indented && warn_indented(&context, text))
         return ROUTE_RULE_INDENTED;
-    for (; at.index / 2 == touched->parameter; at.index++) {
-        at.step = definition_step(at.definition, at.index);
-        if (warn_returns_variable(&at, text))
+    for (; context.index / 2 == touched->parameter; context.index++) {
+        context.step = definition_step(context.definition, context.index);
+        if (warn_returns_variable(&context, text))
             return ROUTE_RULE_RETURNS_VARIABLE;
-        if (warn_key_zero(&at, text))
+        if (warn_key_zero(&context, text))
             return ROUTE_RULE_KEY_ZERO;
-        if (warn_lock_is_key(&at, text))
+        if (warn_lock_is_key(&context, text))
             return ROUTE_RULE_LOCK_IS_KEY;
-        if (warn_second_database(&at, text))
+        if (warn_second_database(&context, text))
             return ROUTE_RULE_SECOND_DATABASE;
     }
     struct error warning;
-    if (loaded_entity_find_warning(world, 0, at.definition, touched->parameter, &warning)) {
-        error_add(text, &warning, at.language);
+    if (loaded_entity_find_warning(world, 0, context.definition, touched->parameter, &warning)) {
+        error_add(text, &warning, context.language);
         return ROUTE_RULE_LOADED_ENTITY;
     }
     return ROUTE_RULE_NONE;

@@ -18,10 +18,10 @@ enum route_rule {
 };
 
 /* Checks a route, or one of its lines, and appends the first warning that applies. */
-enum route_rule route_warning(const struct session *session, const struct touched_setting *touched,
-                              struct text *text);
+enum route_rule route_append_warning(const struct session *session,
+                                     const struct touched_setting *touched, struct text *text);
 /* Appends the warning if `table` is a declared table that has no row 0 and never gets one. */
-bool key_zero_warning(const struct world *world, uint32_t table, struct text *text,
-                      enum language language);
+bool append_key_zero_warning(const struct world *world, uint32_t table, struct text *text,
+                             enum language language);
 
 #endif

@@ -202,9 +202,9 @@ bool session_command(struct session *session, const struct command *command, str
  * (session_input_full).
  *
  * An app cannot go back in time: when the session does, its connections are gone from the worlds
- * and what comes over them is nothing (false).  Its first new EXTERNAL_APP_OPENS goes on from
- * there, and leaves what was ahead as a command does.  EXTERNAL_APP_SERVES and EXTERNAL_APP_DATE
- * count from the next EXTERNAL_APP_OPENS on, whatever is gone back to. */
+ * and what comes over them is nothing (false).  Its first new EXTERNAL_APP_CONNECT goes on from
+ * there, and leaves what was ahead as a command does.  EXTERNAL_APP_EXPOSE_PORT and
+ * EXTERNAL_APP_DATE count from the next EXTERNAL_APP_CONNECT on, whatever is gone back to. */
 bool session_input(struct session *session, const struct external_app_input *input);
 bool session_input_full(const struct session *session, struct error *error);
 /* False: the session went elsewhere, and real connections are to be reset. */

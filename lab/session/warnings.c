@@ -57,7 +57,8 @@ static void record_touched_setting(struct session *session, struct touched_setti
 }
 
 /* A command that rewires the running system may break a setting of another component. */
-static void note_rewiring(struct session *session, uint32_t variant, const struct command *command)
+static void record_rewiring(struct session *session, uint32_t variant,
+                            const struct command *command)
 {
     const struct world *world = session->variants[variant].world;
     bool rewires = strcmp(command_word(command, 0), "remove") == 0;
@@ -68,13 +69,13 @@ static void note_rewiring(struct session *session, uint32_t variant, const struc
     struct touched_setting setting = {0, variant, command->line, command->words[0].column,
                                       0, true,    false};
     while (rewires && (setting.id = component_next(world, setting.id, KIND_NONE)) != 0)
-        if (warning_wired_setting(world, setting.id, &setting.parameter))
+        if (warning_topology_setting(world, setting.id, &setting.parameter))
             record_touched_setting(session, setting, false);
 }
 
 /* Records each line of a route with its position in the file. An edit has only the command's
  * position. */
-static void note_route(struct session *session, uint32_t variant, const struct command *command)
+static void record_route(struct session *session, uint32_t variant, const struct command *command)
 {
     const bool is_edit = strcmp(command_word(command, 0), "edit") == 0;
     const char *source = command_word(command, 2), *at = source;
@@ -98,9 +99,9 @@ static void note_route(struct session *session, uint32_t variant, const struct c
         if (!is_edit) {
             if (*(at += strspn(at, " \t\r;\n")) == 0)
                 break;
-            const struct error place = {.word = 2, .byte = (uint16_t)(at - source)};
-            step.line = command->line ? language_line(command, &place) : 0;
-            step.column = language_column(command, &place);
+            const struct error position = {.word = 2, .byte = (uint16_t)(at - source)};
+            step.line = command->line ? language_line(command, &position) : 0;
+            step.column = language_column(command, &position);
             step.is_indented = step.line != line && step.column > indentation;
             indentation = step.line != line ? step.column : indentation;
             line = step.line;
@@ -110,7 +111,7 @@ static void note_route(struct session *session, uint32_t variant, const struct c
     }
 }
 
-static void report(struct session *session, const struct warning *warning, bool indirect);
+static void emit_warning(struct session *session, const struct warning *warning, bool indirect);
 
 /* The key of `long-transaction` defaults to 0, which only an implicit table has. */
 static void check_long_transaction_key(struct session *session, const struct world *world,
@@ -123,8 +124,8 @@ static void check_long_transaction_key(struct session *session, const struct wor
     struct text text = TEXT(warning.text);
     text_add(&text, "long-transaction: ");
     if ((key ? strcmp(key, "0") == 0 : op && strcmp(op, "update") == 0) &&
-        key_zero_warning(world, warning.component, &text, session->options.language))
-        report(session, &warning, false);
+        append_key_zero_warning(world, warning.component, &text, session->options.language))
+        emit_warning(session, &warning, false);
 }
 
 /* A simulated Sentinel names its master after the component, whereas tutorials use `mymaster`. */
@@ -150,7 +151,7 @@ static void check_master_name(struct session *session, const struct world *world
            "`%s`",
            "이 Sentinel은 `%s` 마스터를 모르므로 명령을 거절합니다. 마스터 이름은 `%s`입니다"),
         given, name);
-    report(session, &warning, false);
+    emit_warning(session, &warning, false);
 }
 
 void warnings_note(struct session *session, uint32_t variant, const struct command *command)
@@ -159,9 +160,9 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
     const char *verb = command_word(command, 0);
     if (!session->options.output.warning)
         return;
-    note_rewiring(session, variant, command);
+    record_rewiring(session, variant, command);
     if (word_listed(verb, "route edit"))
-        note_route(session, variant, command);
+        record_route(session, variant, command);
     if (strcmp(verb, "long-transaction") == 0)
         check_long_transaction_key(session, world, command);
     check_master_name(session, world, command);
@@ -173,14 +174,14 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
     if (strcmp(verb, "deploy") == 0)
         record_touched_setting(session, setting, false);
     for (unsigned word = 1; word < command->count; word++) {
-        int row = parameter_in(component_kind(world, id), command_word(command, word), word == 1);
+        int index = parameter_in(component_kind(world, id), command_word(command, word), word == 1);
         setting.column = command->words[word].column;
-        setting.parameter = (uint32_t)row;
-        if (row < 0 || !strchr(command_word(command, word), '='))
+        setting.parameter = (uint32_t)index;
+        if (index < 0 || !strchr(command_word(command, word), '='))
             continue;
         record_touched_setting(session, setting, strcmp(verb, "set") == 0);
         /* Unsetting cancels the earlier setting and needs no check of its own. */
-        if (pair_unsets(&component_kind(world, id)->parameters[row], command_word(command, word)))
+        if (pair_unsets(&component_kind(world, id)->parameters[index], command_word(command, word)))
             session->touched_count--;
     }
 }
@@ -188,7 +189,7 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
 static void mark_planned_settings(struct subject *subject, const struct command *command)
 {
     unsigned verb = command_innermost(command);
-    bool sets = strcmp(command_word(command, verb), "set") == 0;
+    bool is_set = strcmp(command_word(command, verb), "set") == 0;
     subject->routes_planned |= strcmp(command_word(command, verb), "route") == 0 ||
                                strcmp(command_word(command, verb), "edit") == 0;
     for (unsigned word = verb; word < command->count; word++) {
@@ -197,35 +198,35 @@ static void mark_planned_settings(struct subject *subject, const struct command 
         subject->history_planned |= strstr(pair, "history=") || strstr(pair, "history_route=");
         subject->routes_planned |=
             strstr(pair, "route=") || strstr(pair, "scheduled=") ||
-            (sets && strstr(pair, "to=") && component_next(subject->world, 0, KIND_ROUTE));
+            (is_set && strstr(pair, "to=") && component_next(subject->world, 0, KIND_ROUTE));
     }
     if (strcmp(command_word(command, verb), "add") == 0 &&
         word_listed(command_word(command, verb + 1), "server worker") &&
         component_find(subject->world, command_word(command, verb + 4)) == subject->id)
-        subject->planned[SETTING_TENANT] = true;
+        subject->planned[SETTING_HOSTED_PROCESS] = true;
     if (target_of(subject->world, command, verb) != subject->id)
         return;
     subject->planned[SETTING_DEPLOY] |= strcmp(command_word(command, verb), "deploy") == 0;
     for (unsigned word = verb + 1; word < command->count; word++) {
-        int row = parameter_in(component_kind(subject->world, subject->id),
-                               command_word(command, word), word == verb + 1);
-        if (row >= 0 && !subject->given[row])
-            subject->planned[row] = true;
+        int index = parameter_in(component_kind(subject->world, subject->id),
+                                 command_word(command, word), word == verb + 1);
+        if (index >= 0 && !subject->given[index])
+            subject->planned[index] = true;
     }
 }
 
 /* Marks what the rest of the file, another variant or a scheduled command sets. */
-static void find_plans(const struct session *session, struct subject *subject)
+static void find_planned_settings(const struct session *session, struct subject *subject)
 {
-    struct command command, held;
+    struct command command, nested;
     uint64_t time_ns;
     for (uint32_t i = 0; i < session->line_count; i++) {
         const char *first = command_packed_word(session->lines[i], 0);
         if (i < session->cursor && strcmp(first, "variant") != 0 && !strchr(first, ':'))
             continue;
         command_unpack(&command, session->lines[i]);
-        command_tail(&held, &command, strcmp(first, "variant") == 0 ? 2 : 0);
-        for (struct command_chain chain = {.line = &held}; command_chain_next(&chain, &command);)
+        command_tail(&nested, &command, strcmp(first, "variant") == 0 ? 2 : 0);
+        for (struct command_chain chain = {.line = &nested}; command_chain_next(&chain, &command);)
             mark_planned_settings(subject, &command);
     }
     for (uint32_t i = 0; i < subject->world->schedule.count; i++) {
@@ -239,12 +240,12 @@ static void find_plans(const struct session *session, struct subject *subject)
 
 /* Emits a warning once per line, even though variants, `every` and rewinding execute the line
  * repeatedly. */
-static void report(struct session *session, const struct warning *warning, bool indirect)
+static void emit_warning(struct session *session, const struct warning *warning, bool indirect)
 {
     for (uint32_t i = 0; i < session->warning_count; i++) {
-        const struct warning *known = &session->warnings[i];
-        if ((indirect || known->line == warning->line) && known->rule == warning->rule &&
-            known->component == warning->component)
+        const struct warning *existing = &session->warnings[i];
+        if ((indirect || existing->line == warning->line) && existing->rule == warning->rule &&
+            existing->component == warning->component)
             return;
     }
     session->warnings = array_grow(session->warnings, session->warning_count,
@@ -266,17 +267,17 @@ static void check_touched_settings(struct session *session, const struct touched
     struct subject trial = subject; /* The search for planned settings is slow and seldom needed. */
     if (!warning_next(&trial, &(unsigned){0}, &parameter, &TEXT(warning.text), LANGUAGE_EN))
         return;
-    find_plans(session, &subject);
+    find_planned_settings(session, &subject);
     for (const struct touched_setting *next = settings + count;
          next < session->touched + session->touched_count; next++)
         if (next->id == settings->id && next->variant == settings->variant && !next->indirect)
-            subject.later[next->parameter] = true;
+            subject.set_later[next->parameter] = true;
     while (warning_next(&subject, &warning.rule, &parameter, &TEXT(warning.text),
                         session->options.language)) {
         for (uint32_t i = 0; i < count; i++)
             if (settings[i].parameter == parameter)
                 warning.column = settings[i].column;
-        report(session, &warning, settings->indirect);
+        emit_warning(session, &warning, settings->indirect);
     }
 }
 
@@ -292,8 +293,8 @@ static void check_touched_routes(struct session *session, bool only_lines)
             (only_lines && touched->parameter == ROUTE_LINES_MAX))
             continue;
         if (session->warning_count < WARNINGS_MAX && session->options.output.warning &&
-            (warning.rule = route_warning(session, touched, &TEXT(warning.text))) != 0)
-            report(session, &warning, touched->indirect);
+            (warning.rule = route_append_warning(session, touched, &TEXT(warning.text))) != 0)
+            emit_warning(session, &warning, touched->indirect);
         touched->id = 0;
     }
 }

@@ -48,13 +48,13 @@ static bool apply_brief_option(void *user, const struct manual_row *option, cons
 
 /* --- Printing the brief ----------------------------------------------------------------------- */
 
-static void print_brief_line(const char *before, const char *words)
+static void print_brief_line(const char *prefix, const char *content)
 {
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
-    lesson_plain(&text, words, words + strlen(words));
+    lesson_plain(&text, content, content + strlen(content));
     language_clean(&text, 0);
-    printf("%s%s\n", before, line);
+    printf("%s%s\n", prefix, line);
 }
 
 static void print_brief_section(const struct brief *brief, enum brief_section section,
@@ -77,16 +77,16 @@ static void print_brief(const struct brief *brief, const char *word, enum langua
     print_brief_section(brief, SECTION_BRIEF, language);
     brief_budget_add(&TEXT(line), brief, language);
     printf("\n%s\n", line);
-    for (uint32_t i = 0; i < brief->need_count; i++) {
-        const struct brief_trial *trial = &brief->trials[brief->needs[i].trial];
-        if (i == 0 || brief->needs[i].trial != brief->needs[i - 1].trial)
+    for (uint32_t i = 0; i < brief->requirement_count; i++) {
+        const struct brief_trial *trial = &brief->trials[brief->requirements[i].trial];
+        if (i == 0 || brief->requirements[i].trial != brief->requirements[i - 1].trial)
             print_brief_line("", trial->title[language]);
-        print_brief_line("  - ", brief->needs[i].words[language]);
+        print_brief_line("  - ", brief->requirements[i].description[language]);
     }
-    if (brief->yours[0])
+    if (brief->editable_settings[0])
         print_brief_line(tr(language, "\nClient settings that you may change: ",
                             "\n변경할 수 있는 클라이언트 설정: "),
-                         brief->yours);
+                         brief->editable_settings);
     if (access(brief->folder, F_OK) == 0)
         printf(tr(language, "\nStart with:  cp %s/world.lab my.lab\n",
                   "\n시작 파일 복사:  cp %s/world.lab my.lab\n"),
@@ -105,19 +105,20 @@ static void print_brief(const struct brief *brief, const char *word, enum langua
 static void print_requirement_results(const struct brief *brief, const struct brief_result *result,
                                       enum language language)
 {
-    const char *held = tr(language, "  pass   ", "  통과   ");
-    const char *failed = tr(language, "  FAIL   ", "  실패   ");
+    const char *passed_label = tr(language, "  pass   ", "  통과   ");
+    const char *failed_label = tr(language, "  FAIL   ", "  실패   ");
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
     brief_budget_add(&text, brief, language);
-    print_brief_line(result->within_budget ? held : failed, line);
-    for (uint32_t i = 0; i < brief->need_count; i++) {
-        print_brief_line(result->needs[i].held ? held : failed, brief->needs[i].words[language]);
+    print_brief_line(result->within_budget ? passed_label : failed_label, line);
+    for (uint32_t i = 0; i < brief->requirement_count; i++) {
+        print_brief_line(result->requirements[i].passed ? passed_label : failed_label,
+                         brief->requirements[i].description[language]);
         text_clear(&text);
         brief_finding_add(&text, brief, result, i, language);
-        if (!result->needs[i].held)
+        if (!result->requirements[i].passed)
             print_brief_line("         ", line);
-        if (!result->needs[i].held && brief_failure_reason(brief, result, i, language))
+        if (!result->requirements[i].passed && brief_failure_reason(brief, result, i, language))
             print_brief_line("         ", brief_failure_reason(brief, result, i, language));
     }
 }
@@ -125,37 +126,38 @@ static void print_requirement_results(const struct brief *brief, const struct br
 /* Returns the cost of the brief's cheaper reference design, or 0 if there is none below `cost`. */
 static uint64_t cheaper_cost(const struct brief *brief, uint64_t cost)
 {
-    static struct brief_result known;
-    char nothing[1];
-    struct text why = TEXT(nothing);
-    char *design = brief_read_reference_design(brief, brief->cheaper);
+    static struct brief_result reference;
+    char discarded[1];
+    struct text why = TEXT(discarded);
+    char *design = brief_read_reference_design(brief, brief->cheaper_design);
     if (!design)
         return 0;
-    brief_trying_close(brief_trying_open(brief, design, &(struct brief_options){0}, &known, &why));
+    brief_evaluation_close(
+        brief_evaluation_open(brief, design, &(struct brief_options){0}, &reference, &why));
     free(design);
-    return known.cost < cost ? known.cost : 0;
+    return reference.cost < cost ? reference.cost : 0;
 }
 
 static void print_brief_result(const struct brief *brief, const struct brief_result *result,
                                enum language language)
 {
     char line[LINE_BYTES] = "";
-    brief_sum_add(&TEXT(line), brief, result, language);
+    brief_summary_add(&TEXT(line), brief, result, language);
     puts(line);
     print_requirement_results(brief, result, language);
     if (!result->passed)
         return;
     puts(tr(language, "The design passes.", "설계가 통과했습니다."));
     bool cheaper = cheaper_cost(brief, result->cost) != 0;
-    if (cheaper || !brief->cheaper)
+    if (cheaper || !brief->cheaper_design)
         print_brief_section(brief, SECTION_PASSED, language);
     if (cheaper)
-        printf("  %s/%s\n", brief->folder, brief->cheaper);
+        printf("  %s/%s\n", brief->folder, brief->cheaper_design);
     print_brief_section(brief, SECTION_TALK, language);
 }
 
 /* Dollar amounts are stored in cents. */
-static void money_write(struct json *json, const char *name, const struct brief *brief,
+static void write_money(struct json *json, const char *name, const struct brief *brief,
                         uint64_t amount)
 {
     if (brief_is_in_won(brief))
@@ -165,10 +167,10 @@ static void money_write(struct json *json, const char *name, const struct brief 
                    &(struct value){.unit = UNIT_FACTOR, .number = (int64_t)amount * 10});
 }
 
-static void words_write(struct json *json, const char *name, const char *words)
+static void write_optional_string(struct json *json, const char *name, const char *text)
 {
-    if (words && words[0])
-        json_string(json, name, words);
+    if (text && text[0])
+        json_string(json, name, text);
     else
         json_null(json, name);
 }
@@ -177,29 +179,32 @@ static void write_requirement_json(struct json *json, const struct brief *brief,
                                    const struct brief_result *result, uint32_t i,
                                    enum language language)
 {
-    const struct brief_finding *finding = &result->needs[i];
+    const struct brief_finding *finding = &result->requirements[i];
     const struct brief_run *run = &result->runs[finding->run];
     bool failed = finding->since_ns != TIME_NEVER;
     json_open(json, NULL, '{');
-    json_string(json, "text", brief->needs[i].words[language]);
-    json_bool(json, "held", finding->held);
+    json_string(json, "text", brief->requirements[i].description[language]);
+    json_bool(json, "held", finding->passed);
     if (finding->known)
-        json_value(json, "found", &finding->found);
+        json_value(json, "found", &finding->measured);
     else
         json_null(json, "found");
     if (failed)
         json_u64(json, "since_ns", finding->since_ns);
     else
         json_null(json, "since_ns");
-    words_write(json, "broken_part", !failed ? NULL : run->part[0] ? run->part : run->broken);
-    json_string(json, "trial", brief->trials[brief->needs[i].trial].title[language]);
-    words_write(json, "miss",
-                finding->held ? NULL : brief_failure_reason(brief, result, i, language));
+    write_optional_string(json, "broken_part",
+                          !failed             ? NULL
+                          : run->component[0] ? run->component
+                                              : run->fault_target);
+    json_string(json, "trial", brief->trials[brief->requirements[i].trial].title[language]);
+    write_optional_string(
+        json, "miss", finding->passed ? NULL : brief_failure_reason(brief, result, i, language));
     json_close(json, '}');
 }
 
-static void result_write(const struct brief *brief, const struct brief_result *result,
-                         enum language language)
+static void write_result_json(const struct brief *brief, const struct brief_result *result,
+                              enum language language)
 {
     char line[200] = "";
     struct json json = {.file = stdout};
@@ -208,24 +213,24 @@ static void result_write(const struct brief *brief, const struct brief_result *r
     json_string(&json, "schema", "outage.brief/1");
     json_string(&json, "brief", brief->id);
     json_bool(&json, "passed", result->passed);
-    money_write(&json, "cost", brief, result->cost);
-    money_write(&json, "budget", brief, brief->budget);
+    write_money(&json, "cost", brief, result->cost);
+    write_money(&json, "budget", brief, brief->budget);
     json_string(&json, "currency", brief->currency);
-    json_u64(&json, "machines", result->machines);
-    words_write(&json, "too_large", result->too_large);
-    words_write(&json, "unused_host", result->unused_host);
-    words_write(&json, "oversized_heap", result->oversized_heap);
+    json_u64(&json, "machines", result->host_count);
+    write_optional_string(&json, "too_large", result->unpriced_host);
+    write_optional_string(&json, "unused_host", result->unused_host);
+    write_optional_string(&json, "oversized_heap", result->oversized_heap);
     json_open(&json, "needs", '[');
     json_open(&json, NULL, '{');
     json_string(&json, "text", line);
     json_bool(&json, "held", result->within_budget);
-    money_write(&json, "found", brief, result->cost);
+    write_money(&json, "found", brief, result->cost);
     for (const char *const *key =
              (const char *const[]){"since_ns", "broken_part", "trial", "miss", NULL};
          *key; key++)
         json_null(&json, *key);
     json_close(&json, '}');
-    for (uint32_t i = 0; i < brief->need_count; i++)
+    for (uint32_t i = 0; i < brief->requirement_count; i++)
         write_requirement_json(&json, brief, result, i, language);
     json_close(&json, ']');
     json_close(&json, '}');
@@ -236,9 +241,10 @@ static void print_replay_script(const struct brief *brief, const char *design,
                                 const struct brief_result *result)
 {
     uint32_t i = 0;
-    while (i < brief->need_count && result->needs[i].since_ns == TIME_NEVER)
+    while (i < brief->requirement_count && result->requirements[i].since_ns == TIME_NEVER)
         i++;
-    const struct brief_run *run = &result->runs[i < brief->need_count ? result->needs[i].run : 0];
+    const struct brief_run *run =
+        &result->runs[i < brief->requirement_count ? result->requirements[i].run : 0];
     char *script = result->run_count ? brief_replay(brief, design, run) : NULL;
     fputs(script ? script : "", stdout);
     free(script);
@@ -259,38 +265,38 @@ static int verify_design_file(const struct brief *brief, const char *file,
     batch_warn(file, design, NULL, language);
     if (strlen(design) != bytes) {
         batch_error(file, NULL, &(struct error){.id = ERROR_ZERO_BYTE}, language);
-    } else if (!brief_try(brief, design, &brief_arguments->options, &result, &why)) {
+    } else if (!brief_evaluate(brief, design, &brief_arguments->options, &result, &why)) {
         fprintf(stderr, "%s\n", PRINTABLE(line));
     } else if (brief_arguments->replay) {
         print_replay_script(brief, design, &result);
     } else {
-        (brief_arguments->json ? result_write : print_brief_result)(brief, &result, language);
+        (brief_arguments->json ? write_result_json : print_brief_result)(brief, &result, language);
     }
     free(design);
     int status = batch_flush(!result.done    ? STATUS_WRONG
                              : result.passed ? STATUS_HELD
                                              : STATUS_FAILED,
                              language);
-    if (result.done && result.left_out)
+    if (result.done && result.ignored_line)
         fprintf(
             stderr,
             tr(language,
                "%s:%u: faults in the design were ignored, because the trials inject their own\n",
                "%s:%u: 장애는 과제의 테스트가 주입하므로 설계에 적힌 장애는 무시했습니다\n"),
-            PRINTABLE(file), result.left_out);
+            PRINTABLE(file), result.ignored_line);
     return status;
 }
 
-static int not_found(const char *word, enum language language)
+static int report_brief_not_found(const char *word, enum language language)
 {
     const char *best = NULL;
     unsigned distance = 99;
     uint32_t count;
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
-    struct content *places = content_paths_list(SHELF_BRIEFS, &count);
+    struct content *entries = content_paths_list(SHELF_BRIEFS, &count);
     for (uint32_t i = 0; i < count; i++)
-        nearest_try(word, strrchr(places[i].path, '/') + 1, &best, &distance);
+        nearest_try(word, strrchr(entries[i].path, '/') + 1, &best, &distance);
     TEXT_TEMPLATE(&text,
                   tr(language, "there is no brief named `{0}`; ", "`{0}` 설계 과제가 없습니다; "),
                   word);
@@ -301,7 +307,7 @@ static int not_found(const char *word, enum language language)
         best);
     language_clean(&text, 0);
     fprintf(stderr, "outage: %s\n", line);
-    content_paths_free(places, count);
+    content_paths_free(entries, count);
     return STATUS_WRONG;
 }
 
@@ -323,7 +329,7 @@ int brief_command(int argc, char **argv, enum language language)
     }
     char *folder = brief_find(argv[first]);
     if (!folder)
-        return not_found(argv[first], language);
+        return report_brief_not_found(argv[first], language);
     struct brief *brief = brief_open(folder, language, &why);
     int status = STATUS_WRONG;
     if (!brief) {

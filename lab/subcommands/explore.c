@@ -72,14 +72,14 @@ static void write_row_json(struct json *json, const struct explore *explore,
         int probe = experiment->measures[i].probe;
         if (bitset_contains(written, probe))
             continue;
-        if (bitset_contains(row->result.known, probe))
-            json_value(json, experiment->probes[probe].metric, &row->result.figures[probe]);
+        if (bitset_contains(row->result.known_probes, probe))
+            json_value(json, experiment->probes[probe].metric, &row->result.values[probe]);
         else
             json_null(json, experiment->probes[probe].metric);
         written |= UINT64_C(1) << probe;
     }
     json_close(json, '}');
-    write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped);
+    write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped_faults);
     json_string(json, "script", script);
     json_close(json, '}');
     free(script);
@@ -104,8 +104,8 @@ static void write_table_json(const struct explore *explore, const int *values, i
         json_u64(&json, "moment", plan->moment_ns);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
-        if (explore_find_table_row_for_value(explore, values[i]))
-            write_row_json(&json, explore, explore_find_table_row_for_value(explore, values[i]));
+        if (explore_find_value_row(explore, values[i]))
+            write_row_json(&json, explore, explore_find_value_row(explore, values[i]));
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');
@@ -120,10 +120,10 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
     memset(explore->experiment->unlisted.values, 0, sizeof explore->experiment->unlisted.values);
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     explore_request_rows(explore);
-    while (explore_rows_simulate_time_slice(&explore->rows))
+    while (explore_rows_run_slice(&explore->rows))
         continue;
     for (int i = 0; i < count; i++) {
-        const struct explore_row *row = explore_find_table_row_for_value(explore, values[i]);
+        const struct explore_row *row = explore_find_value_row(explore, values[i]);
         if (row && row->result.error.id) {
             experiment_append_error(why, explore->experiment, &row->result.error, language);
             return false;
@@ -140,14 +140,14 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
 }
 
 /* Returns the first argument that a trade-off table cannot take, or NULL. */
-static const char *find_change(const struct experiment *experiment,
-                               const struct explore_request *request)
+static const char *find_unsupported_argument(const struct experiment *experiment,
+                                             const struct explore_request *request)
 {
-    for (int i = 0; i < request->word_count; i++)
-        if (explore_find_argument_field(&experiment->fields, request->words[i]) < 0 &&
-            strncmp(request->words[i], QUESTION_WORD, strlen(QUESTION_WORD)) != 0)
-            return request->words[i];
-    return request->compared ? "--compare" : NULL;
+    for (int i = 0; i < request->argument_count; i++)
+        if (explore_find_argument_field(&experiment->fields, request->arguments[i]) < 0 &&
+            strncmp(request->arguments[i], QUESTION_WORD, strlen(QUESTION_WORD)) != 0)
+            return request->arguments[i];
+    return request->compared_setting ? "--compare" : NULL;
 }
 
 static void print_recommended_settings(const struct tradeoffs_report *report)
@@ -169,14 +169,14 @@ static int compute_and_print_tradeoffs(struct explore *explore,
 {
     enum language language = command->screen.language;
     const struct explore_request *request = &command->request;
-    const char *change = find_change(explore->experiment, request);
+    const char *unsupported = find_unsupported_argument(explore->experiment, request);
     struct tradeoffs_report report;
     char table[EXPLORE_TABLE_BYTES] = "";
     struct error error = {0};
     if (!questions_count(explore->experiment))
         error_set(&error, ERROR_TRADEOFFS_NONE, 0, request->name);
-    else if (change)
-        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, change);
+    else if (unsupported)
+        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, unsupported);
     if (error.id) {
         error_add(why, &error, language);
         return STATUS_WRONG;
@@ -184,7 +184,7 @@ static int compute_and_print_tradeoffs(struct explore *explore,
     explore->tradeoffs.state = TRADEOFFS_OPEN;
     explore->tradeoffs.computes_unlisted = command->prints_json;
     explore_request_rows(explore);
-    while (explore_rows_simulate_time_slice(&explore->rows))
+    while (explore_rows_run_slice(&explore->rows))
         continue;
     tradeoffs_make_report(&report, explore, language);
     if (report.error.id) {
@@ -222,7 +222,7 @@ static void print_implied_settings(const struct explore *explore,
     char settings[LINE_BYTES] = "";
     const struct experiment_plan *plan = &explore->position.plan;
     uint32_t implied = explore_find_implied_settings(
-        explore->experiment, plan, command->request.words, command->request.word_count);
+        explore->experiment, plan, command->request.arguments, command->request.argument_count);
     if (!implied || command->prints_json || command->prints_markdown)
         return;
     plan_append_settings(&TEXT(settings), explore->experiment, plan, implied);
@@ -250,8 +250,7 @@ static int compute_and_print_table(struct explore *explore, const struct explore
     if (command->prints_tradeoffs)
         return compute_and_print_tradeoffs(explore, command, why);
     if (experiment_is_stepper(explore->experiment))
-        printed =
-            explore_print_execution_orders(explore, choose_orders_format(command), language, why);
+        printed = explore_print_orders(explore, choose_orders_format(command), language, why);
     else
         printed = compute_and_print_rows(explore, command, language, why);
     if (printed)
@@ -308,7 +307,7 @@ static bool apply_explore_option(void *user, const struct manual_row *option, co
     if (option->letter == 'q')
         command->request.question = value;
     if (option->letter == 'c' && value[0])
-        command->request.compared = value;
+        command->request.compared_setting = value;
     struct error error;
     if (option->letter != 's' || value_parse(value, UNIT_COUNT, NULL, &command->seed, &error))
         return true;
@@ -326,10 +325,10 @@ static void add_empty_value_to_compare_option(int argc, char **argv)
             argv[i] = bare;
 }
 
-int explore_command(int argc, char **argv, enum language language, bool language_told)
+int explore_command(int argc, char **argv, enum language language, bool has_explicit_language)
 {
     struct explore_arguments command = {
-        .screen = {.language = language, .language_told = language_told}};
+        .screen = {.language = language, .language_told = has_explicit_language}};
     add_empty_value_to_compare_option(argc, argv);
     int first = batch_options("explore", argc, argv,
                               &(struct option_taker){language, apply_explore_option, &command});
@@ -340,8 +339,8 @@ int explore_command(int argc, char **argv, enum language language, bool language
                                     : list_experiments(language);
     command.request.name = argv[first];
     command.request.is_trusted = true;
-    command.request.words = (const char *const *)argv + first + 1;
-    command.request.word_count = argc - first - 1;
+    command.request.arguments = (const char *const *)argv + first + 1;
+    command.request.argument_count = argc - first - 1;
     if (command.prints_tradeoffs && !command.request.question)
         command.request.question = "";
     if (command.prints_table)

@@ -135,7 +135,7 @@ static void write_route_step(struct json *json, const char *name, const struct w
     write_step_flags(json, step);
     json_open(json, "options", '{');
     for (int i = 0; i < STEP_OPTIONS; i++)
-        if (step_has(step, (enum step_option)i))
+        if (step_has_option(step, (enum step_option)i))
             json_u64(json, step_options[i].name, step->options[i]);
     json_close(json, '}');
     json_close(json, '}');
@@ -228,8 +228,7 @@ static void write_redis_keys(struct json *json, const struct race_run *run)
     }
 }
 
-void explore_write_sql_rows_and_redis_keys(struct json *json, const char *name,
-                                           const struct race_run *run)
+void explore_write_data(struct json *json, const char *name, const struct race_run *run)
 {
     uint32_t tables[NAMED_ITEMS_MAX];
     json_open(json, name, '{');

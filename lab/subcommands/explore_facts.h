@@ -12,8 +12,7 @@
  * of each request. */
 void explore_write_tables_and_code(struct json *json, const struct race_run *run);
 /* Writes the committed rows of those tables, and the Redis keys that the routes name. */
-void explore_write_sql_rows_and_redis_keys(struct json *json, const char *name,
-                                           const struct race_run *run);
+void explore_write_data(struct json *json, const char *name, const struct race_run *run);
 void explore_write_integer(struct json *json, const char *name, int64_t number);
 
 #endif

@@ -15,28 +15,28 @@
 
 /* --- JSON ------------------------------------------------------------------------------------- */
 
-static void write_execution_order_string(struct json *json, const char *name, const char *order)
+static void write_order_string(struct json *json, const char *name, const char *order)
 {
-    char shown[ORDER_BYTES] = "";
-    stepper_append_execution_order(&TEXT(shown), order);
-    if (shown[0])
-        json_string(json, name, shown);
+    char formatted[ORDER_BYTES] = "";
+    stepper_append_execution_order(&TEXT(formatted), order);
+    if (formatted[0])
+        json_string(json, name, formatted);
     else
         json_null(json, name);
 }
 
 /* A finished order no longer shows how long a move took or which request it killed, so the move
  * is repeated in `replay`. */
-static void write_move_effects(struct json *json, struct race_run *again, char letter)
+static void write_move_effects(struct json *json, struct race_run *replay, char letter)
 {
-    const uint64_t start_ns = session_now(again->session);
-    const enum side_state before[RACE_SIDES] = {again->sides[0].state, again->sides[1].state};
-    race_play_move(again, letter);
-    json_u64(json, "duration", session_now(again->session) - start_ns);
+    const uint64_t start_ns = session_now(replay->session);
+    const enum side_state before[RACE_SIDES] = {replay->sides[0].state, replay->sides[1].state};
+    race_play_move(replay, letter);
+    json_u64(json, "duration", session_now(replay->session) - start_ns);
     json_open(json, "killed", '[');
     for (int side = 0; side < RACE_SIDES; side++)
-        if (before[side] != SIDE_ENDED && again->sides[side].state == SIDE_ENDED &&
-            !again->sides[side].outcome[0])
+        if (before[side] != SIDE_ENDED && replay->sides[side].state == SIDE_ENDED &&
+            !replay->sides[side].outcome[0])
             json_string(json, NULL, side ? "B" : "A");
     json_close(json, ']');
 }
@@ -49,9 +49,9 @@ static bool is_local_lock(const struct race_run *run, const struct order_step *s
 }
 
 static void write_move(struct json *json, const struct experiment *experiment,
-                       const struct race_run *run, struct race_run *again, int index)
+                       const struct race_run *run, struct race_run *replay, int index)
 {
-    static const char *const statuses[] = {[ORDER_STEP_UNDER_WAY] = "waiting",
+    static const char *const statuses[] = {[ORDER_STEP_IN_PROGRESS] = "waiting",
                                            [ORDER_STEP_DONE] = "done",
                                            [ORDER_STEP_SKIPPED] = "skipped",
                                            [ORDER_STEP_FAILED] = "failed",
@@ -59,8 +59,8 @@ static void write_move(struct json *json, const struct experiment *experiment,
     const struct order_step *step = &run->steps[index];
     char command[LISTING_TEXT_BYTES] = "", line[LISTING_TEXT_BYTES] = "";
     json_open(json, NULL, '{');
-    write_execution_order_string(json, "move", (const char[]){run->order[index], 0});
-    write_move_effects(json, again, run->order[index]);
+    write_order_string(json, "move", (const char[]){run->order[index], 0});
+    write_move_effects(json, replay, run->order[index]);
     if (step->side != RACE_NO_SIDE) {
         listing_append_code_line(&TEXT(line), experiment, run, step->side, step->line,
                                  step->is_rollback);
@@ -80,7 +80,7 @@ static void write_move(struct json *json, const struct experiment *experiment,
             explore_write_integer(json, "operand", step->operand);
         json_string(json, "status", statuses[step->status]);
         json_bool(json, "waited", step->has_waited);
-        if (step->status != ORDER_STEP_UNDER_WAY)
+        if (step->status != ORDER_STEP_IN_PROGRESS)
             json_u64(json, "ended_at", (uint64_t)step->ended_at + 1);
         if (step->has_result)
             explore_write_integer(json, "result", step->result);
@@ -95,31 +95,29 @@ static void write_move(struct json *json, const struct experiment *experiment,
     json_close(json, '}');
 }
 
-static void write_played_execution_order(struct json *json, const char *name,
-                                         const struct explore *explore, const struct race_run *run)
+static void write_played_order(struct json *json, const char *name, const struct explore *explore,
+                               const struct race_run *run)
 {
-    static const char *const outcomes[] = {[ORDER_UNFINISHED] = "unfinished",
-                                           [ORDER_SAFE] = "safe",
-                                           [ORDER_BROKEN] = "broken",
-                                           [ORDER_DEADLOCK] = "deadlock",
-                                           [ORDER_TOO_LONG] = "too-long",
-                                           [ORDER_ERROR] = "error",
-                                           [ORDER_INCONCLUSIVE] = "inconclusive"};
+    static const char *const outcomes[] = {
+        [ORDER_UNFINISHED] = "unfinished",    [ORDER_SAFE] = "safe",
+        [ORDER_VIOLATION] = "broken",         [ORDER_DEADLOCK] = "deadlock",
+        [ORDER_TOO_LONG] = "too-long",        [ORDER_ERROR] = "error",
+        [ORDER_INCONCLUSIVE] = "inconclusive"};
     struct shared_item items[SHARED_ITEMS_MAX];
     int count = listing_collect_shared_items(items, explore->experiment, &explore->position.plan,
                                              run, LANGUAGE_EN);
     json_open(json, name, '{');
-    write_execution_order_string(json, "order", run->order);
+    write_order_string(json, "order", run->order);
     json_string(json, "outcome", outcomes[run->outcome]);
     json_open(json, "moves", '[');
-    struct race_run *again = xcalloc(1, sizeof *again);
-    race_run_open(again, run->race);
+    struct race_run *replay = xcalloc(1, sizeof *replay);
+    race_run_open(replay, run->race);
     for (int i = 0; i < run->move_count; i++)
-        write_move(json, explore->experiment, run, again, i);
-    race_run_close(again);
-    free(again);
+        write_move(json, explore->experiment, run, replay, i);
+    race_run_close(replay);
+    free(replay);
     json_close(json, ']');
-    explore_write_sql_rows_and_redis_keys(json, "data", run);
+    explore_write_data(json, "data", run);
     json_open(json, "state", '{');
     for (int i = 0; i < count; i++)
         json_string(json, items[i].name, items[i].value);
@@ -127,18 +125,18 @@ static void write_played_execution_order(struct json *json, const char *name,
     json_close(json, '}');
 }
 
-static void write_every_played_execution_order(struct json *json, const struct explore *explore)
+static void write_all_orders(struct json *json, const struct explore *explore)
 {
     struct order_search *search = order_search_open(&explore->stepper->race, ORDER_SEARCH_LIMIT);
     struct race_run *start = xcalloc(1, sizeof *start);
     race_run_open(start, &explore->stepper->race);
     explore_write_tables_and_code(json, start);
-    explore_write_sql_rows_and_redis_keys(json, "data", start);
+    explore_write_data(json, "data", start);
     race_run_close(start);
     free(start);
     json_open(json, "played", '[');
-    for (const struct race_run *run; (run = order_search_play_next_execution_order(search));)
-        write_played_execution_order(json, NULL, explore, run);
+    for (const struct race_run *run; (run = order_search_play_next(search));)
+        write_played_order(json, NULL, explore, run);
     json_close(json, ']');
     order_search_close(search);
 }
@@ -186,7 +184,7 @@ static void write_unreached_lines(struct json *json, const struct race_scope *sc
 static void write_search_verdict(struct json *json, const struct order_counts *counts)
 {
     char message[EXPLORE_TEXT_BYTES];
-    json_string(json, "verdict", verdict_get_word(counts->verdict, LANGUAGE_EN));
+    json_string(json, "verdict", verdict_get_label(counts->verdict, LANGUAGE_EN));
     json_open(json, "reasons", '[');
     for (enum race_gap_kind kind = 0; kind < RACE_GAP_KINDS; kind++) {
         if (counts->verdict != RACE_INCONCLUSIVE || !counts->scope.gaps[kind].is_found)
@@ -209,8 +207,7 @@ static void write_search_verdict(struct json *json, const struct order_counts *c
     write_tested_requests(json, &counts->scope);
 }
 
-static void write_execution_orders_table_row(struct json *json, struct explore *explore, int value,
-                                             bool with_moves)
+static void write_orders_row(struct json *json, struct explore *explore, int value, bool with_moves)
 {
     const struct order_counts counts = stepper_find_row(explore, value)->counts;
     const struct explore_position before = explore->position;
@@ -220,18 +217,18 @@ static void write_execution_orders_table_row(struct json *json, struct explore *
     else
         json_string(json, "value", explore->experiment->controls[before.tab].values[value].name);
     json_u64(json, "orders", counts.orders);
-    json_u64(json, "broken", counts.broken);
+    json_u64(json, "broken", counts.violations);
     json_u64(json, "deadlocks", counts.deadlocks);
     json_bool(json, "complete", counts.is_complete);
-    write_execution_order_string(json, "shortest_broken", counts.shortest_broken);
-    write_execution_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
+    write_order_string(json, "shortest_broken", counts.shortest_violation);
+    write_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
     write_search_verdict(json, &counts);
     if (with_moves) {
         explore->position = stepper_get_row_position(explore, value);
-        stepper_sync_with_explore_state(explore, false);
-        write_every_played_execution_order(json, explore);
+        stepper_sync(explore, false);
+        write_all_orders(json, explore);
         explore->position = before;
-        stepper_sync_with_explore_state(explore, false);
+        stepper_sync(explore, false);
     }
     json_close(json, '}');
 }
@@ -250,7 +247,7 @@ static void write_control_values(struct json *json, const struct experiment *exp
     json_close(json, '}');
 }
 
-static void write_execution_orders_json(struct explore *explore, bool with_moves)
+static void write_orders_json(struct explore *explore, bool with_moves)
 {
     const struct experiment *experiment = explore->experiment;
     const struct explore_position *position = &explore->position;
@@ -271,10 +268,10 @@ static void write_execution_orders_json(struct explore *explore, bool with_moves
     json_close(&json, '}');
     write_control_values(&json, experiment);
     if (position->order[0])
-        write_played_execution_order(&json, "order", explore, &explore->stepper->run);
+        write_played_order(&json, "order", explore, &explore->stepper->run);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
-        write_execution_orders_table_row(&json, explore, rows[i], with_moves);
+        write_orders_row(&json, explore, rows[i], with_moves);
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');
@@ -282,9 +279,8 @@ static void write_execution_orders_json(struct explore *explore, bool with_moves
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
-static void append_execution_order_with_title(struct text *to, struct explore *explore,
-                                              const char *title, const char *order,
-                                              enum language language)
+static void append_titled_order(struct text *to, struct explore *explore, const char *title,
+                                const char *order, enum language language)
 {
     if (!order[0])
         return;
@@ -292,12 +288,12 @@ static void append_execution_order_with_title(struct text *to, struct explore *e
     stepper_append_execution_order(to, order);
     text_add(to, "\n");
     memmove(explore->position.order, order, strlen(order) + 1);
-    stepper_sync_with_explore_state(explore, false);
+    stepper_sync(explore, false);
     stepper_append_moves(to, explore, language);
 }
 
 /* Each row names its shortest unsafe order, but only the selected one has it written out. */
-static void print_execution_orders_as_text(struct explore *explore, enum language language)
+static void print_orders_as_text(struct explore *explore, enum language language)
 {
     static char report[REPORT_BYTES]; /* It is too large for the stack. */
     struct text text = TEXT_CLEARED(report);
@@ -305,14 +301,14 @@ static void print_execution_orders_as_text(struct explore *explore, enum languag
         stepper_find_row(explore, stepper_get_selected_row(explore))->counts;
     stepper_append_table(&text, explore, language);
     if (explore->position.order[0]) {
-        append_execution_order_with_title(&text, explore, tr(language, "Order: ", "실행 순서: "),
-                                          explore->position.order, language);
+        append_titled_order(&text, explore, tr(language, "Order: ", "실행 순서: "),
+                            explore->position.order, language);
     } else {
-        append_execution_order_with_title(&text, explore,
-                                          tr(language, "Shortest order that breaks the invariant: ",
-                                             "불변 조건을 깨는 가장 짧은 순서: "),
-                                          counts.shortest_broken, language);
-        append_execution_order_with_title(
+        append_titled_order(&text, explore,
+                            tr(language, "Shortest order that breaks the invariant: ",
+                               "불변 조건을 깨는 가장 짧은 순서: "),
+                            counts.shortest_violation, language);
+        append_titled_order(
             &text, explore,
             tr(language, "Shortest order that deadlocks: ", "데드락이 생기는 가장 짧은 순서: "),
             counts.shortest_deadlock, language);
@@ -322,19 +318,19 @@ static void print_execution_orders_as_text(struct explore *explore, enum languag
     fputs(report, stdout);
 }
 
-bool explore_print_execution_orders(struct explore *explore, enum orders_format format,
-                                    enum language language, struct text *why)
+bool explore_print_orders(struct explore *explore, enum orders_format format,
+                          enum language language, struct text *why)
 {
-    char asked[ORDER_BYTES] = "";
+    char requested_order[ORDER_BYTES] = "";
     struct error error = {0};
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
-    text_add(&TEXT(asked), explore->position.order);
-    stepper_sync_with_explore_state(explore, false);
-    if (stepper_find_impossible_move(explore, asked, &error)) {
+    text_add(&TEXT(requested_order), explore->position.order);
+    stepper_sync(explore, false);
+    if (stepper_find_impossible_move(explore, requested_order, &error)) {
         error_add(why, &error, language);
         return false;
     }
-    stepper_finish_autoplay_and_searches(explore);
+    stepper_run_to_completion(explore);
     for (int i = 0; i < count; i++) {
         const struct order_row *row = stepper_find_row(explore, rows[i]);
         if (row->counts.error.id) {
@@ -343,10 +339,10 @@ bool explore_print_execution_orders(struct explore *explore, enum orders_format 
         }
     }
     if (format == ORDERS_AS_TEXT)
-        print_execution_orders_as_text(explore, language);
+        print_orders_as_text(explore, language);
     else if (format == ORDERS_AS_MARKDOWN)
         explore_print_markdown(explore, language);
     else
-        write_execution_orders_json(explore, format == ORDERS_AS_JSON_WITH_MOVES);
+        write_orders_json(explore, format == ORDERS_AS_JSON_WITH_MOVES);
     return true;
 }

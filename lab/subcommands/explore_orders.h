@@ -13,7 +13,7 @@ enum orders_format {
 
 /* Searches the rows, and prints them with the position's order or else the shortest unsafe ones.
  * Returns false with the first error in `why`, and then prints nothing. */
-bool explore_print_execution_orders(struct explore *explore, enum orders_format format,
-                                    enum language language, struct text *why);
+bool explore_print_orders(struct explore *explore, enum orders_format format,
+                          enum language language, struct text *why);
 
 #endif

@@ -26,20 +26,20 @@ static int help_print(struct text *text, enum language language)
 /* Returns the manual page of the subcommand that the arguments name, such as `progress export`. */
 static const struct manual_row *find_manual_page(char **argv)
 {
-    char words[QUERY_BYTES];
-    snprintf(words, sizeof words, "%s %s", argv[0], argv[1] ? argv[1] : "");
-    return manual_find(words);
+    char query[QUERY_BYTES];
+    snprintf(query, sizeof query, "%s %s", argv[0], argv[1] ? argv[1] : "");
+    return manual_find(query);
 }
 
 /* Lists the options in a form that other programs can read. */
-static int options_list(char **argv, enum language language)
+static int list_options(char **argv, enum language language)
 {
     struct text text = TEXT(help_buffer);
     const struct manual_row *row = argv[0] ? find_manual_page(argv) : NULL;
     text_clear(&text);
     if (argv[0] && !row)
         return batch_misuse(ERROR_UNKNOWN_COMMAND, argv[0], manual_nearest(argv[0]), "", language);
-    manual_list(&text, row, language);
+    manual_append_list(&text, row, language);
     return help_print(&text, language);
 }
 
@@ -50,7 +50,7 @@ int help_print_page(char **argv, enum language language)
     if (command)
         manual_page(&text, command, language);
     else
-        manual_front(&text, language);
+        manual_append_overview(&text, language);
     return help_print(&text, language);
 }
 
@@ -63,44 +63,44 @@ static void join_query_words(struct text *to, char **argv)
 /* Searches for a phrase such as `split brain`, because several words cannot be a name. */
 static int print_phrase_search(char **argv, enum language language)
 {
-    char words[QUERY_BYTES];
+    char query[QUERY_BYTES];
     struct text text = TEXT_CLEARED(help_buffer);
-    join_query_words(&TEXT_CLEARED(words), argv);
-    return look_up(words, LOOK_UP_ALL, &text, language)
+    join_query_words(&TEXT_CLEARED(query), argv);
+    return help_search(query, HELP_SEARCH_ALL, &text, language)
                ? help_print(&text, language)
-               : batch_misuse(ERROR_NOTHING_ON, words, NULL, "", language);
+               : batch_misuse(ERROR_NOTHING_ON, query, NULL, "", language);
 }
 
 /* A word may be both a subcommand and a lab topic, as `run` is. */
 int help_command(int argc, char **argv, enum language language)
 {
     static char topic[HELP_TEXT_BYTES];
-    struct text text = TEXT(help_buffer), about = TEXT(topic);
+    struct text text = TEXT(help_buffer), topic_text = TEXT(topic);
     struct error error;
     if (argc > 1 && strcmp(argv[1], "--options") == 0)
-        return options_list(argv + 2, language);
+        return list_options(argv + 2, language);
     const struct manual_row *row = argc > 1 ? find_manual_page(argv + 1) : NULL;
     text_clear(&text);
-    if (argc > 2 && !(row && row->type == MANUAL_PART))
+    if (argc > 2 && !(row && row->type == MANUAL_NESTED_COMMAND))
         return print_phrase_search(argv + 1, language);
-    text_clear(&about);
+    text_clear(&topic_text);
     if (row)
         manual_page(&text, row, language);
     else if (argc < 2)
         manual_page(&text, manual_find("help"), language);
     if (argc < 2)
-        help_names_add(&about, language);
+        help_names_add(&topic_text, language);
     else if (strcmp(argv[1], "all") == 0)
-        help_add(&about, NULL, language, &error);
-    else if (!help_page_add(&about, argv[1], language) && !row &&
-             !look_up(argv[1], LOOK_UP_ALL, &text, language) &&
-             !help_add(&about, argv[1], language, &error))
+        help_add(&topic_text, NULL, language, &error);
+    else if (!help_page_add(&topic_text, argv[1], language) && !row &&
+             !help_search(argv[1], HELP_SEARCH_ALL, &text, language) &&
+             !help_add(&topic_text, argv[1], language, &error))
         return batch_misuse(error.id, error.arguments[0], error.arguments[1], "", language);
-    if (about.used && text.used)
+    if (topic_text.used && text.used)
         text_add_char(&text, '\n');
     manual_wrap(&text, topic);
-    if (argc > 1 && about.used && !row)
-        look_up(argv[1], LOOK_UP_LESSONS, &text, language);
+    if (argc > 1 && topic_text.used && !row)
+        help_search(argv[1], HELP_SEARCH_LESSONS, &text, language);
     return help_print(&text, language);
 }
 
@@ -120,10 +120,10 @@ int help_report_unknown(char **argv, enum language language)
     bool is_term = !strpbrk(query, "/.");
     /* A lesson's subject is not treated as a typo, so `rdb` is not corrected to `run`. */
     if (is_term && error.id != ERROR_NO_PLACE &&
-        look_up(query, LOOK_UP_LESSONS, &TEXT_CLEARED(help_buffer), language))
+        help_search(query, HELP_SEARCH_LESSONS, &TEXT_CLEARED(help_buffer), language))
         error_set(&error, ERROR_NO_PLACE, 0, word);
     batch_misuse(error.id, error.arguments[0], error.arguments[1], "", language);
-    if (is_term && look_up(query, LOOK_UP_BEST, &TEXT_CLEARED(help_buffer), language))
+    if (is_term && help_search(query, HELP_SEARCH_BEST, &TEXT_CLEARED(help_buffer), language))
         printf(tr(language, "\n%s\nMore: outage help %s\n", "\n%s\n더 보기: outage help %s\n"),
                help_buffer, PRINTABLE(query));
     return batch_flush(STATUS_WRONG, language);

@@ -26,10 +26,10 @@ static const char *const kinds[SHELVES][LANGUAGES] = {
     [SHELF_BRIEFS] = {[LANGUAGE_EN] = "brief", [LANGUAGE_KO] = "설계"},
     [SHELF_WORLDS] = {[LANGUAGE_EN] = "world", [LANGUAGE_KO] = "시나리오"}};
 
-static void print_padded_column(const char *words, int cells)
+static void print_padded_column(const char *text, int cells)
 {
-    int blanks = cells - canvas_width(words);
-    printf("%s%*s", words, blanks > 1 ? blanks : 2, "");
+    int padding = cells - canvas_width(text);
+    printf("%s%*s", text, padding > 1 ? padding : 2, "");
 }
 
 /* Appends the title of the item at `path`. If it cannot be read, appends nothing and stores the

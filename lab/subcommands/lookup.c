@@ -16,8 +16,8 @@
 #define BEST_ROWS_PER_KIND 2
 
 /* The command has the settings and faults of the scene that matched. */
-static void experiment_row_add(struct text *text, const struct experiment *experiment,
-                               const struct found_row *row, const char *words)
+static void append_experiment_row(struct text *text, const struct experiment *experiment,
+                                  const struct found_row *row, const char *description)
 {
     text_printf(text, "  outage explore %s", experiment->name);
     if (row->kind == FOUND_ANSWER) {
@@ -31,29 +31,31 @@ static void experiment_row_add(struct text *text, const struct experiment *exper
     if (row->scene_number)
         plan_append_settings_and_faults(text, experiment,
                                         &experiment->scenes[row->scene_number - 1].plan, ' ');
-    text_printf(text, "\n      %s (%s)\n", row->name, words);
+    text_printf(text, "\n      %s (%s)\n", row->name, description);
 }
 
-static void row_add(struct text *text, const struct model *model, const struct found_row *row)
+static void append_result_row(struct text *text, const struct model *model,
+                              const struct found_row *row)
 {
-    char words[sizeof row->words];
-    ui_unstyled(words, sizeof words, row->words);
+    char description[sizeof row->words];
+    ui_unstyled(description, sizeof description, row->words);
     if (row->kind == FOUND_LESSON)
         text_printf(text, "  outage %-20s  %s\n", home_of(model)->lessons[row->lesson]->id,
                     row->name);
     else if (row->kind <= FOUND_EXPERIMENT)
-        experiment_row_add(text, home_get_experiments(model)->items[row->experiment], row, words);
+        append_experiment_row(text, home_get_experiments(model)->items[row->experiment], row,
+                              description);
     else if (row->kind == FOUND_SYSTEM)
         text_printf(text, "  outage %-20s  %s\n", row->words, row->name);
     else if (row->kind == FOUND_HELP)
         text_printf(text, "  outage help %s (%s)\n      %s\n", row->name,
-                    row->tag->in[model->language], words);
+                    row->tag->in[model->language], description);
     else
-        text_printf(text, "  %s\n", words);
+        text_printf(text, "  %s\n", description);
 }
 
-static void results_add(struct text *text, const struct model *model, const struct found *found,
-                        enum look_up_extent extent)
+static void append_results(struct text *text, const struct model *model,
+                           const struct found *results, enum help_search_extent extent)
 {
     static const struct words headings[] = {[FOUND_LESSON] = {{"Lessons", "강의"}},
                                             [FOUND_ANSWER] = {{"Answers", "답변"}},
@@ -61,32 +63,34 @@ static void results_add(struct text *text, const struct model *model, const stru
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
                                             [FOUND_ERROR] = {{"Error messages", "오류 메시지"}}};
-    const struct found_row *end = found->rows + found->count;
-    unsigned shown[FOUND_ERROR + 1] = {0};
-    bool lessons_only = extent == LOOK_UP_LESSONS;
-    unsigned max_rows = extent == LOOK_UP_BEST ? BEST_ROWS_PER_KIND : MAX_ROWS_PER_KIND;
-    if (found->note && !lessons_only)
-        text_printf(text, "%s\n", found->note);
+    const struct found_row *end = results->rows + results->count;
+    unsigned row_counts[FOUND_ERROR + 1] = {0};
+    bool lessons_only = extent == HELP_SEARCH_LESSONS;
+    unsigned max_rows = extent == HELP_SEARCH_BEST ? BEST_ROWS_PER_KIND : MAX_ROWS_PER_KIND;
+    if (results->note && !lessons_only)
+        text_printf(text, "%s\n", results->note);
     /* The kinds are ordered by their best rows, so the first result is the same as on the home
      * screen. */
-    for (const struct found_row *best = found->rows; best < end; best++) {
-        if (shown[best->kind] || (lessons_only && (found->note || best->kind != FOUND_LESSON)))
+    for (const struct found_row *best = results->rows; best < end; best++) {
+        if (row_counts[best->kind] ||
+            (lessons_only && (results->note || best->kind != FOUND_LESSON)))
             continue;
         for (const struct found_row *row = best; row < end; row++) {
             if (row->kind != best->kind || (lessons_only && !row->is_subject))
                 continue;
-            if (shown[row->kind]++ == 0)
+            if (row_counts[row->kind]++ == 0)
                 text_printf(text, "%s%s\n", text->used || lessons_only ? "\n" : "",
                             headings[row->kind].in[model->language]);
-            if (shown[row->kind] <= max_rows)
-                row_add(text, model, row);
-            else if (shown[row->kind] == max_rows + 1 && extent != LOOK_UP_BEST)
+            if (row_counts[row->kind] <= max_rows)
+                append_result_row(text, model, row);
+            else if (row_counts[row->kind] == max_rows + 1 && extent != HELP_SEARCH_BEST)
                 text_add(text, "  ...\n");
         }
     }
 }
 
-bool look_up(const char *words, enum look_up_extent extent, struct text *to, enum language language)
+bool help_search(const char *query, enum help_search_extent extent, struct text *to,
+                 enum language language)
 {
     static char lines[32768];
     struct text text = TEXT(lines);
@@ -95,8 +99,8 @@ bool look_up(const char *words, enum look_up_extent extent, struct text *to, enu
         return false;
     text_clear(&text);
     model_init(model, screens, language);
-    if (search(model, words, found_of(model)))
-        results_add(&text, model, found_of(model), extent);
+    if (search(model, query, found_of(model)))
+        append_results(&text, model, found_of(model), extent);
     manual_wrap(to, lines);
     model_release(model);
     free(model);

@@ -14,12 +14,12 @@
 
 static int print_incident_list(enum language language)
 {
-    static struct oncall_offer offers[LISTED_INCIDENTS_MAX];
-    uint32_t count = oncall_list_incidents(offers, LISTED_INCIDENTS_MAX);
+    static struct oncall_listing incidents[LISTED_INCIDENTS_MAX];
+    uint32_t count = oncall_list_incidents(incidents, LISTED_INCIDENTS_MAX);
     for (uint32_t i = 0; i < count; i++)
-        printf("%u  %s%s%s\n", offers[i].number, offers[i].sentence[language],
-               offers[i].own ? "  " : "",
-               offers[i].own ? tr(language, "(yours)", "(직접 만든 장애)") : "");
+        printf("%u  %s%s%s\n", incidents[i].number, incidents[i].title[language],
+               incidents[i].user_owned ? "  " : "",
+               incidents[i].user_owned ? tr(language, "(yours)", "(직접 만든 장애)") : "");
     return batch_flush(STATUS_HELD, language);
 }
 
@@ -54,7 +54,7 @@ int on_call_command(int argc, char **argv, enum language language)
         return STATUS_WRONG;
     }
     const struct plain_player player = {language, progress_open(NULL, wall_ms()), wall_ms};
-    int status = plain_call(oncall, &player);
+    int status = plain_on_call_run(oncall, &player);
     oncall_close(oncall);
     progress_close(player.progress);
     return batch_flush(status, language);

@@ -28,13 +28,13 @@ static int print_review(const char *folder, enum language language)
 int open_name_command(const struct lab_options *options)
 {
     /* With --plain, an incident, a brief and a project each have a line mode of their own. */
-    char *path = options->plain && options->file ? open_path_of(options->file) : NULL;
-    char *words[] = {"on-call", path, "--plain", NULL};
+    char *path = options->plain && options->file ? open_resolve_path(options->file) : NULL;
+    char *arguments[] = {"on-call", path, "--plain", NULL};
     int status;
     if (path && incident_is_folder(path))
-        status = on_call_command(3, words, options->language);
+        status = on_call_command(3, arguments, options->language);
     else if (path && brief_is_folder(path))
-        status = brief_command(3, words, options->language);
+        status = brief_command(3, arguments, options->language);
     else if (path && open_is_project(path))
         status = print_review(path, options->language);
     else

@@ -11,22 +11,22 @@
 
 int lab_serve_command(int argc, char **argv, enum language language)
 {
-    static struct serve_arguments asked;
-    int status = serve_parse_arguments(argc, argv, language, &asked);
+    static struct serve_arguments arguments;
+    int status = serve_parse_arguments(argc, argv, language, &arguments);
     if (status)
         return status;
-    bool plain = asked.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO);
-    if (asked.through.count)
-        return through_run(&asked.through, asked.port, plain, language);
+    bool plain = arguments.plain || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO);
+    if (arguments.through.count)
+        return fault_proxy_run(&arguments.through, arguments.port, plain, language);
     if (plain) {
         const struct lab_options home = {
             .plain = true, .language = language, .language_told = true};
-        status = served_lines(screens, &asked, language);
+        status = serve_plain(screens, &arguments, language);
         return status == SERVED_HOME ? lab_main(&home) : status;
     }
-    return lab_main(&(struct lab_options){.file = asked.path,
+    return lab_main(&(struct lab_options){.file = arguments.path,
                                           .language = language,
                                           .language_told = true,
                                           .serves = true,
-                                          .port = asked.port});
+                                          .port = arguments.port});
 }

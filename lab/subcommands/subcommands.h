@@ -26,14 +26,14 @@ void list_shelf(enum shelf shelf, enum list_style style, enum language language)
 /* Shows a design brief on the screen or as plain text, or runs a design through its trials. */
 int brief_command(int argc, char **argv, enum language language);
 
-enum look_up_extent {
-    LOOK_UP_ALL,
-    LOOK_UP_BEST,   /* The first results of each kind, which fit below an error. */
-    LOOK_UP_LESSONS /* Only the lessons that are about the query, to follow a help page. */
+enum help_search_extent {
+    HELP_SEARCH_ALL,
+    HELP_SEARCH_BEST,   /* The first results of each kind, which fit below an error. */
+    HELP_SEARCH_LESSONS /* Only the lessons that are about the query, to follow a help page. */
 };
 /* Appends search results, and returns false if there are none. */
-bool look_up(const char *words, enum look_up_extent extent, struct text *to,
-             enum language language);
+bool help_search(const char *query, enum help_search_extent extent, struct text *to,
+                 enum language language);
 
 int help_command(int argc, char **argv, enum language language);
 /* Prints the page of the subcommand that `argv` starts with, or the front page if it is NULL. */
@@ -47,7 +47,7 @@ int lab_serve_command(int argc, char **argv, enum language language);
 
 /* Opens an experiment on the screen, as plain text or as a table. Without a name, lists the
  * experiments. */
-int explore_command(int argc, char **argv, enum language language, bool language_told);
+int explore_command(int argc, char **argv, enum language language, bool has_explicit_language);
 
 /* Runs the on-call mode. Without a name, lists the incidents. */
 int on_call_command(int argc, char **argv, enum language language);

@@ -41,11 +41,11 @@ void plan_placeholder_client(struct plan *plan, const char *key, const char *to,
     plan_component_with(plan, "client", "orders", "shop-1", key, to, settings);
 }
 
-static const char *plan_web_server(struct plan *plan, const char *like, const char *settings)
+static const char *plan_web_server(struct plan *plan, const char *base_name, const char *settings)
 {
-    char all[LIST_BYTES];
-    snprintf(all, sizeof all, "service=2ms%s", settings);
-    return plan_new_component(plan, "server", like, "app-1", all);
+    char all_settings[LIST_BYTES];
+    snprintf(all_settings, sizeof all_settings, "service=2ms%s", settings);
+    return plan_new_component(plan, "server", base_name, "app-1", all_settings);
 }
 
 const char *plan_site(struct plan *plan, const char *settings)
@@ -64,7 +64,7 @@ static const char *plan_client_for(struct plan *plan, uint32_t to)
     uint32_t backend_id = to;
     for (unsigned i = 0; is_kind(world, backend_id, KIND_BALANCER) && i < CALL_CHAIN_MAX_HOPS; i++)
         backend_id = first_target_of(world, backend_id);
-    members_add(&TEXT(list), world, to);
+    list_cluster_members(&TEXT(list), world, to);
     if (is_kind(world, to, KIND_RABBITMQ) || is_kind(world, to, KIND_KAFKA))
         return plan_order_client(plan, "to", list,
                                  is_kind(world, to, KIND_KAFKA) ? "produce" : "publish");
@@ -91,9 +91,9 @@ void add_users(struct plan *plan, uint32_t chosen)
         to = first_target_of(world, to);
     if (!to || !component_kind(world, to)->process || is_kind(world, to, KIND_MONITOR) ||
         is_kind(world, to, KIND_GUEST))
-        to = nearest_of(world, 0, KIND_SERVER);
-    if (to && is_kind(world, to, KIND_SERVER) && balancer_before(world, to))
-        to = balancer_before(world, to);
+        to = find_nearest(world, 0, KIND_SERVER);
+    if (to && is_kind(world, to, KIND_SERVER) && find_balancer_for(world, to))
+        to = find_balancer_for(world, to);
     plan_choose(plan, to ? plan_client_for(plan, to) : plan_site(plan, ""));
 }
 
@@ -112,11 +112,11 @@ static void plan_load_balancer(struct plan *plan, uint32_t server, const char *l
     plan_choose(plan, balancer);
 }
 
-void add_second(struct plan *plan, uint32_t chosen)
+void add_second_server(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
     char list[LIST_BYTES];
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER);
     const char *first = server ? name_of(world, server) : plan_web_server(plan, "web", "");
     const char *second =
         server ? plan_component_copy(plan, server, "", "") : plan_web_server(plan, "web", "");
@@ -124,7 +124,7 @@ void add_second(struct plan *plan, uint32_t chosen)
     if (!server)
         plan_http_client(plan,
                          plan_component_with(plan, "balancer", "lb", "edge-1", "to", list, ""));
-    else if (!balancer_before(world, server))
+    else if (!find_balancer_for(world, server))
         plan_load_balancer(plan, server, list);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         if (server && list_has(setting_text(world, id, "to"), first))
@@ -135,18 +135,19 @@ void add_second(struct plan *plan, uint32_t chosen)
 
 void add_balancer(struct plan *plan, uint32_t chosen)
 {
-    static const char *const has_two[LANGUAGES] = {"This load balancer already has a standby.",
-                                                   "이 로드 밸런서에는 이미 스탠바이가 있습니다."};
+    static const char *const already_has_standby[LANGUAGES] = {
+        "This load balancer already has a standby.",
+        "이 로드 밸런서에는 이미 스탠바이가 있습니다."};
     const struct world *world = plan->world;
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER);
     uint32_t balancer = is_kind(world, chosen, KIND_BALANCER) ? chosen
-                        : server                              ? balancer_before(world, server)
+                        : server                              ? find_balancer_for(world, server)
                                                               : 0;
     if (balancer) {
         for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
             if (*setting_text(world, id, "standby") &&
                 (id == balancer || refers_to_component(world, id, name_of(world, balancer))))
-                plan->refusal = has_two;
+                plan->refusal = already_has_standby;
         plan_choose(plan, plan_component_copy(plan, balancer, "standby", ""));
         plan_set(plan, name_of(world, balancer), "standby", plan->chosen);
     } else if (server) {
@@ -159,7 +160,7 @@ void add_balancer(struct plan *plan, uint32_t chosen)
 }
 
 /* A request holds its thread while it waits for a call. */
-const char *threads_for_calls(const struct world *world, uint32_t server)
+const char *thread_setting_for_calls(const struct world *world, uint32_t server)
 {
     int threads = parameter_find(catalog[KIND_SERVER], "maxThreads");
     return parameter_get(world, server, (unsigned)threads) < 50 ? " maxThreads=50" : "";
@@ -169,7 +170,7 @@ const char *threads_for_calls(const struct world *world, uint32_t server)
 static void redirect_peer_calls(struct plan *plan, uint32_t server, const char *callee,
                                 const char *op, const char *keys)
 {
-    static const char *const others[] = {"via", "cache", "read_from"};
+    static const char *const other_keys[] = {"via", "cache", "read_from"};
     const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
         char pairs[COMMAND_BYTES] = "";
@@ -179,16 +180,17 @@ static void redirect_peer_calls(struct plan *plan, uint32_t server, const char *
             continue;
         callees_read(&calls, world, id);
         callees_insert(&calls, 0, callee,
-                       op                           ? op
-                       : database_called(world, id) ? "get"
-                                                    : NULL,
+                       op                                ? op
+                       : find_called_database(world, id) ? "get"
+                                                         : NULL,
                        keys);
         calls.count = 1;
-        callees_add(&text, &calls, world, id);
-        for (unsigned i = 0; i < sizeof others / sizeof *others; i++)
-            if (*setting_text(world, id, others[i]))
-                pair_add(&text, others[i], "");
-        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
+        callees_append_settings(&text, &calls, world, id);
+        for (unsigned i = 0; i < sizeof other_keys / sizeof *other_keys; i++)
+            if (*setting_text(world, id, other_keys[i]))
+                pair_append(&text, other_keys[i], "");
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs,
+                  thread_setting_for_calls(world, id));
     }
 }
 
@@ -202,9 +204,9 @@ static const char *plan_second_tier(struct plan *plan, uint32_t server)
     struct text text = TEXT(settings);
     for (unsigned i = 0; i < sizeof keys / sizeof *keys && !has_no_calls(world, server); i++) {
         char value[LIST_BYTES / 4] = "";
-        setting_add(&TEXT(value), world, server, keys[i]);
+        setting_append(&TEXT(value), world, server, keys[i]);
         if (*value)
-            pair_add(&text, keys[i], value);
+            pair_append(&text, keys[i], value);
     }
     const char *api = plan_web_server(plan, "api", settings);
     redirect_peer_calls(plan, server, api, NULL, NULL);
@@ -240,72 +242,77 @@ static bool is_first_broker(const struct world *world, uint32_t id)
 
 /* Returns the primary of the chosen component if that matches, or else of the newest one that
  * does. */
-static uint32_t backend_of(const struct world *world, uint32_t chosen,
-                           bool (*fits)(const struct world *world, uint32_t id))
+static uint32_t find_backend(const struct world *world, uint32_t chosen,
+                             bool (*matches)(const struct world *world, uint32_t id))
 {
-    uint32_t found = fits(world, chosen) ? chosen : 0;
-    for (uint32_t id = 0; !fits(world, chosen) && (id = component_next(world, id, KIND_NONE)) != 0;)
-        found = fits(world, id) ? id : found;
+    uint32_t found = matches(world, chosen) ? chosen : 0;
+    for (uint32_t id = 0;
+         !matches(world, chosen) && (id = component_next(world, id, KIND_NONE)) != 0;)
+        found = matches(world, id) ? id : found;
     return found ? master_of(world, found) : 0;
 }
 
 /* A web server with its own users.  The first one uses the database, Redis and queue that exist, so
  * the order in which they were added does not matter. */
-static const char *plan_new_site(struct plan *plan, uint32_t at)
+static const char *plan_new_site(struct plan *plan, uint32_t target)
 {
     const struct world *world = plan->world;
     char settings[LIST_BYTES / 2] = "", brokers[LIST_BYTES / 4] = "";
     struct text text = TEXT(settings);
-    bool first = !component_next(world, 0, KIND_SERVER);
-    uint32_t database = first || speaks_sql(world, at) ? backend_of(world, at, speaks_sql) : 0;
-    uint32_t redis = first || is_plain_redis(world, at) ? backend_of(world, at, is_plain_redis) : 0;
-    uint32_t queue = first ? backend_of(world, at, is_first_broker) : 0;
+    bool is_first_server = !component_next(world, 0, KIND_SERVER);
+    uint32_t database =
+        is_first_server || speaks_sql(world, target) ? find_backend(world, target, speaks_sql) : 0;
+    uint32_t redis = is_first_server || is_plain_redis(world, target)
+                         ? find_backend(world, target, is_plain_redis)
+                         : 0;
+    uint32_t queue = is_first_server ? find_backend(world, target, is_first_broker) : 0;
     if (queue)
-        members_add(&TEXT(brokers), world, queue);
-    if (first) {
+        list_cluster_members(&TEXT(brokers), world, queue);
+    if (is_first_server) {
         remove_placeholder_clients(plan, queue);
         remove_placeholder_clients(plan, database);
         remove_placeholder_clients(plan, redis);
     }
-    if (first && database && redis)
+    if (is_first_server && database && redis)
         plan_empty_redis(plan, redis);
     if (database)
         return plan_site_with_database(plan, name_of(world, database),
                                        redis ? name_of(world, redis) : NULL, brokers);
-    if (redis || is_clustered(world, at))
+    if (redis || is_clustered(world, target))
         text_printf(&text, " %s=%s calls_op=set calls_keys=unique", redis ? "calls" : "via",
-                    name_of(world, redis ? redis : master_of(world, at)));
+                    name_of(world, redis ? redis : master_of(world, target)));
     if (queue)
-        pair_add(&text, "publish", brokers);
+        pair_append(&text, "publish", brokers);
     return plan_site(plan, settings);
 }
 
 void add_web(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    uint32_t at = is_kind(world, chosen, KIND_CLIENT) ? first_target_of(world, chosen) : chosen;
-    if (is_kind(world, at, KIND_BALANCER) &&
-        is_kind(world, first_target_of(world, at), KIND_SERVER)) {
-        add_second(plan, at);
-    } else if (is_kind(world, at, KIND_SERVER) && !setting_is(world, at, "websocket", "yes") &&
-               !runs_routes(world, at)) {
-        plan_choose(plan, plan_second_tier(plan, at));
-    } else if (is_kind(world, at, KIND_WORKER) && has_no_calls(world, at) &&
+    uint32_t target = is_kind(world, chosen, KIND_CLIENT) ? first_target_of(world, chosen) : chosen;
+    if (is_kind(world, target, KIND_BALANCER) &&
+        is_kind(world, first_target_of(world, target), KIND_SERVER)) {
+        add_second_server(plan, target);
+    } else if (is_kind(world, target, KIND_SERVER) &&
+               !setting_is(world, target, "websocket", "yes") && !runs_routes(world, target)) {
+        plan_choose(plan, plan_second_tier(plan, target));
+    } else if (is_kind(world, target, KIND_WORKER) && has_no_calls(world, target) &&
                component_next(world, 0, KIND_SERVER)) {
         plan_choose(plan, plan_web_server(plan, "api", ""));
-        plan_set(plan, name_of(world, at), "calls", plan->chosen);
+        plan_set(plan, name_of(world, target), "calls", plan->chosen);
     } else {
-        plan_choose(plan, plan_new_site(plan, at));
+        plan_choose(plan, plan_new_site(plan, target));
     }
 }
 
 void add_chat(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    bool stores = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen);
-    const char *hub = stores ? name_of(world, master_of(world, chosen))
+    bool is_redis_chosen = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen);
+    const char *broker = is_redis_chosen
+                             ? name_of(world, master_of(world, chosen))
                              : plan_new_component(plan, "store", "hub", "redis-1", "save=\"\"");
-    plan_choose(plan, plan_component_with(plan, "server", "chat", "app-1", "bus", hub,
+    plan_choose(plan, plan_component_with(plan, "server", "chat", "app-1", "bus", broker,
                                           "stack=tomcat websocket=yes"));
     plan_chat_client(plan, plan->chosen);
 }
@@ -320,16 +327,16 @@ static const char *plan_redis_cache(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
     const char *cache = plan_new_component(plan, "store", "cache", "redis-1", "");
-    uint32_t at = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t hop = find_nearest(world, chosen, KIND_SERVER);
     if (is_kind(world, chosen, KIND_WORKER) && has_no_calls(world, chosen)) {
         plan_set(plan, name_of(world, chosen), "calls", cache);
         return cache;
     }
-    if (plan_cache_in_front(plan, database_near(world, chosen ? chosen : at), cache))
+    if (plan_cache_in_front(plan, find_related_database(world, chosen ? chosen : hop), cache))
         return cache;
-    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
-        if (is_kind(world, at, KIND_SERVER) && has_no_calls(world, at)) {
-            redirect_peer_calls(plan, at, cache, "set", "unique");
+    for (unsigned i = 0; hop && i < CALL_CHAIN_MAX_HOPS; i++, hop = first_target_of(world, hop))
+        if (is_kind(world, hop, KIND_SERVER) && has_no_calls(world, hop)) {
+            redirect_peer_calls(plan, hop, cache, "set", "unique");
             return cache;
         }
     plan_placeholder_client(plan, "to", cache, "set");
@@ -348,27 +355,28 @@ static const char *find_or_add_master(struct plan *plan, uint32_t chosen, uint32
     static const char *const in_cluster[LANGUAGES] = {
         "A Redis Cluster has its own replicas and failover. Select another Redis instance.",
         "Redis Cluster는 레플리카와 페일오버를 직접 관리합니다. 다른 Redis를 선택하세요."};
-    uint32_t store = nearest_of(plan->world, chosen, KIND_STORE);
-    if (is_clustered(plan->world, store))
+    uint32_t redis = find_nearest(plan->world, chosen, KIND_STORE);
+    if (is_clustered(plan->world, redis))
         plan->refusal = in_cluster;
-    *id = store ? master_of(plan->world, store) : 0;
+    *id = redis ? master_of(plan->world, redis) : 0;
     return *id ? name_of(plan->world, *id) : plan_redis_cache(plan, chosen);
 }
 
 static const char *plan_redis_replica(struct plan *plan, const char *master, uint32_t id)
 {
-    char more[NAME_BYTES + 60];
-    snprintf(more, sizeof more, " replicaof=%s", master);
+    char extra_settings[NAME_BYTES + 60];
+    snprintf(extra_settings, sizeof extra_settings, " replicaof=%s", master);
     if (!id || !setting_is(plan->world, id, "repl-diskless-sync-delay", "0"))
         plan_line(plan, "set %s " NO_SYNC_DELAY, master);
-    return id ? plan_component_copy(plan, id, "replicaof,config-file", more)
-              : plan_new_component(plan, "store", master, "redis-1", more + 1);
+    return id ? plan_component_copy(plan, id, "replicaof,config-file", extra_settings)
+              : plan_new_component(plan, "store", master, "redis-1", extra_settings + 1);
 }
 
 void add_replica(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    uint32_t id = database_near(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
+    uint32_t id =
+        find_related_database(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
     if (id) {
         plan_database_replica(plan, id);
         if (!plan->is_design)
@@ -383,7 +391,7 @@ void add_replica(struct plan *plan, uint32_t chosen)
 static void route_callers_via_sentinels(struct plan *plan, const char *master,
                                         const char *sentinels)
 {
-    static const char *const buses[] = {"bus", "subscribe", "publish", "cache", "sessions"};
+    static const char *const redis_keys[] = {"bus", "subscribe", "publish", "cache", "sessions"};
     const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const char *key = is_kind(world, id, KIND_CLIENT)   ? "to"
@@ -392,16 +400,17 @@ static void route_callers_via_sentinels(struct plan *plan, const char *master,
         if (key && list_has(setting_text(world, id, key), master) &&
             !*setting_text(world, id, "via"))
             plan_set(plan, name_of(world, id), "via", sentinels);
-        for (unsigned i = 0; i < sizeof buses / sizeof *buses; i++)
-            if (strcmp(setting_text(world, id, buses[i]), master) == 0)
-                plan_set(plan, name_of(world, id), buses[i], sentinels);
+        for (unsigned i = 0; i < sizeof redis_keys / sizeof *redis_keys; i++)
+            if (strcmp(setting_text(world, id, redis_keys[i]), master) == 0)
+                plan_set(plan, name_of(world, id), redis_keys[i], sentinels);
     }
 }
 
 void add_sentinels(struct plan *plan, uint32_t chosen)
 {
-    static const char *const watched[LANGUAGES] = {"Sentinel already monitors this Redis instance.",
-                                                   "이 Redis는 이미 Sentinel이 감시하고 있습니다."};
+    static const char *const already_monitored[LANGUAGES] = {
+        "Sentinel already monitors this Redis instance.",
+        "이 Redis는 이미 Sentinel이 감시하고 있습니다."};
     static const char *const no_redis[LANGUAGES] = {
         "Add a Redis cache first. Sentinel needs one to monitor.",
         "감시할 Redis 캐시를 먼저 추가하세요."};
@@ -417,7 +426,7 @@ void add_sentinels(struct plan *plan, uint32_t chosen)
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;)
         if (first_target_of(world, id) && master_of(world, first_target_of(world, id)) == master)
-            plan->refusal = watched;
+            plan->refusal = already_monitored;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         has_replica = has_replica || (id != master && master_of(world, id) == master);
     if (!has_replica)
@@ -433,15 +442,15 @@ void add_sentinels(struct plan *plan, uint32_t chosen)
 
 void add_cluster(struct plan *plan, uint32_t chosen)
 {
-    static const char *const has_one[LANGUAGES] = {"This system already has a Redis Cluster.",
-                                                   "이미 Redis Cluster가 있습니다."};
+    static const char *const already_exists[LANGUAGES] = {
+        "This system already has a Redis Cluster.", "이미 Redis Cluster가 있습니다."};
     const struct world *world = plan->world;
     const char *nodes[6];
     char masters[3 * NAME_BYTES];
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         if (is_clustered(world, id))
-            plan->refusal = has_one;
+            plan->refusal = already_exists;
     for (unsigned i = 0; i < 6; i++)
         nodes[i] = plan_new_component(plan, "store", "n1", "redis-1",
                                       "cluster-enabled=yes cluster-node-timeout=5s " NO_SYNC_DELAY);
@@ -460,11 +469,11 @@ void add_cluster(struct plan *plan, uint32_t chosen)
 
 void add_monitor(struct plan *plan, uint32_t chosen)
 {
-    static const char *const has_one[LANGUAGES] = {"This system already has Prometheus.",
-                                                   "이미 Prometheus가 있습니다."};
+    static const char *const already_exists[LANGUAGES] = {"This system already has Prometheus.",
+                                                          "이미 Prometheus가 있습니다."};
     (void)chosen;
     if (component_next(plan->world, 0, KIND_MONITOR))
-        plan->refusal = has_one;
+        plan->refusal = already_exists;
     plan_new_component(plan, "monitor", "prom", "ops-1",
                        "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
     plan_line(plan, "alert %s \"up == 0\" for=10s", plan_new_name(plan, "down"));

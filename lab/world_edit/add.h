@@ -9,12 +9,12 @@
 
 /* clang-format off */
 enum addition_id {
-    ADD_USERS, ADD_WEB, ADD_SECOND, ADD_BALANCER, ADD_CHAT,
-    ADD_CACHE, ADD_MYSQL, ADD_POSTGRES, ADD_REPLICA, ADD_SENTINELS, ADD_CLUSTER, ADD_BOUNCER,
+    ADD_USERS, ADD_WEB, ADD_SECOND_SERVER, ADD_BALANCER, ADD_CHAT,
+    ADD_CACHE, ADD_MYSQL, ADD_POSTGRES, ADD_REPLICA, ADD_SENTINELS, ADD_CLUSTER, ADD_PGBOUNCER,
     ADD_ENDPOINT,
     ADD_QUEUE, ADD_QUORUM_QUEUE, ADD_KAFKA, ADD_WORKER, ADD_PUBSUB,
     ADD_MONITOR,
-    ADDITIONS
+    ADDITION_COUNT
 };
 /* clang-format on */
 
@@ -23,11 +23,11 @@ struct addition {
     const char *const *group;
     const char *name[LANGUAGES], *summary[LANGUAGES];
 };
-extern const struct addition additions[ADDITIONS];
+extern const struct addition additions[ADDITION_COUNT];
 
 /* Plans an addition next to the component named `chosen`. If there is no such component, the
  * addition goes wherever it fits. */
-void plan_add(struct plan *plan, const struct world *world, enum addition_id what,
+void plan_add(struct plan *plan, const struct world *world, enum addition_id addition_id,
               const char *chosen);
 
 /* Returns a chat server that has no broker, preferring the one nearest to `chosen`, or 0. */
@@ -39,6 +39,6 @@ const enum addition_id *additions_usual(enum kind_id kind);
 
 /* Lists the databases and Redis masters that can get a replica, with that of `chosen` first. */
 #define MAX_PRIMARIES 3
-unsigned primaries_find(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES]);
+unsigned find_primaries(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES]);
 
 #endif

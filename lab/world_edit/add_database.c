@@ -15,15 +15,15 @@
 #define HOT_ROWS          "500"
 #define DATABASE_SETTINGS "statement_cost=2.5ms"
 
-uint32_t database_near(const struct world *world, uint32_t chosen)
+uint32_t find_related_database(const struct world *world, uint32_t chosen)
 {
     for (unsigned i = 0; chosen && i < CALL_CHAIN_MAX_HOPS; i++) {
-        uint32_t called = database_called(world, chosen);
+        uint32_t callee = find_called_database(world, chosen);
         if (is_database(world, chosen))
             return master_of(world, chosen);
         if (is_kind(world, chosen, KIND_STORE))
             break;
-        chosen = called ? called : first_target_of(world, chosen);
+        chosen = callee ? callee : first_target_of(world, chosen);
     }
     return 0;
 }
@@ -32,10 +32,10 @@ uint32_t database_near(const struct world *world, uint32_t chosen)
  * can take another call. */
 static uint32_t server_for_database(const struct world *world, uint32_t chosen)
 {
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER), at = server;
-    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
-        if (is_kind(world, at, KIND_SERVER))
-            server = at;
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER), hop = server;
+    for (unsigned i = 0; hop && i < CALL_CHAIN_MAX_HOPS; i++, hop = first_target_of(world, hop))
+        if (is_kind(world, hop, KIND_SERVER))
+            server = hop;
     return !server || runs_routes(world, server) || setting_is(world, server, "websocket", "yes") ||
                    (*setting_text(world, server, "via") && !*setting_text(world, server, "calls"))
                ? 0
@@ -44,7 +44,8 @@ static uint32_t server_for_database(const struct world *world, uint32_t chosen)
 
 /* Makes the workers of these brokers that call nothing yet insert a row for each message.
  * Returns whether any of their workers writes to the database. */
-static bool workers_write(struct plan *plan, const char *brokers, const char *database)
+static bool connect_workers_to_database(struct plan *plan, const char *brokers,
+                                        const char *database)
 {
     const struct world *world = plan->world;
     bool any = false;
@@ -64,21 +65,21 @@ const char *plan_site_with_database(struct plan *plan, const char *database, con
     char settings[LIST_BYTES / 2] = "";
     struct text text = TEXT(settings);
     text_printf(&text, " calls=%s,%s", database, database);
-    if (workers_write(plan, queue, database))
+    if (connect_workers_to_database(plan, queue, database))
         text_add(&text, " calls_op=select calls_keys=" HOT_ROWS);
     else
         text_printf(&text,
                     ",%s calls_op=select,select,insert calls_keys=" HOT_ROWS "," HOT_ROWS ",unique",
                     database);
     if (*queue)
-        pair_add(&text, "publish", queue);
+        pair_append(&text, "publish", queue);
     if (cache)
-        pair_add(&text, "cache", cache);
+        pair_append(&text, "cache", cache);
     return plan_site(plan, settings);
 }
 
 /* Returns the Redis that is the server's only backend, or 0. */
-static uint32_t only_redis(const struct world *world, uint32_t server)
+static uint32_t sole_redis_backend(const struct world *world, uint32_t server)
 {
     uint32_t redis = component_find(world, setting_text(world, server, "calls"));
     return is_kind(world, redis, KIND_STORE) && !is_clustered(world, redis) &&
@@ -88,16 +89,16 @@ static uint32_t only_redis(const struct world *world, uint32_t server)
 }
 
 /* Turns the server's only Redis into the cache in front of its new database. */
-static void redis_becomes_cache(struct text *pairs, struct callees *calls,
-                                const struct world *world, uint32_t server)
+static void convert_redis_to_cache(struct text *pairs, struct callees *calls,
+                                   const struct world *world, uint32_t server)
 {
     const char *sentinels = setting_text(world, server, "via");
-    uint32_t redis = only_redis(world, server);
+    uint32_t redis = sole_redis_backend(world, server);
     if (!redis)
         return;
-    pair_add(pairs, "cache", *sentinels ? sentinels : name_of(world, redis));
+    pair_append(pairs, "cache", *sentinels ? sentinels : name_of(world, redis));
     if (*sentinels)
-        pair_add(pairs, "via", "");
+        pair_append(pairs, "via", "");
     callees_remove(calls, 0);
 }
 
@@ -105,11 +106,12 @@ static void connect_servers_to_database(struct plan *plan, uint32_t chosen, cons
 {
     const struct world *world = plan->world;
     uint32_t server = server_for_database(world, chosen);
-    bool queued = server && workers_write(plan, setting_text(world, server, "publish"), database);
+    bool workers_insert = server && connect_workers_to_database(
+                                        plan, setting_text(world, server, "publish"), database);
     if (!server)
         plan_placeholder_client(plan, "to", database, "insert");
-    else if (only_redis(world, server))
-        plan_empty_redis(plan, only_redis(world, server));
+    else if (sole_redis_backend(world, server))
+        plan_empty_redis(plan, sole_redis_backend(world, server));
     for (uint32_t id = 0; server && (id = component_next(world, id, KIND_SERVER)) != 0;) {
         char pairs[COMMAND_BYTES] = "";
         struct text text = TEXT(pairs);
@@ -117,13 +119,14 @@ static void connect_servers_to_database(struct plan *plan, uint32_t chosen, cons
         if (!is_peer(world, server, id))
             continue;
         callees_read(&calls, world, id);
-        redis_becomes_cache(&text, &calls, world, id);
+        convert_redis_to_cache(&text, &calls, world, id);
         callees_insert(&calls, calls.count, database, "select", HOT_ROWS);
         callees_insert(&calls, calls.count, database, "select", HOT_ROWS);
-        if (!queued)
+        if (!workers_insert)
             callees_insert(&calls, calls.count, database, "insert", "unique");
-        callees_add(&text, &calls, world, id);
-        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
+        callees_append_settings(&text, &calls, world, id);
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs,
+                  thread_setting_for_calls(world, id));
     }
 }
 
@@ -141,10 +144,11 @@ void add_postgres(struct plan *plan, uint32_t chosen)
 
 void plan_database_replica(struct plan *plan, uint32_t primary)
 {
-    char more[NAME_BYTES + 20];
-    snprintf(more, sizeof more, " replicaof=%s", name_of(plan->world, primary));
+    char extra_settings[NAME_BYTES + 20];
+    snprintf(extra_settings, sizeof extra_settings, " replicaof=%s", name_of(plan->world, primary));
     plan_component_copy(plan, primary,
-                        "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled", more);
+                        "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled",
+                        extra_settings);
     /* The user will want to break the primary next. */
     plan_choose(plan, name_of(plan->world, primary));
 }
@@ -155,8 +159,8 @@ static void redirect_callers(struct plan *plan, const char *from, const char *to
 {
     const struct world *world = plan->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        bool single = is_kind(world, id, KIND_CLIENT) || is_kind(world, id, KIND_PGBOUNCER);
-        const char *key = single ? "to" : "calls";
+        bool uses_to_key = is_kind(world, id, KIND_CLIENT) || is_kind(world, id, KIND_PGBOUNCER);
+        const char *key = uses_to_key ? "to" : "calls";
         const char *list = setting_text(world, id, key);
         char name[NAME_BYTES], redirected[LIST_BYTES] = "";
         struct text text = TEXT(redirected);
@@ -173,7 +177,7 @@ static void redirect_callers(struct plan *plan, const char *from, const char *to
 }
 
 /* Returns the endpoint whose target is this database, or 0. */
-static uint32_t endpoint_before(const struct world *world, const char *database)
+static uint32_t find_endpoint_for(const struct world *world, const char *database)
 {
     uint32_t id = 0;
     while ((id = component_next(world, id, KIND_ENDPOINT)) != 0 &&
@@ -184,11 +188,11 @@ static uint32_t endpoint_before(const struct world *world, const char *database)
 
 void add_endpoint(struct plan *plan, uint32_t chosen)
 {
-    static const char *const has_one[LANGUAGES] = {
+    static const char *const already_exists[LANGUAGES] = {
         "This database already has an endpoint.",
         "이 데이터베이스에는 이미 엔드포인트가 있습니다."};
     const struct world *world = plan->world;
-    uint32_t id = database_near(world, chosen), replica = 0;
+    uint32_t id = find_related_database(world, chosen), replica = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
         if (!id && is_database(world, other))
             id = master_of(world, other);
@@ -198,8 +202,8 @@ void add_endpoint(struct plan *plan, uint32_t chosen)
     const char *primary =
         id ? name_of(world, id)
            : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
-    if (id && endpoint_before(world, primary))
-        plan->refusal = has_one;
+    if (id && find_endpoint_for(world, primary))
+        plan->refusal = already_exists;
     if (!id)
         plan_component_with(plan, "postgres", "db", "pg-1", "replicaof", primary,
                             DATABASE_SETTINGS);
@@ -214,23 +218,24 @@ void add_endpoint(struct plan *plan, uint32_t chosen)
     plan_choose(plan, primary); /* The user will want to break the primary next. */
 }
 
-void add_bouncer(struct plan *plan, uint32_t chosen)
+void add_pgbouncer(struct plan *plan, uint32_t chosen)
 {
-    static const char *const has_one[LANGUAGES] = {
+    static const char *const already_exists[LANGUAGES] = {
         "This PostgreSQL server already uses PgBouncer.",
         "이 PostgreSQL 앞에는 이미 PgBouncer가 있습니다."};
     const struct world *world = plan->world;
-    uint32_t near = database_near(world, chosen);
-    uint32_t id =
-        is_kind(world, near, KIND_POSTGRES) ? near : component_next(world, 0, KIND_POSTGRES);
+    uint32_t nearby_database = find_related_database(world, chosen);
+    uint32_t id = is_kind(world, nearby_database, KIND_POSTGRES)
+                      ? nearby_database
+                      : component_next(world, 0, KIND_POSTGRES);
     const char *database =
         id ? name_of(world, master_of(world, id))
            : plan_new_component(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
-    if (id && endpoint_before(world, database))
-        database = name_of(world, endpoint_before(world, database));
+    if (id && find_endpoint_for(world, database))
+        database = name_of(world, find_endpoint_for(world, database));
     for (uint32_t other = 0; (other = component_next(world, other, KIND_PGBOUNCER)) != 0;)
         if (id && refers_to_component(world, other, database))
-            plan->refusal = has_one;
+            plan->refusal = already_exists;
     plan_choose(plan, plan_component_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
                                           "pool_mode=transaction"));
     if (id)
@@ -242,13 +247,13 @@ void add_bouncer(struct plan *plan, uint32_t chosen)
 /* --- A cache in front of the database --------------------------------------------------------- */
 
 /* Adds a read to a server that only writes, so that the cache has something to serve. */
-static void reads_add(struct callees *calls, const char *database)
+static void ensure_read_call(struct callees *calls, const char *database)
 {
     unsigned first = calls->count;
     for (unsigned i = calls->count; i-- > 0;) {
-        if (strcmp(calls->at[i].name, database) != 0)
+        if (strcmp(calls->entries[i].name, database) != 0)
             continue;
-        if (strcmp(calls->at[i].values[CALL_OP], "select") == 0)
+        if (strcmp(calls->entries[i].values[CALL_OP], "select") == 0)
             return;
         first = i;
     }
@@ -260,14 +265,14 @@ bool plan_cache_in_front(struct plan *plan, uint32_t database, const char *cache
     const struct world *world = plan->world;
     bool any = false;
     for (uint32_t id = 0; database && (id = component_next(world, id, KIND_SERVER)) != 0;) {
-        uint32_t called = database_called(world, id);
+        uint32_t callee = find_called_database(world, id);
         char pairs[COMMAND_BYTES] = "";
         struct callees calls;
-        if (database_near(world, called) != database || *setting_text(world, id, "cache"))
+        if (find_related_database(world, callee) != database || *setting_text(world, id, "cache"))
             continue;
         callees_read(&calls, world, id);
-        reads_add(&calls, name_of(world, called));
-        callees_add(&TEXT(pairs), &calls, world, id);
+        ensure_read_call(&calls, name_of(world, callee));
+        callees_append_settings(&TEXT(pairs), &calls, world, id);
         plan_line(plan, "set %s cache=%s%s", name_of(world, id), cache, pairs);
         any = true;
     }

@@ -8,7 +8,7 @@
 #include "lab/world_edit/plan.h"
 
 void add_users(struct plan *plan, uint32_t chosen);
-void add_second(struct plan *plan, uint32_t chosen);
+void add_second_server(struct plan *plan, uint32_t chosen);
 void add_balancer(struct plan *plan, uint32_t chosen);
 void add_web(struct plan *plan, uint32_t chosen);
 void add_chat(struct plan *plan, uint32_t chosen);
@@ -24,7 +24,7 @@ void add_pubsub(struct plan *plan, uint32_t chosen);
 void add_monitor(struct plan *plan, uint32_t chosen);
 void add_mysql(struct plan *plan, uint32_t chosen);
 void add_postgres(struct plan *plan, uint32_t chosen);
-void add_bouncer(struct plan *plan, uint32_t chosen);
+void add_pgbouncer(struct plan *plan, uint32_t chosen);
 void add_endpoint(struct plan *plan, uint32_t chosen);
 
 /* --- Helpers shared by the plans -------------------------------------------------------------- */
@@ -41,10 +41,10 @@ const char *plan_site_with_database(struct plan *plan, const char *database, con
  * `key` is "to" or "via". */
 void plan_placeholder_client(struct plan *plan, const char *key, const char *to, const char *op);
 /* Returns " maxThreads=50" for a server that has too few threads to wait for calls, or else "". */
-const char *threads_for_calls(const struct world *world, uint32_t server);
+const char *thread_setting_for_calls(const struct world *world, uint32_t server);
 /* Returns the primary database that the component is, replicates or reaches through its calls,
  * or 0. */
-uint32_t database_near(const struct world *world, uint32_t chosen);
+uint32_t find_related_database(const struct world *world, uint32_t chosen);
 void plan_database_replica(struct plan *plan, uint32_t primary);
 /* Makes the servers of this database read through the cache. Returns false if there is no such
  * server without a cache. */

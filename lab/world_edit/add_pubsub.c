@@ -11,7 +11,7 @@ static bool chat_lacks_broker(const struct world *world, uint32_t id)
 
 uint32_t find_chat_server_without_broker(const struct world *world, uint32_t chosen)
 {
-    uint32_t id = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t id = find_nearest(world, chosen, KIND_SERVER);
     if (chat_lacks_broker(world, id))
         return id;
     for (id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)

@@ -13,36 +13,37 @@ static const char *plan_queue_worker(struct plan *plan, const char *from, bool i
 {
     const struct world *world = plan->world;
     char settings[NAME_BYTES + 100];
-    bool calls = is_kind(world, chosen, KIND_SERVER) || is_kind(world, chosen, KIND_BALANCER) ||
-                 speaks_sql(world, chosen) ||
-                 (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
+    bool can_call_chosen = is_kind(world, chosen, KIND_SERVER) ||
+                           is_kind(world, chosen, KIND_BALANCER) || speaks_sql(world, chosen) ||
+                           (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
     /* The settings of a design change threads=, so its workers do not get concurrency=. */
     const char *listener = plan->is_design
                                ? (is_kafka ? "threads=4" : "threads=4 prefetch=10")
                                : (is_kafka ? "concurrency=6 commit=batch" : "threads=4");
     snprintf(settings, sizeof settings, "work=4ms %s%s%s%s", listener,
-             is_kafka ? " group=mail auto-offset-reset=earliest" : "", calls ? " calls=" : "",
-             calls ? name_of(world, master_of(world, chosen)) : "");
+             is_kafka ? " group=mail auto-offset-reset=earliest" : "",
+             can_call_chosen ? " calls=" : "",
+             can_call_chosen ? name_of(world, master_of(world, chosen)) : "");
     return plan_component_with(plan, "worker", "mail", "worker-1", "from", from, settings);
 }
 
 /* The server publishes a message instead of its last insert.  Returns that database, or 0. */
-static uint32_t publish_from(struct plan *plan, uint32_t server, const char *brokers)
+static uint32_t plan_server_publish(struct plan *plan, uint32_t server, const char *brokers)
 {
     const struct world *world = plan->world;
     char pairs[COMMAND_BYTES] = "";
     struct callees calls;
     callees_read(&calls, world, server);
-    const struct callee *last = &calls.at[calls.count ? calls.count - 1 : 0];
+    const struct callee *last = &calls.entries[calls.count ? calls.count - 1 : 0];
     uint32_t database = component_find(world, last->name);
-    bool moves = calls.count > 1 && speaks_sql(world, database) &&
-                 strcmp(last->values[CALL_OP], "insert") == 0;
-    if (moves) {
+    bool replaces_insert = calls.count > 1 && speaks_sql(world, database) &&
+                           strcmp(last->values[CALL_OP], "insert") == 0;
+    if (replaces_insert) {
         callees_remove(&calls, calls.count - 1);
-        callees_add(&TEXT(pairs), &calls, world, server);
+        callees_append_settings(&TEXT(pairs), &calls, world, server);
     }
     plan_line(plan, "set %s publish=%s%s", name_of(world, server), brokers, pairs);
-    return moves ? database : 0;
+    return replaces_insert ? database : 0;
 }
 
 /* The web servers feed a new queue.  If they cannot, because they already publish or because their
@@ -51,7 +52,7 @@ static void plan_producer_and_worker(struct plan *plan, const char *brokers, boo
                                      uint32_t chosen)
 {
     const struct world *world = plan->world;
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER), database = 0;
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER), database = 0;
     if (!server || setting_is(world, server, "websocket", "yes") ||
         *setting_text(world, server, "publish") || *setting_text(world, server, "bus") ||
         runs_routes(world, server)) {
@@ -61,7 +62,7 @@ static void plan_producer_and_worker(struct plan *plan, const char *brokers, boo
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (is_peer(world, server, id))
-            database = publish_from(plan, id, brokers);
+            database = plan_server_publish(plan, id, brokers);
     plan_queue_worker(plan, brokers, is_kafka, database);
 }
 
@@ -73,14 +74,14 @@ void add_queue(struct plan *plan, uint32_t chosen)
 
 void plan_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names)
 {
-    const char *like = kind == KIND_KAFKA ? "k1" : "q1";
+    const char *base_name = kind == KIND_KAFKA ? "k1" : "q1";
     const char *host = kind == KIND_KAFKA ? "kafka-1" : "rabbit-1";
-    plan_choose(plan, plan_new_component(plan, catalog[kind]->name, like, host, settings));
+    plan_choose(plan, plan_new_component(plan, catalog[kind]->name, base_name, host, settings));
     text_add(names, plan->chosen);
     for (unsigned i = 0; i < 2; i++)
-        text_printf(
-            names, ",%s",
-            plan_component_with(plan, catalog[kind]->name, like, host, "join", plan->chosen, ""));
+        text_printf(names, ",%s",
+                    plan_component_with(plan, catalog[kind]->name, base_name, host, "join",
+                                        plan->chosen, ""));
 }
 
 void add_quorum_queue(struct plan *plan, uint32_t chosen)
@@ -100,20 +101,21 @@ void add_kafka(struct plan *plan, uint32_t chosen)
 void add_worker(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    char words[LIST_BYTES] = "";
-    struct text text = TEXT(words);
-    uint32_t worker = nearest_of(world, chosen, KIND_WORKER);
-    uint32_t queue = nearest_of(world, chosen, KIND_RABBITMQ);
-    queue = queue ? queue : nearest_of(world, chosen, KIND_KAFKA);
+    char value_text[LIST_BYTES] = "";
+    struct text text = TEXT(value_text);
+    uint32_t worker = find_nearest(world, chosen, KIND_WORKER);
+    uint32_t queue = find_nearest(world, chosen, KIND_RABBITMQ);
+    queue = queue ? queue : find_nearest(world, chosen, KIND_KAFKA);
     if (worker) {
         /* Without a group, each worker would read the whole topic. */
         if (is_kind(world, first_target_of(world, worker), KIND_KAFKA) &&
             !*setting_text(world, worker, "group"))
-            pair_add(&text, "group", name_of(world, worker));
-        plan_choose(plan, plan_component_copy(plan, worker, "", words));
+            pair_append(&text, "group", name_of(world, worker));
+        plan_choose(plan, plan_component_copy(plan, worker, "", value_text));
     } else if (queue) {
-        members_add(&text, world, queue);
-        plan_choose(plan, plan_queue_worker(plan, words, is_kind(world, queue, KIND_KAFKA), 0));
+        list_cluster_members(&text, world, queue);
+        plan_choose(plan,
+                    plan_queue_worker(plan, value_text, is_kind(world, queue, KIND_KAFKA), 0));
     } else {
         add_queue(plan, chosen);
     }

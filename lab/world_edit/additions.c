@@ -9,12 +9,12 @@
 static const char *const traffic[] = {"Traffic", "트래픽"}, *const data[] = {"Data", "데이터"},
                   *const messaging[] = {"Messaging", "메시징"}, *const monitoring[] = {"Monitoring", "모니터링"};
 
-const struct addition additions[ADDITIONS] = {
+const struct addition additions[ADDITION_COUNT] = {
     [ADD_USERS] = {add_users, traffic, {"Client", "클라이언트"},
         {"Sends requests and counts the failures.", "요청을 보내고 실패를 집계합니다."}},
     [ADD_WEB] = {add_web, traffic, {"Web server", "웹 서버"},
         {"Serves HTTP requests.", "HTTP 요청을 처리합니다."}},
-    [ADD_SECOND] = {add_second, traffic, {"Another web server", "웹 서버 증설"},
+    [ADD_SECOND_SERVER] = {add_second_server, traffic, {"Another web server", "웹 서버 증설"},
         {"Adds a server, and a load balancer if needed.", "서버를 1대 늘립니다(로드 밸런서 자동 추가)."}},
     [ADD_BALANCER] = {add_balancer, traffic, {"Load balancer", "로드 밸런서"},
         {"Balances load. A second one is a standby.", "요청을 분산합니다. 2대면 이중화됩니다."}},
@@ -32,7 +32,7 @@ const struct addition additions[ADDITIONS] = {
         {"Three Sentinels promote a replica on failure.", "장애 시 Sentinel 3대가 레플리카를 승격합니다."}},
     [ADD_CLUSTER] = {add_cluster, data, {"Redis Cluster", "Redis Cluster"},
         {"Three sharded masters, each with a replica.", "마스터 3대로 샤딩하고 각각 레플리카를 둡니다."}},
-    [ADD_BOUNCER] = {add_bouncer, data, {"PgBouncer", "PgBouncer"},
+    [ADD_PGBOUNCER] = {add_pgbouncer, data, {"PgBouncer", "PgBouncer"},
         {"Pools 20 PostgreSQL connections for all callers.", "PostgreSQL 커넥션 20개를 풀링합니다."}},
     [ADD_ENDPOINT] = {add_endpoint, data, {"Database failover", "DB 페일오버"},
         {"Promotes a replica after 10 s and points DNS at it.",
@@ -52,25 +52,26 @@ const struct addition additions[ADDITIONS] = {
 };
 /* clang-format on */
 
-void plan_add(struct plan *plan, const struct world *world, enum addition_id what,
+void plan_add(struct plan *plan, const struct world *world, enum addition_id addition_id,
               const char *chosen)
 {
     uint32_t id = component_find(world, chosen);
     /* If a machine is chosen, use the first component on it. */
     uint32_t machine = is_kind(world, id, KIND_MACHINE) ? id : 0;
-    for (uint32_t on = 0; id == machine && (on = component_next(world, on, KIND_NONE)) != 0;)
-        if (machine && on != machine && component_at(world, on)->machine == machine)
-            id = on;
+    for (uint32_t candidate = 0;
+         id == machine && (candidate = component_next(world, candidate, KIND_NONE)) != 0;)
+        if (machine && candidate != machine && component_at(world, candidate)->machine == machine)
+            id = candidate;
     plan_begin(plan, world);
-    additions[what].plan(plan, id);
+    additions[addition_id].plan(plan, id);
     spring_complete_plan(plan);
 }
 
-unsigned primaries_find(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES])
+unsigned find_primaries(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES])
 {
     uint32_t first = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen)
                          ? master_of(world, chosen)
-                         : database_near(world, chosen);
+                         : find_related_database(world, chosen);
     unsigned count = 0;
     if (first)
         ids[count++] = first;
@@ -84,21 +85,22 @@ unsigned primaries_find(const struct world *world, uint32_t chosen, uint32_t ids
 
 const enum addition_id *additions_usual(enum kind_id kind)
 {
-    static const enum addition_id first[] = {ADD_WEB, ADD_CACHE, ADD_QUEUE, ADD_CHAT};
-    static const enum addition_id server[] = {ADD_CACHE, ADD_SECOND, ADD_QUEUE, ADD_MONITOR};
-    static const enum addition_id balancer[] = {ADD_SECOND, ADD_CACHE, ADD_BALANCER, ADD_MONITOR};
-    static const enum addition_id store[] = {ADD_REPLICA, ADD_SENTINELS, ADD_QUEUE, ADD_MONITOR};
+    static const enum addition_id empty_system[] = {ADD_WEB, ADD_CACHE, ADD_QUEUE, ADD_CHAT};
+    static const enum addition_id server[] = {ADD_CACHE, ADD_SECOND_SERVER, ADD_QUEUE, ADD_MONITOR};
+    static const enum addition_id balancer[] = {ADD_SECOND_SERVER, ADD_CACHE, ADD_BALANCER,
+                                                ADD_MONITOR};
+    static const enum addition_id redis[] = {ADD_REPLICA, ADD_SENTINELS, ADD_QUEUE, ADD_MONITOR};
     static const enum addition_id queue[] = {ADD_WORKER, ADD_USERS, ADD_CACHE, ADD_MONITOR};
     static const enum addition_id other[] = {ADD_USERS, ADD_WEB, ADD_CACHE, ADD_QUEUE};
-    static const enum addition_id postgres[] = {ADD_CACHE, ADD_REPLICA, ADD_BOUNCER, ADD_MONITOR};
+    static const enum addition_id postgres[] = {ADD_CACHE, ADD_REPLICA, ADD_PGBOUNCER, ADD_MONITOR};
     static const enum addition_id database[] = {ADD_CACHE, ADD_REPLICA, ADD_WEB, ADD_MONITOR};
     if (sql_is_spoken(kind))
         return kind == KIND_POSTGRES ? postgres : database;
     if (kind == KIND_RABBITMQ || kind == KIND_KAFKA || kind == KIND_WORKER)
         return queue;
-    return kind == KIND_NONE       ? first
+    return kind == KIND_NONE       ? empty_system
            : kind == KIND_SERVER   ? server
            : kind == KIND_BALANCER ? balancer
-           : kind == KIND_STORE    ? store
+           : kind == KIND_STORE    ? redis
                                    : other;
 }

@@ -7,7 +7,7 @@
 
 #include "lab/world_edit/plan.h"
 
-#define CALLS_MOST 32
+#define MAX_CALLEES 32
 
 enum { CALL_OP, CALL_KEYS, CALL_VALUE, CALL_CONNECTIONS, CALL_TIMEOUT, CALL_SETTINGS };
 
@@ -18,7 +18,7 @@ struct callee {
 
 struct callees {
     /* The entry after the last one holds the default values for a new call. */
-    struct callee at[CALLS_MOST + 1];
+    struct callee entries[MAX_CALLEES + 1];
     unsigned count;
 };
 
@@ -29,9 +29,9 @@ void callees_insert(struct callees *calls, unsigned position, const char *name, 
                     const char *keys);
 void callees_remove(struct callees *calls, unsigned position);
 /* Appends " calls=..." and any per-call settings that differ from the server's current ones. */
-void callees_add(struct text *pairs, const struct callees *calls, const struct world *world,
-                 uint32_t server);
+void callees_append_settings(struct text *pairs, const struct callees *calls,
+                             const struct world *world, uint32_t server);
 /* Returns the first database or PgBouncer that the component calls, or 0. */
-uint32_t database_called(const struct world *world, uint32_t id);
+uint32_t find_called_database(const struct world *world, uint32_t id);
 
 #endif

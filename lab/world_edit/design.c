@@ -11,41 +11,42 @@
 #define NEW_MACHINE "ram=1GiB"
 
 /* The menu hides a refused addition, so one reason serves them all. */
-static const char *const no_use[LANGUAGES] = {"Nothing in this design would use this component.",
-                                              "이 설계에는 이 구성 요소를 사용할 곳이 없습니다."};
+static const char *const unused_refusal[LANGUAGES] = {
+    "Nothing in this design would use this component.",
+    "이 설계에는 이 구성 요소를 사용할 곳이 없습니다."};
 
-static void redis_for_sessions(struct plan *plan, uint32_t chosen)
+static void plan_session_redis(struct plan *plan, uint32_t chosen)
 {
     const struct world *world = plan->world;
-    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t server = find_nearest(world, chosen, KIND_SERVER);
     plan_choose(plan, plan_new_component(plan, "store", "hub", "redis-1", ""));
     for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
         if (is_peer(world, server, id))
             plan_set(plan, name_of(world, id), "sessions", plan->chosen);
 }
 
-static void redis_for_code(struct plan *plan, uint32_t chosen)
+static void plan_redis_for_routes(struct plan *plan, uint32_t chosen)
 {
     (void)chosen;
     plan_choose(plan, plan_new_component(plan, "store", "redis", "redis-1", ""));
     if (component_next(plan->world, 0, KIND_STORE))
-        plan->refusal = no_use;
+        plan->refusal = unused_refusal;
 }
 
-static void redis_for_reads(struct plan *plan, uint32_t chosen)
+static void plan_read_cache(struct plan *plan, uint32_t chosen)
 {
-    uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
+    uint32_t server = find_nearest(plan->world, chosen, KIND_SERVER);
     plan_choose(plan, plan_new_component(plan, "store", "cache", "redis-1", ""));
-    if (!plan_cache_in_front(plan, database_near(plan->world, server), plan->chosen))
-        plan->refusal = no_use;
+    if (!plan_cache_in_front(plan, find_related_database(plan->world, server), plan->chosen))
+        plan->refusal = unused_refusal;
 }
 
 /* Returns the next client after `id` that sends writes or messages, or 0. */
-static uint32_t writer_next(const struct world *world, uint32_t id)
+static uint32_t next_writer(const struct world *world, uint32_t id)
 {
     while ((id = component_next(world, id, KIND_CLIENT)) != 0) {
         char op[32] = "";
-        setting_add(&TEXT(op), world, id, "op");
+        setting_append(&TEXT(op), world, id, "op");
         if (list_has("set,insert,publish,produce", op))
             break;
     }
@@ -53,39 +54,39 @@ static uint32_t writer_next(const struct world *world, uint32_t id)
 }
 
 /* Moves the writing clients and the workers to the new brokers. */
-static void writers_move(struct plan *plan, const char *brokers, const char *op)
+static void move_writers(struct plan *plan, const char *brokers, const char *op)
 {
     const struct world *world = plan->world;
-    for (uint32_t id = 0; (id = writer_next(world, id)) != 0;)
+    for (uint32_t id = 0; (id = next_writer(world, id)) != 0;)
         plan_line(plan, "set %s to=%s op=%s%s", name_of(world, id), brokers, op,
                   *setting_text(world, id, "via") ? " via=\"\"" : "");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
         plan_set(plan, name_of(world, id), "from", brokers);
-    if (!writer_next(world, 0))
-        plan->refusal = no_use;
+    if (!next_writer(world, 0))
+        plan->refusal = unused_refusal;
 }
 
-static void one_queue(struct plan *plan, uint32_t chosen)
+static void plan_single_queue(struct plan *plan, uint32_t chosen)
 {
     (void)chosen;
     plan_choose(plan, plan_new_component(plan, "rabbitmq", "mq", "rabbit-1", ""));
-    writers_move(plan, plan->chosen, "publish");
+    move_writers(plan, plan->chosen, "publish");
 }
 
-static void quorum_queue(struct plan *plan, uint32_t chosen)
+static void plan_quorum_queue(struct plan *plan, uint32_t chosen)
 {
     char nodes[3 * NAME_BYTES] = "";
     (void)chosen;
     plan_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
-    writers_move(plan, nodes, "publish");
+    move_writers(plan, nodes, "publish");
 }
 
-static void kafka_cluster_plan(struct plan *plan, uint32_t chosen)
+static void plan_kafka_cluster(struct plan *plan, uint32_t chosen)
 {
     char brokers[3 * NAME_BYTES] = "";
     (void)chosen;
     plan_brokers(plan, KIND_KAFKA, "replication.factor=3", &TEXT(brokers));
-    writers_move(plan, brokers, "produce");
+    move_writers(plan, brokers, "produce");
 }
 
 /* Redis can take one of three roles, and its menu row names the one that it would take. */
@@ -94,34 +95,35 @@ static struct addition redis_addition(const struct world *world, uint32_t server
     struct addition cache = additions[ADD_CACHE];
     if (server && setting_is(world, server, "sessions", "memory"))
         return (struct addition){
-            redis_for_sessions,
+            plan_session_redis,
             cache.group,
             {"Redis for sessions", "Redis 세션 저장소"},
             {"Stores the web servers' login sessions.", "웹 서버의 로그인 세션을 저장합니다."}};
     if (server && runs_routes(world, server))
-        return (struct addition){redis_for_code,
+        return (struct addition){plan_redis_for_routes,
                                  cache.group,
                                  {"Redis", "Redis"},
                                  {"The code can use it for locks and counters.",
                                   "코드에서 락이나 카운터로 쓸 수 있습니다."}};
-    cache.plan = redis_for_reads;
+    cache.plan = plan_read_cache;
     cache.summary[LANGUAGE_EN] = "Caches database reads.";
     cache.summary[LANGUAGE_KO] = "DB 조회 결과를 캐시합니다.";
     return cache;
 }
 
-struct addition design_addition(const struct world *world, enum addition_id what, uint32_t chosen)
+struct addition design_addition(const struct world *world, enum addition_id addition_id,
+                                uint32_t chosen)
 {
-    static void (*const own_plans[ADDITIONS])(struct plan *,
-                                              uint32_t) = {[ADD_QUEUE] = one_queue,
-                                                           [ADD_QUORUM_QUEUE] = quorum_queue,
-                                                           [ADD_KAFKA] = kafka_cluster_plan};
-    if (what == ADD_CACHE)
-        return redis_addition(world, nearest_of(world, chosen, KIND_SERVER));
-    struct addition addition = additions[what];
-    if (own_plans[what])
-        addition.plan = own_plans[what];
-    if (what == ADD_QUEUE) {
+    static void (*const design_plans[ADDITION_COUNT])(struct plan *, uint32_t) = {
+        [ADD_QUEUE] = plan_single_queue,
+        [ADD_QUORUM_QUEUE] = plan_quorum_queue,
+        [ADD_KAFKA] = plan_kafka_cluster};
+    if (addition_id == ADD_CACHE)
+        return redis_addition(world, find_nearest(world, chosen, KIND_SERVER));
+    struct addition addition = additions[addition_id];
+    if (design_plans[addition_id])
+        addition.plan = design_plans[addition_id];
+    if (addition_id == ADD_QUEUE) {
         addition.summary[LANGUAGE_EN] = "One node queues the client's messages.";
         addition.summary[LANGUAGE_KO] = "노드 1대가 클라이언트의 메시지를 보관합니다.";
     }
@@ -137,10 +139,10 @@ static bool has_chat_users(const struct world *world)
 }
 
 /* The sandbox invents a workload for a component that has none, which a design must not do. */
-static bool has_use(const struct world *world, enum addition_id what)
+static bool would_be_used(const struct world *world, enum addition_id addition_id)
 {
     uint32_t primaries[MAX_PRIMARIES];
-    switch (what) {
+    switch (addition_id) {
     case ADD_WEB:
     case ADD_MYSQL:
     case ADD_POSTGRES:
@@ -148,10 +150,10 @@ static bool has_use(const struct world *world, enum addition_id what)
     case ADD_MONITOR:
         return false;
     case ADD_REPLICA:
-        return primaries_find(world, 0, primaries) > 0;
+        return find_primaries(world, 0, primaries) > 0;
     case ADD_SENTINELS: /* A route names its Redis, so it would not follow a failover. */
         return !component_next(world, 0, KIND_ROUTE);
-    case ADD_BOUNCER:
+    case ADD_PGBOUNCER:
         return component_next(world, 0, KIND_POSTGRES) != 0;
     case ADD_ENDPOINT:
         return component_next(world, 0, KIND_POSTGRES) || component_next(world, 0, KIND_MYSQL) ||
@@ -175,7 +177,7 @@ enum {
 }; /* add KIND NAME on HOST ... */
 
 /* Appends the settings of an `add` command after a blank. */
-static void settings_add(struct text *to, const struct command *add)
+static void append_add_settings(struct text *to, const struct command *add)
 {
     struct command settings;
     if (add->count <= WORD_SETTINGS)
@@ -186,45 +188,46 @@ static void settings_add(struct text *to, const struct command *add)
 }
 
 /* Appends the settings that the design gives to a component. */
-static void written_settings_add(struct text *to, const char *design, const char *name)
+static void append_design_settings(struct text *to, const char *design, const char *name)
 {
     struct script_line line;
     for (struct script_cursor cursor = {.rest = design}; script_next(&cursor, &line);)
         if (script_line_is_plain(&line, "add") &&
             strcmp(command_word(&line.command, WORD_NAME), name) == 0) {
-            settings_add(to, &line.command);
+            append_add_settings(to, &line.command);
             return;
         }
 }
 
 void design_add(struct plan *plan, const struct world *world, const char *design,
-                enum addition_id what, const char *chosen, const char *on)
+                enum addition_id addition_id, const char *chosen, const char *host)
 {
     uint32_t id = component_find(world, chosen);
     id = is_kind(world, id, KIND_MACHINE) ? 0 : id;
     plan_begin(plan, world);
     plan->is_design = true;
-    if (!has_use(world, what)) {
-        plan->refusal = no_use;
+    if (!would_be_used(world, addition_id)) {
+        plan->refusal = unused_refusal;
         return;
     }
-    design_addition(world, what, id).plan(plan, id);
-    design_adapt(plan, design, id, on);
+    design_addition(world, addition_id, id).plan(plan, id);
+    design_adapt(plan, design, id, host);
 }
 
 static void adapt_addition(struct plan *plan, const struct command *add, const char *design,
-                           uint32_t id, const char *on)
+                           uint32_t id, const char *host)
 {
     const struct world *world = plan->world;
     const char *kind = command_word(add, WORD_KIND);
-    uint32_t like = strcmp(kind, "server") == 0 ? nearest_of(world, id, KIND_SERVER) : 0;
+    uint32_t template_server =
+        strcmp(kind, "server") == 0 ? find_nearest(world, id, KIND_SERVER) : 0;
     char settings[COMMAND_BYTES] = "";
-    if (like)
-        written_settings_add(&TEXT(settings), design, name_of(world, like));
+    if (template_server)
+        append_design_settings(&TEXT(settings), design, name_of(world, template_server));
     else
-        settings_add(&TEXT(settings), add);
+        append_add_settings(&TEXT(settings), add);
     plan_line(plan, "add %s %s on %s%s", kind, command_word(add, WORD_NAME),
-              on ? on : command_word(add, WORD_HOST), settings);
+              host ? host : command_word(add, WORD_HOST), settings);
 }
 
 /* A copy has the heap of its original, so its host must keep the size of the original's host. */
@@ -234,22 +237,23 @@ static bool is_host_of_copy(const struct plan *plan, const char *host)
     return added && added + 1 < plan->changes + plan->change_count && added[1].is_copy;
 }
 
-void design_adapt(struct plan *plan, const char *design, uint32_t id, const char *on)
+void design_adapt(struct plan *plan, const char *design, uint32_t id, const char *host)
 {
-    static struct plan own; /* Static because it is large. Keypresses are handled one at a time. */
+    static struct plan
+        original; /* Static because it is large. Keypresses are handled one at a time. */
     const struct world *world = plan->world;
     char text[COMMAND_BYTES];
     struct script_line line;
-    own = *plan;
+    original = *plan;
     plan_clear_lines(plan);
-    for (size_t at = 0; plan_next(&own, &at, text);) {
+    for (size_t at = 0; plan_next(&original, &at, text);) {
         script_parse_line(&line, text);
         const struct command *command = &line.command;
         const char *name = command_word(command, WORD_NAME);
-        bool adds = script_line_is(&line, "add");
-        if (adds && !component_find(world, name)) {
-            adapt_addition(plan, command, design, id, on);
-        } else if (adds && is_kind(world, component_find(world, name), KIND_CLIENT)) {
+        bool is_add = script_line_is(&line, "add");
+        if (is_add && !component_find(world, name)) {
+            adapt_addition(plan, command, design, id, host);
+        } else if (is_add && is_kind(world, component_find(world, name), KIND_CLIENT)) {
             /* A design always runs from the start, so its client only needs the new target. */
             plan_line(plan, "set %s %s", name, command_word(command, WORD_SETTINGS));
         } else if (script_line_is(&line, "remove") &&
@@ -257,8 +261,9 @@ void design_adapt(struct plan *plan, const char *design, uint32_t id, const char
             continue;
         } else if (!script_line_is(&line, "machine")) {
             plan_line(plan, "%s", text);
-        } else if (!on) {
-            bool has_size = command->count > 2 || is_host_of_copy(&own, command_word(command, 1));
+        } else if (!host) {
+            bool has_size =
+                command->count > 2 || is_host_of_copy(&original, command_word(command, 1));
             plan_line(plan, "%s%s", text, has_size ? "" : " " NEW_MACHINE);
         }
     }
@@ -269,7 +274,7 @@ void design_move(struct plan *plan, const struct world *world, const char *desig
 {
     const char *component_name = name_of(world, id);
     char settings[COMMAND_BYTES] = "";
-    written_settings_add(&TEXT(settings), design, component_name);
+    append_design_settings(&TEXT(settings), design, component_name);
     uint32_t from = component_at(world, id)->machine;
     plan_begin(plan, world);
     if (!to) {
@@ -278,7 +283,7 @@ void design_move(struct plan *plan, const struct world *world, const char *desig
         if (is_kind(world, id, KIND_SERVER)) { /* Its heap was chosen for the present host. */
             struct text text = TEXT_CLEARED(size);
             text_add(&text, "ram=");
-            setting_add(&text, world, from, "ram");
+            setting_append(&text, world, from, "ram");
         }
         plan_line(plan, "machine %s %s", to, size);
     }
@@ -293,7 +298,7 @@ void design_move(struct plan *plan, const struct world *world, const char *desig
 /* --- Settings --------------------------------------------------------------------------------- */
 
 /* clang-format off */
-static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
+static const struct edit design_settings[KIND_COUNT][DESIGN_EDITS_MAX] = {
     [KIND_CLIENT] = {{"retry", {"no", "1", "3", "unlimited"}},
                      {"retry_delay", {"100ms", "500ms", "1s", "5s"}},
                      {"backoff", {"none", "exponential"}}, {"jitter", {"none", "full"}},
@@ -312,8 +317,8 @@ static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
  * if there is no such setting. */
 static struct edit edit_for_replica(const struct world *world, uint32_t id)
 {
-    static char both[2 * NAME_BYTES];
-    uint32_t primary = database_near(world, id), replica = 0;
+    static char both_names[2 * NAME_BYTES];
+    uint32_t primary = find_related_database(world, id), replica = 0;
     while (primary && (replica = component_next(world, replica, KIND_NONE)) != 0 &&
            (replica == primary || master_of(world, replica) != primary))
         ;
@@ -321,40 +326,42 @@ static struct edit edit_for_replica(const struct world *world, uint32_t id)
         return (struct edit){"synchronous_standby_names", {"", name_of(world, replica)}};
     if (!replica || !is_kind(world, id, KIND_SERVER))
         return (struct edit){0};
-    snprintf(both, sizeof both, "%s,%s", name_of(world, primary), name_of(world, replica));
-    return (struct edit){"read_from", {"", name_of(world, replica), both}};
+    snprintf(both_names, sizeof both_names, "%s,%s", name_of(world, primary),
+             name_of(world, replica));
+    return (struct edit){"read_from", {"", name_of(world, replica), both_names}};
 }
 
 /* Adds an edit, replacing any with the same key, and returns the new count. */
-static unsigned add_or_replace_edit(struct edit edits[DESIGN_EDITS], unsigned count,
+static unsigned add_or_replace_edit(struct edit edits[DESIGN_EDITS_MAX], unsigned count,
                                     struct edit edit)
 {
     unsigned at = 0;
     while (edit.key && at < count && strcmp(edits[at].key, edit.key) != 0)
         at++;
-    if (!edit.key || at == DESIGN_EDITS)
+    if (!edit.key || at == DESIGN_EDITS_MAX)
         return count;
     edits[at] = edit;
     return at == count ? count + 1 : count;
 }
 
-unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS])
+unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS_MAX])
 {
     /* The load, the speeds and the settings that have their own menu. */
-    static const char given[] =
+    static const char excluded_keys[] =
         "service,external,query_time,work,calls_optional,rate,connections,send,room,update,"
         "keepalive,disk,disk-speed";
-    const struct edit *usual;
-    unsigned usual_count = edits_of(world, id, &usual), count = 0;
-    for (unsigned i = 0; i < usual_count; i++)
-        if (!list_has(given, usual[i].key))
-            count = add_or_replace_edit(edits, count, usual[i]);
-    for (unsigned i = 0; i < DESIGN_EDITS; i++)
-        count = add_or_replace_edit(edits, count, deciding[component_at(world, id)->kind][i]);
+    const struct edit *defaults;
+    unsigned default_count = edits_of(world, id, &defaults), count = 0;
+    for (unsigned i = 0; i < default_count; i++)
+        if (!list_has(excluded_keys, defaults[i].key))
+            count = add_or_replace_edit(edits, count, defaults[i]);
+    for (unsigned i = 0; i < DESIGN_EDITS_MAX; i++)
+        count =
+            add_or_replace_edit(edits, count, design_settings[component_at(world, id)->kind][i]);
     return add_or_replace_edit(edits, count, edit_for_replica(world, id));
 }
 
-static bool changes_with(const struct world *world, uint32_t id, uint32_t other)
+static bool shares_settings_with(const struct world *world, uint32_t id, uint32_t other)
 {
     if (is_kind(world, id, KIND_SERVER))
         return is_peer(world, id, other);
@@ -371,6 +378,6 @@ void design_set(struct plan *plan, const struct world *world, uint32_t id, const
     enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
     plan_begin(plan, world);
     for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
-        if (changes_with(world, id, other))
+        if (shares_settings_with(world, id, other))
             edit_plan_setting(plan, other, key, value);
 }

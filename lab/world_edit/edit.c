@@ -12,7 +12,7 @@
                    {"sync_binlog", {"1", "0", "100"}},                  \
                    {"max_connections", {"5", "20", "151", "1000"}},     \
                    {"lock_wait_timeout", {"2s", "50s", "365d"}}}
-static const struct edit by_kind[KIND_COUNT][EDITS_MAX] = {
+static const struct edit edits_by_kind[KIND_COUNT][EDITS_MAX] = {
     [KIND_CLIENT] = {{"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}},
                      {"keepalive", {"yes", "no"}},
                      {"timeout", {"100ms", "500ms", "1s", "5s", "30s"}},
@@ -125,36 +125,36 @@ static const struct edit stomp_database_caller_edits[EDITS_MAX] = {
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
 /* clang-format on */
 
-static const struct edit *table_of(const struct world *world, uint32_t id)
+static const struct edit *edit_table_of(const struct world *world, uint32_t id)
 {
     if (is_kind(world, id, KIND_WORKER) && is_kind(world, first_target_of(world, id), KIND_KAFKA))
         return kafka_consumer_edits;
     if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
         return listener_edits;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp"))
-        return database_called(world, id) ? stomp_database_caller_edits : stomp_server_edits;
+        return find_called_database(world, id) ? stomp_database_caller_edits : stomp_server_edits;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes"))
-        return database_called(world, id) ? websocket_database_caller_edits
-                                          : websocket_server_edits;
-    if (is_kind(world, id, KIND_SERVER) && database_called(world, id))
+        return find_called_database(world, id) ? websocket_database_caller_edits
+                                               : websocket_server_edits;
+    if (is_kind(world, id, KIND_SERVER) && find_called_database(world, id))
         return database_caller_edits;
     return setting_is(world, id, "op", "ws")         ? chat_client_edits
            : setting_is(world, id, "op", "location") ? location_client_edits
            : setting_is(world, id, "op", "publish")  ? publisher_edits
            : setting_is(world, id, "op", "produce")  ? producer_edits
-                                                     : by_kind[component_at(world, id)->kind];
+                                                     : edits_by_kind[component_at(world, id)->kind];
 }
 
 unsigned edits_of(const struct world *world, uint32_t id, const struct edit **edits)
 {
-    *edits = id ? table_of(world, id) : NULL;
+    *edits = id ? edit_table_of(world, id) : NULL;
     unsigned count = 0;
     while (id && count < EDITS_MAX && (*edits)[count].key)
         count++;
     return count;
 }
 
-bool client_is_crowd(const struct world *world, uint32_t id)
+bool client_has_connected_users(const struct world *world, uint32_t id)
 {
     return setting_is(world, id, "op", "ws") || setting_is(world, id, "op", "location");
 }
@@ -184,12 +184,12 @@ bool edit_has_effect(const struct world *world, uint32_t id, const char *key)
     return true;
 }
 
-void edit_add_value(struct text *to, const struct world *world, uint32_t id, const char *key)
+void edit_append_value(struct text *to, const struct world *world, uint32_t id, const char *key)
 {
     if (strcmp(key, PERSISTENCE_KEY) == 0)
         text_add(to, persistence_get_mode(world, id));
     else
-        setting_add(to, world, id, key);
+        setting_append(to, world, id, key);
 }
 
 /* The first node holds the settings of the queue, but each node has its own for connections. */
@@ -211,7 +211,7 @@ void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const ch
 }
 
 /* The values are "" and the first components of the kind. */
-static struct edit name_edit(const struct world *world, const char *key, enum kind_id kind)
+static struct edit make_name_edit(const struct world *world, const char *key, enum kind_id kind)
 {
     struct edit edit = {key, {""}};
     uint32_t id = 0;
@@ -239,15 +239,15 @@ unsigned history_edits(const struct world *world, uint32_t id, struct edit edits
     if (!is_kind(world, id, KIND_SERVER) || !setting_is(world, id, "websocket", "yes") ||
         !*setting_text(world, id, "route") || !component_next(world, 0, KIND_TABLE))
         return 0;
-    edits[0] = name_edit(world, "history", KIND_TABLE);
-    edits[1] = name_edit(world, "history_route", KIND_ROUTE);
+    edits[0] = make_name_edit(world, "history", KIND_TABLE);
+    edits[1] = make_name_edit(world, "history_route", KIND_ROUTE);
     return *setting_text(world, id, "history") ? 2 : 1;
 }
 
 uint32_t edit_owner(const struct world *world, uint32_t id)
 {
-    bool broker = is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA);
-    uint32_t first = broker ? component_find(world, setting_text(world, id, "join")) : 0;
+    bool is_broker = is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA);
+    uint32_t first = is_broker ? component_find(world, setting_text(world, id, "join")) : 0;
     return first ? first : id;
 }
 
@@ -256,7 +256,7 @@ void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const 
 {
     plan_begin(plan, world);
     if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0)
-        persistence_plan_turning_off(plan, id);
+        persistence_plan_disable(plan, id);
     else
         edit_plan_setting(plan, edit_owner(world, id), key, value);
 }
@@ -265,13 +265,15 @@ bool edit_has_value(const struct world *world, uint32_t id, const char *key, con
 {
     if (strcmp(key, PERSISTENCE_KEY) == 0)
         return strcmp(persistence_get_mode(world, id), value) == 0;
-    int at = parameter_find(component_kind(world, id), key);
-    const struct parameter *row = &component_kind(world, id)->parameters[at];
-    char same[100] = "";
+    int index = parameter_find(component_kind(world, id), key);
+    const struct parameter *parameter = &component_kind(world, id)->parameters[index];
+    char normalized[100] = "";
     uint64_t number;
     struct error error;
-    if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error))
+    if (parameter->unit == UNIT_TEXT ||
+        !value_parse(value, parameter->unit, parameter->named, &number, &error))
         return setting_is(world, id, key, value);
-    parameter_add(&TEXT(same), world, row, number); /* Normalize, so that 2mb equals 2097152. */
-    return setting_is(world, id, key, same);
+    parameter_add(&TEXT(normalized), world, parameter,
+                  number); /* Normalize, so that 2mb equals 2097152. */
+    return setting_is(world, id, key, normalized);
 }

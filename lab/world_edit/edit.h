@@ -25,9 +25,9 @@ uint32_t edit_owner(const struct world *world, uint32_t id);
 /* Whether the setting has an effect in this system: `appendfsync` has none without AOF. */
 bool edit_has_effect(const struct world *world, uint32_t id, const char *key);
 /* Whether each of the client's connections represents a user, as in a chat. */
-bool client_is_crowd(const struct world *world, uint32_t id);
+bool client_has_connected_users(const struct world *world, uint32_t id);
 /* Appends the current value as a user would type it. */
-void edit_add_value(struct text *to, const struct world *world, uint32_t id, const char *key);
+void edit_append_value(struct text *to, const struct world *world, uint32_t id, const char *key);
 /* Appends the line that gives this one component the value. */
 void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value);
 /* Returns true if the setting has this value, in any notation. For example, 2mb equals 2097152. */

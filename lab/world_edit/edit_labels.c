@@ -10,10 +10,10 @@
 struct setting_label {
     const char *key;
     const char *label[LANGUAGES];
-    const char *noun[LANGUAGES];  /* The noun for the counted items, singular in English. */
-    const char *about[LANGUAGES]; /* Replaces the parameter's description.  It may be NULL. */
-    enum kind_id kind;            /* KIND_NONE matches any kind. */
-    bool of_crowd;                /* It matches only a client whose connections are users. */
+    const char *noun[LANGUAGES];        /* The noun for the counted items, singular in English. */
+    const char *description[LANGUAGES]; /* Replaces the parameter's description.  It may be NULL. */
+    enum kind_id kind;                  /* KIND_NONE matches any kind. */
+    bool for_connected_users;           /* It matches only a client whose connections are users. */
 };
 
 struct value_label {
@@ -41,10 +41,10 @@ static const struct setting_label *find_setting_label(const struct world *world,
                                                       const char *key)
 {
     for (size_t i = 0; i < sizeof setting_labels / sizeof *setting_labels; i++) {
-        const struct setting_label *row = &setting_labels[i];
-        if (strcmp(row->key, key) == 0 && (!row->kind || is_kind(world, id, row->kind)) &&
-            (!row->of_crowd || client_is_crowd(world, id)))
-            return row;
+        const struct setting_label *entry = &setting_labels[i];
+        if (strcmp(entry->key, key) == 0 && (!entry->kind || is_kind(world, id, entry->kind)) &&
+            (!entry->for_connected_users || client_has_connected_users(world, id)))
+            return entry;
     }
     return NULL;
 }
@@ -52,12 +52,12 @@ static const struct setting_label *find_setting_label(const struct world *world,
 static const struct value_label *find_value_label(const char *key, const char *value)
 {
     for (size_t i = 0; i < sizeof value_labels / sizeof *value_labels; i++) {
-        const struct value_label *row = &value_labels[i];
+        const struct value_label *entry = &value_labels[i];
         /* A setting in milliseconds prints its zero without a unit. */
-        bool is_same = strcmp(row->value, value) == 0 ||
-                       (strcmp(row->value, "0s") == 0 && strcmp(value, "0") == 0);
-        if ((!row->key || strcmp(row->key, key) == 0) && is_same)
-            return row;
+        bool is_same = strcmp(entry->value, value) == 0 ||
+                       (strcmp(entry->value, "0s") == 0 && strcmp(value, "0") == 0);
+        if ((!entry->key || strcmp(entry->key, key) == 0) && is_same)
+            return entry;
     }
     return NULL;
 }
@@ -66,35 +66,35 @@ static const struct parameter *find_edited_parameter(const struct world *world, 
                                                      const char *key)
 {
     const struct kind *kind = component_kind(world, id);
-    int row = parameter_find(kind, key);
-    return row < 0 ? NULL : &kind->parameters[row];
+    int entry = parameter_find(kind, key);
+    return entry < 0 ? NULL : &kind->parameters[entry];
 }
 
 const char *edit_get_label(const struct world *world, uint32_t id, const char *key,
                            enum language language)
 {
-    const struct setting_label *row = find_setting_label(world, id, key);
-    return row ? row->label[language] : NULL;
+    const struct setting_label *entry = find_setting_label(world, id, key);
+    return entry ? entry->label[language] : NULL;
 }
 
 const char *edit_get_description(const struct world *world, uint32_t id, const char *key,
                                  enum language language)
 {
-    const struct setting_label *row = find_setting_label(world, id, key);
+    const struct setting_label *entry = find_setting_label(world, id, key);
     const struct parameter *parameter = find_edited_parameter(world, id, key);
-    if (row && row->about[language])
-        return row->about[language];
+    if (entry && entry->description[language])
+        return entry->description[language];
     return parameter ? tr(language, parameter->en, parameter->ko) : "";
 }
 
 bool edit_should_show_raw_value(const char *key, const char *value)
 {
-    const struct value_label *row = find_value_label(key, value);
-    return strcmp(key, "save") == 0 || (row && row->key && strcmp(key, PERSISTENCE_KEY) != 0);
+    const struct value_label *entry = find_value_label(key, value);
+    return strcmp(key, "save") == 0 || (entry && entry->key && strcmp(key, PERSISTENCE_KEY) != 0);
 }
 
 /* Labels one save point, which is "SECONDS CHANGES". */
-static bool add_save_point_label(struct text *to, const char *value, enum language language)
+static bool append_save_point_label(struct text *to, const char *value, enum language language)
 {
     char *end, changes[32] = "";
     unsigned long long seconds = strtoull(value, &end, 10), count = strtoull(end, &end, 10);
@@ -154,9 +154,9 @@ static void format_round_number(struct text *to, uint64_t number, enum unit unit
     }
 }
 
-static bool add_number_label(struct text *to, const struct parameter *parameter,
-                             const struct setting_label *row, const char *value,
-                             enum language language)
+static bool append_number_label(struct text *to, const struct parameter *parameter,
+                                const struct setting_label *entry, const char *value,
+                                enum language language)
 {
     uint64_t number;
     struct error error;
@@ -164,24 +164,24 @@ static bool add_number_label(struct text *to, const struct parameter *parameter,
         !value_parse(value, parameter->unit, NULL, &number, &error))
         return false;
     format_round_number(to, number, parameter->unit, language);
-    if (row && row->noun[language])
-        text_printf(to, tr(language, number == 1 ? " %s" : " %ss", "%s"), row->noun[language]);
+    if (entry && entry->noun[language])
+        text_printf(to, tr(language, number == 1 ? " %s" : " %ss", "%s"), entry->noun[language]);
     return true;
 }
 
-bool edit_add_value_label(struct text *to, const struct world *world, uint32_t id, const char *key,
-                          const char *value, enum language language)
+bool edit_append_value_label(struct text *to, const struct world *world, uint32_t id,
+                             const char *key, const char *value, enum language language)
 {
-    const struct value_label *row = find_value_label(key, value);
+    const struct value_label *entry = find_value_label(key, value);
     const struct parameter *parameter = find_edited_parameter(world, id, key);
-    if (row) {
-        text_add(to, row->label[language]);
+    if (entry) {
+        text_add(to, entry->label[language]);
         return true;
     }
-    if (strcmp(key, "save") == 0 && add_save_point_label(to, value, language))
+    if (strcmp(key, "save") == 0 && append_save_point_label(to, value, language))
         return true;
     if (parameter &&
-        add_number_label(to, parameter, find_setting_label(world, id, key), value, language))
+        append_number_label(to, parameter, find_setting_label(world, id, key), value, language))
         return true;
     text_add(to, value);
     return is_list_of_component_names(world, value);

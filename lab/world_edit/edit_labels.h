@@ -12,8 +12,8 @@ const char *edit_get_description(const struct world *world, uint32_t id, const c
                                  enum language language);
 /* Writes the label of a value.  If the value has none, it writes the value itself and returns
  * false, which can happen only for a value that the user typed. */
-bool edit_add_value_label(struct text *to, const struct world *world, uint32_t id, const char *key,
-                          const char *value, enum language language);
+bool edit_append_value_label(struct text *to, const struct world *world, uint32_t id,
+                             const char *key, const char *value, enum language language);
 /* Whether the raw value differs so much from its label that the menu shows both. */
 bool edit_should_show_raw_value(const char *key, const char *value);
 

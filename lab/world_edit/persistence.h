@@ -11,13 +11,13 @@
 #define PERSISTENCE_KEY "persistence"
 
 /* Returns "none", "rdb", "aof" or "both". */
-const char *persistence_get_mode(const struct world *world, uint32_t store);
+const char *persistence_get_mode(const struct world *world, uint32_t redis);
 /* Appends the `set` line for the mode.  An existing snapshot interval is kept. */
-void persistence_plan_mode_change(struct plan *plan, uint32_t store, const char *mode);
+void persistence_plan_mode_change(struct plan *plan, uint32_t redis, const char *mode);
 
 /* Whether "none" deletes a dump.rdb, which Redis would load at startup even with `save ""`. */
-bool persistence_can_delete_snapshot(const struct world *world, uint32_t store);
+bool persistence_can_delete_snapshot(const struct world *world, uint32_t redis);
 /* Appends the lines that turn persistence off in a running system. */
-void persistence_plan_turning_off(struct plan *plan, uint32_t store);
+void persistence_plan_disable(struct plan *plan, uint32_t redis);
 
 #endif

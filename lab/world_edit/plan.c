@@ -10,7 +10,7 @@
 
 #define NAME_STEM_MAX 24 /* A name has at most 31 characters, including its number. */
 
-const char *const naming_keys[] = {
+const char *const reference_keys[] = {
     "via",         "to",        "calls",     "from",           "watch", "bus",
     "replicaof",   "subscribe", "publish",   "sessions",       "join",  "standby",
     "dead-letter", "cache",     "read_from", "calls_at_start", NULL};
@@ -60,22 +60,22 @@ static bool record_line(struct plan *plan)
 {
     struct script_line line;
     script_parse_line(&line, plan->lines + plan->used);
-    bool adds = script_line_is(&line, "add"), removes = script_line_is(&line, "remove");
-    bool adds_host = script_line_is(&line, "machine");
-    if (adds_host || removes || command_value_of(&line.command, "cores") ||
+    bool is_add = script_line_is(&line, "add"), is_remove = script_line_is(&line, "remove");
+    bool is_new_host = script_line_is(&line, "machine");
+    if (is_new_host || is_remove || command_value_of(&line.command, "cores") ||
         command_value_of(&line.command, "ram"))
         plan->changes_hosts = true;
-    if (!adds && !removes && !adds_host)
+    if (!is_add && !is_remove && !is_new_host)
         return true;
     if (plan->change_count == PLAN_CHANGES)
         return false;
     struct plan_change *change = &plan->changes[plan->change_count++];
-    *change = (struct plan_change){.action = adds      ? PLAN_ADD_COMPONENT
-                                             : removes ? PLAN_REMOVE
-                                                       : PLAN_ADD_HOST,
-                                   .at = plan->used};
-    text_add(&TEXT(change->name), command_word(&line.command, adds ? 2 : 1));
-    for (unsigned kind = 1; adds && kind < KIND_COUNT; kind++)
+    *change = (struct plan_change){.action = is_add      ? PLAN_ADD_COMPONENT
+                                             : is_remove ? PLAN_REMOVE
+                                                         : PLAN_ADD_HOST,
+                                   .offset = plan->used};
+    text_add(&TEXT(change->name), command_word(&line.command, is_add ? 2 : 1));
+    for (unsigned kind = 1; is_add && kind < KIND_COUNT; kind++)
         if (kind_is_called(catalog[kind], command_word(&line.command, 1)))
             change->kind = (enum kind_id)kind;
     return true;
@@ -83,7 +83,7 @@ static bool record_line(struct plan *plan)
 
 void plan_line(struct plan *plan, const char *format, ...)
 {
-    static const char *const too_much[LANGUAGES] = {
+    static const char *const too_large[LANGUAGES] = {
         "This change is too large for the menu. Press : and type the commands.",
         "메뉴로 처리하기에는 변경이 너무 큽니다. : 키를 누르고 명령을 직접 입력하세요."};
     size_t room = sizeof plan->lines - plan->used;
@@ -93,7 +93,7 @@ void plan_line(struct plan *plan, const char *format, ...)
     va_end(arguments);
     if (bytes + 2 > room || bytes >= COMMAND_BYTES || !record_line(plan)) {
         plan->lines[plan->used] = 0;
-        plan->refusal = too_much;
+        plan->refusal = too_large;
         return;
     }
     plan->used += bytes;
@@ -104,7 +104,7 @@ void plan_line(struct plan *plan, const char *format, ...)
 void plan_set(struct plan *plan, const char *name, const char *key, const char *value)
 {
     char pair[COMMAND_BYTES];
-    pair_add(&TEXT(pair), key, value);
+    pair_append(&TEXT(pair), key, value);
     plan_line(plan, "set %s%s", name, pair);
 }
 
@@ -113,7 +113,7 @@ void plan_choose(struct plan *plan, const char *name)
     snprintf(plan->chosen, sizeof plan->chosen, "%s", name);
 }
 
-static bool is_taken(const struct plan *plan, const char *name)
+static bool is_name_in_use(const struct plan *plan, const char *name)
 {
     for (uint32_t i = 0; i < plan->name_count; i++)
         if (strcmp(plan->names[i], name) == 0)
@@ -121,19 +121,19 @@ static bool is_taken(const struct plan *plan, const char *name)
     return component_find(plan->world, name) != 0;
 }
 
-const char *plan_new_name(struct plan *plan, const char *like)
+const char *plan_new_name(struct plan *plan, const char *base_name)
 {
     if (plan->name_count == PLAN_NAMES)
         abort(); /* No addition has this many components. */
     char *name = plan->names[plan->name_count];
-    size_t stem = strlen(like);
-    while (stem > 1 && like[stem - 1] >= '0' && like[stem - 1] <= '9')
+    size_t stem = strlen(base_name);
+    while (stem > 1 && base_name[stem - 1] >= '0' && base_name[stem - 1] <= '9')
         stem--;
-    const char *dash = like[stem] ? "" : "-";
-    snprintf(name, NAME_BYTES, "%s", like);
-    for (unsigned number = 2; is_taken(plan, name); number++)
+    const char *dash = base_name[stem] ? "" : "-";
+    snprintf(name, NAME_BYTES, "%s", base_name);
+    for (unsigned number = 2; is_name_in_use(plan, name); number++)
         snprintf(name, NAME_BYTES, "%.*s%s%u", (int)(stem < NAME_STEM_MAX ? stem : NAME_STEM_MAX),
-                 like, dash, number);
+                 base_name, dash, number);
     plan->name_count++;
     return name;
 }
@@ -142,56 +142,58 @@ const char *plan_new_name(struct plan *plan, const char *like)
 
 /* Reads the configuration file's value for a process that is down, because changes take effect
  * only at its next start. */
-static uint64_t setting_value(const struct world *world, uint32_t id, unsigned row)
+static uint64_t setting_value(const struct world *world, uint32_t id, unsigned index)
 {
-    const struct component *part = component_at(world, id);
-    const uint64_t *file = arena_at(&world->region, part->file);
-    return catalog[part->kind]->process && !part->up ? file[row] : parameter_get(world, id, row);
+    const struct component *component = component_at(world, id);
+    const uint64_t *file = arena_at(&world->region, component->file);
+    return catalog[component->kind]->process && !component->up ? file[index]
+                                                               : parameter_get(world, id, index);
 }
 
 const char *setting_text(const struct world *world, uint32_t id, const char *key)
 {
     const struct kind *kind = component_kind(world, id);
-    int row = parameter_find(kind, key);
-    if (row < 0 || kind->parameters[row].unit != UNIT_TEXT)
+    int index = parameter_find(kind, key);
+    if (index < 0 || kind->parameters[index].unit != UNIT_TEXT)
         return "";
-    return string_at(world, (ref)setting_value(world, id, (unsigned)row));
+    return string_at(world, (ref)setting_value(world, id, (unsigned)index));
 }
 
-void setting_add(struct text *text, const struct world *world, uint32_t id, const char *key)
+void setting_append(struct text *text, const struct world *world, uint32_t id, const char *key)
 {
     const struct kind *kind = component_kind(world, id);
-    int row = parameter_find(kind, key);
-    if (row >= 0)
-        parameter_add(text, world, &kind->parameters[row], setting_value(world, id, (unsigned)row));
+    int index = parameter_find(kind, key);
+    if (index >= 0)
+        parameter_add(text, world, &kind->parameters[index],
+                      setting_value(world, id, (unsigned)index));
 }
 
 bool setting_is(const struct world *world, uint32_t id, const char *key, const char *value)
 {
-    char now[200] = "";
-    setting_add(&TEXT(now), world, id, key);
-    return strcmp(now, value) == 0;
+    char current[200] = "";
+    setting_append(&TEXT(current), world, id, key);
+    return strcmp(current, value) == 0;
 }
 
-void pair_add(struct text *text, const char *key, const char *value)
+void pair_append(struct text *text, const char *key, const char *value)
 {
-    char word[COMMAND_BYTES - 1];
+    char argument[COMMAND_BYTES - 1];
     struct command command;
-    snprintf(word, sizeof word, "%s=%s", key, value);
-    command_of(&command, word, (const char *)NULL);
+    snprintf(argument, sizeof argument, "%s=%s", key, value);
+    command_of(&command, argument, (const char *)NULL);
     command.words[0].quoted = !*value;
     text_add_char(text, ' ');
     language_join(text, &command);
 }
 
-uint32_t master_of(const struct world *world, uint32_t store)
+uint32_t master_of(const struct world *world, uint32_t id)
 {
     enum { MAX_REPLICA_HOPS = 16 }; /* Replicas may form a cycle. */
     for (unsigned i = 0; i < MAX_REPLICA_HOPS; i++) {
-        uint32_t master = component_find(world, setting_text(world, store, "replicaof"));
+        uint32_t master = component_find(world, setting_text(world, id, "replicaof"));
         if (!is_kind(world, master, KIND_STORE) && !is_database(world, master))
             break;
-        store = master;
+        id = master;
     }
-    return store;
+    return id;
 }

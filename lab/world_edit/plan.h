@@ -17,7 +17,7 @@ enum plan_action { PLAN_ADD_HOST, PLAN_ADD_COMPONENT, PLAN_REMOVE };
 /* A line of a plan that adds or removes something. */
 struct plan_change {
     enum plan_action action;
-    size_t at; /* Where plan_next finds the line. */
+    size_t offset; /* Where plan_next finds the line. */
     char name[NAME_BYTES];
     enum kind_id kind; /* This is KIND_NONE unless the line adds a component. */
     bool is_copy;      /* The component has the settings of an existing one. */
@@ -59,22 +59,22 @@ void plan_set(struct plan *plan, const char *name, const char *key, const char *
 void plan_choose(struct plan *plan, const char *name);
 /* Reserves an unused name: `base_name` itself or with the next number (web, web-2; app-1,
  * app-2). */
-const char *plan_new_name(struct plan *plan, const char *like);
+const char *plan_new_name(struct plan *plan, const char *base_name);
 
 /* Returns the configured value of a text setting, or "" if the component's kind has no such
  * setting. */
 const char *setting_text(const struct world *world, uint32_t id, const char *key);
 /* Appends the value of any setting as a user would type it. */
-void setting_add(struct text *text, const struct world *world, uint32_t id, const char *key);
+void setting_append(struct text *text, const struct world *world, uint32_t id, const char *key);
 bool setting_is(const struct world *world, uint32_t id, const char *key, const char *value);
 /* Appends " key=value", quoted if necessary. */
-void pair_add(struct text *text, const char *key, const char *value);
+void pair_append(struct text *text, const char *key, const char *value);
 /* The settings that refer to other components, terminated by NULL. */
-extern const char *const naming_keys[];
+extern const char *const reference_keys[];
 
 /* Follows `replicaof` to the Redis master or primary database. Returns the component itself if
  * it is not a replica. */
-uint32_t master_of(const struct world *world, uint32_t store);
+uint32_t master_of(const struct world *world, uint32_t id);
 
 static inline const char *name_of(const struct world *world, uint32_t id)
 {

@@ -17,13 +17,13 @@
 
 struct removal {
     const struct world *world;
-    uint32_t gone[REMOVALS_MAX], count;
+    uint32_t ids[REMOVALS_MAX], count;
 };
 
 static bool is_being_removed(const struct removal *removal, uint32_t id)
 {
     for (uint32_t i = 0; i < removal->count; i++)
-        if (removal->gone[i] == id)
+        if (removal->ids[i] == id)
             return true;
     return false;
 }
@@ -32,7 +32,7 @@ static bool mark_for_removal(struct removal *removal, uint32_t id)
 {
     if (is_being_removed(removal, id) || removal->count == REMOVALS_MAX)
         return false;
-    removal->gone[removal->count++] = id;
+    removal->ids[removal->count++] = id;
     return true;
 }
 
@@ -49,10 +49,10 @@ static uint32_t first_remaining(const struct removal *removal, const char *list)
 }
 
 /* Returns the master of this replication group after the removal, or 0 if no member remains. */
-static uint32_t remaining_master(const struct removal *removal, uint32_t store)
+static uint32_t remaining_master(const struct removal *removal, uint32_t id_in_group)
 {
     const struct world *world = removal->world;
-    uint32_t master = master_of(world, store);
+    uint32_t master = master_of(world, id_in_group);
     if (!is_being_removed(removal, master))
         return master;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -83,80 +83,83 @@ static uint32_t find_replacement(const struct removal *removal, uint32_t id, con
         uint32_t standby = first_remaining(removal, setting_text(world, id, "standby"));
         return standby ? standby : first_remaining(removal, setting_text(world, id, "to"));
     }
-    bool passes = is_kind(world, id, KIND_SERVER) && strcmp(key, "calls") == 0;
-    return passes ? first_remaining(removal, setting_text(world, id, "calls")) : 0;
+    bool inherits_calls = is_kind(world, id, KIND_SERVER) && strcmp(key, "calls") == 0;
+    return inherits_calls ? first_remaining(removal, setting_text(world, id, "calls")) : 0;
 }
 
 /* Writes a setting's list without the removed components. Returns the last removed one, or 0 if
  * the list has none. */
 static uint32_t write_remaining_list(const struct removal *removal, uint32_t id, const char *key,
-                                     struct text *left)
+                                     struct text *remaining)
 {
     char name[NAME_BYTES];
-    uint32_t lost = 0;
-    text_clear(left);
+    uint32_t removed_id = 0;
+    text_clear(remaining);
     for (const char *list = setting_text(removal->world, id, key);
          text_list_next(&list, name, sizeof name);) {
-        uint32_t named = component_find(removal->world, name);
-        if (named && is_being_removed(removal, named)) {
-            lost = named;
-        } else if (named) {
-            text_add(left, left->used ? "," : "");
-            text_add(left, name);
+        uint32_t target = component_find(removal->world, name);
+        if (target && is_being_removed(removal, target)) {
+            removed_id = target;
+        } else if (target) {
+            text_add(remaining, remaining->used ? "," : "");
+            text_add(remaining, name);
         }
     }
-    return lost;
+    return removed_id;
 }
 
 /* Writes the value that a setting has after the removal. Returns false if it does not change. */
-static bool rewired(const struct removal *removal, uint32_t id, const char *key, struct text *value)
+static bool write_rewired_value(const struct removal *removal, uint32_t id, const char *key,
+                                struct text *value)
 {
     const struct world *world = removal->world;
-    uint32_t lost = write_remaining_list(removal, id, key, value);
+    uint32_t removed_id = write_remaining_list(removal, id, key, value);
     if (list_has("to,calls", key) && *setting_text(world, id, "via")) {
         char via[LIST_BYTES];
         uint32_t removed_via = write_remaining_list(removal, id, "via", &TEXT(via));
         if (removed_via && !*via) { /* Without Sentinels, name the master directly. */
             text_clear(value);
-            lost = removed_via;
+            removed_id = removed_via;
         }
     }
-    uint32_t replacement =
-        lost && !value->used && strcmp(key, "via") != 0 ? find_replacement(removal, lost, key) : 0;
+    uint32_t replacement = removed_id && !value->used && strcmp(key, "via") != 0
+                               ? find_replacement(removal, removed_id, key)
+                               : 0;
     if (replacement && replacement != id)
         text_add(value, name_of(world, replacement));
-    if (lost && !value->used && strcmp(key, "sessions") == 0)
+    if (removed_id && !value->used && strcmp(key, "sessions") == 0)
         text_add(value, "memory");
-    return lost != 0;
+    return removed_id != 0;
 }
 
-static bool loses_all(const struct removal *removal, uint32_t id, const char *key)
+static bool loses_all_targets(const struct removal *removal, uint32_t id, const char *key)
 {
     char value[LIST_BYTES];
-    return rewired(removal, id, key, &TEXT(value)) && !*value;
+    return write_rewired_value(removal, id, key, &TEXT(value)) && !*value;
 }
 
 static bool is_orphan(const struct removal *removal, uint32_t id)
 {
     const struct world *world = removal->world;
-    const struct component *part = component_at(world, id);
-    if (part->machine && is_being_removed(removal, part->machine))
+    const struct component *component = component_at(world, id);
+    if (component->machine && is_being_removed(removal, component->machine))
         return true;
-    if (part->kind == KIND_ALERT)
+    if (component->kind == KIND_ALERT)
         return is_being_removed(removal, component_next(world, 0, KIND_MONITOR));
-    if (part->kind == KIND_SENTINEL && is_being_removed(removal, sentinel_ask(world, part->name)))
+    if (component->kind == KIND_SENTINEL &&
+        is_being_removed(removal, sentinel_ask(world, component->name)))
         return true; /* The master that it promoted is being removed. */
-    if (part->kind == KIND_CLIENT && first_remaining(removal, setting_text(world, id, "via")))
+    if (component->kind == KIND_CLIENT && first_remaining(removal, setting_text(world, id, "via")))
         return false;
-    return loses_all(removal, id, "to") || loses_all(removal, id, "from") ||
-           loses_all(removal, id, "watch");
+    return loses_all_targets(removal, id, "to") || loses_all_targets(removal, id, "from") ||
+           loses_all_targets(removal, id, "watch");
 }
 
 /* Weights correspond to servers by position, so a removed server's weight is dropped too. */
-static void weights_add(struct text *pairs, const struct removal *removal, uint32_t id)
+static void append_remaining_weights(struct text *pairs, const struct removal *removal, uint32_t id)
 {
-    char name[NAME_BYTES], weight[NAME_BYTES], left[LIST_BYTES] = "";
-    struct text text = TEXT(left);
+    char name[NAME_BYTES], weight[NAME_BYTES], remaining[LIST_BYTES] = "";
+    struct text text = TEXT(remaining);
     const char *servers = setting_text(removal->world, id, "to");
     const char *weights = setting_text(removal->world, id, "weights");
     if (!*weights)
@@ -167,7 +170,7 @@ static void weights_add(struct text *pairs, const struct removal *removal, uint3
             text_add(&text, text.used ? "," : "");
             text_add(&text, weight);
         }
-    pair_add(pairs, "weights", left);
+    pair_append(pairs, "weights", remaining);
 }
 
 /* Appends the remaining calls, each with its own settings. The calls of a removed server pass to
@@ -180,27 +183,27 @@ static void append_remaining_calls(struct text *pairs, const struct removal *rem
     uint32_t removed_via = write_remaining_list(removal, id, "via", &TEXT(via));
     callees_read(&calls, world, id);
     for (unsigned i = calls.count; i-- > 0;) {
-        uint32_t named = component_find(world, calls.at[i].name);
-        bool loses_via = removed_via && !*via && is_kind(world, named, KIND_STORE);
-        if (!named || !(is_being_removed(removal, named) || loses_via))
+        uint32_t target = component_find(world, calls.entries[i].name);
+        bool loses_via = removed_via && !*via && is_kind(world, target, KIND_STORE);
+        if (!target || !(is_being_removed(removal, target) || loses_via))
             continue;
-        uint32_t replacement = find_replacement(removal, loses_via ? removed_via : named, "calls");
-        if (replacement && replacement != id && is_kind(world, named, KIND_SERVER)) {
-            callees_read(&callee_calls, world, named);
+        uint32_t replacement = find_replacement(removal, loses_via ? removed_via : target, "calls");
+        if (replacement && replacement != id && is_kind(world, target, KIND_SERVER)) {
+            callees_read(&callee_calls, world, target);
             callees_remove(&calls, i);
             for (unsigned k = callee_calls.count; k-- > 0;)
-                if (first_remaining(removal, callee_calls.at[k].name) &&
-                    component_find(world, callee_calls.at[k].name) != id)
-                    callees_insert(&calls, i, callee_calls.at[k].name,
-                                   callee_calls.at[k].values[CALL_OP],
-                                   callee_calls.at[k].values[CALL_KEYS]);
+                if (first_remaining(removal, callee_calls.entries[k].name) &&
+                    component_find(world, callee_calls.entries[k].name) != id)
+                    callees_insert(&calls, i, callee_calls.entries[k].name,
+                                   callee_calls.entries[k].values[CALL_OP],
+                                   callee_calls.entries[k].values[CALL_KEYS]);
         } else if (replacement && replacement != id) {
-            memcpy(calls.at[i].name, name_of(world, replacement), NAME_BYTES);
+            memcpy(calls.entries[i].name, name_of(world, replacement), NAME_BYTES);
         } else {
             callees_remove(&calls, i);
         }
     }
-    callees_add(pairs, &calls, world, id);
+    callees_append_settings(pairs, &calls, world, id);
 }
 
 static void rewire(struct plan *plan, const struct removal *removal, uint32_t id)
@@ -208,17 +211,18 @@ static void rewire(struct plan *plan, const struct removal *removal, uint32_t id
     const struct kind *kind = component_kind(plan->world, id);
     char pairs[COMMAND_BYTES] = "", value[LIST_BYTES];
     struct text text = TEXT(pairs);
-    for (const char *const *key = naming_keys; *key; key++) {
-        int row = parameter_find(kind, *key);
-        if (row < 0 || !kind->parameters[row].running || !rewired(removal, id, *key, &TEXT(value)))
+    for (const char *const *key = reference_keys; *key; key++) {
+        int index = parameter_find(kind, *key);
+        if (index < 0 || !kind->parameters[index].running ||
+            !write_rewired_value(removal, id, *key, &TEXT(value)))
             continue;
         if (is_kind(plan->world, id, KIND_SERVER) && strcmp(*key, "calls") == 0 &&
-            (!*setting_text(plan->world, id, "via") || database_called(plan->world, id)))
+            (!*setting_text(plan->world, id, "via") || find_called_database(plan->world, id)))
             append_remaining_calls(&text, removal, id);
         else
-            pair_add(&text, *key, value);
+            pair_append(&text, *key, value);
         if (strcmp(*key, "to") == 0)
-            weights_add(&text, removal, id);
+            append_remaining_weights(&text, removal, id);
     }
     if (text.used)
         plan_line(plan, "set %s%s", name_of(plan->world, id), pairs);
@@ -226,16 +230,17 @@ static void rewire(struct plan *plan, const struct removal *removal, uint32_t id
 
 /* Makes a promotion permanent. After a failover, the commands that built the world still declare
  * the new master a replica of the one being removed. */
-static void promotion_keep(struct plan *plan, const struct removal *removal, uint32_t store)
+static void persist_promotion(struct plan *plan, const struct removal *removal,
+                              uint32_t id_in_group)
 {
     const struct world *world = plan->world;
-    uint32_t master = master_of(world, store);
-    int row = parameter_find(catalog[KIND_STORE], "replicaof");
-    if (!is_being_removed(removal, master) && parameter_is_written(world, master, (unsigned)row))
+    uint32_t master = master_of(world, id_in_group);
+    int index = parameter_find(catalog[KIND_STORE], "replicaof");
+    if (!is_being_removed(removal, master) && parameter_is_written(world, master, (unsigned)index))
         plan_set(plan, name_of(world, master), "replicaof", "");
 }
 
-static bool is_empty(const struct removal *removal, uint32_t machine)
+static bool machine_becomes_empty(const struct removal *removal, uint32_t machine)
 {
     const struct world *world = removal->world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -245,28 +250,28 @@ static bool is_empty(const struct removal *removal, uint32_t machine)
     return true;
 }
 
-static void removal_find(struct removal *removal, uint32_t first)
+static void collect_removals(struct removal *removal, uint32_t first)
 {
     const struct world *world = removal->world;
-    for (bool more = mark_for_removal(removal, first); more;) {
-        more = false;
+    for (bool changed = mark_for_removal(removal, first); changed;) {
+        changed = false;
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            more = (!is_being_removed(removal, id) && is_orphan(removal, id) &&
-                    mark_for_removal(removal, id)) ||
-                   more;
+            changed = (!is_being_removed(removal, id) && is_orphan(removal, id) &&
+                       mark_for_removal(removal, id)) ||
+                      changed;
     }
     for (uint32_t i = 0; i < removal->count; i++) {
-        uint32_t machine = component_at(world, removal->gone[i])->machine;
-        if (machine && is_empty(removal, machine))
+        uint32_t machine = component_at(world, removal->ids[i])->machine;
+        if (machine && machine_becomes_empty(removal, machine))
             mark_for_removal(removal, machine);
     }
 }
 
 void plan_remove(struct plan *plan, const struct world *world, const char *name)
 {
-    static const char *const nothing[LANGUAGES] = {"There is no component to remove.",
-                                                   "삭제할 구성 요소가 없습니다."};
-    static const char *const outside[LANGUAGES] = {
+    static const char *const not_found[LANGUAGES] = {"There is no component to remove.",
+                                                     "삭제할 구성 요소가 없습니다."};
+    static const char *const is_external_app[LANGUAGES] = {
         "This is your app. Stop it from the terminal where it runs.",
         "직접 실행한 앱이므로 해당 터미널에서 종료하세요."};
     static const char *const in_use[LANGUAGES] = {
@@ -277,30 +282,30 @@ void plan_remove(struct plan *plan, const struct world *world, const char *name)
     plan_begin(plan, world);
     if (!first || first == world->self || first == world->network ||
         is_kind(world, first, KIND_GUEST)) {
-        plan->refusal = is_kind(world, first, KIND_GUEST) ? outside : nothing;
+        plan->refusal = is_kind(world, first, KIND_GUEST) ? is_external_app : not_found;
         return;
     }
-    removal_find(&removal, first);
-    for (const uint32_t *id = removal.gone; id < removal.gone + removal.count; id++)
+    collect_removals(&removal, first);
+    for (const uint32_t *id = removal.ids; id < removal.ids + removal.count; id++)
         if (route_user(world, *id) || (is_database(world, *id) && table_user(world, *id))) {
             plan->refusal = in_use;
             return;
         }
     if (is_kind(world, first, KIND_STORE) && !is_clustered(world, first))
-        promotion_keep(plan, &removal, first);
+        persist_promotion(plan, &removal, first);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        size_t before = plan->used;
+        size_t used_before = plan->used;
         if (!is_being_removed(&removal, id) &&
             !is_clustered(world, id)) /* A cluster reconfigures itself. */
             rewire(plan, &removal, id);
-        if (plan->used > before && !plan->chosen[0])
+        if (plan->used > used_before && !plan->chosen[0])
             plan_choose(plan, name_of(world, id));
     }
     for (uint32_t i = removal.count; i-- > 0;)
-        if (!is_kind(world, removal.gone[i], KIND_MACHINE))
-            plan_line(plan, "remove %s", name_of(world, removal.gone[i]));
+        if (!is_kind(world, removal.ids[i], KIND_MACHINE))
+            plan_line(plan, "remove %s", name_of(world, removal.ids[i]));
     for (uint32_t i = 0; i < removal.count; i++)
-        if (is_kind(world, removal.gone[i], KIND_MACHINE))
-            plan_line(plan, "remove %s", name_of(world, removal.gone[i]));
+        if (is_kind(world, removal.ids[i], KIND_MACHINE))
+            plan_line(plan, "remove %s", name_of(world, removal.ids[i]));
     spring_complete_plan(plan);
 }

@@ -9,28 +9,30 @@
 #define CHECKED_MACHINES_MAX                                                                       \
     64 /* Beyond this many machines, only the chosen one's links are checked. */
 
-static bool is_cut_from(const struct world *world, uint32_t machine)
+static bool has_cut_path(const struct world *world, uint32_t machine)
 {
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
-        uint32_t there = way_find(world, machine, other), back = way_find(world, other, machine);
-        if ((there && way_at(world, there)->cut) || (back && way_at(world, back)->cut))
+        uint32_t outbound = way_find(world, machine, other),
+                 inbound = way_find(world, other, machine);
+        if ((outbound && way_at(world, outbound)->cut) || (inbound && way_at(world, inbound)->cut))
             return true;
     }
     return false;
 }
 
-void broken_find(struct broken *broken, const struct world *world, const char *chosen)
+void broken_find(struct broken *faults, const struct world *world, const char *chosen)
 {
-    uint32_t part = component_find(world, chosen), seen = 0;
-    uint32_t own = part ? component_at(world, part)->machine : 0;
-    *broken = (struct broken){0};
-    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0; seen++) {
+    uint32_t component = component_find(world, chosen), checked = 0;
+    uint32_t chosen_machine = component ? component_at(world, component)->machine : 0;
+    *faults = (struct broken){0};
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0; checked++) {
         const struct machine_state *machine = machine_at(world, id);
-        if (!broken->cut && (seen < CHECKED_MACHINES_MAX || id == own))
-            broken->cut = is_cut_from(world, id);
-        if ((machine->disk.fails || machine->disk_filled) && (!broken->disk_verb || id == own)) {
-            broken->disk_verb = machine->disk.fails ? "mend-disk" : "free-disk";
-            memcpy(broken->machine, component_at(world, id)->name, sizeof broken->machine);
+        if (!faults->cut && (checked < CHECKED_MACHINES_MAX || id == chosen_machine))
+            faults->cut = has_cut_path(world, id);
+        if ((machine->disk.fails || machine->disk_filled) &&
+            (!faults->disk_verb || id == chosen_machine)) {
+            faults->disk_verb = machine->disk.fails ? "mend-disk" : "free-disk";
+            memcpy(faults->machine, component_at(world, id)->name, sizeof faults->machine);
         }
     }
 }

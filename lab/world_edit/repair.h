@@ -12,6 +12,6 @@ struct broken {
 
 /* Fills in `faults`. If several disks are faulty, the disk of `chosen` (a component or a
  * machine) takes precedence. */
-void broken_find(struct broken *broken, const struct world *world, const char *chosen);
+void broken_find(struct broken *faults, const struct world *world, const char *chosen);
 
 #endif

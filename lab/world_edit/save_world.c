@@ -13,7 +13,7 @@
 #define FOLDER_MODE   0700
 #define FILE_STEM_MAX (SAVE_WORLD_NAME_BYTES - 12) /* Leaves room for a number. */
 
-static bool path_of(const char *name, char path[CONTENT_PATH_BYTES])
+static bool build_world_path(const char *name, char path[CONTENT_PATH_BYTES])
 {
     char data[CONTENT_PATH_BYTES];
     struct text text = {path, CONTENT_PATH_BYTES, 0, false};
@@ -31,32 +31,33 @@ static const char *const autosave_titles[LANGUAGES] = {"Autosaved on exit ({0})"
 /* `format` is a template for the title, with {0} for the name. */
 static void append_world_title(struct text *text, const char *format, const char *name)
 {
-    char words[2 * SAVE_WORLD_NAME_BYTES] = "";
+    char title_text[2 * SAVE_WORLD_NAME_BYTES] = "";
     struct command title;
-    TEXT_TEMPLATE(&TEXT(words), format, name);
-    command_of(&title, "world", words, (const char *)NULL);
+    TEXT_TEMPLATE(&TEXT(title_text), format, name);
+    command_of(&title, "world", title_text, (const char *)NULL);
     title.words[1].quoted = 1;
     language_join(text, &title);
     text_add_char(text, '\n');
 }
 
 /* Returns true if the file contains exactly this title and text, so that saving may replace it. */
-static bool file_matches_saved_world(const char *path, const char *name, const char *recipe)
+static bool file_matches_saved_world(const char *path, const char *name, const char *world_text)
 {
     size_t bytes;
     struct error error;
     char *text = text_file_read(path, &bytes, &error);
     bool same = false;
     for (unsigned i = 0; text && !same && i <= LANGUAGES; i++) {
-        char head[4 * SAVE_WORLD_NAME_BYTES] = "";
-        append_world_title(&TEXT(head), i < LANGUAGES ? autosave_titles[i] : "{0}", name);
-        same = strncmp(text, head, strlen(head)) == 0 && strcmp(text + strlen(head), recipe) == 0;
+        char title_line[4 * SAVE_WORLD_NAME_BYTES] = "";
+        append_world_title(&TEXT(title_line), i < LANGUAGES ? autosave_titles[i] : "{0}", name);
+        same = strncmp(text, title_line, strlen(title_line)) == 0 &&
+               strcmp(text + strlen(title_line), world_text) == 0;
     }
     free(text);
     return same;
 }
 
-static bool is_name(const char *name)
+static bool is_valid_name(const char *name)
 {
     for (const char *at = name; *at; at++)
         if (*at == '/' || (unsigned char)*at < ' ')
@@ -66,22 +67,25 @@ static bool is_name(const char *name)
 
 static bool is_taken(const char *name)
 {
-    char path[CONTENT_PATH_BYTES], *known = content_paths_named(SHELF_WORLDS, name);
-    bool taken = known || (path_of(name, path) && access(path, F_OK) == 0);
-    free(known);
-    return taken;
+    char path[CONTENT_PATH_BYTES], *existing_path = content_paths_find(SHELF_WORLDS, name);
+    bool in_use = existing_path || (build_world_path(name, path) && access(path, F_OK) == 0);
+    free(existing_path);
+    return in_use;
 }
 
-void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file, const char *kept)
+void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file,
+                             const char *last_saved)
 {
     char stem[CONTENT_PATH_BYTES] = "", path[CONTENT_PATH_BYTES];
-    const char *last = strrchr(file, '/') ? strrchr(file, '/') + 1 : file;
-    const char *dot = strrchr(last, '.');
-    text_add_bytes(&TEXT(stem), last, dot ? (size_t)(dot - last) : strlen(last));
-    bool own = is_name(stem) && path_of(stem, path) && file_matches_saved_world(path, stem, kept);
-    if (!own && (!is_name(stem) || strlen(stem) > FILE_STEM_MAX || strcmp(stem, "world") == 0))
+    const char *base_name = strrchr(file, '/') ? strrchr(file, '/') + 1 : file;
+    const char *dot = strrchr(base_name, '.');
+    text_add_bytes(&TEXT(stem), base_name, dot ? (size_t)(dot - base_name) : strlen(base_name));
+    bool can_replace = is_valid_name(stem) && build_world_path(stem, path) &&
+                       file_matches_saved_world(path, stem, last_saved);
+    if (!can_replace &&
+        (!is_valid_name(stem) || strlen(stem) > FILE_STEM_MAX || strcmp(stem, "world") == 0))
         strcpy(stem, "my-world");
-    for (unsigned number = 1; number == 1 || (!own && is_taken(name)); number++) {
+    for (unsigned number = 1; number == 1 || (!can_replace && is_taken(name)); number++) {
         struct text text = {name, SAVE_WORLD_NAME_BYTES, 0, false};
         text_clear(&text);
         text_add(&text, stem);
@@ -90,7 +94,7 @@ void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file,
     }
 }
 
-static void folders_make(char *path)
+static void make_parent_directories(char *path)
 {
     for (char *slash = path; (slash = strchr(slash + 1, '/')) != NULL;) {
         *slash = 0;
@@ -99,46 +103,47 @@ static void folders_make(char *path)
     }
 }
 
-static bool refuse(struct text *why, enum language language, const char *en, const char *ko,
-                   const char *name)
+static bool fail_with_reason(struct text *reason, enum language language, const char *en,
+                             const char *ko, const char *name)
 {
-    TEXT_TEMPLATE(why, language == LANGUAGE_KO ? ko : en, name);
+    TEXT_TEMPLATE(reason, language == LANGUAGE_KO ? ko : en, name);
     return false;
 }
 
-bool save_world_write(const char *name, const char *recipe, const char *kept, bool automatic,
-                      char path[CONTENT_PATH_BYTES], struct text *why, enum language language)
+bool save_world_write(const char *name, const char *world_text, const char *last_saved,
+                      bool automatic, char path[CONTENT_PATH_BYTES], struct text *reason,
+                      enum language language)
 {
-    char head[4 * SAVE_WORLD_NAME_BYTES] = "";
+    char title_line[4 * SAVE_WORLD_NAME_BYTES] = "";
     struct error error;
-    if (!is_name(name))
-        return refuse(
-            why, language, "Not saved. Use a short name without `/`, for example: save my-shop",
+    if (!is_valid_name(name))
+        return fail_with_reason(
+            reason, language, "Not saved. Use a short name without `/`, for example: save my-shop",
             "저장하지 못했습니다. `/` 없는 짧은 이름을 입력하세요. 예: save my-shop", name);
-    if (!path_of(name, path))
-        return refuse(
-            why, language,
+    if (!build_world_path(name, path))
+        return fail_with_reason(
+            reason, language,
             "Not saved because HOME is not set. Use `share FILE` to write this run to a file.",
             "HOME이 설정되지 않아 저장하지 못했습니다. `share 파일`로 실행 기록을 저장할 수 "
             "있습니다.",
             name);
-    bool replaces = file_matches_saved_world(path, name, kept);
-    if (!replaces && access(path, F_OK) == 0)
-        return refuse(why, language, "Not saved because `{0}` already exists. Choose another name.",
-                      "저장하지 못했습니다. `{0}` 파일이 이미 있습니다. 다른 이름을 입력하세요.",
-                      name);
-    folders_make(path);
+    bool can_replace = file_matches_saved_world(path, name, last_saved);
+    if (!can_replace && access(path, F_OK) == 0)
+        return fail_with_reason(
+            reason, language, "Not saved because `{0}` already exists. Choose another name.",
+            "저장하지 못했습니다. `{0}` 파일이 이미 있습니다. 다른 이름을 입력하세요.", name);
+    make_parent_directories(path);
     struct output_file *output =
-        replaces ? output_file_open(path, NULL, &error) : output_file_new(path, &error);
+        can_replace ? output_file_open(path, NULL, &error) : output_file_new(path, &error);
     if (output) {
-        append_world_title(&TEXT(head), automatic ? autosave_titles[language] : "{0}", name);
-        fputs(head, output->stream);
-        fputs(recipe, output->stream);
+        append_world_title(&TEXT(title_line), automatic ? autosave_titles[language] : "{0}", name);
+        fputs(title_line, output->stream);
+        fputs(world_text, output->stream);
     }
     if (output && output_file_commit(output, &error))
         return true;
-    refuse(why, language, "Not saved, but the system is still open. ",
-           "저장하지 못했습니다. 시스템은 그대로 열려 있습니다. ", name);
-    error_add(why, &error, language);
+    fail_with_reason(reason, language, "Not saved, but the system is still open. ",
+                     "저장하지 못했습니다. 시스템은 그대로 열려 있습니다. ", name);
+    error_add(reason, &error, language);
     return false;
 }

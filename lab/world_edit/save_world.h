@@ -9,12 +9,14 @@
 /* Suggests a name for a world that was opened from `file` ("" if none) and whose last saved text
  * is `last_saved`. This is the file's own name if the file may be replaced, and otherwise a name
  * that no world has. */
-void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file, const char *kept);
+void save_world_suggest_name(char name[SAVE_WORLD_NAME_BYTES], const char *file,
+                             const char *last_saved);
 
 /* Writes `world_text` with `name` as its title, which also says if the save was `automatic`. An
  * existing file is replaced only if it contains exactly the text `last_saved`. On failure,
  * returns false with the cause in `reason`, and no file has changed. */
-bool save_world_write(const char *name, const char *recipe, const char *kept, bool automatic,
-                      char path[CONTENT_PATH_BYTES], struct text *why, enum language language);
+bool save_world_write(const char *name, const char *world_text, const char *last_saved,
+                      bool automatic, char path[CONTENT_PATH_BYTES], struct text *reason,
+                      enum language language);
 
 #endif

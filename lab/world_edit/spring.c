@@ -23,7 +23,7 @@ enum {
 
 /* Each setting has an effect only with its backend.  Those with a value are Spring's defaults. */
 static const struct {
-    unsigned needs;
+    unsigned required_uses;
     const char *key, *value;
 } spring_defaults[] = {{USES_REDIS, "redis_client", "lettuce"},
                        {USES_JPA, "open-in-view", "yes"},
@@ -63,20 +63,20 @@ static bool planned_value(const struct planned *planned, const char *key, struct
     uint32_t id = component_find(planned->world, planned->name);
     char text[COMMAND_BYTES];
     struct script_line line;
-    bool is_given = false;
+    bool is_set_by_plan = false;
     text_clear(value);
     if (id)
-        setting_add(value, planned->world, id, key);
+        setting_append(value, planned->world, id, key);
     for (size_t at = 0; planned->plan && plan_next(planned->plan, &at, text);) {
         script_parse_line(&line, text);
-        const char *given = command_value_of(&line.command, key);
-        if (given && strcmp(line_subject(&line), planned->name) == 0) {
+        const char *assigned_value = command_value_of(&line.command, key);
+        if (assigned_value && strcmp(line_subject(&line), planned->name) == 0) {
             text_clear(value);
-            text_add(value, given);
-            is_given = true;
+            text_add(value, assigned_value);
+            is_set_by_plan = true;
         }
     }
-    return is_given;
+    return is_set_by_plan;
 }
 
 static bool planned_is(const struct planned *planned, const char *key, const char *values)
@@ -97,17 +97,17 @@ static enum kind_id planned_kind(const struct planned *planned)
 }
 
 /* Returns the kinds of the components that a setting names, as one bit for each kind. */
-static uint64_t kinds_named(const struct planned *planned, const char *key, bool *is_cluster)
+static uint64_t referenced_kinds(const struct planned *planned, const char *key, bool *is_cluster)
 {
     char value[LIST_BYTES], name[NAME_BYTES];
     uint64_t kinds = 0;
     planned_value(planned, key, &TEXT(value));
     for (const char *list = value; text_list_next(&list, name, sizeof name);) {
-        struct planned named = {planned->world, planned->plan, name};
+        struct planned target = {planned->world, planned->plan, name};
         uint32_t id = component_find(planned->world, name);
         if (is_kind(planned->world, id, KIND_BALANCER) && first_target_of(planned->world, id))
-            named.name = name_of(planned->world, first_target_of(planned->world, id));
-        enum kind_id kind = planned_kind(&named);
+            target.name = name_of(planned->world, first_target_of(planned->world, id));
+        enum kind_id kind = planned_kind(&target);
         kinds |= kind == KIND_NONE ? 0 : UINT64_C(1) << kind;
         *is_cluster |= is_clustered(planned->world, id);
     }
@@ -122,22 +122,22 @@ static bool has_kind(uint64_t kinds, enum kind_id kind)
 static unsigned backends_used(const struct planned *planned)
 {
     bool is_cluster = false, has_sql = false, ignored = false;
-    uint64_t calls = kinds_named(planned, "calls", &ignored),
-             cache = kinds_named(planned, "cache", &is_cluster),
-             from = calls ? kinds_named(planned, "from", &ignored) : 0,
-             all = calls | kinds_named(planned, "via", &is_cluster) |
-                   kinds_named(planned, "sessions", &is_cluster) |
-                   kinds_named(planned, "calls_at_start", &ignored);
+    uint64_t calls = referenced_kinds(planned, "calls", &ignored),
+             cache = referenced_kinds(planned, "cache", &is_cluster),
+             from = calls ? referenced_kinds(planned, "from", &ignored) : 0,
+             all = calls | referenced_kinds(planned, "via", &is_cluster) |
+                   referenced_kinds(planned, "sessions", &is_cluster) |
+                   referenced_kinds(planned, "calls_at_start", &ignored);
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         has_sql |= sql_is_spoken(kind) && has_kind(calls, kind);
     bool has_sentinel = has_kind(all | cache, KIND_SENTINEL);
     bool has_jpa = has_sql && planned_kind(planned) == KIND_SERVER &&
                    !planned_is(planned, "model", "eventloop") &&
                    !planned_is(planned, "stack", "webflux,netty,node") &&
-                   !kinds_named(planned, "read_from", &ignored);
+                   !referenced_kinds(planned, "read_from", &ignored);
     bool requeues = has_kind(from, KIND_RABBITMQ) && !planned_is(planned, "ack", "before,none");
-    bool publishes =
-        kinds_named(planned, "publish", &ignored) || kinds_named(planned, "bus", &ignored);
+    bool publishes = referenced_kinds(planned, "publish", &ignored) ||
+                     referenced_kinds(planned, "bus", &ignored);
     return (all ? USES_CALLS : 0U) | (publishes ? USES_BUS : 0U) | (cache ? USES_CACHE : 0U) |
            (has_jpa ? USES_JPA : 0U) |
            (has_sentinel || has_kind(all | cache, KIND_STORE) ? USES_REDIS : 0U) |
@@ -157,10 +157,10 @@ static bool calls_replicated_database(const struct planned *planned)
     char value[LIST_BYTES], name[NAME_BYTES];
     planned_value(planned, "calls", &TEXT(value));
     for (const char *list = value; text_list_next(&list, name, sizeof name);) {
-        uint32_t called = component_find(world, name);
-        called = is_kind(world, called, KIND_PGBOUNCER) ? first_target_of(world, called) : called;
+        uint32_t callee = component_find(world, name);
+        callee = is_kind(world, callee, KIND_PGBOUNCER) ? first_target_of(world, callee) : callee;
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-            if (is_database(world, id) && id != called && master_of(world, id) == called)
+            if (is_database(world, id) && id != callee && master_of(world, id) == callee)
                 return true;
     }
     return false;
@@ -182,7 +182,7 @@ static unsigned backends_gained(const struct planned *planned, unsigned before, 
     return gained;
 }
 
-static void pair_remove(struct command *command, const char *key)
+static void remove_pair(struct command *command, const char *key)
 {
     size_t bytes = strlen(key);
     uint16_t count = 0;
@@ -195,7 +195,7 @@ static void pair_remove(struct command *command, const char *key)
 }
 
 /* Writes the last line about a server or worker, with the settings that follow from the plan. */
-static void line_complete(const struct planned *planned, struct command *command, struct text *line)
+static void complete_line(const struct planned *planned, struct command *command, struct text *line)
 {
     const struct world *world = planned->world;
     uint32_t id = component_find(world, planned->name);
@@ -206,31 +206,33 @@ static void line_complete(const struct planned *planned, struct command *command
     struct text added = TEXT(pairs);
     for (size_t i = 0; i < sizeof spring_defaults / sizeof *spring_defaults; i++) {
         const char *key = spring_defaults[i].key;
-        unsigned needs = spring_defaults[i].needs;
-        int row = parameter_find(kind, key);
-        if (row < 0)
+        unsigned required_uses = spring_defaults[i].required_uses;
+        int index = parameter_find(kind, key);
+        if (index < 0)
             continue;
-        bool is_written = id && parameter_is_written(world, id, (unsigned)row);
-        bool is_given = planned_value(planned, key, &TEXT(value));
+        bool is_written = id && parameter_is_written(world, id, (unsigned)index);
+        bool is_set_by_plan = planned_value(planned, key, &TEXT(value));
         /* An explicit opt-out stays, so that it still applies to the next backend. */
         bool opts_out =
-            spring_defaults[i].value && strcmp(value, kind->parameters[row].initial) == 0;
-        if ((gained & needs) && spring_defaults[i].value && !is_written && !is_given) {
-            pair_add(&added, key, spring_defaults[i].value);
-        } else if ((before & needs) && !(after & needs) && (is_written || is_given) && !opts_out) {
-            pair_remove(command, key);
-            pair_add(&added, key, PARAMETER_UNSET);
+            spring_defaults[i].value && strcmp(value, kind->parameters[index].initial) == 0;
+        if ((gained & required_uses) && spring_defaults[i].value && !is_written &&
+            !is_set_by_plan) {
+            pair_append(&added, key, spring_defaults[i].value);
+        } else if ((before & required_uses) && !(after & required_uses) &&
+                   (is_written || is_set_by_plan) && !opts_out) {
+            remove_pair(command, key);
+            pair_append(&added, key, PARAMETER_UNSET);
         }
     }
     language_join(line, command);
     text_add(line, pairs);
 }
 
-static bool is_mentioned_later(const struct plan *plan, size_t at, const char *name)
+static bool is_mentioned_later(const struct plan *plan, size_t offset, const char *name)
 {
     char text[COMMAND_BYTES];
     struct script_line line;
-    while (plan_next(plan, &at, text)) {
+    while (plan_next(plan, &offset, text)) {
         script_parse_line(&line, text);
         if (strcmp(line_subject(&line), name) == 0)
             return true;
@@ -255,12 +257,12 @@ void spring_complete_plan(struct plan *plan)
         enum kind_id kind = planned_kind(&planned);
         uint32_t id = component_find(plan->world, name);
         /* Routes name their own backends, and no plan changes them. */
-        bool is_completed = (kind == KIND_SERVER || kind == KIND_WORKER) &&
-                            !(id && runs_routes(plan->world, id)) &&
-                            !is_mentioned_later(&original, at, name);
-        if (is_completed)
-            line_complete(&planned, &line.command, &TEXT_CLEARED(completed));
-        plan_line(plan, "%s", is_completed ? completed : text);
+        bool needs_completion = (kind == KIND_SERVER || kind == KIND_WORKER) &&
+                                !(id && runs_routes(plan->world, id)) &&
+                                !is_mentioned_later(&original, at, name);
+        if (needs_completion)
+            complete_line(&planned, &line.command, &TEXT_CLEARED(completed));
+        plan_line(plan, "%s", needs_completion ? completed : text);
     }
 }
 
@@ -268,7 +270,7 @@ void spring_prepare_for_replica(struct plan *plan, uint32_t primary)
 {
     const struct world *world = plan->world;
     for (uint32_t id = 0; primary && (id = component_next(world, id, KIND_SERVER)) != 0;)
-        if (database_near(world, database_called(world, id)) == primary &&
+        if (find_related_database(world, find_called_database(world, id)) == primary &&
             setting_is(world, id, "open-in-view", "yes"))
             plan_set(plan, name_of(world, id), "open-in-view", "no");
 }

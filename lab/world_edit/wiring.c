@@ -11,7 +11,7 @@
 uint32_t first_target_of(const struct world *world, uint32_t id)
 {
     char name[NAME_BYTES];
-    for (const char *const *key = naming_keys; *key; key++) {
+    for (const char *const *key = reference_keys; *key; key++) {
         const char *list = setting_text(world, id, *key);
         if (text_list_next(&list, name, sizeof name) && component_find(world, name))
             return component_find(world, name);
@@ -21,25 +21,25 @@ uint32_t first_target_of(const struct world *world, uint32_t id)
 
 bool refers_to_component(const struct world *world, uint32_t id, const char *name)
 {
-    for (const char *const *key = naming_keys; *key; key++)
+    for (const char *const *key = reference_keys; *key; key++)
         if (list_has(setting_text(world, id, *key), name))
             return true;
     return false;
 }
 
-uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind)
+uint32_t find_nearest(const struct world *world, uint32_t chosen, enum kind_id kind)
 {
-    uint32_t at = chosen;
-    for (unsigned i = 0; at && i < CALL_CHAIN_MAX_HOPS; i++, at = first_target_of(world, at))
-        if (is_kind(world, at, kind))
-            return at;
+    uint32_t hop = chosen;
+    for (unsigned i = 0; hop && i < CALL_CHAIN_MAX_HOPS; i++, hop = first_target_of(world, hop))
+        if (is_kind(world, hop, kind))
+            return hop;
     for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
         if (chosen && refers_to_component(world, id, name_of(world, chosen)))
             return id;
     return component_next(world, 0, kind);
 }
 
-uint32_t balancer_before(const struct world *world, uint32_t server)
+uint32_t find_balancer_for(const struct world *world, uint32_t server)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         if (list_has(setting_text(world, id, "to"), name_of(world, server)))
@@ -49,7 +49,7 @@ uint32_t balancer_before(const struct world *world, uint32_t server)
 
 bool is_peer(const struct world *world, uint32_t server, uint32_t other)
 {
-    uint32_t balancer = balancer_before(world, server);
+    uint32_t balancer = find_balancer_for(world, server);
     return other == server ||
            (balancer && list_has(setting_text(world, balancer, "to"), name_of(world, other)));
 }
@@ -81,7 +81,7 @@ bool is_alone_on_host(const struct world *world, uint32_t id)
     return true;
 }
 
-void members_add(struct text *list, const struct world *world, uint32_t member)
+void list_cluster_members(struct text *list, const struct world *world, uint32_t member)
 {
     const char *join = setting_text(world, member, "join");
     const char *first = *join ? join : name_of(world, member);
@@ -99,67 +99,70 @@ void members_add(struct text *list, const struct world *world, uint32_t member)
 
 /* --- Adding components ------------------------------------------------------------------------ */
 
-const char *plan_new_component(struct plan *plan, const char *kind, const char *like,
-                               const char *on, const char *settings)
+const char *plan_new_component(struct plan *plan, const char *kind, const char *base_name,
+                               const char *host_base_name, const char *settings)
 {
-    const char *name = plan_new_name(plan, like), *machine = plan_new_name(plan, on);
+    const char *name = plan_new_name(plan, base_name),
+               *machine = plan_new_name(plan, host_base_name);
     plan_line(plan, "machine %s", machine);
     plan_line(plan, "add %s %s on %s%s%s", kind, name, machine, *settings ? " " : "", settings);
     return name;
 }
 
-const char *plan_component_with(struct plan *plan, const char *kind, const char *like,
-                                const char *on, const char *key, const char *list,
+const char *plan_component_with(struct plan *plan, const char *kind, const char *base_name,
+                                const char *host_base_name, const char *key, const char *list,
                                 const char *settings)
 {
-    char all[COMMAND_BYTES];
-    snprintf(all, sizeof all, "%s=%s%s%s", key, list, *settings ? " " : "", settings);
-    return plan_new_component(plan, kind, like, on, all);
+    char all_settings[COMMAND_BYTES];
+    snprintf(all_settings, sizeof all_settings, "%s=%s%s%s", key, list, *settings ? " " : "",
+             settings);
+    return plan_new_component(plan, kind, base_name, host_base_name, all_settings);
 }
 
 /* Appends the settings that commands have given the component, except for those in
  * `excluded_keys`. */
-static void written_add(struct text *text, const struct world *world, uint32_t id,
-                        const char *except)
+static void append_explicit_settings(struct text *text, const struct world *world, uint32_t id,
+                                     const char *excluded_keys)
 {
     const struct kind *kind = component_kind(world, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         char value[LIST_BYTES] = "";
-        if (!parameter_is_written(world, id, i) || list_has(except, kind->parameters[i].name))
+        if (!parameter_is_written(world, id, i) ||
+            list_has(excluded_keys, kind->parameters[i].name))
             continue;
-        setting_add(&TEXT(value), world, id, kind->parameters[i].name);
+        setting_append(&TEXT(value), world, id, kind->parameters[i].name);
         if (*value || *kind->parameters[i].initial)
-            pair_add(text, kind->parameters[i].name, value);
+            pair_append(text, kind->parameters[i].name, value);
     }
 }
 
 /* A copy of `db` on `db-1` would be `db-2` on `db-3`, because components and hosts share their
  * names.  Its host is called `db-2-host` instead. */
-static const char *new_host_name(struct plan *plan, const char *component, const char *like)
+static const char *new_host_name(struct plan *plan, const char *component, const char *base_name)
 {
     char host[NAME_BYTES];
-    size_t stem = strcspn(like, "0123456789");
-    if (strncmp(component, like, stem) != 0 && !strstr(like, "-host"))
-        return plan_new_name(plan, like);
+    size_t stem = strcspn(base_name, "0123456789");
+    if (strncmp(component, base_name, stem) != 0 && !strstr(base_name, "-host"))
+        return plan_new_name(plan, base_name);
     snprintf(host, sizeof host, "%.24s-host", component);
     return plan_new_name(plan, host);
 }
 
-const char *plan_component_copy(struct plan *plan, uint32_t id, const char *except,
-                                const char *more)
+const char *plan_component_copy(struct plan *plan, uint32_t id, const char *excluded_keys,
+                                const char *extra_settings)
 {
     const struct world *world = plan->world;
     char settings[COMMAND_BYTES] = "";
     struct text text = TEXT(settings);
-    uint32_t on = component_at(world, id)->machine;
+    uint32_t source_host = component_at(world, id)->machine;
     const char *name = plan_new_name(plan, name_of(world, id));
-    const char *machine = new_host_name(plan, name, name_of(world, on));
-    written_add(&text, world, on, "");
+    const char *machine = new_host_name(plan, name, name_of(world, source_host));
+    append_explicit_settings(&text, world, source_host, "");
     plan_line(plan, "machine %s%s", machine, settings);
     text_clear(&text);
-    written_add(&text, world, id, except);
+    append_explicit_settings(&text, world, id, excluded_keys);
     plan_line(plan, "add %s %s on %s%s%s", component_kind(world, id)->name, name, machine, settings,
-              more);
+              extra_settings);
     if (!plan->refusal)
         plan->changes[plan->change_count - 1].is_copy = true;
     return name;
@@ -178,7 +181,7 @@ void plan_empty_redis(struct plan *plan, uint32_t redis)
     }
     if (!existing->up || world->now_ns == 0 || master_of(world, redis) != redis)
         return;
-    written_add(&TEXT(settings), world, redis, "");
+    append_explicit_settings(&TEXT(settings), world, redis, "");
     plan_line(plan, "remove %s", existing->name);
     plan_line(plan, "add store %s on %s%s", existing->name, name_of(world, existing->machine),
               settings);
@@ -193,7 +196,7 @@ void plan_redirect(struct plan *plan, uint32_t id, const char *key, const char *
         plan_set(plan, existing->name, key, to);
         return;
     }
-    written_add(&TEXT(settings), world, id, key);
+    append_explicit_settings(&TEXT(settings), world, id, key);
     plan_line(plan, "remove %s", existing->name);
     plan_line(plan, "add client %s on %s %s=%s%s", existing->name,
               name_of(world, existing->machine), key, to, settings);

@@ -15,8 +15,8 @@ uint32_t first_target_of(const struct world *world, uint32_t id);
 bool refers_to_component(const struct world *world, uint32_t id, const char *name);
 /* Finds a component of this kind: the chosen one, or else one downstream of it, one that calls
  * it, or the first in the world. */
-uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind);
-uint32_t balancer_before(const struct world *world, uint32_t server);
+uint32_t find_nearest(const struct world *world, uint32_t chosen, enum kind_id kind);
+uint32_t find_balancer_for(const struct world *world, uint32_t server);
 /* Returns true for the same server or for two servers behind one balancer, which do the same
  * work. */
 bool is_peer(const struct world *world, uint32_t server, uint32_t other);
@@ -26,18 +26,18 @@ bool runs_routes(const struct world *world, uint32_t id);
 bool has_no_calls(const struct world *world, uint32_t id);
 bool is_alone_on_host(const struct world *world, uint32_t id);
 /* Lists all brokers of a RabbitMQ or Kafka cluster, or all nodes of a Redis Cluster. */
-void members_add(struct text *list, const struct world *world, uint32_t member);
+void list_cluster_members(struct text *list, const struct world *world, uint32_t member);
 /* Adds a component on a new machine and returns its name. */
-const char *plan_new_component(struct plan *plan, const char *kind, const char *like,
-                               const char *on, const char *settings);
+const char *plan_new_component(struct plan *plan, const char *kind, const char *base_name,
+                               const char *host_base_name, const char *settings);
 /* Like plan_new_component, with one setting that refers to other components. */
-const char *plan_component_with(struct plan *plan, const char *kind, const char *like,
-                                const char *on, const char *key, const char *list,
+const char *plan_component_with(struct plan *plan, const char *kind, const char *base_name,
+                                const char *host_base_name, const char *key, const char *list,
                                 const char *settings);
 /* Adds a copy of a component on a copy of its machine, omitting the settings listed in
  * `excluded_keys`. `extra_settings` must begin with a space. */
-const char *plan_component_copy(struct plan *plan, uint32_t id, const char *except,
-                                const char *more);
+const char *plan_component_copy(struct plan *plan, uint32_t id, const char *excluded_keys,
+                                const char *extra_settings);
 /* Replaces a Redis that turns into a cache with an empty one.  Otherwise a later crash would report
  * its earlier writes as lost.  It does nothing if other components still use that Redis. */
 void plan_empty_redis(struct plan *plan, uint32_t redis);

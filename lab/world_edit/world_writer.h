@@ -9,17 +9,17 @@
 
 /* Returns true if the command creates or configures components, as opposed to breaking,
  * repairing or querying them. */
-bool command_builds(const struct command *command);
+bool command_has_build_effect(const struct command *command);
 
 /* Returns the world text, without a title, for the file's lines and the commands typed for a
  * variant. If `include_typed` is false, only the file and the shared run in it are included. The
  * caller frees the result. */
-char *world_writer_write(struct session *session, uint32_t variant, bool own);
+char *world_writer_write(struct session *session, uint32_t variant, bool include_typed);
 
 /* Returns the world text for a script plus further lines. They need not be executable in
  * sequence, because each `set` is merged into the line that creates its component. The caller
  * frees the result. */
-char *world_writer_fold(const char *script, const char *more);
+char *world_writer_merge(const char *script, const char *extra_lines);
 
 /* Re-executes the commands that built and configured components, after a session was rewound to
  * its start. `variant` selects whose commands apply if the fork no longer exists. Returns false

@@ -62,10 +62,10 @@ void balancer_log_turn(struct world *world, uint32_t id, const struct backend *b
 void balancer_log_admin(struct world *world, uint32_t id, const struct backend *backend,
                         enum backend_admin before)
 {
-    static const char *const ends[] = {[BACKEND_READY] =
-                                           " is UP/READY (leaving forced maintenance)",
-                                       [BACKEND_DRAIN] = " enters drain state",
-                                       [BACKEND_MAINT] = " is going DOWN for maintenance"};
+    static const char *const suffixes[] = {[BACKEND_READY] =
+                                               " is UP/READY (leaving forced maintenance)",
+                                           [BACKEND_DRAIN] = " enters drain state",
+                                           [BACKEND_MAINT] = " is going DOWN for maintenance"};
     char message[256];
     struct text text = TEXT(message);
     if (backend->admin == before)
@@ -73,7 +73,7 @@ void balancer_log_admin(struct world *world, uint32_t id, const struct backend *
     text_printf(&text, "Server back/%s", component_at(world, backend->component)->name);
     text_add(&text, backend->admin == BACKEND_READY && before == BACKEND_DRAIN
                         ? " is UP (leaving forced drain)"
-                        : ends[backend->admin]);
+                        : suffixes[backend->admin]);
     append_remaining_servers(balancer_of(world, id), backend, backend->admin == BACKEND_READY,
                              &text);
     component_log(world, id, message);

@@ -32,21 +32,22 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
     }
     b->responses_5xx += status >= 500;
     uint64_t body = http_error_body_bytes(status);
-    struct message page = {.bytes = (uint32_t)http_response_bytes(HTTP_1_1, status, body, !closes),
-                           .type = HTTP_RESPONSE,
-                           .flags = (uint16_t)((closes ? HTTP_FLAG_CLOSE : 0) | HTTP_FLAG_LAST),
-                           .http = {.number = f->request.http.number,
-                                    .body_bytes = body,
-                                    .status = status,
-                                    .tag = f->request.http.tag}};
+    struct message response = {.bytes =
+                                   (uint32_t)http_response_bytes(HTTP_1_1, status, body, !closes),
+                               .type = HTTP_RESPONSE,
+                               .flags = (uint16_t)((closes ? HTTP_FLAG_CLOSE : 0) | HTTP_FLAG_LAST),
+                               .http = {.number = f->request.http.number,
+                                        .body_bytes = body,
+                                        .status = status,
+                                        .tag = f->request.http.tag}};
     if (f->connection == 0 && !closes &&
-        tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, false)) {
+        tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &response, false)) {
         front_rest(world, id, front, true);
         return;
     }
     if (f->connection != 0)
-        stream_send(world, id, f, &page);
-    else if (!tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &page, true))
+        stream_send(world, id, f, &response);
+    else if (!tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &response, true))
         tcp_close(world, f->socket, id);
     front_drop(world, id, front);
 }

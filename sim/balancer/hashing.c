@@ -18,7 +18,7 @@
 #define HAPROXY_ID_RANGE 4096u /* SRV_EWGHT_RANGE */
 #define NGINX_POINTS     160u  /* per unit of weight */
 
-static bool nginx_may_pick(const struct world *world, uint32_t id, const struct front *front,
+static bool nginx_can_pick(const struct world *world, uint32_t id, const struct front *front,
                            uint32_t index)
 {
     const struct backend *backend = &balancer_of(world, id)->backends[index];
@@ -34,13 +34,13 @@ COLD uint32_t pick_source(const struct world *world, uint32_t id, uint64_t addre
     uint64_t sum = 0;
     for (uint32_t i = 0; i < b->backend_count; i++)
         sum += backend_usable(world, id, &b->backends[i]) ? b->backends[i].weight : 0;
-    uint64_t left = sum != 0 ? address % sum : 0;
+    uint64_t remainder = sum != 0 ? address % sum : 0;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         if (!backend_usable(world, id, &b->backends[i]))
             continue;
-        if (left < b->backends[i].weight)
+        if (remainder < b->backends[i].weight)
             return i + 1;
-        left -= b->backends[i].weight;
+        remainder -= b->backends[i].weight;
     }
     return 0;
 }
@@ -57,11 +57,11 @@ COLD uint32_t pick_hash(const struct world *world, uint32_t id, const struct fro
     for (unsigned tries = 0; sum != 0 && tries <= HASH_TRIES; tries++) {
         for (unsigned byte = 4; byte > 0; byte--)
             hash = (hash * 113 + (front->address >> 8 * (byte - 1) & 255)) % 6271;
-        uint64_t left = hash % sum;
+        uint64_t remainder = hash % sum;
         uint32_t i = 0;
-        for (; b->backends[i].component == 0 || left >= b->backends[i].weight; i++)
-            left -= b->backends[i].component != 0 ? b->backends[i].weight : 0;
-        if (nginx_may_pick(world, id, front, i))
+        for (; b->backends[i].component == 0 || remainder >= b->backends[i].weight; i++)
+            remainder -= b->backends[i].component != 0 ? b->backends[i].weight : 0;
+        if (nginx_can_pick(world, id, front, i))
             return i + 1;
     }
     return 0;
@@ -117,19 +117,19 @@ static void heap_sort(uint64_t *values, uint32_t count)
 }
 
 /* HAProxy derives a backend's points from its id, and nginx from its name. */
-static void ring_add(struct world *world, struct balancer *b, uint32_t index, bool nginx)
+static void ring_add(struct world *world, struct balancer *b, uint32_t index, bool is_nginx)
 {
     const struct backend *backend = &b->backends[index];
     const char *name = component_at(world, backend->component)->name;
     uint32_t name_crc = crc32_append(0, name, strlen(name) + 1), hash = 0;
-    for (uint32_t i = 0; i < backend->weight * (nginx ? NGINX_POINTS : HAPROXY_POINTS); i++) {
+    for (uint32_t i = 0; i < backend->weight * (is_nginx ? NGINX_POINTS : HAPROXY_POINTS); i++) {
         const uint8_t previous[] = {(uint8_t)hash, (uint8_t)(hash >> 8), (uint8_t)(hash >> 16),
                                     (uint8_t)(hash >> 24)};
         uint64_t *point = vector_push(&world->region, &b->ring, sizeof *point);
         if (point == NULL)
             return;
-        hash = nginx ? crc32_append(name_crc, previous, sizeof previous)
-                     : avalanche(backend->ring_id * HAPROXY_ID_RANGE + i);
+        hash = is_nginx ? crc32_append(name_crc, previous, sizeof previous)
+                        : avalanche(backend->ring_id * HAPROXY_ID_RANGE + i);
         *point = (uint64_t)hash << 32 | index;
     }
 }
@@ -141,8 +141,8 @@ static uint32_t find_list_position(const struct world *world, uint32_t id, uint3
     char name[NAME_BYTES];
     uint32_t position = 0;
     while (text_list_next(&list, name, sizeof name)) {
-        uint32_t named = component_find(world, name), instance, cursor = 0;
-        while ((instance = fleet_next_listed(world, named, &cursor)) != 0) {
+        uint32_t listed = component_find(world, name), instance, cursor = 0;
+        while ((instance = fleet_next_listed(world, listed, &cursor)) != 0) {
             position++;
             if (instance == server)
                 return position;
@@ -157,25 +157,25 @@ void ring_update(struct world *world, uint32_t id)
     if (parameter_get(world, id, BALANCER_POLICY) != BALANCER_CONSISTENT)
         return;
     struct balancer *b = balancer_of(world, id);
-    bool nginx = b->nginx.next != 0 || parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
+    bool is_nginx = b->nginx.next != 0 || parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
     bool by_position = parameter_get(world, id, BALANCER_SERVER_IDS) == BALANCER_IDS_BY_POSITION;
-    bool changed = b->ring_is_nginx != nginx;
+    bool changed = b->ring_is_nginx != is_nginx;
     for (uint32_t i = 0; i < b->backend_count; i++) {
         struct backend *backend = &b->backends[i];
-        bool member = backend->component != 0 && !(nginx && backend->backup);
+        bool is_member = backend->component != 0 && !(is_nginx && backend->backup);
         uint32_t ring_id = by_position ? find_list_position(world, id, backend->component) : i + 1;
-        changed = changed || backend->ring_weight != (member ? backend->weight : 0) ||
+        changed = changed || backend->ring_weight != (is_member ? backend->weight : 0) ||
                   backend->ring_id != ring_id;
         backend->ring_id = ring_id;
-        backend->ring_weight = member ? backend->weight : 0;
+        backend->ring_weight = is_member ? backend->weight : 0;
     }
     if (!changed && b->ring.count != 0)
         return;
-    b->ring_is_nginx = nginx;
+    b->ring_is_nginx = is_nginx;
     vector_clear(&world->region, &b->ring);
     for (uint32_t i = 0; i < b->backend_count; i++)
         if (b->backends[i].ring_weight != 0)
-            ring_add(world, b, i, nginx);
+            ring_add(world, b, i, is_nginx);
     heap_sort(arena_at(&world->region, b->ring.at), b->ring.count);
 }
 
@@ -238,7 +238,7 @@ static uint32_t pick_clockwise(const struct world *world, uint32_t id, const str
     uint32_t position = ring_search(world, b, hash);
     for (uint32_t tries = 0; tries <= HASH_TRIES; tries++) {
         uint32_t index = (uint32_t)ring_point(world, b, position + tries);
-        if (nginx_may_pick(world, id, front, index))
+        if (nginx_can_pick(world, id, front, index))
             return index + 1;
     }
     return 0;

@@ -28,9 +28,9 @@ static uint32_t find_or_add_instance_slot(struct world *world, uint32_t id, uint
 
 bool backend_list_names_fleet(const struct world *world, const char *list)
 {
-    char word[NAME_BYTES];
-    while (world->fleets.count != 0 && text_list_next(&list, word, sizeof word))
-        if (fleet_led_by(world, component_find(world, word)) != NULL)
+    char name[NAME_BYTES];
+    while (world->fleets.count != 0 && text_list_next(&list, name, sizeof name))
+        if (fleet_led_by(world, component_find(world, name)) != NULL)
             return true;
     return false;
 }
@@ -42,21 +42,21 @@ void backends_sync_instances(struct world *world, uint32_t id)
     struct balancer *b = balancer_of(world, id);
     const char *list = parameter_text(world, id, BALANCER_TO);
     const char *weights = parameter_text(world, id, BALANCER_WEIGHTS);
-    char word[NAME_BYTES], number[24];
-    bool named[BACKENDS_MAX] = {false};
+    char name[NAME_BYTES], weight_text[24];
+    bool is_listed[BACKENDS_MAX] = {false};
     struct error error;
-    while (text_list_next(&list, word, sizeof word)) {
+    while (text_list_next(&list, name, sizeof name)) {
         uint64_t weight = 1;
-        uint32_t first = component_find(world, word), instance, at = 0;
-        if (text_list_next(&weights, number, sizeof number))
-            value_parse(number, UNIT_COUNT, NULL, &weight, &error);
-        while ((instance = fleet_next_listed(world, first, &at)) != 0) {
+        uint32_t first = component_find(world, name), instance, cursor = 0;
+        if (text_list_next(&weights, weight_text, sizeof weight_text))
+            value_parse(weight_text, UNIT_COUNT, NULL, &weight, &error);
+        while ((instance = fleet_next_listed(world, first, &cursor)) != 0) {
             uint32_t slot = find_or_add_instance_slot(world, id, instance);
             if (slot == 0)
                 continue;
             struct backend *backend = &b->backends[slot - 1];
-            named[slot - 1] = true;
-            backend->backup = list_has(parameter_text(world, id, BALANCER_BACKUP), word);
+            is_listed[slot - 1] = true;
+            backend->backup = list_has(parameter_text(world, id, BALANCER_BACKUP), name);
             if (backend->weight != weight) {
                 backend->weight = (uint32_t)weight;
                 backend_join(b, backend);
@@ -64,6 +64,6 @@ void backends_sync_instances(struct world *world, uint32_t id)
         }
     }
     for (uint32_t i = 0; i < b->backend_count; i++)
-        if (!named[i] && b->backends[i].component != 0)
+        if (!is_listed[i] && b->backends[i].component != 0)
             health_drop(world, id, i);
 }

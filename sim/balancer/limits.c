@@ -11,11 +11,11 @@
 #define LIMIT_KEY_SLOTS_MIN 16u
 
 struct limit_key {
-    uint64_t name;    /* 0 marks a free slot. */
+    uint64_t id;      /* 0 marks a free slot. */
     uint64_t excess;  /* thousandths of a request */
     uint64_t last_ms; /* when the last request was admitted */
     uint32_t in_progress;
-    uint32_t seen; /* 1 once limit_req has admitted a request */
+    uint32_t has_admitted; /* 1 once limit_req has admitted a request */
 };
 
 /* --- The key table ---------------------------------------------------------------------------- */
@@ -24,10 +24,10 @@ struct limit_key {
 static uint64_t excess_now(const struct world *world, const struct nginx *n,
                            const struct limit_key *key)
 {
-    uint64_t rate = n->limit_req.rate, ms = world->now_ns / MS_NS - key->last_ms;
-    if (!key->seen || rate == 0 || ms > UINT64_MAX / rate)
+    uint64_t rate = n->limit_req.rate, elapsed_ms = world->now_ns / MS_NS - key->last_ms;
+    if (!key->has_admitted || rate == 0 || elapsed_ms > UINT64_MAX / rate)
         return 0;
-    uint64_t leaked = rate * ms / 1000, excess = key->excess + ONE_REQUEST;
+    uint64_t leaked = rate * elapsed_ms / 1000, excess = key->excess + ONE_REQUEST;
     return excess > leaked ? excess - leaked : 0;
 }
 
@@ -41,12 +41,12 @@ static bool limit_key_is_active(const struct world *world, const struct nginx *n
 
 /* Returns the key's slot, or the free slot where it would be inserted. */
 static struct limit_key *limit_key_find_slot(const struct world *world, const struct nginx *n,
-                                             uint64_t name)
+                                             uint64_t key_id)
 {
     struct limit_key *keys = arena_at(&world->region, n->keys);
-    uint32_t i = (uint32_t)(name * UINT64_C(0x9e3779b97f4a7c15) >> 32) & (n->key_places - 1);
-    while (keys[i].name != 0 && keys[i].name != name)
-        i = (i + 1) & (n->key_places - 1);
+    uint32_t i = (uint32_t)(key_id * UINT64_C(0x9e3779b97f4a7c15) >> 32) & (n->key_slots - 1);
+    while (keys[i].id != 0 && keys[i].id != key_id)
+        i = (i + 1) & (n->key_slots - 1);
     return &keys[i];
 }
 
@@ -60,27 +60,27 @@ static void limit_keys_free(struct world *world, ref keys, uint32_t slots)
 static bool limit_keys_rehash(struct world *world, struct nginx *n)
 {
     const ref old = n->keys;
-    const uint32_t old_slots = n->key_places;
+    const uint32_t old_slots = n->key_slots;
     const struct limit_key *keys = old != 0 ? arena_at(&world->region, old) : NULL;
     uint32_t count = 0, slots = LIMIT_KEY_SLOTS_MIN;
     for (uint32_t i = 0; keys != NULL && i < old_slots; i++)
         count += limit_key_is_active(world, n, &keys[i]);
     while (slots < 4 * count)
         slots *= 2;
-    ref fresh = arena_take(&world->region, (uint64_t)slots * sizeof *keys);
-    if (fresh == 0)
+    ref new_keys = arena_take(&world->region, (uint64_t)slots * sizeof *keys);
+    if (new_keys == 0)
         return false;
-    n->keys = fresh;
-    n->key_places = slots;
+    n->keys = new_keys;
+    n->key_slots = slots;
     n->key_count = count;
     for (uint32_t i = 0; keys != NULL && i < old_slots; i++)
         if (limit_key_is_active(world, n, &keys[i]))
-            *limit_key_find_slot(world, n, keys[i].name) = keys[i];
+            *limit_key_find_slot(world, n, keys[i].id) = keys[i];
     limit_keys_free(world, old, old_slots);
     return true;
 }
 
-static uint64_t key_name(const struct front *f)
+static uint64_t limit_key_id(const struct front *f)
 {
     return (f->flags & FRONT_OWN_KEY) != 0 ? f->address + 2 : 1;
 }
@@ -89,18 +89,18 @@ static uint64_t key_name(const struct front *f)
 static struct limit_key *limit_key_find_or_insert(struct world *world, struct nginx *n,
                                                   const struct front *f)
 {
-    if (2 * n->key_count >= n->key_places && !limit_keys_rehash(world, n))
+    if (2 * n->key_count >= n->key_slots && !limit_keys_rehash(world, n))
         return NULL;
-    struct limit_key *key = limit_key_find_slot(world, n, key_name(f));
-    n->key_count += key->name == 0;
-    key->name = key_name(f);
+    struct limit_key *key = limit_key_find_slot(world, n, limit_key_id(f));
+    n->key_count += key->id == 0;
+    key->id = limit_key_id(f);
     return key;
 }
 
 void limits_reset(struct world *world, uint32_t id)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
-    limit_keys_free(world, n->keys, n->key_places);
+    limit_keys_free(world, n->keys, n->key_slots);
     *n = (struct nginx){
         .rate_limited = n->rate_limited, .delayed = n->delayed, .dropped = n->dropped};
 }
@@ -108,18 +108,18 @@ void limits_reset(struct world *world, uint32_t id)
 /* --- limit_req and limit_conn ----------------------------------------------------------------- */
 
 /* If `excess_suffix` is NULL, the log line omits the excess. */
-static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *what,
-                      uint64_t excess, const char *after)
+static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *action,
+                      uint64_t excess, const char *excess_suffix)
 {
     const char *zone = balancer_of(world, id)->nginx.limit_req.zone;
     char message[160];
     struct text text = TEXT(message);
-    text_add(&text, what);
-    if (after != NULL)
+    text_add(&text, action);
+    if (excess_suffix != NULL)
         text_printf(&text, ", excess: %" PRIu64 ".%03" PRIu64 "%s", excess / ONE_REQUEST,
-                    excess % ONE_REQUEST, after);
+                    excess % ONE_REQUEST, excess_suffix);
     text_printf(&text, " by zone \"%s\", client: ",
-                after != NULL && zone[0] != 0 ? zone : component_at(world, id)->name);
+                excess_suffix != NULL && zone[0] != 0 ? zone : component_at(world, id)->name);
     text_add_ip(&text, (uint32_t)f->address);
     component_log_often(world, id, message);
 }
@@ -140,7 +140,7 @@ static void limit_requests(struct world *world, uint32_t id, struct front *f)
     }
     key->excess = excess;
     key->last_ms = world->now_ns / MS_NS;
-    key->seen = 1;
+    key->has_admitted = 1;
     uint64_t wait_ms = excess > limit->delay ? (excess - limit->delay) * 1000 / limit->rate : 0;
     if (wait_ms == 0)
         return;
@@ -177,9 +177,9 @@ void limits_arrive(struct world *world, uint32_t id, uint32_t front)
 {
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    bool own = parameter_get(world, id, BALANCER_LIMIT_KEY) == BALANCER_BY_ADDRESS;
+    bool by_address = parameter_get(world, id, BALANCER_LIMIT_KEY) == BALANCER_BY_ADDRESS;
     workers_idle(world, id, front, false);
-    f->flags = (uint16_t)((f->flags & ~FRONT_OWN_KEY) | (own ? FRONT_OWN_KEY : 0));
+    f->flags = (uint16_t)((f->flags & ~FRONT_OWN_KEY) | (by_address ? FRONT_OWN_KEY : 0));
     limit_requests(world, id, f);
     if (f->refusal == 0 && f->due_ns == 0)
         limit_connections(world, id, f);
@@ -209,7 +209,7 @@ void limits_leave(struct world *world, uint32_t id, uint32_t front)
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
     if ((f->flags & FRONT_COUNTED) != 0)
-        limit_key_find_slot(world, &b->nginx, key_name(f))->in_progress--;
+        limit_key_find_slot(world, &b->nginx, limit_key_id(f))->in_progress--;
     b->nginx.upstreams -= (f->flags & FRONT_UPSTREAM) != 0;
     f->flags = (uint16_t)(f->flags & ~(FRONT_COUNTED | FRONT_UPSTREAM));
 }

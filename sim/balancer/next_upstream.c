@@ -20,12 +20,12 @@ uint32_t next_retries(const struct world *world, uint32_t id)
 }
 
 static void log_upstream_failure(struct world *world, uint32_t id, const struct front *f,
-                                 const char *what)
+                                 const char *reason)
 {
     uint32_t server = balancer_of(world, id)->backends[f->server - 1].component;
     char message[200];
     struct text text = TEXT(message);
-    text_add(&text, what);
+    text_add(&text, reason);
     if (server != 0)
         text_printf(&text, ", upstream: \"%s\"", component_at(world, server)->name);
     component_log_often(world, id, message);
@@ -38,12 +38,12 @@ void next_no_live_upstreams(struct world *world, uint32_t id, uint32_t front)
     front_fail(world, id, front, 502);
 }
 
-static bool upstream_retry_is_allowed(const struct balancer *b, const struct front *f, uint32_t why,
-                                      bool sent)
+static bool upstream_retry_is_allowed(const struct balancer *b, const struct front *f,
+                                      uint32_t retry_case, bool sent)
 {
-    bool posts = f->request.type == HTTP_REQUEST &&
-                 ((f->request.flags & HTTP_FLAG_POST) != 0 || f->request.payload != 0);
-    uint32_t needed = why | (sent && posts ? NEXT_NON_IDEMPOTENT : 0);
+    bool is_post = f->request.type == HTTP_REQUEST &&
+                   ((f->request.flags & HTTP_FLAG_POST) != 0 || f->request.payload != 0);
+    uint32_t needed = retry_case | (sent && is_post ? NEXT_NON_IDEMPOTENT : 0);
     return (b->nginx.next & needed) == needed && (f->flags & FRONT_BEGUN) == 0;
 }
 
@@ -75,10 +75,10 @@ static void try_next_upstream(struct world *world, uint32_t id, uint32_t front)
     front_connect(world, id, front);
 }
 
-void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure how,
+void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure failure,
                         bool reused)
 {
-    static const char *const lines[] = {
+    static const char *const log_messages[] = {
         [FAILURE_REFUSED] =
             "connect() failed (111: Connection refused) while connecting to upstream",
         [FAILURE_UNREACHED] =
@@ -91,15 +91,15 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
             "connect() failed (99: Cannot assign requested address) while connecting to upstream"};
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    bool timed_out = how == FAILURE_UNREACHED || how == FAILURE_SILENT;
-    bool sent = how == FAILURE_SILENT || how == FAILURE_CLOSED;
+    bool timed_out = failure == FAILURE_UNREACHED || failure == FAILURE_SILENT;
+    bool sent = failure == FAILURE_SILENT || failure == FAILURE_CLOSED;
     bool allowed = upstream_retry_is_allowed(b, f, timed_out ? NEXT_TIMEOUT : NEXT_ERROR, sent);
     /* A failure on a reused connection does not count against the server or use up a retry. */
     if (allowed && reused) {
         try_next_upstream(world, id, front);
         return;
     }
-    log_upstream_failure(world, id, f, lines[how]);
+    log_upstream_failure(world, id, f, log_messages[failure]);
     backend_failed(world, id, f->server);
     if (allowed && consume_upstream_try(world, id, f))
         try_next_upstream(world, id, front);
@@ -120,8 +120,8 @@ bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_
 {
     const struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    uint32_t why = next_case_for_status(status), back = f->back;
-    if (why == 0 || !upstream_retry_is_allowed(b, f, why, true) ||
+    uint32_t retry_case = next_case_for_status(status), back = f->back;
+    if (retry_case == 0 || !upstream_retry_is_allowed(b, f, retry_case, true) ||
         !consume_upstream_try(world, id, f))
         return false;
     if (status != 403 && status != 404)

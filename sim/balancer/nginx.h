@@ -50,7 +50,7 @@ struct nginx {
     uint32_t idle_count;
     uint32_t next; /* enum next_case */
     ref keys;      /* hash table of the per-key state of the limits */
-    uint32_t key_places, key_count;
+    uint32_t key_slots, key_count;
     uint32_t limits; /* 1 if limit_req, limit_conn or worker_connections is set */
     uint32_t unused;
 };
@@ -58,8 +58,8 @@ struct nginx {
 /* --- nginx_directives.c ----------------------------------------------------------------------- */
 
 /* These return false if nginx would reject the arguments. */
-bool limit_req_parse(const char *words, struct limit_req *limit);
-bool next_upstream_parse(const char *words, uint32_t *cases);
+bool limit_req_parse(const char *arguments, struct limit_req *limit);
+bool next_upstream_parse(const char *arguments, uint32_t *cases);
 bool nginx_check(const struct world *world, const uint64_t *values, struct error *error);
 void nginx_load_settings(struct world *world, uint32_t id); /* Call at startup and after a `set`. */
 
@@ -85,7 +85,7 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle);
 
 /* Handles a request that has lost its backend connection: it is retried on the next server, or
  * fails with 502 or 504. `reused` means that the connection had already carried a response. */
-void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure how,
+void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure failure,
                         bool reused);
 /* Returns true if the response is discarded and the request is retried on the next server. */
 bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_t status);

@@ -11,11 +11,11 @@ struct word {
     size_t bytes;
 };
 
-static bool word_next(const char **words, struct word *word)
+static bool word_next(const char **arguments, struct word *word)
 {
-    word->at = *words + strspn(*words, DIRECTIVE_SEPARATORS);
+    word->at = *arguments + strspn(*arguments, DIRECTIVE_SEPARATORS);
     word->bytes = strcspn(word->at, DIRECTIVE_SEPARATORS);
-    *words = word->at + word->bytes;
+    *arguments = word->at + word->bytes;
     return word->bytes != 0;
 }
 
@@ -24,10 +24,10 @@ static bool word_is(struct word word, const char *other)
     return strlen(other) == word.bytes && memcmp(word.at, other, word.bytes) == 0;
 }
 
-static bool word_skip(struct word *word, const char *head)
+static bool word_skip_prefix(struct word *word, const char *prefix)
 {
-    size_t bytes = strlen(head);
-    if (word->bytes < bytes || memcmp(word->at, head, bytes) != 0)
+    size_t bytes = strlen(prefix);
+    if (word->bytes < bytes || memcmp(word->at, prefix, bytes) != 0)
         return false;
     *word = (struct word){word->at + bytes, word->bytes - bytes};
     return true;
@@ -53,34 +53,34 @@ static bool parse_limit_req_argument(struct word word, struct limit_req *limit)
         limit->delay = UINT64_MAX;
         return true;
     }
-    if (word_skip(&word, "burst="))
+    if (word_skip_prefix(&word, "burst="))
         return parse_request_count(&word, &limit->burst) && word.bytes == 0;
-    if (word_skip(&word, "delay="))
+    if (word_skip_prefix(&word, "delay="))
         return parse_request_count(&word, &limit->delay) && word.bytes == 0;
-    if (word_skip(&word, "zone=")) {
+    if (word_skip_prefix(&word, "zone=")) {
         text_add_bytes(&TEXT(limit->zone), word.at, word.bytes);
         return word.bytes != 0;
     }
-    if (!word_skip(&word, "rate=") || !parse_request_count(&word, &limit->rate))
+    if (!word_skip_prefix(&word, "rate=") || !parse_request_count(&word, &limit->rate))
         return false;
     if (word_is(word, "r/m"))
         limit->rate /= 60;
     return word.bytes == 0 || word_is(word, "r/s") || word_is(word, "r/m");
 }
 
-bool limit_req_parse(const char *words, struct limit_req *limit)
+bool limit_req_parse(const char *arguments, struct limit_req *limit)
 {
     struct word word;
     *limit = (struct limit_req){0};
-    if (words[0] == 0 || strcmp(words, "no") == 0 || strcmp(words, "off") == 0)
+    if (arguments[0] == 0 || strcmp(arguments, "no") == 0 || strcmp(arguments, "off") == 0)
         return true;
-    while (word_next(&words, &word))
+    while (word_next(&arguments, &word))
         if (!parse_limit_req_argument(word, limit))
             return false;
     return limit->rate != 0;
 }
 
-bool next_upstream_parse(const char *words, uint32_t *cases)
+bool next_upstream_parse(const char *arguments, uint32_t *cases)
 {
     static const struct {
         const char *word;
@@ -101,7 +101,7 @@ bool next_upstream_parse(const char *words, uint32_t *cases)
     struct word word;
     bool off = false;
     *cases = 0;
-    while (word_next(&words, &word)) {
+    while (word_next(&arguments, &word)) {
         size_t i = 0;
         while (i < count && !word_is(word, known[i].word))
             i++;
@@ -115,15 +115,15 @@ bool next_upstream_parse(const char *words, uint32_t *cases)
 
 bool nginx_check(const struct world *world, const uint64_t *values, struct error *error)
 {
-    const char *limit_words = string_at(world, (ref)values[BALANCER_LIMIT_REQ]);
-    const char *next_words = string_at(world, (ref)values[BALANCER_NEXT_UPSTREAM]);
+    const char *limit_text = string_at(world, (ref)values[BALANCER_LIMIT_REQ]);
+    const char *next_upstream_text = string_at(world, (ref)values[BALANCER_NEXT_UPSTREAM]);
     struct limit_req limit;
     uint32_t cases;
-    if (!limit_req_parse(limit_words, &limit))
-        return error_set(error, ERROR_BAD_VALUE, BALANCER_LIMIT_REQ, limit_words,
+    if (!limit_req_parse(limit_text, &limit))
+        return error_set(error, ERROR_BAD_VALUE, BALANCER_LIMIT_REQ, limit_text,
                          "limit of requests", "limit_req=\"rate=10r/s burst=20 nodelay\"");
-    if (!next_upstream_parse(next_words, &cases))
-        return error_set(error, ERROR_BAD_VALUE, BALANCER_NEXT_UPSTREAM, next_words,
+    if (!next_upstream_parse(next_upstream_text, &cases))
+        return error_set(error, ERROR_BAD_VALUE, BALANCER_NEXT_UPSTREAM, next_upstream_text,
                          "cases of proxy_next_upstream", "\"error timeout http_500\"");
     return true;
 }
@@ -132,7 +132,8 @@ void nginx_load_settings(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);
     struct nginx *n = &b->nginx;
-    uint64_t per_worker = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), before = n->room;
+    uint64_t per_worker = parameter_get(world, id, BALANCER_WORKER_CONNECTIONS),
+             previous_max = n->room;
     limit_req_parse(parameter_text(world, id, BALANCER_LIMIT_REQ), &n->limit_req);
     next_upstream_parse(parameter_text(world, id, BALANCER_NEXT_UPSTREAM), &n->next);
     n->room = per_worker == UINT64_MAX
@@ -140,7 +141,7 @@ void nginx_load_settings(struct world *world, uint32_t id)
                   : per_worker * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
     n->limits =
         n->limit_req.rate != 0 || n->room != 0 || parameter_get(world, id, BALANCER_LIMIT_CONN);
-    for (uint32_t i = 1; before == 0 && n->room != 0 && i <= b->fronts.used; i++)
+    for (uint32_t i = 1; previous_max == 0 && n->room != 0 && i <= b->fronts.used; i++)
         if (front_at(world, b, i)->state == FRONT_IDLE &&
             (front_at(world, b, i)->flags & FRONT_STREAMS) == 0)
             workers_idle(world, id, i, true);

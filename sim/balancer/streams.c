@@ -57,15 +57,16 @@ bool stream_send(struct world *world, uint32_t id, const struct front *f,
                  const struct message *piece)
 {
     struct message frames = *piece;
-    uint64_t body = piece->bytes, head = http_response_bytes(HTTP_2, 200, 0, true);
+    uint64_t body_bytes = piece->bytes, header_bytes = http_response_bytes(HTTP_2, 200, 0, true);
     uint32_t status = (uint32_t)piece->http.status;
     if (piece->type == HTTP_RESPONSE) {
-        bool persists = (piece->flags & HTTP_FLAG_CLOSE) == 0;
-        uint64_t whole = http_response_bytes(HTTP_1_1, status, piece->http.body_bytes, persists);
-        body -= whole - piece->http.body_bytes;
+        bool keep_alive = (piece->flags & HTTP_FLAG_CLOSE) == 0;
+        uint64_t total_bytes =
+            http_response_bytes(HTTP_1_1, status, piece->http.body_bytes, keep_alive);
+        body_bytes -= total_bytes - piece->http.body_bytes;
     }
-    frames.bytes = (uint32_t)(http_response_bytes(HTTP_2, status, body, true) -
-                              (piece->type == HTTP_RESPONSE ? 0 : head));
+    frames.bytes = (uint32_t)(http_response_bytes(HTTP_2, status, body_bytes, true) -
+                              (piece->type == HTTP_RESPONSE ? 0 : header_bytes));
     frames.flags =
         (uint16_t)((piece->flags & ~(HTTP_VERSION_BITS | HTTP_FLAG_CLOSE)) | (unsigned)HTTP_2);
     return tls_side_send(world, f->socket, id, (enum tls_version)f->tls, &frames, false);

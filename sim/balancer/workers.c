@@ -19,8 +19,8 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 {
     struct balancer *b = balancer_of(world, id);
     struct front *f = front_at(world, b, front);
-    bool listed = (f->flags & FRONT_REUSABLE) != 0;
-    if (listed == idle || (idle && (b->nginx.room == 0 || balancer_is_tcp(world, id))))
+    bool was_idle = (f->flags & FRONT_REUSABLE) != 0;
+    if (was_idle == idle || (idle && (b->nginx.room == 0 || balancer_is_tcp(world, id))))
         return;
     struct row_links links = ROW_LINKS(struct front, idle, front_at(world, b, 1));
     f->flags = (uint16_t)(f->flags ^ FRONT_REUSABLE);
@@ -36,17 +36,17 @@ void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle)
 struct balancer_workers balancer_workers_of(const struct world *world, uint32_t id)
 {
     const struct balancer *b = balancer_of(world, id);
-    uint64_t own =
+    uint64_t reserved =
         WORKER_RESERVED_CONNECTIONS * parameter_get(world, id, BALANCER_WORKER_PROCESSES);
-    uint64_t used = own + b->connections + b->nginx.upstreams, room = b->nginx.room;
-    return (struct balancer_workers){used, room, used + room / SCARCE_DIVISOR >= room};
+    uint64_t used = reserved + b->connections + b->nginx.upstreams, limit = b->nginx.room;
+    return (struct balancer_workers){used, limit, used + limit / SCARCE_DIVISOR >= limit};
 }
 
-static void report_connection_shortage(struct world *world, uint32_t id, const char *more)
+static void report_connection_shortage(struct world *world, uint32_t id, const char *suffix)
 {
     char message[96];
     text_printf(&TEXT(message), "%" PRIu64 " worker_connections are not enough%s",
-                parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), more);
+                parameter_get(world, id, BALANCER_WORKER_CONNECTIONS), suffix);
     component_log_often(world, id, message);
     balancer_of(world, id)->nginx.dropped++;
 }

@@ -10,18 +10,19 @@
 #include "sim/client/query.h"
 
 /* Rejects HTTP-only settings unless op=http. */
-static bool http_check(const uint64_t *values, struct error *error)
+static bool check_http_settings(const uint64_t *values, struct error *error)
 {
     static const struct {
         enum client_parameter parameter;
-        uint64_t plain;
+        uint64_t default_value;
     } rows[] = {{CLIENT_HTTP, HTTP_1_1},
                 {CLIENT_CONNECTION_HEADER, HTTP_NO_HEADER},
                 {CLIENT_TLS, TLS_NO},
                 {CLIENT_METHOD, 0},
                 {CLIENT_CLOSE, CLIENT_CLOSES}};
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (values[CLIENT_OP] != CLIENT_OP_HTTP && values[rows[i].parameter] != rows[i].plain)
+        if (values[CLIENT_OP] != CLIENT_OP_HTTP &&
+            values[rows[i].parameter] != rows[i].default_value)
             return error_set(error, ERROR_CLIENT_NO_HTTP, (uint16_t)rows[i].parameter,
                              client_parameters[rows[i].parameter].name);
     return true;
@@ -34,23 +35,23 @@ static bool check_client_resilience(const struct world *world, const uint64_t *v
 {
     static const struct {
         enum mitigation_parameter parameter;
-        uint64_t off;
+        uint64_t disabled_value;
     } rows[] = {{MITIGATION_BREAKER, 0},
                 {MITIGATION_RATE_LIMIT, 0},
                 {MITIGATION_BULKHEAD, 0},
                 {MITIGATION_BUDGET, UINT64_MAX}};
     bool long_lived = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
     for (unsigned i = 0; long_lived && i < sizeof rows / sizeof rows[0]; i++) {
-        unsigned row = CLIENT_CURE + (unsigned)rows[i].parameter;
-        if (values[row] != rows[i].off)
-            return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)row,
-                             client_parameters[row].name);
+        unsigned index = CLIENT_CURE + (unsigned)rows[i].parameter;
+        if (values[index] != rows[i].disabled_value)
+            return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)index,
+                             client_parameters[index].name);
     }
     return mitigations_check(world, values, CLIENT_CURE, error);
 }
 
 /* A client without a target has not chosen its operation yet. */
-static bool mix_check(const struct world *world, const uint64_t *values, struct error *error)
+static bool check_route_mix(const struct world *world, const uint64_t *values, struct error *error)
 {
     struct route_mix mix;
     bool has_target = string_at(world, (ref)values[CLIENT_TO])[0] != 0 ||
@@ -63,7 +64,7 @@ static bool mix_check(const struct world *world, const uint64_t *values, struct 
 }
 
 /* `via` is validated only when it changes. */
-static bool via_check(struct world *world, uint32_t id, const char *via, struct error *error)
+static bool check_via(struct world *world, uint32_t id, const char *via, struct error *error)
 {
     return strcmp(via, parameter_text(world, id, CLIENT_VIA)) == 0 ||
            (slots_via_is_cluster(world, via) ? slots_check_names(world, via, CLIENT_VIA, error)
@@ -72,12 +73,12 @@ static bool via_check(struct world *world, uint32_t id, const char *via, struct 
 
 const struct operation *client_operation(uint64_t op)
 {
-    uint64_t at = 0; /* The operations of all kinds are numbered consecutively. */
+    uint64_t op_number = 0; /* The operations of all kinds are numbered consecutively. */
     for (unsigned kind = KIND_NONE + 1; op > CLIENT_OP_LOCATION && kind < KIND_COUNT; kind++) {
-        uint64_t first = at;
+        uint64_t first = op_number;
         for (const char *word = kind_operations[kind]; *word; word += strcspn(word, "|")) {
             word += *word == '|';
-            if (at++ == op)
+            if (op_number++ == op)
                 return &catalog[kind]->operations[op - first];
         }
     }
@@ -123,9 +124,9 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     bool uses_via = via[0] != 0 && client_op_supports_via(values[CLIENT_OP]);
     if (values[CLIENT_KEYS] == CLIENT_KEYS_OLDEST && values[CLIENT_OP] != CLIENT_DEL)
         return error_set(error, ERROR_NOT_A_CHOICE, CLIENT_KEYS, "oldest", "N, unique");
-    if (!mix_check(world, values, error) || !check_client_resilience(world, values, error) ||
+    if (!check_route_mix(world, values, error) || !check_client_resilience(world, values, error) ||
         !query_check(world, id, values, error) || !seat_check(world, id, values, error) ||
-        (uses_via && !via_check(world, id, via, error)))
+        (uses_via && !check_via(world, id, via, error)))
         return false;
     if (name[0] == 0 && uses_via)
         return true;
@@ -133,15 +134,15 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
         return true; /* The client waits until it has a target. */
     if (name[0] == 0)
         return error_set(error, ERROR_CLIENT_NOWHERE, CLIENT_TO, NULL);
-    bool same = strcmp(name, parameter_text(world, id, CLIENT_TO)) == 0;
+    bool is_unchanged = strcmp(name, parameter_text(world, id, CLIENT_TO)) == 0;
     if (strpbrk(name, ", ") != NULL && publish_op(values[CLIENT_OP]))
-        return (same || broker_check_names(world, name, CLIENT_TO, error)) &&
-               http_check(values, error);
+        return (is_unchanged || broker_check_names(world, name, CLIENT_TO, error)) &&
+               check_http_settings(values, error);
     if (values[CLIENT_OP] == CLIENT_OP_PRODUCE)
-        return (same || kafka_broker_check_names(world, name, CLIENT_TO, error)) &&
-               http_check(values, error);
+        return (is_unchanged || kafka_broker_check_names(world, name, CLIENT_TO, error)) &&
+               check_http_settings(values, error);
     uint32_t to = component_find(world, name);
-    if (to == 0 && !same)
+    if (to == 0 && !is_unchanged)
         return error_set(error, ERROR_NOTHING_NAMED, CLIENT_TO, name);
     struct text op = TEXT((char[32]){0});
     value_add_exact(&op, values[CLIENT_OP], UNIT_CHOICE, client_parameters[CLIENT_OP].named);
@@ -149,7 +150,7 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     /* Balancers do not forward SQL. */
     bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind);
     if (to != 0 && !kind_accepts_operation(kind, op.at) && (sql || !catalog[kind]->passes_on))
-        return error_set(error, ERROR_CLIENT_NO_STORE, same ? CLIENT_OP : CLIENT_TO, name,
+        return error_set(error, ERROR_CLIENT_NO_STORE, is_unchanged ? CLIENT_OP : CLIENT_TO, name,
                          catalog[kind]->name, op.at, kind_name_for_operation(op.at));
-    return http_check(values, error);
+    return check_http_settings(values, error);
 }

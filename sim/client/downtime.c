@@ -73,10 +73,10 @@ void downtime_record_failure(struct world *world, uint64_t due_ns)
     gaps->last_failure_ns = world->now_ns;
 }
 
-void downtime_record_connections(struct world *world, uint64_t wanted, uint64_t open)
+void downtime_record_connections(struct world *world, uint64_t expected, uint64_t open)
 {
     struct connection_gaps *gaps = &downtime_state(world)->connections;
-    bool is_down = wanted != 0 && open == 0;
+    bool is_down = expected != 0 && open == 0;
     if (is_down != gaps->is_down) {
         gaps->total_ns += connection_outage_ns(world);
         gaps->start_ns = world->now_ns;

@@ -32,7 +32,7 @@ struct connection_gaps {
 
 /* The state of the component world->self. */
 struct world_outages {
-    struct outage_seconds dark; /* It comes first, for outage_seconds_total. */
+    struct outage_seconds outage_seconds; /* It comes first, for outage_seconds_total. */
     struct request_gaps requests;
     struct connection_gaps connections;
 };
@@ -46,7 +46,7 @@ bool downtime_is_imminent(const struct world *world);
 void downtime_record_failure(struct world *world, uint64_t due_ns);
 /* Takes the long-lived connections of all clients: those that should be open, and those that are.
  */
-void downtime_record_connections(struct world *world, uint64_t wanted, uint64_t open);
+void downtime_record_connections(struct world *world, uint64_t expected, uint64_t open);
 /* A client that is dead or frozen no longer waits for a response. */
 void downtime_record_stopped_client(struct world *world, uint32_t client);
 void downtime_close_gap(struct world *world);

@@ -20,76 +20,76 @@ static void output(struct world *world, const struct external_app_output *output
 
 /* Records the writes that a reply acknowledges. From now on, losing them counts as data loss. */
 static void record_acknowledged_writes(struct world *world, uint32_t id, uint32_t to,
-                                       const struct message *answer)
+                                       const struct message *reply)
 {
-    for (uint64_t i = 0; i < answer->reply.position; i++) {
-        uint64_t write = answer->reply.write + i;
+    for (uint64_t i = 0; i < reply->reply.position; i++) {
+        uint64_t write = reply->reply.write + i;
         ledger_ack(world, write, to, ledger_place(world, write));
         trace(world, id, TRACE_WRITE_ACKED, write, 0);
-        external_app_write_add(world, external_app_of(world, id), (uint32_t)write);
+        external_app_record_write(world, external_app_of(world, id), (uint32_t)write);
     }
 }
 
 static void handle_app_reply(struct world *world, uint32_t id, uint32_t number,
-                             const struct message *answer)
+                             const struct message *reply)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
-    const char *bytes = resp_answer_of(world, answer);
-    const struct string payload_text = {bytes, answer->payload != 0 ? answer->payload_bytes
-                                                                    : answer->bytes};
-    bool asked = answer->flags == 0 && line->answered < line->asked;
-    bool expected_error = bytes != NULL && external_app_track_reply(guest, line, payload_text);
-    record_acknowledged_writes(world, id, line->to, answer);
-    if (asked) { /* Otherwise it is a pub/sub message. */
+    struct external_app_connection_state *conn = external_app_connection_state(world, id, number);
+    const char *bytes = resp_reply_content(world, reply);
+    const struct string payload_text = {bytes,
+                                        reply->payload != 0 ? reply->payload_bytes : reply->bytes};
+    bool is_response = reply->flags == 0 && conn->replies_received < conn->requests_sent;
+    bool expected_error = bytes != NULL && external_app_track_reply(guest, conn, payload_text);
+    record_acknowledged_writes(world, id, conn->to, reply);
+    if (is_response) { /* Otherwise it is a pub/sub message. */
         external_app_log_reply(world, id, number, payload_text);
-        line->answered++;
+        conn->replies_received++;
         guest->in_flight--;
-        if (line->patient > line->asked - line->answered) {
-            line->patient--;
-            guest->patient--;
+        if (conn->blocked_requests > conn->requests_sent - conn->replies_received) {
+            conn->blocked_requests--;
+            guest->blocked_requests--;
         }
         guest->acked += bytes != NULL && bytes[0] != '-';
         guest->refused += bytes == NULL || (bytes[0] == '-' && !expected_error);
     }
-    guest->waits_ns = guest->in_flight == guest->patient ? 0 : world->now_ns;
+    guest->wait_start_ns = guest->in_flight == guest->blocked_requests ? 0 : world->now_ns;
     if (bytes != NULL)
-        output(world, &(struct external_app_output){EXTERNAL_APP_RECEIVES, number,
-                                                    payload_text.bytes, bytes});
+        output(world,
+               &(struct external_app_output){EXTERNAL_APP_DATA, number, payload_text.bytes, bytes});
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
 
 static void release_app_connection(struct world *world, uint32_t id, uint32_t number,
-                                   const char *words)
+                                   const char *reason)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
-    uint64_t open = line->asked - line->answered;
-    external_app_log_connection_end(world, id, number, words);
-    for (uint32_t i = 0; i < line->unsent.count; i++)
-        payload_drop(world, vector_at(&world->region, &line->unsent, i));
-    if (line->unsent.at != 0)
-        vector_clear(&world->region, &line->unsent);
-    guest->timed_out += open;
-    guest->in_flight -= open;
-    guest->patient -= line->patient;
+    struct external_app_connection_state *conn = external_app_connection_state(world, id, number);
+    uint64_t pending = conn->requests_sent - conn->replies_received;
+    external_app_log_connection_end(world, id, number, reason);
+    for (uint32_t i = 0; i < conn->unsent.count; i++)
+        payload_drop(world, vector_at(&world->region, &conn->unsent, i));
+    if (conn->unsent.at != 0)
+        vector_clear(&world->region, &conn->unsent);
+    guest->timed_out += pending;
+    guest->in_flight -= pending;
+    guest->blocked_requests -= conn->blocked_requests;
     guest->connections--;
-    guest->waits_ns = guest->in_flight == guest->patient ? 0 : guest->waits_ns;
-    *line = (struct external_app_connection_state){0};
+    guest->wait_start_ns = guest->in_flight == guest->blocked_requests ? 0 : guest->wait_start_ns;
+    *conn = (struct external_app_connection_state){0};
 }
 
 /* Sends the buffered requests in one write(), like a pipelining client. */
 static void flush_app_requests(struct world *world, uint32_t id,
-                               struct external_app_connection_state *line)
+                               struct external_app_connection_state *conn)
 {
-    if (line->unsent.count == 0)
+    if (conn->unsent.count == 0)
         return;
-    struct message *messages = vector_at(&world->region, &line->unsent, 0);
-    uint32_t sent = tcp_send_kept(world, line->connection, id, messages, line->unsent.count);
+    struct message *messages = vector_at(&world->region, &conn->unsent, 0);
+    uint32_t sent = tcp_send_kept(world, conn->connection, id, messages, conn->unsent.count);
     if (sent != 0)
-        memmove(messages, messages + sent, (line->unsent.count - sent) * sizeof *messages);
-    line->unsent.count -= sent;
+        memmove(messages, messages + sent, (conn->unsent.count - sent) * sizeof *messages);
+    conn->unsent.count -= sent;
 }
 
 static void close_app_connection(struct world *world, uint32_t id, uint32_t number)
@@ -100,37 +100,38 @@ static void close_app_connection(struct world *world, uint32_t id, uint32_t numb
 
 static void read_app_replies(struct world *world, uint32_t id, uint32_t number, uint32_t connection)
 {
-    struct message answer;
+    struct message reply;
     while (external_app_connection_state(world, id, number)->connection == connection &&
-           tcp_receive(world, connection, id, &answer))
-        handle_app_reply(world, id, number, &answer);
+           tcp_receive(world, connection, id, &reply))
+        handle_app_reply(world, id, number, &reply);
 }
 
 /* Completes a close that the app requested, once all requests have been sent and answered. */
 static void finish_deferred_close(struct world *world, uint32_t id, uint32_t number)
 {
-    const struct external_app_connection_state *line =
+    const struct external_app_connection_state *conn =
         external_app_connection_state(world, id, number);
-    if (line->closes && line->unsent.count == 0 && line->answered == line->asked)
+    if (conn->close_requested && conn->unsent.count == 0 &&
+        conn->replies_received == conn->requests_sent)
         close_app_connection(world, id, number);
 }
 
-static void external_app_socket(struct world *world, uint32_t id, uint32_t connection,
-                                enum socket_event what)
+static void external_app_on_socket(struct world *world, uint32_t id, uint32_t connection,
+                                   enum socket_event event)
 {
     uint32_t number = (uint32_t)tcp_cookie(world, connection, id);
-    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
-    if (line == NULL || line->connection != connection)
+    struct external_app_connection_state *conn = external_app_connection_state(world, id, number);
+    if (conn == NULL || conn->connection != connection)
         return;
-    switch (what) {
+    switch (event) {
     case SOCKET_READABLE:
         read_app_replies(world, id, number, connection);
         finish_deferred_close(world, id, number);
         break;
     case SOCKET_CONNECTED:
     case SOCKET_WRITABLE:
-        if (!line->writes)
-            flush_app_requests(world, id, line);
+        if (!conn->pipeline_kind)
+            flush_app_requests(world, id, conn);
         finish_deferred_close(world, id, number);
         break;
     case SOCKET_CLOSED:
@@ -142,7 +143,7 @@ static void external_app_socket(struct world *world, uint32_t id, uint32_t conne
     case SOCKET_RESET:
         external_app_of(world, id)->broken++;
         release_app_connection(world, id, number,
-                               what == SOCKET_FAILED ? "connection refused" : "connection reset");
+                               event == SOCKET_FAILED ? "connection refused" : "connection reset");
         output(world, &(struct external_app_output){.kind = EXTERNAL_APP_BROKEN, .number = number});
         break;
     case SOCKET_ACCEPTABLE:
@@ -154,8 +155,8 @@ static void external_app_socket(struct world *world, uint32_t id, uint32_t conne
 
 static bool grow_app_connections(struct world *world, struct external_app *guest, uint32_t number)
 {
-    while (guest->lines.count < number)
-        if (vector_push(&world->region, &guest->lines,
+    while (guest->connection_states.count < number)
+        if (vector_push(&world->region, &guest->connection_states,
                         sizeof(struct external_app_connection_state)) == NULL)
             return false;
     return true;
@@ -187,17 +188,17 @@ static bool open_app_connection(struct world *world, uint32_t id,
     if (!component_is_process(world, input->to) ||
         !grow_app_connections(world, guest, input->number))
         return false;
-    struct external_app_connection_state *line =
+    struct external_app_connection_state *conn =
         external_app_connection_state(world, id, input->number);
-    if (line->closes && !renumber_app_connection(world, id, input->number))
+    if (conn->close_requested && !renumber_app_connection(world, id, input->number))
         return false;
-    line = external_app_connection_state(world, id, input->number);
-    if (line->connection != 0) /* It broke in the original run, but not in this one. */
+    conn = external_app_connection_state(world, id, input->number);
+    if (conn->connection != 0) /* It broke in the original run, but not in this one. */
         close_app_connection(world, id, input->number);
     uint32_t connection = tcp_connect(world, id, input->to, &options);
     if (connection == 0)
         return false;
-    *line = (struct external_app_connection_state){.connection = connection, .to = input->to};
+    *conn = (struct external_app_connection_state){.connection = connection, .to = input->to};
     tcp_set_cookie(world, connection, id, input->number);
     guest->connections++;
     guest->last_to = input->to;
@@ -205,74 +206,74 @@ static bool open_app_connection(struct world *world, uint32_t id,
 }
 
 /* Returns whether this request will get a reply, and tracks CLIENT REPLY ON, OFF and SKIP. */
-static bool request_expects_reply(struct external_app_connection_state *line,
+static bool request_expects_reply(struct external_app_connection_state *conn,
                                   const struct external_app_request *request)
 {
-    bool replies_enabled = line->mute == EXTERNAL_APP_REPLIES_ON;
-    line->mute = line->mute == EXTERNAL_APP_SKIPS_NEXT ? EXTERNAL_APP_REPLIES_ON : line->mute;
-    if (request->verb != VERB_CLIENT || request->count < 3 ||
-        !string_is(request->words[1], "REPLY"))
+    bool replies_enabled = conn->reply_mode == EXTERNAL_APP_REPLIES_ON;
+    conn->reply_mode =
+        conn->reply_mode == EXTERNAL_APP_REPLIES_SKIP ? EXTERNAL_APP_REPLIES_ON : conn->reply_mode;
+    if (request->verb != VERB_CLIENT || request->count < 3 || !string_is(request->args[1], "REPLY"))
         return replies_enabled;
-    const struct string how = request->words[2];
-    if (string_is(how, "ON")) {
-        line->mute = EXTERNAL_APP_REPLIES_ON;
+    const struct string mode = request->args[2];
+    if (string_is(mode, "ON")) {
+        conn->reply_mode = EXTERNAL_APP_REPLIES_ON;
         return true;
     }
-    if (string_is(how, "OFF"))
-        line->mute = EXTERNAL_APP_REPLIES_OFF;
-    else if (string_is(how, "SKIP") && line->mute == EXTERNAL_APP_REPLIES_ON)
-        line->mute = EXTERNAL_APP_SKIPS_NEXT;
+    if (string_is(mode, "OFF"))
+        conn->reply_mode = EXTERNAL_APP_REPLIES_OFF;
+    else if (string_is(mode, "SKIP") && conn->reply_mode == EXTERNAL_APP_REPLIES_ON)
+        conn->reply_mode = EXTERNAL_APP_REPLIES_SKIP;
     else
         return replies_enabled;
     return false;
 }
 
 static bool send_app_request(struct world *world, uint32_t id,
-                             struct external_app_connection_state *line,
+                             struct external_app_connection_state *conn,
                              const struct external_app_input *input)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct message *message = vector_push(&world->region, &line->unsent, sizeof *message);
+    struct message *message = vector_push(&world->region, &conn->unsent, sizeof *message);
     if (message == NULL)
         return false;
     *message = (struct message){.bytes = input->wire_bytes,
                                 .type = RESP_QUERY,
-                                .command.tag = line->writes == EXTERNAL_APP_PIPES};
+                                .command.tag = conn->pipeline_kind == EXTERNAL_APP_PIPELINE};
     char *to = payload_write_kept(world, message, input->bytes);
     if (to == NULL) {
-        line->unsent.count--;
+        conn->unsent.count--;
         return false;
     }
-    memcpy(to, input->words, input->bytes);
+    memcpy(to, input->packed_args, input->bytes);
     struct external_app_request request;
     external_app_request_read(&request, input);
     external_app_log_request(world, id, input->number, &request);
-    external_app_track_request(line, &request);
+    external_app_track_request(conn, &request);
     guest->commands++;
-    if (request_expects_reply(line, &request)) {
-        line->asked++;
+    if (request_expects_reply(conn, &request)) {
+        conn->requests_sent++;
         guest->in_flight++;
-        if (line->patient > 0 || request.verb == VERB_BLOCKS) {
-            line->patient++;
-            guest->patient++;
-        } else if (guest->waits_ns == 0) {
-            guest->waits_ns = world->now_ns;
+        if (conn->blocked_requests > 0 || request.verb == VERB_BLOCKING) {
+            conn->blocked_requests++;
+            guest->blocked_requests++;
+        } else if (guest->wait_start_ns == 0) {
+            guest->wait_start_ns = world->now_ns;
         }
     } else {
         external_app_log_no_reply(world, id);
     }
-    if (line->unsent.count == 1 && !line->writes)
-        flush_app_requests(world, id, line);
+    if (conn->unsent.count == 1 && !conn->pipeline_kind)
+        flush_app_requests(world, id, conn);
     return true;
 }
 
 bool external_app_input(struct world *world, const struct external_app_input *input)
 {
     uint32_t id = external_app_find(world);
-    struct external_app_connection_state *line =
+    struct external_app_connection_state *conn =
         id == 0 ? NULL : external_app_connection_state(world, id, input->number);
-    if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE) {
-        if (input->kind == EXTERNAL_APP_SERVES)
+    if (input->kind == EXTERNAL_APP_EXPOSE_PORT || input->kind == EXTERNAL_APP_DATE) {
+        if (input->kind == EXTERNAL_APP_EXPOSE_PORT)
             external_ports_put(world, input->to, (uint16_t)input->port);
         else
             world->date_ms = input->date_ms;
@@ -280,28 +281,28 @@ bool external_app_input(struct world *world, const struct external_app_input *in
     }
     if (id == 0 || !component_at(world, id)->up)
         return false;
-    if (input->kind == EXTERNAL_APP_OPENS)
+    if (input->kind == EXTERNAL_APP_CONNECT)
         return open_app_connection(world, id, input);
-    if (line == NULL || line->connection == 0 || line->closes)
+    if (conn == NULL || conn->connection == 0 || conn->close_requested)
         return false;
     switch (input->kind) {
-    case EXTERNAL_APP_SENDS:
-        return send_app_request(world, id, line, input);
-    case EXTERNAL_APP_WRITES:
-    case EXTERNAL_APP_PIPES:
-        line->writes = line->writes != 0 ? 0 : input->kind;
-        if (!line->writes)
-            flush_app_requests(world, id, line);
+    case EXTERNAL_APP_SEND:
+        return send_app_request(world, id, conn, input);
+    case EXTERNAL_APP_LEGACY_PIPELINE:
+    case EXTERNAL_APP_PIPELINE:
+        conn->pipeline_kind = conn->pipeline_kind != 0 ? 0 : input->kind;
+        if (!conn->pipeline_kind)
+            flush_app_requests(world, id, conn);
         return true;
-    case EXTERNAL_APP_READS:
-    case EXTERNAL_APP_STOPS_READING:
-        tcp_set_reading(world, line->connection, id, input->kind == EXTERNAL_APP_READS);
+    case EXTERNAL_APP_RESUME_READING:
+    case EXTERNAL_APP_STOP_READING:
+        tcp_set_reading(world, conn->connection, id, input->kind == EXTERNAL_APP_RESUME_READING);
         return true;
-    case EXTERNAL_APP_PROBES:
-        external_app_send_keepalive(world, id, line);
+    case EXTERNAL_APP_KEEPALIVE:
+        external_app_send_keepalive(world, id, conn);
         return true;
-    case EXTERNAL_APP_CLOSES:
-        line->closes = 1;
+    case EXTERNAL_APP_CLOSE:
+        conn->close_requested = 1;
         finish_deferred_close(world, id, input->number);
         return true;
     default:
@@ -310,7 +311,7 @@ bool external_app_input(struct world *world, const struct external_app_input *in
     }
 }
 
-uint32_t external_app_connection(const struct world *world, uint32_t after)
+uint32_t external_app_next_connection(const struct world *world, uint32_t after)
 {
     uint32_t id = external_app_find(world);
     for (uint32_t number = after + 1;
@@ -320,20 +321,20 @@ uint32_t external_app_connection(const struct world *world, uint32_t after)
     return 0;
 }
 
-uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint32_t number)
+uint64_t external_app_pending_replies(const struct world *world, uint32_t guest, uint32_t number)
 {
-    const struct external_app_connection_state *line =
+    const struct external_app_connection_state *conn =
         external_app_connection_state(world, guest, number);
-    return line == NULL ? 0 : line->asked - line->answered;
+    return conn == NULL ? 0 : conn->requests_sent - conn->replies_received;
 }
 
 enum external_app_connect_result external_app_connect_result(const struct world *world,
                                                              uint32_t guest, uint32_t to)
 {
     uint32_t from = component_at(world, guest)->machine, machine = component_at(world, to)->machine;
-    uint32_t there = way_find(world, from, machine), back = way_find(world, machine, from);
-    bool cut = (there != 0 && way_at(world, there)->cut != 0) ||
-               (back != 0 && way_at(world, back)->cut != 0);
+    uint32_t outbound = way_find(world, from, machine), inbound = way_find(world, machine, from);
+    bool cut = (outbound != 0 && way_at(world, outbound)->cut != 0) ||
+               (inbound != 0 && way_at(world, inbound)->cut != 0);
     if (cut || !component_at(world, machine)->up || !component_at(world, from)->up)
         return APP_CONNECT_NO_RESPONSE;
     return component_at(world, to)->up ? APP_CONNECT_ACCEPTED : APP_CONNECT_REFUSED;
@@ -348,7 +349,8 @@ uint32_t external_app_find(const struct world *world)
 
 static void external_app_on_exit(struct world *world, uint32_t id)
 {
-    for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++) {
+    for (uint32_t number = 1; number <= external_app_of(world, id)->connection_states.count;
+         number++) {
         if (external_app_connection_state(world, id, number)->connection == 0)
             continue;
         release_app_connection(world, id, number, "the app's machine is gone");
@@ -379,29 +381,30 @@ static void external_app_removed(struct world *world, uint32_t id)
 {
     struct external_app *guest = external_app_of(world, id);
     external_app_on_exit(world, id);
-    vector_clear(&world->region, &guest->lines);
+    vector_clear(&world->region, &guest->connection_states);
     vector_clear(&world->region, &guest->writes);
     if (world->guest == id)
         world->guest = component_next(world, id, KIND_GUEST);
 }
 
-static uint32_t external_app_leads_to(const struct world *world, uint32_t id, uint32_t i)
+static uint32_t external_app_target(const struct world *world, uint32_t id, uint32_t i)
 {
     uint32_t to = external_app_of(world, id)->last_to;
     return i == 0 && component_is_process(world, to) ? to : 0;
 }
 
-static unsigned external_app_asks(const struct world *world, uint32_t id)
+static unsigned external_app_request_traits(const struct world *world, uint32_t id)
 {
     (void)world;
     (void)id;
     return ASKS_WRITES | ASKS_STAYS;
 }
 
-static uint64_t external_app_payloads(const struct world *world, uint32_t id)
+static uint64_t external_app_count_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
-    for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++)
+    for (uint32_t number = 1; number <= external_app_of(world, id)->connection_states.count;
+         number++)
         count += external_app_connection_state(world, id, number)->unsent.count;
     return count;
 }
@@ -418,7 +421,7 @@ static bool read_lost(struct world *world, uint32_t id, struct value *value)
 
 static bool read_reply_wait_time(struct world *world, uint32_t id, struct value *value)
 {
-    uint64_t since_ns = external_app_of(world, id)->waits_ns;
+    uint64_t since_ns = external_app_of(world, id)->wait_start_ns;
     value->number = since_ns == 0 ? 0 : (int64_t)(world->now_ns - since_ns);
     return true;
 }
@@ -479,11 +482,11 @@ const struct kind guest_kind = {
     .buildable = true,
     .metric_count = &(const unsigned){sizeof external_app_metrics / sizeof *external_app_metrics},
     .metrics = external_app_metrics,
-    .asks = external_app_asks,
+    .asks = external_app_request_traits,
     .over_time = external_app_over_time,
     .init = external_app_init,
     .signal = external_app_signal,
-    .socket = external_app_socket,
+    .socket = external_app_on_socket,
     .removed = external_app_removed,
-    .leads_to = external_app_leads_to,
-    .payloads = external_app_payloads};
+    .leads_to = external_app_target,
+    .payloads = external_app_count_payloads};

@@ -14,23 +14,23 @@
 #include "sim/engine/world.h"
 
 enum external_app_input_kind {
-    EXTERNAL_APP_SERVES, /* Component `to` is exposed on `port`. `number` is unused. */
-    EXTERNAL_APP_DATE,   /* date_ms is the date at which the run began, in ms since 1970. */
-    EXTERNAL_APP_OPENS,  /* Opens a connection to `to`. */
+    EXTERNAL_APP_EXPOSE_PORT, /* Component `to` is exposed on `port`. `number` is unused. */
+    EXTERNAL_APP_DATE,        /* date_ms is the date at which the run began, in ms since 1970. */
+    EXTERNAL_APP_CONNECT,     /* Opens a connection to `to`. */
     /* Sends the command in `packed_args` (sim/net/redis_string.h), of size wire_bytes. */
-    EXTERNAL_APP_SENDS,
-    EXTERNAL_APP_READS,         /* The app resumes reading replies. */
-    EXTERNAL_APP_STOPS_READING, /* The app stops reading because its buffers are full. */
+    EXTERNAL_APP_SEND,
+    EXTERNAL_APP_RESUME_READING, /* The app resumes reading replies. */
+    EXTERNAL_APP_STOP_READING,   /* The app stops reading because its buffers are full. */
     /* The app closed after its last reply. In a replay with later replies, the close waits for
      * them. */
-    EXTERNAL_APP_CLOSES,
+    EXTERNAL_APP_CLOSE,
     /* Like EXTERNAL_APP_PIPELINE, but each reply is a separate write(). Older shared runs use
      * it. */
-    EXTERNAL_APP_WRITES,
-    EXTERNAL_APP_LEAVES, /* Closes immediately, even if replies are outstanding. */
-    EXTERNAL_APP_PROBES, /* The app's kernel sent a keepalive probe. */
+    EXTERNAL_APP_LEGACY_PIPELINE,
+    EXTERNAL_APP_CLOSE_NOW, /* Closes immediately, even if replies are outstanding. */
+    EXTERNAL_APP_KEEPALIVE, /* The app's kernel sent a keepalive probe. */
     /* Starts or ends a pipeline. The commands in between were sent in one write. */
-    EXTERNAL_APP_PIPES
+    EXTERNAL_APP_PIPELINE
 };
 
 /* `number` identifies the connection and starts at 1. The code that accepts the app's
@@ -42,7 +42,7 @@ struct external_app_input {
     uint32_t port;
     uint32_t wire_bytes; /* size of the request as the app sent it */
     uint32_t bytes;      /* size of `packed_args` */
-    const char *words;
+    const char *packed_args;
     uint64_t date_ms;
 };
 
@@ -51,9 +51,9 @@ struct external_app_input {
 bool external_app_input(struct world *world, const struct external_app_input *input);
 
 enum external_app_output_kind {
-    EXTERNAL_APP_RECEIVES, /* RESP bytes for the app */
-    EXTERNAL_APP_CLOSED,   /* The peer closed the connection cleanly. */
-    EXTERNAL_APP_BROKEN    /* The connection was reset, refused or abandoned. */
+    EXTERNAL_APP_DATA,   /* RESP bytes for the app */
+    EXTERNAL_APP_CLOSED, /* The peer closed the connection cleanly. */
+    EXTERNAL_APP_BROKEN  /* The connection was reset, refused or abandoned. */
 };
 
 struct external_app_output {
@@ -64,10 +64,10 @@ struct external_app_output {
 };
 
 /* Returns the number of the next open connection after `after`, or 0 if there is none. */
-uint32_t external_app_connection(const struct world *world, uint32_t after);
+uint32_t external_app_next_connection(const struct world *world, uint32_t after);
 
 /* Returns how many requests on the connection are still waiting for a reply. */
-uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint32_t number);
+uint64_t external_app_pending_replies(const struct world *world, uint32_t guest, uint32_t number);
 
 /* The state of a half-open connection, whose peer lost power. While the app sends nothing, it
  * cannot notice. Only a keepalive probe or the next request reveals the failure. */
@@ -96,17 +96,17 @@ uint32_t external_app_find(const struct world *world);
 /* --- Recent commands and replies, for display ------------------------------------------------- */
 
 #define EXTERNAL_APP_COMMAND_BYTES 48u
-#define EXTERNAL_APP_ANSWER_BYTES  24u
+#define EXTERNAL_APP_REPLY_BYTES   24u
 struct external_app_logged_command {
-    uint64_t asked_ns, answered_ns;         /* replied_ns is 0 until the reply arrives. */
-    uint32_t blocks;                        /* 1 if the command may block, like BLPOP */
-    char words[EXTERNAL_APP_COMMAND_BYTES]; /* the command, truncated and without passwords */
-    char answer[EXTERNAL_APP_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */
+    uint64_t sent_ns, replied_ns;          /* replied_ns is 0 until the reply arrives. */
+    uint32_t is_blocking;                  /* 1 if the command may block, like BLPOP */
+    char text[EXTERNAL_APP_COMMAND_BYTES]; /* the command, truncated and without passwords */
+    char reply[EXTERNAL_APP_REPLY_BYTES];  /* "OK", "(nil)", "connection reset" */
 };
 /* Reads the i-th most recent command, counting from 0. Returns false if there is none or it has
  * been discarded. */
 bool external_app_logged_command(const struct world *world, uint32_t guest, uint32_t i,
-                                 struct external_app_logged_command *said);
+                                 struct external_app_logged_command *command);
 /* Returns the client library's self-reported name, such as "ioredis 5.6.1", or "" if it sent
  * none. */
 const char *external_app_program(const struct world *world, uint32_t guest);
@@ -117,16 +117,17 @@ bool external_app_sent_password(const struct world *world, uint32_t guest);
 
 /* The state of a key whose last write or deletion was acknowledged to the app. */
 enum external_app_key_state {
-    EXTERNAL_APP_KEY_SAFE,        /* It would survive a power cut. */
-    EXTERNAL_APP_KEY_AT_RISK,     /* It is not on disk yet, so a power cut would lose it. */
-    EXTERNAL_APP_KEY_OLD,         /* A power cut would revert it to an older value. */
-    EXTERNAL_APP_KEY_LOST,        /* It was lost. */
-    EXTERNAL_APP_KEY_REVERTED,    /* The write was lost, and the key has an older value. */
-    EXTERNAL_APP_KEY_RESURRECTED, /* It was deleted but has reappeared. */
-    EXTERNAL_APP_KEY_UNDELETE /* The deletion is not on disk yet, so a power cut would undo it. */
+    EXTERNAL_APP_KEY_SAFE,           /* It would survive a power cut. */
+    EXTERNAL_APP_KEY_AT_RISK,        /* It is not on disk yet, so a power cut would lose it. */
+    EXTERNAL_APP_KEY_UPDATE_AT_RISK, /* A power cut would revert it to an older value. */
+    EXTERNAL_APP_KEY_LOST,           /* It was lost. */
+    EXTERNAL_APP_KEY_REVERTED,       /* The write was lost, and the key has an older value. */
+    EXTERNAL_APP_KEY_RESURRECTED,    /* It was deleted but has reappeared. */
+    EXTERNAL_APP_KEY_DELETE_AT_RISK  /* The deletion is not on disk yet, so a power cut would undo
+                                        it. */
 };
 struct external_app_key {
-    uint32_t store, key;
+    uint32_t redis, key;
     uint64_t write; /* the last write, for looking up its history in the ledger */
     uint64_t acked_ns;
     uint32_t state; /* enum external_app_key_state */
@@ -134,10 +135,11 @@ struct external_app_key {
     uint32_t rewritten;
 };
 struct external_app_key_counts {
-    uint32_t all, at_risk, lost;
-    uint32_t rewritten;      /* a subset of `lost` and `resurrected` */
-    uint32_t writes_lost;    /* One key may account for several. */
-    uint32_t back, undelete; /* deleted keys, which `total`, `at_risk` and `lost` exclude */
+    uint32_t total, at_risk, lost;
+    uint32_t rewritten;   /* a subset of `lost` and `resurrected` */
+    uint32_t writes_lost; /* One key may account for several. */
+    uint32_t resurrected,
+        deletes_at_risk; /* deleted keys, which `total`, `at_risk` and `lost` exclude */
 };
 /* Counts the app's keys and returns up to max_keys of them, in this order: lost, resurrected, at
  * risk, safe, and deletions at risk. Within each group, the newest comes first. */

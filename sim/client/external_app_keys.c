@@ -11,52 +11,55 @@
 
 /* --- Writes, run-length encoded so that a pipeline takes one row ------------------------------ */
 
-static struct external_app_run *run_at(const struct world *world, const struct external_app *guest,
-                                       uint32_t i)
+static struct external_app_write_run *run_at(const struct world *world,
+                                             const struct external_app *guest, uint32_t i)
 {
-    return vector_at_sized(&world->region, &guest->writes, i, sizeof(struct external_app_run));
+    return vector_at_sized(&world->region, &guest->writes, i,
+                           sizeof(struct external_app_write_run));
 }
 
-static struct external_app_write write_in(const struct external_app_run *run, uint32_t place)
+static struct external_app_write write_in_run(const struct external_app_write_run *run,
+                                              uint32_t index)
 {
-    return (struct external_app_write){run->first.write + (place - run->place),
+    return (struct external_app_write){run->first.write + (index - run->first_index),
                                        run->first.acked_ms};
 }
 
-void external_app_write_add(struct world *world, struct external_app *guest, uint32_t write)
+void external_app_record_write(struct world *world, struct external_app *guest, uint32_t write)
 {
-    uint32_t now_ms = (uint32_t)(world->now_ns / MS_NS), runs = guest->writes.count;
-    struct external_app_run *run = runs == 0 ? NULL : run_at(world, guest, runs - 1);
+    uint32_t now_ms = (uint32_t)(world->now_ns / MS_NS), run_count = guest->writes.count;
+    struct external_app_write_run *run =
+        run_count == 0 ? NULL : run_at(world, guest, run_count - 1);
     if (run == NULL || run->first.acked_ms != now_ms ||
-        write_in(run, guest->write_count).write != write) {
+        write_in_run(run, guest->write_count).write != write) {
         run = vector_push(&world->region, &guest->writes, sizeof *run);
         if (run == NULL)
             return;
-        *run = (struct external_app_run){{write, now_ms}, guest->write_count};
+        *run = (struct external_app_write_run){{write, now_ms}, guest->write_count};
     }
     guest->write_count++;
 }
 
 /* Returns the write at an index, where the oldest has index 0. */
 static struct external_app_write
-app_write_by_index(const struct world *world, const struct external_app *guest, uint32_t place)
+app_write_by_index(const struct world *world, const struct external_app *guest, uint32_t index)
 {
     /* Each run has at least one write, which bounds how many runs can follow this write. */
-    uint32_t high = guest->writes.count, writes_after = guest->write_count - place;
+    uint32_t high = guest->writes.count, writes_after = guest->write_count - index;
     uint32_t low = high > writes_after ? high - writes_after : 0;
     while (high - low > 1) {
         uint32_t middle = low + (high - low) / 2;
-        if (run_at(world, guest, middle)->place <= place)
+        if (run_at(world, guest, middle)->first_index <= index)
             low = middle;
         else
             high = middle;
     }
-    return write_in(run_at(world, guest, low), place);
+    return write_in_run(run_at(world, guest, low), index);
 }
 
 /* Returns how many writes were acknowledged before this millisecond. */
-static uint32_t writes_before(const struct world *world, const struct external_app *guest,
-                              uint64_t ms)
+static uint32_t count_writes_before(const struct world *world, const struct external_app *guest,
+                                    uint64_t ms)
 {
     uint32_t low = 0, high = guest->writes.count;
     while (low < high) {
@@ -66,42 +69,45 @@ static uint32_t writes_before(const struct world *world, const struct external_a
         else
             high = middle;
     }
-    return low == guest->writes.count ? guest->write_count : run_at(world, guest, low)->place;
+    return low == guest->writes.count ? guest->write_count : run_at(world, guest, low)->first_index;
 }
 
 /* --- Key states ------------------------------------------------------------------------------- */
 
-static bool key_of_write(const struct world *world, const struct external_app_write *row,
-                         struct store_kept *kept, struct external_app_key *key)
+static bool key_of_write(const struct world *world, const struct external_app_write *entry,
+                         struct store_kept *durability, struct external_app_key *key)
 {
-    struct store_key there;
-    if (!store_key_of(world, row->write, kept, &there))
+    struct store_key stored;
+    if (!store_key_of(world, entry->write, durability, &stored))
         return false;
-    *key = (struct external_app_key){.store = there.store,
-                                     .key = there.key,
-                                     .write = row->write,
-                                     .acked_ns = row->acked_ms * MS_NS};
-    if (there.deleted)
-        key->state = there.lost ? EXTERNAL_APP_KEY_RESURRECTED : EXTERNAL_APP_KEY_UNDELETE;
-    else if (there.lost)
-        key->state = there.there ? EXTERNAL_APP_KEY_REVERTED : EXTERNAL_APP_KEY_LOST;
-    else if (there.on_disk)
+    *key = (struct external_app_key){.redis = stored.store,
+                                     .key = stored.key,
+                                     .write = entry->write,
+                                     .acked_ns = entry->acked_ms * MS_NS};
+    if (stored.deleted)
+        key->state = stored.lost ? EXTERNAL_APP_KEY_RESURRECTED : EXTERNAL_APP_KEY_DELETE_AT_RISK;
+    else if (stored.lost)
+        key->state = stored.there ? EXTERNAL_APP_KEY_REVERTED : EXTERNAL_APP_KEY_LOST;
+    else if (stored.on_disk)
         key->state = EXTERNAL_APP_KEY_SAFE;
     else
-        key->state = there.older_on_disk ? EXTERNAL_APP_KEY_OLD : EXTERNAL_APP_KEY_AT_RISK;
+        key->state =
+            stored.older_on_disk ? EXTERNAL_APP_KEY_UPDATE_AT_RISK : EXTERNAL_APP_KEY_AT_RISK;
     return true;
 }
 
 /* The groups in reporting order. NO_KEY means that the key has a newer write, or none at all. */
-enum group { LOST, BACK, AT_RISK, SAFE, UNDELETE, NO_KEY };
+enum report_group { LOST, RESURRECTED, AT_RISK, SAFE, DELETE_AT_RISK, NO_KEY };
 
 static uint8_t group_of(const struct external_app_key *key)
 {
-    static const uint8_t groups[] = {
-        [EXTERNAL_APP_KEY_SAFE] = SAFE,        [EXTERNAL_APP_KEY_AT_RISK] = AT_RISK,
-        [EXTERNAL_APP_KEY_OLD] = AT_RISK,      [EXTERNAL_APP_KEY_LOST] = LOST,
-        [EXTERNAL_APP_KEY_REVERTED] = LOST,    [EXTERNAL_APP_KEY_RESURRECTED] = BACK,
-        [EXTERNAL_APP_KEY_UNDELETE] = UNDELETE};
+    static const uint8_t groups[] = {[EXTERNAL_APP_KEY_SAFE] = SAFE,
+                                     [EXTERNAL_APP_KEY_AT_RISK] = AT_RISK,
+                                     [EXTERNAL_APP_KEY_UPDATE_AT_RISK] = AT_RISK,
+                                     [EXTERNAL_APP_KEY_LOST] = LOST,
+                                     [EXTERNAL_APP_KEY_REVERTED] = LOST,
+                                     [EXTERNAL_APP_KEY_RESURRECTED] = RESURRECTED,
+                                     [EXTERNAL_APP_KEY_DELETE_AT_RISK] = DELETE_AT_RISK};
     return groups[key->state];
 }
 
@@ -114,53 +120,53 @@ struct scan {
     const struct world *world;
     const struct external_app *guest;
     uint64_t since_ns;
-    uint32_t newest, count; /* writes to scan: those after the last fault, and the total */
+    uint32_t recent_count, count; /* writes to scan: those after the last fault, and the total */
     uint32_t skipped; /* writes omitted between the newest ones and those before the last fault */
-    struct store_kept kept;
+    struct store_kept durability;
     uint32_t writes_lost;
-    bool seen_ready;
+    bool is_seen_initialized;
     /* Hash set keyed by key and fault. Each entry is the index of the newest lost write plus 1. */
     uint16_t seen[SEEN_SLOTS];
 };
 
-static struct external_app_write write_at(const struct scan *scan, uint32_t place)
+static struct external_app_write write_at(const struct scan *scan, uint32_t index)
 {
-    uint32_t back = place < scan->newest ? place : place + scan->skipped;
-    return app_write_by_index(scan->world, scan->guest, scan->guest->write_count - 1 - back);
+    uint32_t from_newest = index < scan->recent_count ? index : index + scan->skipped;
+    return app_write_by_index(scan->world, scan->guest, scan->guest->write_count - 1 - from_newest);
 }
 
 /* If one fault lost several writes to the same key, only the newest counts. */
-static bool is_newest_lost(struct scan *scan, uint32_t place, const struct ledger_life *life)
+static bool is_newest_lost(struct scan *scan, uint32_t index, const struct ledger_life *record)
 {
     const struct world *world = scan->world;
-    uint32_t key = journal_entry(world, life->position)->key;
-    uint32_t slot = (uint32_t)(((key ^ life->lost_at_ns) * 0x9e3779b97f4a7c15u) >> 48);
-    if (!scan->seen_ready)
+    uint32_t key = journal_entry(world, record->position)->key;
+    uint32_t slot = (uint32_t)(((key ^ record->lost_at_ns) * 0x9e3779b97f4a7c15u) >> 48);
+    if (!scan->is_seen_initialized)
         memset(scan->seen, 0, sizeof scan->seen);
-    scan->seen_ready = true;
+    scan->is_seen_initialized = true;
     for (; scan->seen[slot] != 0; slot = (slot + 1) % SEEN_SLOTS) {
         struct ledger_life other;
-        uint32_t newest = scan->seen[slot] - 1u;
-        if (ledger_of(world, write_at(scan, newest).write, &other) &&
-            store_write_was_lost(world, &other) && other.lost_at_ns == life->lost_at_ns &&
-            other.service == life->service && journal_entry(world, other.position)->key == key)
-            return newest == place;
+        uint32_t newest_index = scan->seen[slot] - 1u;
+        if (ledger_of(world, write_at(scan, newest_index).write, &other) &&
+            store_write_was_lost(world, &other) && other.lost_at_ns == record->lost_at_ns &&
+            other.service == record->service && journal_entry(world, other.position)->key == key)
+            return newest_index == index;
     }
-    scan->seen[slot] = (uint16_t)(place + 1);
+    scan->seen[slot] = (uint16_t)(index + 1);
     return true;
 }
 
 /* Describes the key as the app found it after the fault that lost this write. */
-static bool key_as_found(const struct world *world, const struct external_app_write *row,
-                         uint64_t fault_ns, struct external_app_key *key)
+static bool key_after_fault(const struct world *world, const struct external_app_write *entry,
+                            uint64_t fault_ns, struct external_app_key *key)
 {
     struct store_key found;
-    if (!store_key_found(world, row->write, fault_ns, &found) || !found.lost)
+    if (!store_key_found(world, entry->write, fault_ns, &found) || !found.lost)
         return false;
-    *key = (struct external_app_key){.store = found.store,
+    *key = (struct external_app_key){.redis = found.store,
                                      .key = found.key,
-                                     .write = row->write,
-                                     .acked_ns = row->acked_ms * MS_NS,
+                                     .write = entry->write,
+                                     .acked_ns = entry->acked_ms * MS_NS,
                                      .state = found.deleted ? EXTERNAL_APP_KEY_RESURRECTED
                                               : found.there ? EXTERNAL_APP_KEY_REVERTED
                                                             : EXTERNAL_APP_KEY_LOST,
@@ -168,19 +174,19 @@ static bool key_as_found(const struct world *world, const struct external_app_wr
     return true;
 }
 
-static uint8_t group_at(struct scan *scan, uint32_t place, struct external_app_key *key)
+static uint8_t group_at(struct scan *scan, uint32_t index, struct external_app_key *key)
 {
     const struct world *world = scan->world;
-    const struct external_app_write row = write_at(scan, place);
-    struct ledger_life life;
-    if (!ledger_of(world, row.write, &life) || life.position == 0)
+    const struct external_app_write entry = write_at(scan, index);
+    struct ledger_life record;
+    if (!ledger_of(world, entry.write, &record) || record.position == 0)
         return NO_KEY;
-    bool was_lost = store_write_was_lost(world, &life);
+    bool was_lost = store_write_was_lost(world, &record);
     scan->writes_lost += was_lost;
-    if (was_lost && (life.lost_at_ns < scan->since_ns || !is_newest_lost(scan, place, &life)))
+    if (was_lost && (record.lost_at_ns < scan->since_ns || !is_newest_lost(scan, index, &record)))
         return NO_KEY;
-    if (!key_of_write(world, &row, &scan->kept, key) &&
-        !(was_lost && key_as_found(world, &row, life.lost_at_ns, key)))
+    if (!key_of_write(world, &entry, &scan->durability, key) &&
+        !(was_lost && key_after_fault(world, &entry, record.lost_at_ns, key)))
         return NO_KEY;
     return group_of(key);
 }
@@ -191,16 +197,20 @@ static void begin_write_scan(struct scan *scan, const struct world *world, uint3
 {
     const struct external_app *state = external_app_of(world, guest);
     uint64_t fault_ms = ledger_fault_ns(world, guest) / MS_NS;
-    uint32_t before = fault_ms == 0 ? 0 : writes_before(world, state, fault_ms + 1);
-    uint32_t after = state->write_count - before;
+    uint32_t writes_before_fault =
+        fault_ms == 0 ? 0 : count_writes_before(world, state, fault_ms + 1);
+    uint32_t writes_after_fault = state->write_count - writes_before_fault;
     scan->world = world;
     scan->guest = state;
-    scan->newest = after < SCANNED_WRITES_MAX ? after : SCANNED_WRITES_MAX;
-    scan->skipped = after - scan->newest;
-    scan->count = scan->newest + (before < SCANNED_WRITES_MAX ? before : SCANNED_WRITES_MAX);
-    scan->kept = (struct store_kept){0};
+    scan->recent_count =
+        writes_after_fault < SCANNED_WRITES_MAX ? writes_after_fault : SCANNED_WRITES_MAX;
+    scan->skipped = writes_after_fault - scan->recent_count;
+    scan->count =
+        scan->recent_count +
+        (writes_before_fault < SCANNED_WRITES_MAX ? writes_before_fault : SCANNED_WRITES_MAX);
+    scan->durability = (struct store_kept){0};
     scan->writes_lost = 0;
-    scan->seen_ready = false;
+    scan->is_seen_initialized = false;
 }
 
 struct external_app_key_counts external_app_keys_since(const struct world *world, uint32_t guest,
@@ -220,17 +230,17 @@ struct external_app_key_counts external_app_keys_since(const struct world *world
         rewritten += groups[i] != NO_KEY && key.rewritten;
     }
     uint32_t writes_lost = scan.writes_lost;
-    for (uint32_t group = LOST; group < NO_KEY; group++)
+    for (uint32_t group_index = LOST; group_index < NO_KEY; group_index++)
         for (uint32_t i = 0; i < scan.count && count < max_keys; i++)
-            if (groups[i] == group)
+            if (groups[i] == group_index)
                 group_at(&scan, i, &keys[count++]);
-    return (struct external_app_key_counts){.all = counts[LOST] + counts[AT_RISK] + counts[SAFE],
+    return (struct external_app_key_counts){.total = counts[LOST] + counts[AT_RISK] + counts[SAFE],
                                             .at_risk = counts[AT_RISK],
                                             .lost = counts[LOST],
-                                            .back = counts[BACK],
+                                            .resurrected = counts[RESURRECTED],
                                             .rewritten = rewritten,
                                             .writes_lost = writes_lost,
-                                            .undelete = counts[UNDELETE]};
+                                            .deletes_at_risk = counts[DELETE_AT_RISK]};
 }
 
 struct external_app_key_counts external_app_keys(const struct world *world, uint32_t guest,
@@ -245,15 +255,16 @@ uint32_t external_app_writes(const struct world *world, uint32_t guest, uint64_t
     const struct external_app *state = external_app_of(world, guest);
     uint64_t before_ms = before_ns / MS_NS + (before_ns % MS_NS != 0);
     uint32_t count = 0;
-    for (uint32_t i = writes_before(world, state, before_ms); i > 0 && count < max_keys; i--) {
-        const struct external_app_write row = app_write_by_index(world, state, i - 1);
-        struct ledger_life life;
-        if (!ledger_of(world, row.write, &life) || life.position == 0)
+    for (uint32_t i = count_writes_before(world, state, before_ms); i > 0 && count < max_keys;
+         i--) {
+        const struct external_app_write entry = app_write_by_index(world, state, i - 1);
+        struct ledger_life record;
+        if (!ledger_of(world, entry.write, &record) || record.position == 0)
             continue;
-        keys[count++] = (struct external_app_key){.store = life.service,
-                                                  .key = journal_entry(world, life.position)->key,
-                                                  .write = row.write,
-                                                  .acked_ns = row.acked_ms * MS_NS};
+        keys[count++] = (struct external_app_key){.redis = record.service,
+                                                  .key = journal_entry(world, record.position)->key,
+                                                  .write = entry.write,
+                                                  .acked_ns = entry.acked_ms * MS_NS};
     }
     return count;
 }

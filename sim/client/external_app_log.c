@@ -5,9 +5,10 @@
 
 #include "sim/net/redis_string.h"
 
-static struct external_app_note *command_log_entry_at(struct external_app *guest, uint64_t place)
+static struct external_app_log_entry *command_log_entry_at(struct external_app *guest,
+                                                           uint64_t index)
 {
-    return &guest->said[place % EXTERNAL_APP_LOG_ENTRIES];
+    return &guest->log[index % EXTERNAL_APP_LOG_ENTRIES];
 }
 
 const char *external_app_program(const struct world *world, uint32_t guest)
@@ -16,19 +17,19 @@ const char *external_app_program(const struct world *world, uint32_t guest)
 }
 
 /* Appends a string and replaces its control characters with dots. */
-static void append_printable(struct text *text, struct string word)
+static void append_printable(struct text *text, struct string arg)
 {
     char *to = text->at + text->used;
-    size_t room = text->bytes - 1 - text->used, bytes = word.bytes;
+    size_t room = text->bytes - 1 - text->used, bytes = arg.bytes;
     if (text->cut)
         return;
     if (bytes > room) {
         text->cut = true;
-        for (bytes = room; bytes > 0 && ((unsigned char)word.at[bytes] & 0xC0) == 0x80;)
+        for (bytes = room; bytes > 0 && ((unsigned char)arg.at[bytes] & 0xC0) == 0x80;)
             bytes--; /* Do not split a UTF-8 character. */
     }
     for (size_t i = 0; i < bytes; i++) {
-        unsigned char c = (unsigned char)word.at[i];
+        unsigned char c = (unsigned char)arg.at[i];
         to[i] = (char)(c < ' ' || c == 127 ? '.' : c);
     }
     to[bytes] = '\0';
@@ -36,44 +37,46 @@ static void append_printable(struct text *text, struct string word)
 }
 
 bool external_app_logged_command(const struct world *world, uint32_t guest, uint32_t i,
-                                 struct external_app_logged_command *said)
+                                 struct external_app_logged_command *command)
 {
     struct external_app *state = external_app_of(world, guest);
-    if (i >= EXTERNAL_APP_LOG_ENTRIES || i >= state->said_count)
+    if (i >= EXTERNAL_APP_LOG_ENTRIES || i >= state->log_count)
         return false;
-    const struct external_app_note *note = command_log_entry_at(state, state->said_count - 1 - i);
-    *said = (struct external_app_logged_command){
-        .asked_ns = note->asked_ns, .answered_ns = note->answered_ns, .blocks = note->blocks};
-    memcpy(said->answer, note->answer, sizeof said->answer);
-    struct text text = TEXT(said->words);
-    const char *at = note->words, *end = at + note->bytes;
-    struct string word; /* The text is full before it reaches the end of a word that was cut. */
-    for (uint32_t k = 0;
-         k < EXTERNAL_APP_REQUEST_WORDS && !text.cut && string_next(&at, end, &word); k++) {
+    const struct external_app_log_entry *entry =
+        command_log_entry_at(state, state->log_count - 1 - i);
+    *command = (struct external_app_logged_command){.sent_ns = entry->sent_ns,
+                                                    .replied_ns = entry->replied_ns,
+                                                    .is_blocking = entry->is_blocking};
+    memcpy(command->reply, entry->reply, sizeof command->reply);
+    struct text text = TEXT(command->text);
+    const char *at = entry->packed_args, *end = at + entry->bytes;
+    struct string arg; /* The text is full before it reaches the end of a word that was cut. */
+    for (uint32_t k = 0; k < EXTERNAL_APP_REQUEST_ARGS && !text.cut && string_next(&at, end, &arg);
+         k++) {
         if (k > 0 && text.used + 1 < text.bytes)
-            said->words[text.used++] = ' ';
-        append_printable(&text, word);
+            command->text[text.used++] = ' ';
+        append_printable(&text, arg);
     }
     return true;
 }
 
 /* Records the program's name from CLIENT SETNAME, or from CLIENT SETINFO LIB-NAME and LIB-VER. */
-static void record_program_name(struct external_app *guest, const struct string words[4],
+static void record_program_name(struct external_app *guest, const struct string args[4],
                                 uint32_t count)
 {
     struct text text = TEXT(guest->program);
     if (count < 3)
         return;
-    if (string_is(words[1], "SETNAME") ||
-        (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-NAME"))) {
+    if (string_is(args[1], "SETNAME") ||
+        (count == 4 && string_is(args[1], "SETINFO") && string_is(args[2], "LIB-NAME"))) {
         text_clear(&text);
-        append_printable(&text, words[count - 1]);
-    } else if (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-VER")) {
+        append_printable(&text, args[count - 1]);
+    } else if (count == 4 && string_is(args[1], "SETINFO") && string_is(args[2], "LIB-VER")) {
         text.used = strlen(guest->program);
         if (text.used == 0 || strchr(guest->program, ' ') != NULL)
             return;
         text_add_char(&text, ' ');
-        append_printable(&text, words[3]);
+        append_printable(&text, args[3]);
     }
 }
 
@@ -81,41 +84,42 @@ void external_app_log_request(struct world *world, uint32_t id, uint32_t number,
                               const struct external_app_request *request)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_connection_state *line = external_app_connection_state(world, id, number);
-    struct external_app_note *said = command_log_entry_at(guest, guest->said_count++);
-    uint32_t bytes = request->verb == VERB_SECRET ? string_packed_bytes(request->words[0].bytes)
-                                                  : request->packed.bytes;
-    said->asked_ns = world->now_ns;
-    said->answered_ns = 0;
-    said->place = line->asked;
-    said->line = number;
-    said->blocks = request->verb == VERB_BLOCKS;
-    said->bytes = bytes < EXTERNAL_APP_NOTE_BYTES ? bytes : EXTERNAL_APP_NOTE_BYTES;
-    said->answer[0] = '\0';
-    memcpy(said->words, request->packed.at, said->bytes);
-    line->said_count = (uint32_t)guest->said_count;
+    struct external_app_connection_state *conn = external_app_connection_state(world, id, number);
+    struct external_app_log_entry *entry = command_log_entry_at(guest, guest->log_count++);
+    uint32_t bytes = request->verb == VERB_AUTH ? string_packed_bytes(request->args[0].bytes)
+                                                : request->packed.bytes;
+    entry->sent_ns = world->now_ns;
+    entry->replied_ns = 0;
+    entry->request_index = conn->requests_sent;
+    entry->connection_number = number;
+    entry->is_blocking = request->verb == VERB_BLOCKING;
+    entry->bytes = bytes < EXTERNAL_APP_LOG_ARG_BYTES ? bytes : EXTERNAL_APP_LOG_ARG_BYTES;
+    entry->reply[0] = '\0';
+    memcpy(entry->packed_args, request->packed.at, entry->bytes);
+    conn->log_count = (uint32_t)guest->log_count;
     if (request->verb == VERB_CLIENT)
-        record_program_name(guest, request->words, request->count);
+        record_program_name(guest, request->args, request->count);
 }
 
 void external_app_log_no_reply(struct world *world, uint32_t id)
 {
     struct external_app *guest = external_app_of(world, id);
-    command_log_entry_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
+    command_log_entry_at(guest, guest->log_count - 1)->replied_ns = world->now_ns;
 }
 
 /* Finds the connection's oldest unanswered request. The search skips the entries logged after
  * the connection's last request, and one entry for each of its other unanswered requests. */
-static struct external_app_note *
+static struct external_app_log_entry *
 find_oldest_unanswered_entry(struct external_app *guest,
-                             const struct external_app_connection_state *line, uint32_t number)
+                             const struct external_app_connection_state *conn, uint32_t number)
 {
-    uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
-                     (line->asked - line->answered - 1);
-    for (; newer < EXTERNAL_APP_LOG_ENTRIES && newer < guest->said_count; newer++) {
-        struct external_app_note *said = command_log_entry_at(guest, guest->said_count - 1 - newer);
-        if (said->line == number && said->place == line->answered)
-            return said;
+    uint64_t newer = (uint32_t)((uint32_t)guest->log_count - conn->log_count) +
+                     (conn->requests_sent - conn->replies_received - 1);
+    for (; newer < EXTERNAL_APP_LOG_ENTRIES && newer < guest->log_count; newer++) {
+        struct external_app_log_entry *entry =
+            command_log_entry_at(guest, guest->log_count - 1 - newer);
+        if (entry->connection_number == number && entry->request_index == conn->replies_received)
+            return entry;
     }
     return NULL;
 }
@@ -124,12 +128,12 @@ find_oldest_unanswered_entry(struct external_app *guest,
  * otherwise its first line. */
 static void append_reply_summary(struct text *text, const char *at, uint32_t bytes)
 {
-    const char *end = at + bytes, *line = at + 1, *c = line;
+    const char *end = at + bytes, *start = at + 1, *c = start;
     while (c < end && *c != '\r')
         c++;
-    const struct string first = {line, (uint32_t)(c - line)};
+    const struct string first_line = {start, (uint32_t)(c - start)};
     int64_t number = 0;
-    bool is_number = string_number(first, &number);
+    bool is_number = string_number(first_line, &number);
     if (*at == '_' || (is_number && number < 0 && *at != ':')) {
         text_add(text, "(nil)");
     } else if (*at == '$' && c + 2 + number <= end) {
@@ -139,42 +143,42 @@ static void append_reply_summary(struct text *text, const char *at, uint32_t byt
         text_add_i64(text, number);
         text_add_char(text, ']');
     } else {
-        append_printable(text, first);
+        append_printable(text, first_line);
     }
 }
 
-void external_app_log_reply(struct world *world, uint32_t id, uint32_t number, struct string answer)
+void external_app_log_reply(struct world *world, uint32_t id, uint32_t number, struct string reply)
 {
     struct external_app *guest = external_app_of(world, id);
-    struct external_app_note *said = find_oldest_unanswered_entry(
+    struct external_app_log_entry *entry = find_oldest_unanswered_entry(
         guest, external_app_connection_state(world, id, number), number);
-    if (said == NULL || answer.at == NULL)
+    if (entry == NULL || reply.at == NULL)
         return;
-    said->answered_ns = world->now_ns;
-    append_reply_summary(&TEXT(said->answer), answer.at, answer.bytes);
+    entry->replied_ns = world->now_ns;
+    append_reply_summary(&TEXT(entry->reply), reply.at, reply.bytes);
 }
 
 void external_app_log_renumber(struct world *world, uint32_t id, uint32_t from, uint32_t to)
 {
     struct external_app *guest = external_app_of(world, id);
     for (uint32_t i = 0; i < EXTERNAL_APP_LOG_ENTRIES; i++)
-        if (guest->said[i].line == from)
-            guest->said[i].line = to;
+        if (guest->log[i].connection_number == from)
+            guest->log[i].connection_number = to;
 }
 
 void external_app_log_connection_end(struct world *world, uint32_t id, uint32_t number,
-                                     const char *words)
+                                     const char *reason)
 {
     struct external_app *guest = external_app_of(world, id);
-    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < EXTERNAL_APP_LOG_ENTRIES;
+    for (uint64_t i = guest->log_count; i > 0 && guest->log_count - i < EXTERNAL_APP_LOG_ENTRIES;
          i--) {
-        struct external_app_note *said = command_log_entry_at(guest, i - 1);
-        if (said->line != number)
+        struct external_app_log_entry *entry = command_log_entry_at(guest, i - 1);
+        if (entry->connection_number != number)
             continue;
-        said->line = 0; /* Another connection may reuse the number. */
-        if (said->answered_ns != 0)
+        entry->connection_number = 0; /* Another connection may reuse the number. */
+        if (entry->replied_ns != 0)
             continue;
-        said->answered_ns = world->now_ns;
-        text_add(&TEXT(said->answer), words);
+        entry->replied_ns = world->now_ns;
+        text_add(&TEXT(entry->reply), reason);
     }
 }

@@ -17,7 +17,7 @@ struct asking {
     uint8_t writes;
     uint8_t direct; /* 1 if the fast path may be used */
     uint32_t key_offset;
-    uint32_t is_disposable; /* Its writes bypass the ledger, so `is_write` is 0. */
+    uint32_t is_disposable; /* Its writes bypass the ledger, so `writes` is 0. */
 };
 
 void client_cache_request_settings(struct world *world, uint32_t id);

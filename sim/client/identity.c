@@ -39,17 +39,18 @@ static uint64_t log2_fraction(uint64_t key, unsigned octave)
  * the probability (2^j/k)^skew, which is more than a quarter. */
 static uint64_t zipf_draw(struct stream *stream, uint64_t keys, uint64_t skew, uint64_t decay)
 {
-    uint64_t ends[OCTAVES], sizes[OCTAVES], total = 0, weight = UINT64_C(1) << 23;
+    uint64_t cumulative_weights[OCTAVES], sizes[OCTAVES], total = 0, weight = UINT64_C(1) << 23;
     for (unsigned octave = 0; keys >> octave != 0; octave++) {
         const uint64_t first = UINT64_C(1) << octave;
         sizes[octave] = keys - first < first ? keys - first + 1 : first;
         total += (uint64_t)((uint128)weight * sizes[octave] >> octave);
-        ends[octave] = total;
+        cumulative_weights[octave] = total;
         weight = (uint64_t)((uint128)weight * decay >> 31);
     }
     for (;;) {
         unsigned octave = 0;
-        for (uint64_t at = stream_below(stream, total); keys >> octave > 1 && at >= ends[octave];)
+        for (uint64_t sample = stream_below(stream, total);
+             keys >> octave > 1 && sample >= cumulative_weights[octave];)
             octave++;
         const uint64_t key = (UINT64_C(1) << octave) + stream_below(stream, sizes[octave]);
         if (stream_exponential(stream, LOG2_E) * FACTOR_ONE >= skew * log2_fraction(key, octave))
@@ -58,7 +59,7 @@ static uint64_t zipf_draw(struct stream *stream, uint64_t keys, uint64_t skew, u
 }
 
 /* Returns a key from 1 to `keys=`, or 0 with keys=unique or oldest. */
-static uint64_t key_draw(struct world *world, uint32_t id)
+static uint64_t draw_key(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     const uint64_t keys = parameter_get(world, id, CLIENT_KEYS);
@@ -83,16 +84,17 @@ static bool is_producer_for(const struct world *world, uint32_t writer, uint32_t
 
 /* Returns the oldest unique key that is still stored; such a key is the number of its write. If
  * there is none, the result is `own_write`, which names no key, so the DEL finds nothing. */
-static COLD uint64_t key_find_oldest(struct world *world, uint32_t id, uint64_t own_write)
+static COLD uint64_t find_oldest_key(struct world *world, uint32_t id, uint64_t own_write)
 {
     struct workload *workload = &client_of(world, id)->workload;
-    struct ledger_life life;
-    for (; workload->dequeued + 1 < own_write; workload->dequeued++) {
-        if (!ledger_of(world, workload->dequeued + 1, &life) ||
-            !is_producer_for(world, life.client, id))
+    struct ledger_life record;
+    for (; workload->last_dequeued_write + 1 < own_write; workload->last_dequeued_write++) {
+        if (!ledger_of(world, workload->last_dequeued_write + 1, &record) ||
+            !is_producer_for(world, record.client, id))
             continue;
-        if (life.outcome == LEDGER_OPEN || life.state == WRITE_THERE || life.state == WRITE_AWAY)
-            return workload->dequeued + 1;
+        if (record.outcome == LEDGER_OPEN || record.state == WRITE_THERE ||
+            record.state == WRITE_AWAY)
+            return workload->last_dequeued_write + 1;
     }
     return own_write;
 }
@@ -100,7 +102,7 @@ static COLD uint64_t key_find_oldest(struct world *world, uint32_t id, uint64_t 
 void request_identify(struct world *world, uint32_t id, struct request *request)
 {
     struct client *c = client_of(world, id);
-    const uint64_t key = key_draw(world, id);
+    const uint64_t key = draw_key(world, id);
     if (request->type == HTTP_REQUEST) {
         request->key = c->sent;
         request->id = request_new(world, id, key, request->person);
@@ -113,7 +115,7 @@ void request_identify(struct world *world, uint32_t id, struct request *request)
     if (key != 0)
         request->key = key - 1;
     else if (parameter_get(world, id, CLIENT_KEYS) == CLIENT_KEYS_OLDEST)
-        request->key = key_find_oldest(world, id, request->write);
+        request->key = find_oldest_key(world, id, request->write);
     else if (request->write != 0)
         request->key = request->write;
     else if (c->asking.is_disposable)
@@ -123,7 +125,7 @@ void request_identify(struct world *world, uint32_t id, struct request *request)
     request->key += c->asking.key_offset;
     if ((c->publishes || c->produces) && requests_are_tracked(world)) {
         request->id = request_new(world, id, key, 0);
-        request_write(world, request->write, (struct origin){.request = request->id}, 0);
+        request_register_write(world, request->write, (struct origin){.request = request->id}, 0);
     }
 }
 

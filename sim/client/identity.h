@@ -11,7 +11,8 @@ struct workload {
     struct stream routes;
     uint64_t decay; /* 2^-skew, with 32 fraction bits. */
     struct route_mix mix;
-    uint32_t dequeued; /* With keys=oldest, no write up to this number is left to delete. */
+    uint32_t
+        last_dequeued_write; /* With keys=oldest, no write up to this number is left to delete. */
 };
 
 /* Reads `route=` and `skew=` when the process starts and after each change. */

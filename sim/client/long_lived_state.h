@@ -9,8 +9,8 @@
 /* Tracks the first chat room and the first location user for user_view.h. */
 struct followed {
     /* the tracked message, its send time, and a bit for each room member that has received it */
-    uint64_t number, said_ns, got;
-    uint32_t sender, to_bus;
+    uint64_t number, sent_ns, got;
+    uint32_t sender, via_bus;
     uint64_t shown, late_ns;
 };
 
@@ -18,7 +18,7 @@ struct followed {
 struct crowd {
     ref members; /* struct member[limit] */
     uint32_t limit;
-    uint32_t begun; /* Members 1 to `started_count` have started to connect. */
+    uint32_t begun; /* Members 1 to `begun` have started to connect. */
     struct row_list connecting;
     uint32_t trying, gave_up; /* member_set_state() counts these. */
     uint64_t connected_max, disconnects;

@@ -7,41 +7,41 @@
 #include "sim/client/client.h"
 #include "sim/client/downtime.h"
 
-static bool second_is_outage(const struct due_second *second)
+static bool second_is_outage(const struct second_counts *second)
 {
-    return 2 * second->acked < second->due;
+    return 2 * second->acked < second->scheduled;
 }
 
-static void advance_one_second(struct outage_seconds *dark)
+static void advance_one_second(struct outage_seconds *counters)
 {
-    if (dark->now.due == 0 && dark->now.acked == 0)
-        dark->now.due = dark->waiting;
-    dark->now.due += dark->staying;
-    dark->now.acked += dark->stand;
-    dark->was = second_is_outage(&dark->before);
-    dark->seconds += dark->was;
-    dark->before = dark->now;
-    dark->now = (struct due_second){0, 0, 0};
-    dark->second++;
+    if (counters->current.scheduled == 0 && counters->current.acked == 0)
+        counters->current.scheduled = counters->waiting;
+    counters->current.scheduled += counters->expected_connections;
+    counters->current.acked += counters->open_connections;
+    counters->last_was_outage = second_is_outage(&counters->previous);
+    counters->seconds += counters->last_was_outage;
+    counters->previous = counters->current;
+    counters->current = (struct second_counts){0, 0, 0};
+    counters->second++;
 }
 
 /* Advances to `second`. After one second without activity, all further seconds have the same
  * result. */
-COLD static void advance_seconds(struct outage_seconds *dark, uint64_t second)
+COLD static void advance_seconds(struct outage_seconds *counters, uint64_t second)
 {
-    for (unsigned i = 0; i < 2 && dark->second < second; i++)
-        advance_one_second(dark);
-    if (dark->second < second) {
-        dark->was = second_is_outage(&dark->before);
-        dark->seconds += dark->was ? second - dark->second : 0;
+    for (unsigned i = 0; i < 2 && counters->second < second; i++)
+        advance_one_second(counters);
+    if (counters->second < second) {
+        counters->last_was_outage = second_is_outage(&counters->previous);
+        counters->seconds += counters->last_was_outage ? second - counters->second : 0;
     }
-    dark->second = second;
+    counters->second = second;
 }
 
-static inline void outage_seconds_advance_to(struct outage_seconds *dark, uint64_t second)
+static inline void outage_seconds_advance_to(struct outage_seconds *counters, uint64_t second)
 {
-    if (dark->second != second)
-        advance_seconds(dark, second);
+    if (counters->second != second)
+        advance_seconds(counters, second);
 }
 
 struct outage_seconds *outage_seconds_total(const struct world *world)
@@ -49,38 +49,38 @@ struct outage_seconds *outage_seconds_total(const struct world *world)
     return component_state(world, world->self);
 }
 
-static inline void due(struct outage_seconds *dark, uint64_t second)
+static inline void count_request_start(struct outage_seconds *counters, uint64_t second)
 {
-    outage_seconds_advance_to(dark, second);
-    dark->now.due++;
-    dark->now.open++;
+    outage_seconds_advance_to(counters, second);
+    counters->current.scheduled++;
+    counters->current.pending++;
 }
 
-static inline void count_request_end(struct outage_seconds *dark, uint64_t second,
-                                     uint64_t due_second, bool acked)
+static inline void count_request_end(struct outage_seconds *counters, uint64_t second,
+                                     uint64_t scheduled_second, bool acked)
 {
-    outage_seconds_advance_to(dark, second);
-    struct due_second *bucket = due_second == second       ? &dark->now
-                                : due_second + 1 == second ? &dark->before
-                                                           : NULL;
-    if (bucket != NULL && bucket->open != 0)
-        bucket->open--;
+    outage_seconds_advance_to(counters, second);
+    struct second_counts *bucket = scheduled_second == second       ? &counters->current
+                                   : scheduled_second + 1 == second ? &counters->previous
+                                                                    : NULL;
+    if (bucket != NULL && bucket->pending != 0)
+        bucket->pending--;
     if (acked)
-        (bucket != NULL ? bucket : &dark->now)->acked++;
+        (bucket != NULL ? bucket : &counters->current)->acked++;
 }
 
 /* A cheaper outage_seconds_sync_client for when a request has started or ended and both counters
  * are already at the current second. */
 static inline void update_waiting_users(struct world *world, uint32_t client, struct client *c)
 {
-    bool closed = client_closed_loop(world, client);
-    if (!closed && c->dark.waiting == 0)
+    bool is_closed_loop = client_closed_loop(world, client);
+    if (!is_closed_loop && c->dark.waiting == 0)
         return;
     if (c->is_crowd) {
         outage_seconds_sync_client(world, client);
         return;
     }
-    uint64_t waiting = closed && c->state == CLIENT_RUNNING ? c->in_flight : 0;
+    uint64_t waiting = is_closed_loop && c->state == CLIENT_RUNNING ? c->in_flight : 0;
     outage_seconds_total(world)->waiting += waiting - c->dark.waiting;
     c->dark.waiting = waiting;
 }
@@ -89,8 +89,8 @@ void outage_seconds_due(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
-    due(&c->dark, second);
-    due(outage_seconds_total(world), second);
+    count_request_start(&c->dark, second);
+    count_request_start(outage_seconds_total(world), second);
     downtime_record_request(world, client);
     if (client_closed_loop(world, client))
         update_waiting_users(world, client, c);
@@ -111,79 +111,83 @@ COLD static void record_request_end_slow_path(struct world *world, uint32_t clie
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
 {
     struct client *c = client_of(world, client);
-    struct outage_seconds *all = outage_seconds_total(world);
+    struct outage_seconds *total = outage_seconds_total(world);
     uint64_t begin_ns = c->dark.second * SECOND_NS;
     if (acked)
         downtime_record_success(world, due_ns);
     else
         downtime_record_failure(world, due_ns);
     if (!acked || due_ns < begin_ns || world->now_ns - begin_ns >= SECOND_NS ||
-        all->second != c->dark.second) {
+        total->second != c->dark.second) {
         record_request_end_slow_path(world, client, due_ns, acked);
         return;
     }
-    c->dark.now.open -= c->dark.now.open != 0;
-    c->dark.now.acked++;
-    all->now.open -= all->now.open != 0;
-    all->now.acked++;
+    c->dark.current.pending -= c->dark.current.pending != 0;
+    c->dark.current.acked++;
+    total->current.pending -= total->current.pending != 0;
+    total->current.acked++;
     update_waiting_users(world, client, c);
 }
 
 COLD void outage_seconds_sync_client(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
-    struct outage_seconds *dark = &c->dark, *all = outage_seconds_total(world);
-    bool runs = c->state == CLIENT_RUNNING;
-    bool polls = c->crowd.is_location && c->crowd.mode == CLIENT_POLLS;
-    uint64_t waiting = runs && !c->is_crowd && client_closed_loop(world, client) ? c->in_flight : 0;
-    uint64_t staying = runs && c->is_crowd && !polls ? c->crowd.begun : 0;
-    uint64_t stand = c->connected < staying ? c->connected : staying;
-    outage_seconds_advance_to(dark, world->now_ns / SECOND_NS);
-    outage_seconds_advance_to(all, dark->second);
-    all->waiting += waiting - dark->waiting;
-    all->staying += staying - dark->staying;
-    all->stand += stand - dark->stand;
-    dark->waiting = waiting;
-    dark->staying = staying;
-    dark->stand = stand;
-    downtime_record_connections(world, all->staying, all->stand);
-    if (!runs)
+    struct outage_seconds *counters = &c->dark, *total = outage_seconds_total(world);
+    bool is_running = c->state == CLIENT_RUNNING;
+    bool is_polling = c->crowd.is_location && c->crowd.mode == CLIENT_POLLS;
+    uint64_t waiting =
+        is_running && !c->is_crowd && client_closed_loop(world, client) ? c->in_flight : 0;
+    uint64_t expected_connections = is_running && c->is_crowd && !is_polling ? c->crowd.begun : 0;
+    uint64_t open_connections =
+        c->connected < expected_connections ? c->connected : expected_connections;
+    outage_seconds_advance_to(counters, world->now_ns / SECOND_NS);
+    outage_seconds_advance_to(total, counters->second);
+    total->waiting += waiting - counters->waiting;
+    total->expected_connections += expected_connections - counters->expected_connections;
+    total->open_connections += open_connections - counters->open_connections;
+    counters->waiting = waiting;
+    counters->expected_connections = expected_connections;
+    counters->open_connections = open_connections;
+    downtime_record_connections(world, total->expected_connections, total->open_connections);
+    if (!is_running)
         downtime_record_stopped_client(world, client);
 }
 
-uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark)
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *counters)
 {
-    struct outage_seconds now = *dark;
-    outage_seconds_advance_to(&now, world->now_ns / SECOND_NS);
+    struct outage_seconds snapshot = *counters;
+    outage_seconds_advance_to(&snapshot, world->now_ns / SECOND_NS);
     /* The previous second already counts if too many of its requests have failed for the open
      * ones to matter. */
-    const struct due_second best = {now.before.due, now.before.acked + now.before.open, 0};
-    return (now.seconds + second_is_outage(&best)) * SECOND_NS;
+    const struct second_counts best_case = {snapshot.previous.scheduled,
+                                            snapshot.previous.acked + snapshot.previous.pending, 0};
+    return (snapshot.seconds + second_is_outage(&best_case)) * SECOND_NS;
 }
 
 uint64_t outage_seconds_live_ns(const struct world *world)
 {
-    struct outage_seconds now = *outage_seconds_total(world), next;
-    uint64_t judged_ns = outage_seconds_ns(world, &now);
-    outage_seconds_advance_to(&now, world->now_ns / SECOND_NS);
-    next = now;
+    struct outage_seconds snapshot = *outage_seconds_total(world), next;
+    uint64_t evaluated_ns = outage_seconds_ns(world, &snapshot);
+    outage_seconds_advance_to(&snapshot, world->now_ns / SECOND_NS);
+    next = snapshot;
     advance_one_second(&next);
     /* Responses that are merely slow keep arriving, and may still rescue the previous second. */
-    bool continues =
-        second_is_outage(&now.before) && (next.before.due == 0 || second_is_outage(&next.before));
-    return continues
-               ? (now.seconds + 1) * SECOND_NS + (next.before.due ? world->now_ns % SECOND_NS : 0)
-               : judged_ns;
+    bool continues = second_is_outage(&snapshot.previous) &&
+                     (next.previous.scheduled == 0 || second_is_outage(&next.previous));
+    return continues ? (snapshot.seconds + 1) * SECOND_NS +
+                           (next.previous.scheduled ? world->now_ns % SECOND_NS : 0)
+                     : evaluated_ns;
 }
 
 bool outage_seconds_now(const struct world *world, uint32_t client)
 {
     const struct client *c = client_of(world, client);
-    struct outage_seconds now = c->dark;
-    outage_seconds_advance_to(&now, world->now_ns / SECOND_NS);
-    if (now.staying)
-        return now.was && now.stand == 0;
-    uint64_t due = now.before.due + now.now.due, open = now.before.open + now.now.open;
-    bool failed = due > open + now.before.acked + now.now.acked;
-    return recent_count(world, &c->recent) == 0 && (failed || now.was);
+    struct outage_seconds snapshot = c->dark;
+    outage_seconds_advance_to(&snapshot, world->now_ns / SECOND_NS);
+    if (snapshot.expected_connections)
+        return snapshot.last_was_outage && snapshot.open_connections == 0;
+    uint64_t scheduled = snapshot.previous.scheduled + snapshot.current.scheduled,
+             pending = snapshot.previous.pending + snapshot.current.pending;
+    bool failed = scheduled > pending + snapshot.previous.acked + snapshot.current.acked;
+    return recent_count(world, &c->recent) == 0 && (failed || snapshot.last_was_outage);
 }

@@ -18,19 +18,20 @@
 
 #include "sim/engine/world.h"
 
-struct due_second {
-    uint64_t due, acked;
-    uint64_t open; /* scheduled requests that have not ended yet */
+struct second_counts {
+    uint64_t scheduled, acked;
+    uint64_t pending; /* scheduled requests that have not ended yet */
 };
 
 /* The counters of one client, or of all clients together. */
 struct outage_seconds {
-    uint64_t seconds; /* outage seconds so far */
-    uint64_t second;  /* number of the current second */
-    uint64_t was;     /* 1 if the last evaluated second was an outage */
-    struct due_second before, now;
-    uint64_t waiting;        /* closed-loop requests in flight */
-    uint64_t staying, stand; /* connections that should be open, and those that are */
+    uint64_t seconds;         /* outage seconds so far */
+    uint64_t second;          /* number of the current second */
+    uint64_t last_was_outage; /* 1 if the last evaluated second was an outage */
+    struct second_counts previous, current;
+    uint64_t waiting; /* closed-loop requests in flight */
+    uint64_t expected_connections,
+        open_connections; /* connections that should be open, and those that are */
 };
 
 /* Returns the totals of all clients, which are in the state of the component world->self. */
@@ -41,7 +42,7 @@ void outage_seconds_due(struct world *world, uint32_t client);
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
 /* Updates the client's counts of waiting users, and of wanted and open connections. */
 void outage_seconds_sync_client(struct world *world, uint32_t client);
-uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *counters);
 /* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
  * that has not been evaluated yet. */
 uint64_t outage_seconds_live_ns(const struct world *world);

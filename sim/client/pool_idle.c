@@ -7,16 +7,16 @@
 #include "sim/engine/hot.h"
 
 /* An HTTP/2 or HTTP/3 connection is idle only while it has no stream. */
-static bool pool_evict_connection_if_expired(struct world *world, uint32_t id, uint32_t place)
+static bool pool_evict_if_expired(struct world *world, uint32_t id, uint32_t index)
 {
-    const struct place *p = place_at(world, client_of(world, id), place);
-    const uint64_t idle_ns = world->now_ns - p->since_ns;
-    if (p->state != PLACE_OPEN || p->outstanding != 0 ||
+    const struct place *conn = place_at(world, client_of(world, id), index);
+    const uint64_t idle_ns = world->now_ns - conn->since_ns;
+    if (conn->state != PLACE_OPEN || conn->outstanding != 0 ||
         idle_ns < parameter_get(world, id, CLIENT_HTTP_POOL + IDLE_MAX_TIME))
         return false;
-    assert(p->asked.first == 0);
-    trace(world, id, TRACE_IDLE_EVICTED, p->on.to, idle_ns);
-    pool_close(world, id, place, REQUEST_BROKEN);
+    assert(conn->asked.first == 0);
+    trace(world, id, TRACE_IDLE_EVICTED, conn->on.to, idle_ns);
+    pool_close(world, id, index, REQUEST_BROKEN);
     return true;
 }
 
@@ -30,10 +30,10 @@ static void pool_schedule_eviction(struct world *world, uint32_t id)
             world_after(world, interval_ns, id, CLIENT_EVENT_EVICTION, &(struct payload){0});
 }
 
-COLD bool pool_evict_idle_connection_on_acquire(struct world *world, uint32_t id, uint32_t place)
+COLD bool pool_evict_idle_connection_on_acquire(struct world *world, uint32_t id, uint32_t index)
 {
     pool_schedule_eviction(world, id);
-    return pool_evict_connection_if_expired(world, id, place);
+    return pool_evict_if_expired(world, id, index);
 }
 
 COLD void pool_evict_idle_in_background(struct world *world, uint32_t id)
@@ -43,7 +43,7 @@ COLD void pool_evict_idle_in_background(struct world *world, uint32_t id)
     if (!pool_limits_idle_time(world, id) ||
         parameter_get(world, id, CLIENT_HTTP_POOL + IDLE_EVICT_IN_BACKGROUND) == 0)
         return;
-    for (uint32_t place = 1; c->state == CLIENT_RUNNING && place <= c->place_limit; place++)
-        pool_evict_connection_if_expired(world, id, place);
+    for (uint32_t index = 1; c->state == CLIENT_RUNNING && index <= c->place_limit; index++)
+        pool_evict_if_expired(world, id, index);
     pool_schedule_eviction(world, id);
 }

@@ -14,7 +14,7 @@ static inline bool pool_limits_idle_time(const struct world *world, uint32_t id)
 }
 
 /* Checks the connection that a request is about to use.  Returns true if it has been closed. */
-bool pool_evict_idle_connection_on_acquire(struct world *world, uint32_t id, uint32_t place);
+bool pool_evict_idle_connection_on_acquire(struct world *world, uint32_t id, uint32_t index);
 void pool_evict_idle_in_background(struct world *world, uint32_t id);
 
 #endif

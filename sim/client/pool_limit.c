@@ -10,17 +10,20 @@ uint32_t pool_limit(const struct world *world, uint32_t id)
 /* Simulated users share `connections` evenly, and each gets at least one. */
 static uint32_t target_limit(const struct world *world, uint32_t id)
 {
-    uint32_t people = client_of(world, id)->people.count, limit = pool_limit(world, id);
-    return people != 0 ? (limit + people - 1) / people : limit;
+    uint32_t user_count = client_of(world, id)->people.count, limit = pool_limit(world, id);
+    return user_count != 0 ? (limit + user_count - 1) / user_count : limit;
 }
 
 bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct target *target = target_at(world, client_of(world, id), i);
     /* One multiplexed connection serves many requests, unless it closes after the first. */
-    bool streams = http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) &&
-                   parameter_get(world, id, CLIENT_KEEPALIVE) != 0;
-    uint64_t per_connection = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;
+    bool is_multiplexed =
+        http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) &&
+        parameter_get(world, id, CLIENT_KEEPALIVE) != 0;
+    uint64_t per_connection = client_publishes(world, id) ? UINT32_MAX
+                              : is_multiplexed            ? H2_STREAMS
+                                                          : 1;
     return target->connecting_count * per_connection < target->waiting_count &&
            target->place_count < target_limit(world, id) && !world->region.full;
 }
@@ -29,17 +32,17 @@ bool target_has_too_many(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct client *c = client_of(world, id);
     return target_at(world, c, i)->place_count > target_limit(world, id) ||
-           (c->people.count != 0 && people_have_too_many(world, id, i));
+           (c->people.count != 0 && users_has_excess_connection(world, id, i));
 }
 
 void pool_stall(struct world *world, uint32_t id, uint32_t count)
 {
     const struct client *c = client_of(world, id);
     for (uint32_t i = 1; i <= c->place_limit; i++) {
-        const struct place *p = place_at(world, c, i);
-        if (p->state != PLACE_OPEN || quic_is(p->on.socket))
+        const struct place *conn = place_at(world, c, i);
+        if (conn->state != PLACE_OPEN || quic_is(conn->on.socket))
             continue;
-        tcp_set_reading(world, p->on.socket, id, count == 0);
+        tcp_set_reading(world, conn->on.socket, id, count == 0);
         count -= count != 0;
     }
 }

@@ -15,31 +15,32 @@ uint64_t pool_deadline(const struct world *world, uint32_t id)
     const struct client *c = client_of(world, id);
     if (client_produces(world, id))
         return produce_deadline(world, id);
-    uint64_t limit_ns = pool_connect_timeout(world, id);
-    uint64_t slots_ns = nodes_deadline(world, id, limit_ns);
+    uint64_t connect_timeout_ns = pool_connect_timeout(world, id);
+    uint64_t slot_map_deadline_ns = nodes_deadline(world, id, connect_timeout_ns);
     if (c->connecting.first == 0)
-        return slots_ns;
-    uint64_t first_ns = place_at(world, c, c->connecting.first)->since_ns + limit_ns;
-    return first_ns < slots_ns ? first_ns : slots_ns;
+        return slot_map_deadline_ns;
+    uint64_t connect_deadline_ns =
+        place_at(world, c, c->connecting.first)->since_ns + connect_timeout_ns;
+    return connect_deadline_ns < slot_map_deadline_ns ? connect_deadline_ns : slot_map_deadline_ns;
 }
 
 void pool_turn(struct world *world, uint32_t id)
 {
     if (client_publishes(world, id))
-        client_of(world, id)->route.turn++;
+        client_of(world, id)->route.node_index++;
 }
 
-static void abandon_connection_attempt(struct world *world, uint32_t id, uint32_t place,
-                                       enum request_outcome how)
+static void abandon_connection_attempt(struct world *world, uint32_t id, uint32_t index,
+                                       enum request_outcome outcome)
 {
     struct client *c = client_of(world, id);
-    bool in_handshake = how == REQUEST_BROKEN || how == REQUEST_STATUS;
-    failure_log(world, id, &place_at(world, c, place)->on,
+    bool in_handshake = outcome == REQUEST_BROKEN || outcome == REQUEST_STATUS;
+    failure_log(world, id, &place_at(world, c, index)->on,
                 in_handshake ? REFUSED_BROKEN : REFUSED_CONNECT, NULL);
     c->connect_failures++;
     pool_turn(world, id);
-    trace(world, id, TRACE_CONNECT_FAILED, place_at(world, c, place)->on.to, 0);
-    pool_close(world, id, place, how);
+    trace(world, id, TRACE_CONNECT_FAILED, place_at(world, c, index)->on.to, 0);
+    pool_close(world, id, index, outcome);
     nodes_ask(world, id);
 }
 
@@ -65,17 +66,17 @@ void pool_time_out(struct world *world, uint32_t id)
         produce_time_out(world, id);
         return;
     }
-    uint64_t limit_ns = pool_connect_timeout(world, id);
-    bool fails_request = limit_ns < parameter_get(world, id, CLIENT_TIMEOUT);
+    uint64_t connect_timeout_ns = pool_connect_timeout(world, id);
+    bool fails_request = connect_timeout_ns < parameter_get(world, id, CLIENT_TIMEOUT);
     for (uint32_t i = c->connecting.first; i != 0; i = c->connecting.first) {
-        const struct place *p = place_at(world, c, i);
-        if (p->since_ns + limit_ns > world->now_ns)
+        const struct place *conn = place_at(world, c, i);
+        if (conn->since_ns + connect_timeout_ns > world->now_ns)
             break;
-        connector_skip_discovery_node(&p->on, &c->route);
+        connector_skip_discovery_node(&conn->on, &c->route);
         if (fails_request)
             pool_failed(world, id, i, REQUEST_TIMED_OUT);
         else
             abandon_connection_attempt(world, id, i, REQUEST_TIMED_OUT);
     }
-    nodes_time_out(world, id, limit_ns);
+    nodes_time_out(world, id, connect_timeout_ns);
 }

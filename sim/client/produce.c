@@ -17,10 +17,10 @@ static void count_error(struct world *world, uint32_t id, unsigned error)
 
 static void records_ended(const struct sender *s, struct producer_result *result)
 {
-    uint32_t users = 0;
+    uint32_t freed_users = 0;
     for (struct producer_record record; producer_pop(s, result, &record);) {
         if (result->error == 0) {
-            users += request_ack(s->world, s->id, record.tag, result->broker, 0);
+            freed_users += request_ack(s->world, s->id, record.tag, result->broker, 0);
             continue;
         }
         count_error(s->world, s->id, result->error);
@@ -28,11 +28,11 @@ static void records_ended(const struct sender *s, struct producer_result *result
             request_throw(s->world, s->id, record.tag);
             return;
         }
-        users += request_fail(s->world, s->id, record.tag,
-                              result->error == PRODUCER_MESSAGE_TOO_LARGE ? REQUEST_ERROR
-                                                                          : REQUEST_TIMED_OUT);
+        freed_users += request_fail(
+            s->world, s->id, record.tag,
+            result->error == PRODUCER_MESSAGE_TOO_LARGE ? REQUEST_ERROR : REQUEST_TIMED_OUT);
     }
-    arrival_users_done(s->world, s->id, users);
+    arrival_users_done(s->world, s->id, freed_users);
 }
 
 static struct sender sender_of(struct world *world, uint32_t id)
@@ -47,7 +47,7 @@ static struct sender sender_of(struct world *world, uint32_t id)
                                          acks == KAFKA_ACKS_ALL,
                            .linger_ns = parameter_get(world, id, CLIENT_LINGER),
                            .max_request_bytes = parameter_get(world, id, CLIENT_MAX_REQUEST),
-                           .ended = records_ended,
+                           .on_completion = records_ended,
                            .retries = &c->retries};
 }
 
@@ -60,9 +60,9 @@ static bool producer_timeouts_are_valid(const struct world *world, uint32_t id)
 void produce_begin(struct world *world, uint32_t id)
 {
     struct producer *p = &client_of(world, id)->producer;
-    if (p->begun != 0 || !producer_timeouts_are_valid(world, id))
+    if (p->is_constructed != 0 || !producer_timeouts_are_valid(world, id))
         return;
-    p->begun = 1;
+    p->is_constructed = 1;
     view_begin(world, id, &p->view);
 }
 
@@ -120,9 +120,9 @@ void produce_socket(struct world *world, uint32_t id, uint32_t connection, enum 
 {
     struct client *c = client_of(world, id);
     const struct sender sender = sender_of(world, id);
-    enum view_news news = producer_socket(&sender, connection, what);
-    c->connect_failures += news == VIEW_DOWN && what == SOCKET_FAILED;
-    c->connects += news == VIEW_UP && what == SOCKET_CONNECTED;
+    enum view_event change = producer_on_socket(&sender, connection, what);
+    c->connect_failures += change == VIEW_DOWN && what == SOCKET_FAILED;
+    c->connects += change == VIEW_UP && what == SOCKET_CONNECTED;
     c->connected = view_connections(world, &c->producer.view);
 }
 

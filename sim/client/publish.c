@@ -50,11 +50,11 @@ static struct message build_publish_message(const struct world *world, uint32_t 
 bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t request)
 {
     const struct message message = build_publish_message(world, id, request);
-    const struct message select = amqp_message(AMQP_SELECT);
+    const struct message confirm_select = amqp_message(AMQP_SELECT);
     bool unconfirmed = publish_is_blind(world, id);
     if (!unconfirmed && (place->flags & PLACE_SELECTED) == 0) {
         place->flags |= PLACE_SELECTED;
-        if (!tcp_send_more(world, place->on.socket, id, &select))
+        if (!tcp_send_more(world, place->on.socket, id, &confirm_select))
             return false;
     }
     if (!tcp_send(world, place->on.socket, id, &message))
@@ -72,15 +72,15 @@ bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t
 enum heard publish_hear(struct world *world, uint32_t id, const struct place *place,
                         const struct message *message)
 {
-    struct message answer;
+    struct message reply;
     /* Echo each heartbeat, so that both sides send at the same interval. */
     if (message->type == AMQP_HEARTBEAT)
         tcp_send(world, place->on.socket, id, message);
     if (place->state == PLACE_OPEN)
         return message->type == AMQP_CONFIRM || message->type == AMQP_NACK ? HEARD_ANSWER
                                                                            : HEARD_NOTHING;
-    if (amqp_handshake_reply((enum amqp_type)message->type, &answer)) {
-        tcp_send(world, place->on.socket, id, &answer);
+    if (amqp_handshake_reply((enum amqp_type)message->type, &reply)) {
+        tcp_send(world, place->on.socket, id, &reply);
         return HEARD_NOTHING;
     }
     if (parameter_get(world, id, CLIENT_TCP_USER_TIMEOUT) == 0)

@@ -28,26 +28,26 @@ static bool has_pool(const struct world *world, uint32_t id)
 /* --- Settings --------------------------------------------------------------------------------- */
 
 static bool parameter_is_changing(const struct world *world, uint32_t id, const uint64_t *values,
-                                  unsigned row)
+                                  unsigned index)
 {
-    if (client_parameters[row].unit == UNIT_TEXT)
-        return strcmp(string_at(world, (ref)values[row]), parameter_text(world, id, row)) != 0;
+    if (client_parameters[index].unit == UNIT_TEXT)
+        return strcmp(string_at(world, (ref)values[index]), parameter_text(world, id, index)) != 0;
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    return values[row] != file[row];
+    return values[index] != file[index];
 }
 
-static bool reject_client_parameter(struct error *error, const struct error_code *what,
-                                    unsigned row)
+static bool reject_client_parameter(struct error *error, const struct error_code *code,
+                                    unsigned index)
 {
-    return error_set(error, what, (uint16_t)row, client_parameters[row].name);
+    return error_set(error, code, (uint16_t)index, client_parameters[index].name);
 }
 
 bool query_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
     if (!query_op(values[CLIENT_OP])) {
-        for (unsigned row = CLIENT_POOL; row < CLIENT_POOL + POOL_PARAMETERS; row++)
-            if (parameter_is_changing(world, id, values, row))
-                return reject_client_parameter(error, ERROR_CLIENT_NO_SQL, row);
+        for (unsigned index = CLIENT_POOL; index < CLIENT_POOL + POOL_PARAMETERS; index++)
+            if (parameter_is_changing(world, id, values, index))
+                return reject_client_parameter(error, ERROR_CLIENT_NO_SQL, index);
         return true;
     }
     if (values[CLIENT_PIPELINE] != 1)
@@ -57,13 +57,13 @@ bool query_check(struct world *world, uint32_t id, const uint64_t *values, struc
     if (string_at(world, (ref)values[CLIENT_VIA])[0] != 0)
         return reject_client_parameter(error, ERROR_CLIENT_ONLY_STORE, CLIENT_VIA);
     uint32_t to = component_find(world, string_at(world, (ref)values[CLIENT_TO]));
-    return pools_check_level(world, to, values, CLIENT_POOL, error) &&
+    return pools_check_commit_level(world, to, values, CLIENT_POOL, error) &&
            pools_check(world, id, values, CLIENT_POOL, error);
 }
 
 void query_configure(struct world *world, uint32_t id)
 {
-    struct pools *all = pools_of(world, id);
+    struct pools *pools = pools_of(world, id);
     struct pool_target target = {.size = 0};
     bool pooled = client_queries(world, id) && has_pool(world, id);
     if (!parameter_is_written(world, id, CLIENT_CONNECT_TIMEOUT))
@@ -71,21 +71,22 @@ void query_configure(struct world *world, uint32_t id)
     if (!client_queries(world, id))
         return;
     text_add(&TEXT(target.name), parameter_text(world, id, CLIENT_TO));
-    all->own = 0;
+    pools->rules_override = 0;
     if (pooled && !client_closed_loop(world, id)) { /* `auto` keeps its meaning of no limit. */
         const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
         parameter_put(world, id, CLIENT_CONNECTIONS, file[CLIENT_CONNECTIONS]);
     }
     if (!pooled) {
-        all->own = 1 + (parameter_get(world, id, CLIENT_KEEPALIVE) != 0 ? POOL_OWN : POOL_NONE);
+        pools->rules_override =
+            1 + (parameter_get(world, id, CLIENT_KEEPALIVE) != 0 ? POOL_CLIENT_MANAGED : POOL_NONE);
         target.size = pool_limit(world, id);
     }
     const struct tcp_options options = speak_options(world, id);
-    all->keepalive = options.keepalive;
-    all->keepcnt = options.keepcnt;
-    all->keepidle_ns = options.keepidle_ns;
-    all->keepintvl_ns = options.keepintvl_ns;
-    all->user_timeout_ns = options.user_timeout_ns;
+    pools->keepalive = options.keepalive;
+    pools->keepcnt = options.keepcnt;
+    pools->keepidle_ns = options.keepidle_ns;
+    pools->keepintvl_ns = options.keepintvl_ns;
+    pools->user_timeout_ns = options.user_timeout_ns;
     pools_use(world, id, &target, 1);
 }
 
@@ -102,41 +103,42 @@ static enum pool_op op_of(const struct request *r)
 static void submit_waiting_queries(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    bool limited = c->pools.own == 0 && pool_limit(world, id) != CLIENT_CONNECTIONS_AUTO;
+    bool limited = c->pools.rules_override == 0 && pool_limit(world, id) != CLIENT_CONNECTIONS_AUTO;
     while (c->first.waiting.first != 0 && (!limited || c->callers < pool_limit(world, id))) {
         uint32_t request = request_pop(world, &c->first.waiting);
         struct request *r = request_at(world, request);
-        const struct pool_ask ask = {.caller = request,
-                                     .op = op_of(r),
-                                     .keys = parameter_get(world, id, CLIENT_KEYS),
-                                     .keyed = true,
-                                     .key = r->key,
-                                     .write = r->write,
-                                     .value_bytes = r->value_bytes};
+        const struct pool_request call = {.caller = request,
+                                          .op = op_of(r),
+                                          .key_count = parameter_get(world, id, CLIENT_KEYS),
+                                          .has_key = true,
+                                          .key = r->key,
+                                          .write = r->write,
+                                          .value_bytes = r->value_bytes};
         c->first.waiting_count--;
         c->callers++;
         r->state = REQUEST_ASKED;
-        r->place = pools_submit(world, id, &ask);
+        r->place = pools_submit(world, id, &call);
     }
 }
 
 void query_settle(struct world *world, uint32_t id)
 {
-    struct pool_end end;
-    for (submit_waiting_queries(world, id); pools_next(world, id, &end);
+    struct pool_result result;
+    for (submit_waiting_queries(world, id); pools_next(world, id, &result);
          submit_waiting_queries(world, id)) {
         client_of(world, id)->callers--;
         arrival_users_done(
             world, id,
-            end.why == 0 ? request_ack(world, id, end.caller, end.to, end.place)
-                         : request_fail(world, id, end.caller, (enum request_outcome)end.why));
+            result.refusal == 0
+                ? request_ack(world, id, result.caller, result.database, result.log_position)
+                : request_fail(world, id, result.caller, (enum request_outcome)result.refusal));
     }
 }
 
 void query_give_up(struct world *world, uint32_t id, uint32_t request)
 {
     struct client *c = client_of(world, id);
-    bool keeps_running = c->pools.own == 0;
+    bool keeps_running = c->pools.rules_override == 0;
     if (request_at(world, request)->place != 0)
         pools_abandon(world, id, request_at(world, request)->place, keeps_running);
     c->callers--;

@@ -4,28 +4,30 @@
 
 #include "sim/engine/world.h"
 
-#define TENTH_NS         (SECOND_NS / 10)
-#define RATE_WINDOW_KEPT 11u /* ten complete buckets and the current one */
+#define RATE_WINDOW_BUCKET_NS (SECOND_NS / 10)
+#define RATE_WINDOW_BUCKETS   11u /* ten complete buckets and the current one */
 
 struct rate_window {
-    uint64_t newest;
-    uint64_t counts[RATE_WINDOW_KEPT];
+    uint64_t newest_bucket;
+    uint64_t counts[RATE_WINDOW_BUCKETS];
 };
 
 static inline void rate_window_add(struct rate_window *window, uint64_t now_ns, uint64_t count)
 {
-    uint64_t now = now_ns / TENTH_NS;
-    for (uint64_t i = 0; i < now - window->newest && i < RATE_WINDOW_KEPT; i++)
-        window->counts[(now - i) % RATE_WINDOW_KEPT] = 0;
-    window->newest = now;
-    window->counts[now % RATE_WINDOW_KEPT] += count;
+    uint64_t bucket = now_ns / RATE_WINDOW_BUCKET_NS;
+    for (uint64_t i = 0; i < bucket - window->newest_bucket && i < RATE_WINDOW_BUCKETS; i++)
+        window->counts[(bucket - i) % RATE_WINDOW_BUCKETS] = 0;
+    window->newest_bucket = bucket;
+    window->counts[bucket % RATE_WINDOW_BUCKETS] += count;
 }
 
 static inline uint64_t rate_window_sum(const struct rate_window *window, uint64_t now_ns)
 {
-    uint64_t now = now_ns / TENTH_NS, sum = 0;
-    for (uint64_t i = 1; i < RATE_WINDOW_KEPT && i <= now; i++)
-        sum += now - i <= window->newest ? window->counts[(now - i) % RATE_WINDOW_KEPT] : 0;
+    uint64_t bucket = now_ns / RATE_WINDOW_BUCKET_NS, sum = 0;
+    for (uint64_t i = 1; i < RATE_WINDOW_BUCKETS && i <= bucket; i++)
+        sum += bucket - i <= window->newest_bucket
+                   ? window->counts[(bucket - i) % RATE_WINDOW_BUCKETS]
+                   : 0;
     return sum;
 }
 

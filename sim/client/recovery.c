@@ -9,92 +9,94 @@
 /* A resend has its own timer, so changes of `send=` and reconnection delays do not disturb it. */
 struct recovery {
     event_id timer;
-    uint64_t due_ns;         /* While the process is paused, the time that is left. */
-    uint32_t unacknowledged; /* The message that it resends, or 0. */
-    uint16_t is_asking;      /* A catch-up request is open on the current connection. */
-    uint16_t is_frozen;
+    uint64_t due_ns;           /* While the process is paused, the time that is left. */
+    uint32_t unacknowledged;   /* The message that it resends, or 0. */
+    uint16_t catch_up_pending; /* A catch-up request is open on the current connection. */
+    uint16_t is_paused;
 };
 
-struct seat {
+struct room_member {
     uint32_t host, number, room;
 };
 
 static struct recovery *recovery_find(const struct world *world, uint32_t id, uint32_t number)
 {
-    const struct vector *all = &client_of(world, id)->crowd.recoveries;
-    return number <= all->count ? vector_at(&world->region, all, number - 1) : NULL;
+    const struct vector *recoveries = &client_of(world, id)->crowd.recoveries;
+    return number <= recoveries->count ? vector_at(&world->region, recoveries, number - 1) : NULL;
 }
 
 /* Returns NULL if the region is full. */
-static struct recovery *recovery_need(struct world *world, uint32_t id, uint32_t number,
-                                      struct seat *seat)
+static struct recovery *recovery_find_or_create(struct world *world, uint32_t id, uint32_t number,
+                                                struct room_member *member)
 {
-    seat->host = seat_host(world, id);
-    seat->number = seat_number(world, id, number);
-    seat->room = history_seat_room(
-        world, seat->host, (uint32_t)parameter_get(world, seat->host, CLIENT_ROOM), seat->number);
+    member->host = seat_host(world, id);
+    member->number = seat_number(world, id, number);
+    member->room = history_user_room(world, member->host,
+                                     (uint32_t)parameter_get(world, member->host, CLIENT_ROOM),
+                                     member->number);
     vector_reach(&world->region, &client_of(world, id)->crowd.recoveries, number - 1,
                  sizeof(struct recovery));
-    return seat->room != 0 ? recovery_find(world, id, number) : NULL;
+    return member->room != 0 ? recovery_find(world, id, number) : NULL;
 }
 
-static uint64_t setting_of(const struct world *world, uint32_t id, enum client_parameter parameter)
+static uint64_t history_setting(const struct world *world, uint32_t id,
+                                enum client_parameter parameter)
 {
     return history_table(world) != 0 ? parameter_get(world, id, parameter) : 0;
 }
 
 /* --- Catching up ------------------------------------------------------------------------------ */
 
-static void page_request(struct world *world, uint32_t id, uint32_t number, struct seat seat,
-                         uint32_t after)
+static void request_page(struct world *world, uint32_t id, uint32_t number,
+                         struct room_member member, uint32_t after)
 {
     const struct member *m = member_at(world, client_of(world, id), number);
     const struct message request = {.bytes = WS_CATCH_UP_BYTES,
                                     .type = WS_CATCH_UP,
-                                    .page = {.room = seat.room, .after = after}};
+                                    .page = {.room = member.room, .after = after}};
     if (m->state != MEMBER_OPEN || !tcp_send(world, m->socket, id, &request))
         return;
-    recovery_find(world, id, number)->is_asking = 1;
-    trace(world, seat.host, TRACE_CATCH_UP, after, seat.number);
+    recovery_find(world, id, number)->catch_up_pending = 1;
+    trace(world, member.host, TRACE_CATCH_UP, after, member.number);
 }
 
 void recovery_check_gap(struct world *world, uint32_t id, uint32_t number)
 {
-    struct seat seat;
-    if (setting_of(world, id, CLIENT_CATCH_UP) != CATCH_UP_GAP)
+    struct room_member member;
+    if (history_setting(world, id, CLIENT_CATCH_UP) != CATCH_UP_GAP)
         return;
-    const struct recovery *recovery = recovery_need(world, id, number, &seat);
-    if (recovery == NULL || recovery->is_asking)
+    const struct recovery *recovery = recovery_find_or_create(world, id, number, &member);
+    if (recovery == NULL || recovery->catch_up_pending)
         return;
-    const struct history_position at = history_position_of(world, seat.room, seat.number);
-    if (at.highest > at.contiguous)
-        page_request(world, id, number, seat, at.contiguous);
+    const struct history_position position = history_position_of(world, member.room, member.number);
+    if (position.highest > position.contiguous)
+        request_page(world, id, number, member, position.contiguous);
 }
 
 void recovery_page(struct world *world, uint32_t id, uint32_t number, const struct message *page)
 {
-    struct seat seat;
-    struct recovery *recovery = recovery_need(world, id, number, &seat);
+    struct room_member member;
+    struct recovery *recovery = recovery_find_or_create(world, id, number, &member);
     if (recovery == NULL)
         return;
-    recovery->is_asking = 0;
-    if (page->page.room != seat.room) /* The rooms have changed since the request. */
+    recovery->catch_up_pending = 0;
+    if (page->page.room != member.room) /* The rooms have changed since the request. */
         return;
     const uint32_t *ids = payload_of(world, page);
     uint64_t sent_ns;
     for (uint32_t i = 0; ids != NULL && i < page->page.count; i++)
-        if (history_receive_stored(world, seat.room, seat.number, ids[i], &sent_ns))
+        if (history_receive_stored(world, member.room, member.number, ids[i], &sent_ns))
             chat_record_latency(world, id, sent_ns);
-    history_close_gap(world, seat.room, seat.number, page->page.after, page->page.until);
-    if (page->page.count == HISTORY_PAGE_MAX && setting_of(world, id, CLIENT_CATCH_UP) != 0)
-        page_request(world, id, number, seat, page->page.until);
+    history_close_gap(world, member.room, member.number, page->page.after, page->page.until);
+    if (page->page.count == HISTORY_PAGE_MAX && history_setting(world, id, CLIENT_CATCH_UP) != 0)
+        request_page(world, id, number, member, page->page.until);
     else
         recovery_check_gap(world, id, number);
 }
 
 /* --- Resending -------------------------------------------------------------------------------- */
 
-static void timer_start(struct world *world, uint32_t id, uint32_t number, uint64_t delay_ns)
+static void start_resend_timer(struct world *world, uint32_t id, uint32_t number, uint64_t delay_ns)
 {
     struct recovery *recovery = recovery_find(world, id, number);
     world_cancel_timer(world, &recovery->timer);
@@ -104,14 +106,14 @@ static void timer_start(struct world *world, uint32_t id, uint32_t number, uint6
 }
 
 /* The next message is sent now if its usual time has passed. */
-static void message_release(struct world *world, uint32_t id, uint32_t number)
+static void finish_pending_message(struct world *world, uint32_t id, uint32_t number)
 {
     const struct client *c = client_of(world, id);
     const struct member *m = member_at(world, c, number);
     struct recovery *recovery = recovery_find(world, id, number);
     world_cancel_timer(world, &recovery->timer);
     recovery->unacknowledged = 0;
-    recovery->is_frozen = 0;
+    recovery->is_paused = 0;
     if (m->state == MEMBER_OPEN && m->event == 0 && m->frozen == 0 && c->crowd.send_rate != 0)
         chat_due(world, id, number);
 }
@@ -120,7 +122,7 @@ bool recovery_holds_back(const struct world *world, uint32_t id, uint32_t number
 {
     const struct recovery *recovery = recovery_find(world, id, number);
     return recovery != NULL && recovery->unacknowledged != 0 &&
-           setting_of(world, id, CLIENT_RESEND) != 0;
+           history_setting(world, id, CLIENT_RESEND) != 0;
 }
 
 uint32_t client_unacknowledged(const struct world *world, uint32_t id)
@@ -133,43 +135,43 @@ uint32_t client_unacknowledged(const struct world *world, uint32_t id)
 
 void recovery_sent(struct world *world, uint32_t id, uint32_t number, const struct message *text)
 {
-    struct seat seat;
+    struct room_member member;
     struct recovery *recovery =
-        history_table(world) != 0 ? recovery_need(world, id, number, &seat) : NULL;
+        history_table(world) != 0 ? recovery_find_or_create(world, id, number, &member) : NULL;
     if (recovery == NULL)
         return;
-    const uint32_t message = history_send(world, seat.host, seat.room, seat.number, text);
-    recovery->unacknowledged = setting_of(world, id, CLIENT_RESEND) != 0 ? message : 0;
+    const uint32_t message = history_send(world, member.host, member.room, member.number, text);
+    recovery->unacknowledged = history_setting(world, id, CLIENT_RESEND) != 0 ? message : 0;
     if (recovery->unacknowledged != 0)
-        timer_start(world, id, number, parameter_get(world, id, CLIENT_TIMEOUT));
+        start_resend_timer(world, id, number, parameter_get(world, id, CLIENT_TIMEOUT));
 }
 
-static void message_resend(struct world *world, uint32_t id, uint32_t number)
+static void resend_message(struct world *world, uint32_t id, uint32_t number)
 {
     struct client *c = client_of(world, id);
     const struct member *m = member_at(world, c, number);
-    struct seat seat;
-    const struct recovery *recovery = recovery_need(world, id, number, &seat);
+    struct room_member member;
+    const struct recovery *recovery = recovery_find_or_create(world, id, number, &member);
     if (recovery == NULL || recovery->unacknowledged == 0 || m->state != MEMBER_OPEN)
         return;
-    if (setting_of(world, id, CLIENT_RESEND) == 0 ||
-        history_room_of(world, recovery->unacknowledged) != seat.room) {
-        message_release(world, id, number);
+    if (history_setting(world, id, CLIENT_RESEND) == 0 ||
+        history_room_of(world, recovery->unacknowledged) != member.room) {
+        finish_pending_message(world, id, number);
         return;
     }
     struct message text;
-    const uint64_t first = history_resend(world, seat.host, recovery->unacknowledged,
-                                          ++client_of(world, seat.host)->crowd.numbered, &text);
+    const uint64_t first = history_resend(world, member.host, recovery->unacknowledged,
+                                          ++client_of(world, member.host)->crowd.numbered, &text);
     c->crowd.resends++;
-    trace(world, seat.host, TRACE_MESSAGE_RESENT, first, text.ws.number);
+    trace(world, member.host, TRACE_MESSAGE_RESENT, first, text.ws.number);
     tcp_send(world, m->socket, id, &text);
-    timer_start(world, id, number, parameter_get(world, id, CLIENT_TIMEOUT));
+    start_resend_timer(world, id, number, parameter_get(world, id, CLIENT_TIMEOUT));
 }
 
 void recovery_timeout(struct world *world, uint32_t id, uint32_t number)
 {
     recovery_find(world, id, number)->timer = 0;
-    message_resend(world, id, number);
+    resend_message(world, id, number);
 }
 
 void recovery_acknowledged(struct world *world, uint32_t id, uint32_t number,
@@ -179,23 +181,24 @@ void recovery_acknowledged(struct world *world, uint32_t id, uint32_t number,
     if (recovery != NULL && recovery->unacknowledged != 0 &&
         recovery->unacknowledged ==
             history_message(world, ws_client_key(world, seat_host(world, id)), ack->ws.number))
-        message_release(world, id, number);
+        finish_pending_message(world, id, number);
 }
 
 /* --- Connection and process lifecycle --------------------------------------------------------- */
 
 void recovery_opened(struct world *world, uint32_t id, uint32_t number)
 {
-    struct seat seat;
-    struct recovery *recovery = recovery_need(world, id, number, &seat);
+    struct room_member member;
+    struct recovery *recovery = recovery_find_or_create(world, id, number, &member);
     if (recovery == NULL)
         return;
-    const uint64_t mode = setting_of(world, id, CLIENT_CATCH_UP);
-    const struct history_position at = history_position_of(world, seat.room, seat.number);
-    recovery->is_asking = 0;
+    const uint64_t mode = history_setting(world, id, CLIENT_CATCH_UP);
+    const struct history_position position = history_position_of(world, member.room, member.number);
+    recovery->catch_up_pending = 0;
     if (mode != CATCH_UP_NO)
-        page_request(world, id, number, seat, mode == CATCH_UP_GAP ? at.contiguous : at.highest);
-    message_resend(world, id, number);
+        request_page(world, id, number, member,
+                     mode == CATCH_UP_GAP ? position.contiguous : position.highest);
+    resend_message(world, id, number);
 }
 
 void recovery_freeze(struct world *world, uint32_t id)
@@ -206,7 +209,7 @@ void recovery_freeze(struct world *world, uint32_t id)
             continue;
         world_cancel_timer(world, &recovery->timer);
         recovery->due_ns -= world->now_ns;
-        recovery->is_frozen = 1;
+        recovery->is_paused = 1;
     }
 }
 
@@ -214,9 +217,9 @@ void recovery_thaw(struct world *world, uint32_t id)
 {
     struct recovery *recovery;
     for (uint32_t number = 1; (recovery = recovery_find(world, id, number)) != NULL; number++) {
-        if (recovery->is_frozen && recovery->timer == 0)
-            timer_start(world, id, number, recovery->due_ns);
-        recovery->is_frozen = 0;
+        if (recovery->is_paused && recovery->timer == 0)
+            start_resend_timer(world, id, number, recovery->due_ns);
+        recovery->is_paused = 0;
     }
 }
 

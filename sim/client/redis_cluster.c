@@ -39,16 +39,17 @@ uint32_t nodes_target(struct world *world, uint32_t id, uint64_t key)
 
 /* Routes the requests that were waiting for the slot map to their nodes, or fails them if it
  * could not be fetched. */
-static void handle_slot_map_result(struct world *world, uint32_t id, enum slot_refresh_result news)
+static void handle_slot_map_result(struct world *world, uint32_t id,
+                                   enum slot_refresh_result result)
 {
     struct client *c = client_of(world, id);
     struct row_list waiting = c->first.waiting;
-    if (news == SLOTS_PENDING)
+    if (result == SLOTS_PENDING)
         return;
     c->first.waiting = (struct row_list){0, 0};
     c->first.waiting_count = 0;
     for (uint32_t i = request_pop(world, &waiting); i != 0; i = request_pop(world, &waiting))
-        if (news == SLOTS_UPDATED)
+        if (result == SLOTS_UPDATED)
             request_wait(world, id, i, nodes_target(world, id, request_at(world, i)->key));
         else
             arrival_users_done(world, id, request_fail(world, id, i, REQUEST_NOT_CONNECTED));
@@ -69,14 +70,14 @@ bool nodes_socket(struct world *world, uint32_t id, uint32_t connection, enum so
     if (c->slots.socket == 0 || c->slots.socket != connection)
         return false;
     const struct slot_map_owner requester = slot_requester_of(world, id);
-    handle_slot_map_result(world, id, slots_socket(world, &c->slots, &requester, what));
+    handle_slot_map_result(world, id, slots_on_socket(world, &c->slots, &requester, what));
     return true;
 }
 
 uint64_t nodes_deadline(const struct world *world, uint32_t id, uint64_t patience_ns)
 {
     const struct slot_map *slots = &client_of(world, id)->slots;
-    return slots->socket != 0 ? slots->asked_ns + patience_ns : TIME_NEVER;
+    return slots->socket != 0 ? slots->attempt_start_ns + patience_ns : TIME_NEVER;
 }
 
 void nodes_time_out(struct world *world, uint32_t id, uint64_t patience_ns)
@@ -93,5 +94,5 @@ void nodes_forget(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     c->first = (struct target){0};
     vector_clear(&world->region, &c->nodes);
-    slots_forget(world, &c->slots);
+    slots_clear(world, &c->slots);
 }

@@ -16,14 +16,14 @@ __extension__ typedef unsigned __int128 u128;
 struct traffic_shape {
     uint32_t client; /* 0 marks a free slot. */
     uint32_t parameter;
-    uint64_t usual;   /* the parameter's value without any shaping */
-    uint64_t written; /* its configured value, which may be `auto` */
-    event_id step;
+    uint64_t base_value;       /* the parameter's value without any shaping */
+    uint64_t configured_value; /* its configured value, which may be `auto` */
+    event_id step_event;
     struct spike spike;
     /* the spike's start time, and the factor at that time (0 without a spike) */
-    uint64_t spike_ns, from;
+    uint64_t spike_start_ns, start_factor;
     struct day day;
-    uint64_t day_ns;
+    uint64_t day_start_ns;
 };
 
 static struct traffic_shape *traffic_shape_of(const struct world *world, uint32_t id)
@@ -41,22 +41,24 @@ static uint64_t *configured_values_of(const struct world *world, uint32_t id)
     return arena_at(&world->region, component_at(world, id)->file);
 }
 
-static uint64_t interpolate_u64(uint64_t from, uint64_t to, uint64_t part, uint64_t all)
+static uint64_t interpolate_u64(uint64_t from, uint64_t to, uint64_t numerator,
+                                uint64_t denominator)
 {
-    return (uint64_t)(((u128)from * (all - part) + (u128)to * part) / all);
+    return (uint64_t)(((u128)from * (denominator - numerator) + (u128)to * numerator) /
+                      denominator);
 }
 
 /* Smoothstep (3x^2 - 2x^3): rises from 0 to EASING_SCALE and is flat at both ends. */
-static uint64_t smoothstep_scaled(uint64_t part, uint64_t all)
+static uint64_t smoothstep_scaled(uint64_t numerator, uint64_t denominator)
 {
-    uint64_t x = interpolate_u64(0, EASING_SCALE, part, all);
+    uint64_t x = interpolate_u64(0, EASING_SCALE, numerator, denominator);
     return x * x * (3 * EASING_SCALE - 2 * x) / (EASING_SCALE * EASING_SCALE);
 }
 
-static uint64_t day_rate(const struct day *day, uint64_t passed_ns)
+static uint64_t day_rate(const struct day *day, uint64_t elapsed_ns)
 {
     uint64_t clock_ns =
-        interpolate_u64(0, TRAFFIC_SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
+        interpolate_u64(0, TRAFFIC_SHAPE_DAY_NS, elapsed_ns % day->period_ns, day->period_ns);
     uint64_t since_peak_ns =
         (clock_ns + TRAFFIC_SHAPE_DAY_NS - day->peak_ns) % TRAFFIC_SHAPE_DAY_NS;
     if (since_peak_ns < FALL_NS)
@@ -67,42 +69,43 @@ static uint64_t day_rate(const struct day *day, uint64_t passed_ns)
         smoothstep_scaled(since_peak_ns - FALL_NS, TRAFFIC_SHAPE_DAY_NS - FALL_NS), EASING_SCALE);
 }
 
-static uint64_t shape_step_ns(uint64_t all_ns, uint64_t steps)
+static uint64_t shape_step_ns(uint64_t total_ns, uint64_t steps)
 {
-    return all_ns / steps > MS_NS ? all_ns / steps : MS_NS;
+    return total_ns / steps > MS_NS ? total_ns / steps : MS_NS;
 }
 
 /* Returns the factor after elapsed_ns, and sets *valid_for_ns to how long it applies. Each step
  * uses the factor at its midpoint. */
-static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t passed_ns,
-                             uint64_t *holds_ns)
+static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t elapsed_ns,
+                             uint64_t *valid_for_ns)
 {
     const struct spike *spike = &shape->spike;
-    uint64_t from = shape->from, to = spike->factor, top_ns = spike->rise_ns + spike->for_ns;
-    *holds_ns = TIME_NEVER;
-    if (shape->from == 0)
+    uint64_t from = shape->start_factor, to = spike->factor,
+             hold_end_ns = spike->rise_ns + spike->hold_ns;
+    *valid_for_ns = TIME_NEVER;
+    if (shape->start_factor == 0)
         return FACTOR_ONE;
-    if (passed_ns >= spike->rise_ns) {
-        if (spike->for_ns == 0)
+    if (elapsed_ns >= spike->rise_ns) {
+        if (spike->hold_ns == 0)
             return to;
-        if (passed_ns < top_ns) {
-            *holds_ns = top_ns - passed_ns;
+        if (elapsed_ns < hold_end_ns) {
+            *valid_for_ns = hold_end_ns - elapsed_ns;
             return to;
         }
-        passed_ns -= top_ns;
+        elapsed_ns -= hold_end_ns;
         from = to;
         to = FACTOR_ONE;
-        if (passed_ns >= spike->rise_ns)
+        if (elapsed_ns >= spike->rise_ns)
             return to;
     }
-    *holds_ns = min_u64(shape_step_ns(spike->rise_ns, RISE_STEPS), spike->rise_ns - passed_ns);
-    return interpolate_u64(from, to, passed_ns + *holds_ns / 2, spike->rise_ns);
+    *valid_for_ns = min_u64(shape_step_ns(spike->rise_ns, RISE_STEPS), spike->rise_ns - elapsed_ns);
+    return interpolate_u64(from, to, elapsed_ns + *valid_for_ns / 2, spike->rise_ns);
 }
 
 static void set_shaped_parameter(struct world *world, uint32_t id, unsigned parameter,
-                                 uint64_t value, uint64_t written)
+                                 uint64_t value, uint64_t configured_value)
 {
-    configured_values_of(world, id)[parameter] = written;
+    configured_values_of(world, id)[parameter] = configured_value;
     if (!component_at(world, id)->up || parameter_get(world, id, parameter) == value)
         return;
     parameter_put(world, id, parameter, value);
@@ -113,35 +116,37 @@ static void set_shaped_parameter(struct world *world, uint32_t id, unsigned para
 /* Applies the current value to the client and schedules the next step. */
 static void apply_traffic_shape(struct world *world, struct traffic_shape *shape)
 {
-    const struct parameter *row = &client_parameters[shape->parameter];
+    const struct parameter *parameter = &client_parameters[shape->parameter];
     struct payload payload = {.u32 = {shape->client}};
-    uint64_t holds_ns, value = shape->usual;
-    uint64_t factor = spike_factor(shape, world->now_ns - shape->spike_ns, &holds_ns);
-    world_cancel_timer(world, &shape->step);
-    if (shape->from == 0 && shape->day.over_ns == 0) {
-        set_shaped_parameter(world, shape->client, shape->parameter, shape->usual, shape->written);
+    uint64_t valid_for_ns, value = shape->base_value;
+    uint64_t factor = spike_factor(shape, world->now_ns - shape->spike_start_ns, &valid_for_ns);
+    world_cancel_timer(world, &shape->step_event);
+    if (shape->start_factor == 0 && shape->day.period_ns == 0) {
+        set_shaped_parameter(world, shape->client, shape->parameter, shape->base_value,
+                             shape->configured_value);
         shape->client = 0;
         return;
     }
-    if (shape->day.over_ns != 0) {
-        value = day_rate(&shape->day, world->now_ns - shape->day_ns);
-        holds_ns = min_u64(holds_ns, shape_step_ns(shape->day.over_ns, DAY_STEPS));
+    if (shape->day.period_ns != 0) {
+        value = day_rate(&shape->day, world->now_ns - shape->day_start_ns);
+        valid_for_ns = min_u64(valid_for_ns, shape_step_ns(shape->day.period_ns, DAY_STEPS));
     }
     if (value != CLIENT_RATE_MAX) {
-        u128 times = ((u128)value * factor + FACTOR_ONE / 2) / FACTOR_ONE;
-        value = times > row->maximum ? row->maximum : (uint64_t)times;
+        u128 scaled = ((u128)value * factor + FACTOR_ONE / 2) / FACTOR_ONE;
+        value = scaled > parameter->maximum ? parameter->maximum : (uint64_t)scaled;
         value = value == 0 && shape->parameter == CLIENT_CONNECTIONS ? 1 : value;
     }
     set_shaped_parameter(world, shape->client, shape->parameter, value, value);
-    if (holds_ns != TIME_NEVER)
-        shape->step = world_after(world, holds_ns, world->self, TRAFFIC_SHAPE_EVENT_STEP, &payload);
+    if (valid_for_ns != TIME_NEVER)
+        shape->step_event =
+            world_after(world, valid_for_ns, world->self, TRAFFIC_SHAPE_EVENT_STEP, &payload);
 }
 
-static uint64_t value_now(const struct world *world, uint32_t id, unsigned parameter)
+static uint64_t current_value(const struct world *world, uint32_t id, unsigned parameter)
 {
-    uint64_t written = configured_values_of(world, id)[parameter];
-    bool is_auto = parameter == CLIENT_CONNECTIONS && written == CLIENT_CONNECTIONS_AUTO;
-    return is_auto ? parameter_get(world, id, parameter) : written;
+    uint64_t configured_value = configured_values_of(world, id)[parameter];
+    bool is_auto = parameter == CLIENT_CONNECTIONS && configured_value == CLIENT_CONNECTIONS_AUTO;
+    return is_auto ? parameter_get(world, id, parameter) : configured_value;
 }
 
 /* Finds or creates the client's entry. If the entry was shaping a different parameter, that
@@ -153,31 +158,34 @@ static struct traffic_shape *traffic_shape_find_or_create(struct world *world, u
     if (shape != NULL && shape->parameter == parameter)
         return shape;
     if (shape != NULL) {
-        shape->from = shape->day.over_ns = 0;
+        shape->start_factor = shape->day.period_ns = 0;
         apply_traffic_shape(world, shape);
     }
     shape = traffic_shape_of(world, 0);
     if (shape == NULL)
         shape = vector_push(&world->region, &world->shapes, sizeof *shape);
     if (shape != NULL)
-        *shape = (struct traffic_shape){.client = id,
-                                        .parameter = parameter,
-                                        .usual = value_now(world, id, parameter),
-                                        .written = configured_values_of(world, id)[parameter]};
+        *shape =
+            (struct traffic_shape){.client = id,
+                                   .parameter = parameter,
+                                   .base_value = current_value(world, id, parameter),
+                                   .configured_value = configured_values_of(world, id)[parameter]};
     return shape;
 }
 
-unsigned traffic_shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
+unsigned traffic_shape_spike_parameter(const struct world *world, uint32_t id, uint64_t *base_value)
 {
     const struct traffic_shape *shape = traffic_shape_of(world, id);
     const uint64_t *file = configured_values_of(world, id);
     unsigned parameter = file[CLIENT_RATE] == CLIENT_RATE_MAX ? CLIENT_CONNECTIONS : CLIENT_RATE;
-    bool sends = file[CLIENT_SEND] != 0 || (shape != NULL && shape->parameter == CLIENT_SEND);
+    bool sends_messages =
+        file[CLIENT_SEND] != 0 || (shape != NULL && shape->parameter == CLIENT_SEND);
     if (file[CLIENT_OP] == CLIENT_OP_WS || file[CLIENT_OP] == CLIENT_OP_LOCATION)
-        parameter = file[CLIENT_OP] == CLIENT_OP_WS && sends ? CLIENT_SEND : CLIENT_CONNECTIONS;
-    *usual = value_now(world, id, parameter);
+        parameter =
+            file[CLIENT_OP] == CLIENT_OP_WS && sends_messages ? CLIENT_SEND : CLIENT_CONNECTIONS;
+    *base_value = current_value(world, id, parameter);
     if (shape != NULL && shape->parameter == parameter)
-        *usual = shape->day.over_ns != 0 ? shape->day.high : shape->usual;
+        *base_value = shape->day.period_ns != 0 ? shape->day.high : shape->base_value;
     return parameter;
 }
 
@@ -185,15 +193,15 @@ bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *s
 {
     uint64_t ignored;
     struct traffic_shape *shape =
-        traffic_shape_find_or_create(world, id, traffic_shape_spiked(world, id, &ignored));
+        traffic_shape_find_or_create(world, id, traffic_shape_spike_parameter(world, id, &ignored));
     if (shape == NULL)
         return false;
-    uint64_t now = spike_factor(shape, world->now_ns - shape->spike_ns, &ignored);
-    shape->from = now != 0 ? now : 1;
+    uint64_t current_factor = spike_factor(shape, world->now_ns - shape->spike_start_ns, &ignored);
+    shape->start_factor = current_factor != 0 ? current_factor : 1;
     shape->spike = *spike;
-    shape->spike_ns = world->now_ns;
+    shape->spike_start_ns = world->now_ns;
     if (spike->factor != FACTOR_ONE)
-        trace(world, id, TRACE_SPIKE, spike->factor, spike->for_ns);
+        trace(world, id, TRACE_SPIKE, spike->factor, spike->hold_ns);
     apply_traffic_shape(world, shape);
     return true;
 }
@@ -201,9 +209,9 @@ bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *s
 void traffic_shape_spike_end(struct world *world, uint32_t id)
 {
     struct traffic_shape *shape = traffic_shape_of(world, id);
-    if (shape == NULL || shape->from == 0)
+    if (shape == NULL || shape->start_factor == 0)
         return;
-    shape->from = 0;
+    shape->start_factor = 0;
     trace(world, id, TRACE_SPIKE_OVER, 0, 0);
     apply_traffic_shape(world, shape);
 }
@@ -214,19 +222,19 @@ bool traffic_shape_day(struct world *world, uint32_t id, unsigned parameter, con
     if (shape == NULL)
         return false;
     shape->day = *day;
-    shape->day_ns = world->now_ns;
+    shape->day_start_ns = world->now_ns;
     apply_traffic_shape(world, shape);
     return true;
 }
 
-void traffic_shape_was_set(struct world *world, uint32_t id, const bool *given)
+void traffic_shape_was_set(struct world *world, uint32_t id, const bool *is_set)
 {
     struct traffic_shape *shape = traffic_shape_of(world, id);
-    if (shape == NULL || !given[shape->parameter])
+    if (shape == NULL || !is_set[shape->parameter])
         return;
-    shape->usual = value_now(world, id, shape->parameter);
-    shape->written = configured_values_of(world, id)[shape->parameter];
-    shape->day.over_ns = 0;
+    shape->base_value = current_value(world, id, shape->parameter);
+    shape->configured_value = configured_values_of(world, id)[shape->parameter];
+    shape->day.period_ns = 0;
     apply_traffic_shape(world, shape);
 }
 
@@ -234,10 +242,10 @@ void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
 {
     struct traffic_shape *shape = traffic_shape_of(world, id);
     bool is_spiked = shape != NULL && shape->parameter == CLIENT_CONNECTIONS;
-    uint64_t users = is_spiked ? shape->usual : value_now(world, id, CLIENT_CONNECTIONS);
+    uint64_t users = is_spiked ? shape->base_value : current_value(world, id, CLIENT_CONNECTIONS);
     users = min_u64(users + count, client_parameters[CLIENT_CONNECTIONS].maximum);
     if (is_spiked) {
-        shape->usual = shape->written = users;
+        shape->base_value = shape->configured_value = users;
         apply_traffic_shape(world, shape);
     } else {
         set_shaped_parameter(world, id, CLIENT_CONNECTIONS, users, users);
@@ -246,8 +254,8 @@ void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
 
 /* The payload of a rush event. */
 struct rush {
-    uint32_t client, life; /* The rush ends with this generation of the process. */
-    uint32_t done, count;
+    uint32_t client, generation; /* The rush ends with this generation of the process. */
+    uint32_t sent, count;
     uint64_t start_ns, within_ns;
 };
 _Static_assert(sizeof(struct rush) == sizeof(struct payload), "a rush is what its event carries");
@@ -256,9 +264,9 @@ static void schedule_next_rush_request(struct world *world, const struct rush *r
 {
     struct payload payload;
     memcpy(&payload, rush, sizeof payload);
-    if (rush->done < rush->count)
+    if (rush->sent < rush->count)
         world_at(world,
-                 rush->start_ns + interpolate_u64(0, rush->within_ns, rush->done, rush->count),
+                 rush->start_ns + interpolate_u64(0, rush->within_ns, rush->sent, rush->count),
                  world->self, TRAFFIC_SHAPE_EVENT_RUSH, &payload);
 }
 
@@ -271,29 +279,29 @@ void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64
 }
 
 /* Sends the next request of a rush. Requests are skipped while the process is paused. */
-static void rush_due(struct world *world, const struct event *event)
+static void send_rush_request(struct world *world, const struct event *event)
 {
     struct rush rush;
     memcpy(&rush, &event->payload, sizeof rush);
     const struct component *client = component_at(world, rush.client);
-    if (!client->up || client->life != rush.life || client_of(world, rush.client)->is_crowd)
+    if (!client->up || client->life != rush.generation || client_of(world, rush.client)->is_crowd)
         return;
     if (!client->paused) {
         request_due(world, rush.client, false);
         pool_settle(world, rush.client);
     }
-    rush.done++;
+    rush.sent++;
     schedule_next_rush_request(world, &rush);
 }
 
 void traffic_shape_event(struct world *world, const struct event *event)
 {
     if (event_what(event) == TRAFFIC_SHAPE_EVENT_RUSH) {
-        rush_due(world, event);
+        send_rush_request(world, event);
         return;
     }
     struct traffic_shape *shape = traffic_shape_of(world, event->payload.u32[0]);
-    shape->step = 0;
+    shape->step_event = 0;
     if (component_at(world, shape->client)->kind == KIND_CLIENT)
         apply_traffic_shape(world, shape);
     else

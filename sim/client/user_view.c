@@ -9,37 +9,38 @@
 
 /* --- The phone -------------------------------------------------------------------------------- */
 
-static uint64_t move_number(const struct view *view, uint64_t move_ns, uint64_t every_ns)
+static uint64_t move_number(const struct view *view, uint64_t move_ns, uint64_t interval_ns)
 {
-    return position_moves(move_ns, view->at_ns - 1, every_ns);
+    return position_moves(move_ns, view->at_ns - 1, interval_ns);
 }
 
 static void snapshot_first_phone(const struct world *world, const struct client *c,
                                  struct phone_snapshot *phone)
 {
-    phone->polls = c->crowd.mode == CLIENT_POLLS;
-    phone->told = c->crowd.mode == CLIENT_IS_TOLD;
+    phone->is_polling = c->crowd.mode == CLIENT_POLLS;
+    phone->is_push = c->crowd.mode == CLIENT_IS_TOLD;
     if (c->crowd.views == 0 || c->crowd.begun == 0)
         return;
     const struct view *view = view_at(world, c, 1);
     const struct member *m = member_at(world, c, 1);
-    uint64_t every_ns = c->crowd.update_ns, now_ns = world->now_ns;
-    bool polls = m->state == MEMBER_OPEN || m->state == MEMBER_RESTING;
+    uint64_t interval_ns = c->crowd.update_ns, now_ns = world->now_ns;
+    bool can_poll = m->state == MEMBER_OPEN || m->state == MEMBER_RESTING;
     phone->connected = m->state == MEMBER_OPEN;
-    phone->waits = m->asked || m->state == MEMBER_CONNECTING;
-    phone->asks_in_ns = polls && m->event != 0 ? m->due_ns - now_ns : 0;
+    phone->is_waiting = m->asked || m->state == MEMBER_CONNECTING;
+    phone->next_poll_in_ns = can_poll && m->event != 0 ? m->due_ns - now_ns : 0;
     if (view->at_ns == 0)
         return;
-    phone->moves = move_number(view, now_ns, every_ns);
-    phone->answered = view->first_ns != 0;
-    if (!phone->answered)
+    phone->moves = move_number(view, now_ns, interval_ns);
+    phone->has_response = view->first_ns != 0;
+    if (!phone->has_response)
         return;
-    phone->first = move_number(view, view->first_ns - 1, every_ns);
-    phone->shows = move_number(view, view->seen_ns, every_ns);
-    phone->shown = c->crowd.followed.shown;
-    phone->late_ns = c->crowd.followed.late_ns;
-    if (phone->moves > phone->shows)
-        phone->behind_ns = now_ns - ((view->at_ns - 1) % every_ns + phone->shows * every_ns);
+    phone->first_move = move_number(view, view->first_ns - 1, interval_ns);
+    phone->current_move = move_number(view, view->seen_ns, interval_ns);
+    phone->shown_moves_mask = c->crowd.followed.shown;
+    phone->last_delay_ns = c->crowd.followed.late_ns;
+    if (phone->moves > phone->current_move)
+        phone->staleness_ns =
+            now_ns - ((view->at_ns - 1) % interval_ns + phone->current_move * interval_ns);
 }
 
 /* --- The chat room ---------------------------------------------------------------------------- */
@@ -50,19 +51,20 @@ static void mark_waiting_members(const struct world *world, uint32_t id,
                                  struct chat_room_snapshot *room)
 {
     const struct followed *tracked = &client_of(world, id)->crowd.followed;
-    bool waits[USER_VIEW_SEATS] = {false}, any_missing = false;
-    for (uint32_t i = 0; i < room->seats; i++)
-        any_missing = any_missing || room->has[i] != SEAT_GOT;
+    bool pending[USER_VIEW_SEATS] = {false}, any_missing = false;
+    for (uint32_t i = 0; i < room->member_count; i++)
+        any_missing = any_missing || room->delivery[i] != MEMBER_RECEIVED;
     if (!any_missing)
         return;
     if (seat_room(world, id, 1).count <= USER_VIEW_SEATS)
-        room_view_mark_pending(world, id, tracked->number, seat_room(world, id, 1), waits);
-    bool posted = tracked->to_bus && deliveries_of(world, id).posted != 0;
-    for (uint32_t i = 0; i < room->seats; i++) {
+        room_view_mark_pending(world, id, tracked->number, seat_room(world, id, 1), pending);
+    bool bus_has_messages = tracked->via_bus && deliveries_of(world, id).posted != 0;
+    for (uint32_t i = 0; i < room->member_count; i++) {
         uint32_t server = room->servers[i];
-        bool may_be_on_bus = posted && server != 0 && server_bus_now(world, server) == BUS_HEARS;
-        if (room->has[i] != SEAT_GOT && (waits[i] || may_be_on_bus))
-            room->has[i] = SEAT_WAITS;
+        bool may_be_on_bus =
+            bus_has_messages && server != 0 && server_bus_now(world, server) == BUS_HEARS;
+        if (room->delivery[i] != MEMBER_RECEIVED && (pending[i] || may_be_on_bus))
+            room->delivery[i] = MEMBER_IN_TRANSIT;
     }
 }
 
@@ -71,30 +73,30 @@ static void snapshot_first_room(const struct world *world, uint32_t id,
 {
     const struct followed *tracked = &client_of(world, id)->crowd.followed;
     uint32_t size = seat_room(world, id, 1).count;
-    room->seats = size < USER_VIEW_SEATS ? size : USER_VIEW_SEATS;
-    room->rooms = (seats_all(world, id) + size - 1) / size;
-    room->said_ns = tracked->said_ns;
+    room->member_count = size < USER_VIEW_SEATS ? size : USER_VIEW_SEATS;
+    room->room_count = (seats_all(world, id) + size - 1) / size;
+    room->sent_ns = tracked->sent_ns;
     room->sender = tracked->sender;
-    for (uint32_t i = 0; i < room->seats; i++) {
+    for (uint32_t i = 0; i < room->member_count; i++) {
         room->servers[i] = seat_is_open(world, id, i + 1) ? room_view_server(world, id, i + 1) : 0;
         seat_socket(world, id, i + 1, &room->clients[i]);
-        room->has[i] = (tracked->got >> i & 1) != 0 ? SEAT_GOT : SEAT_NOTHING;
+        room->delivery[i] = (tracked->got >> i & 1) != 0 ? MEMBER_RECEIVED : MEMBER_NOT_RECEIVED;
     }
-    if (tracked->said_ns != 0)
+    if (tracked->sent_ns != 0)
         mark_waiting_members(world, id, room);
 }
 
 void sight_said(struct world *world, uint32_t host, uint32_t seat, uint64_t number)
 {
     struct followed *tracked = &client_of(world, host)->crowd.followed;
-    if (tracked->said_ns != 0 && world->now_ns - tracked->said_ns < FOLLOWED_NS)
+    if (tracked->sent_ns != 0 && world->now_ns - tracked->sent_ns < FOLLOWED_NS)
         return;
     uint32_t server = room_view_server(world, host, seat);
     tracked->number = number;
-    tracked->said_ns = world->now_ns;
+    tracked->sent_ns = world->now_ns;
     tracked->got = 0;
     tracked->sender = seat - 1;
-    tracked->to_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
+    tracked->via_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
 }
 
 void user_view_snapshot(const struct world *world, struct user_snapshot *snapshot)
@@ -105,9 +107,9 @@ void user_view_snapshot(const struct world *world, struct user_snapshot *snapsho
         if (!c->is_crowd || seat_host(world, id) != id)
             continue;
         snapshot->client = id;
-        snapshot->came = c->crowd.begun;
-        snapshot->location = c->crowd.is_location;
-        if (snapshot->location)
+        snapshot->started_count = c->crowd.begun;
+        snapshot->is_location = c->crowd.is_location;
+        if (snapshot->is_location)
             snapshot_first_phone(world, c, &snapshot->phone);
         else
             snapshot_first_room(world, id, &snapshot->room);

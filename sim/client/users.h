@@ -10,18 +10,19 @@
 
 #include "sim/client/client.h"
 
-struct person {
+struct client_user {
     struct browser browser;
     uint64_t session;  /* TLS session to resume on the next connection, or 0 */
     uint32_t requests; /* requests in progress */
-    uint32_t next_resting, next_stirred;
-    uint32_t stirred; /* 1 while the user is in the queue of changed users */
+    uint32_t next_idle, next_changed;
+    uint32_t is_changed; /* 1 while the user is in the queue of changed users */
 };
 
-static inline struct person *person_at(const struct world *world, const struct client *c,
-                                       uint32_t person)
+static inline struct client_user *person_at(const struct world *world, const struct client *c,
+                                            uint32_t user)
 {
-    return vector_at_sized(&world->region, &c->people.persons, person - 1, sizeof(struct person));
+    return vector_at_sized(&world->region, &c->people.persons, user - 1,
+                           sizeof(struct client_user));
 }
 
 /* Returns the number of users, or 0 if people= is not set or does not apply to the operation. */
@@ -32,15 +33,15 @@ uint32_t people_address(struct world *world, uint32_t id, uint32_t number);
 /* people_take returns the user for the next request, or 0 if the region is full. Call
  * people_release when that request ends. */
 uint32_t people_take(struct world *world, uint32_t id);
-void people_release(struct world *world, uint32_t id, uint32_t person);
+void people_release(struct world *world, uint32_t id, uint32_t user);
 /* Marks a user whose requests or connections have changed. pool_settle examines only marked
  * users. */
-void people_mark_changed(struct world *world, struct client *c, uint32_t person);
+void people_mark_changed(struct world *world, struct client *c, uint32_t user);
 /* Returns 0 if none is left. */
 uint32_t people_next_changed(struct world *world, struct client *c);
 /* Returns whether this user's connection should be closed because the client exceeds its number
  * of users or connections. */
-bool people_have_too_many(const struct world *world, uint32_t id, uint32_t person);
+bool users_has_excess_connection(const struct world *world, uint32_t id, uint32_t user);
 void people_changed(struct world *world, uint32_t id);
 void people_reset(struct world *world, uint32_t id); /* Called when the process exits. */
 

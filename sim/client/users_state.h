@@ -12,12 +12,12 @@ struct browser {
 };
 
 struct people {
-    struct vector persons; /* struct person, for the users who have sent a request so far */
-    struct row_list resting, stirred;
-    uint32_t count;   /* number of users, or 0 if requests are not assigned to users */
-    uint32_t turn;    /* round-robin position, used when no user is idle */
-    uint32_t opening; /* the user whose connection is being opened */
-    uint32_t block;   /* its address block, from 1, or 0 if none is assigned yet */
+    struct vector persons; /* struct client_user, for the users who have sent a request so far */
+    struct row_list idle, stirred;
+    uint32_t count;         /* number of users, or 0 if requests are not assigned to users */
+    uint32_t round_robin;   /* round-robin position, used when no user is idle */
+    uint32_t opening;       /* the user whose connection is being opened */
+    uint32_t address_block; /* its address block, from 1, or 0 if none is assigned yet */
 };
 
 #endif

@@ -9,7 +9,7 @@
 
 #include "sim/engine/world.h"
 
-#define BUCKETS       12u
+#define BUCKET_COUNT  12u
 #define BUCKET_SUFFIX "_bucket" /* ends the name of every histogram metric */
 
 /* Returns the upper bound of a bucket (numbered from 1) as its `le` label: "0.005" ... "10",
@@ -19,9 +19,9 @@ const char *bucket_bound(unsigned bucket);
 uint64_t bucket_bound_ns(unsigned bucket);
 
 /* Returns whether the metric is a `struct histogram` at its `offset` in the component's state. */
-bool metric_is_histogram(const struct metric *row);
+bool metric_is_histogram(const struct metric *metric);
 /* Reads the cumulative count of each bucket. The first bucket is counts[0]. */
 void buckets_read(const struct world *world, uint32_t id, unsigned metric,
-                  uint64_t counts[BUCKETS]);
+                  uint64_t counts[BUCKET_COUNT]);
 
 #endif

@@ -8,8 +8,8 @@
 #define LOG_REPEAT_SEARCH_LINES 8u /* how many recent lines are searched for a repeat */
 
 struct log_entry {
-    uint64_t time_ns, last_ns, again;
-    char words[LOG_BYTES];
+    uint64_t time_ns, last_ns, repeats;
+    char text[LOG_BYTES];
 };
 struct log_ring {
     uint64_t count;
@@ -32,7 +32,7 @@ void component_log(struct world *world, uint32_t id, const char *line)
         return;
     struct log_entry *entry = &ring->lines[ring->count++ % COMPONENT_LOG_LINES];
     *entry = (struct log_entry){.time_ns = world->now_ns, .last_ns = world->now_ns};
-    text_add(&TEXT(entry->words), line);
+    text_add(&TEXT(entry->text), line);
 }
 
 void component_log_often(struct world *world, uint32_t id, const char *line)
@@ -42,9 +42,9 @@ void component_log_often(struct world *world, uint32_t id, const char *line)
     for (uint64_t i = 1; i <= LOG_REPEAT_SEARCH_LINES && i <= count; i++) {
         struct log_entry *entry = &ring->lines[(count - i) % COMPONENT_LOG_LINES];
         if (entry->last_ns + LOG_REPEAT_WINDOW_NS < world->now_ns ||
-            strncmp(entry->words, line, LOG_BYTES - 1) != 0)
+            strncmp(entry->text, line, LOG_BYTES - 1) != 0)
             continue;
-        entry->again++;
+        entry->repeats++;
         entry->last_ns = world->now_ns;
         return;
     }
@@ -62,13 +62,14 @@ void component_log_forget(struct world *world, uint32_t id)
 bool component_log_line(const struct world *world, uint32_t id, uint32_t i, struct log_line *line)
 {
     const struct log_ring *ring = ring_of(world, id);
-    uint64_t kept = ring == NULL                        ? 0
-                    : ring->count < COMPONENT_LOG_LINES ? ring->count
-                                                        : COMPONENT_LOG_LINES;
-    if (i >= kept)
+    uint64_t stored_count = ring == NULL                        ? 0
+                            : ring->count < COMPONENT_LOG_LINES ? ring->count
+                                                                : COMPONENT_LOG_LINES;
+    if (i >= stored_count)
         return false;
-    const struct log_entry *entry = &ring->lines[(ring->count - kept + i) % COMPONENT_LOG_LINES];
-    *line = (struct log_line){entry->time_ns, entry->again, entry->last_ns, entry->words};
+    const struct log_entry *entry =
+        &ring->lines[(ring->count - stored_count + i) % COMPONENT_LOG_LINES];
+    *line = (struct log_line){entry->time_ns, entry->repeats, entry->last_ns, entry->text};
     return true;
 }
 

@@ -23,14 +23,15 @@ struct dependencies {
 };
 
 /* Lists a component's dependencies. The list is empty if its kind defines none. */
-void dependencies_of(const struct world *world, uint32_t id, struct dependencies *on);
+void dependencies_of(const struct world *world, uint32_t id, struct dependencies *list);
 
 /* For use in a kind's `depends` callback. Adds a component (0 is ignored) and the standby that
  * can take over its address. */
-void dependency_add(const struct world *world, struct dependencies *on, struct dependency part);
+void dependency_add(const struct world *world, struct dependencies *list,
+                    struct dependency dependency);
 /* Adds a component together with its replicas and its primary, because any of them may be
  * promoted. */
-void dependency_add_replicas(const struct world *world, struct dependencies *on,
-                             struct dependency part);
+void dependency_add_replicas(const struct world *world, struct dependencies *list,
+                             struct dependency dependency);
 
 #endif

@@ -1,7 +1,7 @@
 /*
  * Defines the two languages of all user-facing text.
  *
- * Code uses tr(), and tables use struct localized_text. Both keep English and Korean side by side,
+ * Code uses tr(), and tables use struct words. Both keep English and Korean side by side,
  * because one process can show both languages (the key L, `outage check`).
  */
 #ifndef SIM_ENGINE_LANGUAGE_H

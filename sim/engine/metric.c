@@ -3,13 +3,13 @@
 
 bool metric_read(struct world *world, uint32_t id, unsigned metric, struct value *value)
 {
-    const struct metric *row = &component_kind(world, id)->metrics[metric];
+    const struct metric *definition = &component_kind(world, id)->metrics[metric];
     memset(value, 0, sizeof *value);
-    value->unit = row->unit;
-    if (row->read)
-        return row->read(world, id, value);
+    value->unit = definition->unit;
+    if (definition->read)
+        return definition->read(world, id, value);
     uint64_t number;
-    memcpy(&number, (const char *)component_state(world, id) + row->offset, sizeof number);
+    memcpy(&number, (const char *)component_state(world, id) + definition->offset, sizeof number);
     value->number = (int64_t)number;
     return true;
 }
@@ -27,8 +27,8 @@ int metric_find(const struct kind *kind, const char *name)
 
 bool metric_read_by_name(struct world *world, uint32_t id, const char *name, struct value *value)
 {
-    int row = metric_find(component_kind(world, id), name);
-    return row >= 0 && metric_read(world, id, (unsigned)row, value);
+    int index = metric_find(component_kind(world, id), name);
+    return index >= 0 && metric_read(world, id, (unsigned)index, value);
 }
 
 int64_t metric_by_name(struct world *world, uint32_t id, const char *name)
@@ -45,10 +45,10 @@ bool metric_read_up(struct world *world, uint32_t id, struct value *value)
 unsigned component_metric_count(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    unsigned own = 0;
-    while (kind->own_metric && kind->own_metric(world, id, own))
-        own++;
-    return kind_metric_count(kind) + own;
+    unsigned custom_count = 0;
+    while (kind->own_metric && kind->own_metric(world, id, custom_count))
+        custom_count++;
+    return kind_metric_count(kind) + custom_count;
 }
 
 const char *component_metric_name(const struct world *world, uint32_t id, unsigned metric)
@@ -62,11 +62,11 @@ const char *component_metric_name(const struct world *world, uint32_t id, unsign
 int component_metric_find(const struct world *world, uint32_t id, const char *name)
 {
     const struct kind *kind = component_kind(world, id);
-    int row = metric_find(kind, name);
-    const char *own;
+    int index = metric_find(kind, name);
+    const char *custom_name;
     /* sold-out and sold_out may both exist, so the exact spelling wins. */
-    for (unsigned i = 0; kind->own_metric && (own = kind->own_metric(world, id, i)); i++)
-        if (strcmp(own, name) == 0 || (row < 0 && text_same_key(own, name)))
-            row = (int)(kind_metric_count(kind) + i);
-    return row;
+    for (unsigned i = 0; kind->own_metric && (custom_name = kind->own_metric(world, id, i)); i++)
+        if (strcmp(custom_name, name) == 0 || (index < 0 && text_same_key(custom_name, name)))
+            index = (int)(kind_metric_count(kind) + i);
+    return index;
 }

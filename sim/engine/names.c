@@ -3,7 +3,7 @@
 
 static const struct {
     const char *text;
-    enum refusal why;
+    enum refusal refusal;
 } builtin[NAME_FIRST_CUSTOM] = {{"", 0},
                                 {"ok", 0},
                                 {"timeout", REFUSED_TIMED_OUT},
@@ -37,25 +37,25 @@ name_id name_lookup(const struct world *world, const char *name)
 name_id name_intern(struct world *world, const char *name)
 {
     name_id found = name_lookup(world, name);
-    uint32_t next = NAME_FIRST_CUSTOM + world->names.count;
-    if (found != NAME_NONE || next >= UINT16_MAX)
+    uint32_t next_id = NAME_FIRST_CUSTOM + world->names.count;
+    if (found != NAME_NONE || next_id >= UINT16_MAX)
         return found;
     ref *string = vector_push(&world->region, &world->names, sizeof *string);
     if (string == NULL)
         return NAME_NONE;
     *string = string_take(world, name);
-    return (name_id)next;
+    return (name_id)next_id;
 }
 
-name_id name_of_refusal(enum refusal why)
+name_id name_of_refusal(enum refusal refusal)
 {
     for (unsigned name = NAME_TIMEOUT; name < NAME_REFUSED; name++)
-        if (builtin[name].why == why)
+        if (builtin[name].refusal == refusal)
             return (name_id)name;
     return NAME_REFUSED;
 }
 
 enum refusal refusal_of_name(name_id error)
 {
-    return builtin[error < NAME_FIRST_CUSTOM ? error : NAME_ERROR].why;
+    return builtin[error < NAME_FIRST_CUSTOM ? error : NAME_ERROR].refusal;
 }

@@ -32,7 +32,7 @@ name_id name_intern(struct world *world, const char *name);
 const char *name_text(const struct world *world, name_id name);
 
 /* The error that a route sees for a refusal, and the refusal that stands for a route's failure. */
-name_id name_of_refusal(enum refusal why);
+name_id name_of_refusal(enum refusal refusal);
 enum refusal refusal_of_name(name_id error);
 
 #endif

@@ -14,7 +14,7 @@
 
 struct list {
     uint64_t count;
-    uint64_t whole; /* the value as a single number, because 1,500 is ambiguous */
+    uint64_t as_scalar; /* the value as a single number, because 1,500 is ambiguous */
     uint64_t items[PARAMETER_LIST_MOST];
 };
 
@@ -30,24 +30,24 @@ static const struct list *list_of(const struct world *world, uint64_t value)
 
 static bool intern_parameter_list(struct world *world, const struct list *list, uint64_t *number)
 {
-    uint32_t at = 0;
-    while (at < world->lists.count && memcmp(list_of(world, at), list, sizeof *list) != 0)
-        at++;
-    *number = LIST_MARK | at;
-    if (at < world->lists.count)
+    uint32_t index = 0;
+    while (index < world->lists.count && memcmp(list_of(world, index), list, sizeof *list) != 0)
+        index++;
+    *number = LIST_MARK | index;
+    if (index < world->lists.count)
         return true;
-    struct list *kept = vector_push(&world->region, &world->lists, sizeof *list);
-    if (kept)
-        *kept = *list;
-    return kept != NULL;
+    struct list *stored = vector_push(&world->region, &world->lists, sizeof *list);
+    if (stored)
+        *stored = *list;
+    return stored != NULL;
 }
 
 /* Detects a thousands separator, as in 1,000. No list item starts with 0 followed by another
  * digit. */
-static bool has_thousands_separator(const char *words)
+static bool has_thousands_separator(const char *input)
 {
-    for (; (words = strstr(words, ",0")) != NULL; words++)
-        if (words[2] >= '0' && words[2] <= '9')
+    for (; (input = strstr(input, ",0")) != NULL; input++)
+        if (input[2] >= '0' && input[2] <= '9')
             return true;
     return false;
 }
@@ -59,15 +59,15 @@ bool parameter_parse_list(struct world *world, const struct parameter *row, cons
     struct error ignored;
     if (row->unit == UNIT_TEXT || !strchr(words, ',') || has_thousands_separator(words))
         return parameter_parse(world, row, words, number, error);
-    bool is_scalar = parameter_parse(world, row, words, &list.whole, &ignored);
-    list.whole = is_scalar ? list.whole : NOT_A_SCALAR;
+    bool is_scalar = parameter_parse(world, row, words, &list.as_scalar, &ignored);
+    list.as_scalar = is_scalar ? list.as_scalar : NOT_A_SCALAR;
     for (const char *at = words; at != NULL; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
         char item[64];
         text_add_bytes(&TEXT(item), at, strcspn(at, ","));
         if (list.count == PARAMETER_LIST_MOST)
             return parameter_parse(world, row, words, number, error);
         if (!parameter_parse(world, row, item, &list.items[list.count++], error)) {
-            *number = list.whole;
+            *number = list.as_scalar;
             return is_scalar;
         }
     }
@@ -81,8 +81,8 @@ bool parameter_item(const struct world *world, uint64_t value, unsigned i, unsig
     if (!parameter_is_list(value))
         return true;
     const struct list *list = list_of(world, value);
-    bool is_scalar = list->count != count && list->whole != NOT_A_SCALAR;
-    *item = is_scalar ? list->whole : list->items[i < list->count ? i : 0];
+    bool is_scalar = list->count != count && list->as_scalar != NOT_A_SCALAR;
+    *item = is_scalar ? list->as_scalar : list->items[i < list->count ? i : 0];
     return is_scalar || list->count == count;
 }
 
@@ -100,11 +100,11 @@ bool parameter_is_set_to(const struct world *world, uint32_t id, const char *nam
                          const char *values)
 {
     const struct kind *kind = component_kind(world, id);
-    const int row = parameter_find(kind, name);
+    const int index = parameter_find(kind, name);
     char current[NAME_BYTES] = "";
-    if (row < 0)
+    if (index < 0)
         return false;
-    parameter_add(&TEXT(current), world, &kind->parameters[row],
-                  parameter_get(world, id, (unsigned)row));
+    parameter_add(&TEXT(current), world, &kind->parameters[index],
+                  parameter_get(world, id, (unsigned)index));
     return list_has(values, current);
 }

@@ -20,10 +20,10 @@ static inline unsigned first_restart_number(const struct world *world, uint32_t 
 static inline unsigned parameter_number(const struct world *world, uint32_t id, unsigned row)
 {
     unsigned first = first_restart_number(world, id),
-             own = restart_first_row(component_kind(world, id));
-    if (row >= own + RESTART_CONTAINER)
-        return PARAMETERS_MOST + row - own - RESTART_CONTAINER;
-    return row < first ? row : row < own ? row + RESTART_CONTAINER : row - own + first;
+             own_count = restart_first_row(component_kind(world, id));
+    if (row >= own_count + RESTART_CONTAINER)
+        return PARAMETERS_MOST + row - own_count - RESTART_CONTAINER;
+    return row < first ? row : row < own_count ? row + RESTART_CONTAINER : row - own_count + first;
 }
 
 #endif

@@ -13,23 +13,23 @@ enum probe_setting {
 };
 /* The rows are, in order: each probe's target, the shared settings, the overrides of each probe
  * type, and the grace period. */
-#define PROBE_ROW_OF_ALL(setting)   (PROBE_TYPES + (unsigned)(setting))
-#define PROBE_ROW_OF(type, setting) (PROBE_ROW_OF_ALL(setting) + ((type) + 1u) * PROBE_SETTINGS)
+#define PROBE_SHARED_ROW(setting)   (PROBE_TYPES + (unsigned)(setting))
+#define PROBE_ROW_OF(type, setting) (PROBE_SHARED_ROW(setting) + ((type) + 1u) * PROBE_SETTINGS)
 #define PROBE_ROW_GRACE             PROBE_ROW_OF(PROBE_TYPES, 0)
 #define PROBE_ROWS                  (PROBE_ROW_GRACE + 1)
 #define PROBE_SAME                  UINT64_MAX /* The probe type uses the shared setting. */
 
 /* clang-format off */
 #define PROBE_DAY_NS (86400 * SECOND_NS)
-#define PROBE_OWN_ROW(type, name, unit, minimum, maximum)                                               \
+#define PROBE_OVERRIDE_ROW(type, name, unit, minimum, maximum)                                               \
     {type "_" name, unit, minimum, maximum, "same", "same=max", true,                                   \
         "Overrides " name " for the " type "Probe", type "Probe에만 적용할 " name}
-#define PROBE_OWN_ROWS(type, successes)                                                            \
-    PROBE_OWN_ROW(type, "periodSeconds", UNIT_SECONDS, 100 * MS_NS, PROBE_DAY_NS),                 \
-    PROBE_OWN_ROW(type, "timeoutSeconds", UNIT_SECONDS, MS_NS, PROBE_DAY_NS),                      \
-    PROBE_OWN_ROW(type, "failureThreshold", UNIT_COUNT, 1, 1000000),                               \
-    PROBE_OWN_ROW(type, "successThreshold", UNIT_COUNT, 1, successes),                             \
-    PROBE_OWN_ROW(type, "initialDelaySeconds", UNIT_SECONDS, 0, PROBE_DAY_NS)
+#define PROBE_OVERRIDE_ROWS(type, successes)                                                            \
+    PROBE_OVERRIDE_ROW(type, "periodSeconds", UNIT_SECONDS, 100 * MS_NS, PROBE_DAY_NS),                 \
+    PROBE_OVERRIDE_ROW(type, "timeoutSeconds", UNIT_SECONDS, MS_NS, PROBE_DAY_NS),                      \
+    PROBE_OVERRIDE_ROW(type, "failureThreshold", UNIT_COUNT, 1, 1000000),                               \
+    PROBE_OVERRIDE_ROW(type, "successThreshold", UNIT_COUNT, 1, successes),                             \
+    PROBE_OVERRIDE_ROW(type, "initialDelaySeconds", UNIT_SECONDS, 0, PROBE_DAY_NS)
 
 #define PROBE_PARAMETER_ROWS                                                                       \
     {"livenessProbe", UNIT_TEXT, 0, 0, "no", NULL, true,                                           \
@@ -57,9 +57,9 @@ enum probe_setting {
     {"initialDelaySeconds", UNIT_SECONDS, 0, PROBE_DAY_NS, "0s", NULL, true,                       \
         "Probes are skipped for this long after the process starts",                               \
         "프로세스 시작 후 프로브를 건너뛰는 시간"},                                                                 \
-    PROBE_OWN_ROWS("liveness", 1),                                                                 \
-    PROBE_OWN_ROWS("readiness", 1000000),                                                          \
-    PROBE_OWN_ROWS("startup", 1),                                                                  \
+    PROBE_OVERRIDE_ROWS("liveness", 1),                                                                 \
+    PROBE_OVERRIDE_ROWS("readiness", 1000000),                                                          \
+    PROBE_OVERRIDE_ROWS("startup", 1),                                                                  \
     {"terminationGracePeriodSeconds", UNIT_SECONDS, 0, PROBE_DAY_NS, "30s", NULL, true,            \
         "Time that Kubernetes waits between SIGTERM and SIGKILL",                                  \
         "Kubernetes가 SIGTERM을 보낸 뒤 SIGKILL까지 기다리는 시간"}

@@ -25,12 +25,14 @@ void resource_add_metric(struct resource_list *list, struct world *world, uint32
                          enum resource_type type, const char *metric, const char *parameter)
 {
     const struct kind *kind = component_kind(world, id);
-    int row = metric_find(kind, metric);
-    int setting = parameter ? parameter_find(kind, parameter) : 0;
+    int metric_index = metric_find(kind, metric);
+    int parameter_index = parameter ? parameter_find(kind, parameter) : 0;
     struct value value;
-    if (row < 0 || setting < 0 || !metric_read(world, id, (unsigned)row, &value))
+    if (metric_index < 0 || parameter_index < 0 ||
+        !metric_read(world, id, (unsigned)metric_index, &value))
         return;
-    uint64_t limit = parameter ? parameter_get(world, id, (unsigned)setting) : 100 * PERCENT_ONE;
+    uint64_t limit =
+        parameter ? parameter_get(world, id, (unsigned)parameter_index) : 100 * PERCENT_ONE;
     resource_add(
         list, (struct resource){
                   .type = type, .metric = metric, .used = (uint64_t)value.number, .limit = limit});

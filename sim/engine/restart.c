@@ -4,10 +4,10 @@
 #include "sim/engine/ready.h"
 #include "sim/engine/restart_job.h"
 
-enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
-enum { MANUAL_STOP = 1, MANUAL_RESTART };              /* values of restart.manual_action */
-enum { DUE_RESTART, DUE_STOP_TIMEOUT, DUE_NODE_LOST }; /* u32[2] of RESTART_EVENT */
-enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
+enum { POLICY_NO, POLICY_ALWAYS, POLICY_ON_FAILURE, POLICY_UNLESS_STOPPED };
+enum { MANUAL_STOP = 1, MANUAL_RESTART };                    /* values of restart.manual_action */
+enum { TIMER_RESTART, TIMER_STOP_TIMEOUT, TIMER_NODE_LOST }; /* u32[2] of RESTART_EVENT */
+enum { SUPERVISOR_SYSTEMD, SUPERVISOR_DOCKER, SUPERVISOR_KUBERNETES };
 
 /* From moby's restartmanager.go. */
 #define DOCKER_FIRST_NS         (100 * MS_NS)
@@ -20,33 +20,34 @@ enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 #define KUBELET_BACKOFF_RESET_NS (600 * SECOND_NS)
 #define SYSTEMD_STOP_TIMEOUT_NS  (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
 /* A paused process cannot crash, so the crash is retried after this delay. */
-#define PAUSED_NS (100 * MS_NS)
-#define START_NS  MS_NS /* the minimum time for fork and exec */
+#define PAUSED_CRASH_RETRY_NS (100 * MS_NS)
+#define START_NS              MS_NS /* the minimum time for fork and exec */
 
 unsigned restart_first_row(const struct kind *kind)
 {
     unsigned count = kind->parameter_count;
-    bool has = kind->process && count >= RESTART_PARAMETERS &&
-               strcmp(kind->parameters[count - RESTART_PARAMETERS].name, "restart") == 0;
-    return has ? count - RESTART_PARAMETERS : count;
+    bool has_restart_rows =
+        kind->process && count >= RESTART_PARAMETERS &&
+        strcmp(kind->parameters[count - RESTART_PARAMETERS].name, "restart") == 0;
+    return has_restart_rows ? count - RESTART_PARAMETERS : count;
 }
 
 /* Reads the configured value rather than the running one, because it may have been set while the
  * process was down. */
-static uint64_t file_setting(const struct world *world, uint32_t id, unsigned which)
+static uint64_t file_setting(const struct world *world, uint32_t id, unsigned parameter)
 {
     const struct kind *kind = component_kind(world, id);
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    unsigned row = kind ? restart_first_row(kind) + which : 0;
+    unsigned row = kind ? restart_first_row(kind) + parameter : 0;
     return kind && row < kind->parameter_count ? file[row] : 0;
 }
 
-static uint64_t setting(const struct world *world, uint32_t id, unsigned which)
+static uint64_t setting(const struct world *world, uint32_t id, unsigned parameter)
 {
-    if (which <= RESTART_BY && restart_is_pod(world, id) &&
-        !parameter_is_written(world, id, restart_first_row(component_kind(world, id)) + which))
-        return which == RESTART_WHEN ? WHEN_ALWAYS : BY_KUBERNETES;
-    return file_setting(world, id, which);
+    if (parameter <= RESTART_SUPERVISOR && restart_is_pod(world, id) &&
+        !parameter_is_written(world, id, restart_first_row(component_kind(world, id)) + parameter))
+        return parameter == RESTART_WHEN ? POLICY_ALWAYS : SUPERVISOR_KUBERNETES;
+    return file_setting(world, id, parameter);
 }
 
 static struct restart *restart_of(const struct world *world, uint32_t id)
@@ -70,13 +71,13 @@ bool restart_is_pod(const struct world *world, uint32_t id)
 {
     return component_kind(world, id) != NULL &&
            (restart_of(world, id)->in_deployment || restart_of(world, id)->unhealthy ||
-            file_setting(world, id, RESTART_BY) == BY_KUBERNETES ||
+            file_setting(world, id, RESTART_SUPERVISOR) == SUPERVISOR_KUBERNETES ||
             restart_probe(world, id, PROBE_LIVENESS) || restart_probe(world, id, PROBE_STARTUP));
 }
 
 bool restart_is_set(const struct world *world, uint32_t id)
 {
-    return setting(world, id, RESTART_WHEN) != WHEN_NO;
+    return setting(world, id, RESTART_WHEN) != POLICY_NO;
 }
 
 bool restart_is_waiting(const struct world *world, uint32_t id)
@@ -131,12 +132,12 @@ static void notify_probes_of_state(struct world *world, uint32_t id)
 {
     const struct component *process = component_at(world, id);
     struct payload payload = {.u32 = {id}};
-    bool gated =
+    bool has_readiness_gate =
         restart_probe(world, id, PROBE_READINESS) || restart_probe(world, id, PROBE_STARTUP);
     if (process->up)
-        restart_of(world, id)->unready = gated && process->life > 1;
+        restart_of(world, id)->unready = has_readiness_gate && process->life > 1;
     else if (!process->restart.terminating)
-        restart_of(world, id)->unready = gated || restart_is_pod(world, id);
+        restart_of(world, id)->unready = has_readiness_gate || restart_is_pod(world, id);
     if (restart_is_probed(world, id))
         world_after(world, 0, world->self, RESTART_EVENT_PROBES, &payload);
 }
@@ -147,7 +148,7 @@ void restart_terminate(struct world *world, uint32_t id)
     component_signal(world, id, SIGNAL_TERM);
 }
 
-void restart_unhealthy(struct world *world, uint32_t id)
+void restart_terminate_unhealthy(struct world *world, uint32_t id)
 {
     restart_of(world, id)->unhealthy = 1;
     restart_terminate(world, id);
@@ -158,25 +159,25 @@ void restart_crash_after(struct world *world, uint32_t id, uint64_t run_ns)
     struct restart *restart = restart_of(world, id);
     struct payload payload = {.u32 = {id}};
     uint64_t due_ns = restart->started_ns + run_ns;
-    if (restart->crash != 0)
-        world_cancel(world, restart->crash);
-    restart->crash = 0;
+    if (restart->crash_timer != 0)
+        world_cancel(world, restart->crash_timer);
+    restart->crash_timer = 0;
     restart->crash_ns = run_ns;
     if (run_ns != 0 && component_at(world, id)->up)
-        restart->crash = world_at(world, due_ns > world->now_ns ? due_ns : world->now_ns,
-                                  world->self, RESTART_EVENT_CRASH, &payload);
+        restart->crash_timer = world_at(world, due_ns > world->now_ns ? due_ns : world->now_ns,
+                                        world->self, RESTART_EVENT_CRASH, &payload);
 }
 
 void restart_crash_due(struct world *world, const struct event *event)
 {
     struct payload payload = event->payload;
     uint32_t id = payload.u32[0];
-    restart_of(world, id)->crash = 0;
+    restart_of(world, id)->crash_timer = 0;
     if (!component_at(world, id)->up)
         return;
     if (component_at(world, id)->paused)
-        restart_of(world, id)->crash =
-            world_after(world, PAUSED_NS, world->self, RESTART_EVENT_CRASH, &payload);
+        restart_of(world, id)->crash_timer =
+            world_after(world, PAUSED_CRASH_RETRY_NS, world->self, RESTART_EVENT_CRASH, &payload);
     else
         component_crash(world, id, 1);
 }
@@ -198,25 +199,25 @@ void restart_note_manual_stop(struct world *world, uint32_t id)
     }
     cancel_pending_restart(world, id);
     restart->unhealthy = 0;
-    restart->by_hand = MANUAL_STOP;
+    restart->manual_action = MANUAL_STOP;
 }
 
 uint64_t restart_stop_timeout(const struct world *world, uint32_t id)
 {
     uint64_t timeout_ns = setting(world, id, RESTART_STOP_TIMEOUT);
-    uint64_t by = setting(world, id, RESTART_BY);
+    uint64_t supervisor = setting(world, id, RESTART_SUPERVISOR);
     if (timeout_ns != UINT64_MAX)
         return timeout_ns;
-    return by == BY_DOCKER       ? DOCKER_STOP_NS
-           : by == BY_KUBERNETES ? restart_probe_setting(world, id, PROBE_ROW_GRACE)
-                                 : TIME_NEVER;
+    return supervisor == SUPERVISOR_DOCKER       ? DOCKER_STOP_NS
+           : supervisor == SUPERVISOR_KUBERNETES ? restart_probe_setting(world, id, PROBE_ROW_GRACE)
+                                                 : TIME_NEVER;
 }
 
 /* The event is ignored if the process has started again by then. */
 static void schedule_for_this_generation(struct world *world, uint32_t id, uint64_t delay_ns,
-                                         uint32_t due)
+                                         uint32_t timer_type)
 {
-    struct payload payload = {.u32 = {id, component_at(world, id)->life, due}};
+    struct payload payload = {.u32 = {id, component_at(world, id)->life, timer_type}};
     world_after(world, delay_ns, world->self, RESTART_EVENT, &payload);
 }
 
@@ -225,7 +226,7 @@ void restart_stop(struct world *world, uint32_t id)
     uint64_t timeout_ns = restart_stop_timeout(world, id);
     component_signal(world, id, SIGNAL_TERM);
     if (component_at(world, id)->up && timeout_ns != TIME_NEVER)
-        schedule_for_this_generation(world, id, timeout_ns, DUE_STOP_TIMEOUT);
+        schedule_for_this_generation(world, id, timeout_ns, TIMER_STOP_TIMEOUT);
 }
 
 static void schedule_manual_restart(struct world *world, uint32_t id)
@@ -235,7 +236,7 @@ static void schedule_manual_restart(struct world *world, uint32_t id)
     uint64_t timeout_ns = restart_stop_timeout(world, id);
     timeout_ns = timeout_ns != TIME_NEVER ? timeout_ns : SYSTEMD_STOP_TIMEOUT_NS;
     cancel_pending_restart(world, id);
-    restart->by_hand = MANUAL_RESTART;
+    restart->manual_action = MANUAL_RESTART;
     restart->wait_ns = 0;
     restart->timer = world_after(world, component_at(world, id)->up ? timeout_ns : START_NS,
                                  world->self, RESTART_EVENT, &payload);
@@ -281,7 +282,7 @@ static void log_supervisor_message(struct world *world, uint32_t id, const char 
         if (*template == '@')
             text_add(&text, component_at(world, id)->name);
         else if (*template == '#')
-            text_add_u64(&text, restart->in_a_row);
+            text_add_u64(&text, restart->consecutive_restarts);
         else if (*template == '~')
             go_duration_append(&text, restart->wait_ns);
         else
@@ -291,20 +292,20 @@ static void log_supervisor_message(struct world *world, uint32_t id, const char 
 
 void restart_power_off(struct world *world, uint32_t id)
 {
-    restart_of(world, id)->was_stopped = restart_of(world, id)->by_hand == MANUAL_STOP;
+    restart_of(world, id)->was_stopped = restart_of(world, id)->manual_action == MANUAL_STOP;
     component_signal(world, id, SIGNAL_POWER);
     if (restart_is_pod(world, id) || restart_is_probed(world, id))
-        schedule_for_this_generation(world, id, NODE_GRACE_NS, DUE_NODE_LOST);
+        schedule_for_this_generation(world, id, NODE_GRACE_NS, TIMER_NODE_LOST);
 }
 
 void restart_power_on(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
-    uint64_t when = setting(world, id, RESTART_WHEN);
+    uint64_t policy = setting(world, id, RESTART_WHEN);
     if (restart->terminating)
         return;
-    if (setting(world, id, RESTART_BY) != BY_DOCKER || when == WHEN_ALWAYS ||
-        (when == WHEN_UNLESS_STOPPED && !restart->was_stopped))
+    if (setting(world, id, RESTART_SUPERVISOR) != SUPERVISOR_DOCKER || policy == POLICY_ALWAYS ||
+        (policy == POLICY_UNLESS_STOPPED && !restart->was_stopped))
         component_signal(world, id, SIGNAL_START);
     else
         log_supervisor_message(
@@ -313,22 +314,23 @@ void restart_power_on(struct world *world, uint32_t id)
 
 static bool window_is_over(const struct world *world, uint32_t id)
 {
-    return world->now_ns - restart_of(world, id)->window_ns > setting(world, id, RESTART_INTERVAL);
+    return world->now_ns - restart_of(world, id)->window_start_ns >
+           setting(world, id, RESTART_INTERVAL);
 }
 
 void restart_started(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
     cancel_pending_restart(world, id);
-    if (!restart->is_own)
-        restart->wait_ns = restart->in_a_row = 0;
+    if (!restart->is_automatic)
+        restart->wait_ns = restart->consecutive_restarts = 0;
     if (restart->starts == 0 || window_is_over(world, id)) {
-        restart->window_ns = world->now_ns;
+        restart->window_start_ns = world->now_ns;
         restart->starts = 0;
     }
     restart->starts++;
     restart->started_ns = world->now_ns;
-    restart->by_hand = restart->is_own = 0;
+    restart->manual_action = restart->is_automatic = 0;
     restart->exited = restart->unhealthy = 0;
     restart_crash_after(world, id, restart->crash_ns);
     notify_probes_of_state(world, id);
@@ -342,16 +344,18 @@ static uint64_t next_exponential_backoff(uint64_t last_ns, uint64_t first_ns, ui
 static uint64_t next_wait_ns(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
-    uint64_t ran_ns = world->now_ns - restart->started_ns;
-    switch (setting(world, id, RESTART_BY)) {
-    case BY_DOCKER:
-        return next_exponential_backoff(ran_ns >= DOCKER_BACKOFF_RESET_NS ? 0 : restart->wait_ns,
+    uint64_t uptime_ns = world->now_ns - restart->started_ns;
+    switch (setting(world, id, RESTART_SUPERVISOR)) {
+    case SUPERVISOR_DOCKER:
+        return next_exponential_backoff(uptime_ns >= DOCKER_BACKOFF_RESET_NS ? 0 : restart->wait_ns,
                                         DOCKER_FIRST_NS, DOCKER_BACKOFF_MAX_NS);
-    case BY_KUBERNETES:
-        restart->in_a_row = ran_ns > KUBELET_BACKOFF_RESET_NS ? 0 : restart->in_a_row;
-        return restart->in_a_row == 0 ? 0
-                                      : next_exponential_backoff(restart->wait_ns, KUBELET_FIRST_NS,
-                                                                 KUBELET_BACKOFF_MAX_NS);
+    case SUPERVISOR_KUBERNETES:
+        restart->consecutive_restarts =
+            uptime_ns > KUBELET_BACKOFF_RESET_NS ? 0 : restart->consecutive_restarts;
+        return restart->consecutive_restarts == 0
+                   ? 0
+                   : next_exponential_backoff(restart->wait_ns, KUBELET_FIRST_NS,
+                                              KUBELET_BACKOFF_MAX_NS);
     default:
         return setting(world, id, RESTART_SEC);
     }
@@ -360,22 +364,24 @@ static uint64_t next_wait_ns(struct world *world, uint32_t id)
 void restart_ended(struct world *world, uint32_t id, bool failed)
 {
     struct restart *restart = restart_of(world, id);
-    uint64_t when = setting(world, id, RESTART_WHEN), by = setting(world, id, RESTART_BY);
+    uint64_t policy = setting(world, id, RESTART_WHEN),
+             supervisor = setting(world, id, RESTART_SUPERVISOR);
     uint64_t max_retries = setting(world, id, RESTART_MAX_RETRIES);
     failed = failed || restart->unhealthy;
     notify_probes_of_state(world, id);
-    if (restart->by_hand == MANUAL_RESTART)
+    if (restart->manual_action == MANUAL_RESTART)
         schedule_manual_restart(world, id);
-    if (when == WHEN_NO || restart->by_hand || restart->timer != 0 ||
-        (when == WHEN_ON_FAILURE && !failed))
+    if (policy == POLICY_NO || restart->manual_action || restart->timer != 0 ||
+        (policy == POLICY_ON_FAILURE && !failed))
         return;
-    if (when == WHEN_ON_FAILURE && max_retries != 0 && restart->in_a_row >= max_retries) {
+    if (policy == POLICY_ON_FAILURE && max_retries != 0 &&
+        restart->consecutive_restarts >= max_retries) {
         log_supervisor_message(
             world, id, "dockerd: container @ is not restarted: restartCount=# is its maximum");
         return;
     }
     restart->wait_ns = next_wait_ns(world, id);
-    if (by == BY_KUBERNETES && restart->wait_ns != 0)
+    if (supervisor == SUPERVISOR_KUBERNETES && restart->wait_ns != 0)
         log_supervisor_message(
             world, id, "kubelet: CrashLoopBackOff: back-off ~ restarting failed container=@");
     struct payload payload = {.u32 = {id}};
@@ -386,17 +392,17 @@ void restart_ended(struct world *world, uint32_t id, bool failed)
 static bool start_limit_is_hit(const struct world *world, uint32_t id)
 {
     uint64_t burst = setting(world, id, RESTART_BURST);
-    return setting(world, id, RESTART_BY) == BY_SYSTEMD && burst != 0 &&
+    return setting(world, id, RESTART_SUPERVISOR) == SUPERVISOR_SYSTEMD && burst != 0 &&
            !window_is_over(world, id) && restart_of(world, id)->starts >= burst;
 }
 
-static void deadline_due(struct world *world, const struct payload *payload)
+static void handle_deadline(struct world *world, const struct payload *payload)
 {
     uint32_t id = payload->u32[0];
     struct component *process = component_at(world, id);
     if (process->kind == KIND_NONE || process->life != payload->u32[1])
         return;
-    if (payload->u32[2] == DUE_STOP_TIMEOUT) {
+    if (payload->u32[2] == TIMER_STOP_TIMEOUT) {
         component_signal(world, id, SIGNAL_KILL);
     } else if (!process->restart.unready) {
         process->restart.unready = 1;
@@ -407,18 +413,19 @@ static void deadline_due(struct world *world, const struct payload *payload)
 
 void restart_due(struct world *world, const struct event *event)
 {
-    static const char *const lines[] = {
-        [BY_SYSTEMD] = "systemd[1]: @.service: Scheduled restart job, restart counter is at #.",
-        [BY_DOCKER] = "dockerd: restarting container @ after ~, restartCount=#",
-        [BY_KUBERNETES] = "kubelet: Started container @"};
+    static const char *const log_templates[] = {
+        [SUPERVISOR_SYSTEMD] =
+            "systemd[1]: @.service: Scheduled restart job, restart counter is at #.",
+        [SUPERVISOR_DOCKER] = "dockerd: restarting container @ after ~, restartCount=#",
+        [SUPERVISOR_KUBERNETES] = "kubelet: Started container @"};
     uint32_t id = event->payload.u32[0];
     struct restart *restart = restart_of(world, id);
-    if (event->payload.u32[2] != DUE_RESTART) {
-        deadline_due(world, &event->payload);
+    if (event->payload.u32[2] != TIMER_RESTART) {
+        handle_deadline(world, &event->payload);
         return;
     }
     restart->timer = 0;
-    if (restart->by_hand == MANUAL_RESTART) {
+    if (restart->manual_action == MANUAL_RESTART) {
         component_signal(world, id, component_at(world, id)->up ? SIGNAL_KILL : SIGNAL_START);
         return;
     }
@@ -431,8 +438,8 @@ void restart_due(struct world *world, const struct event *event)
         return;
     }
     restart->count++;
-    restart->in_a_row++;
-    restart->is_own = 1;
-    log_supervisor_message(world, id, lines[setting(world, id, RESTART_BY)]);
+    restart->consecutive_restarts++;
+    restart->is_automatic = 1;
+    log_supervisor_message(world, id, log_templates[setting(world, id, RESTART_SUPERVISOR)]);
     component_signal(world, id, SIGNAL_START);
 }

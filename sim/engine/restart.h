@@ -19,7 +19,7 @@ struct event;
 
 enum restart_parameter {
     RESTART_WHEN,
-    RESTART_BY,
+    RESTART_SUPERVISOR,
     RESTART_SEC,
     RESTART_BURST,
     RESTART_INTERVAL,
@@ -89,18 +89,19 @@ bool process_read_cpu(struct world *world, uint32_t id, struct value *value);
 
 /* The supervisor's state for one component. */
 struct restart {
-    uint64_t timer;      /* the pending restart event, or 0 */
-    uint64_t wait_ns;    /* the most recent restart delay */
-    uint64_t started_ns; /* when the current process started */
-    uint64_t window_ns;  /* start of systemd's StartLimitIntervalSec window */
-    uint32_t starts;     /* starts within that window */
-    uint32_t in_a_row;   /* restarts since the last manual start, or since a long enough run */
+    uint64_t timer;           /* the pending restart event, or 0 */
+    uint64_t wait_ns;         /* the most recent restart delay */
+    uint64_t started_ns;      /* when the current process started */
+    uint64_t window_start_ns; /* start of systemd's StartLimitIntervalSec window */
+    uint32_t starts;          /* starts within that window */
+    uint32_t
+        consecutive_restarts; /* restarts since the last manual start, or since a long enough run */
     uint32_t count;
-    uint8_t by_hand;   /* It is being stopped or restarted manually. */
-    uint8_t is_own;    /* The start in progress is an automatic restart. */
-    uint16_t exited;   /* the last exit status plus 1, or 0 after a signal */
-    uint64_t crash_ns; /* crash-after: it exits after each run of this length; 0 disables this */
-    uint64_t crash;    /* the pending crash event */
+    uint8_t manual_action; /* It is being stopped or restarted manually. */
+    uint8_t is_automatic;  /* The start in progress is an automatic restart. */
+    uint16_t exited;       /* the last exit status plus 1, or 0 after a signal */
+    uint64_t crash_ns;    /* crash-after: it exits after each run of this length; 0 disables this */
+    uint64_t crash_timer; /* the pending crash event */
     uint32_t probe_failures;
     uint32_t probes;       /* index + 1 of its kubelet state (sim/probe), or 0 */
     uint16_t unready;      /* See sim/engine/ready.h. */
@@ -137,7 +138,7 @@ uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned 
 const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type);
 bool restart_is_probed(const struct world *world, uint32_t id);
 /* Sends the kubelet's SIGTERM after a failed probe.  The exit counts as a failure. */
-void restart_unhealthy(struct world *world, uint32_t id);
+void restart_terminate_unhealthy(struct world *world, uint32_t id);
 /* Makes the process exit with status 1 whenever it has run for run_ns. 0 turns this off. */
 void restart_crash_after(struct world *world, uint32_t id, uint64_t run_ns);
 void restart_crash_due(struct world *world, const struct event *event);

@@ -31,9 +31,10 @@ size_t text_cells(const char *string, size_t bytes)
     size_t cells = 0;
     for (size_t at = 0; at < bytes;) {
         unsigned char lead = (unsigned char)string[at++];
-        unsigned more = lead >= 0xF0 ? 3 : lead >= 0xE0 ? 2 : lead >= 0xC0 ? 1 : 0;
-        uint32_t code_point = more ? lead & (0x3Fu >> more) : lead;
-        for (; more && at < bytes && (string[at] & 0xC0) == 0x80; more--)
+        unsigned continuation_bytes = lead >= 0xF0 ? 3 : lead >= 0xE0 ? 2 : lead >= 0xC0 ? 1 : 0;
+        uint32_t code_point = continuation_bytes ? lead & (0x3Fu >> continuation_bytes) : lead;
+        for (; continuation_bytes && at < bytes && (string[at] & 0xC0) == 0x80;
+             continuation_bytes--)
             code_point = code_point << 6 | ((unsigned char)string[at++] & 0x3Fu);
         cells += code_point_cells(code_point);
     }
@@ -55,9 +56,9 @@ void text_add_repeated(struct text *text, char c, size_t count)
 /* --- printf ----------------------------------------------------------------------------------- */
 
 struct conversion {
-    bool left, zeros, plus;
+    bool left_align, zero_pad, force_sign;
     size_t width, precision; /* The precision is SIZE_MAX if the format has none. */
-    char size;               /* 0 for int, 'l' for long, 'L' for long long, 'z' for size_t. */
+    char length_modifier;    /* 0 for int, 'l' for long, 'L' for long long, 'z' for size_t. */
 };
 
 static size_t parse_digits(const char **format)
@@ -73,10 +74,10 @@ static const char *parse_conversion(const char *format, va_list *arguments, stru
 {
     *c = (struct conversion){.precision = SIZE_MAX};
     for (; *format == '-' || *format == '0' || *format == '+'; format++)
-        *(*format == '-' ? &c->left : *format == '0' ? &c->zeros : &c->plus) = true;
+        *(*format == '-' ? &c->left_align : *format == '0' ? &c->zero_pad : &c->force_sign) = true;
     if (*format == '*') {
         int width = va_arg(*arguments, int);
-        c->left = c->left || width < 0;
+        c->left_align = c->left_align || width < 0;
         c->width = width < 0 ? 0 - (size_t)width : (size_t)width;
         format++;
     } else {
@@ -91,7 +92,7 @@ static const char *parse_conversion(const char *format, va_list *arguments, stru
         c->precision = parse_digits(&format);
     }
     for (; *format == 'l' || *format == 'z'; format++)
-        c->size = (char)(c->size == 'l' ? 'L' : *format);
+        c->length_modifier = (char)(c->length_modifier == 'l' ? 'L' : *format);
     return format;
 }
 
@@ -100,9 +101,9 @@ static void append_aligned(struct text *text, const struct conversion *c, const 
 {
     size_t cells = c->width ? text_cells(string, bytes) : 0;
     size_t padding = c->width > cells ? c->width - cells : 0;
-    text_add_repeated(text, ' ', c->left ? 0 : padding);
+    text_add_repeated(text, ' ', c->left_align ? 0 : padding);
     text_add_bytes(text, string, bytes);
-    text_add_repeated(text, ' ', c->left ? padding : 0);
+    text_add_repeated(text, ' ', c->left_align ? padding : 0);
 }
 
 static void append_string(struct text *text, const struct conversion *c, const char *string)
@@ -127,29 +128,29 @@ static void append_integer(struct text *text, const struct conversion *c, uint64
     } while (magnitude);
     size_t count = sizeof digits - first, cells = count + strlen(sign);
     size_t padding = c->width > cells ? c->width - cells : 0;
-    text_add_repeated(text, ' ', c->left || c->zeros ? 0 : padding);
+    text_add_repeated(text, ' ', c->left_align || c->zero_pad ? 0 : padding);
     text_add(text, sign);
-    text_add_repeated(text, '0', !c->left && c->zeros ? padding : 0);
+    text_add_repeated(text, '0', !c->left_align && c->zero_pad ? padding : 0);
     text_add_bytes(text, digits + first, count);
-    text_add_repeated(text, ' ', c->left ? padding : 0);
+    text_add_repeated(text, ' ', c->left_align ? padding : 0);
 }
 
 /* The branches look identical where long has 64 bits, but it has 32 in the web build. */
 /* NOLINTBEGIN(bugprone-branch-clone) */
-static int64_t next_signed(va_list *arguments, char size)
+static int64_t next_signed(va_list *arguments, char length_modifier)
 {
-    return size == 'L'   ? va_arg(*arguments, long long)
-           : size == 'l' ? va_arg(*arguments, long)
-           : size == 'z' ? va_arg(*arguments, ptrdiff_t)
-                         : va_arg(*arguments, int);
+    return length_modifier == 'L'   ? va_arg(*arguments, long long)
+           : length_modifier == 'l' ? va_arg(*arguments, long)
+           : length_modifier == 'z' ? va_arg(*arguments, ptrdiff_t)
+                                    : va_arg(*arguments, int);
 }
 
-static uint64_t next_unsigned(va_list *arguments, char size)
+static uint64_t next_unsigned(va_list *arguments, char length_modifier)
 {
-    return size == 'L'   ? va_arg(*arguments, unsigned long long)
-           : size == 'l' ? va_arg(*arguments, unsigned long)
-           : size == 'z' ? va_arg(*arguments, size_t)
-                         : va_arg(*arguments, unsigned);
+    return length_modifier == 'L'   ? va_arg(*arguments, unsigned long long)
+           : length_modifier == 'l' ? va_arg(*arguments, unsigned long)
+           : length_modifier == 'z' ? va_arg(*arguments, size_t)
+                                    : va_arg(*arguments, unsigned);
 }
 /* NOLINTEND(bugprone-branch-clone) */
 
@@ -163,11 +164,11 @@ static bool append_argument(struct text *text, const struct conversion *c, char 
         char character = (char)(letter == 'c' ? va_arg(*arguments, int) : '%');
         append_aligned(text, c, &character, 1);
     } else if (letter == 'd' || letter == 'i') {
-        int64_t number = next_signed(arguments, c->size);
-        const char *sign = number < 0 ? "-" : c->plus ? "+" : "";
+        int64_t number = next_signed(arguments, c->length_modifier);
+        const char *sign = number < 0 ? "-" : c->force_sign ? "+" : "";
         append_integer(text, c, number < 0 ? 0 - (uint64_t)number : (uint64_t)number, sign, letter);
     } else if (letter == 'u' || letter == 'x' || letter == 'X') {
-        append_integer(text, c, next_unsigned(arguments, c->size), "", letter);
+        append_integer(text, c, next_unsigned(arguments, c->length_modifier), "", letter);
     } else {
         return false;
     }

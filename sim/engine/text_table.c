@@ -35,12 +35,12 @@ void text_table_fit(struct text_table *table,
                     void (*append_rows)(struct text_table *table, const void *user),
                     const void *user)
 {
-    struct text before = *table->text;
+    struct text saved = *table->text;
     table->measuring = true;
     append_rows(table, user);
     table->measuring = false;
-    truncate_text(table->text, before.used);
-    table->text->cut = before.cut;
+    truncate_text(table->text, saved.used);
+    table->text->cut = saved.cut;
 }
 
 static struct text_column *column_at(struct text_table *table, unsigned index)
@@ -49,7 +49,7 @@ static struct text_column *column_at(struct text_table *table, unsigned index)
 }
 
 /* Aligns the current cell.  The last cell of a row needs no padding after it. */
-static void end_cell(struct text_table *table, bool last)
+static void end_cell(struct text_table *table, bool is_last)
 {
     struct text *text = table->text;
     struct text_column *column = column_at(table, table->cell_count - 1);
@@ -57,7 +57,7 @@ static void end_cell(struct text_table *table, bool last)
     size_t bytes = text->used - table->cell_start, cells = text_cells(cell, bytes);
     if (table->measuring && column->fit && cells > column->width)
         column->width = (uint32_t)cells;
-    if (table->measuring || cells >= column->width || (last && !column->right))
+    if (table->measuring || cells >= column->width || (is_last && !column->right))
         return;
     size_t padding = column->width - cells;
     text_add_repeated(text, ' ', padding);
@@ -104,9 +104,9 @@ void text_table_end_row(struct text_table *table)
         return;
     if (notice_fits(table->text, table->row_start)) {
         table->cut_offset = table->row_start;
-        table->cut_rows = 0;
+        table->omitted_rows = 0;
     }
-    table->cut_rows++;
+    table->omitted_rows++;
 }
 
 void text_table_heading(struct text_table *table, const char *titles)
@@ -131,8 +131,8 @@ void text_table_end(struct text_table *table)
     truncate_text(text, end);
     text_printf(text,
                 tr(table->language,
-                   table->cut_rows == 1 ? "... %s more row did not fit\n"
-                                        : "... %s more rows did not fit\n",
+                   table->omitted_rows == 1 ? "... %s more row did not fit\n"
+                                            : "... %s more rows did not fit\n",
                    "... 공간이 부족해 %s행을 생략했습니다\n"),
-                GROUPED(table->cut_rows));
+                GROUPED(table->omitted_rows));
 }

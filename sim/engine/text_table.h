@@ -34,8 +34,8 @@ struct text_table {
     struct text_column columns[TEXT_TABLE_MAX_COLUMNS];
     unsigned cell_count;          /* The cells that the current row has so far. */
     size_t row_start, cell_start; /* Offsets into the text. */
-    size_t cut_offset;            /* The start of the last row that the truncation notice can replace. */
-    uint64_t cut_rows;            /* The rows from that offset on. */
+    size_t cut_offset;     /* The start of the last row that the truncation notice can replace. */
+    uint64_t omitted_rows; /* The rows from that offset on. */
     bool measuring;
 };
 
@@ -48,7 +48,7 @@ void text_table_columns(struct text_table *table, const struct text_column *colu
                        sizeof((const struct text_column[]){__VA_ARGS__}) /                         \
                            sizeof(struct text_column))
 
-/* Calls `append_rows` only to measure the columns that have `auto_width`; its output is
+/* Calls `append_rows` only to measure the columns that have `fit`; its output is
  * discarded. */
 void text_table_fit(struct text_table *table,
                     void (*append_rows)(struct text_table *table, const void *user),

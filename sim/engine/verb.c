@@ -11,7 +11,7 @@ const struct verb *verb_find(const char *name)
     return NULL;
 }
 
-bool verb_has(const char *name, uint32_t flags)
+bool verb_has_flags(const char *name, uint32_t flags)
 {
     const struct verb *verb = verb_find(name);
     return verb && (verb->flags & flags);

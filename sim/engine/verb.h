@@ -47,7 +47,7 @@ struct verb {
     const char *name;
     const char *usage;
     const char *en, *ko;
-    bool (*act)(struct world *world, const struct command *command, struct text *answer,
+    bool (*act)(struct world *world, const struct command *command, struct text *output,
                 struct error *error);
     enum verb_effect effect;
     enum verb_target target;
@@ -58,7 +58,7 @@ struct verb {
 extern const struct verb verbs[]; /* ends with a row whose name is NULL */
 const struct verb *verb_find(const char *name);
 /* Whether `name` is a verb with any of these flags. */
-bool verb_has(const char *name, uint32_t flags);
+bool verb_has_flags(const char *name, uint32_t flags);
 /* The effect of a command's verb, except that a neutral amount makes a fault a recovery. A command
  * of the lab, such as `ramp`, counts as a change. */
 enum verb_effect command_effect(const struct command *command);

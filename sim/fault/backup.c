@@ -19,27 +19,28 @@ static uint32_t parse_database_argument(struct world *world, const struct comman
     return 0;
 }
 
-static bool reject_backup_command(const struct command *command, const struct error_code *why,
+static bool reject_backup_command(const struct command *command, const struct error_code *code,
                                   struct error *error)
 {
-    return error_set(error, why, 1, command_word(command, 1));
+    return error_set(error, code, 1, command_word(command, 1));
 }
 
-static bool unexpected(const struct command *command, unsigned word, struct error *error)
+static bool reject_extra_argument(const struct command *command, unsigned arg_index,
+                                  struct error *error)
 {
-    return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, command_word(command, word),
+    return error_set(error, ERROR_EXTRA_WORD, (uint16_t)arg_index, command_word(command, arg_index),
                      fault_usage(command));
 }
 
 /* Returns whether the argument starts with `key`. If so, `value` becomes a copy of the command
  * in which that argument is only the text after the key. */
-static bool has_key(const struct command *command, unsigned word, const char *key,
-                    struct command *value)
+static bool extract_option_value(const struct command *command, unsigned arg_index, const char *key,
+                                 struct command *value)
 {
-    if (strncmp(command_word(command, word), key, strlen(key)) != 0)
+    if (strncmp(command_word(command, arg_index), key, strlen(key)) != 0)
         return false;
     *value = *command;
-    value->words[word].start = (uint16_t)(value->words[word].start + strlen(key));
+    value->words[arg_index].start = (uint16_t)(value->words[arg_index].start + strlen(key));
     return true;
 }
 
@@ -51,7 +52,7 @@ static bool need_serving_database(const struct world *world, const struct comman
         return reject_backup_command(command, ERROR_NOT_UP, error);
     if (component_at(world, id)->paused)
         return reject_backup_command(command, ERROR_IS_PAUSED, error);
-    return sql_serves(sql_of(world, id)) ||
+    return sql_is_serving(sql_of(world, id)) ||
            reject_backup_command(command, ERROR_COPY_NOT_READY, error);
 }
 
@@ -78,19 +79,19 @@ static bool start_backup_command(struct world *world, const struct command *comm
                          component_kind(world, id)->name, command_word(command, 1));
     uint32_t machine = kind == BACKUP_BASE ? backup_archive_machine(world, id) : 0;
     static const unsigned modes[] = {0, LOCK_READ, LOCK_READ_ONLY};
-    const char *locks =
+    const char *lock_choices =
         sql_dialect_of(world, id) == SQL_POSTGRES ? "none|metadata" : "none|metadata|tables";
     uint64_t lock = kind == BACKUP_DUMP;
-    for (unsigned word = 2; word < command->count; word++) {
-        if (kind == BACKUP_DUMP && has_key(command, word, "lock=", &value)) {
-            const bool known =
-                value_parse(command_word(&value, word), UNIT_CHOICE, locks, &lock, error);
-            error->word = (uint16_t)word;
-            if (!known)
+    for (unsigned arg_index = 2; arg_index < command->count; arg_index++) {
+        if (kind == BACKUP_DUMP && extract_option_value(command, arg_index, "lock=", &value)) {
+            const bool is_valid = value_parse(command_word(&value, arg_index), UNIT_CHOICE,
+                                              lock_choices, &lock, error);
+            error->word = (uint16_t)arg_index;
+            if (!is_valid)
                 return false;
-        } else if (!has_key(command, word, "to=", &value)) {
-            return unexpected(command, word, error);
-        } else if ((machine = need_machine(world, &value, word, error)) == 0) {
+        } else if (!extract_option_value(command, arg_index, "to=", &value)) {
+            return reject_extra_argument(command, arg_index, error);
+        } else if ((machine = need_machine(world, &value, arg_index, error)) == 0) {
             return false;
         }
     }
@@ -113,7 +114,7 @@ bool fault_base_backup(struct world *world, const struct command *command, struc
     return start_backup_command(world, command, BACKUP_BASE, error);
 }
 
-enum { FROM_DUMP, FROM_ARCHIVE, FROM_PRIMARY, FROM_NOWHERE };
+enum { FROM_DUMP, FROM_ARCHIVE, FROM_PRIMARY, FROM_UNSPECIFIED };
 
 static bool parse_restore_options(struct world *world, const struct command *command,
                                   uint64_t *from, struct restore_options *options,
@@ -121,20 +122,20 @@ static bool parse_restore_options(struct world *world, const struct command *com
 {
     struct command value;
     for (unsigned i = 2; i < command->count; i++) {
-        bool read;
-        if (has_key(command, i, "from=", &value))
-            read = need_value(&value, i, UNIT_CHOICE, "dump|archive|primary", from, error);
-        else if (has_key(command, i, "until=", &value))
-            read = need_value(&value, i, UNIT_DURATION, NULL, &options->until_ns, error);
-        else if (has_key(command, i, "on=", &value))
-            read = (options->machine = need_machine(world, &value, i, error)) != 0;
+        bool is_valid;
+        if (extract_option_value(command, i, "from=", &value))
+            is_valid = need_value(&value, i, UNIT_CHOICE, "dump|archive|primary", from, error);
+        else if (extract_option_value(command, i, "until=", &value))
+            is_valid = need_value(&value, i, UNIT_DURATION, NULL, &options->until_ns, error);
+        else if (extract_option_value(command, i, "on=", &value))
+            is_valid = (options->machine = need_machine(world, &value, i, error)) != 0;
         else
-            read = unexpected(command, i, error);
-        if (!read)
+            is_valid = reject_extra_argument(command, i, error);
+        if (!is_valid)
             return false;
     }
     options->with_log = *from == FROM_ARCHIVE;
-    return *from != FROM_NOWHERE ||
+    return *from != FROM_UNSPECIFIED ||
            error_set(error, ERROR_MISSING_WORD, 1, command_word(command, 1), fault_usage(command));
 }
 
@@ -154,7 +155,7 @@ bool fault_restore(struct world *world, const struct command *command, struct te
                    struct error *error)
 {
     struct restore_options options = {.until_ns = TIME_NEVER};
-    uint64_t from = FROM_NOWHERE;
+    uint64_t from = FROM_UNSPECIFIED;
     uint32_t id = parse_database_argument(world, command, 5, error);
     if (id == 0 || !parse_restore_options(world, command, &from, &options, error))
         return false;
@@ -169,10 +170,10 @@ bool fault_restore(struct world *world, const struct command *command, struct te
         return reject_backup_command(command, ERROR_COPY_IS_STANDBY, error);
     if (backup_is_restoring(world, id))
         return reject_backup_command(command, ERROR_COPY_RESTORES, error);
-    if (sql_of(world, id)->replication.standby && sql_serves(sql_of(world, id)))
+    if (sql_of(world, id)->replication.standby && sql_is_serving(sql_of(world, id)))
         return reject_backup_command(command, ERROR_COPY_NOT_READY, error);
-    bool base = options.with_log && sql_dialect_of(world, id) == SQL_POSTGRES;
+    bool needs_base_backup = options.with_log && sql_dialect_of(world, id) == SQL_POSTGRES;
     return backup_restore(world, id, &options, answer) ||
-           error_set(error, ERROR_COPY_NONE, 1, base ? "base-backup" : "dump",
+           error_set(error, ERROR_COPY_NONE, 1, needs_base_backup ? "base-backup" : "dump",
                      command_word(command, 1));
 }

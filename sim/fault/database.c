@@ -25,67 +25,69 @@ static uint32_t need_database(struct world *world, const struct command *command
 }
 
 /* Returns the text after `key=`, or NULL if the argument has a different key. */
-static const char *value_of(const char *word, const char *key)
+static const char *value_of(const char *argument, const char *key)
 {
-    char written[32];
-    size_t bytes = strcspn(word, "=");
-    text_add_bytes(&TEXT(written), word, bytes);
-    return word[bytes] == '=' && text_same_key(written, key) ? word + bytes + 1 : NULL;
+    char actual_key[32];
+    size_t bytes = strcspn(argument, "=");
+    text_add_bytes(&TEXT(actual_key), argument, bytes);
+    return argument[bytes] == '=' && text_same_key(actual_key, key) ? argument + bytes + 1 : NULL;
 }
 
 /* A number without a unit is read in the unit of the real setting. */
-static bool duration_read(const char *words, enum unit unit, uint64_t *ns, struct error *error)
+static bool parse_duration(const char *argument, enum unit unit, uint64_t *ns, struct error *error)
 {
-    uint64_t times = unit == UNIT_MS ? MS_NS : 1;
-    if (!value_parse(words, unit, NULL, ns, error))
+    uint64_t multiplier = unit == UNIT_MS ? MS_NS : 1;
+    if (!value_parse(argument, unit, NULL, ns, error))
         return false;
-    if (*ns > YEAR_NS / times)
-        return error_set(error, ERROR_OUT_OF_RANGE, 0, words, "0s", "365d");
-    *ns *= times;
+    if (*ns > YEAR_NS / multiplier)
+        return error_set(error, ERROR_OUT_OF_RANGE, 0, argument, "0s", "365d");
+    *ns *= multiplier;
     return true;
 }
 
-static bool parse_admin_session_option(const struct command *command, unsigned word, bool postgres,
-                                       struct admin_session_request *options, struct error *error)
+static bool parse_admin_session_option(const struct command *command, unsigned arg_index,
+                                       bool is_postgres, struct admin_session_request *options,
+                                       struct error *error)
 {
-    const char *words = command_word(command, word), *value;
-    bool reads = options->type == SQL_SELECT || options->type == SQL_UPDATE, read;
+    const char *argument = command_word(command, arg_index), *value;
+    bool is_row_statement = options->type == SQL_SELECT || options->type == SQL_UPDATE, is_valid;
     uint64_t op = 0;
-    if (reads && (value = value_of(words, "op")) != NULL) {
-        read = value_parse(value, UNIT_CHOICE, "select|update", &op, error);
+    if (is_row_statement && (value = value_of(argument, "op")) != NULL) {
+        is_valid = value_parse(value, UNIT_CHOICE, "select|update", &op, error);
         options->type = op == 0 ? SQL_SELECT : SQL_UPDATE;
-    } else if (reads && (value = value_of(words, "key")) != NULL) {
-        read = value_parse(value, UNIT_COUNT, NULL, &options->key, error) &&
-               (options->key <= INT64_MAX ||
-                error_set(error, ERROR_OUT_OF_RANGE, 0, value, "0", "9223372036854775807"));
-    } else if (options->type == SQL_ALTER && (value = value_of(words, "takes")) != NULL) {
-        read = duration_read(value, UNIT_DURATION, &options->takes_ns, error);
-    } else if (options->type == SQL_ALTER && (value = value_of(words, "lock")) != NULL) {
+    } else if (is_row_statement && (value = value_of(argument, "key")) != NULL) {
+        is_valid = value_parse(value, UNIT_COUNT, NULL, &options->key, error) &&
+                   (options->key <= INT64_MAX ||
+                    error_set(error, ERROR_OUT_OF_RANGE, 0, value, "0", "9223372036854775807"));
+    } else if (options->type == SQL_ALTER && (value = value_of(argument, "takes")) != NULL) {
+        is_valid = parse_duration(value, UNIT_DURATION, &options->duration_ns, error);
+    } else if (options->type == SQL_ALTER && (value = value_of(argument, "lock")) != NULL) {
         static const uint16_t modes[] = {LOCK_EXCLUSIVE, LOCK_NO_WRITE, LOCK_UPGRADABLE};
-        read = value_parse(value, UNIT_CHOICE, postgres ? "exclusive" : "exclusive|shared|none",
-                           &op, error);
+        is_valid = value_parse(value, UNIT_CHOICE,
+                               is_postgres ? "exclusive" : "exclusive|shared|none", &op, error);
         options->lock = modes[op];
-    } else if ((value = value_of(words, "lock_timeout")) != NULL) {
-        read = duration_read(value, UNIT_MS, &options->lock_timeout_ns, error);
-    } else if ((value = value_of(words, "lock_wait_timeout")) != NULL) {
-        read = duration_read(value, UNIT_SECONDS, &options->lock_timeout_ns, error);
+    } else if ((value = value_of(argument, "lock_timeout")) != NULL) {
+        is_valid = parse_duration(value, UNIT_MS, &options->lock_timeout_ns, error);
+    } else if ((value = value_of(argument, "lock_wait_timeout")) != NULL) {
+        is_valid = parse_duration(value, UNIT_SECONDS, &options->lock_timeout_ns, error);
     } else {
-        return error_set(error, ERROR_EXTRA_WORD, (uint16_t)word, words, fault_usage(command));
+        return error_set(error, ERROR_EXTRA_WORD, (uint16_t)arg_index, argument,
+                         fault_usage(command));
     }
-    error->word = (uint16_t)word;
-    error->byte = (uint16_t)(value - words);
-    return read;
+    error->word = (uint16_t)arg_index;
+    error->byte = (uint16_t)(value - argument);
+    return is_valid;
 }
 
 static bool schedule_session_commit(struct world *world, const struct command *command,
-                                    uint32_t pid, uint64_t for_ns, struct error *error)
+                                    uint32_t pid, uint64_t duration_ns, struct error *error)
 {
     char session[32];
     struct command end;
     text_printf(&TEXT(session), "commit=%u", pid);
     command_of(&end, command_word(command, 0), command_word(command, 1), session, "if-needed",
                (const char *)NULL);
-    return fault_end_after(world, for_ns, &end, error);
+    return fault_end_after(world, duration_ns, &end, error);
 }
 
 static bool commit_admin_session(struct world *world, const struct command *command,
@@ -101,34 +103,35 @@ static bool commit_admin_session(struct world *world, const struct command *comm
 }
 
 static bool start_admin_session_command(struct world *world, const struct command *command,
-                                        enum sql_type type, struct text *answer,
+                                        enum sql_type type, struct text *output,
                                         struct error *error)
 {
     struct admin_session_request options = {
-        .type = (uint16_t)type, .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0};
+        .type = (uint16_t)type, .duration_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0};
     bool stays_open = type == SQL_SELECT || type == SQL_LOCK;
     if (stays_open && fault_if_needed(command))
         return commit_admin_session(world, command, error);
     uint32_t id = need_database(world, command, error);
     const char *table = command_word(command, 2);
-    bool named = table[0] != 0 && strchr(table, '=') == NULL && strcmp(table, "for") != 0;
-    unsigned word = named ? 3 : 2;
-    uint64_t for_ns;
+    bool has_table_name = table[0] != 0 && strchr(table, '=') == NULL && strcmp(table, "for") != 0;
+    unsigned arg_index = has_table_name ? 3 : 2;
+    uint64_t duration_ns;
     if (id == 0)
         return false;
-    for (;
-         word < command->count && !(stays_open && strcmp(command_word(command, word), "for") == 0);
-         word++)
-        if (!parse_admin_session_option(command, word, sql_dialect_of(world, id) == SQL_POSTGRES,
-                                        &options, error))
+    for (; arg_index < command->count &&
+           !(stays_open && strcmp(command_word(command, arg_index), "for") == 0);
+         arg_index++)
+        if (!parse_admin_session_option(command, arg_index,
+                                        sql_dialect_of(world, id) == SQL_POSTGRES, &options, error))
             return false;
-    if (!fault_duration(command, word, "for", &for_ns, error))
+    if (!fault_duration(command, arg_index, "for", &duration_ns, error))
         return false;
-    options.table = sql_table(world, named ? table : "");
+    options.table = sql_table(world, has_table_name ? table : "");
     if (options.table == SQL_NO_NUMBER)
         return error_set(error, ERROR_SQL_TOO_MANY_TABLES, 2, table, "1000");
-    uint32_t pid = admin_session_begin(world, id, &options, answer);
-    return pid == 0 || for_ns == 0 || schedule_session_commit(world, command, pid, for_ns, error);
+    uint32_t pid = admin_session_begin(world, id, &options, output);
+    return pid == 0 || duration_ns == 0 ||
+           schedule_session_commit(world, command, pid, duration_ns, error);
 }
 
 bool fault_long_transaction(struct world *world, const struct command *command, struct text *answer,

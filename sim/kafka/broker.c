@@ -7,32 +7,35 @@
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
 
-#define BACKLOG             50
-#define HEAP_BYTES          (512ull << 20)    /* half of the -Xmx1G in Kafka's start script */
-#define BROKER_HEARTBEAT_NS (2 * SECOND_NS)   /* broker.heartbeat.interval.ms */
-#define CLEAN_NS            (300 * SECOND_NS) /* log.retention.check.interval.ms */
+#define BACKLOG                     50
+#define HEAP_BYTES                  (512ull << 20)  /* half of the -Xmx1G in Kafka's start script */
+#define BROKER_HEARTBEAT_NS         (2 * SECOND_NS) /* broker.heartbeat.interval.ms */
+#define RETENTION_CHECK_INTERVAL_NS (300 * SECOND_NS) /* log.retention.check.interval.ms */
 #define CONTROLLED_SHUTDOWN_WAIT_NS                                                                \
     (5 * SECOND_NS) /* how long a stopping broker waits for the controller */
 
-void kafka_broker_notify_fetchers(struct world *world, struct kafka_broker *b, uint32_t place,
-                                  enum kafka_broker_audience whom)
+void kafka_broker_notify_fetchers(struct world *world, struct kafka_broker *b, uint32_t partition,
+                                  enum kafka_broker_audience audience)
 {
-    b->news = b->news == 0 || b->news == place + 1 ? place + 1 : KAFKA_BROKER_NEWS_MANY;
-    leader_changed(world, b, place, whom);
+    b->changed_partition = b->changed_partition == 0 || b->changed_partition == partition + 1
+                               ? partition + 1
+                               : KAFKA_BROKER_MANY_CHANGED;
+    leader_mark_changed(world, b, partition, audience);
 }
 
-void kafka_broker_invalidate_fetches(struct world *world, struct kafka_broker *b, uint32_t place)
+void kafka_broker_invalidate_fetches(struct world *world, struct kafka_broker *b,
+                                     uint32_t partition)
 {
-    leader_changed(world, b, place, KAFKA_BROKER_FOR_ALL);
+    leader_mark_changed(world, b, partition, KAFKA_BROKER_FOR_ALL);
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        kafka_broker_peer_at(world, b, i)->counted = 0;
+        kafka_broker_peer_at(world, b, i)->is_follow_set_valid = 0;
 }
 
-void kafka_broker_log(struct world *world, uint32_t id, const char *words, uint32_t about)
+void kafka_broker_log(struct world *world, uint32_t id, const char *format, uint32_t subject)
 {
     char line[160];
-    const char *const names[4] = {component_at(world, about)->name, NULL, NULL, NULL};
-    text_add_template(&TEXT_CLEARED(line), words, names);
+    const char *const names[4] = {component_at(world, subject)->name, NULL, NULL, NULL};
+    text_add_template(&TEXT_CLEARED(line), format, names);
     component_log(world, id, line);
 }
 
@@ -46,24 +49,24 @@ static struct payload broker_generation_payload(const struct world *world, uint3
 static void kafka_start_serving(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = broker_generation_payload(world, id);
+    const struct payload payload = broker_generation_payload(world, id);
     b->state = KAFKA_BROKER_UP;
-    b->isr_ns = b->clean_ns = world->now_ns;
-    b->beat_ns = 0;
+    b->isr_check_ns = b->retention_check_ns = world->now_ns;
+    b->last_heartbeat_ns = 0;
     tcp_listen(world, id, BACKLOG);
     quorum_start(world, id);
     peers_connect_all(world, id);
     if (component_at(world, id)->life == 1)
         controller_register_new_broker(world, id);
-    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
+    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &payload);
 }
 
 /* A newly added broker is up immediately. A restarted one waits for `startup`. */
 static void kafka_start_process(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = broker_generation_payload(world, id);
-    b->state = KAFKA_BROKER_BOOTS;
+    const struct payload payload = broker_generation_payload(world, id);
+    b->state = KAFKA_BROKER_STARTING;
     if (component_at(world, id)->life > 1)
         kafka_broker_renew_settings(world, id);
     replica_drop_lost_disks(world, id);
@@ -73,7 +76,7 @@ static void kafka_start_process(struct world *world, uint32_t id)
         kafka_start_serving(world, id);
     else
         world_after(world, parameter_get(world, id, KAFKA_BROKER_STARTUP), id,
-                    KAFKA_BROKER_EVENT_BOOTED, &life);
+                    KAFKA_BROKER_EVENT_BOOTED, &payload);
 }
 
 COLD static void kafka_finish_boot(struct world *world, uint32_t id)
@@ -83,29 +86,29 @@ COLD static void kafka_finish_boot(struct world *world, uint32_t id)
     kafka_start_serving(world, id);
     if (b->replicas.count != 0)
         group_reload(world, id);
-    for (uint32_t place = 1; place < b->replicas.count; place++)
-        records += replica_at(world, b, place)->records.count;
+    for (uint32_t partition = 1; partition < b->replicas.count; partition++)
+        records += replica_at(world, b, partition)->records.count;
     trace(world, id, TRACE_QUEUE_READY, parameter_get(world, id, KAFKA_BROKER_STARTUP), records);
     component_log(world, id, "[KafkaRaftServer] Kafka Server started");
 }
 
 /* --- Shutdown --------------------------------------------------------------------------------- */
 
-static void kafka_clean_up_after_exit(struct world *world, uint32_t id, bool power)
+static void kafka_clean_up_after_exit(struct world *world, uint32_t id, bool is_power_cut)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    if (!power)
+    if (!is_power_cut)
         tcp_process_ended(world, id);
     roles_drop(world, id);
     b->state = KAFKA_BROKER_DOWN;
-    b->news = b->closing = b->closes = 0;
-    quorum_on_exit(world, id, power);
-    kafka_broker_channels_forget(world, id);
+    b->changed_partition = b->closing_files = b->is_closing = 0;
+    quorum_on_exit(world, id, is_power_cut);
+    kafka_broker_channels_clear(world, id);
     peers_clear(world, id);
-    if (power)
+    if (is_power_cut)
         replica_handle_power_cut(world, id);
-    group_forget(world, id);
-    vector_clear(&world->region, &b->missed);
+    group_clear_all(world, id);
+    vector_clear(&world->region, &b->deferred_events);
     cpu_cancel_all(world, id);
     disk_forget(world, id);
     memory_give_all(world, id);
@@ -125,14 +128,14 @@ static void kafka_begin_shutdown(struct world *world, uint32_t id)
     struct kafka_broker *b = kafka_broker_of(world, id);
     if (!component_at(world, id)->up || b->state == KAFKA_BROKER_STOPPING)
         return;
-    if (b->state == KAFKA_BROKER_BOOTS) {
+    if (b->state == KAFKA_BROKER_STARTING) {
         component_exit(world, id, 0);
         kafka_clean_up_after_exit(world, id, false);
         return;
     }
     b->state = KAFKA_BROKER_STOPPING;
-    b->ends_ns = world->now_ns;
-    b->beat_ns = 0;
+    b->shutdown_start_ns = world->now_ns;
+    b->last_heartbeat_ns = 0;
 }
 
 COLD static void kafka_exit_cleanly(struct world *world, uint32_t id)
@@ -145,7 +148,8 @@ COLD static void kafka_exit_cleanly(struct world *world, uint32_t id)
 /* Returns this broker's entry in the committed metadata, or zeros if it has no metadata yet. */
 static struct kafka_node own_node(const struct world *world, const struct kafka_broker *b)
 {
-    return b->now == 0 ? (struct kafka_node){0} : *kafka_node_at(world, b->now, b->node);
+    return b->committed_version == 0 ? (struct kafka_node){0}
+                                     : *kafka_node_at(world, b->committed_version, b->node);
 }
 
 static bool is_fenced(const struct world *world, const struct kafka_broker *b)
@@ -158,12 +162,13 @@ static bool is_fenced(const struct world *world, const struct kafka_broker *b)
 static bool kafka_continue_shutdown(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    if (b->state != KAFKA_BROKER_STOPPING || b->closes != 0 ||
-        (!is_fenced(world, b) && b->ends_ns + CONTROLLED_SHUTDOWN_WAIT_NS > world->now_ns))
+    if (b->state != KAFKA_BROKER_STOPPING || b->is_closing != 0 ||
+        (!is_fenced(world, b) &&
+         b->shutdown_start_ns + CONTROLLED_SHUTDOWN_WAIT_NS > world->now_ns))
         return true;
-    b->closes = 1;
-    b->closing = replica_sync_all(world, id);
-    if (b->closing != 0)
+    b->is_closing = 1;
+    b->closing_files = replica_sync_all(world, id);
+    if (b->closing_files != 0)
         return true;
     kafka_exit_cleanly(world, id);
     return false;
@@ -176,26 +181,26 @@ static bool kafka_continue_shutdown(struct world *world, uint32_t id)
 static void kafka_send_heartbeat(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct component *own = component_at(world, id);
-    struct message beat = kafka_message(KAFKA_BROKER_HEARTBEAT);
+    const struct component *component = component_at(world, id);
+    struct message heartbeat = kafka_message(KAFKA_BROKER_HEARTBEAT);
     uint32_t peer = peers_find(world, id, b->controller);
-    bool is_acknowledged = b->node != 0 && own_node(world, b).life == own->life &&
+    bool is_acknowledged = b->node != 0 && own_node(world, b).generation == component->life &&
                            own_node(world, b).fenced == (b->state == KAFKA_BROKER_STOPPING);
-    if (is_acknowledged && b->beat_ns + BROKER_HEARTBEAT_NS > world->now_ns)
+    if (is_acknowledged && b->last_heartbeat_ns + BROKER_HEARTBEAT_NS > world->now_ns)
         return;
-    beat.kafka.first = own->life;
-    beat.flags = b->state == KAFKA_BROKER_STOPPING;
+    heartbeat.kafka.first = component->life;
+    heartbeat.flags = b->state == KAFKA_BROKER_STOPPING;
     if (b->controller == id)
-        controller_handle_heartbeat(world, id, id, &beat);
-    else if (peer == 0 || !peers_send(world, id, peer, &beat))
+        controller_handle_heartbeat(world, id, id, &heartbeat);
+    else if (peer == 0 || !peers_send(world, id, peer, &heartbeat))
         return;
-    b->beat_ns = world->now_ns;
+    b->last_heartbeat_ns = world->now_ns;
 }
 
 COLD static void kafka_run_tick(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct payload life = broker_generation_payload(world, id);
+    const struct payload payload = broker_generation_payload(world, id);
     peers_connect_all(world, id);
     quorum_tick(world, id);
     kafka_send_heartbeat(world, id);
@@ -205,24 +210,24 @@ COLD static void kafka_run_tick(struct world *world, uint32_t id)
         follower_fetch(world, id, i);
     group_tick(world, id);
     replica_drop_lost_disks(world, id);
-    if (b->clean_ns + CLEAN_NS <= world->now_ns) {
-        b->clean_ns = world->now_ns;
-        replica_clean(world, id);
+    if (b->retention_check_ns + RETENTION_CHECK_INTERVAL_NS <= world->now_ns) {
+        b->retention_check_ns = world->now_ns;
+        replica_apply_retention(world, id);
     }
     if (b->state == KAFKA_BROKER_DOWN || !kafka_continue_shutdown(world, id))
         return;
-    leader_serve(world, id);
-    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
+    leader_complete_fetches(world, id);
+    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &payload);
 }
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void kafka_dispatch_event(struct world *world, uint32_t id, unsigned what,
+static void kafka_dispatch_event(struct world *world, uint32_t id, unsigned type,
                                  const struct payload *payload)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     bool is_current_generation = payload->u32[0] == component_at(world, id)->life;
-    switch ((enum kafka_broker_event)what) {
+    switch ((enum kafka_broker_event)type) {
     case KAFKA_BROKER_EVENT_READ:
         kafka_broker_channels_read(world, id, payload);
         break;
@@ -234,14 +239,14 @@ static void kafka_dispatch_event(struct world *world, uint32_t id, unsigned what
             kafka_run_tick(world, id);
         break;
     case KAFKA_BROKER_EVENT_BOOTED:
-        if (is_current_generation && b->state == KAFKA_BROKER_BOOTS)
+        if (is_current_generation && b->state == KAFKA_BROKER_STARTING)
             kafka_finish_boot(world, id);
         break;
     case KAFKA_BROKER_EVENT_META:
-        quorum_synced(world, id, payload);
+        quorum_on_synced(world, id, payload);
         break;
     case KAFKA_BROKER_EVENT_CLOSED:
-        if (b->closing != 0 && --b->closing == 0)
+        if (b->closing_files != 0 && --b->closing_files == 0)
             kafka_exit_cleanly(world, id);
         break;
     }
@@ -250,15 +255,15 @@ static void kafka_dispatch_event(struct world *world, uint32_t id, unsigned what
 /* Runs at the end of every event, and responds to the fetches that were waiting for new data. */
 static void kafka_serve_waiting_fetches(struct world *world, uint32_t id)
 {
-    if (kafka_broker_of(world, id)->news != 0 &&
+    if (kafka_broker_of(world, id)->changed_partition != 0 &&
         kafka_broker_of(world, id)->state >= KAFKA_BROKER_UP)
-        leader_serve(world, id);
+        leader_complete_fetches(world, id);
 }
 
 static void kafka_event(struct world *world, uint32_t id, const struct event *event)
 {
     if (component_at(world, id)->paused != 0) {
-        late_keep(world, &kafka_broker_of(world, id)->missed, event);
+        late_keep(world, &kafka_broker_of(world, id)->deferred_events, event);
         return;
     }
     kafka_dispatch_event(world, id, event_what(event), &event->payload);
@@ -266,12 +271,12 @@ static void kafka_event(struct world *world, uint32_t id, const struct event *ev
 }
 
 static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
-                         enum socket_event what)
+                         enum socket_event event)
 {
-    if (what == SOCKET_ACCEPTABLE)
+    if (event == SOCKET_ACCEPTABLE)
         kafka_broker_channels_accept(world, id);
-    else if (!peers_socket(world, id, connection, what))
-        kafka_broker_channels_socket(world, id, connection, what);
+    else if (!peers_on_socket(world, id, connection, event))
+        kafka_broker_channel_on_socket(world, id, connection, event);
     kafka_serve_waiting_fetches(world, id);
 }
 
@@ -279,7 +284,7 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
 static void kafka_resume_process(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &kafka_broker_of(world, id)->missed, kafka_dispatch_event);
+    late_happen(world, id, &kafka_broker_of(world, id)->deferred_events, kafka_dispatch_event);
     kafka_serve_waiting_fetches(world, id);
 }
 
@@ -310,16 +315,18 @@ static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
 /* --- Settings --------------------------------------------------------------------------------- */
 
 /* Partitions can only be added. */
-static bool partitions_check(const struct world *world, uint32_t id, uint64_t wanted,
-                             struct error *error)
+static bool check_partition_count(const struct world *world, uint32_t id, uint64_t requested,
+                                  struct error *error)
 {
-    char given[24], minimum[24];
-    uint32_t places = kafka_metadata(world, kafka_broker_newest(world, id))->places;
-    if (places <= wanted + 1)
+    char requested_text[24], minimum[24];
+    uint32_t partition_count =
+        kafka_metadata(world, kafka_broker_newest_version(world, id))->partition_count;
+    if (partition_count <= requested + 1)
         return true;
-    text_add_u64(&TEXT(given), wanted);
-    text_add_u64(&TEXT(minimum), places - 1);
-    return error_set(error, ERROR_OUT_OF_RANGE, KAFKA_BROKER_PARTITIONS, given, minimum, "1000");
+    text_add_u64(&TEXT(requested_text), requested);
+    text_add_u64(&TEXT(minimum), partition_count - 1);
+    return error_set(error, ERROR_OUT_OF_RANGE, KAFKA_BROKER_PARTITIONS, requested_text, minimum,
+                     "1000");
 }
 
 static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -327,7 +334,7 @@ static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values
 {
     const char *join = string_at(world, (ref)values[KAFKA_BROKER_JOIN]);
     uint32_t to = component_find(world, join), nodes = 0;
-    if (!partitions_check(world, id, values[KAFKA_BROKER_PARTITIONS], error))
+    if (!check_partition_count(world, id, values[KAFKA_BROKER_PARTITIONS], error))
         return false;
     if (join[0] == 0 || strcmp(join, parameter_text(world, id, KAFKA_BROKER_JOIN)) == 0)
         return true;
@@ -345,7 +352,7 @@ static void kafka_init(struct world *world, uint32_t id)
 {
     uint32_t machine = component_at(world, id)->machine;
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
-        kafka_broker_of(world, id)->inherits |= file_at(world, file)->owner == id;
+        kafka_broker_of(world, id)->has_leftover_files |= file_at(world, file)->owner == id;
     ledger_open(world, id);
     kafka_broker_name_cluster(world, id);
     kafka_broker_adopt_settings(world, id);
@@ -359,28 +366,29 @@ static void kafka_changed(struct world *world, uint32_t id, unsigned parameter)
 static void kafka_removed(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 0; place < b->replicas.count; place++) {
-        replica_remove(world, id, place, LOST_DISK);
-        vector_clear(&world->region, &replica_at(world, b, place)->waits);
-        vector_clear(&world->region, &replica_at(world, b, place)->followers);
+    for (uint32_t partition = 0; partition < b->replicas.count; partition++) {
+        replica_remove(world, id, partition, LOST_DISK);
+        vector_clear(&world->region, &replica_at(world, b, partition)->delayed_responses);
+        vector_clear(&world->region, &replica_at(world, b, partition)->followers);
     }
-    group_forget(world, id);
+    group_clear_all(world, id);
     vector_clear(&world->region, &b->replicas);
-    vector_clear(&world->region, &b->missed);
+    vector_clear(&world->region, &b->deferred_events);
 }
 
 /* --- Status for display ----------------------------------------------------------------------- */
 
 /* Returns whether a partition led here has fewer in-sync replicas than min.insync.replicas,
  * which blocks acks=all writes. */
-static bool kafka_is_full(const struct world *world, uint32_t id)
+static bool kafka_is_under_min_isr(const struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 1; kafka_broker_serves(world, id) && place < b->replicas.count; place++) {
-        const struct replica *r = replica_at(world, b, place);
+    for (uint32_t partition = 1;
+         kafka_broker_is_serving(world, id) && partition < b->replicas.count; partition++) {
+        const struct replica *r = replica_at(world, b, partition);
         uint64_t replication_factor = parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR);
         uint64_t minimum = parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
-        if (r->role == REPLICA_LEADS &&
+        if (r->role == REPLICA_LEADER &&
             (uint64_t)__builtin_popcount(r->isr) <
                 (minimum < replication_factor ? minimum : replication_factor))
             return true;
@@ -423,10 +431,10 @@ const struct kind kafka_kind = {
     .changed = kafka_changed,
     .removed = kafka_removed,
     .payloads = kafka_broker_channels_payloads,
-    .tell = kafka_broker_tell,
+    .tell = kafka_broker_run_tool,
     .keeps = &message_tracking_keeper,
     .list_destroyed = replica_list_destroyed,
-    .is_full = kafka_is_full,
+    .is_full = kafka_is_under_min_isr,
     .over_time = kafka_over_time,
     .protocols = protocols,
 };

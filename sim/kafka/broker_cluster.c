@@ -17,10 +17,9 @@ uint32_t kafka_broker_root(const struct world *world, uint32_t id)
     return root != 0 && component_at(world, root)->kind == KIND_KAFKA ? root : id;
 }
 
-static bool brokers_share_cluster(const struct world *world, uint32_t one, uint32_t other)
+static bool brokers_share_cluster(const struct world *world, uint32_t a, uint32_t b)
 {
-    return one == other ||
-           strcmp(kafka_broker_cluster(world, one), kafka_broker_cluster(world, other)) == 0;
+    return a == b || strcmp(kafka_broker_cluster(world, a), kafka_broker_cluster(world, b)) == 0;
 }
 
 uint32_t kafka_broker_next(const struct world *world, uint32_t id, uint32_t after)
@@ -121,7 +120,7 @@ void kafka_broker_adopt_settings(struct world *world, uint32_t id)
 void kafka_broker_renew_settings(struct world *world, uint32_t id)
 {
     for (uint32_t other = 0; (other = kafka_broker_next(world, id, other)) != 0;) {
-        if (other == id || !kafka_broker_serves(world, other))
+        if (other == id || !kafka_broker_is_serving(world, other))
             continue;
         for (unsigned i = 0; i < KAFKA_BROKER_PARAMETERS; i++)
             if (is_shared(i))
@@ -132,15 +131,15 @@ void kafka_broker_renew_settings(struct world *world, uint32_t id)
 
 /* --- Queries for metrics ---------------------------------------------------------------------- */
 
-uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t place)
+uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t partition)
 {
     uint32_t leader = 0, epoch = 0;
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *b = kafka_broker_of(world, i);
-        if (!kafka_broker_serves(world, i) || place >= b->replicas.count)
+        if (!kafka_broker_is_serving(world, i) || partition >= b->replicas.count)
             continue;
-        const struct replica *r = replica_at(world, b, place);
-        if (r->role != REPLICA_LEADS || (leader != 0 && r->epoch <= epoch))
+        const struct replica *r = replica_at(world, b, partition);
+        if (r->role != REPLICA_LEADER || (leader != 0 && r->epoch <= epoch))
             continue;
         leader = i;
         epoch = r->epoch;
@@ -148,23 +147,24 @@ uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t
     return leader;
 }
 
-uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, uint32_t place)
+uint32_t kafka_broker_best_replica_of(const struct world *world, uint32_t id, uint32_t partition)
 {
-    uint32_t best = kafka_broker_leader_of(world, id, place);
-    uint64_t best_high = 0;
+    uint32_t best = kafka_broker_leader_of(world, id, partition);
+    uint64_t best_watermark = 0;
     if (best != 0)
         return best;
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *b = kafka_broker_of(world, i);
-        uint64_t high = place < b->replicas.count ? replica_at(world, b, place)->high + 1 : 0;
-        best = high > best_high ? i : best;
-        best_high = high > best_high ? high : best_high;
+        uint64_t watermark =
+            partition < b->replicas.count ? replica_at(world, b, partition)->high_watermark + 1 : 0;
+        best = watermark > best_watermark ? i : best;
+        best_watermark = watermark > best_watermark ? watermark : best_watermark;
     }
     return best;
 }
 
 uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
-                          const struct partition_set *except)
+                          const struct partition_set *excluded)
 {
     uint32_t coordinator = kafka_broker_best_replica_of(world, id, 0);
     const struct kafka_broker *c = coordinator == 0 ? NULL : kafka_broker_of(world, coordinator);
@@ -172,36 +172,39 @@ uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group
                                              ? NULL
                                              : vector_at(&world->region, &c->groups, group - 1);
     uint64_t lag = 0;
-    for (uint32_t place = 1; place <= parameter_get(world, id, KAFKA_BROKER_PARTITIONS); place++) {
-        uint32_t leader = kafka_broker_best_replica_of(world, id, place);
-        if (leader == 0 || (except != NULL && partition_set_has(except, place)))
+    for (uint32_t partition = 1; partition <= parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
+         partition++) {
+        uint32_t leader = kafka_broker_best_replica_of(world, id, partition);
+        if (leader == 0 || (excluded != NULL && partition_set_has(excluded, partition)))
             continue;
-        const struct replica *r = replica_at(world, kafka_broker_of(world, leader), place);
-        uint64_t at = earliest ? r->start : r->high;
-        if (g != NULL && place < g->positions.count &&
-            *(uint64_t *)vector_at(&world->region, &g->positions, place) != 0)
-            at = *(uint64_t *)vector_at(&world->region, &g->positions, place) - 1;
-        lag += r->high > at ? r->high - at : 0;
+        const struct replica *r = replica_at(world, kafka_broker_of(world, leader), partition);
+        uint64_t position = earliest ? r->start : r->high_watermark;
+        if (g != NULL && partition < g->committed_offsets.count &&
+            *(uint64_t *)vector_at(&world->region, &g->committed_offsets, partition) != 0)
+            position = *(uint64_t *)vector_at(&world->region, &g->committed_offsets, partition) - 1;
+        lag += r->high_watermark > position ? r->high_watermark - position : 0;
     }
     return lag;
 }
 
-uint32_t kafka_broker_newest(const struct world *world, uint32_t id)
+uint32_t kafka_broker_newest_version(const struct world *world, uint32_t id)
 {
     uint32_t newest = 0;
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         const struct kafka_broker *b = kafka_broker_of(world, i);
-        if (kafka_broker_serves(world, i) && kafka_metadata_is_newer(world, b->now, newest))
-            newest = b->now;
+        if (kafka_broker_is_serving(world, i) &&
+            kafka_metadata_is_newer(world, b->committed_version, newest))
+            newest = b->committed_version;
     }
     return newest;
 }
 
-uint32_t kafka_broker_offline(const struct world *world, uint32_t id)
+uint32_t kafka_count_offline_partitions(const struct world *world, uint32_t id)
 {
-    uint32_t version = kafka_broker_newest(world, id), led = 0;
+    uint32_t version = kafka_broker_newest_version(world, id), online_count = 0;
     uint32_t count = (uint32_t)parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
-    for (uint32_t place = 1; place < kafka_metadata(world, version)->places; place++)
-        led += log_place_at(world, version, place)->leader != 0;
-    return count > led ? count - led : 0;
+    for (uint32_t partition = 1; partition < kafka_metadata(world, version)->partition_count;
+         partition++)
+        online_count += kafka_partition_state_at(world, version, partition)->leader != 0;
+    return count > online_count ? count - online_count : 0;
 }

@@ -8,7 +8,7 @@
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define REQUEST_NS            (30 * US_NS) /* CPU time to process one request */
+#define REQUEST_CPU_NS        (30 * US_NS) /* CPU time to process one request */
 #define REQUESTS_PER_READ_MAX 64u
 
 static bool kafka_channel_is_open(const struct world *world, const struct kafka_broker *b,
@@ -20,19 +20,19 @@ static bool kafka_channel_is_open(const struct world *world, const struct kafka_
 }
 
 void kafka_broker_respond(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
-                          const struct message *answer)
+                          const struct message *response)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
     if (!kafka_channel_is_open(world, b, channel, serial))
         return;
     struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
-    if (c->unsent.count == 0 && tcp_send(world, c->socket, id, answer))
+    if (c->unsent.count == 0 && tcp_send(world, c->socket, id, response))
         return;
-    struct message *kept = vector_push(&world->region, &c->unsent, sizeof *kept);
-    if (kept == NULL)
+    struct message *queued = vector_push(&world->region, &c->unsent, sizeof *queued);
+    if (queued == NULL)
         return;
-    *kept = *answer;
-    payload_keep(world, kept);
+    *queued = *response;
+    payload_keep(world, queued);
 }
 
 static struct message *unsent_at(const struct world *world, const struct kafka_broker_channel *c,
@@ -74,7 +74,7 @@ COLD static void channel_clear(struct world *world, uint32_t id, struct kafka_br
     for (uint32_t i = 0; i < c->unsent.count; i++)
         payload_drop(world, unsent_at(world, c, i));
     vector_clear(&world->region, &c->unsent);
-    vector_clear(&world->region, &c->wishes);
+    vector_clear(&world->region, &c->fetch_positions);
     *c = (struct kafka_broker_channel){0};
 }
 
@@ -90,7 +90,7 @@ void kafka_broker_channels_accept(struct world *world, uint32_t id)
             vector_push(&world->region, &b->channels, sizeof(struct kafka_broker_channel)) == NULL)
             return;
         *kafka_broker_channel_at(world, b, channel) =
-            (struct kafka_broker_channel){.socket = socket, .serial = ++b->serials};
+            (struct kafka_broker_channel){.socket = socket, .serial = ++b->last_serial};
         tcp_set_cookie(world, socket, id, channel);
         tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
         peers_reconnect_if_stale(world, id, from);
@@ -107,7 +107,7 @@ void kafka_broker_channels_close(struct world *world, uint32_t id, uint32_t chan
     tcp_close(world, socket, id);
 }
 
-void kafka_broker_channels_forget(struct world *world, uint32_t id)
+void kafka_broker_channels_clear(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
@@ -123,26 +123,32 @@ void kafka_broker_channels_forget(struct world *world, uint32_t id)
 
 /* Responds with the leader of each partition, as far as this broker knows. */
 COLD static void send_metadata_response(struct world *world, uint32_t id, uint32_t channel,
-                                        const struct message *what)
+                                        const struct message *request)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    const struct kafka_metadata *v = kafka_metadata(world, b->now);
-    struct message answer = kafka_message(KAFKA_METADATA_RESPONSE);
-    uint32_t places = v->places;
-    while (places > 1 && log_place_at(world, b->now, places - 1)->replicas == 0)
-        places--; /* The topic does not exist yet. */
-    struct kafka_leader *rows =
-        places == 0 ? NULL
-                    : payload_write(world, &answer, places * (uint32_t)sizeof(struct kafka_leader));
-    for (uint32_t i = 0; rows != NULL && i < places; i++) {
-        const struct log_place *p = log_place_at(world, b->now, i);
-        rows[i].component = p->leader == 0 ? 0 : kafka_node_at(world, b->now, p->leader)->component;
-        rows[i].epoch = p->epoch;
+    const struct kafka_metadata *metadata = kafka_metadata(world, b->committed_version);
+    struct message response = kafka_message(KAFKA_METADATA_RESPONSE);
+    uint32_t partition_count = metadata->partition_count;
+    while (partition_count > 1 &&
+           kafka_partition_state_at(world, b->committed_version, partition_count - 1)->replicas ==
+               0)
+        partition_count--; /* The topic does not exist yet. */
+    struct kafka_leader *leaders =
+        partition_count == 0
+            ? NULL
+            : payload_write(world, &response,
+                            partition_count * (uint32_t)sizeof(struct kafka_leader));
+    for (uint32_t i = 0; leaders != NULL && i < partition_count; i++) {
+        const struct kafka_partition_state *p =
+            kafka_partition_state_at(world, b->committed_version, i);
+        leaders[i].component =
+            p->leader == 0 ? 0 : kafka_node_at(world, b->committed_version, p->leader)->component;
+        leaders[i].epoch = p->epoch;
     }
-    answer.bytes += 40 * places;
-    answer.kafka.tag = what->kafka.tag;
+    response.bytes += 40 * partition_count;
+    response.kafka.tag = request->kafka.tag;
     kafka_broker_respond(world, id, channel, kafka_broker_channel_at(world, b, channel)->serial,
-                         &answer);
+                         &response);
 }
 
 /* Looks up the node of the broker that fetches on this channel. */
@@ -151,58 +157,58 @@ static void identify_fetching_follower(const struct world *world, const struct k
 {
     uint32_t node = c->follower;
     c->flags |= KAFKA_BROKER_CHANNEL_BROKER;
-    if (c->version == b->now)
+    if (c->version == b->committed_version)
         return;
-    c->version = b->now;
-    for (uint32_t i = 1; i <= kafka_metadata(world, b->now)->nodes; i++)
-        node = kafka_node_at(world, b->now, i)->component == from ? i : node;
+    c->version = b->committed_version;
+    for (uint32_t i = 1; i <= kafka_metadata(world, b->committed_version)->node_count; i++)
+        node = kafka_node_at(world, b->committed_version, i)->component == from ? i : node;
     if (node == c->follower)
         return;
     leader_follower_wake_all(world, b, c);
     c->follower = node;
-    for (uint32_t place = 0; place < c->wishes.count; place++) {
-        partition_set_add(&c->news, place);
-        partition_set_add(&c->moving, place);
+    for (uint32_t partition = 0; partition < c->fetch_positions.count; partition++) {
+        partition_set_add(&c->changed, partition);
+        partition_set_add(&c->active, partition);
     }
 }
 
 static void dispatch_kafka_request(struct world *world, uint32_t id, uint32_t channel,
-                                   const struct message *what)
+                                   const struct message *request)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id);
-    if (!kafka_is(what)) {
+    if (!is_kafka_message(request)) {
         kafka_broker_channels_close(world, id, channel);
         return;
     }
-    switch ((enum kafka_type)what->type) {
+    switch ((enum kafka_type)request->type) {
     case KAFKA_METADATA:
-        send_metadata_response(world, id, channel, what);
+        send_metadata_response(world, id, channel, request);
         break;
     case KAFKA_PRODUCE:
-        leader_produce(world, id, channel, what);
+        leader_produce(world, id, channel, request);
         break;
     case KAFKA_FETCH:
         if (component_at(world, from)->kind == KIND_KAFKA)
             identify_fetching_follower(world, b, c, from);
-        leader_fetch(world, id, channel, what);
+        leader_fetch(world, id, channel, request);
         break;
     case KAFKA_LIST_OFFSETS:
-        leader_list(world, id, channel, what);
+        leader_list_offsets(world, id, channel, request);
         break;
     case KAFKA_VOTE:
     case KAFKA_APPEND:
-        quorum_handle_request(world, id, channel, what);
+        quorum_handle_request(world, id, channel, request);
         break;
     case KAFKA_BROKER_HEARTBEAT:
-        controller_handle_heartbeat(world, id, from, what);
+        controller_handle_heartbeat(world, id, from, request);
         break;
     case KAFKA_ALTER_PARTITION:
-        controller_alter(world, id, from, what);
+        controller_alter_partition(world, id, from, request);
         break;
     default:
-        group_handle_request(world, id, channel, what);
+        group_handle_request(world, id, channel, request);
         break;
     }
 }
@@ -219,20 +225,20 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
         .u32 = {channel, c->serial,
                 waiting < REQUESTS_PER_READ_MAX ? waiting : REQUESTS_PER_READ_MAX}};
     c->flags |= KAFKA_BROKER_CHANNEL_BUSY;
-    cpu_run(world, id, payload.u32[2] * REQUEST_NS, KAFKA_BROKER_EVENT_READ, &payload);
+    cpu_run(world, id, payload.u32[2] * REQUEST_CPU_NS, KAFKA_BROKER_EVENT_READ, &payload);
 }
 
 void kafka_broker_channels_read(struct world *world, uint32_t id, const struct payload *payload)
 {
     uint32_t channel = payload->u32[0], serial = payload->u32[1];
-    struct message what;
+    struct message request;
     for (uint32_t i = 0; i < payload->u32[2]; i++) {
         const struct kafka_broker *b =
             kafka_broker_of(world, id); /* A request may end the process. */
         if (!kafka_channel_is_open(world, b, channel, serial) ||
-            !tcp_receive(world, kafka_broker_channel_at(world, b, channel)->socket, id, &what))
+            !tcp_receive(world, kafka_broker_channel_at(world, b, channel)->socket, id, &request))
             break;
-        dispatch_kafka_request(world, id, channel, &what);
+        dispatch_kafka_request(world, id, channel, &request);
     }
     if (!kafka_channel_is_open(world, kafka_broker_of(world, id), channel, serial))
         return;
@@ -241,15 +247,15 @@ void kafka_broker_channels_read(struct world *world, uint32_t id, const struct p
     channel_read(world, id, channel);
 }
 
-bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t socket,
-                                  enum socket_event what)
+bool kafka_broker_channel_on_socket(struct world *world, uint32_t id, uint32_t socket,
+                                    enum socket_event event)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t channel = (uint32_t)tcp_cookie(world, socket, id);
     if (channel == 0 || channel > b->channels.count ||
         kafka_broker_channel_at(world, b, channel)->socket != socket)
         return false;
-    switch (what) {
+    switch (event) {
     case SOCKET_READABLE:
         channel_read(world, id, channel);
         break;
@@ -261,7 +267,7 @@ bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t soc
         channel_clear(world, id, kafka_broker_channel_at(world, b, channel));
         break;
     case SOCKET_WRITABLE:
-        b->news = KAFKA_BROKER_NEWS_MANY;
+        b->changed_partition = KAFKA_BROKER_MANY_CHANGED;
         break;
     default:
         break;

@@ -54,53 +54,55 @@ _Static_assert(sizeof kafka_broker_parameters / sizeof kafka_broker_parameters[0
                    KAFKA_BROKER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
-static bool read_leads(struct world *world, uint32_t id, struct value *value)
+static bool read_leader_count(struct world *world, uint32_t id, struct value *value)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 1; place < b->replicas.count; place++)
-        value->number += replica_at(world, b, place)->role == REPLICA_LEADS;
+    for (uint32_t partition = 1; partition < b->replicas.count; partition++)
+        value->number += replica_at(world, b, partition)->role == REPLICA_LEADER;
     return true;
 }
 
 static bool read_under_replicated(struct world *world, uint32_t id, struct value *value)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 1; place < b->replicas.count; place++) {
-        const struct replica *r = replica_at(world, b, place);
-        value->number += r->role == REPLICA_LEADS &&
-                         __builtin_popcount(r->isr) <
-                             __builtin_popcount(log_place_at(world, b->now, place)->replicas);
+    for (uint32_t partition = 1; partition < b->replicas.count; partition++) {
+        const struct replica *r = replica_at(world, b, partition);
+        value->number +=
+            r->role == REPLICA_LEADER &&
+            __builtin_popcount(r->isr) <
+                __builtin_popcount(
+                    kafka_partition_state_at(world, b->committed_version, partition)->replicas);
     }
     return true;
 }
 
 static bool read_offline(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = kafka_broker_offline(world, id);
+    value->number = kafka_count_offline_partitions(world, id);
     return true;
 }
 
 static bool read_end_offset(struct world *world, uint32_t id, struct value *value)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 1; place < b->replicas.count; place++)
-        value->number += (int64_t)replica_end(replica_at(world, b, place));
+    for (uint32_t partition = 1; partition < b->replicas.count; partition++)
+        value->number += (int64_t)replica_end(replica_at(world, b, partition));
     return true;
 }
 
 static bool read_disk(struct world *world, uint32_t id, struct value *value)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 0; place < b->replicas.count; place++)
-        value->number += (int64_t)replica_bytes(world, replica_at(world, b, place));
+    for (uint32_t partition = 0; partition < b->replicas.count; partition++)
+        value->number += (int64_t)replica_bytes(world, replica_at(world, b, partition));
     return true;
 }
 
-static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
+static bool read_unsynced_records(struct world *world, uint32_t id, struct value *value)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    for (uint32_t place = 1; place < b->replicas.count; place++)
-        value->number += (int64_t)replica_at_risk(world, replica_at(world, b, place));
+    for (uint32_t partition = 1; partition < b->replicas.count; partition++)
+        value->number += (int64_t)replica_unsynced_records(world, replica_at(world, b, partition));
     return true;
 }
 
@@ -114,7 +116,7 @@ static bool read_controller(struct world *world, uint32_t id, struct value *valu
 }
 
 const struct metric kafka_broker_metrics[] = {
-    {"leads", UNIT_COUNT, METRIC_GAUGE, 0, read_leads, "Partitions led by this broker",
+    {"leads", UNIT_COUNT, METRIC_GAUGE, 0, read_leader_count, "Partitions led by this broker",
      "이 브로커가 리더인 파티션 수", .sense = SENSE_NEUTRAL},
     {"under_replicated", UNIT_COUNT, METRIC_GAUGE, 0, read_under_replicated,
      "Partitions led by this broker that have out-of-sync replicas",
@@ -130,7 +132,7 @@ const struct metric kafka_broker_metrics[] = {
      "이 브로커가 기록한 레코드 수(복제분 포함)", .sense = SENSE_NEUTRAL},
     {"disk", UNIT_SIZE, METRIC_GAUGE, 0, read_disk, "Size of the log files", "로그 파일의 크기",
      .sense = SENSE_NEUTRAL},
-    {"at_risk_power", UNIT_COUNT, METRIC_GAUGE, 0, read_risk_power,
+    {"at_risk_power", UNIT_COUNT, METRIC_GAUGE, 0, read_unsynced_records,
      "Records not yet on disk, which this broker would lose in a power cut",
      "아직 디스크에 없어 정전 시 이 브로커에서 유실될 레코드 수", .sense = SENSE_BACKLOG,
      .flags = METRIC_AT_RISK},

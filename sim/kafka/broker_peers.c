@@ -8,10 +8,10 @@
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 
-#define PEER_RESPONSE_CPU_NS      (20 * US_NS) /* CPU time to process one response */
-#define RETRY_NS                  (100 * MS_NS)
-#define QUORUM_REQUEST_TIMEOUT_NS (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
-#define SETUP_NS                  (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
+#define PEER_RESPONSE_CPU_NS        (20 * US_NS) /* CPU time to process one response */
+#define RETRY_NS                    (100 * MS_NS)
+#define QUORUM_REQUEST_TIMEOUT_NS   (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
+#define CONNECTION_SETUP_TIMEOUT_NS (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
 
 uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component)
 {
@@ -27,9 +27,9 @@ static void kafka_peer_connect(struct world *world, uint32_t id, uint32_t number
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     peer->socket = connector_connect(world, id, peer->component);
-    peer->life = component_at(world, peer->component)->life;
-    peer->up = peer->fetches = 0;
-    peer->asked_ns = world->now_ns;
+    peer->generation = component_at(world, peer->component)->life;
+    peer->up = peer->is_fetching = 0;
+    peer->wait_start_ns = world->now_ns;
 }
 
 COLD static void kafka_peer_disconnect(struct world *world, uint32_t id, uint32_t number)
@@ -38,7 +38,7 @@ COLD static void kafka_peer_disconnect(struct world *world, uint32_t id, uint32_
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     if (peer->socket != 0)
         tcp_close(world, peer->socket, id);
-    peer->socket = peer->up = peer->fetches = 0;
+    peer->socket = peer->up = peer->is_fetching = 0;
     peer->retry_ns = world->now_ns + RETRY_NS;
 }
 
@@ -68,14 +68,15 @@ void peers_connect_all(struct world *world, uint32_t id)
             return;
         *peer = (struct kafka_broker_peer){.component = i,
                                            .order = component_at(world, i)->order,
-                                           .heard_ns = world->now_ns,
-                                           .beat_ns = world->now_ns};
+                                           .last_response_ns = world->now_ns,
+                                           .last_heartbeat_ns = world->now_ns};
     }
     for (uint32_t i = 1; i <= b->peers.count; i++) {
         const struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
-        uint64_t timeout_ns = peer->up != 0 ? QUORUM_REQUEST_TIMEOUT_NS : SETUP_NS;
-        if (peer->socket != 0 && peer->asked_ns != TIME_NEVER &&
-            peer->asked_ns + timeout_ns <= world->now_ns)
+        uint64_t timeout_ns =
+            peer->up != 0 ? QUORUM_REQUEST_TIMEOUT_NS : CONNECTION_SETUP_TIMEOUT_NS;
+        if (peer->socket != 0 && peer->wait_start_ns != TIME_NEVER &&
+            peer->wait_start_ns + timeout_ns <= world->now_ns)
             kafka_peer_disconnect(world, id, i);
         if (peer->socket == 0 && peer->retry_ns <= world->now_ns)
             kafka_peer_connect(world, id, i);
@@ -94,23 +95,23 @@ void peers_reconnect_if_stale(struct world *world, uint32_t id, uint32_t compone
         return;
     const struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
-    if (peer->up != 0 && peer->life == component_at(world, component)->life)
+    if (peer->up != 0 && peer->generation == component_at(world, component)->life)
         return;
-    if (peer->up == 0 && peer->socket != 0 && peer->asked_ns + SECOND_NS > world->now_ns)
+    if (peer->up == 0 && peer->socket != 0 && peer->wait_start_ns + SECOND_NS > world->now_ns)
         return; /* A connection attempt has only just started. */
     kafka_peer_disconnect(world, id, number);
     kafka_peer_connect(world, id, number);
 }
 
-bool peers_send(struct world *world, uint32_t id, uint32_t number, const struct message *what)
+bool peers_send(struct world *world, uint32_t id, uint32_t number, const struct message *message)
 {
     struct kafka_broker_peer *peer =
         kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
-    if (peer->up == 0 || !tcp_send(world, peer->socket, id, what))
+    if (peer->up == 0 || !tcp_send(world, peer->socket, id, message))
         return false;
-    if (peer->asked_ns == TIME_NEVER && what->type != KAFKA_ALTER_PARTITION &&
-        what->type != KAFKA_BROKER_HEARTBEAT)
-        peer->asked_ns = world->now_ns;
+    if (peer->wait_start_ns == TIME_NEVER && message->type != KAFKA_ALTER_PARTITION &&
+        message->type != KAFKA_BROKER_HEARTBEAT)
+        peer->wait_start_ns = world->now_ns;
     return true;
 }
 
@@ -136,35 +137,36 @@ static void schedule_peer_responses(struct world *world, uint32_t id, uint32_t s
 
 void peers_process_responses(struct world *world, uint32_t id, const struct payload *payload)
 {
-    struct message what;
+    struct message message;
     for (uint32_t i = 0; i < payload->u32[1]; i++) {
         const struct kafka_broker *b = kafka_broker_of(world, id);
         uint32_t number = kafka_peer_by_socket(world, b, payload->u32[0]);
-        if (number == 0 || !tcp_receive(world, payload->u32[0], id, &what))
+        if (number == 0 || !tcp_receive(world, payload->u32[0], id, &message))
             return;
-        kafka_broker_peer_at(world, b, number)->asked_ns =
-            kafka_broker_peer_at(world, b, number)->fetches != 0 && what.type != KAFKA_FETCHED
+        kafka_broker_peer_at(world, b, number)->wait_start_ns =
+            kafka_broker_peer_at(world, b, number)->is_fetching != 0 &&
+                    message.type != KAFKA_FETCH_RESPONSE
                 ? world->now_ns
                 : TIME_NEVER;
-        if (what.type == KAFKA_FETCHED)
-            follower_handle_response(world, id, number, &what);
+        if (message.type == KAFKA_FETCH_RESPONSE)
+            follower_handle_response(world, id, number, &message);
         else
-            quorum_handle_response(world, id, number, &what);
+            quorum_handle_response(world, id, number, &message);
     }
 }
 
-bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool peers_on_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t number = kafka_peer_by_socket(world, b, socket);
     if (number == 0)
         return false;
     struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, number);
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
-        peer->up = peer->all = 1;
-        peer->counted = 0;
-        peer->asked_ns = TIME_NEVER;
+        peer->up = peer->needs_full_fetch = 1;
+        peer->is_follow_set_valid = 0;
+        peer->wait_start_ns = TIME_NEVER;
         /* If this broker is the controller, it sends the metadata on its next tick. */
         b->append_ns = 0;
         follower_fetch(world, id, number);

@@ -14,11 +14,11 @@
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define FIRST_DELAY_NS       (3 * SECOND_NS)         /* group.initial.rebalance.delay.ms */
-#define GROUP_SESSION_MIN_NS (6 * SECOND_NS)         /* group.min.session.timeout.ms */
-#define GROUP_SESSION_MAX_NS (1800 * SECOND_NS)      /* group.max.session.timeout.ms */
-#define OFFSETS_RETENTION_NS (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
-#define OFFSET_BYTES         120u                    /* size of an offset commit record */
+#define INITIAL_REBALANCE_DELAY_NS (3 * SECOND_NS)         /* group.initial.rebalance.delay.ms */
+#define GROUP_SESSION_MIN_NS       (6 * SECOND_NS)         /* group.min.session.timeout.ms */
+#define GROUP_SESSION_MAX_NS       (1800 * SECOND_NS)      /* group.max.session.timeout.ms */
+#define OFFSETS_RETENTION_NS       (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
+#define OFFSET_BYTES               120u                    /* size of an offset commit record */
 
 static struct kafka_broker_group *group_at(const struct world *world, const struct kafka_broker *b,
                                            uint32_t group)
@@ -50,57 +50,59 @@ static void member_drop(const struct world *world, struct kafka_broker_group *g,
 }
 
 static struct group_member *member_of(const struct world *world, const struct kafka_broker_group *g,
-                                      uint32_t component, uint32_t life)
+                                      uint32_t component, uint32_t process_generation)
 {
     for (uint32_t i = 0; i < g->members.count; i++)
-        if (member_at(world, g, i)->component == component && member_at(world, g, i)->life == life)
+        if (member_at(world, g, i)->component == component &&
+            member_at(world, g, i)->process_generation == process_generation)
             return member_at(world, g, i);
     return NULL;
 }
 
 /* --- Records in __consumer_offsets ------------------------------------------------------------ */
 
-void group_record(struct world *world, uint32_t id, uint32_t record)
+void group_apply_record(struct world *world, uint32_t id, uint32_t record)
 {
-    const struct log_record *what = log_record(world, record);
-    struct kafka_broker_group *g = consumer_group_find_or_create(world, id, what->producer);
+    const struct log_record *entry = log_record(world, record);
+    struct kafka_broker_group *g = consumer_group_find_or_create(world, id, entry->producer);
     if (g == NULL)
         return;
-    g->empty_ns = what->time_ns; /* This applies until the group has a member. */
-    if (what->sequence == 0) {
-        g->block = record;
+    g->empty_since_ns = entry->time_ns; /* This applies until the group has a member. */
+    if (entry->sequence == 0) {
+        g->membership_record = record;
         return;
     }
-    if (!vector_reach(&world->region, &g->positions, what->sequence, sizeof(uint64_t)))
+    if (!vector_reach(&world->region, &g->committed_offsets, entry->sequence, sizeof(uint64_t)))
         return;
-    *(uint64_t *)vector_at(&world->region, &g->positions, what->sequence) = what->key + 1;
-    if (!vector_reach(&world->region, &g->epochs, what->sequence, sizeof(uint32_t)))
+    *(uint64_t *)vector_at(&world->region, &g->committed_offsets, entry->sequence) = entry->key + 1;
+    if (!vector_reach(&world->region, &g->epochs, entry->sequence, sizeof(uint32_t)))
         return;
-    *(uint32_t *)vector_at(&world->region, &g->epochs, what->sequence) = what->epoch;
+    *(uint32_t *)vector_at(&world->region, &g->epochs, entry->sequence) = entry->epoch;
 }
 
 /* Restores the members of the last generation and restarts their sessions. */
 static void restore_group_members(struct world *world, struct kafka_broker_group *g)
 {
-    const struct log_record *what = g->block == 0 ? NULL : log_record(world, g->block);
-    for (uint32_t i = 0; what != NULL && i < what->count; i++) {
+    const struct log_record *entry =
+        g->membership_record == 0 ? NULL : log_record(world, g->membership_record);
+    for (uint32_t i = 0; entry != NULL && i < entry->count; i++) {
         struct group_member *member = vector_push(&world->region, &g->members, sizeof *member);
         if (member == NULL)
             return;
-        *member = ((const struct group_member *)arena_at(&world->region, (ref)what->key))[i];
-        member->heard_ns = world->now_ns;
+        *member = ((const struct group_member *)arena_at(&world->region, (ref)entry->key))[i];
+        member->last_heartbeat_ns = world->now_ns;
         member->joined = 0;
     }
-    g->generation = what == NULL ? 0 : what->keyed;
+    g->generation = entry == NULL ? 0 : entry->keyed;
     g->state = g->members.count == 0 ? GROUP_EMPTY : GROUP_STABLE;
 }
 
-void group_forget(struct world *world, uint32_t id)
+void group_clear_all(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = 1; i <= b->groups.count; i++) {
         vector_clear(&world->region, &group_at(world, b, i)->members);
-        vector_clear(&world->region, &group_at(world, b, i)->positions);
+        vector_clear(&world->region, &group_at(world, b, i)->committed_offsets);
         vector_clear(&world->region, &group_at(world, b, i)->epochs);
     }
     vector_clear(&world->region, &b->groups);
@@ -110,14 +112,14 @@ void group_reload(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct replica *r = replica_at(world, b, 0);
-    group_forget(world, id);
+    group_clear_all(world, id);
     for (uint64_t at = r->start; at < replica_end(r); at++)
-        group_record(world, id, replica_record(world, r, at));
-    for (uint32_t i = 1; r->role == REPLICA_LEADS && i <= b->groups.count; i++)
+        group_apply_record(world, id, replica_record(world, r, at));
+    for (uint32_t i = 1; r->role == REPLICA_LEADER && i <= b->groups.count; i++)
         restore_group_members(world, group_at(world, b, i));
 }
 
-static bool members_write(struct world *world, uint32_t id, uint32_t group)
+static bool write_membership_record(struct world *world, uint32_t id, uint32_t group)
 {
     const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     uint32_t bytes = g->members.count * (uint32_t)sizeof(struct group_member);
@@ -142,26 +144,26 @@ static void send_join_response(struct world *world, uint32_t id, uint32_t group,
                                struct group_member *m)
 {
     const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
-    struct message answer = kafka_message(KAFKA_JOINED);
-    answer.kafka.place = group;
-    answer.kafka.epoch = g->generation;
-    answer.kafka.first = m->first;
-    answer.kafka.count = m->count;
-    answer.flags = m == member_at(world, g, 0) ? KAFKA_LEADS : 0;
-    kafka_broker_respond(world, id, m->channel, m->serial, &answer);
+    struct message response = kafka_message(KAFKA_JOIN_RESPONSE);
+    response.kafka.index = group;
+    response.kafka.epoch = g->generation;
+    response.kafka.first = m->first;
+    response.kafka.count = m->count;
+    response.flags = m == member_at(world, g, 0) ? KAFKA_GROUP_LEADER : 0;
+    kafka_broker_respond(world, id, m->channel, m->serial, &response);
 }
 
 void group_resign(struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    struct message answer = kafka_message(KAFKA_JOINED);
-    answer.kafka.error = KAFKA_NOT_COORDINATOR;
+    struct message response = kafka_message(KAFKA_JOIN_RESPONSE);
+    response.kafka.error = KAFKA_NOT_COORDINATOR;
     for (uint32_t i = 1; i <= b->groups.count; i++) {
         const struct kafka_broker_group *g = group_at(world, b, i);
         for (uint32_t k = 0; k < g->members.count; k++) {
             struct group_member *m = member_at(world, g, k);
             if (m->joined != 0)
-                kafka_broker_respond(world, id, m->channel, m->serial, &answer);
+                kafka_broker_respond(world, id, m->channel, m->serial, &response);
             m->joined = 0;
         }
     }
@@ -171,13 +173,14 @@ void group_resign(struct world *world, uint32_t id)
 static uint32_t rank_of(const struct world *world, const struct kafka_broker_group *g,
                         const struct group_member *m)
 {
-    uint32_t before = 0, order = component_at(world, m->component)->order;
+    uint32_t rank = 0, order = component_at(world, m->component)->order;
     for (uint32_t i = 0; i < g->members.count; i++) {
         const struct group_member *other = member_at(world, g, i);
         uint32_t other_order = component_at(world, other->component)->order;
-        before += other_order < order || (other_order == order && other->life < m->life);
+        rank += other_order < order ||
+                (other_order == order && other->process_generation < m->process_generation);
     }
-    return before;
+    return rank;
 }
 
 /* Completes a rebalance like RangeAssignor. Each member gets a contiguous range, the first
@@ -188,22 +191,23 @@ static void complete_rebalance(struct world *world, uint32_t id, uint32_t group)
     for (uint32_t i = g->members.count; i-- > 0;)
         if (member_at(world, g, i)->joined == 0)
             member_drop(world, g, i);
-    uint32_t places = g->members.count == 0 ? 0 : member_at(world, g, 0)->partitions;
+    uint32_t partition_count = g->members.count == 0 ? 0 : member_at(world, g, 0)->partitions;
     g->generation++;
-    g->fresh = 0;
+    g->is_initial_rebalance = 0;
     g->state = g->members.count == 0 ? GROUP_EMPTY : GROUP_STABLE;
-    g->empty_ns = world->now_ns;
+    g->empty_since_ns = world->now_ns;
     for (uint32_t i = 0; i < g->members.count; i++) {
         struct group_member *m = member_at(world, g, i);
-        uint32_t each = places / g->members.count, rest = places % g->members.count;
+        uint32_t per_member = partition_count / g->members.count,
+                 remainder = partition_count % g->members.count;
         uint32_t rank = rank_of(world, g, m);
-        m->first = 1 + rank * each + (rank < rest ? rank : rest);
-        m->count = each + (rank < rest);
+        m->first = 1 + rank * per_member + (rank < remainder ? rank : remainder);
+        m->count = per_member + (rank < remainder);
         m->joined = 0;
-        m->heard_ns = world->now_ns;
+        m->last_heartbeat_ns = world->now_ns;
         send_join_response(world, id, group, m);
     }
-    members_write(world, id, group);
+    write_membership_record(world, id, group);
 }
 
 static void complete_rebalance_if_all_joined(struct world *world, uint32_t id, uint32_t group)
@@ -212,7 +216,7 @@ static void complete_rebalance_if_all_joined(struct world *world, uint32_t id, u
     uint32_t missing = 0;
     for (uint32_t i = 0; i < g->members.count; i++)
         missing += member_at(world, g, i)->joined == 0;
-    if (g->state == GROUP_JOINS && g->fresh == 0 && missing == 0)
+    if (g->state == GROUP_REBALANCING && g->is_initial_rebalance == 0 && missing == 0)
         complete_rebalance(world, id, group);
 }
 
@@ -224,11 +228,12 @@ static void start_rebalance(struct world *world, uint32_t id, uint32_t group)
     for (uint32_t i = 0; i < g->members.count; i++)
         if (member_at(world, g, i)->poll_ns > max_poll_ns)
             max_poll_ns = member_at(world, g, i)->poll_ns;
-    g->fresh = g->state == GROUP_EMPTY;
-    g->came = 0;
-    g->state = GROUP_JOINS;
-    g->began_ns = world->now_ns;
-    g->until_ns = world->now_ns + (g->fresh != 0 ? FIRST_DELAY_NS : max_poll_ns);
+    g->is_initial_rebalance = g->state == GROUP_EMPTY;
+    g->has_new_member = 0;
+    g->state = GROUP_REBALANCING;
+    g->rebalance_start_ns = world->now_ns;
+    g->deadline_ns =
+        world->now_ns + (g->is_initial_rebalance != 0 ? INITIAL_REBALANCE_DELAY_NS : max_poll_ns);
 }
 
 COLD static void remove_group_member(struct world *world, uint32_t id, uint32_t group, uint32_t i)
@@ -242,125 +247,129 @@ COLD static void remove_group_member(struct world *world, uint32_t id, uint32_t 
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-COLD static void join(struct world *world, uint32_t id, uint32_t channel,
-                      const struct message *what)
+COLD static void handle_join(struct world *world, uint32_t id, uint32_t channel,
+                             const struct message *request)
 {
     const struct kafka_broker_channel *c =
         kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
-    uint32_t from = tcp_peer(world, c->socket, id), group = what->kafka.place;
+    uint32_t from = tcp_peer(world, c->socket, id), group = request->kafka.index;
     struct kafka_broker_group *g = consumer_group_find_or_create(world, id, group);
-    struct group_member *m = g == NULL ? NULL : member_of(world, g, from, what->kafka.count);
+    struct group_member *m = g == NULL ? NULL : member_of(world, g, from, request->kafka.count);
     if (m == NULL && g != NULL)
         m = vector_push(&world->region, &g->members, sizeof *m);
     if (m == NULL)
         return;
     *m = (struct group_member){.component = from,
-                               .life = what->kafka.count,
+                               .process_generation = request->kafka.count,
                                .joined = 1,
                                .channel = channel,
                                .serial = c->serial,
-                               .partitions = what->kafka.epoch,
-                               .session_ns = what->kafka.offset,
-                               .poll_ns = what->kafka.first * MS_NS,
-                               .heard_ns = world->now_ns};
-    g->came = 1;
-    if (g->state != GROUP_JOINS)
+                               .partitions = request->kafka.epoch,
+                               .session_ns = request->kafka.offset,
+                               .poll_ns = request->kafka.first * MS_NS,
+                               .last_heartbeat_ns = world->now_ns};
+    g->has_new_member = 1;
+    if (g->state != GROUP_REBALANCING)
         start_rebalance(world, id, group);
     complete_rebalance_if_all_joined(world, id, group);
 }
 
 static enum kafka_error heartbeat(const struct kafka_broker_group *g, struct group_member *m,
-                                  const struct message *what)
+                                  const struct message *request)
 {
-    if (m == NULL || g->generation != what->kafka.epoch)
+    if (m == NULL || g->generation != request->kafka.epoch)
         return KAFKA_UNKNOWN_MEMBER;
-    return g->state == GROUP_JOINS ? KAFKA_REBALANCE_IN_PROGRESS : KAFKA_OK;
+    return g->state == GROUP_REBALANCING ? KAFKA_REBALANCE_IN_PROGRESS : KAFKA_OK;
 }
 
 COLD static void fill_committed_offsets(struct world *world, uint32_t id,
-                                        const struct message *what, struct message *answer)
+                                        const struct message *request, struct message *response)
 {
     const struct kafka_broker_group *g =
-        consumer_group_find_or_create(world, id, what->kafka.place);
-    uint32_t count = what->kafka.count;
-    struct kafka_position *rows =
-        g == NULL || count == 0 ? NULL
-                                : payload_write(world, answer, count * (uint32_t)sizeof *rows);
-    for (uint32_t i = 0; rows != NULL && i < count; i++) {
-        uint32_t place = what->kafka.first + i;
-        rows[i] = (struct kafka_position){.place = place, .offset = KAFKA_NO_OFFSET};
-        if (place >= g->positions.count || place >= g->epochs.count)
+        consumer_group_find_or_create(world, id, request->kafka.index);
+    uint32_t count = request->kafka.count;
+    struct kafka_position *positions =
+        g == NULL || count == 0
+            ? NULL
+            : payload_write(world, response, count * (uint32_t)sizeof *positions);
+    for (uint32_t i = 0; positions != NULL && i < count; i++) {
+        uint32_t partition = request->kafka.first + i;
+        positions[i] = (struct kafka_position){.partition = partition, .offset = KAFKA_NO_OFFSET};
+        if (partition >= g->committed_offsets.count || partition >= g->epochs.count)
             continue;
-        rows[i].offset = *(uint64_t *)vector_at(&world->region, &g->positions, place) - 1;
-        rows[i].epoch = *(uint32_t *)vector_at(&world->region, &g->epochs, place);
+        positions[i].offset =
+            *(uint64_t *)vector_at(&world->region, &g->committed_offsets, partition) - 1;
+        positions[i].epoch = *(uint32_t *)vector_at(&world->region, &g->epochs, partition);
     }
-    answer->kafka.first = what->kafka.first;
-    answer->kafka.count = count;
+    response->kafka.first = request->kafka.first;
+    response->kafka.count = count;
 }
 
-static void commit(struct world *world, uint32_t id, const struct message *what,
-                   const struct kafka_broker_wait *wait)
+static void commit_offsets(struct world *world, uint32_t id, const struct message *request,
+                           const struct kafka_delayed_response *wait)
 {
-    uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_position);
+    uint32_t count = request->payload_bytes / (uint32_t)sizeof(struct kafka_position);
     uint32_t first = log_record_new(world, count);
     for (uint32_t i = 0; first != 0 && i < count; i++) {
-        const struct kafka_position *row =
-            (const struct kafka_position *)payload_of(world, what) + i;
-        *log_record(world, first + i) = (struct log_record){.key = row->offset,
+        const struct kafka_position *position =
+            (const struct kafka_position *)payload_of(world, request) + i;
+        *log_record(world, first + i) = (struct log_record){.key = position->offset,
                                                             .time_ns = world->now_ns,
                                                             .bytes = OFFSET_BYTES,
-                                                            .producer = what->kafka.place,
-                                                            .sequence = row->place,
-                                                            .epoch = row->epoch};
+                                                            .producer = request->kafka.index,
+                                                            .sequence = position->partition,
+                                                            .epoch = position->epoch};
     }
     if (first != 0)
         leader_append(world, id, 0, first, count, wait);
 }
 
 void group_handle_request(struct world *world, uint32_t id, uint32_t channel,
-                          const struct message *what)
+                          const struct message *message)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
     const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id), serial = c->serial;
-    struct message answer = kafka_message((enum kafka_type)(what->type + 1));
-    const struct kafka_broker_wait wait = {
-        .channel = channel, .serial = serial, .tag = what->kafka.tag, .type = KAFKA_COMMITTED};
-    answer.kafka.place = what->kafka.place;
-    answer.kafka.tag = what->kafka.tag;
+    struct message response = kafka_message((enum kafka_type)(message->type + 1));
+    const struct kafka_delayed_response wait = {.channel = channel,
+                                                .serial = serial,
+                                                .tag = message->kafka.tag,
+                                                .type = KAFKA_COMMIT_RESPONSE};
+    response.kafka.index = message->kafka.index;
+    response.kafka.tag = message->kafka.tag;
     struct kafka_broker_group *g = NULL;
-    if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
-        answer.kafka.error = KAFKA_NOT_COORDINATOR;
+    if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADER)
+        response.kafka.error = KAFKA_NOT_COORDINATOR;
     else
-        g = consumer_group_find_or_create(world, id, what->kafka.place);
-    struct group_member *m = g == NULL ? NULL : member_of(world, g, from, what->kafka.count);
+        g = consumer_group_find_or_create(world, id, message->kafka.index);
+    struct group_member *m = g == NULL ? NULL : member_of(world, g, from, message->kafka.count);
     if (m != NULL)
-        m->heard_ns = world->now_ns;
-    bool session =
-        what->kafka.offset >= GROUP_SESSION_MIN_NS && what->kafka.offset <= GROUP_SESSION_MAX_NS;
-    if (g != NULL && what->type == KAFKA_JOIN && session) {
-        join(world, id, channel, what);
+        m->last_heartbeat_ns = world->now_ns;
+    bool is_session_valid = message->kafka.offset >= GROUP_SESSION_MIN_NS &&
+                            message->kafka.offset <= GROUP_SESSION_MAX_NS;
+    if (g != NULL && message->type == KAFKA_JOIN && is_session_valid) {
+        handle_join(world, id, channel, message);
         return; /* The response is sent once all members have joined. */
     }
-    if (g != NULL && what->type == KAFKA_JOIN)
-        answer.kafka.error = KAFKA_INVALID_SESSION_TIMEOUT;
-    if (g != NULL && what->type == KAFKA_HEARTBEAT)
-        answer.kafka.error = (uint32_t)heartbeat(g, m, what);
-    if (g != NULL && what->type == KAFKA_FETCH_COMMITTED)
-        fill_committed_offsets(world, id, what, &answer);
-    if (g != NULL && what->type == KAFKA_COMMIT) {
-        if (m != NULL && g->generation == what->kafka.epoch) {
-            commit(world, id, what, &wait);
+    if (g != NULL && message->type == KAFKA_JOIN)
+        response.kafka.error = KAFKA_INVALID_SESSION_TIMEOUT;
+    if (g != NULL && message->type == KAFKA_HEARTBEAT)
+        response.kafka.error = (uint32_t)heartbeat(g, m, message);
+    if (g != NULL && message->type == KAFKA_OFFSET_FETCH)
+        fill_committed_offsets(world, id, message, &response);
+    if (g != NULL && message->type == KAFKA_COMMIT) {
+        if (m != NULL && g->generation == message->kafka.epoch) {
+            commit_offsets(world, id, message, &wait);
             return;
         }
-        answer.kafka.error = KAFKA_UNKNOWN_MEMBER; /* CommitFailedException */
+        response.kafka.error = KAFKA_UNKNOWN_MEMBER; /* CommitFailedException */
     }
-    for (uint32_t i = 0; m != NULL && what->type == KAFKA_LEAVE && i < g->members.count; i++)
+    for (uint32_t i = 0; m != NULL && message->type == KAFKA_LEAVE && i < g->members.count; i++)
         if (member_at(world, g, i) == m) {
-            remove_group_member(world, id, what->kafka.place, i);
+            remove_group_member(world, id, message->kafka.index, i);
             break;
         }
-    kafka_broker_respond(world, id, channel, serial, &answer);
+    kafka_broker_respond(world, id, channel, serial, &response);
 }
 
 /* --- Timeouts --------------------------------------------------------------------------------- */
@@ -370,7 +379,7 @@ static void check_group_timeouts(struct world *world, uint32_t id, uint32_t grou
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     for (uint32_t i = g->members.count; i-- > 0;) {
         const struct group_member *m = member_at(world, g, i);
-        if (m->joined != 0 || m->heard_ns + m->session_ns > world->now_ns)
+        if (m->joined != 0 || m->last_heartbeat_ns + m->session_ns > world->now_ns)
             continue;
         trace(world, id, TRACE_GROUP_OUT, m->component, 0);
         kafka_broker_log(world, id, "Member {0} has failed, removing it from the group",
@@ -378,16 +387,17 @@ static void check_group_timeouts(struct world *world, uint32_t id, uint32_t grou
         remove_group_member(world, id, group, i);
         return;
     }
-    if (g->state == GROUP_EMPTY && g->positions.count != 0 &&
-        g->empty_ns + OFFSETS_RETENTION_NS <= world->now_ns)
-        vector_clear(&world->region, &g->positions);
-    if (g->state != GROUP_JOINS || g->until_ns > world->now_ns)
+    if (g->state == GROUP_EMPTY && g->committed_offsets.count != 0 &&
+        g->empty_since_ns + OFFSETS_RETENTION_NS <= world->now_ns)
+        vector_clear(&world->region, &g->committed_offsets);
+    if (g->state != GROUP_REBALANCING || g->deadline_ns > world->now_ns)
         return;
-    bool waits = g->fresh != 0 && g->came > 0 && g->members.count != 0 &&
-                 world->now_ns < g->began_ns + member_at(world, g, 0)->poll_ns;
-    g->came = 0;
-    if (waits)
-        g->until_ns = world->now_ns + FIRST_DELAY_NS; /* More members may arrive. */
+    bool should_extend = g->is_initial_rebalance != 0 && g->has_new_member > 0 &&
+                         g->members.count != 0 &&
+                         world->now_ns < g->rebalance_start_ns + member_at(world, g, 0)->poll_ns;
+    g->has_new_member = 0;
+    if (should_extend)
+        g->deadline_ns = world->now_ns + INITIAL_REBALANCE_DELAY_NS; /* More members may arrive. */
     else
         complete_rebalance(world, id, group);
 }
@@ -395,7 +405,7 @@ static void check_group_timeouts(struct world *world, uint32_t id, uint32_t grou
 void group_tick(struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
-    if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
+    if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADER)
         return;
     for (uint32_t i = 1; i <= b->groups.count; i++)
         check_group_timeouts(world, id, i);

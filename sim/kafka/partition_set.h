@@ -27,7 +27,7 @@ static inline void partition_set_add(struct partition_set *set, uint32_t partiti
     set->used |= 1u << partition / 64;
 }
 
-static inline void partition_set_drop(struct partition_set *set, uint32_t partition)
+static inline void partition_set_remove(struct partition_set *set, uint32_t partition)
 {
     if (!partition_set_has(set, partition))
         return;
@@ -37,12 +37,12 @@ static inline void partition_set_drop(struct partition_set *set, uint32_t partit
         set->used &= ~(1u << partition / 64);
 }
 
-static inline void partition_set_put(struct partition_set *set, uint32_t partition, bool in)
+static inline void partition_set_put(struct partition_set *set, uint32_t partition, bool is_member)
 {
-    if (in)
+    if (is_member)
         partition_set_add(set, partition);
     else
-        partition_set_drop(set, partition);
+        partition_set_remove(set, partition);
 }
 
 static inline void partition_set_clear(struct partition_set *set)
@@ -54,7 +54,7 @@ static inline void partition_set_clear(struct partition_set *set)
 
 /* Returns the smallest member >= `from`, or PARTITION_SET_END. `from` must be below
  * PARTITION_SET_MAX. */
-static inline uint32_t partition_set_from(const struct partition_set *set, uint32_t from)
+static inline uint32_t partition_set_next(const struct partition_set *set, uint32_t from)
 {
     uint64_t rest = set->words[from / 64] >> from % 64;
     if (rest != 0)
@@ -68,7 +68,7 @@ static inline uint32_t partition_set_from(const struct partition_set *set, uint3
 
 /* Iterates in ascending order. The set may be modified during the loop. */
 #define PARTITION_SET_EACH(partition, set)                                                         \
-    for (uint32_t partition = partition_set_from(set, 0); partition != PARTITION_SET_END;          \
-         partition = partition_set_from(set, partition + 1))
+    for (uint32_t partition = partition_set_next(set, 0); partition != PARTITION_SET_END;          \
+         partition = partition_set_next(set, partition + 1))
 
 #endif

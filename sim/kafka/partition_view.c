@@ -9,43 +9,43 @@
 
 uint32_t partitions_count(const struct world *world, uint32_t broker)
 {
-    uint32_t version = kafka_broker_newest(world, broker),
-             places = kafka_metadata(world, version)->places;
-    while (places > 1 && log_place_at(world, version, places - 1)->replicas == 0)
-        places--;
-    return places == 0 ? 0 : places - 1;
+    uint32_t version = kafka_broker_newest_version(world, broker),
+             count = kafka_metadata(world, version)->partition_count;
+    while (count > 1 && kafka_partition_state_at(world, version, count - 1)->replicas == 0)
+        count--;
+    return count == 0 ? 0 : count - 1;
 }
 
-uint32_t partition_brokers(const struct world *world, uint32_t broker)
+uint32_t partition_broker_count(const struct world *world, uint32_t broker)
 {
-    return kafka_metadata(world, kafka_broker_newest(world, broker))->nodes;
+    return kafka_metadata(world, kafka_broker_newest_version(world, broker))->node_count;
 }
 
 uint32_t partition_broker(const struct world *world, uint32_t broker, uint32_t i)
 {
-    uint32_t version = kafka_broker_newest(world, broker);
-    return i < kafka_metadata(world, version)->nodes
+    uint32_t version = kafka_broker_newest_version(world, broker);
+    return i < kafka_metadata(world, version)->node_count
                ? kafka_node_at(world, version, i + 1)->component
                : 0;
 }
 
-static uint64_t end_of(const struct world *world, uint32_t broker, uint32_t place)
+static uint64_t partition_end_offset(const struct world *world, uint32_t broker, uint32_t index)
 {
-    uint32_t leader = kafka_broker_best_replica_of(world, broker, place);
-    return leader == 0 ? 0 : replica_end(replica_at(world, kafka_broker_of(world, leader), place));
+    uint32_t leader = kafka_broker_best_replica_of(world, broker, index);
+    return leader == 0 ? 0 : replica_end(replica_at(world, kafka_broker_of(world, leader), index));
 }
 
 struct partition_status partition_status(const struct world *world, uint32_t broker,
                                          uint32_t partition)
 {
-    const struct log_place *p =
-        log_place_at(world, kafka_broker_newest(world, broker), partition + 1);
+    const struct kafka_partition_state *p =
+        kafka_partition_state_at(world, kafka_broker_newest_version(world, broker), partition + 1);
     return (struct partition_status){
         .leader = p->leader == 0 ? 0 : partition_broker(world, broker, p->leader - 1),
-        .first = partition_broker(world, broker, p->first - 1),
+        .preferred_leader = partition_broker(world, broker, p->preferred_leader - 1),
         .replicas = p->replicas,
         .isr = p->isr,
-        .end = end_of(world, broker, partition + 1)};
+        .end_offset = partition_end_offset(world, broker, partition + 1)};
 }
 
 bool partitions_have_majority(const struct world *world, uint32_t broker)
@@ -72,7 +72,7 @@ uint32_t partition_group_next(const struct world *world, uint32_t broker, uint32
 {
     while (++group <= kafka_group_count(world)) {
         const struct kafka_broker_group *g = group_of(world, broker, group);
-        if (g != NULL && (g->members.count != 0 || g->positions.count != 0))
+        if (g != NULL && (g->members.count != 0 || g->committed_offsets.count != 0))
             return group;
     }
     return 0;
@@ -85,41 +85,43 @@ const char *partition_group_name(const struct world *world, uint32_t group)
 
 /* Returns the timestamp of the record at `offset`, or of the oldest remaining record if that one
  * was deleted. */
-static uint64_t record_time(const struct world *world, uint32_t broker, uint32_t place,
+static uint64_t record_time(const struct world *world, uint32_t broker, uint32_t index,
                             uint64_t offset)
 {
     const struct replica *r = replica_at(
-        world, kafka_broker_of(world, kafka_broker_best_replica_of(world, broker, place)), place);
+        world, kafka_broker_of(world, kafka_broker_best_replica_of(world, broker, index)), index);
     offset = offset > r->start ? offset : r->start;
     return offset < replica_end(r) ? log_record(world, replica_record(world, r, offset))->time_ns
                                    : world->now_ns;
 }
 
-struct partition_reader partition_reader(const struct world *world, uint32_t broker, uint32_t group,
-                                         uint32_t partition)
+struct partition_consumer partition_consumer(const struct world *world, uint32_t broker,
+                                             uint32_t group, uint32_t partition)
 {
     const struct kafka_broker_group *g = group_of(world, broker, group);
-    struct partition_reader reader = {0};
-    uint32_t place = partition + 1;
+    struct partition_consumer consumer = {0};
+    uint32_t index = partition + 1;
     if (g == NULL)
-        return reader;
+        return consumer;
     for (uint32_t i = 0; i < g->members.count; i++) {
         const struct group_member *m = vector_at(&world->region, &g->members, i);
         const struct component *worker = component_at(world, m->component);
-        if (place < m->first || place >= m->first + m->count)
+        if (index < m->first || index >= m->first + m->count)
             continue;
-        reader.worker = m->component;
-        reader.away = !worker->up || worker->paused || worker->life != m->life;
-        reader.until_ns = m->heard_ns + m->session_ns;
+        consumer.worker = m->component;
+        consumer.is_unavailable =
+            !worker->up || worker->paused || worker->life != m->process_generation;
+        consumer.session_expiry_ns = m->last_heartbeat_ns + m->session_ns;
     }
-    uint64_t at = place < g->positions.count
-                      ? *(uint64_t *)vector_at(&world->region, &g->positions, place)
-                      : 0;
-    reader.known = at != 0;
-    uint64_t end = at == 0 ? 0 : end_of(world, broker, place);
-    reader.lag = at != 0 && end + 1 > at ? end + 1 - at : 0;
-    reader.since_ns = reader.lag != 0 ? record_time(world, broker, place, at - 1) : 0;
-    return reader;
+    uint64_t committed = index < g->committed_offsets.count
+                             ? *(uint64_t *)vector_at(&world->region, &g->committed_offsets, index)
+                             : 0;
+    consumer.has_committed_offset = committed != 0;
+    uint64_t end = committed == 0 ? 0 : partition_end_offset(world, broker, index);
+    consumer.lag = committed != 0 && end + 1 > committed ? end + 1 - committed : 0;
+    consumer.oldest_record_ns =
+        consumer.lag != 0 ? record_time(world, broker, index, committed - 1) : 0;
+    return consumer;
 }
 
 /* --- The report table ------------------------------------------------------------------------- */
@@ -128,7 +130,7 @@ static void append_broker_set(struct text *text, const struct world *world, uint
                               uint32_t set)
 {
     const char *separator = "";
-    for (uint32_t i = 0; i < partition_brokers(world, broker); i++)
+    for (uint32_t i = 0; i < partition_broker_count(world, broker); i++)
         if ((set & 1u << i) != 0) {
             text_add(text, separator);
             text_add(text, component_at(world, partition_broker(world, broker, i))->name);
@@ -144,12 +146,13 @@ static void append_partition(struct text_table *table, const struct world *world
     text_add(text_table_cell(table),
              status.leader != 0 ? component_at(world, status.leader)->name : "-");
     append_broker_set(text_table_cell(table), world, broker, status.isr);
-    text_add_grouped(text_table_cell(table), status.end);
+    text_add_grouped(text_table_cell(table), status.end_offset);
     struct text *groups = text_table_cell(table);
     for (uint32_t group = 0; (group = partition_group_next(world, broker, group)) != 0;) {
-        const struct partition_reader reader = partition_reader(world, broker, group, partition);
+        const struct partition_consumer consumer =
+            partition_consumer(world, broker, group, partition);
         text_printf(groups, "%s %s  ", partition_group_name(world, group),
-                    reader.known ? GROUPED(reader.lag) : "-");
+                    consumer.has_committed_offset ? GROUPED(consumer.lag) : "-");
     }
     text_table_end_row(table);
 }

@@ -10,16 +10,16 @@
 /* The state of one of the topic's partitions. A set of brokers has one bit per broker, indexed
  * as in partition_broker. */
 struct partition_status {
-    uint32_t leader; /* a component ID, or 0 if there is no leader */
-    uint32_t first;  /* the preferred leader */
+    uint32_t leader;           /* a component ID, or 0 if there is no leader */
+    uint32_t preferred_leader; /* the preferred leader */
     uint32_t replicas, isr;
-    uint64_t end; /* the offset after the last record */
+    uint64_t end_offset; /* the offset after the last record */
 };
 uint32_t partitions_count(const struct world *world, uint32_t broker);
 struct partition_status partition_status(const struct world *world, uint32_t broker,
                                          uint32_t partition);
-uint32_t partition_brokers(const struct world *world,
-                           uint32_t broker); /* Includes removed brokers. */
+uint32_t partition_broker_count(const struct world *world,
+                                uint32_t broker); /* Includes removed brokers. */
 /* Returns 0 if it was removed. */
 uint32_t partition_broker(const struct world *world, uint32_t broker, uint32_t i);
 
@@ -31,18 +31,18 @@ bool partitions_have_majority(const struct world *world, uint32_t broker);
  * after `group`, or 0 at the end. */
 uint32_t partition_group_next(const struct world *world, uint32_t broker, uint32_t group);
 const char *partition_group_name(const struct world *world, uint32_t group);
-struct partition_reader {
-    uint32_t worker;   /* the consumer assigned in the last rebalance, or 0 */
-    bool away;         /* Its process is down or paused. */
-    bool known;        /* The group has a committed offset here. */
-    uint64_t lag;      /* records after the committed offset */
-    uint64_t since_ns; /* timestamp of the oldest of them */
+struct partition_consumer {
+    uint32_t worker;           /* the consumer assigned in the last rebalance, or 0 */
+    bool is_unavailable;       /* Its process is down or paused. */
+    bool has_committed_offset; /* The group has a committed offset here. */
+    uint64_t lag;              /* records after the committed offset */
+    uint64_t oldest_record_ns; /* timestamp of the oldest of them */
     /* While the consumer is unavailable: the time at which its session expires and its
      * partitions are reassigned. */
-    uint64_t until_ns;
+    uint64_t session_expiry_ns;
 };
-struct partition_reader partition_reader(const struct world *world, uint32_t broker, uint32_t group,
-                                         uint32_t partition);
+struct partition_consumer partition_consumer(const struct world *world, uint32_t broker,
+                                             uint32_t group, uint32_t partition);
 
 extern const struct kind_report partition_table; /* `report partitions` */
 

@@ -54,9 +54,9 @@ static uint32_t length_bytes(uint32_t length)
  * (estimateSizeInBytesUpperBound). */
 uint32_t producing_record_bytes(uint64_t key, uint32_t value_bytes)
 {
-    char words[24];
-    struct text text = TEXT(words);
-    kafka_key_add(&text, key);
+    char key_text[24];
+    struct text text = TEXT(key_text);
+    kafka_append_key(&text, key);
     uint32_t key_bytes = (uint32_t)text.used;
     return KAFKA_BATCH_BYTES + OVERHEAD_BYTES + length_bytes(key_bytes) + key_bytes +
            length_bytes(value_bytes) + value_bytes + 1;

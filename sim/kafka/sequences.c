@@ -10,120 +10,123 @@
 #include "sim/kafka/batches.h"
 #include "sim/kafka/shared.h"
 
-static bool lane_has_numbered_batch(const struct world *world, const struct producer *p,
-                                    const struct lane *lane)
+static bool has_sequenced_batch(const struct world *world, const struct producer *p,
+                                const struct partition_queue *queue)
 {
-    return lane->batches.first != 0 && batch_at(world, p, lane->batches.first)->numbered != 0;
+    return queue->batches.first != 0 && batch_at(world, p, queue->batches.first)->has_sequence != 0;
 }
 
 /* Restarts the partition's sequence at 0. Batches in flight get new numbers on their next
  * attempt. */
-static void restart_lane_sequence(const struct world *world, const struct producer *p,
-                                  struct lane *lane)
+static void restart_sequence(const struct world *world, const struct producer *p,
+                             struct partition_queue *queue)
 {
-    lane->epoch = p->epoch;
-    lane->sequence = lane->acked = lane->unresolved = 0;
-    for (uint32_t i = lane->batches.first; i != 0; i = batch_at(world, p, i)->after) {
+    queue->epoch = p->epoch;
+    queue->sequence = queue->acked_sequence = queue->unresolved_sequence = 0;
+    for (uint32_t i = queue->batches.first; i != 0; i = batch_at(world, p, i)->next) {
         struct batch *batch = batch_at(world, p, i);
-        if (batch->numbered == 0)
+        if (batch->has_sequence == 0)
             continue;
-        batch->sequence = lane->sequence;
-        batch->renumbered = 1;
-        lane->sequence += batch->count;
+        batch->sequence = queue->sequence;
+        batch->is_renumbered = 1;
+        queue->sequence += batch->count;
     }
 }
 
-static void bump_producer_epoch(const struct world *world, struct producer *p, struct lane *lane)
+static void bump_producer_epoch(const struct world *world, struct producer *p,
+                                struct partition_queue *queue)
 {
     p->epoch++; /* Other partitions switch once they have nothing in flight. */
-    restart_lane_sequence(world, p, lane);
+    restart_sequence(world, p, queue);
 }
 
-void sequences_identify(struct world *world, struct producer *p, bool idempotent)
+void sequences_init_producer_id(struct world *world, struct producer *p, bool idempotent)
 {
     if ((p->id != 0) == idempotent)
         return;
     p->id = idempotent ? kafka_producer_id_new(world) : 0;
     p->epoch = 0;
-    for (uint32_t place = 0; place < p->lanes.count; place++)
-        restart_lane_sequence(world, p, lane_at(world, p, place));
+    for (uint32_t partition = 0; partition < p->partition_queues.count; partition++)
+        restart_sequence(world, p, partition_queue_at(world, p, partition));
 }
 
-bool sequences_can_assign(const struct world *world, struct producer *p, struct lane *lane)
+bool sequences_can_assign(const struct world *world, struct producer *p,
+                          struct partition_queue *queue)
 {
     if (p->id == 0)
         return true;
-    if ((lane->unresolved != 0 || lane->epoch != p->epoch) &&
-        lane_has_numbered_batch(world, p, lane))
+    if ((queue->unresolved_sequence != 0 || queue->epoch != p->epoch) &&
+        has_sequenced_batch(world, p, queue))
         return false;
-    if (lane->unresolved != 0 && lane->acked != lane->sequence)
-        bump_producer_epoch(world, p, lane);
-    else if (lane->epoch != p->epoch)
-        restart_lane_sequence(world, p, lane);
-    lane->unresolved = 0;
+    if (queue->unresolved_sequence != 0 && queue->acked_sequence != queue->sequence)
+        bump_producer_epoch(world, p, queue);
+    else if (queue->epoch != p->epoch)
+        restart_sequence(world, p, queue);
+    queue->unresolved_sequence = 0;
     return true;
 }
 
-bool sequences_assign(struct world *world, const struct producer *p, const struct lane *lane,
-                      struct batch *batch)
+bool sequences_assign(struct world *world, const struct producer *p,
+                      const struct partition_queue *queue, struct batch *batch)
 {
     /* Copy the records, because a broker may still read the old ones. */
-    if (batch->renumbered != 0) {
+    if (batch->is_renumbered != 0) {
         uint32_t first = log_record_new(world, batch->count);
         if (first == 0)
             return false;
         for (uint32_t i = 0; i < batch->count; i++)
-            *log_record(world, first + i) = *log_record(world, batch->first + i);
-        batch->first = first;
-        batch->renumbered = 0;
-    } else if (batch->numbered != 0) {
+            *log_record(world, first + i) = *log_record(world, batch->first_record + i);
+        batch->first_record = first;
+        batch->is_renumbered = 0;
+    } else if (batch->has_sequence != 0) {
         return true;
     } else {
-        batch->sequence = lane->sequence;
+        batch->sequence = queue->sequence;
     }
     for (uint32_t i = 0; i < batch->count; i++) {
-        struct log_record *record = log_record(world, batch->first + i);
+        struct log_record *record = log_record(world, batch->first_record + i);
         record->producer = p->id;
-        record->epoch = lane->epoch;
+        record->epoch = queue->epoch;
         record->sequence = batch->sequence + i;
     }
     return true;
 }
 
-void sequences_sent(struct lane *lane, struct batch *batch)
+void sequences_on_sent(struct partition_queue *queue, struct batch *batch)
 {
-    if (batch->numbered != 0)
+    if (batch->has_sequence != 0)
         return;
-    batch->numbered = 1;
-    lane->sequence += batch->count;
+    batch->has_sequence = 1;
+    queue->sequence += batch->count;
 }
 
-void sequences_acked(struct lane *lane, const struct batch *batch)
+void sequences_on_acked(struct partition_queue *queue, const struct batch *batch)
 {
     uint32_t end = batch->sequence + batch->count;
-    lane->acked = end > lane->acked ? end : lane->acked;
+    queue->acked_sequence = end > queue->acked_sequence ? end : queue->acked_sequence;
 }
 
 /* As in Kafka, a batch whose only attempt is still unanswered is not marked as unresolved. If it
  * was not written, later batches are rejected until they expire too. */
-void sequences_expired(struct lane *lane, const struct batch *batch)
+void sequences_on_expired(struct partition_queue *queue, const struct batch *batch)
 {
     uint32_t end = batch->sequence + batch->count;
-    bool was_tried_again = batch->tries > (batch->to != 0);
-    if (was_tried_again && end > lane->unresolved)
-        lane->unresolved = end;
+    bool was_tried_again = batch->attempts > (batch->broker != 0);
+    if (was_tried_again && end > queue->unresolved_sequence)
+        queue->unresolved_sequence = end;
 }
 
-void sequences_gap(const struct world *world, struct producer *p, struct lane *lane,
-                   const struct batch *batch)
+void sequences_on_out_of_order(const struct world *world, struct producer *p,
+                               struct partition_queue *queue, const struct batch *batch)
 {
-    bool is_next = batch->renumbered == 0 && batch->sequence == lane->acked;
-    if (lane->unresolved != 0 ? batch->sequence == lane->unresolved : is_next)
-        bump_producer_epoch(world, p, lane);
+    bool is_next = batch->is_renumbered == 0 && batch->sequence == queue->acked_sequence;
+    if (queue->unresolved_sequence != 0 ? batch->sequence == queue->unresolved_sequence : is_next)
+        bump_producer_epoch(world, p, queue);
 }
 
-void sequences_refused(const struct world *world, struct producer *p, struct lane *lane)
+void sequences_on_rejected(const struct world *world, struct producer *p,
+                           struct partition_queue *queue)
 {
     if (p->id != 0)
-        bump_producer_epoch(world, p, lane);
+        bump_producer_epoch(world, p, queue);
 }

@@ -9,110 +9,118 @@ struct group_name {
     struct skipped_writes skipped;
 };
 
-struct kafka_broker_root {
+struct kafka_tables {
     struct vector records, versions, groups;
-    uint32_t producers;
+    uint32_t producer_count;
     uint32_t unused;
 };
 
-static struct kafka_broker_root *root_of(const struct world *world)
+static struct kafka_tables *kafka_tables_of(const struct world *world)
 {
     return arena_at(&world->region, world->logs.at);
 }
 
-static struct kafka_broker_root *kafka_tables_find_or_create(struct world *world)
+static struct kafka_tables *kafka_tables_find_or_create(struct world *world)
 {
     return world->logs.count != 0
-               ? root_of(world)
-               : vector_push(&world->region, &world->logs, sizeof(struct kafka_broker_root));
+               ? kafka_tables_of(world)
+               : vector_push(&world->region, &world->logs, sizeof(struct kafka_tables));
 }
 
 /* --- Records ---------------------------------------------------------------------------------- */
 
 struct log_record *log_record(const struct world *world, uint32_t record)
 {
-    return (struct log_record *)arena_at(&world->region, root_of(world)->records.at) + (record - 1);
+    return (struct log_record *)arena_at(&world->region, kafka_tables_of(world)->records.at) +
+           (record - 1);
 }
 
 uint32_t log_record_new(struct world *world, uint32_t count)
 {
-    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
-    for (uint32_t i = 0; root != NULL && i < count; i++)
-        if (vector_push(&world->region, &root->records, sizeof(struct log_record)) == NULL)
+    struct kafka_tables *tables = kafka_tables_find_or_create(world);
+    for (uint32_t i = 0; tables != NULL && i < count; i++)
+        if (vector_push(&world->region, &tables->records, sizeof(struct log_record)) == NULL)
             return 0;
-    return root == NULL ? 0 : root->records.count - count + 1;
+    return tables == NULL ? 0 : tables->records.count - count + 1;
 }
 
 uint32_t kafka_producer_id_new(struct world *world)
 {
-    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
-    return root == NULL ? 0 : ++root->producers;
+    struct kafka_tables *tables = kafka_tables_find_or_create(world);
+    return tables == NULL ? 0 : ++tables->producer_count;
 }
 
 /* --- Metadata versions ------------------------------------------------------------------------ */
 
 const struct kafka_metadata *kafka_metadata(const struct world *world, uint32_t version)
 {
-    static const struct kafka_metadata nothing;
-    return version == 0 ? &nothing
-                        : vector_at(&world->region, &root_of(world)->versions, version - 1);
+    static const struct kafka_metadata empty;
+    return version == 0 ? &empty
+                        : vector_at(&world->region, &kafka_tables_of(world)->versions, version - 1);
 }
 
 struct kafka_node *kafka_node_at(const struct world *world, uint32_t version, uint32_t node)
 {
-    const struct kafka_metadata *v = kafka_metadata(world, version);
-    return (struct kafka_node *)arena_at(&world->region, v->at) + (node - 1);
+    const struct kafka_metadata *metadata = kafka_metadata(world, version);
+    return (struct kafka_node *)arena_at(&world->region, metadata->entries) + (node - 1);
 }
 
 uint32_t kafka_node_of(const struct world *world, uint32_t version, uint32_t component)
 {
-    for (uint32_t i = 1; i <= kafka_metadata(world, version)->nodes; i++)
+    for (uint32_t i = 1; i <= kafka_metadata(world, version)->node_count; i++)
         if (kafka_node_at(world, version, i)->component == component)
             return i;
     return 0;
 }
 
-struct log_place *log_place_at(const struct world *world, uint32_t version, uint32_t place)
+struct kafka_partition_state *kafka_partition_state_at(const struct world *world, uint32_t version,
+                                                       uint32_t partition)
 {
-    const struct kafka_metadata *v = kafka_metadata(world, version);
-    struct kafka_node *nodes = arena_at(&world->region, v->at);
-    return (struct log_place *)(void *)(nodes + v->nodes) + place;
+    const struct kafka_metadata *metadata = kafka_metadata(world, version);
+    struct kafka_node *node_array = arena_at(&world->region, metadata->entries);
+    return (struct kafka_partition_state *)(void *)(node_array + metadata->node_count) + partition;
 }
 
-uint32_t kafka_metadata_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
-                            uint32_t places)
+uint32_t kafka_metadata_new(struct world *world, uint32_t base, uint32_t term, uint32_t node_count,
+                            uint32_t partition_count)
 {
-    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
-    uint64_t bytes = nodes * sizeof(struct kafka_node) + places * sizeof(struct log_place);
-    ref at = root == NULL ? 0 : arena_take(&world->region, bytes);
-    struct kafka_metadata *row =
-        at == 0 ? NULL : vector_push(&world->region, &root->versions, sizeof *row);
-    if (row == NULL)
+    struct kafka_tables *tables = kafka_tables_find_or_create(world);
+    uint64_t bytes = node_count * sizeof(struct kafka_node) +
+                     partition_count * sizeof(struct kafka_partition_state);
+    ref entries = tables == NULL ? 0 : arena_take(&world->region, bytes);
+    struct kafka_metadata *entry =
+        entries == 0 ? NULL : vector_push(&world->region, &tables->versions, sizeof *entry);
+    if (entry == NULL)
         return 0;
-    uint32_t version = root->versions.count;
-    const struct kafka_metadata old = *kafka_metadata(world, like);
-    *row = (struct kafka_metadata){
-        .term = term, .index = old.index + 1, .nodes = nodes, .places = places, .at = at};
-    for (uint32_t i = 1; i <= old.nodes && i <= nodes; i++)
-        *kafka_node_at(world, version, i) = *kafka_node_at(world, like, i);
-    for (uint32_t i = 0; i < old.places && i < places; i++)
-        *log_place_at(world, version, i) = *log_place_at(world, like, i);
+    uint32_t version = tables->versions.count;
+    const struct kafka_metadata old = *kafka_metadata(world, base);
+    *entry = (struct kafka_metadata){.term = term,
+                                     .index = old.index + 1,
+                                     .node_count = node_count,
+                                     .partition_count = partition_count,
+                                     .entries = entries};
+    for (uint32_t i = 1; i <= old.node_count && i <= node_count; i++)
+        *kafka_node_at(world, version, i) = *kafka_node_at(world, base, i);
+    for (uint32_t i = 0; i < old.partition_count && i < partition_count; i++)
+        *kafka_partition_state_at(world, version, i) = *kafka_partition_state_at(world, base, i);
     return version;
 }
 
 void kafka_metadata_drop(struct world *world, uint32_t version)
 {
-    struct vector *versions = &root_of(world)->versions;
-    struct kafka_metadata *row = vector_at(&world->region, versions, version - 1);
-    arena_give(&world->region, row->at,
-               row->nodes * sizeof(struct kafka_node) + row->places * sizeof(struct log_place));
-    *row = (struct kafka_metadata){0};
+    struct vector *versions = &kafka_tables_of(world)->versions;
+    struct kafka_metadata *entry = vector_at(&world->region, versions, version - 1);
+    arena_give(&world->region, entry->entries,
+               entry->node_count * sizeof(struct kafka_node) +
+                   entry->partition_count * sizeof(struct kafka_partition_state));
+    *entry = (struct kafka_metadata){0};
     versions->count--;
 }
 
-bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t other)
+bool kafka_metadata_is_newer(const struct world *world, uint32_t version, uint32_t other)
 {
-    const struct kafka_metadata *a = kafka_metadata(world, one), *b = kafka_metadata(world, other);
+    const struct kafka_metadata *a = kafka_metadata(world, version),
+                                *b = kafka_metadata(world, other);
     return a->term != b->term ? a->term > b->term : a->index > b->index;
 }
 
@@ -120,29 +128,29 @@ bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t o
 
 uint32_t kafka_group_count(const struct world *world)
 {
-    return world->logs.count == 0 ? 0 : root_of(world)->groups.count;
+    return world->logs.count == 0 ? 0 : kafka_tables_of(world)->groups.count;
 }
 
 static const struct group_name *group_at(const struct world *world, uint32_t group)
 {
-    return vector_at(&world->region, &root_of(world)->groups, group - 1);
+    return vector_at(&world->region, &kafka_tables_of(world)->groups, group - 1);
 }
 
 uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name)
 {
-    struct kafka_broker_root *root = kafka_tables_find_or_create(world);
-    for (uint32_t i = 1; root != NULL && i <= root->groups.count; i++)
+    struct kafka_tables *tables = kafka_tables_find_or_create(world);
+    for (uint32_t i = 1; tables != NULL && i <= tables->groups.count; i++)
         if (strcmp(string_at(world, group_at(world, i)->cluster), cluster) == 0 &&
             strcmp(string_at(world, group_at(world, i)->name), name) == 0)
             return i;
-    struct group_name *row =
-        root == NULL ? NULL : vector_push(&world->region, &root->groups, sizeof *row);
-    if (row == NULL)
+    struct group_name *entry =
+        tables == NULL ? NULL : vector_push(&world->region, &tables->groups, sizeof *entry);
+    if (entry == NULL)
         return 0;
-    uint32_t group = root->groups.count;
+    uint32_t group = tables->groups.count;
     const struct group_name names = {.cluster = string_take(world, cluster),
                                      .name = string_take(world, name)};
-    *(struct group_name *)vector_at(&world->region, &root->groups, group - 1) = names;
+    *(struct group_name *)vector_at(&world->region, &tables->groups, group - 1) = names;
     return group;
 }
 
@@ -153,7 +161,8 @@ const char *kafka_group_name(const struct world *world, uint32_t group)
 
 struct skipped_writes *kafka_group_skipped(const struct world *world, uint32_t group)
 {
-    return &((struct group_name *)vector_at(&world->region, &root_of(world)->groups, group - 1))
+    return &((struct group_name *)vector_at(&world->region, &kafka_tables_of(world)->groups,
+                                            group - 1))
                 ->skipped;
 }
 

@@ -22,36 +22,37 @@ struct log_record {
     uint32_t keyed;    /* 1 if other records may have the same key, so their order matters */
     /* members in the block; for a topic record, ms since its request was scheduled */
     uint32_t count;
-    ref post;       /* a chat message, which has no `write` (sim/net/bus_message.h), or 0 */
-    uint32_t epoch; /* the producer's epoch; for an offset commit, the leader epoch */
+    ref chat_message; /* a chat message, which has no `write` (sim/net/bus_message.h), or 0 */
+    uint32_t epoch;   /* the producer's epoch; for an offset commit, the leader epoch */
 };
 
 /* A complete version of the metadata, as written by one controller. A newer version replaces all
  * earlier ones. */
 struct kafka_metadata {
     uint32_t term, index; /* These determine which of two versions is newer. */
-    uint32_t nodes, places;
-    ref at; /* a struct kafka_node per node, then a struct log_place per partition */
+    uint32_t node_count, partition_count;
+    ref entries; /* a struct kafka_node per node, then a struct kafka_partition_state per partition
+                  */
     uint32_t unused;
 };
 
 #define KAFKA_BROKER_NODES_MAX 32u
 
 struct kafka_node {
-    uint32_t component; /* 0 if the broker was removed */
-    uint32_t life;      /* its process generation when it last registered */
-    uint32_t fenced;    /* 1 if it is fenced and serves no clients */
+    uint32_t component;  /* 0 if the broker was removed */
+    uint32_t generation; /* its process generation when it last registered */
+    uint32_t fenced;     /* 1 if it is fenced and serves no clients */
     uint32_t unused;
 };
 
 /* The metadata of one partition. Nodes are numbered from 1, and a set of nodes has bit 0 for
  * node 1. */
-struct log_place {
+struct kafka_partition_state {
     uint32_t leader; /* 0 if there is no leader */
     uint32_t epoch;  /* the leader epoch */
     uint32_t version;
     uint32_t isr, replicas;
-    uint32_t first; /* the preferred leader */
+    uint32_t preferred_leader; /* the preferred leader */
 };
 
 struct log_record *log_record(const struct world *world, uint32_t record);
@@ -63,15 +64,16 @@ const struct kafka_metadata *kafka_metadata(const struct world *world, uint32_t 
 struct kafka_node *kafka_node_at(const struct world *world, uint32_t version, uint32_t node);
 /* The number of a broker's node in that version, or 0 if the broker is not a member. */
 uint32_t kafka_node_of(const struct world *world, uint32_t version, uint32_t component);
-struct log_place *log_place_at(const struct world *world, uint32_t version, uint32_t place);
-/* Creates a version with the next index, a copy of the contents of `like` (empty if 0), and room
+struct kafka_partition_state *kafka_partition_state_at(const struct world *world, uint32_t version,
+                                                       uint32_t partition);
+/* Creates a version with the next index, a copy of the contents of `base` (empty if 0), and room
  * for the given numbers of nodes and partitions. */
-uint32_t kafka_metadata_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
-                            uint32_t places);
+uint32_t kafka_metadata_new(struct world *world, uint32_t base, uint32_t term, uint32_t node_count,
+                            uint32_t partition_count);
 /* Discards a version. It must be the newest and not yet published. */
 void kafka_metadata_drop(struct world *world, uint32_t version);
 /* Returns whether `version` is newer than `other`. */
-bool kafka_metadata_is_newer(const struct world *world, uint32_t one, uint32_t other);
+bool kafka_metadata_is_newer(const struct world *world, uint32_t version, uint32_t other);
 
 /* Returns the number of the named consumer group in the cluster `cluster`, creating the group if
  * necessary. */

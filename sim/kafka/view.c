@@ -7,10 +7,10 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/message_tracking.h"
 
-#define BACKOFF_NS           (100 * MS_NS) /* retry.backoff.ms */
-#define RETRY_BACKOFF_MAX_NS SECOND_NS     /* retry.backoff.max.ms */
-#define SETUP_NS             (10 * SECOND_NS)
-#define AGE_NS               (300 * SECOND_NS) /* metadata.max.age.ms */
+#define BACKOFF_NS            (100 * MS_NS) /* retry.backoff.ms */
+#define RETRY_BACKOFF_MAX_NS  SECOND_NS     /* retry.backoff.max.ms */
+#define VIEW_SETUP_TIMEOUT_NS (10 * SECOND_NS)
+#define METADATA_MAX_AGE_NS   (300 * SECOND_NS) /* metadata.max.age.ms */
 
 uint64_t view_backoff_ns(struct kafka_view *view, uint32_t tries)
 {
@@ -18,23 +18,23 @@ uint64_t view_backoff_ns(struct kafka_view *view, uint32_t tries)
     for (uint32_t i = 1; i < tries && delay_ns < RETRY_BACKOFF_MAX_NS; i++)
         delay_ns *= 2;
     delay_ns = delay_ns < RETRY_BACKOFF_MAX_NS ? delay_ns : RETRY_BACKOFF_MAX_NS;
-    return delay_ns - delay_ns / 5 + stream_below(&view->draws, 2 * delay_ns / 5 + 1);
+    return delay_ns - delay_ns / 5 + stream_below(&view->random, 2 * delay_ns / 5 + 1);
 }
 
 void view_begin(struct world *world, uint32_t id, struct kafka_view *view)
 {
-    if (view->draws.s[0] == 0)
-        view->draws = stream_of(world->seed, component_at(world, id)->name, "kafka");
+    if (view->random.s[0] == 0)
+        view->random = stream_of(world->seed, component_at(world, id)->name, "kafka");
     view->stale = 1;
-    view->ask_ns = world->now_ns;
+    view->next_refresh_ns = world->now_ns;
 }
 
-void view_forget(struct world *world, struct kafka_view *view)
+void view_reset(struct world *world, struct kafka_view *view)
 {
-    const struct stream draws = view->draws;
+    const struct stream random = view->random;
     vector_clear(&world->region, &view->links);
     vector_clear(&world->region, &view->leaders);
-    *view = (struct kafka_view){.draws = draws, .turn = view->turn};
+    *view = (struct kafka_view){.random = random, .round_robin = view->round_robin};
 }
 
 void view_mark_stale(struct world *world, struct kafka_view *view)
@@ -42,14 +42,14 @@ void view_mark_stale(struct world *world, struct kafka_view *view)
     if (view->stale != 0)
         return;
     view->stale = 1;
-    view->ask_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
+    view->next_refresh_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
 }
 
-uint32_t view_leader(const struct world *world, const struct kafka_view *view, uint32_t place)
+uint32_t view_leader(const struct world *world, const struct kafka_view *view, uint32_t partition)
 {
-    return place >= view->leaders.count
+    return partition >= view->leaders.count
                ? 0
-               : ((struct kafka_leader *)vector_at(&world->region, &view->leaders, place))
+               : ((struct kafka_leader *)vector_at(&world->region, &view->leaders, partition))
                      ->component;
 }
 
@@ -98,35 +98,36 @@ static struct view_link *broker_link_find_or_connect(struct world *world, uint32
     if (link == NULL || link->socket != 0 || link->retry_ns > world->now_ns)
         return link;
     link->socket = connector_connect(world, id, component);
-    link->asked_ns = world->now_ns;
+    link->wait_start_ns = world->now_ns;
     if (link->socket != 0) {
         message_tracking_open(world, link->socket);
         tcp_set_cookie(world, link->socket, id, view->cookie);
         return link;
     }
-    link->retry_ns = world->now_ns + view_backoff_ns(view, ++link->failed);
+    link->retry_ns = world->now_ns + view_backoff_ns(view, ++link->failed_attempts);
     view_mark_stale(world, view); /* The broker no longer exists. */
     return link;
 }
 
-COLD static void link_end(struct world *world, struct kafka_view *view, struct view_link *link)
+COLD static void link_on_disconnect(struct world *world, struct kafka_view *view,
+                                    struct view_link *link)
 {
-    link->failed += link->up == 0;
-    link->socket = link->up = link->awaited = 0;
-    link->retry_ns = world->now_ns + view_backoff_ns(view, link->failed + 1);
-    if (view->asked == link->component)
-        view->asked = view->pending = 0;
+    link->failed_attempts += link->up == 0;
+    link->socket = link->up = link->pending_responses = 0;
+    link->retry_ns = world->now_ns + view_backoff_ns(view, link->failed_attempts + 1);
+    if (view->metadata_broker == link->component)
+        view->metadata_broker = view->is_connecting = 0;
     view_mark_stale(world, view);
 }
 
 bool view_send(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
-               const struct message *what, bool answered)
+               const struct message *message, bool expects_response)
 {
     struct view_link *link = broker_link_find_or_connect(world, id, view, component);
-    if (link == NULL || link->up == 0 || !tcp_send(world, link->socket, id, what))
+    if (link == NULL || link->up == 0 || !tcp_send(world, link->socket, id, message))
         return false;
-    if (answered && link->awaited++ == 0)
-        link->asked_ns = world->now_ns;
+    if (expects_response && link->pending_responses++ == 0)
+        link->wait_start_ns = world->now_ns;
     return true;
 }
 
@@ -137,16 +138,16 @@ COLD void view_disconnect(struct world *world, uint32_t id, struct kafka_view *v
     if (link == NULL || link->socket == 0)
         return;
     tcp_close(world, link->socket, id);
-    link_end(world, view, link);
+    link_on_disconnect(world, view, link);
 }
 
 uint32_t view_close_timed_out(struct world *world, uint32_t id, struct kafka_view *view)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
         struct view_link *link = link_at(world, view, i);
-        uint64_t timeout_ns = link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS;
-        if (link->socket == 0 || (link->up != 0 && link->awaited == 0) ||
-            link->asked_ns + timeout_ns > world->now_ns)
+        uint64_t timeout_ns = link->up != 0 ? VIEW_REQUEST_NS : VIEW_SETUP_TIMEOUT_NS;
+        if (link->socket == 0 || (link->up != 0 && link->pending_responses == 0) ||
+            link->wait_start_ns + timeout_ns > world->now_ns)
             continue;
         view_disconnect(world, id, view, link->component);
         return link->component;
@@ -158,65 +159,67 @@ uint32_t view_close_timed_out(struct world *world, uint32_t id, struct kafka_vie
 
 /* Prefers a connected broker without outstanding requests, and falls back to the bootstrap list. */
 static uint32_t choose_metadata_broker(const struct world *world, const struct kafka_view *view,
-                                       const char *names)
+                                       const char *bootstrap_brokers)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
-        uint32_t at = (view->turn + i) % view->links.count;
+        uint32_t at = (view->round_robin + i) % view->links.count;
         const struct view_link *link = link_at(world, view, at);
-        if (link->up != 0 && link->awaited == 0)
+        if (link->up != 0 && link->pending_responses == 0)
             return link->component;
     }
-    uint32_t count = names_count(names);
-    return count == 0 ? 0 : component_named(world, names, view->turn % count);
+    uint32_t count = names_count(bootstrap_brokers);
+    return count == 0 ? 0 : component_named(world, bootstrap_brokers, view->round_robin % count);
 }
 
 void view_refresh_metadata(struct world *world, uint32_t id, struct kafka_view *view,
-                           const char *names)
+                           const char *bootstrap_brokers)
 {
-    const struct message ask = kafka_message(KAFKA_METADATA);
-    const struct view_link *waits = view->pending != 0 ? link_to(world, view, view->asked) : NULL;
-    if (waits != NULL && waits->up != 0)
-        view->asked = view->pending = 0;
-    if (view->leaders.count != 0 && view->told_ns + AGE_NS <= world->now_ns)
+    const struct message request = kafka_message(KAFKA_METADATA);
+    const struct view_link *connecting =
+        view->is_connecting != 0 ? link_to(world, view, view->metadata_broker) : NULL;
+    if (connecting != NULL && connecting->up != 0)
+        view->metadata_broker = view->is_connecting = 0;
+    if (view->leaders.count != 0 && view->last_refresh_ns + METADATA_MAX_AGE_NS <= world->now_ns)
         view->stale = 1;
-    if (view->stale == 0 || view->asked != 0 || view->ask_ns > world->now_ns)
+    if (view->stale == 0 || view->metadata_broker != 0 || view->next_refresh_ns > world->now_ns)
         return;
-    uint32_t component = choose_metadata_broker(world, view, names);
-    if (view_send(world, id, view, component, &ask, true)) {
-        view->asked = component;
+    uint32_t component = choose_metadata_broker(world, view, bootstrap_brokers);
+    if (view_send(world, id, view, component, &request, true)) {
+        view->metadata_broker = component;
         return;
     }
     const struct view_link *link = link_to(world, view, component);
     if (link != NULL && link->socket != 0) {
-        view->asked = component;
-        view->pending = 1;
+        view->metadata_broker = component;
+        view->is_connecting = 1;
         return;
     }
-    view->turn++; /* That broker is unavailable, so try the next one. */
-    view->ask_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
+    view->round_robin++; /* That broker is unavailable, so try the next one. */
+    view->next_refresh_ns = world->now_ns + view_backoff_ns(view, ++view->tries);
 }
 
-uint64_t view_due(const struct world *world, const struct kafka_view *view)
+uint64_t view_next_deadline(const struct world *world, const struct kafka_view *view)
 {
-    uint64_t due_ns = view->asked != 0   ? TIME_NEVER
-                      : view->stale != 0 ? view->ask_ns
-                                         : view->told_ns + AGE_NS;
+    uint64_t due_ns = view->metadata_broker != 0 ? TIME_NEVER
+                      : view->stale != 0         ? view->next_refresh_ns
+                                                 : view->last_refresh_ns + METADATA_MAX_AGE_NS;
     for (uint32_t i = 0; i < view->links.count; i++) {
         const struct view_link *link = link_at(world, view, i);
-        bool waits = link->socket != 0 && (link->up == 0 || link->awaited != 0);
-        uint64_t deadline_ns = link->asked_ns + (link->up != 0 ? VIEW_REQUEST_NS : SETUP_NS);
-        due_ns = waits && deadline_ns < due_ns ? deadline_ns : due_ns;
+        bool is_waiting = link->socket != 0 && (link->up == 0 || link->pending_responses != 0);
+        uint64_t deadline_ns =
+            link->wait_start_ns + (link->up != 0 ? VIEW_REQUEST_NS : VIEW_SETUP_TIMEOUT_NS);
+        due_ns = is_waiting && deadline_ns < due_ns ? deadline_ns : due_ns;
     }
     return due_ns;
 }
 
 COLD static void apply_metadata_response(struct world *world, struct kafka_view *view,
-                                         const struct message *what)
+                                         const struct message *message)
 {
-    uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_leader);
-    view->asked = 0;
-    view->told_ns = world->now_ns;
-    view->answers++;
+    uint32_t count = message->payload_bytes / (uint32_t)sizeof(struct kafka_leader);
+    view->metadata_broker = 0;
+    view->last_refresh_ns = world->now_ns;
+    view->metadata_updates++;
     if (count <= 1) { /* The topic does not exist yet. */
         view->stale = 0;
         view_mark_stale(world, view);
@@ -225,17 +228,17 @@ COLD static void apply_metadata_response(struct world *world, struct kafka_view 
     while (view->leaders.count < count)
         if (vector_push(&world->region, &view->leaders, sizeof(struct kafka_leader)) == NULL)
             return;
-    bool all = true;
+    bool all_have_leaders = true;
     for (uint32_t i = 0; i < count; i++) {
         const struct kafka_leader reported =
-            ((const struct kafka_leader *)payload_of(world, what))[i];
-        struct kafka_leader *known = vector_at(&world->region, &view->leaders, i);
-        if (reported.epoch >= known->epoch) /* A broker may have stale metadata. */
-            *known = reported;
-        all = all && known->component != 0;
+            ((const struct kafka_leader *)payload_of(world, message))[i];
+        struct kafka_leader *cached = vector_at(&world->region, &view->leaders, i);
+        if (reported.epoch >= cached->epoch) /* A broker may have stale metadata. */
+            *cached = reported;
+        all_have_leaders = all_have_leaders && cached->component != 0;
     }
     view->stale = 0;
-    if (all)
+    if (all_have_leaders)
         view->tries = 0;
     else
         view_mark_stale(world, view);
@@ -243,8 +246,8 @@ COLD static void apply_metadata_response(struct world *world, struct kafka_view 
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-enum view_news view_socket(struct world *world, uint32_t id, struct kafka_view *view,
-                           uint32_t socket, enum socket_event what, uint32_t *component)
+enum view_event view_on_socket(struct world *world, uint32_t id, struct kafka_view *view,
+                               uint32_t socket, enum socket_event event, uint32_t *component)
 {
     struct view_link *link = NULL;
     for (uint32_t i = 0; i < view->links.count && link == NULL; i++)
@@ -252,29 +255,29 @@ enum view_news view_socket(struct world *world, uint32_t id, struct kafka_view *
     if (link == NULL || socket == 0)
         return VIEW_NOTHING;
     *component = link->component;
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
         link->up = 1;
-        link->failed = 0;
+        link->failed_attempts = 0;
         trace(world, id, TRACE_CONNECTED, link->component, 0);
         return VIEW_UP;
     case SOCKET_WRITABLE:
         return VIEW_UP;
     case SOCKET_READABLE:
-        return VIEW_READS;
+        return VIEW_READABLE;
     case SOCKET_CLOSED:
         tcp_close(world, socket, id);
         trace(world, id, TRACE_CONNECTION_LOST, link->component, 0);
-        link_end(world, view, link);
+        link_on_disconnect(world, view, link);
         return VIEW_DOWN;
     case SOCKET_RESET:
         trace(world, id, TRACE_CONNECTION_LOST, link->component, 0);
-        link_end(world, view, link);
+        link_on_disconnect(world, view, link);
         return VIEW_DOWN;
     case SOCKET_FAILED:
         trace(world, id, TRACE_CONNECT_FAILED, link->component, 0);
-        link_end(world, view, link);
-        view->turn++;
+        link_on_disconnect(world, view, link);
+        view->round_robin++;
         return VIEW_DOWN;
     default:
         return VIEW_NOTHING;
@@ -282,16 +285,17 @@ enum view_news view_socket(struct world *world, uint32_t id, struct kafka_view *
 }
 
 bool view_receive(struct world *world, uint32_t id, struct kafka_view *view, uint32_t component,
-                  struct message *what)
+                  struct message *message)
 {
     struct view_link *link = link_to(world, view, component);
-    while (link != NULL && link->socket != 0 && tcp_receive(world, link->socket, id, what)) {
-        bool counted = what->type != KAFKA_JOINED && what->type != KAFKA_LEFT;
-        link->awaited -= counted && link->awaited != 0;
-        link->asked_ns = world->now_ns;
-        if (what->type != KAFKA_METADATA_RESPONSE)
+    while (link != NULL && link->socket != 0 && tcp_receive(world, link->socket, id, message)) {
+        bool was_awaited =
+            message->type != KAFKA_JOIN_RESPONSE && message->type != KAFKA_LEAVE_RESPONSE;
+        link->pending_responses -= was_awaited && link->pending_responses != 0;
+        link->wait_start_ns = world->now_ns;
+        if (message->type != KAFKA_METADATA_RESPONSE)
             return true;
-        apply_metadata_response(world, view, what);
+        apply_metadata_response(world, view, message);
     }
     return false;
 }

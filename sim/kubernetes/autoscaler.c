@@ -16,7 +16,7 @@ static uint32_t target_of(const struct world *world, const char *name)
 
 struct fleet *autoscaler_fleet(const struct world *world, uint32_t id)
 {
-    return fleet_with(world, target_of(world, parameter_text(world, id, AUTOSCALER_TARGET)));
+    return fleet_containing(world, target_of(world, parameter_text(world, id, AUTOSCALER_TARGET)));
 }
 
 static bool autoscaler_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -24,7 +24,7 @@ static bool autoscaler_check(struct world *world, uint32_t id, const uint64_t *v
 {
     const char *name = string_at(world, (ref)values[AUTOSCALER_TARGET]);
     uint32_t server = target_of(world, name);
-    const struct fleet *fleet = fleet_with(world, server);
+    const struct fleet *fleet = fleet_containing(world, server);
     if (server == 0 || (fleet != NULL && fleet->first != server))
         return error_set(error, ERROR_SCALER_TARGET, AUTOSCALER_TARGET, name);
     if (values[AUTOSCALER_MIN] > values[AUTOSCALER_MAX])
@@ -40,7 +40,7 @@ static bool autoscaler_check(struct world *world, uint32_t id, const uint64_t *v
 static struct fleet *fleet_of_target(struct world *world, uint32_t id)
 {
     uint32_t server = target_of(world, parameter_text(world, id, AUTOSCALER_TARGET));
-    return server != 0 ? fleet_need(world, server) : NULL;
+    return server != 0 ? fleet_find_or_create(world, server) : NULL;
 }
 
 static void rescale_fleet(struct world *world, uint32_t id, struct fleet *fleet, uint64_t replicas)
@@ -58,32 +58,32 @@ static void timer_stop(struct world *world, uint32_t id)
 {
     struct autoscaler *scaler = autoscaler_of(world, id);
     world_cancel(world, scaler->timer);
-    scaler->timer = scaler->late = 0;
+    scaler->timer = scaler->is_timer_deferred = 0;
 }
 
 static void timer_set(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
+    static const struct payload no_payload;
     struct autoscaler *scaler = autoscaler_of(world, id);
-    uint64_t read_ns = scaler->read_ns + parameter_get(world, id, AUTOSCALER_RESOLUTION);
-    uint64_t evaluate_ns = scaler->looked_ns + parameter_get(world, id, AUTOSCALER_SYNC);
-    uint64_t next_ns = read_ns < evaluate_ns ? read_ns : evaluate_ns;
+    uint64_t sample_ns = scaler->sampled_ns + parameter_get(world, id, AUTOSCALER_RESOLUTION);
+    uint64_t evaluate_ns = scaler->evaluated_ns + parameter_get(world, id, AUTOSCALER_SYNC);
+    uint64_t next_ns = sample_ns < evaluate_ns ? sample_ns : evaluate_ns;
     timer_stop(world, id);
     scaler->timer =
-        world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns, id, 1, &nothing);
+        world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns, id, 1, &no_payload);
 }
 
-static void autoscaler_due(struct world *world, uint32_t id)
+static void run_autoscaler_cycle(struct world *world, uint32_t id)
 {
     struct autoscaler *scaler = autoscaler_of(world, id);
     struct fleet *fleet = fleet_of_target(world, id);
-    if (world->now_ns - scaler->read_ns >= parameter_get(world, id, AUTOSCALER_RESOLUTION)) {
-        scaler->read_ns = world->now_ns;
+    if (world->now_ns - scaler->sampled_ns >= parameter_get(world, id, AUTOSCALER_RESOLUTION)) {
+        scaler->sampled_ns = world->now_ns;
         if (fleet != NULL)
             autoscaler_sample_metrics(world, fleet);
     }
-    if (world->now_ns - scaler->looked_ns >= parameter_get(world, id, AUTOSCALER_SYNC)) {
-        scaler->looked_ns = world->now_ns;
+    if (world->now_ns - scaler->evaluated_ns >= parameter_get(world, id, AUTOSCALER_SYNC)) {
+        scaler->evaluated_ns = world->now_ns;
         if (fleet != NULL)
             rescale_fleet(world, id, fleet, autoscaler_evaluate(world, id, fleet));
     }
@@ -94,21 +94,22 @@ static void autoscaler_due(struct world *world, uint32_t id)
  * wins. */
 static void autoscaler_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    static const uint8_t same[][2] = {{AUTOSCALER_POD_START, FLEET_POD_START},
-                                      {AUTOSCALER_IMAGE_PULL, FLEET_IMAGE_PULL},
-                                      {AUTOSCALER_PRE_STOP, FLEET_PRE_STOP},
-                                      {AUTOSCALER_TOLERATION, FLEET_TOLERATION}};
+    static const uint8_t setting_map[][2] = {{AUTOSCALER_POD_START, FLEET_POD_START},
+                                             {AUTOSCALER_IMAGE_PULL, FLEET_IMAGE_PULL},
+                                             {AUTOSCALER_PRE_STOP, FLEET_PRE_STOP},
+                                             {AUTOSCALER_TOLERATION, FLEET_TOLERATION}};
     struct fleet *fleet = fleet_of_target(world, id);
-    for (size_t i = 0; fleet != NULL && i < sizeof same / sizeof *same; i++)
-        if (parameter == same[i][0] ||
-            (parameter == AUTOSCALER_TARGET && (parameter_is_written(world, id, same[i][0]) ||
-                                                parameter_get(world, id, AUTOSCALER_ASG))))
-            fleet->settings[same[i][1]] = parameter_get(world, id, same[i][0]);
+    for (size_t i = 0; fleet != NULL && i < sizeof setting_map / sizeof *setting_map; i++)
+        if (parameter == setting_map[i][0] ||
+            (parameter == AUTOSCALER_TARGET &&
+             (parameter_is_written(world, id, setting_map[i][0]) ||
+              parameter_get(world, id, AUTOSCALER_ASG))))
+            fleet->settings[setting_map[i][1]] = parameter_get(world, id, setting_map[i][0]);
     if (fleet != NULL)
-        fleet_set_group(world, fleet, parameter_get(world, id, AUTOSCALER_ASG));
+        fleet_set_asg(world, fleet, parameter_get(world, id, AUTOSCALER_ASG));
     if (fleet == NULL || parameter != AUTOSCALER_TARGET)
         return;
-    autoscaler_of(world, id)->wishes.count = 0;
+    autoscaler_of(world, id)->recommendations.count = 0;
     autoscaler_record_recommendation(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
 }
 
@@ -119,11 +120,11 @@ static void autoscaler_settled(struct world *world, uint32_t id)
     uint64_t min_replicas = parameter_get(world, id, AUTOSCALER_MIN),
              max_replicas = parameter_get(world, id, AUTOSCALER_MAX);
     if (fleet != NULL && !component_at(world, id)->paused) {
-        uint64_t now = fleet->settings[FLEET_REPLICAS];
+        uint64_t current = fleet->settings[FLEET_REPLICAS];
         rescale_fleet(world, id, fleet,
-                      now < min_replicas   ? min_replicas
-                      : now > max_replicas ? max_replicas
-                                           : now);
+                      current < min_replicas   ? min_replicas
+                      : current > max_replicas ? max_replicas
+                                               : current);
     }
     timer_set(world, id);
 }
@@ -132,14 +133,14 @@ static void autoscaler_signal(struct world *world, uint32_t id, enum signal sign
 {
     struct autoscaler *scaler = autoscaler_of(world, id);
     if (signal == SIGNAL_START) {
-        scaler->read_ns = scaler->looked_ns = world->now_ns;
-        scaler->high = 0;
+        scaler->sampled_ns = scaler->evaluated_ns = world->now_ns;
+        scaler->high_evaluations = 0;
         autoscaler_changed(world, id, AUTOSCALER_TARGET);
         autoscaler_settled(world, id);
         if (autoscaler_fleet(world, id) != NULL)
             autoscaler_sample_metrics(world, autoscaler_fleet(world, id));
-    } else if (signal == SIGNAL_CONT && scaler->late) {
-        autoscaler_due(world, id);
+    } else if (signal == SIGNAL_CONT && scaler->is_timer_deferred) {
+        run_autoscaler_cycle(world, id);
     } else if (signal != SIGNAL_CONT && signal != SIGNAL_STOP) {
         timer_stop(world, id);
         if (signal == SIGNAL_TERM && component_at(world, id)->up)
@@ -152,15 +153,15 @@ static void autoscaler_event(struct world *world, uint32_t id, const struct even
     (void)event;
     autoscaler_of(world, id)->timer = 0;
     if (component_at(world, id)->paused)
-        autoscaler_of(world, id)->late = 1;
+        autoscaler_of(world, id)->is_timer_deferred = 1;
     else
-        autoscaler_due(world, id);
+        run_autoscaler_cycle(world, id);
 }
 
 static void autoscaler_removed(struct world *world, uint32_t id)
 {
     timer_stop(world, id);
-    vector_clear(&world->region, &autoscaler_of(world, id)->wishes);
+    vector_clear(&world->region, &autoscaler_of(world, id)->recommendations);
 }
 
 static const struct over_time autoscaler_over_time[] = {
@@ -174,7 +175,8 @@ static const struct over_time autoscaler_over_time[] = {
     .metric_count = &autoscaler_metric_count, .metrics = autoscaler_metrics,                       \
     .presets = autoscaler_presets, .check = autoscaler_check, .signal = autoscaler_signal,         \
     .event = autoscaler_event, .changed = autoscaler_changed, .settled = autoscaler_settled,       \
-    .removed = autoscaler_removed, .over_time = autoscaler_over_time, .tell = autoscaler_tell,     \
+    .removed = autoscaler_removed, .over_time = autoscaler_over_time,                              \
+    .tell = autoscaler_run_kubectl,                                                                \
     .tells = "kubectl get hpa|kubectl get pods|kubectl get deployment"
 
 const struct kind hpa_kind = {

@@ -30,20 +30,21 @@ enum autoscaler_parameter {
 enum autoscaler_metric { AUTOSCALER_CPU, AUTOSCALER_REQUESTS, AUTOSCALER_BOTH };
 
 /* The replica count recommended by one evaluation. */
-struct wish {
+struct scale_recommendation {
     uint64_t time_ns;
     uint32_t replicas;
     int32_t change; /* the change in replicas that was applied */
 };
 
 struct autoscaler {
-    struct vector wishes;
-    uint64_t read_ns, looked_ns;     /* times of the last metrics sample and the last evaluation */
-    uint64_t use[AUTOSCALER_BOTH];   /* mean per instance at the last evaluation */
-    uint32_t known[AUTOSCALER_BOTH]; /* whether `use` was measured */
+    struct vector recommendations;
+    uint64_t sampled_ns,
+        evaluated_ns;                /* times of the last metrics sample and the last evaluation */
+    uint64_t usage[AUTOSCALER_BOTH]; /* mean per instance at the last evaluation */
+    uint32_t has_usage[AUTOSCALER_BOTH]; /* whether `usage` was measured */
     event_id timer;
-    uint32_t high; /* consecutive evaluations that recommended scaling up */
-    uint32_t late; /* Its timer fired while it was paused. */
+    uint32_t high_evaluations;  /* consecutive evaluations that recommended scaling up */
+    uint32_t is_timer_deferred; /* Its timer fired while it was paused. */
 };
 
 static inline struct autoscaler *autoscaler_of(const struct world *world, uint32_t id)
@@ -68,7 +69,7 @@ extern const struct metric autoscaler_metrics[];
 extern const struct preset autoscaler_presets[];
 
 /* --- kubectl.c --- */
-bool autoscaler_tell(struct world *world, uint32_t id, const struct command *words,
-                     struct text *answer, struct error *error);
+bool autoscaler_run_kubectl(struct world *world, uint32_t id, const struct command *command,
+                            struct text *output, struct error *error);
 
 #endif

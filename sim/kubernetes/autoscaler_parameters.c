@@ -7,9 +7,9 @@
 #define SCALER_ROWS(period, start, pre_stop, asg, periods, warmup, toleration)                     \
     {"target", UNIT_TEXT, 0, 0, "", NULL, true,                                                    \
         "Server to scale", "스케일링할 서버"},                                                     \
-    {"minReplicas", UNIT_COUNT, 1, REPLICAS_MOST, "1", NULL, true,                                 \
+    {"minReplicas", UNIT_COUNT, 1, FLEET_REPLICAS_MAX, "1", NULL, true,                                 \
         "Minimum instances, including the original server", "최소 인스턴스 수(원본 서버 포함)"},   \
-    {"maxReplicas", UNIT_COUNT, 1, REPLICAS_MOST, "10", NULL, true,                                \
+    {"maxReplicas", UNIT_COUNT, 1, FLEET_REPLICAS_MAX, "10", NULL, true,                                \
         "Maximum instances", "최대 인스턴스 수"},                                                  \
     {"metric", UNIT_CHOICE, 0, 0, "cpu", "cpu|requests|both", true,                                \
         "Scaling metric. If set to both, the metric that requires more instances is used",                             \
@@ -86,7 +86,7 @@ const struct preset autoscaler_presets[] = {
 static bool read_replicas(struct world *world, uint32_t id, struct value *value)
 {
     const struct fleet *fleet = autoscaler_fleet(world, id);
-    value->number = fleet != NULL ? fleet_count(world, fleet).all : 0;
+    value->number = fleet != NULL ? fleet_count(world, fleet).total : 0;
     return true;
 }
 
@@ -113,8 +113,8 @@ static bool read_machine_time(struct world *world, uint32_t id, struct value *va
 
 static bool read_utilization(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = (int64_t)autoscaler_of(world, id)->use[AUTOSCALER_CPU];
-    return autoscaler_of(world, id)->known[AUTOSCALER_CPU] != 0;
+    value->number = (int64_t)autoscaler_of(world, id)->usage[AUTOSCALER_CPU];
+    return autoscaler_of(world, id)->has_usage[AUTOSCALER_CPU] != 0;
 }
 
 const struct metric autoscaler_metrics[] = {

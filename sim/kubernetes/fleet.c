@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-static struct fleet *fleet_at(const struct world *world, uint32_t place)
+static struct fleet *fleet_at(const struct world *world, uint32_t index)
 {
-    return vector_at(&world->region, &world->fleets, place);
+    return vector_at(&world->region, &world->fleets, index);
 }
 
 struct fleet *fleet_led_by(const struct world *world, uint32_t first)
@@ -16,7 +16,7 @@ struct fleet *fleet_led_by(const struct world *world, uint32_t first)
     return NULL;
 }
 
-struct fleet *fleet_with(const struct world *world, uint32_t server)
+struct fleet *fleet_containing(const struct world *world, uint32_t server)
 {
     for (uint32_t i = 0; i < world->fleets.count && server != 0; i++)
         for (uint32_t k = 0; k < fleet_at(world, i)->pods.count; k++)
@@ -27,7 +27,7 @@ struct fleet *fleet_with(const struct world *world, uint32_t server)
 
 const struct pod *pod_of(const struct world *world, uint32_t server)
 {
-    const struct fleet *fleet = fleet_with(world, server);
+    const struct fleet *fleet = fleet_containing(world, server);
     for (uint32_t i = 0; fleet != NULL && i < fleet->pods.count; i++)
         if (pod_at(world, fleet, i)->server == server)
             return pod_at(world, fleet, i);
@@ -40,21 +40,22 @@ bool fleet_awaits(const struct world *world, uint32_t server)
     return pod != NULL && (pod->state == POD_PENDING || pod->state == POD_VACANT);
 }
 
-static void value_copy(struct world *world, const struct kind *kind, ref to, ref from, unsigned row)
+static void copy_parameter_value(struct world *world, const struct kind *kind, ref to, ref from,
+                                 unsigned index)
 {
     uint64_t *values = arena_at(&world->region, to);
-    uint64_t value = ((const uint64_t *)arena_at(&world->region, from))[row];
-    if (kind->parameters[row].unit == UNIT_TEXT) {
-        string_give(world, (ref)values[row]);
+    uint64_t value = ((const uint64_t *)arena_at(&world->region, from))[index];
+    if (kind->parameters[index].unit == UNIT_TEXT) {
+        string_give(world, (ref)values[index]);
         value = string_take(world, string_at(world, (ref)value));
     }
-    values[row] = value;
+    values[index] = value;
 }
 
 void fleet_copy_values(struct world *world, const struct kind *kind, ref to, ref from)
 {
-    for (unsigned row = 0; row < kind->parameter_count; row++)
-        value_copy(world, kind, to, from, row);
+    for (unsigned index = 0; index < kind->parameter_count; index++)
+        copy_parameter_value(world, kind, to, from, index);
 }
 
 static bool version_fill(struct world *world, struct version *version, ref values,
@@ -72,69 +73,69 @@ static bool version_fill(struct world *world, struct version *version, ref value
 
 bool fleet_new_version(struct world *world, struct fleet *fleet)
 {
-    if (!version_fill(world, &fleet->before, fleet->now.values, fleet->now.written))
+    if (!version_fill(world, &fleet->previous, fleet->current.values, fleet->current.written))
         return false;
-    fleet->before.number = fleet->now.number;
-    fleet->now.number = ++fleet->versions;
+    fleet->previous.number = fleet->current.number;
+    fleet->current.number = ++fleet->last_version;
     return true;
 }
 
 void fleet_take_setting(struct world *world, struct fleet *fleet, unsigned parameter)
 {
-    struct version *both[] = {&fleet->now, &fleet->before};
-    for (unsigned i = 0; i < 2 && both[i]->number != 0; i++) {
-        value_copy(world, catalog[KIND_SERVER], both[i]->values,
-                   component_at(world, fleet->first)->file, parameter);
-        both[i]->written[parameter / 64] |= 1ull << parameter % 64;
+    struct version *versions[] = {&fleet->current, &fleet->previous};
+    for (unsigned i = 0; i < 2 && versions[i]->number != 0; i++) {
+        copy_parameter_value(world, catalog[KIND_SERVER], versions[i]->values,
+                             component_at(world, fleet->first)->file, parameter);
+        versions[i]->written[parameter / 64] |= 1ull << parameter % 64;
     }
 }
 
-struct fleet *fleet_need(struct world *world, uint32_t server)
+struct fleet *fleet_find_or_create(struct world *world, uint32_t server)
 {
     /* Kubernetes defaults both maxSurge and maxUnavailable to 25%, and kube-proxy updates its
      * rules once per second. */
     static const uint64_t defaults[FLEET_SETTINGS] = {
-        [FLEET_SURGE] = SURGE_PERCENT | 25,  [FLEET_UNAVAILABLE] = SURGE_PERCENT | 25,
-        [FLEET_GRACE] = GRACE_OF_SERVER,     [FLEET_ENDPOINT_DELAY] = SECOND_NS,
-        [FLEET_POD_START] = 2 * SECOND_NS,   [FLEET_REPLICAS] = 1,
+        [FLEET_SURGE] = SURGE_PERCENT | 25,   [FLEET_UNAVAILABLE] = SURGE_PERCENT | 25,
+        [FLEET_GRACE] = GRACE_SERVER_DEFAULT, [FLEET_ENDPOINT_DELAY] = SECOND_NS,
+        [FLEET_POD_START] = 2 * SECOND_NS,    [FLEET_REPLICAS] = 1,
         [FLEET_TOLERATION] = 300 * SECOND_NS};
     const struct component *first = component_at(world, server);
-    struct fleet *fleet = fleet_with(world, server);
+    struct fleet *fleet = fleet_containing(world, server);
     if (fleet != NULL)
         return fleet;
-    struct fleet made = {.first = server, .place = world->fleets.count, .versions = 1};
-    struct pod *pod = vector_push(&world->region, &made.pods, sizeof *pod);
-    if (pod == NULL || !version_fill(world, &made.now, first->file, first->written))
+    struct fleet created = {.first = server, .index = world->fleets.count, .last_version = 1};
+    struct pod *pod = vector_push(&world->region, &created.pods, sizeof *pod);
+    if (pod == NULL || !version_fill(world, &created.current, first->file, first->written))
         return NULL;
-    made.now.number = 1;
-    memcpy(made.settings, defaults, sizeof defaults);
-    *pod = (struct pod){.server = server, .version = 1, .state = POD_RUNNING, .listed = 1};
-    pod->made_ns = world->now_ns;
+    created.current.number = 1;
+    memcpy(created.settings, defaults, sizeof defaults);
+    *pod = (struct pod){.server = server, .version = 1, .state = POD_RUNNING, .is_registered = 1};
+    pod->created_ns = world->now_ns;
     pod->ready_ns = pod_is_ready(world, pod) ? first->restart.started_ns : TIME_NEVER;
     fleet = vector_push(&world->region, &world->fleets, sizeof *fleet);
     if (fleet != NULL) {
-        *fleet = made;
-        fleet_set_group(world, fleet, false);
+        *fleet = created;
+        fleet_set_asg(world, fleet, false);
     }
     return fleet;
 }
 
-void fleet_set_group(struct world *world, struct fleet *fleet, bool is_group)
+void fleet_set_asg(struct world *world, struct fleet *fleet, bool is_asg)
 {
-    fleet->is_group = is_group;
+    fleet->is_asg = is_asg;
     for (uint32_t i = 0; i < fleet->pods.count; i++)
         if (pod_at(world, fleet, i)->server != 0)
-            component_at(world, pod_at(world, fleet, i)->server)->restart.in_deployment = !is_group;
+            component_at(world, pod_at(world, fleet, i)->server)->restart.in_deployment = !is_asg;
 }
 
-uint32_t fleet_next_listed(const struct world *world, uint32_t named, uint32_t *at)
+uint32_t fleet_next_listed(const struct world *world, uint32_t server, uint32_t *cursor)
 {
-    const struct fleet *fleet = fleet_led_by(world, named);
+    const struct fleet *fleet = fleet_led_by(world, server);
     if (fleet == NULL)
-        return (*at)++ == 0 ? named : 0;
-    while (*at < fleet->pods.count) {
-        const struct pod *pod = pod_at(world, fleet, (*at)++);
-        if (pod->listed && component_at(world, pod->server)->kind != KIND_NONE)
+        return (*cursor)++ == 0 ? server : 0;
+    while (*cursor < fleet->pods.count) {
+        const struct pod *pod = pod_at(world, fleet, (*cursor)++);
+        if (pod->is_registered && component_at(world, pod->server)->kind != KIND_NONE)
             return pod->server;
     }
     return 0;
@@ -145,11 +146,11 @@ struct fleet_counts fleet_count(const struct world *world, const struct fleet *f
     struct fleet_counts counts = {0};
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
         const struct pod *pod = pod_at(world, fleet, i);
-        if (!pod_counts(pod))
+        if (!pod_is_active(pod))
             continue;
-        bool updated = pod->version == fleet->now.number;
+        bool updated = pod->version == fleet->current.number;
         bool available = pod_is_available(world, fleet, pod);
-        counts.all++;
+        counts.total++;
         counts.ready += pod_is_ready(world, pod);
         counts.available += available;
         counts.updated += updated;
@@ -163,42 +164,42 @@ uint64_t fleet_machine_ns(const struct world *world, const struct fleet *fleet)
     uint64_t sum_ns = fleet->machine_ns;
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
         const struct pod *pod = pod_at(world, fleet, i);
-        if (pod->state != POD_VACANT && pod->state != POD_ENDED)
-            sum_ns += world->now_ns - pod->made_ns;
+        if (pod->state != POD_VACANT && pod->state != POD_TERMINATED)
+            sum_ns += world->now_ns - pod->created_ns;
     }
     return sum_ns;
 }
 
 bool fleet_read_updated(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = fleet_with(world, id);
+    const struct fleet *fleet = fleet_containing(world, id);
     value->number = fleet != NULL ? fleet_count(world, fleet).updated : 1;
     return true;
 }
 
 bool fleet_read_old(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = fleet_with(world, id);
+    const struct fleet *fleet = fleet_containing(world, id);
     struct fleet_counts counts = fleet ? fleet_count(world, fleet) : (struct fleet_counts){0};
-    value->number = counts.all - counts.updated;
+    value->number = counts.total - counts.updated;
     return true;
 }
 
 bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = fleet_with(world, id);
-    const struct pod alone = {.server = id, .state = POD_RUNNING};
+    const struct fleet *fleet = fleet_containing(world, id);
+    const struct pod standalone = {.server = id, .state = POD_RUNNING};
     int64_t missing =
         fleet == NULL
-            ? !pod_is_ready(world, &alone) || !pod_is_listening(world, &alone)
+            ? !pod_is_ready(world, &standalone) || !pod_is_listening(world, &standalone)
             : (int64_t)fleet->settings[FLEET_REPLICAS] - fleet_count(world, fleet).available;
     value->number = missing > 0 ? missing : 0;
     return true;
 }
 
-bool fleet_hides_metric(const struct world *world, uint32_t id, const struct metric *row)
+bool fleet_hides_metric(const struct world *world, uint32_t id, const struct metric *metric)
 {
-    return (row->read == fleet_read_updated || row->read == fleet_read_old ||
-            row->read == fleet_read_unavailable) &&
-           fleet_with(world, id) == NULL;
+    return (metric->read == fleet_read_updated || metric->read == fleet_read_old ||
+            metric->read == fleet_read_unavailable) &&
+           fleet_containing(world, id) == NULL;
 }

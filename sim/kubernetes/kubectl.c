@@ -12,8 +12,8 @@ struct row {
 };
 
 struct table {
-    const char *words; /* the resource names that select it */
-    const char *heads[COLUMNS];
+    const char *resource_names; /* the resource names that select it */
+    const char *headings[COLUMNS];
     /* Fills in the row for a pod index. Returns false if there is no such row. */
     bool (*fill)(const struct world *world, uint32_t id, const struct fleet *fleet, uint32_t pod,
                  struct text *cells);
@@ -42,17 +42,17 @@ static void append_kubectl_age(struct text *text, uint64_t age_ns)
 static void append_hpa_quantity(struct text *text, uint64_t number, enum autoscaler_metric metric)
 {
     uint64_t thousandths = metric == AUTOSCALER_CPU ? number : number / (RATE_ONE / 1000);
-    bool whole = metric == AUTOSCALER_CPU || thousandths % 1000 == 0;
-    text_add_u64(text, whole ? thousandths / 1000 : thousandths);
-    text_add(text, metric == AUTOSCALER_CPU ? "%" : whole ? "" : "m");
+    bool is_integer = metric == AUTOSCALER_CPU || thousandths % 1000 == 0;
+    text_add_u64(text, is_integer ? thousandths / 1000 : thousandths);
+    text_add(text, metric == AUTOSCALER_CPU ? "%" : is_integer ? "" : "m");
 }
 
 static void append_hpa_target(const struct world *world, uint32_t id, enum autoscaler_metric metric,
                               struct text *text)
 {
     text_add(text, metric == AUTOSCALER_CPU ? "cpu: " : text->used != 0 ? ", " : "");
-    if (autoscaler_of(world, id)->known[metric])
-        append_hpa_quantity(text, autoscaler_of(world, id)->use[metric], metric);
+    if (autoscaler_of(world, id)->has_usage[metric])
+        append_hpa_quantity(text, autoscaler_of(world, id)->usage[metric], metric);
     else
         text_add(text, "<unknown>");
     text_add_char(text, '/');
@@ -63,8 +63,8 @@ static void append_hpa_target(const struct world *world, uint32_t id, enum autos
         metric);
 }
 
-static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
-                     uint32_t pod, struct text *cells)
+static bool fill_hpa_row(const struct world *world, uint32_t id, const struct fleet *fleet,
+                         uint32_t pod, struct text *cells)
 {
     if (pod != 0)
         return false;
@@ -81,8 +81,8 @@ static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet 
     return true;
 }
 
-static bool deployment_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
-                            uint32_t pod, struct text *cells)
+static bool fill_deployment_row(const struct world *world, uint32_t id, const struct fleet *fleet,
+                                uint32_t pod, struct text *cells)
 {
     (void)id;
     if (pod != 0)
@@ -96,24 +96,24 @@ static bool deployment_fill(const struct world *world, uint32_t id, const struct
     return true;
 }
 
-static bool pod_fill(const struct world *world, uint32_t id, const struct fleet *fleet,
-                     uint32_t index, struct text *cells)
+static bool fill_pod_row(const struct world *world, uint32_t id, const struct fleet *fleet,
+                         uint32_t index, struct text *cells)
 {
     const struct pod *pod = pod_at(world, fleet, index);
     const struct component *server = component_at(world, pod->server);
     (void)id;
-    if (pod->state == POD_VACANT || pod->state == POD_ENDED)
+    if (pod->state == POD_VACANT || pod->state == POD_TERMINATED)
         return false;
     text_add(&cells[0], server->name);
     text_add(&cells[1], pod_is_ready(world, pod) ? "1/1" : "0/1");
     text_add(&cells[2], pod->state == POD_PENDING                ? "ContainerCreating"
                         : pod->state == POD_ENDS                 ? "Terminating"
-                        : server->up || pod->silent              ? "Running"
+                        : server->up || pod->is_node_silent      ? "Running"
                         : restart_is_waiting(world, pod->server) ? "CrashLoopBackOff"
                         : server->restart.exited == 1            ? "Completed"
                                                                  : "Error");
     text_add_u64(&cells[3], server->restart.count);
-    append_kubectl_age(&cells[4], world->now_ns - pod->made_ns);
+    append_kubectl_age(&cells[4], world->now_ns - pod->created_ns);
     return true;
 }
 
@@ -124,13 +124,13 @@ static bool fill_kubectl_row(const struct world *world, uint32_t id, const struc
     struct text cells[COLUMNS];
     for (unsigned k = 0; k < COLUMNS; k++) {
         cells[k] = TEXT(row->cells[k]);
-        text_add(&cells[k], i == 0 && table->heads[k] != NULL ? table->heads[k] : "");
+        text_add(&cells[k], i == 0 && table->headings[k] != NULL ? table->headings[k] : "");
     }
     return i == 0 || table->fill(world, id, autoscaler_fleet(world, id), i - 1, cells);
 }
 
 static void append_kubectl_table(const struct world *world, uint32_t id, const struct table *table,
-                                 struct text *answer)
+                                 struct text *output)
 {
     size_t widths[COLUMNS] = {0};
     struct row row;
@@ -142,38 +142,40 @@ static void append_kubectl_table(const struct world *world, uint32_t id, const s
     for (uint32_t i = 0; i < rows; i++) {
         if (!fill_kubectl_row(world, id, table, i, &row))
             continue;
-        for (unsigned k = 0; k < COLUMNS && table->heads[k] != NULL; k++) {
+        for (unsigned k = 0; k < COLUMNS && table->headings[k] != NULL; k++) {
             for (size_t at = k ? strlen(row.cells[k - 1]) : 0; k && at < widths[k - 1] + GAP; at++)
-                text_add_char(answer, ' ');
-            text_add(answer, row.cells[k]);
+                text_add_char(output, ' ');
+            text_add(output, row.cells[k]);
         }
-        text_add_char(answer, '\n');
+        text_add_char(output, '\n');
     }
 }
 
-bool autoscaler_tell(struct world *world, uint32_t id, const struct command *words,
-                     struct text *answer, struct error *error)
+bool autoscaler_run_kubectl(struct world *world, uint32_t id, const struct command *command,
+                            struct text *output, struct error *error)
 {
     static const struct table tables[] = {
         {"hpa horizontalpodautoscaler horizontalpodautoscalers",
          {"NAME", "REFERENCE", "TARGETS", "MINPODS", "MAXPODS", "REPLICAS", "AGE"},
-         hpa_fill},
-        {"po pod pods", {"NAME", "READY", "STATUS", "RESTARTS", "AGE"}, pod_fill},
+         fill_hpa_row},
+        {"po pod pods", {"NAME", "READY", "STATUS", "RESTARTS", "AGE"}, fill_pod_row},
         {"deploy deployment deployments",
          {"NAME", "READY", "UP-TO-DATE", "AVAILABLE", "AGE"},
-         deployment_fill}};
+         fill_deployment_row}};
     const char *target = parameter_text(world, id, AUTOSCALER_TARGET),
-               *named = command_word(words, 3);
-    bool gets = strcmp(command_word(words, 0), "kubectl") == 0 &&
-                strcmp(command_word(words, 1), "get") == 0 && words->count <= 4;
+               *requested_name = command_word(command, 3);
+    bool is_get = strcmp(command_word(command, 0), "kubectl") == 0 &&
+                  strcmp(command_word(command, 1), "get") == 0 && command->count <= 4;
     if (autoscaler_fleet(world, id) == NULL)
         return error_set(error, ERROR_SCALER_TARGET, 0, target);
-    for (size_t i = 0; gets && i < sizeof tables / sizeof *tables; i++) {
-        const char *own = i == 0 ? component_at(world, id)->name : i == 2 ? target : "";
-        char word[32];
-        for (const char *list = tables[i].words; text_list_next(&list, word, sizeof word);)
-            if (strcmp(word, command_word(words, 2)) == 0 && (!*named || strcmp(named, own) == 0)) {
-                append_kubectl_table(world, id, &tables[i], answer);
+    for (size_t i = 0; is_get && i < sizeof tables / sizeof *tables; i++) {
+        const char *expected_name = i == 0 ? component_at(world, id)->name : i == 2 ? target : "";
+        char resource[32];
+        for (const char *list = tables[i].resource_names;
+             text_list_next(&list, resource, sizeof resource);)
+            if (strcmp(resource, command_word(command, 2)) == 0 &&
+                (!*requested_name || strcmp(requested_name, expected_name) == 0)) {
+                append_kubectl_table(world, id, &tables[i], output);
                 return true;
             }
     }

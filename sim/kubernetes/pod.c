@@ -28,7 +28,8 @@ bool pod_is_listening(const struct world *world, const struct pod *pod)
  * the load balancer's health check. */
 bool pod_is_ready(const struct world *world, const struct pod *pod)
 {
-    return pod->state == POD_RUNNING && !pod->lost && component_is_ready(world, pod->server) &&
+    return pod->state == POD_RUNNING && !pod->is_node_lost &&
+           component_is_ready(world, pod->server) &&
            (component_at(world, pod->server)->restart.in_deployment ||
             pod_is_listening(world, pod));
 }
@@ -71,38 +72,38 @@ bool node_is_silent(const struct world *world, uint32_t machine)
 
 uint64_t pod_node_deadline(const struct fleet *fleet, const struct pod *pod)
 {
-    uint64_t toleration_ns = pod->lost ? fleet->settings[FLEET_TOLERATION] : 0;
-    return pod->silent && toleration_ns != UINT64_MAX
-               ? pod->silent_ns + NODE_GRACE_NS + toleration_ns
+    uint64_t toleration_ns = pod->is_node_lost ? fleet->settings[FLEET_TOLERATION] : 0;
+    return pod->is_node_silent && toleration_ns != UINT64_MAX
+               ? pod->node_silent_ns + NODE_GRACE_NS + toleration_ns
                : TIME_NEVER;
 }
 
-static void node_watch(struct world *world, struct pod *pod)
+static void update_node_health(struct world *world, struct pod *pod)
 {
     const struct component *server = component_at(world, pod->server);
     const struct component *node = component_at(world, server->machine);
     bool silent = server->kind != KIND_NONE && node_is_silent(world, server->machine);
-    if (silent && !pod->silent)
-        pod->silent_ns = node->up ? world->now_ns : node->stopped_ns;
-    bool lost = silent && world->now_ns >= pod->silent_ns + NODE_GRACE_NS;
+    if (silent && !pod->is_node_silent)
+        pod->node_silent_ns = node->up ? world->now_ns : node->stopped_ns;
+    bool lost = silent && world->now_ns >= pod->node_silent_ns + NODE_GRACE_NS;
     /* After a power cut the process's supervisor reports this (sim/engine/restart.c). */
-    if (lost && !pod->lost && node->up) {
+    if (lost && !pod->is_node_lost && node->up) {
         component_log(world, pod->server, "node-controller: NodeNotReady: Node is not ready");
         trace(world, pod->server, TRACE_PROBE_UNREADY, 0, 0);
     }
-    pod->silent = silent;
-    pod->lost = lost;
+    pod->is_node_silent = silent;
+    pod->is_node_lost = lost;
 }
 
 /* --- Creation --------------------------------------------------------------------------------- */
 
 static void format_pod_name(char name[NAME_BYTES], const char *stem, uint32_t number,
-                            const char *end)
+                            const char *suffix)
 {
     struct text text = {name, NAME_BYTES, 0, false};
     text_clear(&text);
     text_add_bytes(&text, stem, strlen(stem) < STEM_BYTES ? strlen(stem) : STEM_BYTES);
-    text_printf(&text, "-%u%s", number, end);
+    text_printf(&text, "-%u%s", number, suffix);
 }
 
 static void apply_pod_settings(struct world *world, uint32_t id, ref values,
@@ -130,14 +131,15 @@ static bool create_pod_instance(struct world *world, const struct fleet *fleet,
                                 const struct version *version, struct pod *pod)
 {
     const struct component *first = component_at(world, fleet->first);
-    const struct component *like = component_at(world, first->machine);
+    const struct component *template_host = component_at(world, first->machine);
     char name[NAME_BYTES], node[NAME_BYTES];
     uint32_t number = 1;
     do {
         format_pod_name(name, first->name, ++number, "");
         format_pod_name(node, first->name, number, "-node");
     } while (component_find(world, name) != 0 || component_find(world, node) != 0);
-    pod->machine = create_pod_component(world, KIND_MACHINE, node, 0, like->running, like->written);
+    pod->machine = create_pod_component(world, KIND_MACHINE, node, 0, template_host->running,
+                                        template_host->written);
     if (pod->machine != 0)
         pod->server = create_pod_component(world, KIND_SERVER, name, pod->machine, version->values,
                                            version->written);
@@ -151,46 +153,47 @@ static bool create_pod_instance(struct world *world, const struct fleet *fleet,
     return true;
 }
 
-bool pod_make(struct world *world, struct fleet *fleet, const struct version *version)
+bool pod_create(struct world *world, struct fleet *fleet, const struct version *version)
 {
     const struct component *first = component_at(world, fleet->first);
-    struct pod made = {.version = version->number, .state = POD_PENDING, .ready_ns = TIME_NEVER};
+    struct pod created = {.version = version->number, .state = POD_PENDING, .ready_ns = TIME_NEVER};
     uint32_t slot = node_is_silent(world, first->machine) ? 1 : 0;
     while (slot < fleet->pods.count && pod_at(world, fleet, slot)->state != POD_VACANT)
         slot++;
-    made.made_ns = world->now_ns;
-    made.due_ns =
+    created.created_ns = world->now_ns;
+    created.due_ns =
         world->now_ns + fleet->settings[FLEET_POD_START] + fleet->settings[FLEET_IMAGE_PULL];
     if (slot == 0) {
-        made.server = fleet->first;
-        restart_note_manual_stop(world, made.server);
-        component_signal(world, made.server, SIGNAL_KILL); /* It may have been started manually. */
-        apply_pod_settings(world, made.server, version->values, version->written);
-    } else if (!create_pod_instance(world, fleet, version, &made)) {
+        created.server = fleet->first;
+        restart_note_manual_stop(world, created.server);
+        component_signal(world, created.server,
+                         SIGNAL_KILL); /* It may have been started manually. */
+        apply_pod_settings(world, created.server, version->values, version->written);
+    } else if (!create_pod_instance(world, fleet, version, &created)) {
         return false;
     }
-    if (slot == fleet->pods.count && !vector_push(&world->region, &fleet->pods, sizeof made))
+    if (slot == fleet->pods.count && !vector_push(&world->region, &fleet->pods, sizeof created))
         return false;
-    *pod_at(world, fleet, slot) = made;
-    struct restart *restart = &component_at(world, made.server)->restart;
-    restart->in_deployment = !fleet->is_group;
+    *pod_at(world, fleet, slot) = created;
+    struct restart *restart = &component_at(world, created.server)->restart;
+    restart->in_deployment = !fleet->is_asg;
     restart->terminating = 0;
     return true;
 }
 
 /* --- Termination ------------------------------------------------------------------------------ */
 
-void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gently)
+void pod_terminate(struct world *world, struct fleet *fleet, struct pod *pod, bool drain_first)
 {
     uint64_t grace_ns = fleet->settings[FLEET_GRACE];
-    if (grace_ns == GRACE_OF_SERVER)
+    if (grace_ns == GRACE_SERVER_DEFAULT)
         grace_ns = restart_probe_setting(world, pod->server, PROBE_ROW_GRACE);
-    uint64_t wait_ns = gently ? grace_ns : fleet->settings[FLEET_PRE_STOP];
+    uint64_t wait_ns = drain_first ? grace_ns : fleet->settings[FLEET_PRE_STOP];
     wait_ns = wait_ns < grace_ns ? wait_ns : grace_ns;
     pod->state = POD_ENDS;
-    pod->returns = 0;
+    pod->is_rejoining = 0;
     pod->due_ns = world->now_ns + wait_ns;
-    pod->unlist_ns = world->now_ns + (gently ? 0 : fleet->settings[FLEET_ENDPOINT_DELAY]);
+    pod->deregister_ns = world->now_ns + (drain_first ? 0 : fleet->settings[FLEET_ENDPOINT_DELAY]);
     pod->kill_ns = world->now_ns + grace_ns;
     if (grace_ns != 0 && pod->kill_ns < pod->due_ns + GRACE_PERIOD_MIN_NS)
         pod->kill_ns = pod->due_ns + GRACE_PERIOD_MIN_NS;
@@ -200,11 +203,11 @@ void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gen
     pod_step(world, fleet, pod);
 }
 
-static void set_pod_registered(struct fleet *fleet, struct pod *pod, bool listed)
+static void set_pod_registered(struct fleet *fleet, struct pod *pod, bool is_registered)
 {
-    if (pod->listed != listed)
-        fleet->relists = 1;
-    pod->listed = listed;
+    if (pod->is_registered != is_registered)
+        fleet->balancers_need_update = 1;
+    pod->is_registered = is_registered;
 }
 
 static void remove_pod_component(struct world *world, uint32_t id)
@@ -233,28 +236,28 @@ static void remove_pod_instance(struct world *world, const struct pod *pod)
     remove_pod_component(world, pod->machine);
 }
 
-static void ending_step(struct world *world, struct fleet *fleet, struct pod *pod)
+static void step_terminating_pod(struct world *world, struct fleet *fleet, struct pod *pod)
 {
     const struct component *server = component_at(world, pod->server);
-    if (world->now_ns >= pod->unlist_ns)
+    if (world->now_ns >= pod->deregister_ns)
         set_pod_registered(fleet, pod, false);
-    if (pod->silent)
+    if (pod->is_node_silent)
         return; /* The pod stays Terminating until its kubelet can confirm the deletion. */
-    if (server->up && !pod->termed && world->now_ns >= pod->due_ns) {
-        pod->termed = 1;
+    if (server->up && !pod->got_sigterm && world->now_ns >= pod->due_ns) {
+        pod->got_sigterm = 1;
         component_signal(world, pod->server, SIGNAL_TERM);
     }
     if (server->up && world->now_ns >= pod->kill_ns)
         component_signal(world, pod->server, SIGNAL_KILL);
-    if (server->up || pod->listed)
+    if (server->up || pod->is_registered)
         return;
     restart_note_manual_stop(world, pod->server);
-    fleet->machine_ns += world->now_ns - pod->made_ns;
-    pod->state = pod->server == fleet->first ? POD_VACANT : POD_ENDED;
+    fleet->machine_ns += world->now_ns - pod->created_ns;
+    pod->state = pod->server == fleet->first ? POD_VACANT : POD_TERMINATED;
     pod->due_ns = world->now_ns + LINGER_NS;
 }
 
-static void running_step(struct world *world, struct fleet *fleet, struct pod *pod)
+static void step_running_pod(struct world *world, struct fleet *fleet, struct pod *pod)
 {
     const struct component *server = component_at(world, pod->server);
     bool ready = pod_is_ready(world, pod);
@@ -262,12 +265,12 @@ static void running_step(struct world *world, struct fleet *fleet, struct pod *p
         pod->ready_ns = TIME_NEVER;
     else if (pod->ready_ns == TIME_NEVER || pod->ready_ns < server->restart.started_ns)
         pod->ready_ns = world->now_ns;
-    if (ready && !pod->listed && !pod->returns)
+    if (ready && !pod->is_registered && !pod->is_rejoining)
         trace(world, pod->server, TRACE_POD_READY, 0, 0);
     pod->was_ready |= ready;
     /* A node reports that its process has exited, but a node without power reports nothing. */
-    if (ready || pod->lost || (!server->up && !pod->silent))
-        set_pod_registered(fleet, pod, ready && !pod->returns);
+    if (ready || pod->is_node_lost || (!server->up && !pod->is_node_silent))
+        set_pod_registered(fleet, pod, ready && !pod->is_rejoining);
 }
 
 void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
@@ -275,16 +278,17 @@ void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
     const struct component *server = component_at(world, pod->server);
     if (server->kind == KIND_NONE && (pod->state == POD_PENDING || pod->state == POD_RUNNING)) {
         pod->state = POD_ENDS;
-        pod->returns = 0;
+        pod->is_rejoining = 0;
     }
-    if (pod->state != POD_VACANT && pod->state != POD_ENDED)
-        node_watch(world, pod);
-    if (pod->state == POD_RUNNING && pod->lost && world->now_ns >= pod_node_deadline(fleet, pod)) {
+    if (pod->state != POD_VACANT && pod->state != POD_TERMINATED)
+        update_node_health(world, pod);
+    if (pod->state == POD_RUNNING && pod->is_node_lost &&
+        world->now_ns >= pod_node_deadline(fleet, pod)) {
         component_log(world, pod->server,
-                      fleet->is_group ? "autoscaling: replacing the unhealthy instance"
-                                      : "taint-eviction-controller: Marking for deletion Pod");
+                      fleet->is_asg ? "autoscaling: replacing the unhealthy instance"
+                                    : "taint-eviction-controller: Marking for deletion Pod");
         set_pod_registered(fleet, pod, false);
-        pod_end(world, fleet, pod, false);
+        pod_terminate(world, fleet, pod, false);
         return;
     }
     if (pod->state == POD_PENDING && world->now_ns >= pod->due_ns) {
@@ -293,10 +297,10 @@ void pod_step(struct world *world, struct fleet *fleet, struct pod *pod)
             component_signal(world, pod->server, SIGNAL_START);
     }
     if (pod->state == POD_RUNNING) {
-        running_step(world, fleet, pod);
+        step_running_pod(world, fleet, pod);
     } else if (pod->state == POD_ENDS) {
-        ending_step(world, fleet, pod);
-    } else if (pod->state == POD_ENDED && world->now_ns >= pod->due_ns) {
+        step_terminating_pod(world, fleet, pod);
+    } else if (pod->state == POD_TERMINATED && world->now_ns >= pod->due_ns) {
         remove_pod_instance(world, pod);
         *pod = (struct pod){0};
     }

@@ -9,27 +9,28 @@
 #define RECONCILE_BUSY_NS (100 * MS_NS) /* polling interval while a change is expected */
 #define RECONCILE_IDLE_NS SECOND_NS
 
-static uint32_t resolve_rollout_limit(const struct fleet *fleet, enum fleet_setting which)
+static uint32_t resolve_rollout_limit(const struct fleet *fleet, enum fleet_setting setting)
 {
-    uint64_t value = fleet->settings[which], up = which == FLEET_SURGE ? 99 : 0;
+    uint64_t value = fleet->settings[setting], round_up = setting == FLEET_SURGE ? 99 : 0;
     if ((value & SURGE_PERCENT) != 0)
-        value = ((value & ~SURGE_PERCENT) * fleet->settings[FLEET_REPLICAS] + up) / 100;
+        value = ((value & ~SURGE_PERCENT) * fleet->settings[FLEET_REPLICAS] + round_up) / 100;
     return (uint32_t)value;
 }
 
 /* Chooses the next pod to terminate: unavailable pods first, then the newest. Among old pods the
  * first server goes first, so that a new pod can take its slot. Among updated pods it goes last. */
-static struct pod *next_to_end(const struct world *world, const struct fleet *fleet, bool updated)
+static struct pod *next_pod_to_terminate(const struct world *world, const struct fleet *fleet,
+                                         bool updated)
 {
     struct pod *best = NULL;
     unsigned best_rank = 0;
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
         struct pod *pod = pod_at(world, fleet, i);
-        if (!pod_counts(pod) || (pod->version == fleet->now.number) != updated)
+        if (!pod_is_active(pod) || (pod->version == fleet->current.number) != updated)
             continue;
         unsigned rank = (pod_is_available(world, fleet, pod) ? 0u : 2u) + ((i == 0) != updated);
         if (best == NULL || rank > best_rank ||
-            (rank == best_rank && pod->made_ns >= best->made_ns)) {
+            (rank == best_rank && pod->created_ns >= best->created_ns)) {
             best = pod;
             best_rank = rank;
         }
@@ -41,21 +42,21 @@ static struct pod *next_to_end(const struct world *world, const struct fleet *fl
 static bool rollout_step(struct world *world, struct fleet *fleet)
 {
     const struct fleet_counts counts = fleet_count(world, fleet);
-    uint32_t wanted = (uint32_t)fleet->settings[FLEET_REPLICAS];
+    uint32_t desired = (uint32_t)fleet->settings[FLEET_REPLICAS];
     uint32_t surge = resolve_rollout_limit(fleet, FLEET_SURGE),
              max_unavailable = resolve_rollout_limit(fleet, FLEET_UNAVAILABLE);
     max_unavailable = surge == 0 && max_unavailable == 0 ? 1 : max_unavailable;
-    uint32_t min_available = max_unavailable < wanted ? wanted - max_unavailable : 0;
-    if (counts.updated < wanted && counts.all < wanted + surge)
-        return pod_make(world, fleet, &fleet->now);
-    struct pod *pod = next_to_end(world, fleet, counts.updated > wanted);
+    uint32_t min_available = max_unavailable < desired ? desired - max_unavailable : 0;
+    if (counts.updated < desired && counts.total < desired + surge)
+        return pod_create(world, fleet, &fleet->current);
+    struct pod *pod = next_pod_to_terminate(world, fleet, counts.updated > desired);
     if (pod == NULL)
         return false;
-    if (counts.updated <= wanted &&
-        (counts.all - counts.updated + counts.updated_available <= min_available ||
+    if (counts.updated <= desired &&
+        (counts.total - counts.updated + counts.updated_available <= min_available ||
          (pod_is_available(world, fleet, pod) && counts.available <= min_available)))
         return false;
-    pod_end(world, fleet, pod, false);
+    pod_terminate(world, fleet, pod, false);
     return true;
 }
 
@@ -66,53 +67,55 @@ static void restore_first_server(struct world *world, struct fleet *fleet)
 {
     const struct fleet_counts counts = fleet_count(world, fleet);
     struct pod *first = pod_at(world, fleet, 0);
-    if (first->returns && first->version != fleet->now.number) {
-        pod_end(world, fleet, first, false);
-    } else if (first->returns && pod_is_available(world, fleet, first) &&
+    if (first->is_rejoining && first->version != fleet->current.number) {
+        pod_terminate(world, fleet, first, false);
+    } else if (first->is_rejoining && pod_is_available(world, fleet, first) &&
                pod_is_listening(world, first)) {
-        struct pod *instance = next_to_end(world, fleet, true);
-        first->returns = 0;
+        struct pod *instance = next_pod_to_terminate(world, fleet, true);
+        first->is_rejoining = 0;
         pod_step(world, fleet, first);
         if (instance != NULL)
-            pod_end(world, fleet, instance, true);
-    } else if (first->state == POD_VACANT && counts.updated_available == counts.all &&
+            pod_terminate(world, fleet, instance, true);
+    } else if (first->state == POD_VACANT && counts.updated_available == counts.total &&
                !node_is_silent(world, component_at(world, fleet->first)->machine) &&
-               pod_make(world, fleet, &fleet->now)) {
-        pod_at(world, fleet, 0)->returns = 1;
+               pod_create(world, fleet, &fleet->current)) {
+        pod_at(world, fleet, 0)->is_rejoining = 1;
     }
 }
 
 static void notify_fleet_balancers(struct world *world, struct fleet *fleet)
 {
-    if (!fleet->relists)
+    if (!fleet->balancers_need_update)
         return;
     const struct kind *kind = catalog[KIND_BALANCER];
     unsigned to = (unsigned)parameter_find(kind, "to");
-    fleet->relists = 0;
+    fleet->balancers_need_update = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
         if (list_has(parameter_text(world, id, to), component_at(world, fleet->first)->name))
             kind->changed(world, id, to);
 }
 
-static uint64_t sooner(const struct world *world, uint64_t next_ns, uint64_t time_ns)
+static uint64_t earliest_future_ns(const struct world *world, uint64_t next_ns, uint64_t time_ns)
 {
     return time_ns > world->now_ns && time_ns < next_ns ? time_ns : next_ns;
 }
 
 static void schedule_next_reconcile(struct world *world, struct fleet *fleet)
 {
-    const struct payload payload = {.u32 = {fleet->place}};
+    const struct payload payload = {.u32 = {fleet->index}};
     uint64_t next_ns = TIME_NEVER;
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
         const struct pod *pod = pod_at(world, fleet, i);
         if (pod->state == POD_VACANT)
             continue;
-        bool is_stable = pod->silent || (pod_is_available(world, fleet, pod) && !pod->returns);
-        next_ns = sooner(world, next_ns,
-                         world->now_ns + (is_stable ? RECONCILE_IDLE_NS : RECONCILE_BUSY_NS));
-        next_ns = sooner(world, sooner(world, next_ns, pod->due_ns), pod->unlist_ns);
-        next_ns =
-            sooner(world, sooner(world, next_ns, pod->kill_ns), pod_node_deadline(fleet, pod));
+        bool is_stable =
+            pod->is_node_silent || (pod_is_available(world, fleet, pod) && !pod->is_rejoining);
+        next_ns = earliest_future_ns(
+            world, next_ns, world->now_ns + (is_stable ? RECONCILE_IDLE_NS : RECONCILE_BUSY_NS));
+        next_ns = earliest_future_ns(world, earliest_future_ns(world, next_ns, pod->due_ns),
+                                     pod->deregister_ns);
+        next_ns = earliest_future_ns(world, earliest_future_ns(world, next_ns, pod->kill_ns),
+                                     pod_node_deadline(fleet, pod));
     }
     world_cancel(world, fleet->timer);
     fleet->timer =
@@ -125,8 +128,8 @@ void fleet_reconcile(struct world *world, struct fleet *fleet)
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
         struct pod *pod = pod_at(world, fleet, i);
         pod_step(world, fleet, pod);
-        if (removed && pod_counts(pod))
-            pod_end(world, fleet, pod, false);
+        if (removed && pod_is_active(pod))
+            pod_terminate(world, fleet, pod, false);
     }
     notify_fleet_balancers(world, fleet); /* This must happen before a name is reused. */
     while (!removed && !world->region.full && rollout_step(world, fleet))
@@ -135,9 +138,9 @@ void fleet_reconcile(struct world *world, struct fleet *fleet)
         restore_first_server(world, fleet);
     notify_fleet_balancers(world, fleet);
     const struct fleet_counts counts = fleet_count(world, fleet);
-    if (fleet->rolls && !removed && counts.updated_available == counts.all) {
-        fleet->rolls = 0;
-        trace(world, fleet->first, TRACE_ROLLED_OUT, fleet->now.number, 0);
+    if (fleet->is_rolling_out && !removed && counts.updated_available == counts.total) {
+        fleet->is_rolling_out = 0;
+        trace(world, fleet->first, TRACE_ROLLED_OUT, fleet->current.number, 0);
     }
     schedule_next_reconcile(world, fleet);
 }
@@ -146,19 +149,20 @@ void fleet_reconcile(struct world *world, struct fleet *fleet)
 void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas)
 {
     const struct fleet_counts counts = fleet_count(world, fleet);
-    uint32_t was = (uint32_t)fleet->settings[FLEET_REPLICAS];
+    uint32_t old_replicas = (uint32_t)fleet->settings[FLEET_REPLICAS];
     fleet->settings[FLEET_REPLICAS] = replicas;
     uint32_t max_pods = replicas + resolve_rollout_limit(fleet, FLEET_SURGE);
-    if (replicas > was && max_pods > counts.all && counts.updated < counts.all) {
-        uint32_t more =
-            ((max_pods - counts.all) * (counts.all - counts.updated) + counts.all / 2) / counts.all;
-        while (more-- > 0 && pod_make(world, fleet, &fleet->before))
+    if (replicas > old_replicas && max_pods > counts.total && counts.updated < counts.total) {
+        uint32_t extra_old_pods =
+            ((max_pods - counts.total) * (counts.total - counts.updated) + counts.total / 2) /
+            counts.total;
+        while (extra_old_pods-- > 0 && pod_create(world, fleet, &fleet->previous))
             ;
     }
     fleet_reconcile(world, fleet);
 }
 
-static int replicas_row(const struct world *world, uint32_t id)
+static int replicas_parameter_index(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->kind == KIND_SERVER
                ? parameter_find(catalog[KIND_SERVER], "replicas")
@@ -167,13 +171,13 @@ static int replicas_row(const struct world *world, uint32_t id)
 
 void fleet_was_added(struct world *world, uint32_t id)
 {
-    int row = replicas_row(world, id);
-    if (row < 0 || !parameter_is_written(world, id, (unsigned)row))
+    int index = replicas_parameter_index(world, id);
+    if (index < 0 || !parameter_is_written(world, id, (unsigned)index))
         return;
-    struct fleet *fleet = fleet_need(world, id);
+    struct fleet *fleet = fleet_find_or_create(world, id);
     if (fleet == NULL)
         return;
-    fleet_scale(world, fleet, (uint32_t)parameter_get(world, id, (unsigned)row));
+    fleet_scale(world, fleet, (uint32_t)parameter_get(world, id, (unsigned)index));
     /* These pods are part of the added component, so they skip pod_start and startup as it does. */
     for (uint32_t i = 1; i < fleet->pods.count; i++) {
         pod_at(world, fleet, i)->due_ns = 0;
@@ -182,13 +186,13 @@ void fleet_was_added(struct world *world, uint32_t id)
     fleet_reconcile(world, fleet);
 }
 
-void fleet_was_set(struct world *world, uint32_t id, const bool *given)
+void fleet_was_set(struct world *world, uint32_t id, const bool *is_set)
 {
-    int row = replicas_row(world, id);
-    struct fleet *fleet = row >= 0 && given[row] ? fleet_need(world, id) : NULL;
+    int index = replicas_parameter_index(world, id);
+    struct fleet *fleet = index >= 0 && is_set[index] ? fleet_find_or_create(world, id) : NULL;
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
     if (fleet != NULL)
-        fleet_scale(world, fleet, (uint32_t)file[row]);
+        fleet_scale(world, fleet, (uint32_t)file[index]);
 }
 
 void fleet_due(struct world *world, const struct event *event)

@@ -5,18 +5,18 @@
 
 #include "sim/ledger/ledger_state.h"
 
-#define LINES_BYTES (sizeof(uint64_t) * ANOMALY_LINES_MAX * ANOMALY_KINDS)
+#define LINES_BYTES (sizeof(uint64_t) * ANOMALY_LINES_MAX * ANOMALY_KIND_COUNT)
 
 struct counters {
     ref lines; /* For a route, a counter for each line and kind; otherwise 0. */
     uint32_t unused;
     uint64_t max_age_ns;
-    uint64_t counts[ANOMALY_KINDS];
+    uint64_t counts[ANOMALY_KIND_COUNT];
 };
 
 struct anomalies {
     struct vector counters; /* By component, with the whole world at 0. */
-    struct vector pairs[ANOMALY_KINDS];
+    struct vector pairs[ANOMALY_KIND_COUNT];
 };
 
 static struct anomalies *anomalies_of(const struct world *world)
@@ -26,18 +26,19 @@ static struct anomalies *anomalies_of(const struct world *world)
 
 static struct counters *counters_of(const struct world *world, uint32_t id)
 {
-    const struct anomalies *all = anomalies_of(world);
-    return all == NULL || id >= all->counters.count ? NULL
-                                                    : vector_at(&world->region, &all->counters, id);
+    const struct anomalies *state = anomalies_of(world);
+    return state == NULL || id >= state->counters.count
+               ? NULL
+               : vector_at(&world->region, &state->counters, id);
 }
 
-static uint64_t *line_counts(const struct world *world, const struct counters *row, unsigned line)
+static uint64_t *line_counts(const struct world *world, const struct counters *entry, unsigned line)
 {
-    return (uint64_t *)arena_at(&world->region, row->lines) + (size_t)line * ANOMALY_KINDS;
+    return (uint64_t *)arena_at(&world->region, entry->lines) + (size_t)line * ANOMALY_KIND_COUNT;
 }
 
 /* Returns NULL if the region is full. */
-static struct counters *counters_need(struct world *world, uint32_t id)
+static struct counters *counters_find_or_create(struct world *world, uint32_t id)
 {
     if (world->anomalies == 0)
         world->anomalies = arena_take(&world->region, sizeof(struct anomalies));
@@ -50,121 +51,124 @@ static struct counters *counters_need(struct world *world, uint32_t id)
 /* Stale reads are sorted by age, so the first pair shows the value that stayed wrong longest.
  * A route's first pair is kept even if other routes have filled the list.  A full list
  * evicts only within a route, so it grows by at most one pair per route. */
-static void keep_pair(struct world *world, const struct anomaly *anomaly)
+static void save_anomaly_pair(struct world *world, const struct anomaly *anomaly)
 {
     struct vector *pairs = &anomalies_of(world)->pairs[anomaly->kind];
-    struct anomaly *kept = arena_at(&world->region, pairs->at);
+    struct anomaly *saved = arena_at(&world->region, pairs->at);
     uint32_t i = pairs->count; /* The same pair, or else the route's last one. */
-    bool is_kept = false;
-    for (uint32_t j = 0; j < pairs->count && !is_kept; j++) {
-        if (kept[j].at.route != anomaly->at.route)
+    bool is_known_pair = false;
+    for (uint32_t j = 0; j < pairs->count && !is_known_pair; j++) {
+        if (saved[j].origin.route != anomaly->origin.route)
             continue;
         i = j;
-        is_kept = kept[j].a == anomaly->a && kept[j].b == anomaly->b &&
-                  kept[j].key == anomaly->key && kept[j].table == anomaly->table;
+        is_known_pair = saved[j].a == anomaly->a && saved[j].b == anomaly->b &&
+                        saved[j].key == anomaly->key && saved[j].table == anomaly->table;
     }
-    if (!is_kept && (pairs->count < ANOMALY_PAIRS_MAX || i == pairs->count)) {
+    if (!is_known_pair && (pairs->count < ANOMALY_PAIRS_MAX || i == pairs->count)) {
         i = pairs->count;
-        if (vector_push(&world->region, pairs, sizeof *kept) == NULL)
+        if (vector_push(&world->region, pairs, sizeof *saved) == NULL)
             return;
-        kept = arena_at(&world->region, pairs->at);
-    } else if (anomaly->age_ns <= kept[i].age_ns) {
+        saved = arena_at(&world->region, pairs->at);
+    } else if (anomaly->age_ns <= saved[i].age_ns) {
         return;
     }
-    for (; i > 0 && kept[i - 1].age_ns < anomaly->age_ns; i--)
-        kept[i] = kept[i - 1];
-    kept[i] = *anomaly;
-    kept[i].time_ns = world->now_ns;
+    for (; i > 0 && saved[i - 1].age_ns < anomaly->age_ns; i--)
+        saved[i] = saved[i - 1];
+    saved[i] = *anomaly;
+    saved[i].time_ns = world->now_ns;
 }
 
 void anomaly_report(struct world *world, const struct anomaly *anomaly, uint64_t amount)
 {
-    assert(anomaly->kind < ANOMALY_KINDS && anomaly->at.line < ANOMALY_LINES_MAX);
-    const uint32_t ids[] = {0, anomaly->at.route, anomaly->process, anomaly->table, anomaly->store};
+    assert(anomaly->kind < ANOMALY_KIND_COUNT && anomaly->origin.line < ANOMALY_LINES_MAX);
+    const uint32_t ids[] = {0, anomaly->origin.route, anomaly->process, anomaly->table,
+                            anomaly->redis};
     for (unsigned i = 0; i < sizeof ids / sizeof *ids; i++) {
         if (i != 0 && ids[i] == 0)
             continue;
-        struct counters *row = counters_need(world, ids[i]);
-        if (row == NULL)
+        struct counters *entry = counters_find_or_create(world, ids[i]);
+        if (entry == NULL)
             return;
-        row->counts[anomaly->kind] += amount;
-        row->max_age_ns = anomaly->age_ns > row->max_age_ns ? anomaly->age_ns : row->max_age_ns;
-        if (i == 1 && row->lines == 0)
-            row->lines = arena_take(&world->region, LINES_BYTES);
-        if (i == 1 && row->lines != 0)
-            line_counts(world, row, anomaly->at.line)[anomaly->kind] += amount;
+        entry->counts[anomaly->kind] += amount;
+        entry->max_age_ns =
+            anomaly->age_ns > entry->max_age_ns ? anomaly->age_ns : entry->max_age_ns;
+        if (i == 1 && entry->lines == 0)
+            entry->lines = arena_take(&world->region, LINES_BYTES);
+        if (i == 1 && entry->lines != 0)
+            line_counts(world, entry, anomaly->origin.line)[anomaly->kind] += amount;
     }
-    keep_pair(world, anomaly);
+    save_anomaly_pair(world, anomaly);
 }
 
 void anomaly_retract(struct world *world, const struct anomaly *anomaly)
 {
-    const uint32_t ids[] = {0, anomaly->at.route, anomaly->process, anomaly->table, anomaly->store};
+    const uint32_t ids[] = {0, anomaly->origin.route, anomaly->process, anomaly->table,
+                            anomaly->redis};
     for (unsigned i = 0; i < sizeof ids / sizeof *ids; i++) {
-        struct counters *row = counters_of(world, ids[i]);
-        if (row == NULL || (i != 0 && ids[i] == 0))
+        struct counters *entry = counters_of(world, ids[i]);
+        if (entry == NULL || (i != 0 && ids[i] == 0))
             continue;
-        row->counts[anomaly->kind] -= row->counts[anomaly->kind] != 0;
-        if (i == 1 && anomaly_line_count(world, ids[i], anomaly->at.line, anomaly->kind) != 0)
-            line_counts(world, row, anomaly->at.line)[anomaly->kind]--;
+        entry->counts[anomaly->kind] -= entry->counts[anomaly->kind] != 0;
+        if (i == 1 && anomaly_line_count(world, ids[i], anomaly->origin.line, anomaly->kind) != 0)
+            line_counts(world, entry, anomaly->origin.line)[anomaly->kind]--;
     }
     const struct anomaly *pair;
     uint32_t index = 0;
     while ((pair = anomaly_pair(world, anomaly->kind, index)) != NULL &&
-           memcmp(&pair->at, &anomaly->at, sizeof pair->at) != 0)
+           memcmp(&pair->origin, &anomaly->origin, sizeof pair->origin) != 0)
         index++;
     if (pair == NULL)
         return;
     struct vector *pairs = &anomalies_of(world)->pairs[anomaly->kind];
-    struct anomaly *kept = arena_at(&world->region, pairs->at);
-    memmove(&kept[index], &kept[index + 1], (--pairs->count - index) * sizeof *kept);
-    memset(&kept[pairs->count], 0, sizeof *kept);
+    struct anomaly *saved = arena_at(&world->region, pairs->at);
+    memmove(&saved[index], &saved[index + 1], (--pairs->count - index) * sizeof *saved);
+    memset(&saved[pairs->count], 0, sizeof *saved);
 }
 
 uint64_t anomaly_count(const struct world *world, uint32_t component, enum anomaly_kind kind)
 {
-    const struct counters *row = counters_of(world, component);
-    return row == NULL ? 0 : row->counts[kind];
+    const struct counters *entry = counters_of(world, component);
+    return entry == NULL ? 0 : entry->counts[kind];
 }
 
 uint64_t anomaly_max_age_ns(const struct world *world, uint32_t component)
 {
-    const struct counters *row = counters_of(world, component);
-    return row == NULL ? 0 : row->max_age_ns;
+    const struct counters *entry = counters_of(world, component);
+    return entry == NULL ? 0 : entry->max_age_ns;
 }
 
 uint64_t anomaly_line_count(const struct world *world, uint32_t route, unsigned line,
                             enum anomaly_kind kind)
 {
-    const struct counters *row = counters_of(world, route);
-    return row == NULL || row->lines == 0 ? 0 : line_counts(world, row, line)[kind];
+    const struct counters *entry = counters_of(world, route);
+    return entry == NULL || entry->lines == 0 ? 0 : line_counts(world, entry, line)[kind];
 }
 
-uint32_t anomaly_lines(const struct world *world, uint32_t route)
+uint32_t anomaly_line_mask(const struct world *world, uint32_t route)
 {
     uint32_t bits = 0;
     for (unsigned line = 0; line < ANOMALY_LINES_MAX; line++)
-        for (unsigned kind = 0; kind < ANOMALY_KINDS; kind++)
+        for (unsigned kind = 0; kind < ANOMALY_KIND_COUNT; kind++)
             bits |= (uint32_t)(anomaly_line_count(world, route, line, kind) != 0) << line;
     return bits;
 }
 
 void anomaly_reset_lines(struct world *world, uint32_t route)
 {
-    struct counters *row = counters_of(world, route);
-    if (row == NULL || row->lines == 0)
+    struct counters *entry = counters_of(world, route);
+    if (entry == NULL || entry->lines == 0)
         return;
-    arena_give(&world->region, row->lines, LINES_BYTES);
-    row->lines = 0;
+    arena_give(&world->region, entry->lines, LINES_BYTES);
+    entry->lines = 0;
 }
 
 const struct anomaly *anomaly_pair(const struct world *world, enum anomaly_kind kind,
                                    uint32_t index)
 {
-    const struct anomalies *all = anomalies_of(world);
-    return all == NULL || index >= all->pairs[kind].count
+    const struct anomalies *state = anomalies_of(world);
+    return state == NULL || index >= state->pairs[kind].count
                ? NULL
-               : vector_at(&world->region, &all->pairs[kind], index);
+               : vector_at(&world->region, &state->pairs[kind], index);
 }
 
 void request_trace(const struct world *world, const struct request_event *event)

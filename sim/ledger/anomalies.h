@@ -25,22 +25,22 @@ enum anomaly_kind {
     ANOMALY_DEADLOCK,          /* A is the victim, which waited for B. */
     ANOMALY_ROW_WITHOUT_EVENT, /* A inserted the row.  There is no B. */
     ANOMALY_EVENT_WITHOUT_ROW, /* A published the message.  There is no B. */
-    ANOMALY_KINDS
+    ANOMALY_KIND_COUNT
 };
 
 #define ANOMALY_NAME_BYTES 40
 
 struct anomaly {
-    uint32_t kind;    /* enum anomaly_kind */
-    uint32_t a, b;    /* The ids of the requests, or 0 if unknown. */
-    uint32_t process; /* The server that also counts the anomaly (for `cache=`), or 0. */
-    struct origin at; /* The line that counts it: B's, the stale reader's or the victim's. */
-    uint32_t table;   /* The table of the shared row, or 0. */
-    uint32_t store;   /* The Redis process that has the shared key or lock, or 0. */
-    int64_t key;      /* The key of the row or message. */
-    uint64_t age_ns;  /* For a stale read, the time since the value was replaced. */
-    uint64_t is_gap;  /* In this deadlock, the insert of `key` waited for a gap lock. */
-    uint64_t time_ns; /* This is set by anomaly_report. */
+    uint32_t kind;        /* enum anomaly_kind */
+    uint32_t a, b;        /* The ids of the requests, or 0 if unknown. */
+    uint32_t process;     /* The server that also counts the anomaly (for `cache=`), or 0. */
+    struct origin origin; /* The line that counts it: B's, the stale reader's or the victim's. */
+    uint32_t table;       /* The table of the shared row, or 0. */
+    uint32_t redis;       /* The Redis process that has the shared key or lock, or 0. */
+    int64_t key;          /* The key of the row or message. */
+    uint64_t age_ns;      /* For a stale read, the time since the value was replaced. */
+    uint64_t is_gap_lock; /* In this deadlock, the insert of `key` waited for a gap lock. */
+    uint64_t time_ns;     /* This is set by anomaly_report. */
     char name[ANOMALY_NAME_BYTES]; /* The Redis key or the lock, such as "prices:7", or "". */
 };
 
@@ -58,7 +58,7 @@ uint64_t anomaly_max_age_ns(const struct world *world, uint32_t component);
 uint64_t anomaly_line_count(const struct world *world, uint32_t route, unsigned line,
                             enum anomaly_kind kind);
 /* Returns a bit for each line of the route at which an anomaly was counted. */
-uint32_t anomaly_lines(const struct world *world, uint32_t route);
+uint32_t anomaly_line_mask(const struct world *world, uint32_t route);
 /* Clears the counters of the lines, because an edit has moved the lines. */
 void anomaly_reset_lines(struct world *world, uint32_t route);
 /* Returns a kept pair, or NULL if `index` is past the last one. */
@@ -74,7 +74,8 @@ enum request_event_kind {
     REQUEST_STEP_DONE,    /* `value` is the result.  A step that takes no time reports it too. */
     REQUEST_STEP_FAILED,  /* `name` is the error.  A step after `catch` then starts on that line. */
     REQUEST_RUN_ENDED,    /* `name` is the outcome, or NULL if the process died. */
-    /* The layer that makes a step wait reports these, with the holder in `other` if it is known. */
+    /* The layer that makes a step wait reports these, with the holder in `lock_holder` if it is
+       known. */
     REQUEST_WAITS_FOR_LOCK,
     REQUEST_WAITS_FOR_ROW,
     REQUEST_WAITS_FOR_CONNECTION,
@@ -95,9 +96,9 @@ enum request_event_kind {
 struct request_event {
     enum request_event_kind kind;
     struct origin origin;
-    uint32_t process; /* The server or worker that runs the route. */
-    ref definition;   /* The run's definition, which differs from the route's after an edit. */
-    uint32_t other;   /* The id of the request that holds the lock. */
+    uint32_t process;     /* The server or worker that runs the route. */
+    ref definition;       /* The run's definition, which differs from the route's after an edit. */
+    uint32_t lock_holder; /* The id of the request that holds the lock. */
     uint32_t flags;
     int64_t key, value;
     const char *name;

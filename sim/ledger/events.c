@@ -8,7 +8,7 @@
 struct event_write {
     uint32_t key;   /* The index + 1 in the table's keys, or 0 if the write is not an event. */
     uint16_t table; /* The index in `tables`. */
-    uint8_t kept, unread;
+    uint8_t is_counted, is_unread;
 };
 
 struct events {
@@ -31,7 +31,7 @@ struct event_table *events_of(const struct world *world, uint32_t table)
     return NULL;
 }
 
-struct event_table *events_need(struct world *world, uint32_t table)
+struct event_table *events_find_or_create(struct world *world, uint32_t table)
 {
     struct event_table *events = events_of(world, table);
     if (world->table_events == 0)
@@ -67,7 +67,7 @@ const struct event_key *events_find(const struct world *world, const struct even
     return index == 0 ? NULL : key_at(world, events, index);
 }
 
-static bool slots_grow(struct world *world, struct event_table *events)
+static bool grow_event_slots(struct world *world, struct event_table *events)
 {
     struct vector slots = {0};
     const uint32_t count = events->slots.count == 0 ? SLOTS_MIN : 2 * events->slots.count;
@@ -80,9 +80,10 @@ static bool slots_grow(struct world *world, struct event_table *events)
     return true;
 }
 
-struct event_key *events_need_key(struct world *world, struct event_table *events, int64_t key)
+struct event_key *events_find_or_add_key(struct world *world, struct event_table *events,
+                                         int64_t key)
 {
-    if (2 * events->keys.count >= events->slots.count && !slots_grow(world, events))
+    if (2 * events->keys.count >= events->slots.count && !grow_event_slots(world, events))
         return NULL;
     uint32_t *slot = slot_of(world, events, key);
     if (*slot == 0) {
@@ -95,9 +96,9 @@ struct event_key *events_need_key(struct world *world, struct event_table *event
 }
 
 /* Adds the key to the sums, or takes it out with a `sign` of -1. */
-static void sums_add(struct event_table *events, const struct event_key *key, int sign)
+static void update_event_sums(struct event_table *events, const struct event_key *key, int sign)
 {
-    if (key->kept == 0)
+    if (key->message_count == 0)
         events->rows_without_event += (uint32_t)sign * key->inserts;
     else if (!key->has_row)
         events->events_without_row += (uint32_t)sign;
@@ -106,17 +107,17 @@ static void sums_add(struct event_table *events, const struct event_key *key, in
 void events_set_rows(struct event_table *events, struct event_key *key, uint32_t inserts,
                      bool has_row)
 {
-    sums_add(events, key, -1);
+    update_event_sums(events, key, -1);
     key->inserts = inserts;
     key->has_row = has_row;
-    sums_add(events, key, 1);
+    update_event_sums(events, key, 1);
 }
 
 void events_expect(struct world *world, struct event_table *events, int64_t key, uint64_t write,
                    bool unconfirmed)
 {
     struct events *root = root_of(world);
-    if (events_need_key(world, events, key) == NULL)
+    if (events_find_or_add_key(world, events, key) == NULL)
         return;
     const uint32_t *slot = slot_of(world, events, key);
     events->has_messages = 1;
@@ -126,30 +127,30 @@ void events_expect(struct world *world, struct event_table *events, int64_t key,
         !vector_reach(&world->region, &root->writes, index, sizeof(struct event_write)))
         return;
     const struct event_table *first = vector_at(&world->region, &root->tables, 0);
-    struct event_write *row = vector_at(&world->region, &root->writes, (uint32_t)index);
-    *row = (struct event_write){
-        .key = *slot, .table = (uint16_t)(events - first), .unread = unconfirmed};
+    struct event_write *entry = vector_at(&world->region, &root->writes, (uint32_t)index);
+    *entry = (struct event_write){
+        .key = *slot, .table = (uint16_t)(events - first), .is_unread = unconfirmed};
 }
 
-void events_changed(struct world *world, uint64_t write, bool exists, bool read)
+void events_update_message(struct world *world, uint64_t write, bool exists, bool was_read)
 {
     const struct events *root = root_of(world);
     if (write - root->first_write >= root->writes.count)
         return;
-    struct event_write *row =
+    struct event_write *entry =
         vector_at(&world->region, &root->writes, (uint32_t)(write - root->first_write));
-    row->unread = row->unread && !read;
-    if (row->key == 0 || row->kept == (exists && !row->unread))
+    entry->is_unread = entry->is_unread && !was_read;
+    if (entry->key == 0 || entry->is_counted == (exists && !entry->is_unread))
         return;
-    struct event_table *events = vector_at(&world->region, &root->tables, row->table);
-    struct event_key *key = key_at(world, events, row->key);
-    row->kept = !row->kept;
-    sums_add(events, key, -1);
-    key->kept = row->kept ? key->kept + 1 : key->kept - 1;
-    sums_add(events, key, 1);
-    if (!row->kept) {
-        events->losses += key->kept == 0;
-    } else if (key->kept == 1) {
+    struct event_table *events = vector_at(&world->region, &root->tables, entry->table);
+    struct event_key *key = key_at(world, events, entry->key);
+    entry->is_counted = !entry->is_counted;
+    update_event_sums(events, key, -1);
+    key->message_count = entry->is_counted ? key->message_count + 1 : key->message_count - 1;
+    update_event_sums(events, key, 1);
+    if (!entry->is_counted) {
+        events->losses += key->message_count == 0;
+    } else if (key->message_count == 1) {
         key->write = (uint32_t)write;
         key->time_ns = world->now_ns;
     } else {
@@ -158,7 +159,7 @@ void events_changed(struct world *world, uint64_t write, bool exists, bool read)
                        &(struct anomaly){.kind = ANOMALY_DUPLICATE_EVENT,
                                          .a = request_of_write(world, key->write).request,
                                          .b = origin.request,
-                                         .at = origin,
+                                         .origin = origin,
                                          .table = events->table,
                                          .key = key->key},
                        1);

@@ -8,8 +8,8 @@
 uint32_t account_need(struct world *world, const struct ledger_account *like)
 {
     struct ledger_root *root = ledger_root(world);
-    struct ledger_client *row = vector_at(&world->region, &root->clients, like->client);
-    for (uint32_t i = row->account; i != 0; i = account_at(world, i)->next) {
+    struct ledger_client *client = vector_at(&world->region, &root->clients, like->client);
+    for (uint32_t i = client->account; i != 0; i = account_at(world, i)->next) {
         const struct ledger_account *account = account_at(world, i);
         if (account->member == like->member && account->group == like->group &&
             account->served == like->served)
@@ -24,16 +24,16 @@ uint32_t account_need(struct world *world, const struct ledger_account *like)
                                        .member = like->member,
                                        .group = like->group,
                                        .served = like->served,
-                                       .next = row->account};
-    row->account = root->accounts.count;
-    return row->account;
+                                       .next = client->account};
+    client->account = root->accounts.count;
+    return client->account;
 }
 
 static struct ledger_sums *sums_find(const struct world *world,
                                      const struct ledger_account *account, uint32_t member)
 {
-    uint32_t place = account_sums_place(world, account, member);
-    return place == 0 ? NULL : sums_at(world, place);
+    uint32_t index = account_sums_place(world, account, member);
+    return index == 0 ? NULL : sums_at(world, index);
 }
 
 struct ledger_sums account_sums(const struct world *world, const struct ledger_account *account,
@@ -43,8 +43,8 @@ struct ledger_sums account_sums(const struct world *world, const struct ledger_a
     return sums == NULL ? (struct ledger_sums){0} : *sums;
 }
 
-static COLD struct ledger_sums *sums_add(struct world *world, struct ledger_account *account,
-                                         uint32_t member)
+static COLD struct ledger_sums *append_member_sums(struct world *world,
+                                                   struct ledger_account *account, uint32_t member)
 {
     struct ledger_root *root = root_of(world);
     struct ledger_sums *sums = vector_push(&world->region, &root->sums, sizeof *sums);
@@ -55,29 +55,29 @@ static COLD struct ledger_sums *sums_add(struct world *world, struct ledger_acco
     return sums;
 }
 
-static inline struct ledger_sums *sums_need(struct world *world, struct ledger_account *account,
-                                            uint32_t member)
+static inline struct ledger_sums *
+sums_find_or_create(struct world *world, struct ledger_account *account, uint32_t member)
 {
     struct ledger_sums *sums = sums_find(world, account, member);
-    return sums != NULL ? sums : sums_add(world, account, member);
+    return sums != NULL ? sums : append_member_sums(world, account, member);
 }
 
 void account_count(struct world *world, struct ledger_account *account, uint32_t member,
                    enum ledger_outcome outcome, struct ledger_fate fate, bool add)
 {
     struct ledger_sums *sums =
-        fate.state == WRITE_UNKNOWN ? NULL : sums_need(world, account, member);
-    uint64_t one = add ? 1 : UINT64_MAX;
+        fate.state == WRITE_UNKNOWN ? NULL : sums_find_or_create(world, account, member);
+    uint64_t delta = add ? 1 : UINT64_MAX;
     if (sums == NULL)
         return;
     if (outcome != LEDGER_ACKED) {
-        sums->unacked_kept += fate_is_good(fate) ? one : 0;
+        sums->unacked_kept += fate_is_good(fate) ? delta : 0;
     } else if (fate.state == WRITE_GONE) {
-        sums->lost[fate.cause] += one;
+        sums->lost[fate.cause] += delta;
     } else {
-        sums->there += one;
-        sums->done += fate.state == WRITE_DONE ? one : 0;
-        sums->away += fate.state == WRITE_AWAY ? one : 0;
+        sums->there += delta;
+        sums->done += fate.state == WRITE_DONE ? delta : 0;
+        sums->away += fate.state == WRITE_AWAY ? delta : 0;
     }
     /* A write can only leave a state in which it was counted, so no sum drops below zero. */
     assert(sums->there != UINT64_MAX && sums->unacked_kept != UINT64_MAX);
@@ -87,7 +87,7 @@ void account_count(struct world *world, struct ledger_account *account, uint32_t
 
 void account_twice(struct world *world, struct ledger_account *account, uint32_t member)
 {
-    struct ledger_sums *sums = sums_need(world, account, member);
+    struct ledger_sums *sums = sums_find_or_create(world, account, member);
     if (sums != NULL)
         sums->duplicated++;
 }
@@ -100,8 +100,8 @@ struct totals {
     uint64_t unacked_kept, duplicated;
 };
 
-static void totals_add(const struct world *world, const struct ledger_account *account,
-                       struct totals *totals)
+static void accumulate_account(const struct world *world, const struct ledger_account *account,
+                               struct totals *totals)
 {
     if (account->acked == 0 && account->sums == 0)
         return; /* No member has accepted these writes yet. */
@@ -122,14 +122,14 @@ static struct totals totals_of(const struct world *world, uint32_t id)
     struct totals totals = {0};
     const struct ledger_client *client = ledger_client(world, id);
     for (uint32_t i = client == NULL ? 0 : client->account; i != 0; i = account_at(world, i)->next)
-        totals_add(world, account_at(world, i), &totals);
+        accumulate_account(world, account_at(world, i), &totals);
     return totals;
 }
 
 struct ledger_losses account_losses(const struct world *world, const struct ledger_account *account)
 {
     struct totals totals = {0};
-    totals_add(world, account, &totals);
+    accumulate_account(world, account, &totals);
     return totals.losses;
 }
 
@@ -146,29 +146,29 @@ struct ledger_losses ledger_of_all(const struct world *world)
     const struct ledger_root *root = ledger_root(world);
     for (uint32_t i = 1; root != NULL && i <= root->accounts.count; i++)
         if (account_is_own(world, account_at(world, i)))
-            totals_add(world, account_at(world, i), &totals);
+            accumulate_account(world, account_at(world, i), &totals);
     return totals.losses;
 }
 
 struct ledger_kept ledger_kept_by(const struct world *world, uint32_t id)
 {
     struct totals totals = {0};
-    struct ledger_kept kept = {0};
+    struct ledger_kept result = {0};
     uint32_t member = ledger_member(world, id);
     for (uint32_t i = 1; member != 0 && i <= ledger_root(world)->accounts.count; i++) {
         const struct ledger_account *account = account_at(world, i);
         if (!account_is_own(world, account) || ledger_authority(world, account) != member)
             continue;
-        totals_add(world, account, &totals);
-        kept.acked += account->acked;
+        accumulate_account(world, account, &totals);
+        result.acked += account->acked;
     }
-    kept.losses = totals.losses;
+    result.losses = totals.losses;
     if (member != 0 && member_at(world, member)->answers != 0 &&
         member_keeper(world, member)->loses_at_crash)
         /* A replica's contents are known even before clients switch to it. */
-        kept.losses.unreachable = 0;
-    kept.kin = member == 0 ? 0 : member_at(world, member)->kin;
-    return kept;
+        result.losses.unreachable = 0;
+    result.kin = member == 0 ? 0 : member_at(world, member)->kin;
+    return result;
 }
 
 uint64_t ledger_acked_lost(const struct world *world, uint32_t client)

@@ -48,16 +48,17 @@ static void add_client(struct block *block, uint32_t index, enum ledger_outcome 
     sums->timed_out += outcome == LEDGER_TIMED_OUT ? count : 0;
 }
 
-static void add_fate(struct ledger_sums *sums, enum ledger_outcome outcome, struct ledger_fate fate)
+static void add_write_status(struct ledger_sums *sums, enum ledger_outcome outcome,
+                             struct ledger_fate status)
 {
     if (outcome != LEDGER_ACKED) {
-        sums->unacked_kept += fate_is_good(fate);
-    } else if (fate.state == WRITE_GONE) {
-        sums->lost[fate.cause]++;
+        sums->unacked_kept += fate_is_good(status);
+    } else if (status.state == WRITE_GONE) {
+        sums->lost[status.cause]++;
     } else {
         sums->there++;
-        sums->done += fate.state == WRITE_DONE;
-        sums->away += fate.state == WRITE_AWAY;
+        sums->done += status.state == WRITE_DONE;
+        sums->away += status.state == WRITE_AWAY;
     }
 }
 
@@ -71,7 +72,7 @@ struct write_range {
 HOT bool add_account(const struct world *world, struct block *block, struct write_range write_range,
                      uint32_t number)
 {
-    const struct ledger_account *own = account_at(world, RECORD_ACCOUNT(write_range.bits));
+    const struct ledger_account *owner = account_at(world, RECORD_ACCOUNT(write_range.bits));
     enum ledger_outcome outcome = RECORD_OUTCOME(write_range.bits);
     if (outcome == LEDGER_OPEN)
         return true;
@@ -80,25 +81,25 @@ HOT bool add_account(const struct world *world, struct block *block, struct writ
         sums->acked += write_range.to - write_range.from;
         sums->placed += RECORD_TIMES(write_range.bits) > 0 ? write_range.to - write_range.from : 0;
     }
-    for (uint32_t member = first_knower(write_range.bits, own); member != 0;
-         member = next_knower(world, write_range.bits, own, member)) {
+    for (uint32_t member = first_knower(write_range.bits, owner); member != 0;
+         member = next_knower(world, write_range.bits, owner, member)) {
         const struct ledger_keeper *keeper = member_keeper(world, member);
         uint32_t index = account_sums_place(world, account_at(world, number), member);
         if (index != 0 && !in_block(block, index - 1))
             continue;
         for (uint64_t write = write_range.from; write < write_range.to; write++) {
-            struct ledger_fate fate = keeper->fate(world, member, write);
-            if (fate.state == WRITE_UNKNOWN)
+            struct ledger_fate status = keeper->fate(world, member, write);
+            if (status.state == WRITE_UNKNOWN)
                 continue;
             if (index == 0)
                 return false;
-            add_fate(&block->sums[index - 1 - block->first], outcome, fate);
+            add_write_status(&block->sums[index - 1 - block->first], outcome, status);
         }
     }
     return true;
 }
 
-static bool add_all(const struct world *world, struct block *block)
+static bool recompute_block(const struct world *world, struct block *block)
 {
     uint64_t end = (uint64_t)world->writes_of.count + 1;
     for (struct write_range write_range = {.from = 1}; write_range.from < end;
@@ -119,59 +120,59 @@ static bool add_all(const struct world *world, struct block *block)
 
 /* --- Comparing -------------------------------------------------------------------------------- */
 
-static bool client_differs(const struct ledger_client *sums, const struct ledger_client *kept,
-                           struct text *why)
+static bool client_differs(const struct ledger_client *sums, const struct ledger_client *stored,
+                           struct text *report)
 {
-    return ledger_differs(why, "ledger: writes", sums->writes, kept->writes) ||
-           ledger_differs(why, "ledger: acked", sums->acked, kept->acked) ||
-           ledger_differs(why, "ledger: refused", sums->refused, kept->refused) ||
-           ledger_differs(why, "ledger: timed out", sums->timed_out, kept->timed_out);
+    return ledger_differs(report, "ledger: writes", sums->writes, stored->writes) ||
+           ledger_differs(report, "ledger: acked", sums->acked, stored->acked) ||
+           ledger_differs(report, "ledger: refused", sums->refused, stored->refused) ||
+           ledger_differs(report, "ledger: timed out", sums->timed_out, stored->timed_out);
 }
 
-static bool account_differs(const struct ledger_account *sums, const struct ledger_account *kept,
-                            struct text *why)
+static bool account_differs(const struct ledger_account *sums, const struct ledger_account *stored,
+                            struct text *report)
 {
-    return ledger_differs(why, "ledger: acked of one member", sums->acked, kept->acked) ||
-           ledger_differs(why, "ledger: placed", sums->placed, kept->placed);
+    return ledger_differs(report, "ledger: acked of one member", sums->acked, stored->acked) ||
+           ledger_differs(report, "ledger: placed", sums->placed, stored->placed);
 }
 
-static bool sums_differ(const struct ledger_sums *sums, const struct ledger_sums *kept,
-                        struct text *why)
+static bool sums_differ(const struct ledger_sums *sums, const struct ledger_sums *stored,
+                        struct text *report)
 {
     for (unsigned i = 0; i < LOST_CAUSES; i++)
-        if (ledger_differs(why, "ledger: lost", sums->lost[i], kept->lost[i]))
+        if (ledger_differs(report, "ledger: lost", sums->lost[i], stored->lost[i]))
             return true;
-    return ledger_differs(why, "ledger: there", sums->there, kept->there) ||
-           ledger_differs(why, "ledger: done", sums->done, kept->done) ||
-           ledger_differs(why, "ledger: away", sums->away, kept->away) ||
-           ledger_differs(why, "ledger: unacked_kept", sums->unacked_kept, kept->unacked_kept);
+    return ledger_differs(report, "ledger: there", sums->there, stored->there) ||
+           ledger_differs(report, "ledger: done", sums->done, stored->done) ||
+           ledger_differs(report, "ledger: away", sums->away, stored->away) ||
+           ledger_differs(report, "ledger: unacked_kept", sums->unacked_kept, stored->unacked_kept);
 }
 
-static bool block_check(const struct world *world, uint32_t first, struct text *why)
+static bool check_block(const struct world *world, uint32_t first, struct text *report)
 {
     const struct ledger_root *root = ledger_root(world);
     struct block block = {.first = first};
-    if (!add_all(world, &block)) {
-        text_add(why, "ledger: a member has a write that its sums do not know");
+    if (!recompute_block(world, &block)) {
+        text_add(report, "ledger: a member has a write that its sums do not know");
         return false;
     }
     for (uint32_t i = 0; i < BLOCK_ROWS; i++) {
-        uint32_t at = first + i;
-        if ((at < root->clients.count &&
-             client_differs(&block.clients[i], vector_at(&world->region, &root->clients, at),
-                            why)) ||
-            (at < root->accounts.count &&
-             account_differs(&block.accounts[i], vector_at(&world->region, &root->accounts, at),
-                             why)) ||
-            (at < root->sums.count &&
-             sums_differ(&block.sums[i], vector_at(&world->region, &root->sums, at), why)))
+        uint32_t index = first + i;
+        if ((index < root->clients.count &&
+             client_differs(&block.clients[i], vector_at(&world->region, &root->clients, index),
+                            report)) ||
+            (index < root->accounts.count &&
+             account_differs(&block.accounts[i], vector_at(&world->region, &root->accounts, index),
+                             report)) ||
+            (index < root->sums.count &&
+             sums_differ(&block.sums[i], vector_at(&world->region, &root->sums, index), report)))
             return false;
     }
     return true;
 }
 
 /* A scan moves writes between lost and unavailable, so none may vanish or be counted twice. */
-static bool check_loss_scan(const struct world *world, struct text *why)
+static bool check_loss_scan(const struct world *world, struct text *report)
 {
     const struct ledger_losses totals = ledger_of_all(world);
     const struct ledger_loss loss = ledger_compute_total_loss(world);
@@ -179,8 +180,8 @@ static bool check_loss_scan(const struct world *world, struct text *why)
     if (loss.lost <= world->writes && loss.unavailable <= affected &&
         loss.lost + loss.unavailable >= affected)
         return true;
-    text_printf(why, "ledger: %" PRIu64 " lost and %" PRIu64 " unavailable of %" PRIu64, loss.lost,
-                loss.unavailable, affected);
+    text_printf(report, "ledger: %" PRIu64 " lost and %" PRIu64 " unavailable of %" PRIu64,
+                loss.lost, loss.unavailable, affected);
     return false;
 }
 
@@ -191,7 +192,7 @@ bool ledger_check(const struct world *world, struct text *why)
          root != NULL &&
          (first < root->clients.count || first < root->accounts.count || first < root->sums.count);
          first += BLOCK_ROWS)
-        if (!block_check(world, first, why))
+        if (!check_block(world, first, why))
             return false;
     for (uint32_t member = 1; member <= ledger_members(world); member++)
         if (!member_keeper(world, member)->check(world, member, why))

@@ -9,8 +9,8 @@
 
 void ledger_open(struct world *world, uint32_t id)
 {
-    struct ledger_component *row = ledger_component_need(world, id);
-    if (row == NULL)
+    struct ledger_component *entry = ledger_component_need(world, id);
+    if (entry == NULL)
         return;
     struct ledger_root *root = ledger_root(world);
     struct ledger_member *member = vector_push(&world->region, &root->members, sizeof *member);
@@ -23,13 +23,13 @@ void ledger_open(struct world *world, uint32_t id)
                                      .kin = number,
                                      .next = number,
                                      .answers = 1};
-    row->member = number;
+    entry->member = number;
 }
 
 uint32_t ledger_member(const struct world *world, uint32_t id)
 {
-    const struct ledger_component *row = ledger_component(world, id);
-    return row == NULL ? 0 : row->member;
+    const struct ledger_component *entry = ledger_component(world, id);
+    return entry == NULL ? 0 : entry->member;
 }
 
 uint32_t ledger_members(const struct world *world)
@@ -47,16 +47,16 @@ void ledger_join_members(struct world *world, uint32_t member, uint32_t other)
 {
     if (member == 0 || other == 0)
         return;
-    struct ledger_member *one = member_at(world, member), *two = member_at(world, other);
-    one->group = two->group;
-    if (one->kin == two->kin)
+    struct ledger_member *first = member_at(world, member), *second = member_at(world, other);
+    first->group = second->group;
+    if (first->kin == second->kin)
         return;
-    uint32_t kin = two->kin;
-    for (uint32_t i = member; member_at(world, i)->kin != kin; i = member_at(world, i)->next)
-        member_at(world, i)->kin = kin;
-    uint32_t next = one->next; /* Merge the two circular lists. */
-    one->next = two->next;
-    two->next = next;
+    uint32_t family = second->kin;
+    for (uint32_t i = member; member_at(world, i)->kin != family; i = member_at(world, i)->next)
+        member_at(world, i)->kin = family;
+    uint32_t next = first->next; /* Merge the two circular lists. */
+    first->next = second->next;
+    second->next = next;
 }
 
 uint32_t ledger_next_kin(const struct world *world, uint32_t member)
@@ -86,8 +86,8 @@ void ledger_service(struct world *world, uint32_t id, bool answers, enum ledger_
 
 /* A search for the member of a group to which a client would write now. */
 struct search {
-    uint32_t group;  /* 0 matches any group. */
-    uint32_t prefer; /* the member that accepted the writes */
+    uint32_t group;     /* 0 matches any group. */
+    uint32_t preferred; /* the member that accepted the writes */
     uint32_t found;
     uint32_t rank;
 };
@@ -100,7 +100,7 @@ static void consider_reached_member(const struct world *world, struct search *se
     const struct ledger_member *member = member_at(world, number);
     if (search->group != 0 && member->group != search->group)
         return;
-    uint32_t rank = 1 + (number == search->prefer);
+    uint32_t rank = 1 + (number == search->preferred);
     if (member_keeper(world, number)->takes_writes(world, id))
         rank += 2;
     if (rank <= search->rank)
@@ -129,7 +129,7 @@ uint32_t ledger_member_reached(const struct world *world, const struct ledger_ac
 {
     const struct ledger_client *client =
         vector_at(&world->region, &ledger_root(world)->clients, account->client);
-    struct search search = {.group = account->group, .prefer = account->member};
+    struct search search = {.group = account->group, .preferred = account->member};
     search_from(world, &search, client->client, 0);
     return search.found;
 }
@@ -165,17 +165,17 @@ static uint32_t member_or_best_replica(const struct world *world,
     uint32_t from = account->member, best = from;
     if (from == 0 || member_at(world, from)->answers != 0)
         return from;
-    const struct ledger_sums own = account_sums(world, account, from);
-    bool lost_disk = own.there == 0 && own.lost[LOST_DISK] != 0;
+    const struct ledger_sums sums = account_sums(world, account, from);
+    bool lost_disk = sums.there == 0 && sums.lost[LOST_DISK] != 0;
     bool crashed = member_keeper(world, from)->loses_at_crash &&
-                   own.lost[LOST_POWER] + own.lost[LOST_KILL] != 0;
+                   sums.lost[LOST_POWER] + sums.lost[LOST_KILL] != 0;
     if (!lost_disk && !crashed)
         return from;
-    uint64_t best_count = own.there;
+    uint64_t best_count = sums.there;
     for (uint32_t i = member_at(world, from)->next; i != from; i = member_at(world, i)->next) {
-        uint64_t there = account_sums(world, account, i).there;
-        if (member_at(world, i)->answers != 0 && there > best_count) {
-            best_count = there;
+        uint64_t stored_count = account_sums(world, account, i).there;
+        if (member_at(world, i)->answers != 0 && stored_count > best_count) {
+            best_count = stored_count;
             best = i;
         }
     }
@@ -192,10 +192,10 @@ uint32_t ledger_authority(const struct world *world, const struct ledger_account
     uint32_t reached = ledger_member_reached(world, account);
     if (reached == 0 || reached == from)
         return member_or_best_replica(world, account);
-    bool kept =
+    bool old_primary_wins =
         account->left != 0 && is_master(world, from) &&
         account_sums(world, account, from).there > account_sums(world, account, reached).there;
-    return kept ? from : reached;
+    return old_primary_wins ? from : reached;
 }
 
 bool ledger_is_out_of_reach(const struct world *world, const struct ledger_account *account,

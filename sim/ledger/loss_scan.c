@@ -31,7 +31,7 @@ struct loss_scan {
     const struct world *world;
     const struct selection *selection;
     uint32_t member;
-    uint64_t there; /* The writes that the member is recorded as having. */
+    uint64_t stored_count; /* The writes that the member is recorded as having. */
     uint64_t missing, missing_unreachable;
     uint64_t *causes;
     /* Finding an account's authority is a search, which is too slow to repeat for each write. */
@@ -46,8 +46,8 @@ static const enum ledger_cause crash_causes[] = {LOST_DISK, LOST_POWER, LOST_KIL
 
 /* --- Selecting accounts ----------------------------------------------------------------------- */
 
-static bool is_ledger_account_selected(const struct world *world, const struct selection *selection,
-                                       const struct ledger_account *account)
+static bool is_account_selected(const struct world *world, const struct selection *selection,
+                                const struct ledger_account *account)
 {
     if (selection->client != NULL)
         return client_at(world, account->client) == selection->client &&
@@ -57,23 +57,20 @@ static bool is_ledger_account_selected(const struct world *world, const struct s
 }
 
 /* Starts with `number` 0, and returns 0 at the end. */
-static uint32_t find_next_selected_ledger_account(const struct world *world,
-                                                  const struct selection *selection,
-                                                  uint32_t number)
+static uint32_t next_selected_account(const struct world *world, const struct selection *selection,
+                                      uint32_t number)
 {
     do {
         if (selection->client == NULL)
             number = number < root_of(world)->accounts.count ? number + 1 : 0;
         else
             number = number == 0 ? selection->client->account : account_at(world, number)->next;
-    } while (number != 0 &&
-             !is_ledger_account_selected(world, selection, account_at(world, number)));
+    } while (number != 0 && !is_account_selected(world, selection, account_at(world, number)));
     return number;
 }
 
 /* Returns the member whose fault may have changed more than the totals say, or 0. */
-static uint32_t find_node_to_scan_for_lost_writes(const struct world *world,
-                                                  const struct ledger_account *account)
+static uint32_t find_member_to_scan(const struct world *world, const struct ledger_account *account)
 {
     if (account->member == 0 || account->acked == 0)
         return 0;
@@ -87,14 +84,14 @@ static uint32_t find_node_to_scan_for_lost_writes(const struct world *world,
 
 /* --- Functions that data stores call ---------------------------------------------------------- */
 
-static bool loss_scan_includes_ledger_account(struct loss_scan *scan, uint32_t number)
+static bool scan_includes_account(struct loss_scan *scan, uint32_t number)
 {
     struct memo *memo = &scan->memos[number % MEMO_SLOTS];
     if (memo->account != number) {
         const struct ledger_account *account = account_at(scan->world, number);
         memo->account = number;
-        memo->covered = is_ledger_account_selected(scan->world, scan->selection, account) &&
-                        find_node_to_scan_for_lost_writes(scan->world, account) == scan->member;
+        memo->covered = is_account_selected(scan->world, scan->selection, account) &&
+                        find_member_to_scan(scan->world, account) == scan->member;
     }
     return memo->covered;
 }
@@ -104,22 +101,21 @@ bool loss_scan_includes_write(struct loss_scan *scan, uint64_t write)
     const struct ledger_record *record = ledger_record(scan->world, write);
     return record != NULL && (scan->selection->write == 0 || scan->selection->write == write) &&
            RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
-           (loss_scan_includes_ledger_account(scan, RECORD_ACCOUNT(record->bits)) ||
-            (record->user != 0 && loss_scan_includes_ledger_account(scan, record->user)));
+           (scan_includes_account(scan, RECORD_ACCOUNT(record->bits)) ||
+            (record->user != 0 && scan_includes_account(scan, record->user)));
 }
 
-uint64_t loss_scan_get_stored_write_count(const struct loss_scan *scan)
+uint64_t loss_scan_stored_count(const struct loss_scan *scan)
 {
-    return scan->there;
+    return scan->stored_count;
 }
 
-bool loss_scan_needs_loss_causes(const struct loss_scan *scan)
+bool loss_scan_needs_causes(const struct loss_scan *scan)
 {
     return scan->causes != NULL;
 }
 
-void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
-                                       enum ledger_cause cause)
+void loss_scan_add_missing_count(struct loss_scan *scan, uint64_t count, enum ledger_cause cause)
 {
     assert(cause < LOST_CAUSES);
     scan->missing += count;
@@ -128,12 +124,12 @@ void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
         scan->causes[cause] += count;
 }
 
-void loss_scan_record_missing_write(struct loss_scan *scan, uint64_t write, enum ledger_cause cause)
+void loss_scan_add_missing(struct loss_scan *scan, uint64_t write, enum ledger_cause cause)
 {
     const struct world *world = scan->world;
     if (!loss_scan_includes_write(scan, write))
         return;
-    loss_scan_add_missing_write_count(scan, 1, cause);
+    loss_scan_add_missing_count(scan, 1, cause);
     if (member_at(world, scan->member)->answers != 0 &&
         member_keeper(world, scan->member)->fate(world, scan->member, write).state != WRITE_AWAY)
         scan->missing_unreachable--;
@@ -145,8 +141,7 @@ void write_counter_init(struct write_counter *counter)
     counter->next = UINT64_MAX;
 }
 
-unsigned write_counter_count_copy_of_write(struct write_counter *counter, uint64_t write,
-                                           bool is_unique)
+unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique)
 {
     if (is_unique)
         return counter->first == 0;
@@ -160,7 +155,7 @@ unsigned write_counter_count_copy_of_write(struct write_counter *counter, uint64
     return *count == UINT8_MAX ? 0 : ++*count;
 }
 
-bool write_counter_start_next_pass(struct write_counter *counter)
+bool write_counter_next_pass(struct write_counter *counter)
 {
     if (counter->next == UINT64_MAX)
         return false;
@@ -178,108 +173,109 @@ static uint64_t count_recoverable_writes(struct loss_scan *scan)
 {
     const struct world *world = scan->world;
     const struct ledger_keeper *keeper = member_keeper(world, scan->member);
-    uint64_t counted = 0, replicated = 0, before_crash = 0;
-    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, scan->selection, i)) != 0;) {
-        if (!loss_scan_includes_ledger_account(scan, i))
+    uint64_t already_counted = 0, replicated = 0, before_crash = 0;
+    for (uint32_t i = 0; (i = next_selected_account(world, scan->selection, i)) != 0;) {
+        if (!scan_includes_account(scan, i))
             continue;
         const struct ledger_account *account = account_at(world, i);
-        const struct ledger_sums own = account_sums(world, account, scan->member);
-        uint64_t had = own.there, best = 0;
+        const struct ledger_sums sums = account_sums(world, account, scan->member);
+        uint64_t stored_before_crash = sums.there, best = 0;
         for (size_t k = 0; k < CRASH_CAUSES; k++)
-            had += own.lost[crash_causes[k]];
-        for (uint32_t kin = ledger_next_kin(world, scan->member); kin != scan->member;
-             kin = ledger_next_kin(world, kin))
-            best = max_u64(best, account_sums(world, account, kin).there);
-        counted += account_sums(world, account, ledger_authority(world, account)).there;
-        replicated += min_u64(best, had);
-        before_crash += had;
+            stored_before_crash += sums.lost[crash_causes[k]];
+        for (uint32_t peer = ledger_next_kin(world, scan->member); peer != scan->member;
+             peer = ledger_next_kin(world, peer))
+            best = max_u64(best, account_sums(world, account, peer).there);
+        already_counted += account_sums(world, account, ledger_authority(world, account)).there;
+        replicated += min_u64(best, stored_before_crash);
+        before_crash += stored_before_crash;
     }
-    uint64_t held = replicated;
-    if (held < before_crash && scan->there < before_crash && keeper->count_backed_up != NULL)
-        held = max_u64(held, scan->there + keeper->count_backed_up(world, scan->member, scan));
-    return held > counted ? held - counted : 0;
+    uint64_t recoverable = replicated;
+    if (recoverable < before_crash && scan->stored_count < before_crash &&
+        keeper->count_backed_up != NULL)
+        recoverable = max_u64(recoverable, scan->stored_count +
+                                               keeper->count_backed_up(world, scan->member, scan));
+    return recoverable > already_counted ? recoverable - already_counted : 0;
 }
 
-static void add_lost_writes_of_node(struct loss_scan *scan, struct ledger_loss *loss)
+static void add_member_losses(struct loss_scan *scan, struct ledger_loss *loss)
 {
     const struct world *world = scan->world;
     const struct ledger_keeper *keeper = member_keeper(world, scan->member);
-    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, scan->selection, i)) != 0;)
-        if (loss_scan_includes_ledger_account(scan, i))
-            scan->there += account_sums(world, account_at(world, i), scan->member).there;
-    if (keeper->find_missing != NULL && scan->there != 0)
+    for (uint32_t i = 0; (i = next_selected_account(world, scan->selection, i)) != 0;)
+        if (scan_includes_account(scan, i))
+            scan->stored_count += account_sums(world, account_at(world, i), scan->member).there;
+    if (keeper->find_missing != NULL && scan->stored_count != 0)
         keeper->find_missing(world, scan->member, scan);
     uint64_t recoverable = keeper->loses_at_crash ? count_recoverable_writes(scan) : 0;
-    assert(scan->missing <= scan->there && scan->missing_unreachable <= loss->unavailable);
+    assert(scan->missing <= scan->stored_count && scan->missing_unreachable <= loss->unavailable);
     assert(recoverable <= loss->lost);
     loss->lost += scan->missing - recoverable;
     loss->unavailable += recoverable - scan->missing_unreachable;
     /* A replica or a backup holds the oldest writes, which were on the disk if any were. */
     for (size_t k = 0; scan->causes != NULL && k < CRASH_CAUSES; k++) {
-        uint64_t taken = min_u64(recoverable, scan->causes[crash_causes[k]]);
-        scan->causes[crash_causes[k]] -= taken;
-        recoverable -= taken;
+        uint64_t recovered = min_u64(recoverable, scan->causes[crash_causes[k]]);
+        scan->causes[crash_causes[k]] -= recovered;
+        recoverable -= recovered;
     }
 }
 
-static struct ledger_loss compute_loss_of_selected_writes(const struct world *world,
-                                                          const struct selection *selection,
-                                                          uint64_t *causes)
+static struct ledger_loss compute_selection_loss(const struct world *world,
+                                                 const struct selection *selection,
+                                                 uint64_t *causes)
 {
     struct ledger_loss loss = {0};
-    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, selection, i)) != 0;) {
+    for (uint32_t i = 0; (i = next_selected_account(world, selection, i)) != 0;) {
         const struct ledger_losses losses = account_losses(world, account_at(world, i));
         loss.lost += losses.lost;
         loss.unavailable += losses.unreachable;
     }
-    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, selection, i)) != 0;) {
-        uint32_t member = find_node_to_scan_for_lost_writes(world, account_at(world, i));
+    for (uint32_t i = 0; (i = next_selected_account(world, selection, i)) != 0;) {
+        uint32_t member = find_member_to_scan(world, account_at(world, i));
         if (member == 0)
             continue;
         /* A member is asked once, at the first of its accounts. */
-        uint32_t first = find_next_selected_ledger_account(world, selection, 0);
-        while (find_node_to_scan_for_lost_writes(world, account_at(world, first)) != member)
-            first = find_next_selected_ledger_account(world, selection, first);
+        uint32_t first = next_selected_account(world, selection, 0);
+        while (find_member_to_scan(world, account_at(world, first)) != member)
+            first = next_selected_account(world, selection, first);
         if (first != i)
             continue;
         struct loss_scan scan = {.world = world, .selection = selection, .member = member};
         scan.causes = causes;
-        add_lost_writes_of_node(&scan, &loss);
+        add_member_losses(&scan, &loss);
     }
     return loss;
 }
 
-static struct ledger_loss compute_loss_of_client(const struct world *world, uint32_t client,
-                                                 unsigned writes, uint64_t *causes)
+static struct ledger_loss compute_client_loss(const struct world *world, uint32_t client,
+                                              unsigned writes, uint64_t *causes)
 {
     const struct selection selection = {.client = ledger_client(world, client), .writes = writes};
     return selection.client == NULL ? (struct ledger_loss){0}
-                                    : compute_loss_of_selected_writes(world, &selection, causes);
+                                    : compute_selection_loss(world, &selection, causes);
 }
 
 struct ledger_loss compute_client_lost_writes_by_cause(const struct world *world, uint32_t client,
                                                        bool served, uint64_t causes[LOST_CAUSES])
 {
-    return compute_loss_of_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
+    return compute_client_loss(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
 }
 
 struct ledger_loss ledger_compute_client_loss(const struct world *world, uint32_t client)
 {
-    return compute_loss_of_client(world, client, SELECT_OWN | SELECT_SERVED, NULL);
+    return compute_client_loss(world, client, SELECT_OWN | SELECT_SERVED, NULL);
 }
 
 struct ledger_loss ledger_compute_total_loss(const struct world *world)
 {
-    return ledger_root(world) == NULL
-               ? (struct ledger_loss){0}
-               : compute_loss_of_selected_writes(world, &(struct selection){0}, NULL);
+    return ledger_root(world) == NULL ? (struct ledger_loss){0}
+                                      : compute_selection_loss(world, &(struct selection){0}, NULL);
 }
 
 struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t id)
 {
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
-                                    : compute_loss_of_selected_writes(world, &selection, NULL);
+                                    : compute_selection_loss(world, &selection, NULL);
 }
 
 /* A write is lost when the last disk that held it is destroyed, and otherwise when its store
@@ -301,7 +297,7 @@ bool ledger_get_current_write_state(const struct world *world, uint64_t write,
         return false;
     const struct ledger_account *account =
         account_at(world, RECORD_ACCOUNT(record_at(world, write)->bits));
-    const uint32_t member = life->lost != 0 ? 0 : find_node_to_scan_for_lost_writes(world, account);
+    const uint32_t member = life->lost != 0 ? 0 : find_member_to_scan(world, account);
     if (member == 0 || member_keeper(world, member)->find_missing == NULL)
         return true;
     uint64_t causes[LOST_CAUSES] = {0};

@@ -17,21 +17,19 @@ static inline bool ledger_cause_is_crash(unsigned cause)
 /* Returns whether the write was acknowledged and is one of those that the scan asks about. */
 bool loss_scan_includes_write(struct loss_scan *scan, uint64_t write);
 /* Returns how many of these writes the scanned member is recorded as having (fate_is_good). */
-uint64_t loss_scan_get_stored_write_count(const struct loss_scan *scan);
+uint64_t loss_scan_stored_count(const struct loss_scan *scan);
 /* If this is true, each missing write must be added with its own cause, and only if it is covered.
  * Otherwise, causes are ignored. */
-bool loss_scan_needs_loss_causes(const struct loss_scan *scan);
+bool loss_scan_needs_causes(const struct loss_scan *scan);
 
 /* Counts a write that the member is recorded as having as missing, if the scan covers it. Call
  * it once per write. */
-void loss_scan_record_missing_write(struct loss_scan *scan, uint64_t write,
-                                    enum ledger_cause cause);
+void loss_scan_add_missing(struct loss_scan *scan, uint64_t write, enum ledger_cause cause);
 /* The same for many writes that the scan is known to cover, at a member that is down. */
-void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
-                                       enum ledger_cause cause);
+void loss_scan_add_missing_count(struct loss_scan *scan, uint64_t count, enum ledger_cause cause);
 
 /* Counts how often each write occurs in a sequence.  The counters cover one range of write numbers
- * at a time, so the caller repeats the sequence while write_counter_start_next_pass() returns true.
+ * at a time, so the caller repeats the sequence while write_counter_next_pass() returns true.
  */
 #define WRITE_COUNTER_RANGE 32768u
 struct write_counter {
@@ -42,8 +40,7 @@ struct write_counter {
 void write_counter_init(struct write_counter *counter);
 /* Returns how often the write has occurred so far, or 0 if it belongs to another pass.  A write
  * that `is_unique` cannot occur twice, so the first pass takes it without a counter. */
-unsigned write_counter_count_copy_of_write(struct write_counter *counter, uint64_t write,
-                                           bool is_unique);
-bool write_counter_start_next_pass(struct write_counter *counter);
+unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique);
+bool write_counter_next_pass(struct write_counter *counter);
 
 #endif

@@ -36,7 +36,7 @@ struct run_context {
 
 /* Both vectors are dense, and begin with the first request and write that were tracked. */
 struct requests {
-    uint32_t last, runs;
+    uint32_t last_id, last_run;
     uint32_t first_request; /* 0 while nothing is tracked. */
     uint32_t first_write;
     struct vector records, writes;
@@ -50,34 +50,34 @@ static struct requests *requests_of(const struct world *world)
     return world->requests.count == 0 ? NULL : arena_at(&world->region, world->requests.at);
 }
 
-static struct requests *requests_need(struct world *world)
+static struct requests *requests_find_or_create(struct world *world)
 {
-    struct requests *all = requests_of(world);
-    return all != NULL ? all : vector_push(&world->region, &world->requests, sizeof *all);
+    struct requests *state = requests_of(world);
+    return state != NULL ? state : vector_push(&world->region, &world->requests, sizeof *state);
 }
 
 static struct request_record *record_of(const struct world *world, uint32_t request)
 {
-    const struct requests *all = requests_of(world);
-    return all == NULL || request - all->first_request >= all->records.count
+    const struct requests *state = requests_of(world);
+    return state == NULL || request - state->first_request >= state->records.count
                ? NULL
-               : vector_at(&world->region, &all->records, request - all->first_request);
+               : vector_at(&world->region, &state->records, request - state->first_request);
 }
 
 static struct request_write *write_of(const struct world *world, uint64_t write)
 {
-    const struct requests *all = requests_of(world);
-    return all == NULL || write - all->first_write >= all->writes.count
+    const struct requests *state = requests_of(world);
+    return state == NULL || write - state->first_write >= state->writes.count
                ? NULL
-               : vector_at(&world->region, &all->writes, (uint32_t)write - all->first_write);
+               : vector_at(&world->region, &state->writes, (uint32_t)write - state->first_write);
 }
 
 void requests_track(struct world *world)
 {
-    struct requests *all = requests_need(world);
-    if (all != NULL && all->first_request == 0) {
-        all->first_request = all->last + 1;
-        all->first_write = (uint32_t)world->writes + 1;
+    struct requests *state = requests_find_or_create(world);
+    if (state != NULL && state->first_request == 0) {
+        state->first_request = state->last_id + 1;
+        state->first_write = (uint32_t)world->writes + 1;
     }
 }
 
@@ -88,22 +88,23 @@ bool requests_are_tracked(const struct world *world)
 
 uint32_t request_new(struct world *world, uint32_t client, uint64_t key, uint32_t user)
 {
-    struct requests *all = requests_need(world);
-    if (all == NULL)
+    struct requests *state = requests_find_or_create(world);
+    if (state == NULL)
         return 0;
-    if (all->first_request != 0) {
-        struct request_record *record = vector_push(&world->region, &all->records, sizeof *record);
+    if (state->first_request != 0) {
+        struct request_record *record =
+            vector_push(&world->region, &state->records, sizeof *record);
         if (record == NULL)
             return 0;
         *record = (struct request_record){
             .key = key & 0xffffffffff, .client = client & 0x3ffff, .user = user};
     }
-    return ++all->last;
+    return ++state->last_id;
 }
 
 uint32_t request_last(const struct world *world)
 {
-    return requests_of(world) == NULL ? 0 : requests_of(world)->last;
+    return requests_of(world) == NULL ? 0 : requests_of(world)->last_id;
 }
 
 struct request_info request_info(const struct world *world, uint32_t request)
@@ -123,41 +124,41 @@ void request_set_user(struct world *world, uint32_t request, uint32_t user)
         record->user = user;
 }
 
-uint32_t request_run(struct world *world)
+uint32_t request_new_run(struct world *world)
 {
-    struct requests *all = requests_need(world);
-    return all == NULL ? 0 : ++all->runs;
+    struct requests *state = requests_find_or_create(world);
+    return state == NULL ? 0 : ++state->last_run;
 }
 
 static struct run_context context_of(const struct world *world, uint32_t run)
 {
-    const struct requests *all = requests_of(world);
-    return all != NULL && run < all->contexts.count
-               ? *(struct run_context *)vector_at(&world->region, &all->contexts, run)
+    const struct requests *state = requests_of(world);
+    return state != NULL && run < state->contexts.count
+               ? *(struct run_context *)vector_at(&world->region, &state->contexts, run)
                : (struct run_context){0};
 }
 
 static bool context_set(struct world *world, uint32_t run, struct run_context context)
 {
-    struct requests *all = requests_of(world);
+    struct requests *state = requests_of(world);
     if (!requests_are_tracked(world) ||
-        !vector_reach(&world->region, &all->contexts, run, sizeof context))
+        !vector_reach(&world->region, &state->contexts, run, sizeof context))
         return false;
-    *(struct run_context *)vector_at(&world->region, &all->contexts, run) = context;
+    *(struct run_context *)vector_at(&world->region, &state->contexts, run) = context;
     return true;
 }
 
-void request_run_handles(struct world *world, uint32_t run, uint64_t key)
+void request_run_set_key(struct world *world, uint32_t run, uint64_t key)
 {
     context_set(world, run,
                 (struct run_context){.key = (int64_t)key, .scope = (uint32_t)key, .has_key = 1});
 }
 
-uint32_t request_for_call(struct world *world, struct origin origin)
+uint32_t request_token_for_call(struct world *world, struct origin origin)
 {
     /* Most worlds have no run with a context, and every HTTP call passes through here. */
-    const struct requests *all = requests_of(world);
-    if (all == NULL || (origin.route == 0 && all->contexts.count == 0))
+    const struct requests *state = requests_of(world);
+    if (state == NULL || (origin.route == 0 && state->contexts.count == 0))
         return origin.request;
     struct run_context context = context_of(world, origin.run);
     const uint32_t iteration = origin.route != 0 ? origin.iteration : 0;
@@ -165,7 +166,7 @@ uint32_t request_for_call(struct world *world, struct origin origin)
         return origin.request;
     context.scope = context.scope * SCOPE_MULTIPLIER + iteration;
     context.request = origin.request & ~REQUEST_TOKEN;
-    const uint32_t token = request_run(world);
+    const uint32_t token = request_new_run(world);
     return context_set(world, token, context) ? token | REQUEST_TOKEN : origin.request;
 }
 
@@ -179,19 +180,20 @@ uint32_t request_run_scope(const struct world *world, uint32_t run)
     return context_of(world, run).scope;
 }
 
-bool request_run_inherits(struct world *world, uint32_t run, uint32_t token, int64_t *key)
+bool request_run_inherit_context(struct world *world, uint32_t run, uint32_t token, int64_t *key)
 {
     const struct run_context context = context_of(world, token & ~REQUEST_TOKEN);
     *key = context.key;
     return context_set(world, run, context) && context.has_key;
 }
 
-void request_write(struct world *world, uint64_t write, struct origin origin, uint32_t effect)
+void request_register_write(struct world *world, uint64_t write, struct origin origin,
+                            uint32_t effect)
 {
-    struct requests *all = requests_of(world);
-    if (!requests_are_tracked(world) || write < all->first_write || origin.request == 0)
+    struct requests *state = requests_of(world);
+    if (!requests_are_tracked(world) || write < state->first_write || origin.request == 0)
         return;
-    if (!vector_reach(&world->region, &all->writes, write - all->first_write,
+    if (!vector_reach(&world->region, &state->writes, write - state->first_write,
                       sizeof(struct request_write)))
         return;
     write_of(world, write)->origin = origin;
@@ -200,8 +202,8 @@ void request_write(struct world *world, uint64_t write, struct origin origin, ui
 
 struct origin request_of_write(const struct world *world, uint64_t write)
 {
-    const struct request_write *row = write_of(world, write);
-    return row != NULL ? row->origin : (struct origin){0};
+    const struct request_write *entry = write_of(world, write);
+    return entry != NULL ? entry->origin : (struct origin){0};
 }
 
 /* Later lines and iterations are greater, so a run normally adds its effects at the list's head. */
@@ -219,20 +221,24 @@ static int site_compare(const struct world *world, const struct request_write *a
 }
 
 /* Returns the link to the hashed effect of the same request and site, or the bucket's last link. */
-static uint32_t *bucket_link(const struct world *world, const struct request_write *row)
+static uint32_t *bucket_link(const struct world *world, const struct request_write *entry)
 {
     const struct vector *buckets = &requests_of(world)->buckets;
-    const uint32_t parts[] = {
-        row->origin.request,      row->origin.route,     context_of(world, row->origin.run).scope,
-        origin_site(row->origin), row->origin.iteration, row->target};
+    const uint32_t fields[] = {entry->origin.request,
+                               entry->origin.route,
+                               context_of(world, entry->origin.run).scope,
+                               origin_site(entry->origin),
+                               entry->origin.iteration,
+                               entry->target};
     uint64_t hash = 0;
-    for (unsigned i = 0; i < sizeof parts / sizeof *parts; i++)
-        hash = ((hash ^ hash >> 32) + parts[i]) * 0x9e3779b97f4a7c15ull;
+    for (unsigned i = 0; i < sizeof fields / sizeof *fields; i++)
+        hash = ((hash ^ hash >> 32) + fields[i]) * 0x9e3779b97f4a7c15ull;
     uint32_t *link =
         vector_at(&world->region, buckets, (uint32_t)(hash >> 32) & (buckets->count - 1));
     for (struct request_write *other; *link != 0; link = &other->next) {
         other = write_of(world, *link);
-        if (other->origin.request == row->origin.request && site_compare(world, other, row) == 0)
+        if (other->origin.request == entry->origin.request &&
+            site_compare(world, other, entry) == 0)
             break;
     }
     return link;
@@ -243,29 +249,29 @@ static void move_effects_to_buckets(const struct world *world, uint32_t *list)
 {
     while (*list != 0) {
         const uint32_t write = *list;
-        struct request_write *row = write_of(world, write);
-        uint32_t *link = bucket_link(world, row);
-        *list = row->next;
-        row->next = *link;
+        struct request_write *entry = write_of(world, write);
+        uint32_t *link = bucket_link(world, entry);
+        *list = entry->next;
+        entry->next = *link;
         *link = write;
     }
 }
 
 /* Cuts a list at `tail` and makes room for one more effect.  The list keeps its greatest sites, so
  * every lookup of a hashed site also gets this far.  Returns false if the region is full. */
-static bool list_spill(struct world *world, uint32_t *tail)
+static bool spill_effect_list(struct world *world, uint32_t *tail)
 {
-    struct requests *all = requests_of(world);
+    struct requests *state = requests_of(world);
     for (uint32_t write = *tail; write != 0; write = write_of(world, write)->next)
-        all->hashed++;
-    if (all->hashed >= all->buckets.count) {
-        struct vector old = all->buckets, grown = {0};
+        state->hashed++;
+    if (state->hashed >= state->buckets.count) {
+        struct vector old = state->buckets, grown = {0};
         uint64_t count = BUCKETS_MIN;
-        while (count <= all->hashed)
+        while (count <= state->hashed)
             count *= 2;
         if (!vector_reach(&world->region, &grown, count - 1, sizeof *tail))
             return false;
-        all->buckets = grown;
+        state->buckets = grown;
         for (uint32_t i = 0; i < old.count; i++)
             move_effects_to_buckets(world, vector_at(&world->region, &old, i));
         vector_clear(&world->region, &old);
@@ -275,7 +281,7 @@ static bool list_spill(struct world *world, uint32_t *tail)
 }
 
 /* A retry that replaces a write that was lost in a crash or a failover is not a duplicate. */
-static bool is_lost_to(const struct world *world, uint32_t member, uint64_t write)
+static bool is_lost_on_member(const struct world *world, uint32_t member, uint64_t write)
 {
     const uint32_t bits = record_at(world, write)->bits;
     if (!ledger_are_kin(world, member, account_at(world, RECORD_ACCOUNT(bits))->member))
@@ -285,20 +291,21 @@ static bool is_lost_to(const struct world *world, uint32_t member, uint64_t writ
 }
 
 /* Counts a duplicate, or takes it back because the write was lost. */
-static void duplicate_count(struct world *world, const struct request_write *row, bool exists)
+static void update_duplicate_count(struct world *world, const struct request_write *entry,
+                                   bool exists)
 {
-    struct request_record *record = record_of(world, row->origin.request);
-    const bool is_table = component_at(world, row->target)->kind == KIND_TABLE;
-    const unsigned before = record->duplicates;
-    if (before != DUPLICATES_MAX)
-        record->duplicates = (exists ? before + 1 : before - 1) & DUPLICATES_MAX;
-    const bool is_only = before == 0 || record->duplicates == 0;
+    struct request_record *record = record_of(world, entry->origin.request);
+    const bool is_table = component_at(world, entry->target)->kind == KIND_TABLE;
+    const unsigned old_count = record->duplicates;
+    if (old_count != DUPLICATES_MAX)
+        record->duplicates = (exists ? old_count + 1 : old_count - 1) & DUPLICATES_MAX;
+    const bool affects_client = old_count == 0 || record->duplicates == 0;
     const struct anomaly anomaly = {.kind = ANOMALY_DUPLICATED,
-                                    .a = row->origin.request,
-                                    .b = row->origin.request,
-                                    .process = is_only ? (uint32_t)record->client : 0,
-                                    .at = row->origin,
-                                    .table = is_table ? row->target : 0};
+                                    .a = entry->origin.request,
+                                    .b = entry->origin.request,
+                                    .process = affects_client ? (uint32_t)record->client : 0,
+                                    .origin = entry->origin,
+                                    .table = is_table ? entry->target : 0};
     if (exists)
         anomaly_report(world, &anomaly, 1);
     else
@@ -307,61 +314,61 @@ static void duplicate_count(struct world *world, const struct request_write *row
 
 void request_write_recount(struct world *world, uint64_t write)
 {
-    struct request_write *row = write_of(world, write);
-    if (row == NULL || row->next < DUPLICATE_LOST)
+    struct request_write *entry = write_of(world, write);
+    if (entry == NULL || entry->next < DUPLICATE_LOST)
         return;
     const uint32_t bits = record_at(world, write)->bits;
     const struct ledger_account *account = account_at(world, RECORD_ACCOUNT(bits));
     uint32_t member = first_knower(bits, account);
     while (member != 0 && !fate_is_good(member_keeper(world, member)->fate(world, member, write)))
         member = next_knower(world, bits, account, member);
-    if ((member != 0) == (row->next == DUPLICATE_COUNTED))
+    if ((member != 0) == (entry->next == DUPLICATE_COUNTED))
         return;
-    row->next = member != 0 ? DUPLICATE_COUNTED : DUPLICATE_LOST;
-    duplicate_count(world, row, member != 0);
+    entry->next = member != 0 ? DUPLICATE_COUNTED : DUPLICATE_LOST;
+    update_duplicate_count(world, entry, member != 0);
 }
 
 void request_write_taken(struct world *world, uint32_t member, uint64_t write)
 {
-    struct request_write *row = write_of(world, write);
-    struct request_record *record = row == NULL ? NULL : record_of(world, row->origin.request);
+    struct request_write *entry = write_of(world, write);
+    struct request_record *record = entry == NULL ? NULL : record_of(world, entry->origin.request);
     if (record == NULL)
         return;
     request_trace(world,
-                  &(struct request_event){.kind = REQUEST_WRITE_APPLIED, .origin = row->origin});
-    if (row->target == 0)
+                  &(struct request_event){.kind = REQUEST_WRITE_APPLIED, .origin = entry->origin});
+    if (entry->target == 0)
         return;
     uint32_t *link = &record->effects;
     int order = 1;
     for (unsigned steps = LIST_STEPS_MAX;
-         *link != 0 && (order = site_compare(world, write_of(world, *link), row)) > 0;) {
+         *link != 0 && (order = site_compare(world, write_of(world, *link), entry)) > 0;) {
         link = &write_of(world, *link)->next;
         if (--steps != 0)
             continue;
-        if (!list_spill(world, link))
+        if (!spill_effect_list(world, link))
             return;
-        link = bucket_link(world, row);
+        link = bucket_link(world, entry);
         order = *link == 0;
         requests_of(world)->hashed += *link == 0;
         break;
     }
     uint32_t next = *link;
     if (order == 0) {
-        if (!is_lost_to(world, member, next)) {
-            if (next != write && row->next == 0) /* A write in a list must keep its link. */
-                row->next = DUPLICATE_COUNTED;
-            duplicate_count(world, row, true);
+        if (!is_lost_on_member(world, member, next)) {
+            if (next != write && entry->next == 0) /* A write in a list must keep its link. */
+                entry->next = DUPLICATE_COUNTED;
+            update_duplicate_count(world, entry, true);
             return;
         }
         next = write_of(world, next)->next;
     }
-    row->next = next;
+    entry->next = next;
     *link = (uint32_t)write;
 }
 
 void request_write_repeated(struct world *world, uint64_t write)
 {
-    const struct request_write *row = write_of(world, write);
-    if (row != NULL && row->origin.run == 0 && record_of(world, row->origin.request) != NULL)
-        record_of(world, row->origin.request)->duplicates = DUPLICATES_MAX;
+    const struct request_write *entry = write_of(world, write);
+    if (entry != NULL && entry->origin.run == 0 && record_of(world, entry->origin.request) != NULL)
+        record_of(world, entry->origin.request)->duplicates = DUPLICATES_MAX;
 }

@@ -13,9 +13,9 @@
 /* Identifies one execution of one line.  It has no padding, so it can be stored in the region. */
 struct origin {
     uint32_t request; /* The `id`, or 0 if no request is involved. */
-    uint32_t run;     /* From request_run, because a retry is another run of the same request. */
-    uint32_t route;   /* The route's component, or 0 for shorthand. */
-    uint8_t line;     /* The index of the line, from 0. */
+    uint32_t run;   /* From request_new_run, because a retry is another run of the same request. */
+    uint32_t route; /* The route's component, or 0 for shorthand. */
+    uint8_t line;   /* The index of the line, from 0. */
     /* Relative to `line` (sim/route/line_identity.h). It is 0 until the route is edited. */
     int8_t site_offset;
     uint16_t iteration; /* The iteration of `for`, from 0. */
@@ -45,28 +45,29 @@ uint32_t request_last(const struct world *world);
 /* For a request without a record, `key` and `user` equal the id. */
 struct request_info request_info(const struct world *world, uint32_t request);
 /* Returns a new number for `origin.run`. */
-uint32_t request_run(struct world *world);
+uint32_t request_new_run(struct world *world);
 /* Records the key of the message that a run handles.  The messages of a relay's batch share one id,
  * so an effect counts as a duplicate only if the key is the same too. */
-void request_run_handles(struct world *world, uint32_t run, uint64_t key);
+void request_run_set_key(struct world *world, uint32_t run, uint64_t key);
 
 /* A call must also carry the iteration of `for` and the message's key, but a message has no room
  * for them.  Such a call sends a token with this bit in place of the id. */
 #define REQUEST_TOKEN 0x80000000u
 /* Returns what a call from this line sends, which is the plain id if there is nothing to add. */
-uint32_t request_for_call(struct world *world, struct origin origin);
+uint32_t request_token_for_call(struct world *world, struct origin origin);
 uint32_t request_of_token(const struct world *world, uint32_t token);
 /* Two runs of one request can repeat an effect only if they have the same scope. */
 uint32_t request_run_scope(const struct world *world, uint32_t run);
 /* Passes the call's context on to the callee's run.  Returns true if it has a message's key. */
-bool request_run_inherits(struct world *world, uint32_t run, uint32_t token, int64_t *key);
+bool request_run_inherit_context(struct world *world, uint32_t run, uint32_t token, int64_t *key);
 
 /* Records the line that a write (ledger_write) or a published message belongs to.  The sender calls
  * this before it sends the write.  `effect` is the table or Redis component for an insert, update
  * or incr, and 0 for anything else.  The ledger then counts an effect whenever a database or store
  * takes the write (ledger_taken), so they have nothing more to report.  Shorthand passes the
  * component that it calls. */
-void request_write(struct world *world, uint64_t write, struct origin origin, uint32_t effect);
+void request_register_write(struct world *world, uint64_t write, struct origin origin,
+                            uint32_t effect);
 /* A database calls this when it loses or regains a write, because a duplicate counts only while
  * some database has it. */
 void request_write_recount(struct world *world, uint64_t write);

@@ -15,17 +15,17 @@
 #define QUEUE_BYTES          (1024 * 1024ull)
 #define DIRTY_RATIO          20 /* vm.dirty_ratio, as a percentage of free memory */
 
-static struct disk_others *others_at(const struct world *world, uint32_t machine)
+static struct disk_others *background_io_of(const struct world *world, uint32_t machine)
 {
     return &machine_at(world, machine)->disk.others;
 }
 
 bool others_active(const struct world *world, uint32_t machine)
 {
-    const struct disk_others *others = others_at(world, machine);
+    const struct disk_others *workloads = background_io_of(world, machine);
 
-    return others->bulk_rate != 0 || others->bulk_runs != 0 || others->sync_every_ns != 0 ||
-           others->sync_runs != 0;
+    return workloads->bulk_rate != 0 || workloads->bulk_runs != 0 ||
+           workloads->sync_every_ns != 0 || workloads->sync_runs != 0;
 }
 
 /* --- The bulk write --------------------------------------------------------------------------- */
@@ -33,8 +33,9 @@ bool others_active(const struct world *world, uint32_t machine)
 /* Returns the maximum dirty data that the bulk write keeps in the page cache. */
 static uint64_t bulk_dirty_limit(const struct world *world, uint32_t machine)
 {
-    const uint64_t set = parameter_get(world, machine, MACHINE_DIRTY_BYTES);
-    const uint64_t limit = set != 0 ? set : memory_left(world, machine) / 100 * DIRTY_RATIO;
+    const uint64_t configured = parameter_get(world, machine, MACHINE_DIRTY_BYTES);
+    const uint64_t limit =
+        configured != 0 ? configured : memory_left(world, machine) / 100 * DIRTY_RATIO;
 
     return limit / 2 < BULK_WRITE_MIN_BYTES ? BULK_WRITE_MIN_BYTES : limit / 2;
 }
@@ -43,68 +44,71 @@ static uint64_t bulk_dirty_limit(const struct world *world, uint32_t machine)
 
 /* Returns the bytes written but not yet submitted to the disk. Beyond the dirty limit, the
  * writer itself waits. */
-static uint64_t bulk_waiting(const struct world *world, uint32_t machine)
+static uint64_t bulk_pending_bytes(const struct world *world, uint32_t machine)
 {
-    const struct disk_others *others = others_at(world, machine);
+    const struct disk_others *workloads = background_io_of(world, machine);
     const uint64_t max_dirty = bulk_dirty_limit(world, machine);
-    const uint64_t us = (world->now_ns - others->bulk_since_ns) / US_NS;
+    const uint64_t elapsed_us = (world->now_ns - workloads->bulk_since_ns) / US_NS;
     uint64_t bytes;
 
-    if (others->bulk_rate == UINT64_MAX)
+    if (workloads->bulk_rate == UINT64_MAX)
         return max_dirty;
-    bytes = scale(others->bulk_rate, us < UINT32_MAX ? us : UINT32_MAX, SECOND_US);
+    bytes =
+        scale(workloads->bulk_rate, elapsed_us < UINT32_MAX ? elapsed_us : UINT32_MAX, SECOND_US);
     return bytes < max_dirty ? bytes : max_dirty;
 }
 
-static uint64_t bulk_time_ns(const struct disk_others *others, uint64_t bytes)
+static uint64_t bulk_time_ns(const struct disk_others *workloads, uint64_t bytes)
 {
-    return others->bulk_rate == UINT64_MAX
+    return workloads->bulk_rate == UINT64_MAX
                ? 0
-               : scale(bytes, SECOND_US, others->bulk_rate) * US_NS + US_NS;
+               : scale(bytes, SECOND_US, workloads->bulk_rate) * US_NS + US_NS;
 }
 
 static void continue_bulk_write(struct world *world, uint32_t machine)
 {
-    struct disk_others *others = others_at(world, machine);
-    const uint64_t queue = parameter_get(world, machine, MACHINE_DISK_QUEUE) * QUEUE_BYTES;
-    uint64_t waiting;
+    struct disk_others *workloads = background_io_of(world, machine);
+    const uint64_t queue_bytes = parameter_get(world, machine, MACHINE_DISK_QUEUE) * QUEUE_BYTES;
+    uint64_t pending_bytes;
 
-    if (others->bulk_rate == 0 || others->bulk_runs != 0 || others->bulk != 0 ||
+    if (workloads->bulk_rate == 0 || workloads->bulk_runs != 0 || workloads->bulk != 0 ||
         commit_holds_inodes(world, machine))
         return;
-    waiting = bulk_waiting(world, machine);
-    if (waiting < BULK_WRITE_MIN_BYTES) {
-        others->bulk = world_after(world, bulk_time_ns(others, BULK_WRITE_MIN_BYTES - waiting),
-                                   machine, MACHINE_BULK_DUE, NULL);
+    pending_bytes = bulk_pending_bytes(world, machine);
+    if (pending_bytes < BULK_WRITE_MIN_BYTES) {
+        workloads->bulk =
+            world_after(world, bulk_time_ns(workloads, BULK_WRITE_MIN_BYTES - pending_bytes),
+                        machine, MACHINE_BULK_DUE, NULL);
         return;
     }
-    const struct disk_request request = {.type = DISK_BULK,
-                                         .upto = waiting < queue ? waiting : queue};
+    const struct disk_request request = {
+        .type = DISK_BULK, .upto = pending_bytes < queue_bytes ? pending_bytes : queue_bytes};
 
-    others->bulk_runs = 1;
-    others->bulk_since_ns = world->now_ns - bulk_time_ns(others, waiting - request.upto);
+    workloads->bulk_runs = 1;
+    workloads->bulk_since_ns =
+        world->now_ns - bulk_time_ns(workloads, pending_bytes - request.upto);
     disk_submit(world, machine, &request);
 }
 
 void others_bulk_due(struct world *world, uint32_t machine)
 {
-    others_at(world, machine)->bulk = 0;
+    background_io_of(world, machine)->bulk = 0;
     continue_bulk_write(world, machine);
 }
 
 void others_bulk_done(struct world *world, uint32_t machine)
 {
-    others_at(world, machine)->bulk_runs = 0;
+    background_io_of(world, machine)->bulk_runs = 0;
     continue_bulk_write(world, machine);
 }
 
 void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
 {
-    struct disk_others *others = others_at(world, machine);
+    struct disk_others *workloads = background_io_of(world, machine);
 
-    world_cancel_timer(world, &others->bulk);
-    others->bulk_rate = rate;
-    others->bulk_since_ns = world->now_ns;
+    world_cancel_timer(world, &workloads->bulk);
+    workloads->bulk_rate = rate;
+    workloads->bulk_since_ns = world->now_ns;
     continue_bulk_write(world, machine);
 }
 
@@ -114,39 +118,39 @@ void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
  * that commit. */
 void others_sync_due(struct world *world, uint32_t machine)
 {
-    struct disk_others *others = others_at(world, machine);
+    struct disk_others *workloads = background_io_of(world, machine);
     const struct disk_request request = {.type = DISK_NEIGHBOUR};
 
-    others->sync = 0;
+    workloads->sync = 0;
     if (commit_holds_inodes(world, machine)) {
-        others->sync = world_at(world, machine_at(world, machine)->disk.commits.ends_ns, machine,
-                                MACHINE_SYNC_DUE, NULL);
+        workloads->sync = world_at(world, machine_at(world, machine)->disk.commits.ends_ns, machine,
+                                   MACHINE_SYNC_DUE, NULL);
         return;
     }
-    others->sync_runs = 1;
-    others->sync_began_ns = world->now_ns;
+    workloads->sync_runs = 1;
+    workloads->sync_began_ns = world->now_ns;
     disk_submit(world, machine, &request);
 }
 
 void others_sync_done(struct world *world, uint32_t machine)
 {
-    struct disk_others *others = others_at(world, machine);
-    const uint64_t next_ns = others->sync_began_ns + others->sync_every_ns;
+    struct disk_others *workloads = background_io_of(world, machine);
+    const uint64_t next_ns = workloads->sync_began_ns + workloads->sync_every_ns;
 
-    others->sync_runs = 0;
-    if (others->sync_every_ns != 0)
-        others->sync = world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns, machine,
-                                MACHINE_SYNC_DUE, NULL);
+    workloads->sync_runs = 0;
+    if (workloads->sync_every_ns != 0)
+        workloads->sync = world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns,
+                                   machine, MACHINE_SYNC_DUE, NULL);
 }
 
 void disk_sync_every(struct world *world, uint32_t machine, uint64_t every_ns)
 {
-    struct disk_others *others = others_at(world, machine);
+    struct disk_others *workloads = background_io_of(world, machine);
 
-    world_cancel_timer(world, &others->sync);
-    others->sync_every_ns = every_ns;
-    if (every_ns != 0 && others->sync_runs == 0)
-        others->sync = world_after(world, 0, machine, MACHINE_SYNC_DUE, NULL);
+    world_cancel_timer(world, &workloads->sync);
+    workloads->sync_every_ns = every_ns;
+    if (every_ns != 0 && workloads->sync_runs == 0)
+        workloads->sync = world_after(world, 0, machine, MACHINE_SYNC_DUE, NULL);
 }
 
 /* --- Both workloads --------------------------------------------------------------------------- */
@@ -158,9 +162,9 @@ void others_go_on(struct world *world, uint32_t machine)
 
 void others_lost(struct world *world, uint32_t machine)
 {
-    struct disk_others *others = others_at(world, machine);
+    struct disk_others *workloads = background_io_of(world, machine);
 
-    world_cancel_timer(world, &others->bulk);
-    world_cancel_timer(world, &others->sync);
-    *others = (struct disk_others){0};
+    world_cancel_timer(world, &workloads->bulk);
+    world_cancel_timer(world, &workloads->sync);
+    *workloads = (struct disk_others){0};
 }

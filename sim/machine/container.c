@@ -17,9 +17,10 @@ static uint64_t cpu_total_ns(const struct world *world, uint32_t id, uint32_t *c
     uint64_t total_ns = process->cpu_ns;
 
     *cores = 0;
-    for (uint32_t at = cpu->running.first; at != 0; at = work_at(world, at)->next) {
-        if (work_at(world, at)->component == id) {
-            total_ns += work_got_ns(world, cpu, work_at(world, at));
+    for (uint32_t work_id = cpu->running.first; work_id != 0;
+         work_id = work_at(world, work_id)->next) {
+        if (work_at(world, work_id)->component == id) {
+            total_ns += work_got_ns(world, cpu, work_at(world, work_id));
             ++*cores;
         }
     }

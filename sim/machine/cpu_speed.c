@@ -8,7 +8,7 @@
 
 /* Converts a duration at speed `from` to the duration at speed `to`. It rounds up, so that no
  * work becomes free. */
-static uint64_t at_speed(uint64_t ns, uint64_t from, uint64_t to)
+static uint64_t rescale_duration(uint64_t ns, uint64_t from, uint64_t to)
 {
     if (ns <= UINT32_MAX)
         return (ns * from + to - 1) / to;
@@ -26,24 +26,25 @@ uint64_t cpu_time_ns(const struct world *world, uint32_t component, uint64_t cos
 {
     const uint32_t speed = speed_of(world, component);
 
-    return speed == SHARE_ALL ? cost_ns : at_speed(cost_ns, SHARE_ALL, speed);
+    return speed == SHARE_ALL ? cost_ns : rescale_duration(cost_ns, SHARE_ALL, speed);
 }
 
 uint64_t cpu_cost_ns(const struct world *world, uint32_t component, uint64_t time_ns)
 {
-    return at_speed(time_ns, speed_of(world, component), SHARE_ALL);
+    return rescale_duration(time_ns, speed_of(world, component), SHARE_ALL);
 }
 
 void cpu_set_speed(struct world *world, uint32_t machine, uint32_t speed)
 {
     struct cpu *cpu = &machine_at(world, machine)->cpu;
-    const uint32_t firsts[] = {cpu->running.first, cpu->ready.first, cpu->throttled.first,
-                               cpu->stopped.first};
+    const uint32_t list_heads[] = {cpu->running.first, cpu->ready.first, cpu->throttled.first,
+                                   cpu->stopped.first};
 
     cpu_account(world, cpu);
-    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
-        for (uint32_t id = firsts[i]; id != 0; id = work_at(world, id)->next)
-            work_at(world, id)->left_ns = at_speed(work_at(world, id)->left_ns, cpu->speed, speed);
+    for (size_t i = 0; i < sizeof list_heads / sizeof *list_heads; i++)
+        for (uint32_t id = list_heads[i]; id != 0; id = work_at(world, id)->next)
+            work_at(world, id)->left_ns =
+                rescale_duration(work_at(world, id)->left_ns, cpu->speed, speed);
     cpu->speed = speed;
     cpu_schedule(world, machine);
 }

@@ -12,9 +12,9 @@ void load_reach(struct load_average *load, uint64_t tick)
     for (; load->tick < tick; load->tick++) {
         uint64_t change = 0;
         for (unsigned i = 0; i < 3; i++) {
-            const uint64_t to = load->active * 2048, old = load->average[i];
-            const uint64_t sum = old * decay[i] + to * (2048 - decay[i]);
-            load->average[i] = (sum + (to >= old ? 2047 : 0)) / 2048;
+            const uint64_t target = load->active * 2048, old = load->average[i];
+            const uint64_t sum = old * decay[i] + target * (2048 - decay[i]);
+            load->average[i] = (sum + (target >= old ? 2047 : 0)) / 2048;
             change |= load->average[i] ^ old;
         }
         if (change == 0)
@@ -67,25 +67,26 @@ uint64_t process_cpu(const struct world *world, uint32_t id)
         return 0;
     const struct cpu *cpu = &machine_at(world, process->machine)->cpu;
     const uint64_t second = world->now_ns / SECOND_NS;
-    uint64_t got_ns = process->cpu_second == second       ? process->cpu_before_ns
-                      : process->cpu_second + 1 == second ? process->cpu_now_ns
-                                                          : 0;
+    uint64_t used_ns = process->cpu_second == second       ? process->cpu_before_ns
+                       : process->cpu_second + 1 == second ? process->cpu_now_ns
+                                                           : 0;
 
-    for (uint32_t at = cpu->running.first; at != 0; at = work_at(world, at)->next) {
-        const struct work *work = work_at(world, at);
+    for (uint32_t work_id = cpu->running.first; work_id != 0;
+         work_id = work_at(world, work_id)->next) {
+        const struct work *work = work_at(world, work_id);
 
         if (work->component == id)
-            got_ns += cpu_in_last_second(world, work, work_got_ns(world, cpu, work));
+            used_ns += cpu_in_last_second(world, work, work_got_ns(world, cpu, work));
     }
     const uint64_t unit_ns = SECOND_NS / SHARE_ALL;
-    return (got_ns + unit_ns / 2) / unit_ns;
+    return (used_ns + unit_ns / 2) / unit_ns;
 }
 
 static bool work_list_has_process(const struct world *world, const struct row_list *list,
                                   uint32_t id)
 {
-    for (uint32_t at = list->first; at != 0; at = work_at(world, at)->next)
-        if (work_at(world, at)->component == id)
+    for (uint32_t work_id = list->first; work_id != 0; work_id = work_at(world, work_id)->next)
+        if (work_at(world, work_id)->component == id)
             return true;
     return false;
 }

@@ -27,7 +27,7 @@ static struct commits *commits_at(const struct world *world, uint32_t machine)
 }
 
 /* Returns the transaction being committed, or 0 if there is none. */
-static uint32_t committing(const struct commits *commits)
+static uint32_t committing_transaction(const struct commits *commits)
 {
     return commits->stage == COMMIT_NONE ? 0 : commits->running - 1;
 }
@@ -76,7 +76,7 @@ static void commit_begin(struct world *world, uint32_t machine, uint32_t stage, 
 
 /* Returns when the next commit starts by itself, either for an uncontended fsync or on the
  * kernel's timer. */
-static uint64_t next_begins_ns(const struct commits *commits)
+static uint64_t next_commit_start_ns(const struct commits *commits)
 {
     uint64_t at_ns = commits->planned_ns;
 
@@ -90,12 +90,12 @@ static COLD void advance_commit_stages(struct world *world, uint32_t machine)
     struct commits *commits = commits_at(world, machine);
 
     for (;;) {
-        const bool runs = commits->stage != COMMIT_NONE;
-        const uint64_t at_ns = runs ? commits->ends_ns : next_begins_ns(commits);
+        const bool is_running = commits->stage != COMMIT_NONE;
+        const uint64_t at_ns = is_running ? commits->ends_ns : next_commit_start_ns(commits);
 
         if (at_ns > world->now_ns)
             return;
-        if (runs) {
+        if (is_running) {
             stage_begin(world, machine, (commits->stage + 1) % COMMIT_STAGES, at_ns);
             continue;
         }
@@ -110,7 +110,7 @@ void commit_settle(struct world *world, uint32_t machine)
 {
     const struct commits *commits = commits_at(world, machine);
 
-    if ((commits->stage != COMMIT_NONE ? commits->ends_ns : next_begins_ns(commits)) <=
+    if ((commits->stage != COMMIT_NONE ? commits->ends_ns : next_commit_start_ns(commits)) <=
         world->now_ns)
         advance_commit_stages(world, machine);
 }
@@ -138,11 +138,12 @@ bool commit_idle(struct world *world, uint32_t machine)
 void commit_plan(struct world *world, uint32_t machine, uint64_t at_ns)
 {
     struct commits *commits = commits_at(world, machine);
-    const uint64_t part_ns = stage_ns(world, machine, COMMIT_INODES) / 16;
+    const uint64_t max_jitter_ns = stage_ns(world, machine, COMMIT_INODES) / 16;
 
-    commits->planned_ns = at_ns == TIME_NEVER
-                              ? at_ns
-                              : at_ns - part_ns + stream_next(&commits->draws) % (2 * part_ns + 1);
+    commits->planned_ns =
+        at_ns == TIME_NEVER
+            ? at_ns
+            : at_ns - max_jitter_ns + stream_next(&commits->draws) % (2 * max_jitter_ns + 1);
 }
 
 void commit_planned_done(struct world *world, uint32_t machine)
@@ -158,17 +159,17 @@ void commit_planned_done(struct world *world, uint32_t machine)
 /* --- Waiting for a commit --------------------------------------------------------------------- */
 
 /* Returns the time of the next stage change that something is waiting for. */
-static uint64_t due_ns(const struct world *world, uint32_t machine)
+static uint64_t next_commit_deadline_ns(const struct world *world, uint32_t machine)
 {
     const struct commits *commits = commits_at(world, machine);
-    const bool waited =
+    const bool has_waiters =
         commits->syncs.count > 0 || commits->writers.count > 0 || others_active(world, machine);
-    uint64_t due = waited && commits->stage != COMMIT_NONE ? commits->ends_ns : TIME_NEVER;
+    uint64_t due = has_waiters && commits->stage != COMMIT_NONE ? commits->ends_ns : TIME_NEVER;
 
     for (uint32_t i = 0; i < commits->syncs.count; i++) {
         const struct disk_sync *sync = vector_at(&world->region, &commits->syncs, i);
 
-        if (sync->commit != 0 && sync->commit != committing(commits))
+        if (sync->commit != 0 && sync->commit != committing_transaction(commits))
             due = world->now_ns;
         else if (sync->commit == 0 && sync->ready_ns < due &&
                  (sync->ready_ns > world->now_ns || commits->stage == COMMIT_NONE))
@@ -180,7 +181,7 @@ static uint64_t due_ns(const struct world *world, uint32_t machine)
 static void commit_arm(struct world *world, uint32_t machine)
 {
     struct commits *commits = commits_at(world, machine);
-    const uint64_t due = due_ns(world, machine);
+    const uint64_t due = next_commit_deadline_ns(world, machine);
 
     if (commits->event != 0 && commits->due_ns == due)
         return;
@@ -205,34 +206,34 @@ void commit_want(struct world *world, uint32_t machine, const struct disk_reques
 
 /* An fsync can join the current commit if that commit has not finished writing its inodes and
  * the file has no later changes. */
-static bool may_join(const struct world *world, const struct commits *commits,
-                     const struct disk_sync *sync)
+static bool can_join_commit(const struct world *world, const struct commits *commits,
+                            const struct disk_sync *sync)
 {
     const uint32_t file = sync->request.file;
 
     return sync->commit == 0 && sync->ready_ns <= world->now_ns &&
            (commits->stage == COMMIT_DATA || commits->stage == COMMIT_INODES) && file != 0 &&
-           file_at(world, file)->transaction <= committing(commits);
+           file_at(world, file)->transaction <= committing_transaction(commits);
 }
 
-static void syncs_join(struct world *world, uint32_t machine)
+static void assign_syncs_to_commit(struct world *world, uint32_t machine)
 {
     struct commits *commits = commits_at(world, machine);
-    bool begin = false;
+    bool should_begin = false;
 
     for (uint32_t i = 0; i < commits->syncs.count && commits->stage == COMMIT_NONE; i++) {
         const struct disk_sync *sync = vector_at(&world->region, &commits->syncs, i);
 
-        begin = begin || (sync->commit == 0 && sync->ready_ns <= world->now_ns);
+        should_begin = should_begin || (sync->commit == 0 && sync->ready_ns <= world->now_ns);
     }
-    if (begin)
+    if (should_begin)
         commit_begin(world, machine, COMMIT_INODES, world->now_ns);
     for (uint32_t i = 0; i < commits->syncs.count; i++) {
         struct disk_sync *sync = vector_at(&world->region, &commits->syncs, i);
 
-        if (may_join(world, commits, sync) ||
-            (begin && sync->commit == 0 && sync->ready_ns <= world->now_ns))
-            sync->commit = committing(commits);
+        if (can_join_commit(world, commits, sync) ||
+            (should_begin && sync->commit == 0 && sync->ready_ns <= world->now_ns))
+            sync->commit = committing_transaction(commits);
     }
 }
 
@@ -246,7 +247,7 @@ static bool pop_finished_commit_waiter(struct world *world, uint32_t machine,
     for (uint32_t i = 0; i < commits->writers.count; i++) {
         const struct disk_sync *writer = vector_at(&world->region, &commits->writers, i);
 
-        if (writer->commit == committing(commits) && commits->stage <= COMMIT_INODES)
+        if (writer->commit == committing_transaction(commits) && commits->stage <= COMMIT_INODES)
             continue;
         *request = writer->request;
         vector_drop(world, &commits->writers, i);
@@ -255,7 +256,7 @@ static bool pop_finished_commit_waiter(struct world *world, uint32_t machine,
     for (uint32_t i = 0; i < commits->syncs.count; i++) {
         const struct disk_sync *sync = vector_at(&world->region, &commits->syncs, i);
 
-        if (sync->commit == 0 || sync->commit == committing(commits))
+        if (sync->commit == 0 || sync->commit == committing_transaction(commits))
             continue;
         *request = sync->request;
         vector_drop(world, &commits->syncs, i);
@@ -270,7 +271,7 @@ void commit_due(struct world *world, uint32_t machine)
 
     commits_at(world, machine)->event = 0;
     commit_settle(world, machine);
-    syncs_join(world, machine);
+    assign_syncs_to_commit(world, machine);
     others_go_on(world, machine);
     while (pop_finished_commit_waiter(world, machine, &request))
         disk_request_done(world, machine, &request);
@@ -296,7 +297,7 @@ void commit_change(struct world *world, uint32_t id)
 /* Returns whether the file's inode is in the commit in progress. */
 static bool in_commit(const struct commits *commits, const struct file *file)
 {
-    return file->transaction == committing(commits) ||
+    return file->transaction == committing_transaction(commits) ||
            (file->transaction == commits->running && file->twice != 0);
 }
 
@@ -309,12 +310,12 @@ bool file_write_waits(struct world *world, uint32_t component, uint32_t id, uint
         return false;
     const struct disk_sync writer = {
         .request = {.component = component, .file = id, .type = DISK_WRITER, .what = what},
-        .commit = committing(commits)};
-    struct disk_sync *row = vector_push(&world->region, &commits->writers, sizeof *row);
+        .commit = committing_transaction(commits)};
+    struct disk_sync *slot = vector_push(&world->region, &commits->writers, sizeof *slot);
 
-    if (row == NULL)
+    if (slot == NULL)
         return false;
-    *row = writer;
+    *slot = writer;
     commit_arm(world, file->machine);
     return true;
 }
@@ -324,11 +325,11 @@ bool file_write_waits(struct world *world, uint32_t component, uint32_t id, uint
 void commit_forget(struct world *world, uint32_t machine, uint32_t component, uint32_t file)
 {
     struct commits *commits = commits_at(world, machine);
-    struct vector *rows[] = {&commits->syncs, &commits->writers};
+    struct vector *lists[] = {&commits->syncs, &commits->writers};
 
     for (unsigned k = 0; k < 2; k++) {
-        for (uint32_t i = 0; i < rows[k]->count; i++) {
-            struct disk_sync *sync = vector_at(&world->region, rows[k], i);
+        for (uint32_t i = 0; i < lists[k]->count; i++) {
+            struct disk_sync *sync = vector_at(&world->region, lists[k], i);
 
             if (component != 0 && sync->request.component == component)
                 sync->request.component = 0;

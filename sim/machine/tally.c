@@ -18,7 +18,7 @@ struct disk_tally *disk_tally_now(struct world *world, uint32_t machine)
     return &tallies->all;
 }
 
-static struct disk_moves moves_between(struct disk_moves from, struct disk_moves to)
+static struct disk_moves io_counters_between(struct disk_moves from, struct disk_moves to)
 {
     return (struct disk_moves){to.operations - from.operations, to.bytes - from.bytes,
                                to.time_ns - from.time_ns};
@@ -29,7 +29,7 @@ struct disk_tally disk_last_second(const struct world *world, uint32_t machine)
     struct disk_tallies tallies = machine_at(world, machine)->disk.tallies;
     advance_disk_tallies(&tallies, world->now_ns / SECOND_NS);
     const struct disk_tally *from = &tallies.at_second[1], *to = &tallies.at_second[0];
-    return (struct disk_tally){moves_between(from->read, to->read),
-                               moves_between(from->written, to->written),
+    return (struct disk_tally){io_counters_between(from->read, to->read),
+                               io_counters_between(from->written, to->written),
                                to->flushes - from->flushes};
 }

@@ -3,21 +3,21 @@
 
 #include "sim/engine/hot.h"
 
-#define FIRST_LIMIT 16u
+#define INITIAL_RING_CAPACITY 16u
 
 static COLD bool grow(struct world *world, struct transmit_queue *departures)
 {
-    uint32_t limit = departures->limit == 0 ? FIRST_LIMIT : departures->limit * 2;
-    ref larger = arena_take(&world->region, (uint64_t)limit * sizeof(uint64_t));
-    if (larger == 0)
+    uint32_t capacity = departures->limit == 0 ? INITIAL_RING_CAPACITY : departures->limit * 2;
+    ref new_times = arena_take(&world->region, (uint64_t)capacity * sizeof(uint64_t));
+    if (new_times == 0)
         return false;
-    uint64_t *to = arena_at(&world->region, larger);
+    uint64_t *to = arena_at(&world->region, new_times);
     const uint64_t *from = arena_at(&world->region, departures->times);
     for (uint32_t i = 0; i < departures->count; i++)
         to[i] = from[(departures->first + i) & (departures->limit - 1)];
     arena_give(&world->region, departures->times, (uint64_t)departures->limit * sizeof(uint64_t));
-    departures->times = larger;
-    departures->limit = limit;
+    departures->times = new_times;
+    departures->limit = capacity;
     departures->first = 0;
     return true;
 }

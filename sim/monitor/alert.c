@@ -20,12 +20,12 @@ static bool alert_check(struct world *world, uint32_t id, const uint64_t *values
 static void preserve_alert_silence(struct world *world, uint32_t id)
 {
     uint32_t monitor = component_next(world, 0, KIND_MONITOR);
-    const struct vector *notices =
-        monitor == 0 ? NULL : &monitor_of(world, monitor)->manager.notices;
-    for (uint32_t i = 0; notices != NULL && i < notices->count; i++) {
-        struct notice *notice = vector_at(&world->region, notices, i);
-        if (notice->alert == id)
-            notice->silent_ns = alert_of(world, id)->silent_ns;
+    const struct vector *instances =
+        monitor == 0 ? NULL : &monitor_of(world, monitor)->manager.instances;
+    for (uint32_t i = 0; instances != NULL && i < instances->count; i++) {
+        struct alert_instance *instance = vector_at(&world->region, instances, i);
+        if (instance->alert == id)
+            instance->silenced_until_ns = alert_of(world, id)->silenced_until_ns;
     }
 }
 
@@ -33,7 +33,7 @@ static void alert_removed(struct world *world, uint32_t id)
 {
     preserve_alert_silence(world, id);
     rule_clear(world, &alert_of(world, id)->rule);
-    vector_clear(&world->region, &alert_of(world, id)->before);
+    vector_clear(&world->region, &alert_of(world, id)->saved_rows);
 }
 
 const struct kind alert_kind = {

@@ -16,9 +16,9 @@ static struct alertmanager *manager_of(const struct world *world, uint32_t id)
     return &monitor_of(world, id)->manager;
 }
 
-static struct notice *notice_at(const struct world *world, uint32_t id, uint32_t i)
+static struct alert_instance *alert_instance_at(const struct world *world, uint32_t id, uint32_t i)
 {
-    return vector_at(&world->region, &manager_of(world, id)->notices, i);
+    return vector_at(&world->region, &manager_of(world, id)->instances, i);
 }
 
 static struct alert_group *group_at(const struct world *world, uint32_t id, uint32_t index)
@@ -28,21 +28,22 @@ static struct alert_group *group_at(const struct world *world, uint32_t id, uint
 
 /* --- Groups ----------------------------------------------------------------------------------- */
 
-static struct group_key key_of(const struct world *world, uint32_t id, const struct notice *notice)
+static struct group_key key_of(const struct world *world, uint32_t id,
+                               const struct alert_instance *instance)
 {
     const char *labels = parameter_text(world, id, MONITOR_GROUP_BY);
     struct group_key key = {0};
     char label[NAME_BYTES];
-    if (component_at(world, notice->alert)->kind == KIND_ALERT)
-        key.severity = (uint32_t)parameter_get(world, notice->alert, ALERT_SEVERITY);
+    if (component_at(world, instance->alert)->kind == KIND_ALERT)
+        key.severity = (uint32_t)parameter_get(world, instance->alert, ALERT_SEVERITY);
     while (text_list_next(&labels, label, sizeof label)) {
-        bool all = strcmp(label, "...") == 0;
-        if (all || strcmp(label, "alertname") == 0)
-            key.alert = notice->alert;
-        if (all || strcmp(label, "name") == 0)
-            key.target = notice->target;
-        if (all || strcmp(label, "le") == 0)
-            key.bucket = notice->bucket;
+        bool is_wildcard = strcmp(label, "...") == 0;
+        if (is_wildcard || strcmp(label, "alertname") == 0)
+            key.alert = instance->alert;
+        if (is_wildcard || strcmp(label, "name") == 0)
+            key.target = instance->target;
+        if (is_wildcard || strcmp(label, "le") == 0)
+            key.bucket = instance->bucket;
     }
     return key;
 }
@@ -64,9 +65,9 @@ bool group_by_check(const char *labels, struct error *error)
 /* Returns whether the group was empty at the Dispatcher's last maintenance run. */
 static bool is_cleared(const struct world *world, uint32_t id, const struct alert_group *group)
 {
-    uint64_t began_ns = manager_of(world, id)->began_ns;
-    return group->count == 0 && (world->now_ns - began_ns) / MAINTENANCE_NS >
-                                    (group->empty_ns - began_ns) / MAINTENANCE_NS;
+    uint64_t start_ns = manager_of(world, id)->start_ns;
+    return group->count == 0 && (world->now_ns - start_ns) / MAINTENANCE_NS >
+                                    (group->empty_since_ns - start_ns) / MAINTENANCE_NS;
 }
 
 /* Returns the index of the group with this key, creating it if necessary. A removed group keeps
@@ -88,41 +89,41 @@ static uint32_t alert_group_find_or_create(struct world *world, uint32_t id,
 static void schedule_group_flush(struct world *world, uint32_t id, uint32_t index, uint64_t time_ns)
 {
     struct alert_group *group = group_at(world, id, index);
-    world_cancel(world, group->next);
-    group->next = monitor_at(world, id, time_ns, MONITOR_EVENT_GROUP, index);
+    world_cancel(world, group->flush_timer);
+    group->flush_timer = monitor_schedule(world, id, time_ns, MONITOR_EVENT_GROUP, index);
 }
 
-static void group_leave(struct world *world, uint32_t id, struct notice *notice)
+static void group_leave(struct world *world, uint32_t id, struct alert_instance *instance)
 {
-    struct alert_group *group = group_at(world, id, notice->group - 1);
-    notice->group = 0;
+    struct alert_group *group = group_at(world, id, instance->group - 1);
+    instance->group = 0;
     if (--group->count == 0)
-        group->empty_ns = world->now_ns;
+        group->empty_since_ns = world->now_ns;
 }
 
 void manager_receive_alert(struct world *world, uint32_t id, uint32_t index)
 {
-    struct notice *notice = notice_at(world, id, index);
-    const struct group_key key = key_of(world, id, notice);
+    struct alert_instance *instance = alert_instance_at(world, id, index);
+    const struct group_key key = key_of(world, id, instance);
     uint64_t wait_ns = parameter_get(world, id, MONITOR_GROUP_WAIT);
-    uint32_t at =
+    uint32_t group_index =
         manager_of(world, id)->up != 0 ? alert_group_find_or_create(world, id, &key) : UINT32_MAX;
-    if (at == UINT32_MAX)
+    if (group_index == UINT32_MAX)
         return;
-    struct alert_group *group = group_at(world, id, at);
-    if (group->lives == 0 || is_cleared(world, id, group)) {
-        group->lives = 1;
-        group->spoke = 0;
-        schedule_group_flush(world, id, at, world->now_ns + wait_ns);
+    struct alert_group *group = group_at(world, id, group_index);
+    if (group->is_active == 0 || is_cleared(world, id, group)) {
+        group->is_active = 1;
+        group->has_flushed = 0;
+        schedule_group_flush(world, id, group_index, world->now_ns + wait_ns);
     }
-    if (notice->group != at + 1) {
-        if (notice->group != 0)
-            group_leave(world, id, notice);
-        notice->group = at + 1;
+    if (instance->group != group_index + 1) {
+        if (instance->group != 0)
+            group_leave(world, id, instance);
+        instance->group = group_index + 1;
         group->count++;
     }
-    if (group->spoke == 0 && notice->starts_ns + wait_ns < world->now_ns)
-        schedule_group_flush(world, id, at, world->now_ns);
+    if (group->has_flushed == 0 && instance->starts_ns + wait_ns < world->now_ns)
+        schedule_group_flush(world, id, group_index, world->now_ns);
 }
 
 /* --- Notification contents -------------------------------------------------------------------- */
@@ -130,26 +131,27 @@ void manager_receive_alert(struct world *world, uint32_t id, uint32_t index)
 /* Returns whether the alert belongs to the group and is not silenced, so that a notification
  * would include it. */
 static bool notification_includes(const struct world *world, uint32_t group,
-                                  const struct notice *notice)
+                                  const struct alert_instance *instance)
 {
-    bool removed = component_at(world, notice->alert)->kind != KIND_ALERT;
-    uint64_t silent_ns = removed ? notice->silent_ns : alert_of(world, notice->alert)->silent_ns;
-    return notice->group == group + 1 && silent_ns <= world->now_ns;
+    bool removed = component_at(world, instance->alert)->kind != KIND_ALERT;
+    uint64_t silenced_until_ns =
+        removed ? instance->silenced_until_ns : alert_of(world, instance->alert)->silenced_until_ns;
+    return instance->group == group + 1 && silenced_until_ns <= world->now_ns;
 }
 
-static bool alert_is_resolved(const struct world *world, const struct notice *notice)
+static bool alert_is_resolved(const struct world *world, const struct alert_instance *instance)
 {
-    return notice->ends_ns <= world->now_ns;
+    return instance->ends_ns <= world->now_ns;
 }
 
 static bool alert_was_notified(const struct world *world, const struct alert_group *group,
-                               const struct notice *notice)
+                               const struct alert_instance *instance)
 {
-    for (uint32_t i = 0; i < group->told.count; i++) {
-        const struct told *told = vector_at(&world->region, &group->told, i);
-        if (told->alert == notice->alert && told->target == notice->target &&
-            told->bucket == notice->bucket &&
-            (told->resolved != 0) == alert_is_resolved(world, notice))
+    for (uint32_t i = 0; i < group->notified.count; i++) {
+        const struct notified_alert *notified = vector_at(&world->region, &group->notified, i);
+        if (notified->alert == instance->alert && notified->target == instance->target &&
+            notified->bucket == instance->bucket &&
+            (notified->resolved != 0) == alert_is_resolved(world, instance))
             return true;
     }
     return false;
@@ -157,8 +159,9 @@ static bool alert_was_notified(const struct world *world, const struct alert_gro
 
 static bool last_notification_had_firing(const struct world *world, const struct alert_group *group)
 {
-    for (uint32_t i = 0; i < group->told.count; i++)
-        if (((const struct told *)vector_at(&world->region, &group->told, i))->resolved == 0)
+    for (uint32_t i = 0; i < group->notified.count; i++)
+        if (((const struct notified_alert *)vector_at(&world->region, &group->notified, i))
+                ->resolved == 0)
             return true;
     return false;
 }
@@ -167,25 +170,25 @@ static bool last_notification_had_firing(const struct world *world, const struct
 static bool group_needs_update(struct world *world, uint32_t id, uint32_t index)
 {
     const struct alert_group *group = group_at(world, id, index);
-    uint32_t present = 0, firing = 0, new_firing = 0, new_over = 0;
-    for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
-        const struct notice *notice = notice_at(world, id, i);
-        if (!notification_includes(world, index, notice))
+    uint32_t present = 0, firing = 0, new_firing = 0, new_resolved = 0;
+    for (uint32_t i = 0; i < manager_of(world, id)->instances.count; i++) {
+        const struct alert_instance *instance = alert_instance_at(world, id, i);
+        if (!notification_includes(world, index, instance))
             continue;
-        bool over = alert_is_resolved(world, notice),
-             is_new = !alert_was_notified(world, group, notice);
+        bool is_resolved = alert_is_resolved(world, instance),
+             is_new = !alert_was_notified(world, group, instance);
         present++;
-        firing += !over;
-        new_firing += !over && is_new;
-        new_over += over && is_new;
+        firing += !is_resolved;
+        new_firing += !is_resolved && is_new;
+        new_resolved += is_resolved && is_new;
     }
     if (new_firing != 0)
         return true;
     if (firing == 0) /* Silenced alerts are never reported, even when they resolve. */
         return present != 0 && last_notification_had_firing(world, group);
     uint64_t checked_ns = world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
-    return new_over != 0 ||
-           group->told_ns + parameter_get(world, id, MONITOR_REPEAT_INTERVAL) < checked_ns;
+    return new_resolved != 0 ||
+           group->notified_ns + parameter_get(world, id, MONITOR_REPEAT_INTERVAL) < checked_ns;
 }
 
 /* --- Sending notifications -------------------------------------------------------------------- */
@@ -195,20 +198,20 @@ static bool group_needs_update(struct world *world, uint32_t id, uint32_t index)
 static bool count_firing_if_first(const struct world *world, uint32_t id, uint32_t index,
                                   uint32_t first, uint32_t *firing)
 {
-    uint32_t alert = notice_at(world, id, first)->alert;
+    uint32_t alert = alert_instance_at(world, id, first)->alert;
     *firing = 0;
-    for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
-        const struct notice *notice = notice_at(world, id, i);
-        if (notice->alert != alert || !notification_includes(world, index, notice))
+    for (uint32_t i = 0; i < manager_of(world, id)->instances.count; i++) {
+        const struct alert_instance *instance = alert_instance_at(world, id, i);
+        if (instance->alert != alert || !notification_includes(world, index, instance))
             continue;
         if (i < first)
             return false;
-        *firing += !alert_is_resolved(world, notice);
+        *firing += !alert_is_resolved(world, instance);
     }
     return true;
 }
 
-static void alert_paged(struct world *world, uint32_t alert)
+static void record_page(struct world *world, uint32_t alert)
 {
     if (component_at(world, alert)->kind != KIND_ALERT)
         return;
@@ -223,61 +226,61 @@ static void alert_paged(struct world *world, uint32_t alert)
 /* Sends the notification to a pager outside the simulated network, so delivery always succeeds. */
 static void send_group_notification(struct world *world, uint32_t id, uint32_t index)
 {
-    bool pages = group_at(world, id, index)->key.severity == SEVERITY_PAGE, fires = false;
-    for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
-        uint32_t firing, alert = notice_at(world, id, i)->alert;
-        if (!notification_includes(world, index, notice_at(world, id, i)) ||
+    bool is_page = group_at(world, id, index)->key.severity == SEVERITY_PAGE, any_firing = false;
+    for (uint32_t i = 0; i < manager_of(world, id)->instances.count; i++) {
+        uint32_t firing, alert = alert_instance_at(world, id, i)->alert;
+        if (!notification_includes(world, index, alert_instance_at(world, id, i)) ||
             !count_firing_if_first(world, id, index, i, &firing))
             continue;
-        if (firing != 0 && pages)
-            alert_paged(world, alert);
+        if (firing != 0 && is_page)
+            record_page(world, alert);
         trace(world, id,
               firing == 0 ? TRACE_RESOLVED
-              : pages     ? TRACE_PAGED
+              : is_page   ? TRACE_PAGED
                           : TRACE_TICKET,
               alert, firing);
-        fires = fires || firing != 0;
+        any_firing = any_firing || firing != 0;
     }
-    monitor_of(world, id)->pages += pages && fires;
+    monitor_of(world, id)->pages += is_page && any_firing;
 }
 
 /* Updates the notification log, like SetNotifiesStage. */
 static void update_notification_log(struct world *world, uint32_t id, uint32_t index)
 {
-    vector_clear(&world->region, &group_at(world, id, index)->told);
-    for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
-        const struct notice *notice = notice_at(world, id, i);
-        if (!notification_includes(world, index, notice))
+    vector_clear(&world->region, &group_at(world, id, index)->notified);
+    for (uint32_t i = 0; i < manager_of(world, id)->instances.count; i++) {
+        const struct alert_instance *instance = alert_instance_at(world, id, i);
+        if (!notification_includes(world, index, instance))
             continue;
-        struct told *told =
-            vector_push(&world->region, &group_at(world, id, index)->told, sizeof *told);
-        if (told != NULL)
-            *told = (struct told){notice->alert, notice->target, notice->bucket,
-                                  alert_is_resolved(world, notice)};
+        struct notified_alert *notified =
+            vector_push(&world->region, &group_at(world, id, index)->notified, sizeof *notified);
+        if (notified != NULL)
+            *notified = (struct notified_alert){instance->alert, instance->target, instance->bucket,
+                                                alert_is_resolved(world, instance)};
     }
-    group_at(world, id, index)->told_ns =
+    group_at(world, id, index)->notified_ns =
         world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
 }
 
-void manager_group_due(struct world *world, uint32_t id, uint32_t index)
+void manager_flush_group(struct world *world, uint32_t id, uint32_t index)
 {
     struct alert_group *group = group_at(world, id, index);
-    group->next = 0;
+    group->flush_timer = 0;
     if (is_cleared(world, id, group)) {
-        group->lives = 0;
+        group->is_active = 0;
         return;
     }
-    group->spoke = 1;
+    group->has_flushed = 1;
     schedule_group_flush(world, id, index,
                          world->now_ns + parameter_get(world, id, MONITOR_GROUP_INTERVAL));
     if (group_needs_update(world, id, index)) {
         send_group_notification(world, id, index);
         update_notification_log(world, id, index);
     }
-    for (uint32_t i = 0; i < manager_of(world, id)->notices.count; i++) {
-        struct notice *notice = notice_at(world, id, i);
-        if (notice->group == index + 1 && alert_is_resolved(world, notice))
-            group_leave(world, id, notice);
+    for (uint32_t i = 0; i < manager_of(world, id)->instances.count; i++) {
+        struct alert_instance *instance = alert_instance_at(world, id, i);
+        if (instance->group == index + 1 && alert_is_resolved(world, instance))
+            group_leave(world, id, instance);
     }
 }
 
@@ -289,8 +292,8 @@ void manager_start(struct world *world, uint32_t id)
     if (manager->up != 0)
         return;
     manager->up = 1;
-    manager->life++;
-    manager->began_ns = world->now_ns;
+    manager->generation++;
+    manager->start_ns = world->now_ns;
     manager->delays = stream_of(world->seed, component_at(world, id)->name, "delays");
 }
 
@@ -298,11 +301,11 @@ void manager_stop(struct world *world, uint32_t id)
 {
     struct alertmanager *manager = manager_of(world, id);
     for (uint32_t i = 0; i < manager->groups.count; i++) {
-        world_cancel(world, group_at(world, id, i)->next);
-        vector_clear(&world->region, &group_at(world, id, i)->told);
+        world_cancel(world, group_at(world, id, i)->flush_timer);
+        vector_clear(&world->region, &group_at(world, id, i)->notified);
     }
     vector_clear(&world->region, &manager->groups);
-    vector_clear(&world->region, &manager->notices);
+    vector_clear(&world->region, &manager->instances);
     manager->up = 0;
 }
 
@@ -312,10 +315,10 @@ void manager_reload(struct world *world, uint32_t id)
     struct alertmanager *manager = manager_of(world, id);
     for (uint32_t i = 0; i < manager->groups.count; i++) {
         struct alert_group *group = group_at(world, id, i);
-        world_cancel_timer(world, &group->next);
-        group->lives = 0;
+        world_cancel_timer(world, &group->flush_timer);
+        group->is_active = 0;
     }
-    for (uint32_t i = 0; i < manager->notices.count; i++)
-        if (notice_at(world, id, i)->group != 0)
+    for (uint32_t i = 0; i < manager->instances.count; i++)
+        if (alert_instance_at(world, id, i)->group != 0)
             manager_receive_alert(world, id, i);
 }

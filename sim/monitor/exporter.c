@@ -22,7 +22,7 @@
 
 #define GET_BYTES 296u /* Prometheus 2.42's request, with its Accept and timeout headers */
 
-struct message exporter_get(uint32_t component)
+struct message exporter_request(uint32_t component)
 {
     return (struct message){
         .bytes = GET_BYTES, .type = EXPORTER_GET, .http = {.number = component}};
@@ -31,85 +31,90 @@ struct message exporter_get(uint32_t component)
 /* --- The response ----------------------------------------------------------------------------- */
 
 static uint32_t export_buckets(struct world *world, uint32_t component, unsigned metric,
-                               struct exported *values)
+                               struct exported_value *values)
 {
-    uint64_t counts[BUCKETS];
+    uint64_t counts[BUCKET_COUNT];
     buckets_read(world, component, metric, counts);
-    for (unsigned bucket = 1; bucket <= BUCKETS; bucket++) {
+    for (unsigned bucket = 1; bucket <= BUCKET_COUNT; bucket++) {
         int64_t count = (int64_t)counts[bucket - 1] -
                         process_counter_at_restart(world, component, metric, bucket);
-        values[bucket - 1] = (struct exported){
+        values[bucket - 1] = (struct exported_value){
             .metric = (uint16_t)metric, .bucket = (uint16_t)bucket, .value = (double)count};
     }
-    return BUCKETS;
+    return BUCKET_COUNT;
 }
 
 /* An app without a database exports no pool metrics, and likewise no resilience metrics if it
  * has no such policy. */
 static bool is_unused_pool_or_policy_metric(const struct world *world, uint32_t component,
-                                            const struct metric *row)
+                                            const struct metric *definition)
 {
-    if (row->read == mitigation_read_state || row->read == mitigation_read_open_time ||
-        (row->read == NULL && row->offset < sizeof(struct mitigations) &&
+    if (definition->read == mitigation_read_state ||
+        definition->read == mitigation_read_open_time ||
+        (definition->read == NULL && definition->offset < sizeof(struct mitigations) &&
          pools_exist_in(world, component)))
         return !mitigations_are_on(world, component);
-    bool of_pool = row->read == pools_read_active_mean ||
-                   (row->read == NULL && row->offset < sizeof(struct pools));
-    return of_pool && pools_exist_in(world, component) && pools_of(world, component)->named == 0 &&
-           pools_of(world, component)->required.count == 0;
+    bool is_pool_metric = definition->read == pools_read_active_mean ||
+                          (definition->read == NULL && definition->offset < sizeof(struct pools));
+    return is_pool_metric && pools_exist_in(world, component) &&
+           pools_of(world, component)->named == 0 &&
+           pools_of(world, component)->lease_targets.count == 0;
 }
 
-static bool is_restart_metric(const struct metric *row)
+static bool is_restart_metric(const struct metric *definition)
 {
-    return row->read == restart_read_count || row->read == restart_read_wait;
+    return definition->read == restart_read_count || definition->read == restart_read_wait;
 }
 
-static bool is_probe_metric(const struct metric *row)
+static bool is_probe_metric(const struct metric *definition)
 {
-    return row->read == restart_read_probe_failures || row->read == restart_read_readiness;
+    return definition->read == restart_read_probe_failures ||
+           definition->read == restart_read_readiness;
 }
 
 /* A component exports no metrics for a feature that it does not use. */
-static bool is_unused(const struct world *world, uint32_t component, const struct metric *row)
+static bool is_unused(const struct world *world, uint32_t component,
+                      const struct metric *definition)
 {
     const uint16_t kind = component_at(world, component)->kind;
-    if (is_restart_metric(row))
+    if (is_restart_metric(definition))
         return !restart_is_set(world, component);
-    if (is_probe_metric(row))
+    if (is_probe_metric(definition))
         return !restart_is_probed(world, component);
-    if (kind == KIND_CLIENT && (row->read == client_read_recovered ||
-                                row->offset == offsetof(struct client, crowd.resends)))
+    if (kind == KIND_CLIENT && (definition->read == client_read_recovered ||
+                                definition->offset == offsetof(struct client, crowd.resends)))
         return world->history == 0;
-    if (kind == KIND_CLIENT && row->offset == offsetof(struct client, logged_out))
+    if (kind == KIND_CLIENT && definition->offset == offsetof(struct client, logged_out))
         return client_of(world, component)->people.count == 0;
-    return (kind == KIND_CLIENT && client_hides_metric(row)) ||
-           (kind == KIND_SERVER && server_keeps_quiet(world, component, row)) ||
-           (kind == KIND_WORKER && worker_hides_metric(world, component, row)) ||
-           is_unused_pool_or_policy_metric(world, component, row) ||
-           balancer_metric_is_off(world, component, row) ||
-           fleet_hides_metric(world, component, row);
+    return (kind == KIND_CLIENT && client_hides_metric(definition)) ||
+           (kind == KIND_SERVER && server_keeps_quiet(world, component, definition)) ||
+           (kind == KIND_WORKER && worker_hides_metric(world, component, definition)) ||
+           is_unused_pool_or_policy_metric(world, component, definition) ||
+           balancer_metric_is_off(world, component, definition) ||
+           fleet_hides_metric(world, component, definition);
 }
 
 /* Appends the current values of one metric and returns their number. */
-static uint32_t export_one(struct world *world, uint32_t component, unsigned metric,
-                           struct exported *values)
+static uint32_t export_metric(struct world *world, uint32_t component, unsigned metric,
+                              struct exported_value *values)
 {
     const struct kind *kind = component_kind(world, component);
-    const struct metric *row = &kind->metrics[metric];
+    const struct metric *definition = &kind->metrics[metric];
     struct value value;
     double number;
-    if (metric_is_histogram(row))
+    if (metric_is_histogram(definition))
         return export_buckets(world, component, metric, values);
-    if (is_unused(world, component, row) || !metric_read(world, component, metric, &value))
+    if (is_unused(world, component, definition) || !metric_read(world, component, metric, &value))
         return 0;
-    if (row->read_monotonic != NULL)
-        value.number = (int64_t)row->read_monotonic(world, component);
+    if (definition->read_monotonic != NULL)
+        value.number = (int64_t)definition->read_monotonic(world, component);
     /* Restarts and probes are counted outside the process, so they outlive it. */
-    if (row->type == METRIC_COUNTER && !is_restart_metric(row) && !is_probe_metric(row))
+    if (definition->type == METRIC_COUNTER && !is_restart_metric(definition) &&
+        !is_probe_metric(definition))
         value.number -= process_counter_at_restart(world, component, metric, 0);
     if (!sample_value(kind, metric, &value, &number))
         return 0;
-    *values = (struct exported){.metric = (uint16_t)metric, .value = number};
+    *values = (struct exported_value){.metric = (uint16_t)metric, .value = number};
     return 1;
 }
 
@@ -119,44 +124,45 @@ static bool exporter_can_connect(struct world *world, uint32_t component)
     return component_at(world, component)->kind != KIND_STORE || !store_is_full(world, component);
 }
 
-uint32_t exporter_values(struct world *world, uint32_t component, struct exported *values)
+uint32_t exporter_values(struct world *world, uint32_t component, struct exported_value *values)
 {
     const struct kind *kind = component_kind(world, component);
     uint32_t count = 0;
     if (kind == NULL || !exporter_can_connect(world, component))
         return 0;
-    for (unsigned i = 0; i < component_metric_count(world, component) && count < SCRAPED_METRICS;
-         i++)
-        count += export_one(world, component, i, &values[count]);
+    for (unsigned i = 0;
+         i < component_metric_count(world, component) && count < SCRAPED_METRICS_MAX; i++)
+        count += export_metric(world, component, i, &values[count]);
     return count;
 }
 
-struct message exporter_page(struct world *world, uint32_t component)
+struct message exporter_response(struct world *world, uint32_t component)
 {
-    struct message answer = {.type = EXPORTER_METRICS, .http = {.number = component}};
-    struct exported values[EXPORTED_VALUES_MAX];
+    struct message response = {.type = EXPORTER_METRICS, .http = {.number = component}};
+    struct exported_value values[EXPORTED_VALUES_MAX];
     uint32_t count = exporter_values(world, component, values);
     uint64_t body_bytes = count != 0 ? HTTP_METRICS_BYTES : 0;
-    answer.http.status =
+    response.http.status =
         component_kind(world, component) != NULL && exporter_can_connect(world, component) ? 200
                                                                                            : 503;
-    void *payload = count == 0 ? NULL : payload_write(world, &answer, count * sizeof *values);
+    void *payload = count == 0 ? NULL : payload_write(world, &response, count * sizeof *values);
     if (payload != NULL)
         memcpy(payload, values, count * sizeof *values);
-    answer.http.body_bytes = body_bytes;
-    answer.bytes = (uint32_t)http_response_bytes(HTTP_1_1, answer.http.status, body_bytes, true);
-    return answer;
+    response.http.body_bytes = body_bytes;
+    response.bytes =
+        (uint32_t)http_response_bytes(HTTP_1_1, response.http.status, body_bytes, true);
+    return response;
 }
 
-void exporter_socket(struct world *world, uint32_t component, uint32_t socket,
-                     enum socket_event what)
+void exporter_on_socket(struct world *world, uint32_t component, uint32_t socket,
+                        enum socket_event event)
 {
     struct message request;
-    while (what == SOCKET_READABLE && tcp_receive(world, socket, component, &request)) {
-        const struct message answer = exporter_page(world, (uint32_t)request.http.number);
-        tcp_send(world, socket, component, &answer);
+    while (event == SOCKET_READABLE && tcp_receive(world, socket, component, &request)) {
+        const struct message response = exporter_response(world, (uint32_t)request.http.number);
+        tcp_send(world, socket, component, &response);
     }
-    if (what == SOCKET_CLOSED)
+    if (event == SOCKET_CLOSED)
         tcp_close(world, socket, component);
 }
 

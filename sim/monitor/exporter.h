@@ -5,10 +5,11 @@
 #include "sim/engine/buckets.h"
 #include "sim/engine/world.h"
 
-#define SCRAPED_METRICS     256u                        /* maximum per component */
-#define EXPORTED_VALUES_MAX (SCRAPED_METRICS + BUCKETS) /* maximum values in one response */
+#define SCRAPED_METRICS_MAX 256u /* maximum per component */
+#define EXPORTED_VALUES_MAX                                                                        \
+    (SCRAPED_METRICS_MAX + BUCKET_COUNT) /* maximum values in one response */
 
-struct exported {
+struct exported_value {
     uint16_t metric, bucket; /* index in the kind's metric table; histogram buckets start at 1 */
     uint32_t unused;
     double value; /* in seconds, bytes or counts (sample_value) */
@@ -16,6 +17,6 @@ struct exported {
 
 /* Fills `values`, which must have room for EXPORTED_VALUES_MAX, and returns their number.
  * Returns 0 if the component rejects the exporter's connection. */
-uint32_t exporter_values(struct world *world, uint32_t component, struct exported *values);
+uint32_t exporter_values(struct world *world, uint32_t component, struct exported_value *values);
 
 #endif

@@ -4,17 +4,17 @@
 #include "sim/monitor/monitor_state.h"
 #include "sim/net/process.h"
 
-event_id monitor_at(struct world *world, uint32_t id, uint64_t time_ns, enum monitor_event what,
-                    uint32_t index)
+event_id monitor_schedule(struct world *world, uint32_t id, uint64_t time_ns,
+                          enum monitor_event type, uint32_t index)
 {
-    uint32_t life = what == MONITOR_EVENT_GROUP ? monitor_of(world, id)->manager.life
-                                                : component_at(world, id)->life;
-    const struct payload payload = {.u32 = {index, life}};
-    return world_at(world, time_ns, id, (uint8_t)what, &payload);
+    uint32_t generation = type == MONITOR_EVENT_GROUP ? monitor_of(world, id)->manager.generation
+                                                      : component_at(world, id)->life;
+    const struct payload payload = {.u32 = {index, generation}};
+    return world_at(world, time_ns, id, (uint8_t)type, &payload);
 }
 
-uint64_t phase_next(const struct world *world, const char *name, const char *purpose,
-                    uint64_t interval_ns)
+uint64_t next_phase_ns(const struct world *world, const char *name, const char *purpose,
+                       uint64_t interval_ns)
 {
     struct stream hash = stream_of(world->seed, name, purpose);
     uint64_t phase_ns = stream_next(&hash) % interval_ns / MS_NS * MS_NS;
@@ -24,22 +24,22 @@ uint64_t phase_next(const struct world *world, const char *name, const char *pur
 
 static void monitor_event(struct world *world, uint32_t id, const struct event *event)
 {
-    uint32_t index = event->payload.u32[0], life = event->payload.u32[1];
+    uint32_t index = event->payload.u32[0], generation = event->payload.u32[1];
     if (event_what(event) == MONITOR_EVENT_GROUP) {
-        if (life == monitor_of(world, id)->manager.life)
-            manager_group_due(world, id, index);
+        if (generation == monitor_of(world, id)->manager.generation)
+            manager_flush_group(world, id, index);
         return;
     }
-    if (component_at(world, id)->up == 0 || life != component_at(world, id)->life)
+    if (component_at(world, id)->up == 0 || generation != component_at(world, id)->life)
         return;
     if (event_what(event) == MONITOR_EVENT_DISCOVER)
         scrape_discover(world, id);
     else if (event_what(event) == MONITOR_EVENT_SCRAPE)
-        scrape_due(world, id, index);
+        scrape_on_timer(world, id, index);
     else if (event_what(event) == MONITOR_EVENT_SCRAPE_TIMEOUT)
-        scrape_times_out(world, id, index);
+        scrape_on_timeout(world, id, index);
     else
-        evaluate_due(world, id);
+        evaluate_on_timer(world, id);
 }
 
 /* --- Signals ---------------------------------------------------------------------------------- */
@@ -47,10 +47,10 @@ static void monitor_event(struct world *world, uint32_t id, const struct event *
 static void monitor_start_process(struct world *world, uint32_t id)
 {
     if (monitor_of(world, id)->manager.up != 0) /* Its settings may have changed meanwhile. */
-        monitor_file_reload(world, id, MONITOR_MANAGER);
-    else if (monitor_file_start(world, id, MONITOR_MANAGER))
+        monitor_config_reload(world, id, MONITOR_ALERTMANAGER);
+    else if (monitor_config_load(world, id, MONITOR_ALERTMANAGER))
         manager_start(world, id);
-    if (!monitor_file_start(world, id, MONITOR_PROMETHEUS)) {
+    if (!monitor_config_load(world, id, MONITOR_PROMETHEUS)) {
         component_exit(world, id, 2);
         return;
     }
@@ -58,7 +58,7 @@ static void monitor_start_process(struct world *world, uint32_t id)
     evaluate_start(world, id);
 }
 
-static void gone(struct world *world, uint32_t id)
+static void monitor_on_exit(struct world *world, uint32_t id)
 {
     scrape_stop(world, id);
     evaluate_stop(world, id);
@@ -67,7 +67,7 @@ static void gone(struct world *world, uint32_t id)
 static void monitor_signal(struct world *world, uint32_t id, enum signal signal)
 {
     static const struct process process = {
-        .start = monitor_start_process, .gone = gone, .thaw = scrape_thaw};
+        .start = monitor_start_process, .gone = monitor_on_exit, .thaw = scrape_on_resume};
     process_signal(world, id, signal, &process);
     if (signal == SIGNAL_POWER)
         manager_stop(world, id);
@@ -75,12 +75,12 @@ static void monitor_signal(struct world *world, uint32_t id, enum signal signal)
 
 /* TCP also delivers the socket events of other components' exporters here. */
 static void monitor_socket(struct world *world, uint32_t id, uint32_t socket,
-                           enum socket_event what)
+                           enum socket_event event)
 {
     if (component_at(world, id)->kind == KIND_MONITOR)
-        scrape_socket(world, id, socket, what);
+        scrape_on_socket(world, id, socket, event);
     else
-        exporter_socket(world, id, socket, what);
+        exporter_on_socket(world, id, socket, event);
 }
 
 /* --- Settings --------------------------------------------------------------------------------- */
@@ -98,24 +98,24 @@ static bool monitor_check(struct world *world, uint32_t id, const uint64_t *valu
 
 static void monitor_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    bool manager = parameter >= MONITOR_GROUP_WAIT;
-    monitor_of(world, id)->changed[manager ? MONITOR_MANAGER : MONITOR_PROMETHEUS] = 1;
+    bool is_alertmanager = parameter >= MONITOR_GROUP_WAIT;
+    monitor_of(world, id)->changed[is_alertmanager ? MONITOR_ALERTMANAGER : MONITOR_PROMETHEUS] = 1;
 }
 
 /* After a `set`, each affected program reloads its whole configuration file. */
 static void monitor_settled(struct world *world, uint32_t id)
 {
     struct monitor *monitor = monitor_of(world, id);
-    const uint64_t scrape_ns = monitor->taken[MONITOR_SCRAPE_INTERVAL],
-                   evaluation_ns = monitor->taken[MONITOR_EVALUATION_INTERVAL];
-    if (monitor->changed[MONITOR_MANAGER] != 0 && monitor->manager.up != 0 &&
-        monitor_file_reload(world, id, MONITOR_MANAGER))
+    const uint64_t scrape_ns = monitor->accepted_settings[MONITOR_SCRAPE_INTERVAL],
+                   evaluation_ns = monitor->accepted_settings[MONITOR_EVALUATION_INTERVAL];
+    if (monitor->changed[MONITOR_ALERTMANAGER] != 0 && monitor->manager.up != 0 &&
+        monitor_config_reload(world, id, MONITOR_ALERTMANAGER))
         manager_reload(world, id);
     if (monitor->changed[MONITOR_PROMETHEUS] != 0)
-        monitor_file_reload(world, id, MONITOR_PROMETHEUS);
-    if (monitor->taken[MONITOR_SCRAPE_INTERVAL] != scrape_ns)
+        monitor_config_reload(world, id, MONITOR_PROMETHEUS);
+    if (monitor->accepted_settings[MONITOR_SCRAPE_INTERVAL] != scrape_ns)
         scrape_reschedule(world, id);
-    if (monitor->taken[MONITOR_EVALUATION_INTERVAL] != evaluation_ns)
+    if (monitor->accepted_settings[MONITOR_EVALUATION_INTERVAL] != evaluation_ns)
         evaluate_reschedule(world, id);
     memset(monitor->changed, 0, sizeof monitor->changed);
 }
@@ -124,9 +124,9 @@ static void monitor_removed(struct world *world, uint32_t id)
 {
     manager_stop(world, id);
     for (uint32_t alert = 0; (alert = component_next(world, alert, KIND_ALERT)) != 0;)
-        vector_clear(&world->region, &alert_of(world, alert)->before);
+        vector_clear(&world->region, &alert_of(world, alert)->saved_rows);
     samples_clear(world, &monitor_of(world, id)->samples);
-    monitor_file_end(world, id);
+    monitor_config_free(world, id);
 }
 
 static const struct over_time monitor_over_time[] = {

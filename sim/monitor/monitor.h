@@ -17,33 +17,34 @@ const struct samples *monitor_samples(const struct world *world);
 
 /* Returns the last scraped value of a metric, such as "cache.keys", and its time. Returns false
  * if there is none, because the component is not responding or was never scraped. */
-bool monitor_scraped(struct world *world, const char *metric, struct value *value, uint64_t *at_ns);
+bool monitor_last_scraped(struct world *world, const char *metric, struct value *value,
+                          uint64_t *at_ns);
 
 /* One point of a graph. monitor_graph returns a point for each scrape between two times, oldest
- * first, and their number. A failed scrape gives a point whose `known` is false. A counter is
+ * first, and their number. A failed scrape gives a point whose `has_value` is false. A counter is
  * converted to its rate per second. */
-struct scraped {
+struct graph_point {
     uint64_t at_ns;
-    bool known;
+    bool has_value;
     int64_t number; /* in the metric's unit */
 };
 uint32_t monitor_graph(struct world *world, const char *metric, uint64_t from_ns, uint64_t to_ns,
-                       struct scraped *points, uint32_t limit);
+                       struct graph_point *points, uint32_t max_count);
 
 /* A snapshot of an alert for display. */
 struct alert_view {
     uint32_t alert; /* component ID */
     enum alert_state state;
-    uint64_t since_ns;      /* when it entered this state, or TIME_NEVER if inactive */
-    uint64_t holds_ns;      /* when its condition became true, or TIME_NEVER if inactive */
-    uint64_t pages;         /* notifications so far */
-    uint64_t first_page_ns; /* TIME_NEVER if it has not paged yet */
+    uint64_t since_ns;        /* when it entered this state, or TIME_NEVER if inactive */
+    uint64_t active_since_ns; /* when its condition became true, or TIME_NEVER if inactive */
+    uint64_t pages;           /* notifications so far */
+    uint64_t first_page_ns;   /* TIME_NEVER if it has not paged yet */
     uint64_t last_page_ns;
-    bool pages_people;   /* severity=page */
-    bool known;          /* Whether the compared value is available. */
-    int64_t thousandths; /* the compared value */
+    bool is_paging;            /* severity=page */
+    bool has_value;            /* Whether the compared value is available. */
+    int64_t value_thousandths; /* the compared value */
 };
-uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t limit);
+uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t max_count);
 
 /* Returns the most urgent alert, or false if there are no alerts. */
 bool monitor_most_urgent_alert(struct world *world, struct alert_view *view);
@@ -52,7 +53,7 @@ bool monitor_most_urgent_alert(struct world *world, struct alert_view *view);
 uint64_t monitor_down_since(const struct world *world, uint32_t component);
 
 /* Suppresses the alert's notifications for this long. */
-void alert_silence(struct world *world, uint32_t alert, uint64_t for_ns);
+void alert_silence(struct world *world, uint32_t alert, uint64_t duration_ns);
 
 extern const struct kind monitor_kind, alert_kind;
 

@@ -112,7 +112,7 @@ static bool read_downtime_at_page(struct world *world, uint32_t id, struct value
     return alert->pages != 0 && metric_result(value, alert->downtime_at_page_ns);
 }
 
-static bool read_compared(struct world *world, uint32_t id, struct value *value)
+static bool read_compared_value(struct world *world, uint32_t id, struct value *value)
 {
     return alert_compared_value(world, id, &value->number);
 }
@@ -129,7 +129,7 @@ const struct metric alert_metrics[] = {
      "이 알림으로 인한 온콜 호출 횟수(반복 포함)", .sense = SENSE_NEUTRAL, .flags = METRIC_PAGES},
     {"first_page", UNIT_DURATION, METRIC_GAUGE, 0, read_first_page, "Time of the first page",
      "첫 통지 시각", .sense = SENSE_NEUTRAL},
-    {"value", UNIT_FACTOR, METRIC_GAUGE, 0, read_compared,
+    {"value", UNIT_FACTOR, METRIC_GAUGE, 0, read_compared_value,
      "Current value (in seconds or bytes) that is checked against the threshold. With several "
      "series, the value closest to the threshold is shown",
      "임계치와 비교하는 현재 값(초 또는 바이트). 시계열이 여럿이면 임계치에 가장 가까운 값을 "

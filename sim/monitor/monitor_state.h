@@ -26,7 +26,7 @@ enum monitor_parameter {
     MONITOR_PARAMETERS
 };
 /* Each program has its own configuration file, which it reads at startup and after each `set`. */
-enum monitor_program { MONITOR_PROMETHEUS, MONITOR_MANAGER, MONITOR_PROGRAMS };
+enum monitor_program { MONITOR_PROMETHEUS, MONITOR_ALERTMANAGER, MONITOR_PROGRAMS };
 enum alert_parameter {
     ALERT_EXPR,
     ALERT_FOR,
@@ -36,37 +36,38 @@ enum alert_parameter {
 };
 enum severity { SEVERITY_PAGE, SEVERITY_TICKET };
 
-#define SHOWN_NS (3600 * SECOND_NS) /* minimum sample retention, for graphs */
+#define GRAPH_RETENTION_NS (3600 * SECOND_NS) /* minimum sample retention, for graphs */
 
 /* A scrape target, which is a component or a machine. */
 struct scrape_target {
-    uint32_t component; /* 0 marks a free slot. */
-    uint32_t target;    /* its target number in the samples */
-    uint32_t socket;    /* kept open for the next scrape, or 0 */
-    uint32_t asks;      /* 1 while a scrape is in progress */
-    uint32_t used;      /* 1 if the socket has already carried a response */
+    uint32_t component;   /* 0 marks a free slot. */
+    uint32_t target;      /* its target number in the samples */
+    uint32_t socket;      /* kept open for the next scrape, or 0 */
+    uint32_t in_progress; /* 1 while a scrape is in progress */
+    uint32_t is_reused;   /* 1 if the socket has already carried a response */
     uint32_t unused;
-    uint64_t began_ns;
-    uint64_t down_ns; /* start of the current run of failed scrapes, or 0 */
-    event_id next, patience;
-    uint64_t had[SCRAPED_METRICS / 64]; /* one bit for each metric in the last response */
+    uint64_t start_ns;
+    uint64_t down_since_ns; /* start of the current run of failed scrapes, or 0 */
+    event_id next_scrape, timeout_timer;
+    uint64_t
+        last_metrics[SCRAPED_METRICS_MAX / 64]; /* one bit for each metric in the last response */
 };
 
 /* Prometheus's record of the state that it last sent for an alert. */
-enum notice_known { NOTICE_FORGOTTEN, NOTICE_FIRES, NOTICE_RESOLVED };
+enum alert_sent_state { ALERT_SENT_NONE, ALERT_SENT_FIRING, ALERT_SENT_RESOLVED };
 
 /* One alert instance (a series of a rule) that Prometheus has sent, with its state in both
  * Prometheus and Alertmanager. */
-struct notice {
+struct alert_instance {
     uint32_t alert; /* component ID */
     uint32_t target, bucket;
     uint32_t group;     /* index + 1 of its Alertmanager group, or 0 */
     uint64_t starts_ns; /* when it started firing */
     uint64_t ends_ns;   /* It counts as resolved from then on, unless Prometheus resends it. */
     uint64_t sent_ns;   /* when Prometheus last sent it */
-    uint64_t silent_ns; /* end of the silence, if its rule was removed */
-    uint32_t known;     /* enum notice_known */
-    uint32_t fires;     /* set during an evaluation if it is firing */
+    uint64_t silenced_until_ns; /* end of the silence, if its rule was removed */
+    uint32_t sent_state;        /* enum alert_sent_state */
+    uint32_t is_firing;         /* set during an evaluation if it is firing */
 };
 
 /* Alerts with the same key are sent in one notification. */
@@ -76,46 +77,46 @@ struct group_key {
 };
 struct alert_group {
     struct group_key key;
-    uint32_t lives; /* 0 once it has been removed for being empty */
-    uint32_t spoke; /* 1 once group_wait has passed */
-    uint32_t count; /* alerts in the group */
+    uint32_t is_active;   /* 0 once it has been removed for being empty */
+    uint32_t has_flushed; /* 1 once group_wait has passed */
+    uint32_t count;       /* alerts in the group */
     uint32_t unused;
-    event_id next;      /* its next tick */
-    uint64_t empty_ns;  /* when it became empty */
-    uint64_t told_ns;   /* time of its last notification, or 0 */
-    struct vector told; /* The alerts in that notification. */
+    event_id flush_timer;    /* its next tick */
+    uint64_t empty_since_ns; /* when it became empty */
+    uint64_t notified_ns;    /* time of its last notification, or 0 */
+    struct vector notified;  /* The alerts in that notification. */
 };
-struct told {
+struct notified_alert {
     uint32_t alert, target, bucket;
     uint32_t resolved;
 };
 
 struct alertmanager {
-    uint32_t up, life;
-    uint64_t began_ns;
-    struct vector notices, groups;
+    uint32_t up, generation;
+    uint64_t start_ns;
+    struct vector instances, groups;
     struct stream delays;
 };
 
 struct monitor {
     uint64_t scrapes, pages;
     struct samples samples;
-    struct vector parts; /* struct scrape_target */
+    struct vector targets; /* struct scrape_target */
     event_id evaluation;
-    uint64_t evaluations; /* since the process started */
-    uint64_t ended_ns;    /* time of the last evaluation, as stored on disk */
+    uint64_t evaluations;        /* since the process started */
+    uint64_t last_evaluation_ns; /* time of the last evaluation, as stored on disk */
     struct alertmanager manager;
-    uint64_t taken[MONITOR_PARAMETERS]; /* the last settings that were accepted */
+    uint64_t accepted_settings[MONITOR_PARAMETERS]; /* the last settings that were accepted */
     uint32_t changed[MONITOR_PROGRAMS]; /* 1 if a command has changed that program's settings */
 };
 
 struct alert {
     uint64_t pages, first_page_ns, last_page_ns;
     uint64_t downtime_at_page_ns;
-    uint64_t silent_ns; /* end of its silence */
+    uint64_t silenced_until_ns; /* end of its silence */
     struct rule rule;
     /* struct rule_row: the saved state that Prometheus restores after a restart */
-    struct vector before;
+    struct vector saved_rows;
 };
 
 static inline struct monitor *monitor_of(const struct world *world, uint32_t id)
@@ -136,22 +137,22 @@ enum monitor_event {
     MONITOR_EVENT_EVALUATE,
     MONITOR_EVENT_GROUP
 };
-event_id monitor_at(struct world *world, uint32_t id, uint64_t time_ns, enum monitor_event what,
-                    uint32_t index);
+event_id monitor_schedule(struct world *world, uint32_t id, uint64_t time_ns,
+                          enum monitor_event type, uint32_t index);
 
 /* Returns the next time after now that matches the phase within the interval. Like Prometheus,
  * this hashes each target and rule group to its own phase. */
-uint64_t phase_next(const struct world *world, const char *name, const char *purpose,
-                    uint64_t interval_ns);
+uint64_t next_phase_ns(const struct world *world, const char *name, const char *purpose,
+                       uint64_t interval_ns);
 
 /* --- settings.c: loading and validating the configuration files ------------------------------- */
 
 /* Returns false, and logs the reason, if the program cannot start with its file. */
-bool monitor_file_start(struct world *world, uint32_t id, enum monitor_program program);
+bool monitor_config_load(struct world *world, uint32_t id, enum monitor_program program);
 /* Reloads the file after a `set`. If it is invalid, logs the reason, keeps the old settings and
  * returns false. */
-bool monitor_file_reload(struct world *world, uint32_t id, enum monitor_program program);
-void monitor_file_end(struct world *world, uint32_t id);
+bool monitor_config_reload(struct world *world, uint32_t id, enum monitor_program program);
+void monitor_config_free(struct world *world, uint32_t id);
 
 /* --- scrape.c: scraping the exporters --------------------------------------------------------- */
 
@@ -159,31 +160,31 @@ void scrape_start(struct world *world, uint32_t id);
 void scrape_stop(struct world *world,
                  uint32_t id); /* Called after the process has exited and its sockets are closed. */
 void scrape_discover(struct world *world, uint32_t id);
-void scrape_due(struct world *world, uint32_t id, uint32_t index);
-void scrape_times_out(struct world *world, uint32_t id, uint32_t index);
-void scrape_thaw(struct world *world, uint32_t id);
+void scrape_on_timer(struct world *world, uint32_t id, uint32_t index);
+void scrape_on_timeout(struct world *world, uint32_t id, uint32_t index);
+void scrape_on_resume(struct world *world, uint32_t id);
 void scrape_reschedule(struct world *world,
                        uint32_t id); /* Called after scrape_interval changes. */
-void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+void scrape_on_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event);
 
 /* --- exporter.c: serving a component's metrics ------------------------------------------------ */
 
 enum exporter_message {
     EXPORTER_GET = PROTOCOL_OF(KIND_MONITOR) << PROTOCOL_SHIFT,
-    EXPORTER_METRICS /* payload: struct exported */
+    EXPORTER_METRICS /* payload: struct exported_value */
 };
-struct message exporter_get(uint32_t component_id);
+struct message exporter_request(uint32_t component_id);
 /* The response to that request.  Its payload is valid until the event is over. */
-struct message exporter_page(struct world *world, uint32_t component_id);
-void exporter_socket(struct world *world, uint32_t component_id, uint32_t socket,
-                     enum socket_event what);
+struct message exporter_response(struct world *world, uint32_t component_id);
+void exporter_on_socket(struct world *world, uint32_t component_id, uint32_t socket,
+                        enum socket_event event);
 extern const struct protocol exporter_protocol;
 
 /* --- evaluate.c: evaluating rules and sending alerts ------------------------------------------ */
 
 void evaluate_start(struct world *world, uint32_t id);
 void evaluate_stop(struct world *world, uint32_t id);
-void evaluate_due(struct world *world, uint32_t id);
+void evaluate_on_timer(struct world *world, uint32_t id);
 void evaluate_reschedule(struct world *world, uint32_t id);
 
 /* --- alertmanager.c ----------------------------------------------------------------------------
@@ -194,7 +195,7 @@ void manager_stop(struct world *world, uint32_t id); /* A power cut discards all
 void manager_reload(struct world *world, uint32_t id);
 /* Receives the alert instance with this index from Prometheus. */
 void manager_receive_alert(struct world *world, uint32_t id, uint32_t index);
-void manager_group_due(struct world *world, uint32_t id, uint32_t index);
+void manager_flush_group(struct world *world, uint32_t id, uint32_t index);
 bool group_by_check(const char *labels, struct error *error);
 
 /* --- monitor_parameters.c --------------------------------------------------------------------- */

@@ -22,22 +22,23 @@ struct promql_row {
     uint32_t bucket; /* the `le` label, or 0 if there is none */
     double value;
 };
-typedef void promql_found(void *user, const struct promql_row *row);
+typedef void promql_row_callback(void *user, const struct promql_row *row);
 
 /* Checks that the text is a valid alert expression. On failure it returns false, and the error's
  * `byte` is the position in the text. The caller keeps ownership of the text. */
-bool promql_check(const struct world *world, const char *words, struct error *error);
+bool promql_check(const struct world *world, const char *source, struct error *error);
 
-/* Evaluates an instant query and returns the number of rows. `found`, which may be NULL, is
+/* Evaluates an instant query and returns the number of rows. `callback`, which may be NULL, is
  * called for each row. A scalar is one row without labels, and a removed component has no rows. */
 uint32_t promql_evaluate(const struct world *world, const struct samples *samples,
-                         const char *words, uint64_t at_ns, promql_found *found, void *user);
+                         const char *source, uint64_t at_ns, promql_row_callback *callback,
+                         void *user);
 
 /* Reads the value that an alert compares, for display. This is the left side of its first
  * comparison, or the right side if the left is a scalar. Of several rows, it picks the one most
  * likely to fire. Returns false if there is no value now. */
-bool promql_compared(const struct world *world, const struct samples *samples, const char *words,
-                     uint64_t at_ns, double *value);
+bool promql_compared_value(const struct world *world, const struct samples *samples,
+                           const char *source, uint64_t at_ns, double *value);
 
 /* What an alerting rule measures. A screen can put the two usual rules into words. */
 struct promql_rule {
@@ -50,7 +51,7 @@ struct promql_rule {
     double threshold;
     bool reads_latency; /* A rule of any form may read a latency metric. */
 };
-struct promql_rule promql_classify(const char *words);
+struct promql_rule promql_classify(const char *source);
 
 /* Maps the simulator's metrics to their names in real exporters. */
 struct promql_names {
@@ -59,21 +60,22 @@ struct promql_names {
     const char *(*metric)(void *user, struct text *text, const struct kind *kind, unsigned metric);
     /* Maps the index of a metric's named value to the exporter's number. If this is NULL, the
      * index is used. */
-    uint64_t (*word)(void *user, const struct kind *kind, unsigned metric, uint64_t place);
+    uint64_t (*choice_number)(void *user, const struct kind *kind, unsigned metric,
+                              uint64_t choice_index);
 };
 
 /* Appends the expression in the form that real Prometheus accepts, with components selected by
  * the `name` label. Returns false if promql_check rejects it. */
-bool promql_write(const struct world *world, const char *words, const struct promql_names *names,
+bool promql_write(const struct world *world, const char *source, const struct promql_names *names,
                   struct text *text);
 
 /* Appends a duration such as 90s, 5m or 1h. */
-void promql_duration_add(struct text *text, uint64_t ns);
+void promql_append_duration(struct text *text, uint64_t ns);
 /* Parses a duration such as 1h30m or 500ms into nanoseconds. Returns 0 if it is invalid. */
-uint64_t promql_duration_read(const char *words, size_t bytes);
+uint64_t promql_parse_duration(const char *source, size_t bytes);
 
 /* Returns how far back the expression reads: its longest window plus offset, and at least 5
  * minutes. */
-uint64_t promql_reach_ns(const char *words);
+uint64_t promql_lookback_ns(const char *source);
 
 #endif

@@ -2,12 +2,12 @@
 #include "sim/engine/ascii.h"
 #include "sim/monitor/promql_lexer.h"
 
-const char *reader_here(struct reader *reader)
+const char *reader_peek(struct reader *reader)
 {
-    const char *words = reader->to->words;
-    while (words[reader->at] == ' ' || words[reader->at] == '\t' || words[reader->at] == '\n')
+    const char *source = reader->expression->source;
+    while (source[reader->at] == ' ' || source[reader->at] == '\t' || source[reader->at] == '\n')
         reader->at++;
-    return words + reader->at;
+    return source + reader->at;
 }
 
 size_t word_length(const char *at)
@@ -18,21 +18,21 @@ size_t word_length(const char *at)
     return n;
 }
 
-struct piece reader_piece(struct reader *reader)
+struct source_span reader_token_span(struct reader *reader)
 {
-    const char *at = reader_here(reader);
+    const char *at = reader_peek(reader);
     size_t n = 0;
     while (is_letter(at[n]) || ascii_is_digit(at[n]) || at[n] == '.')
         n++;
     if (n == 0 && at[0])
         for (n = 1; ((unsigned char)at[n] & 0xc0) == 0x80;)
             n++;
-    return (struct piece){(uint16_t)reader->at, (uint16_t)n};
+    return (struct source_span){(uint16_t)reader->at, (uint16_t)n};
 }
 
-bool reader_take_sign(struct reader *reader, char sign)
+bool reader_accept_char(struct reader *reader, char c)
 {
-    if (*reader_here(reader) != sign)
+    if (*reader_peek(reader) != c)
         return false;
     reader->at++;
     return true;
@@ -46,9 +46,9 @@ bool word_is(const char *at, size_t length, const char *word)
     return !word[length];
 }
 
-bool reader_take_word(struct reader *reader, const char *word)
+bool reader_accept_word(struct reader *reader, const char *word)
 {
-    const char *at = reader_here(reader);
+    const char *at = reader_peek(reader);
     size_t length = word_length(at);
     if (length == 0 || !word_is(at, length, word))
         return false;
@@ -56,37 +56,37 @@ bool reader_take_word(struct reader *reader, const char *word)
     return true;
 }
 
-uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct piece piece,
-                     const char *second)
+uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct source_span span,
+                     const char *detail)
 {
-    expression_fail(reader->to, id, piece, second, reader->error);
+    expression_fail(reader->expression, id, span, detail, reader->error);
     return 0;
 }
 
-uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, const char *second)
+uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, const char *detail)
 {
-    return reader_fail(reader, id, reader_piece(reader), second);
+    return reader_fail(reader, id, reader_token_span(reader), detail);
 }
 
 bool reader_at_unsupported_syntax(struct reader *reader)
 {
-    static const char *const words[] = {"without", "atan2"};
-    const char *at = reader_here(reader);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (word_length(at) && word_is(at, word_length(at), words[i]))
+    static const char *const keywords[] = {"without", "atan2"};
+    const char *at = reader_peek(reader);
+    for (size_t i = 0; i < sizeof keywords / sizeof *keywords; i++)
+        if (word_length(at) && word_is(at, word_length(at), keywords[i]))
             return true;
     return at[0] && strchr("@%^", at[0]);
 }
 
-bool reader_need_sign(struct reader *reader, char sign)
+bool reader_expect_char(struct reader *reader, char c)
 {
-    if (reader_take_sign(reader, sign))
+    if (reader_accept_char(reader, c))
         return true;
-    const char wanted[] = {sign, 0};
+    const char expected[] = {c, 0};
     reader_fail_here(reader,
                      reader_at_unsupported_syntax(reader) ? ERROR_PROMQL_NOT_BUILT
-                     : *reader_here(reader)               ? ERROR_PROMQL_SIGN
+                     : *reader_peek(reader)               ? ERROR_PROMQL_SIGN
                                                           : ERROR_PROMQL_OPEN,
-                     wanted);
+                     expected);
     return false;
 }

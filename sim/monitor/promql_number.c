@@ -14,47 +14,48 @@ static double power_of_ten(unsigned exponent)
 }
 
 /* Parses an exponent such as e9 or e-3. Returns false if the text ends before its digits. */
-static bool exponent_read(const char **words, const char *end, int *exponent)
+static bool parse_exponent(const char **cursor, const char *end, int *exponent)
 {
-    const char *at = *words + 1;
+    const char *at = *cursor + 1;
     bool negative = at < end && *at == '-';
     if (at < end && (*at == '-' || *at == '+'))
         at++;
     if (at == end)
         return false;
-    int read = 0;
+    int magnitude = 0;
     for (; at < end && *at >= '0' && *at <= '9'; at++)
-        if (read < 1000)
-            read = read * 10 + (*at - '0');
-    *exponent += negative ? -read : read;
-    *words = at;
+        if (magnitude < 1000)
+            magnitude = magnitude * 10 + (*at - '0');
+    *exponent += negative ? -magnitude : magnitude;
+    *cursor = at;
     return true;
 }
 
-bool number_read(const char *words, size_t bytes, double *number)
+bool promql_parse_number(const char *source, size_t bytes, double *number)
 {
-    const char *end = words + bytes;
+    const char *end = source + bytes;
     int64_t digits = 0;
-    int exponent = 0, count = 0, read = 0;
-    bool point = false;
-    for (; words < end && ((*words >= '0' && *words <= '9') || (*words == '.' && !point));
-         words++) {
-        if (*words == '.') {
-            point = true;
+    int exponent = 0, significant_digits = 0, digit_count = 0;
+    bool seen_point = false;
+    for (; source < end && ((*source >= '0' && *source <= '9') || (*source == '.' && !seen_point));
+         source++) {
+        if (*source == '.') {
+            seen_point = true;
             continue;
         }
-        read++;
-        count += count > 0 || *words != '0';
-        if (count > DIGITS_MAX)
+        digit_count++;
+        significant_digits += significant_digits > 0 || *source != '0';
+        if (significant_digits > DIGITS_MAX)
             return false;
-        digits = digits * 10 + (*words - '0');
-        exponent -= point;
+        digits = digits * 10 + (*source - '0');
+        exponent -= seen_point;
     }
-    if (read == 0)
+    if (digit_count == 0)
         return false;
-    if (words < end && (*words == 'e' || *words == 'E') && !exponent_read(&words, end, &exponent))
+    if (source < end && (*source == 'e' || *source == 'E') &&
+        !parse_exponent(&source, end, &exponent))
         return false;
-    if (words < end || exponent > POWER_MAX || exponent < -POWER_MAX)
+    if (source < end || exponent > POWER_MAX || exponent < -POWER_MAX)
         return false;
     *number = (double)digits;
     if (exponent < 0)
@@ -66,7 +67,7 @@ bool number_read(const char *words, size_t bytes, double *number)
 
 /* The units in the order in which they must appear, as in model.ParseDuration. */
 static const struct {
-    const char *words;
+    const char *suffix;
     uint64_t ns;
 } units[] = {{"y", 365 * 86400 * SECOND_NS},
              {"w", 7 * 86400 * SECOND_NS},
@@ -76,27 +77,27 @@ static const struct {
              {"s", SECOND_NS},
              {"ms", MS_NS}};
 
-uint64_t promql_duration_read(const char *words, size_t bytes)
+uint64_t promql_parse_duration(const char *source, size_t bytes)
 {
-    const char *end = words + bytes;
+    const char *end = source + bytes;
     uint64_t sum = 0;
     size_t next = 0, count = sizeof units / sizeof *units;
-    while (words < end) {
+    while (source < end) {
         uint64_t number = 0;
-        const char *digits = words;
-        for (; words < end && *words >= '0' && *words <= '9'; words++)
+        const char *digits = source;
+        for (; source < end && *source >= '0' && *source <= '9'; source++)
             if (number < 1000000000)
-                number = number * 10 + (uint64_t)(*words - '0');
+                number = number * 10 + (uint64_t)(*source - '0');
         size_t letters = 0;
-        while (words + letters < end && words[letters] >= 'a' && words[letters] <= 'z')
+        while (source + letters < end && source[letters] >= 'a' && source[letters] <= 'z')
             letters++;
-        while (next < count && (strlen(units[next].words) != letters ||
-                                strncmp(units[next].words, words, letters) != 0))
+        while (next < count && (strlen(units[next].suffix) != letters ||
+                                strncmp(units[next].suffix, source, letters) != 0))
             next++;
-        if (words == digits || next == count || number > (TIME_NEVER / 16 - sum) / units[next].ns)
+        if (source == digits || next == count || number > (TIME_NEVER / 16 - sum) / units[next].ns)
             return 0;
         sum += number * units[next++].ns;
-        words += letters;
+        source += letters;
     }
     return sum;
 }

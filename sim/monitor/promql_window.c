@@ -33,7 +33,7 @@ static bool window_next(struct window *window, struct sample *sample)
     return false;
 }
 
-static double seconds(uint64_t from_ns, uint64_t to_ns)
+static double seconds_between(uint64_t from_ns, uint64_t to_ns)
 {
     return (double)((int64_t)(to_ns / MS_NS) - (int64_t)(from_ns / MS_NS)) / 1000;
 }
@@ -42,18 +42,18 @@ static double seconds(uint64_t from_ns, uint64_t to_ns)
 static double counter_increase(struct window window, double first, double last)
 {
     struct sample sample;
-    double increase = last - first, before = first;
+    double increase = last - first, previous = first;
     while (window_next(&window, &sample)) {
-        if (sample.value < before)
-            increase += before;
-        before = sample.value;
+        if (sample.value < previous)
+            increase += previous;
+        previous = sample.value;
     }
     return increase;
 }
 
 /* Mirrors extrapolatedRate. */
 static bool rate_value(struct window window, const struct selector *selector, uint64_t start_ns,
-                       bool early, bool is_rate, double *value)
+                       bool starts_before_zero, bool is_rate, double *value)
 {
     struct window samples = window;
     struct sample sample, first = {0}, last = {0};
@@ -66,19 +66,20 @@ static bool rate_value(struct window window, const struct selector *selector, ui
     if (count < 2)
         return false;
     double increase = counter_increase(window, first.value, last.value);
-    double to_start = early ? seconds(0, first.at_ns + start_ns) : seconds(start_ns, first.at_ns);
-    double to_end = seconds(last.at_ns, window.end_ns);
-    double covered = seconds(first.at_ns, last.at_ns);
-    double between = covered / (double)(count - 1);
+    double to_start = starts_before_zero ? seconds_between(0, first.at_ns + start_ns)
+                                         : seconds_between(start_ns, first.at_ns);
+    double to_end = seconds_between(last.at_ns, window.end_ns);
+    double sampled_interval = seconds_between(first.at_ns, last.at_ns);
+    double average_step = sampled_interval / (double)(count - 1);
     if (increase > 0 && first.value >= 0) {
-        double to_zero = covered * (first.value / increase);
+        double to_zero = sampled_interval * (first.value / increase);
         if (to_zero < to_start)
             to_start = to_zero;
     }
-    double threshold = between * 1.1, reach = covered;
-    reach += to_start < threshold ? to_start : between / 2;
-    reach += to_end < threshold ? to_end : between / 2;
-    double factor = reach / covered;
+    double threshold = average_step * 1.1, extrapolated = sampled_interval;
+    extrapolated += to_start < threshold ? to_start : average_step / 2;
+    extrapolated += to_end < threshold ? to_end : average_step / 2;
+    double factor = extrapolated / sampled_interval;
     if (is_rate) { /* as in Go's Duration.Seconds */
         uint64_t whole = selector->window_ns / SECOND_NS, rest_ns = selector->window_ns % SECOND_NS;
         factor /= (double)whole + (double)rest_ns / 1e9;
@@ -87,29 +88,29 @@ static bool rate_value(struct window window, const struct selector *selector, ui
     return true;
 }
 
-/* Neumaier summation, which keeps the rounding error in `rest`. */
-static void sum_add(double number, double *sum, double *rest)
+/* Neumaier summation, which keeps the rounding error in `compensation`. */
+static void compensated_add(double number, double *sum, double *compensation)
 {
     double next = *sum + number;
     if (absolute(*sum) >= absolute(number))
-        *rest += (*sum - next) + number;
+        *compensation += (*sum - next) + number;
     else
-        *rest += (number - next) + *sum;
+        *compensation += (number - next) + *sum;
     *sum = next;
 }
 
 static bool mean_value(struct window window, double *value)
 {
     struct sample sample;
-    double mean = 0, rest = 0, count = 0;
+    double mean = 0, compensation = 0, count = 0;
     while (window_next(&window, &sample)) {
         count++;
         if (is_infinite(mean) && sample.value == sample.value &&
             (!is_infinite(sample.value) || (mean > 0) == (sample.value > 0)))
             continue;
-        sum_add(sample.value / count - mean / count, &mean, &rest);
+        compensated_add(sample.value / count - mean / count, &mean, &compensation);
     }
-    *value = is_infinite(mean) ? mean : mean + rest;
+    *value = is_infinite(mean) ? mean : mean + compensation;
     return count > 0;
 }
 
@@ -125,20 +126,22 @@ static bool window_max_value(struct window window, double *value)
     return any;
 }
 
-bool window_value(const struct question *question, enum call call, const struct selector *selector,
+bool window_value(const struct promql_query *query, enum call call, const struct selector *selector,
                   struct series_name name, double *value)
 {
-    if (selector->offset_ns > question->at_ns)
+    if (selector->offset_ns > query->at_ns)
         return false;
-    uint64_t end_ns = question->at_ns - selector->offset_ns;
-    bool early = selector->window_ns > end_ns; /* The window starts before time 0. */
-    uint64_t start_ns = early ? selector->window_ns - end_ns : end_ns - selector->window_ns;
+    uint64_t end_ns = query->at_ns - selector->offset_ns;
+    bool starts_before_zero = selector->window_ns > end_ns; /* The window starts before time 0. */
+    uint64_t start_ns =
+        starts_before_zero ? selector->window_ns - end_ns : end_ns - selector->window_ns;
     struct window window = {
-        samples_from(question->world, question->samples, name, early ? 0 : start_ns), end_ns};
+        samples_from(query->world, query->samples, name, starts_before_zero ? 0 : start_ns),
+        end_ns};
     switch (call) {
     case CALL_RATE:
     case CALL_INCREASE:
-        return rate_value(window, selector, start_ns, early, call == CALL_RATE, value);
+        return rate_value(window, selector, start_ns, starts_before_zero, call == CALL_RATE, value);
     case CALL_AVG_OVER_TIME:
         return mean_value(window, value);
     default:
@@ -154,37 +157,38 @@ static double bound_of(unsigned bucket)
     return (double)ms / 1000;
 }
 
-double bucket_quantile(double quantile, const double counts[BUCKETS], const bool has[BUCKETS])
+double bucket_quantile(double quantile, const double counts[BUCKET_COUNT],
+                       const bool present[BUCKET_COUNT])
 {
-    const double zero = 0, none = zero / zero;
-    double up_to[BUCKETS], bounds[BUCKETS], running_max = 0;
+    const double zero = 0, not_a_number = zero / zero;
+    double cumulative[BUCKET_COUNT], bounds[BUCKET_COUNT], running_max = 0;
     unsigned n = 0;
     if (quantile < 0)
         return -1 / zero;
     if (quantile > 1)
         return 1 / zero;
-    for (unsigned i = 0; i < BUCKETS; i++) {
-        if (!has[i])
+    for (unsigned i = 0; i < BUCKET_COUNT; i++) {
+        if (!present[i])
             continue;
         /* A bucket with a lower count than the previous one was scraped during an update. */
         if (n == 0 || counts[i] > running_max)
             running_max = counts[i];
-        up_to[n] = counts[i] < running_max ? running_max : counts[i];
+        cumulative[n] = counts[i] < running_max ? running_max : counts[i];
         bounds[n++] = bound_of(i);
     }
-    if (!has[BUCKETS - 1] || n < 2 || up_to[n - 1] == 0 || quantile != quantile)
-        return none;
-    double rank = quantile * up_to[n - 1], from = 0;
+    if (!present[BUCKET_COUNT - 1] || n < 2 || cumulative[n - 1] == 0 || quantile != quantile)
+        return not_a_number;
+    double rank = quantile * cumulative[n - 1], from = 0;
     unsigned b = 0;
-    while (b < n - 1 && !(up_to[b] >= rank))
+    while (b < n - 1 && !(cumulative[b] >= rank))
         b++;
     if (b == n - 1)
         return bounds[n - 2];
-    double count = up_to[b];
+    double count = cumulative[b];
     if (b > 0) {
         from = bounds[b - 1];
-        count -= up_to[b - 1];
-        rank -= up_to[b - 1];
+        count -= cumulative[b - 1];
+        rank -= cumulative[b - 1];
     }
     return from + (bounds[b] - from) * (rank / count);
 }

@@ -13,7 +13,7 @@ static struct rule_row *row_at(const struct world *world, const struct rule *rul
     return vector_at(&world->region, &rule->rows, i);
 }
 
-static int row_order(const struct promql_row *a, const struct promql_row *b)
+static int compare_row_labels(const struct promql_row *a, const struct promql_row *b)
 {
     uint64_t left = (uint64_t)a->target << 32 | a->bucket;
     uint64_t right = (uint64_t)b->target << 32 | b->bucket;
@@ -21,40 +21,41 @@ static int row_order(const struct promql_row *a, const struct promql_row *b)
 }
 
 /* Handles one result row, by updating an existing row or adding a pending one. */
-static void row_found(void *user, const struct promql_row *row)
+static void on_result_row(void *user, const struct promql_row *row)
 {
     struct evaluation *evaluation = user;
     struct world *world = evaluation->world;
     struct rule *rule = evaluation->rule;
     while (evaluation->next < rule->rows.count &&
-           row_order(&row_at(world, rule, evaluation->next)->row, row) < 0)
+           compare_row_labels(&row_at(world, rule, evaluation->next)->row, row) < 0)
         evaluation->next++;
     uint32_t index = evaluation->next++;
-    if (index == rule->rows.count || row_order(&row_at(world, rule, index)->row, row) != 0) {
+    if (index == rule->rows.count ||
+        compare_row_labels(&row_at(world, rule, index)->row, row) != 0) {
         if (!vector_push(&world->region, &rule->rows, sizeof(struct rule_row)))
             return;
         struct rule_row *at = row_at(world, rule, index);
         memmove(at + 1, at, (rule->rows.count - 1 - index) * sizeof *at);
         *at = (struct rule_row){.since_ns = evaluation->at_ns, .fired_ns = TIME_NEVER};
     }
-    struct rule_row *known = row_at(world, rule, index);
-    known->row = *row;
-    known->gone_ns = TIME_NEVER;
-    known->answered = 1;
+    struct rule_row *existing = row_at(world, rule, index);
+    existing->row = *row;
+    existing->absent_since_ns = TIME_NEVER;
+    existing->in_result = 1;
 }
 
 /* Updates a row's state after an evaluation. Returns whether it remains pending or firing. */
 static bool update_rule_row_state(struct rule_row *row, const struct rule_times *times,
                                   uint64_t at_ns)
 {
-    if (!row->answered) {
+    if (!row->in_result) {
         if (row->fired_ns == TIME_NEVER || times->keep_firing_ns == 0)
             return false;
-        if (row->gone_ns == TIME_NEVER)
-            row->gone_ns = at_ns;
-        return at_ns - row->gone_ns < times->keep_firing_ns;
+        if (row->absent_since_ns == TIME_NEVER)
+            row->absent_since_ns = at_ns;
+        return at_ns - row->absent_since_ns < times->keep_firing_ns;
     }
-    row->answered = 0;
+    row->in_result = 0;
     if (row->fired_ns == TIME_NEVER && at_ns - row->since_ns >= times->for_ns)
         row->fired_ns = at_ns;
     return true;
@@ -64,10 +65,10 @@ void rule_evaluate(struct world *world, const struct samples *samples, const cha
                    const struct rule_times *times, uint64_t at_ns, struct rule *rule)
 {
     struct evaluation evaluation = {world, rule, at_ns, 0};
-    promql_evaluate(world, samples, expression, at_ns, row_found, &evaluation);
-    uint32_t kept = 0, all = rule->rows.count;
+    promql_evaluate(world, samples, expression, at_ns, on_result_row, &evaluation);
+    uint32_t kept = 0, old_count = rule->rows.count;
     rule->firing = 0;
-    for (uint32_t i = 0; i < all; i++) {
+    for (uint32_t i = 0; i < old_count; i++) {
         struct rule_row *row = row_at(world, rule, i);
         if (!update_rule_row_state(row, times, at_ns))
             continue;
@@ -76,8 +77,8 @@ void rule_evaluate(struct world *world, const struct samples *samples, const cha
             *row_at(world, rule, kept) = *row;
         kept++;
     }
-    if (kept < all)
-        memset(row_at(world, rule, kept), 0, (all - kept) * sizeof(struct rule_row));
+    if (kept < old_count)
+        memset(row_at(world, rule, kept), 0, (old_count - kept) * sizeof(struct rule_row));
     rule->rows.count = kept;
 }
 

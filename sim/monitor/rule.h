@@ -10,11 +10,11 @@
 #include "sim/monitor/promql.h"
 
 struct rule_row {
-    struct promql_row row; /* from the last result that contained it */
-    uint64_t since_ns;     /* when it became pending */
-    uint64_t fired_ns;     /* when it started firing, or TIME_NEVER */
-    uint64_t gone_ns;      /* for keep_firing_for: when it left the result, or TIME_NEVER */
-    uint64_t answered;     /* 1 during an evaluation if it is in the result */
+    struct promql_row row;    /* from the last result that contained it */
+    uint64_t since_ns;        /* when it became pending */
+    uint64_t fired_ns;        /* when it started firing, or TIME_NEVER */
+    uint64_t absent_since_ns; /* for keep_firing_for: when it left the result, or TIME_NEVER */
+    uint64_t in_result;       /* 1 during an evaluation if it is in the result */
 };
 
 /* A zeroed struct is a rule that has never been evaluated. */

@@ -57,10 +57,10 @@ static uint32_t search_target_name(const struct world *world, const struct sampl
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         uint32_t id = *(uint32_t *)vector_at(&world->region, &samples->by_name, middle);
-        const struct target *here = target_at(world, samples, id);
-        int order = strcmp(here->name, name);
+        const struct target *candidate = target_at(world, samples, id);
+        int order = strcmp(candidate->name, name);
         if (order == 0)
-            order = here->kind < (uint32_t)kind ? -1 : here->kind > (uint32_t)kind;
+            order = candidate->kind < (uint32_t)kind ? -1 : candidate->kind > (uint32_t)kind;
         if (order == 0) {
             *target = id;
             return middle;
@@ -84,7 +84,7 @@ uint32_t samples_find(const struct world *world, const struct samples *samples, 
 uint32_t samples_target(struct world *world, struct samples *samples, const char *name,
                         enum kind_id kind)
 {
-    uint32_t id, place = search_target_name(world, samples, name, kind, &id);
+    uint32_t id, index = search_target_name(world, samples, name, kind, &id);
     if (id)
         return id;
     struct target *target = vector_push(&world->region, &samples->targets, sizeof *target);
@@ -95,44 +95,44 @@ uint32_t samples_target(struct world *world, struct samples *samples, const char
     uint32_t *last = vector_push(&world->region, &samples->by_name, sizeof *last);
     if (!last)
         return 0;
-    uint32_t *at = vector_at(&world->region, &samples->by_name, place);
+    uint32_t *at = vector_at(&world->region, &samples->by_name, index);
     memmove(at + 1, at, (size_t)(last - at) * sizeof *at);
     *at = samples->targets.count;
     return *at;
 }
 
 static struct series *search_target_series(const struct world *world, const struct samples *samples,
-                                           struct series_name name, uint32_t *place)
+                                           struct series_name name, uint32_t *index)
 {
-    const struct vector *all = &target_at(world, samples, name.target)->series;
-    uint32_t key = (uint32_t)name.metric << 16 | name.bucket, low = 0, high = all->count;
+    const struct vector *series_list = &target_at(world, samples, name.target)->series;
+    uint32_t key = (uint32_t)name.metric << 16 | name.bucket, low = 0, high = series_list->count;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        struct series *here = vector_at(&world->region, all, middle);
-        uint32_t other = (uint32_t)here->metric << 16 | here->bucket;
+        struct series *candidate = vector_at(&world->region, series_list, middle);
+        uint32_t other = (uint32_t)candidate->metric << 16 | candidate->bucket;
         if (other == key)
-            return here;
+            return candidate;
         if (other < key)
             low = middle + 1;
         else
             high = middle;
     }
-    *place = low;
+    *index = low;
     return NULL;
 }
 
-static struct series *series_make(struct world *world, struct samples *samples,
-                                  struct series_name name)
+static struct series *series_find_or_create(struct world *world, struct samples *samples,
+                                            struct series_name name)
 {
-    uint32_t place;
-    struct series *series = search_target_series(world, samples, name, &place);
+    uint32_t index;
+    struct series *series = search_target_series(world, samples, name, &index);
     if (series)
         return series;
-    struct vector *all = &target_at(world, samples, name.target)->series;
-    series = vector_push(&world->region, all, sizeof *series);
+    struct vector *series_list = &target_at(world, samples, name.target)->series;
+    series = vector_push(&world->region, series_list, sizeof *series);
     if (!series)
         return NULL;
-    struct series *at = vector_at(&world->region, all, place);
+    struct series *at = vector_at(&world->region, series_list, index);
     memmove(at + 1, at, (size_t)(series - at) * sizeof *at);
     *at = (struct series){.metric = name.metric, .bucket = name.bucket};
     return at;
@@ -149,17 +149,17 @@ static uint64_t last_ms(const struct sample_run *run)
 static void series_trim(struct world *world, const struct samples *samples, struct series *series,
                         uint64_t at_ms)
 {
-    uint64_t keep_ms = samples->keep_ns / MS_NS;
+    uint64_t retention_ms = samples->retention_ns / MS_NS;
     struct sample_run *runs = vector_at(&world->region, &series->runs, 0);
     while (series->first + 1 < series->runs.count &&
-           last_ms(&runs[series->first]) + keep_ms < at_ms)
+           last_ms(&runs[series->first]) + retention_ms < at_ms)
         series->first++;
     if (series->first < 4 || series->first < series->runs.count / 2)
         return;
-    uint32_t left = series->runs.count - series->first;
-    memmove(runs, runs + series->first, left * sizeof *runs);
-    memset(runs + left, 0, series->first * sizeof *runs);
-    series->runs.count = left;
+    uint32_t remaining = series->runs.count - series->first;
+    memmove(runs, runs + series->first, remaining * sizeof *runs);
+    memset(runs + remaining, 0, series->first * sizeof *runs);
+    series->runs.count = remaining;
     series->first = 0;
 }
 
@@ -188,7 +188,7 @@ static void append_sample_bits(struct world *world, struct samples *samples, str
 void samples_add(struct world *world, struct samples *samples, struct series_name name,
                  uint64_t at_ns, double value)
 {
-    struct series *series = name.target ? series_make(world, samples, name) : NULL;
+    struct series *series = name.target ? series_find_or_create(world, samples, name) : NULL;
     uint64_t bits;
     memcpy(&bits, &value, sizeof bits);
     if (series)
@@ -196,8 +196,8 @@ void samples_add(struct world *world, struct samples *samples, struct series_nam
 }
 
 /* A series that has ended needs no second marker. */
-static void stale_add(struct world *world, struct samples *samples, struct series *series,
-                      uint64_t at_ns)
+static void append_stale_marker(struct world *world, struct samples *samples, struct series *series,
+                                uint64_t at_ns)
 {
     if (!series->runs.count)
         return;
@@ -211,10 +211,10 @@ static void stale_add(struct world *world, struct samples *samples, struct serie
 void samples_add_stale(struct world *world, struct samples *samples, struct series_name name,
                        uint64_t at_ns)
 {
-    uint32_t place;
-    struct series *series = name.target ? search_target_series(world, samples, name, &place) : NULL;
+    uint32_t index;
+    struct series *series = name.target ? search_target_series(world, samples, name, &index) : NULL;
     if (series)
-        stale_add(world, samples, series, at_ns);
+        append_stale_marker(world, samples, series, at_ns);
 }
 
 void samples_end_target(struct world *world, struct samples *samples, uint32_t target,
@@ -225,7 +225,7 @@ void samples_end_target(struct world *world, struct samples *samples, uint32_t t
         struct series *series =
             vector_at(&world->region, &target_at(world, samples, target)->series, i);
         if (removed || series->metric != SERIES_UP)
-            stale_add(world, samples, series, at_ns);
+            append_stale_marker(world, samples, series, at_ns);
     }
 }
 
@@ -233,10 +233,10 @@ void samples_clear(struct world *world, struct samples *samples)
 {
     struct region *region = &world->region;
     for (uint32_t id = 1; id <= samples->targets.count; id++) {
-        struct vector *all = &target_at(world, samples, id)->series;
-        for (uint32_t i = 0; i < all->count; i++)
-            vector_clear(region, &((struct series *)vector_at(region, all, i))->runs);
-        vector_clear(region, all);
+        struct vector *series_list = &target_at(world, samples, id)->series;
+        for (uint32_t i = 0; i < series_list->count; i++)
+            vector_clear(region, &((struct series *)vector_at(region, series_list, i))->runs);
+        vector_clear(region, series_list);
     }
     vector_clear(region, &samples->targets);
     vector_clear(region, &samples->by_name);
@@ -247,10 +247,10 @@ void samples_clear(struct world *world, struct samples *samples)
 struct sample_cursor samples_from(const struct world *world, const struct samples *samples,
                                   struct series_name name, uint64_t from_ns)
 {
-    uint32_t place;
+    uint32_t index;
     struct sample_cursor cursor = {0};
     const struct series *series =
-        name.target ? search_target_series(world, samples, name, &place) : NULL;
+        name.target ? search_target_series(world, samples, name, &index) : NULL;
     if (!series || !series->runs.count)
         return cursor;
     const struct sample_run *runs = vector_at(&world->region, &series->runs, 0);
@@ -266,7 +266,7 @@ struct sample_cursor samples_from(const struct world *world, const struct sample
     cursor.run = runs + low;
     cursor.end = runs + series->runs.count;
     if (cursor.run < cursor.end && cursor.run->first_ms < from_ms)
-        cursor.place = (uint32_t)((from_ms - cursor.run->first_ms + cursor.run->step_ms - 1) /
+        cursor.index = (uint32_t)((from_ms - cursor.run->first_ms + cursor.run->step_ms - 1) /
                                   cursor.run->step_ms);
     return cursor;
 }
@@ -276,14 +276,14 @@ bool samples_next(struct sample_cursor *cursor, struct sample *sample)
     const struct sample_run *run = cursor->run;
     if (run == cursor->end)
         return false;
-    sample->at_ns = (run->first_ms + (uint64_t)cursor->place * run->step_ms) * MS_NS;
+    sample->at_ns = (run->first_ms + (uint64_t)cursor->index * run->step_ms) * MS_NS;
     sample->stale = run->value == STALE;
     sample->value = 0;
     if (!sample->stale)
         memcpy(&sample->value, &run->value, sizeof run->value);
-    if (++cursor->place == run->count) {
+    if (++cursor->index == run->count) {
         cursor->run++;
-        cursor->place = 0;
+        cursor->index = 0;
     }
     return true;
 }
@@ -291,9 +291,9 @@ bool samples_next(struct sample_cursor *cursor, struct sample *sample)
 bool samples_last(const struct world *world, const struct samples *samples, struct series_name name,
                   uint64_t at_ns, struct sample *sample)
 {
-    uint32_t place;
+    uint32_t index;
     const struct series *series =
-        name.target ? search_target_series(world, samples, name, &place) : NULL;
+        name.target ? search_target_series(world, samples, name, &index) : NULL;
     uint64_t at_ms = at_ns / MS_NS;
     if (!series)
         return false;
@@ -316,7 +316,7 @@ bool samples_last(const struct world *world, const struct samples *samples, stru
 bool sample_value(const struct kind *kind, unsigned metric, const struct value *value,
                   double *number)
 {
-    uint64_t place;
+    uint64_t index;
     struct error ignored;
     *number = (double)value->number;
     switch ((enum unit)value->unit) {
@@ -333,9 +333,9 @@ bool sample_value(const struct kind *kind, unsigned metric, const struct value *
         return true;
     case UNIT_CHOICE:
         if (!kind->metric_named ||
-            !value_parse(value->words, UNIT_CHOICE, kind->metric_named(metric), &place, &ignored))
+            !value_parse(value->words, UNIT_CHOICE, kind->metric_named(metric), &index, &ignored))
             return false;
-        *number = (double)(int64_t)place;
+        *number = (double)(int64_t)index;
         return true;
     case UNIT_TEXT:
         return false;

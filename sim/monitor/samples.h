@@ -27,11 +27,11 @@ struct sample {
     bool stale; /* a marker that the series ended here */
 };
 
-/* A zeroed struct is empty. The owner may set keep_ns at any time. */
+/* A zeroed struct is empty. The owner may set retention_ns at any time. */
 struct samples {
     struct vector targets; /* name, kind and series of each target (sim/monitor/samples.c) */
     struct vector by_name; /* uint32_t: the targets, sorted by name */
-    uint64_t keep_ns;      /* retention; older samples are freed as new ones arrive */
+    uint64_t retention_ns; /* retention; older samples are freed as new ones arrive */
 };
 
 /* Processes, machines, routes and tables are scraped. */
@@ -80,7 +80,7 @@ bool samples_last(const struct world *world, const struct samples *samples, stru
 struct sample_run;
 struct sample_cursor {
     const struct sample_run *run, *end;
-    uint32_t place;
+    uint32_t index;
 };
 struct sample_cursor samples_from(const struct world *world, const struct samples *samples,
                                   struct series_name name, uint64_t from_ns);

@@ -15,79 +15,78 @@
 static struct scrape_target *scrape_target_at(const struct world *world, uint32_t id,
                                               uint32_t index)
 {
-    return vector_at(&world->region, &monitor_of(world, id)->parts, index);
+    return vector_at(&world->region, &monitor_of(world, id)->targets, index);
 }
 
 /* --- Target discovery ------------------------------------------------------------------------- */
 
-static bool is_wanted(const struct world *world, uint32_t scraped)
+static bool should_scrape(const struct world *world, uint32_t component)
 {
-    const struct kind *kind = component_kind(world, scraped);
+    const struct kind *kind = component_kind(world, component);
     int scrape = parameter_find(kind, "scrape");
     return kind_is_scraped(kind) &&
-           (scrape < 0 || parameter_get(world, scraped, (unsigned)scrape) != 0);
+           (scrape < 0 || parameter_get(world, component, (unsigned)scrape) != 0);
 }
 
 static bool is_scrape_target(const struct world *world, uint32_t id, uint32_t component)
 {
-    for (uint32_t i = 0; i < monitor_of(world, id)->parts.count; i++)
+    for (uint32_t i = 0; i < monitor_of(world, id)->targets.count; i++)
         if (scrape_target_at(world, id, i)->component == component)
             return true;
     return false;
 }
 
-static void scrape_next(struct world *world, uint32_t id, uint32_t index)
+static void schedule_next_scrape(struct world *world, uint32_t id, uint32_t index)
 {
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
+    struct scrape_target *target = scrape_target_at(world, id, index);
     uint64_t interval_ns = parameter_get(world, id, MONITOR_SCRAPE_INTERVAL);
-    const char *name = component_at(world, scraped->component)->name;
-    uint64_t next_ns = phase_next(world, name, "scrape", interval_ns);
-    scraped->next = monitor_at(world, id, next_ns, MONITOR_EVENT_SCRAPE, index);
+    const char *name = component_at(world, target->component)->name;
+    uint64_t next_ns = next_phase_ns(world, name, "scrape", interval_ns);
+    target->next_scrape = monitor_schedule(world, id, next_ns, MONITOR_EVENT_SCRAPE, index);
 }
 
 static void add_scrape_target(struct world *world, uint32_t id, uint32_t component)
 {
     struct monitor *monitor = monitor_of(world, id);
     uint32_t index = 0;
-    while (index < monitor->parts.count && scrape_target_at(world, id, index)->component != 0)
+    while (index < monitor->targets.count && scrape_target_at(world, id, index)->component != 0)
         index++;
-    if (index == monitor->parts.count &&
-        vector_push(&world->region, &monitor->parts, sizeof(struct scrape_target)) == NULL)
+    if (index == monitor->targets.count &&
+        vector_push(&world->region, &monitor->targets, sizeof(struct scrape_target)) == NULL)
         return;
     *scrape_target_at(world, id, index) = (struct scrape_target){
         .component = component,
         .target = samples_target(world, &monitor->samples, component_at(world, component)->name,
                                  (enum kind_id)component_at(world, component)->kind)};
-    scrape_next(world, id, index);
+    schedule_next_scrape(world, id, index);
 }
 
 /* Ends the series of a component that was removed or should no longer be scraped. */
 static void remove_scrape_target(struct world *world, uint32_t id, uint32_t index)
 {
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
-    if (scraped->socket != 0)
-        tcp_close(world, scraped->socket, id);
-    world_cancel(world, scraped->next);
-    world_cancel(world, scraped->patience);
-    samples_end_target(world, &monitor_of(world, id)->samples, scraped->target, world->now_ns,
-                       true);
-    *scraped = (struct scrape_target){0};
+    struct scrape_target *target = scrape_target_at(world, id, index);
+    if (target->socket != 0)
+        tcp_close(world, target->socket, id);
+    world_cancel(world, target->next_scrape);
+    world_cancel(world, target->timeout_timer);
+    samples_end_target(world, &monitor_of(world, id)->samples, target->target, world->now_ns, true);
+    *target = (struct scrape_target){0};
 }
 
 void scrape_discover(struct world *world, uint32_t id)
 {
-    monitor_at(world, id, world->now_ns + DISCOVERY_NS, MONITOR_EVENT_DISCOVER, 0);
+    monitor_schedule(world, id, world->now_ns + DISCOVERY_NS, MONITOR_EVENT_DISCOVER, 0);
     if (component_at(world, id)->paused != 0)
         return;
-    for (uint32_t i = 0; i < monitor_of(world, id)->parts.count; i++) {
+    for (uint32_t i = 0; i < monitor_of(world, id)->targets.count; i++) {
         uint32_t component = scrape_target_at(world, id, i)->component;
         if (component != 0 && component_kind(world, component) != NULL &&
-            !is_wanted(world, component))
+            !should_scrape(world, component))
             remove_scrape_target(world, id, i);
     }
-    for (uint32_t one = 0; (one = component_next(world, one, KIND_NONE)) != 0;)
-        if (is_wanted(world, one) && !is_scrape_target(world, id, one))
-            add_scrape_target(world, id, one);
+    for (uint32_t candidate = 0; (candidate = component_next(world, candidate, KIND_NONE)) != 0;)
+        if (should_scrape(world, candidate) && !is_scrape_target(world, id, candidate))
+            add_scrape_target(world, id, candidate);
 }
 
 /* --- One scrape ------------------------------------------------------------------------------- */
@@ -115,155 +114,161 @@ static void send_scrape_request(struct world *world, uint32_t id, uint32_t index
         .bytes = sizeof "GET /actuator/prometheus HTTP/1.1\r\nHost: x\r\n\r\n" - 1,
         .type = HTTP_REQUEST,
         .flags = HTTP_1_1 | HTTP_FLAG_HEALTH | HTTP_FLAG_METRICS};
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
-    const bool is_shared = shares_application_port(world, scraped->component);
+    struct scrape_target *target = scrape_target_at(world, id, index);
+    const bool is_shared = shares_application_port(world, target->component);
     const struct tcp_options options = {.nodelay = true, .port = is_shared ? 0 : TCP_EXPORTER_PORT};
-    bool is_local = scraped->component == id ||
-                    kind_is_scraped_by_name(component_kind(world, scraped->component));
-    uint32_t at = is_local ? component_at(world, id)->machine : scraped->component;
-    if (scraped->socket == 0) {
-        scraped->socket = tcp_connect(world, id, at, &options);
-        scraped->used = 0;
-        tcp_set_cookie(world, scraped->socket, id, index);
+    bool is_local = target->component == id ||
+                    kind_is_scraped_by_name(component_kind(world, target->component));
+    uint32_t host = is_local ? component_at(world, id)->machine : target->component;
+    if (target->socket == 0) {
+        target->socket = tcp_connect(world, id, host, &options);
+        target->is_reused = 0;
+        tcp_set_cookie(world, target->socket, id, index);
     }
-    const struct message get = is_shared ? actuator_get : exporter_get(scraped->component);
-    tcp_send(world, scraped->socket, id, &get);
+    const struct message get = is_shared ? actuator_get : exporter_request(target->component);
+    tcp_send(world, target->socket, id, &get);
 }
 
-static void finish_scrape(struct world *world, uint32_t id, struct scrape_target *scraped, bool up)
+static void finish_scrape(struct world *world, uint32_t id, struct scrape_target *target, bool up)
 {
     struct monitor *monitor = monitor_of(world, id);
-    world_cancel_timer(world, &scraped->patience);
-    scraped->asks = 0;
-    scraped->down_ns = up ? 0 : scraped->down_ns != 0 ? scraped->down_ns : world->now_ns;
-    samples_add(world, &monitor->samples, (struct series_name){scraped->target, SERIES_UP, 0},
-                scraped->began_ns, up ? 1 : 0);
+    world_cancel_timer(world, &target->timeout_timer);
+    target->in_progress = 0;
+    target->down_since_ns = up                           ? 0
+                            : target->down_since_ns != 0 ? target->down_since_ns
+                                                         : world->now_ns;
+    samples_add(world, &monitor->samples, (struct series_name){target->target, SERIES_UP, 0},
+                target->start_ns, up ? 1 : 0);
     if (up)
         return;
-    samples_end_target(world, &monitor->samples, scraped->target, scraped->began_ns, false);
-    memset(scraped->had, 0, sizeof scraped->had);
+    samples_end_target(world, &monitor->samples, target->target, target->start_ns, false);
+    memset(target->last_metrics, 0, sizeof target->last_metrics);
 }
 
-void scrape_due(struct world *world, uint32_t id, uint32_t index)
+void scrape_on_timer(struct world *world, uint32_t id, uint32_t index)
 {
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
-    if (component_kind(world, scraped->component) == NULL) {
+    struct scrape_target *target = scrape_target_at(world, id, index);
+    if (component_kind(world, target->component) == NULL) {
         remove_scrape_target(world, id, index);
         return;
     }
-    bool asks = component_at(world, id)->paused == 0 && scraped->asks == 0;
+    bool should_start = component_at(world, id)->paused == 0 && target->in_progress == 0;
     /* Schedule the timeout first, because it may coincide with the next scrape and must fire
      * before it. */
-    if (asks)
-        scraped->patience = monitor_at(world, id, world->now_ns + scrape_timeout_ns(world, id),
-                                       MONITOR_EVENT_SCRAPE_TIMEOUT, index);
-    scrape_next(world, id, index);
-    if (!asks)
+    if (should_start)
+        target->timeout_timer =
+            monitor_schedule(world, id, world->now_ns + scrape_timeout_ns(world, id),
+                             MONITOR_EVENT_SCRAPE_TIMEOUT, index);
+    schedule_next_scrape(world, id, index);
+    if (!should_start)
         return;
     monitor_of(world, id)->scrapes++;
-    scraped->asks = 1;
-    scraped->began_ns = world->now_ns;
+    target->in_progress = 1;
+    target->start_ns = world->now_ns;
     send_scrape_request(world, id, index);
 }
 
-static void abort_scrape(struct world *world, uint32_t id, struct scrape_target *scraped)
+static void abort_scrape(struct world *world, uint32_t id, struct scrape_target *target)
 {
-    if (scraped->socket != 0)
-        tcp_close(world, scraped->socket, id);
-    scraped->socket = 0;
-    finish_scrape(world, id, scraped, false);
+    if (target->socket != 0)
+        tcp_close(world, target->socket, id);
+    target->socket = 0;
+    finish_scrape(world, id, target, false);
 }
 
-void scrape_times_out(struct world *world, uint32_t id, uint32_t index)
+void scrape_on_timeout(struct world *world, uint32_t id, uint32_t index)
 {
     if (component_at(world, id)->paused == 0)
         abort_scrape(world, id, scrape_target_at(world, id, index));
 }
 
-static bool is_late(const struct world *world, uint32_t id, const struct scrape_target *scraped)
+static bool has_scrape_timed_out(const struct world *world, uint32_t id,
+                                 const struct scrape_target *target)
 {
-    return world->now_ns >= scraped->began_ns + scrape_timeout_ns(world, id);
+    return world->now_ns >= target->start_ns + scrape_timeout_ns(world, id);
 }
 
-void scrape_thaw(struct world *world, uint32_t id)
+void scrape_on_resume(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < monitor_of(world, id)->parts.count; i++)
-        if (scrape_target_at(world, id, i)->asks != 0 &&
-            is_late(world, id, scrape_target_at(world, id, i)))
+    for (uint32_t i = 0; i < monitor_of(world, id)->targets.count; i++)
+        if (scrape_target_at(world, id, i)->in_progress != 0 &&
+            has_scrape_timed_out(world, id, scrape_target_at(world, id, i)))
             abort_scrape(world, id, scrape_target_at(world, id, i));
 }
 
 /* --- The response ----------------------------------------------------------------------------- */
 
 /* Marks a series as stale if its metric is missing from the response. */
-static void series_end(struct world *world, uint32_t id, const struct scrape_target *scraped,
-                       const uint64_t *had)
+static void mark_missing_series_stale(struct world *world, uint32_t id,
+                                      const struct scrape_target *target,
+                                      const uint64_t *seen_metrics)
 {
-    for (unsigned metric = 0; metric < SCRAPED_METRICS; metric++)
-        if ((scraped->had[metric / 64] & ~had[metric / 64]) >> metric % 64 & 1)
+    for (unsigned metric = 0; metric < SCRAPED_METRICS_MAX; metric++)
+        if ((target->last_metrics[metric / 64] & ~seen_metrics[metric / 64]) >> metric % 64 & 1)
             samples_add_stale(world, &monitor_of(world, id)->samples,
-                              (struct series_name){scraped->target, (uint16_t)metric, 0},
-                              scraped->began_ns);
+                              (struct series_name){target->target, (uint16_t)metric, 0},
+                              target->start_ns);
 }
 
 static void handle_scrape_response(struct world *world, uint32_t id, uint32_t index,
-                                   const struct message *answer)
+                                   const struct message *response)
 {
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
-    uint64_t had[SCRAPED_METRICS / 64] = {0};
-    scraped->used = 1;
-    if (scraped->asks == 0 || is_late(world, id, scraped))
+    struct scrape_target *target = scrape_target_at(world, id, index);
+    uint64_t seen_metrics[SCRAPED_METRICS_MAX / 64] = {0};
+    target->is_reused = 1;
+    if (target->in_progress == 0 || has_scrape_timed_out(world, id, target))
         return;
-    finish_scrape(world, id, scraped, answer->http.status == 200);
-    for (uint32_t i = 0; i < answer->payload_bytes / sizeof(struct exported); i++) {
+    finish_scrape(world, id, target, response->http.status == 200);
+    for (uint32_t i = 0; i < response->payload_bytes / sizeof(struct exported_value); i++) {
         /* Copy the value, because adding a sample may move the payload. */
-        const struct exported one = ((const struct exported *)payload_of(world, answer))[i];
-        had[one.metric / 64] |= (uint64_t)1 << one.metric % 64;
+        const struct exported_value exported =
+            ((const struct exported_value *)payload_of(world, response))[i];
+        seen_metrics[exported.metric / 64] |= (uint64_t)1 << exported.metric % 64;
         samples_add(world, &monitor_of(world, id)->samples,
-                    (struct series_name){scraped->target, one.metric, one.bucket},
-                    scraped->began_ns, one.value);
+                    (struct series_name){target->target, exported.metric, exported.bucket},
+                    target->start_ns, exported.value);
     }
-    series_end(world, id, scraped, had);
-    memcpy(scraped->had, had, sizeof had);
+    mark_missing_series_stale(world, id, target, seen_metrics);
+    memcpy(target->last_metrics, seen_metrics, sizeof seen_metrics);
 }
 
 /* HTTP messages carry no payload, so the values are read once the whole response has arrived. */
 static void handle_actuator_response(struct world *world, uint32_t id, uint32_t index,
-                                     const struct message *piece)
+                                     const struct message *chunk)
 {
-    if ((piece->flags & HTTP_FLAG_LAST) == 0)
+    if ((chunk->flags & HTTP_FLAG_LAST) == 0)
         return;
-    struct message page = {.http = {.status = piece->http.status}};
-    if (piece->http.status == 200)
-        page = exporter_page(world, scrape_target_at(world, id, index)->component);
-    handle_scrape_response(world, id, index, &page);
+    struct message response = {.http = {.status = chunk->http.status}};
+    if (chunk->http.status == 200)
+        response = exporter_response(world, scrape_target_at(world, id, index)->component);
+    handle_scrape_response(world, id, index, &response);
 }
 
 /* Go's HTTP client retries on a new connection if a reused one was closed. */
 static void handle_scrape_disconnect(struct world *world, uint32_t id, uint32_t index)
 {
-    struct scrape_target *scraped = scrape_target_at(world, id, index);
-    scraped->socket = 0;
-    if (scraped->asks == 0)
+    struct scrape_target *target = scrape_target_at(world, id, index);
+    target->socket = 0;
+    if (target->in_progress == 0)
         return;
-    if (scraped->used != 0)
+    if (target->is_reused != 0)
         send_scrape_request(world, id, index);
     else
-        finish_scrape(world, id, scraped, false);
+        finish_scrape(world, id, target, false);
 }
 
-void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+void scrape_on_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event)
 {
     uint32_t index = (uint32_t)tcp_cookie(world, socket, id);
-    struct message answer;
-    while (what == SOCKET_READABLE && tcp_receive(world, socket, id, &answer))
-        if (message_protocol(&answer) == PROTOCOL_HTTP)
-            handle_actuator_response(world, id, index, &answer);
+    struct message response;
+    while (event == SOCKET_READABLE && tcp_receive(world, socket, id, &response))
+        if (message_protocol(&response) == PROTOCOL_HTTP)
+            handle_actuator_response(world, id, index, &response);
         else
-            handle_scrape_response(world, id, index, &answer);
-    if (what == SOCKET_CLOSED)
+            handle_scrape_response(world, id, index, &response);
+    if (event == SOCKET_CLOSED)
         tcp_close(world, socket, id);
-    if (what == SOCKET_CLOSED || what == SOCKET_RESET || what == SOCKET_FAILED)
+    if (event == SOCKET_CLOSED || event == SOCKET_RESET || event == SOCKET_FAILED)
         handle_scrape_disconnect(world, id, index);
 }
 
@@ -271,26 +276,26 @@ void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socke
 
 void scrape_start(struct world *world, uint32_t id)
 {
-    monitor_at(world, id, world->now_ns, MONITOR_EVENT_DISCOVER, 0);
+    monitor_schedule(world, id, world->now_ns, MONITOR_EVENT_DISCOVER, 0);
 }
 
 /* No stale markers are written, so each series' last sample remains valid for 5 minutes. */
 void scrape_stop(struct world *world, uint32_t id)
 {
     struct monitor *monitor = monitor_of(world, id);
-    for (uint32_t i = 0; i < monitor->parts.count; i++) {
-        world_cancel(world, scrape_target_at(world, id, i)->next);
-        world_cancel(world, scrape_target_at(world, id, i)->patience);
+    for (uint32_t i = 0; i < monitor->targets.count; i++) {
+        world_cancel(world, scrape_target_at(world, id, i)->next_scrape);
+        world_cancel(world, scrape_target_at(world, id, i)->timeout_timer);
     }
-    vector_clear(&world->region, &monitor->parts);
+    vector_clear(&world->region, &monitor->targets);
 }
 
 void scrape_reschedule(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < monitor_of(world, id)->parts.count; i++)
+    for (uint32_t i = 0; i < monitor_of(world, id)->targets.count; i++)
         if (scrape_target_at(world, id, i)->component != 0 &&
             component_kind(world, scrape_target_at(world, id, i)->component) != NULL) {
-            world_cancel(world, scrape_target_at(world, id, i)->next);
-            scrape_next(world, id, i);
+            world_cancel(world, scrape_target_at(world, id, i)->next_scrape);
+            schedule_next_scrape(world, id, i);
         }
 }

@@ -9,7 +9,7 @@
 
 #include "sim/monitor/monitor_state.h"
 
-#define WHY_BYTES 100
+#define CONFIG_ERROR_BYTES 100
 
 static uint64_t file_value(const struct world *world, uint32_t id, unsigned parameter)
 {
@@ -20,13 +20,14 @@ static uint64_t file_value(const struct world *world, uint32_t id, unsigned para
 /* --- Validation ------------------------------------------------------------------------------- */
 
 /* A default timeout is not an error, because it is capped at the interval. */
-static bool prometheus_refuses(const struct world *world, uint32_t id, struct text *why)
+static bool prometheus_config_is_invalid(const struct world *world, uint32_t id,
+                                         struct text *reason)
 {
     if (!parameter_is_written(world, id, MONITOR_SCRAPE_TIMEOUT) ||
         file_value(world, id, MONITOR_SCRAPE_TIMEOUT) <=
             file_value(world, id, MONITOR_SCRAPE_INTERVAL))
         return false;
-    text_add(why, "global scrape timeout greater than scrape interval");
+    text_add(reason, "global scrape timeout greater than scrape interval");
     return true;
 }
 
@@ -39,54 +40,55 @@ static bool is_listed(const char *labels, const char *end, const char *wanted)
     return false;
 }
 
-static bool labels_are_refused(const struct world *world, uint32_t id, struct text *why)
+static bool group_by_is_invalid(const struct world *world, uint32_t id, struct text *reason)
 {
     const char *labels = string_at(world, (ref)file_value(world, id, MONITOR_GROUP_BY));
     const char *next = labels;
     char label[NAME_BYTES];
-    unsigned all = 0, named = 0;
+    unsigned wildcard_count = 0, label_count = 0;
     while (text_list_next(&next, label, sizeof label)) {
         bool is_all = strcmp(label, "...") == 0;
-        all += is_all;
-        named += !is_all;
+        wildcard_count += is_all;
+        label_count += !is_all;
         if (!is_all && is_listed(labels, next, label)) {
-            text_printf(why, "duplicated label \\\"%s\\\" in group_by", label);
+            text_printf(reason, "duplicated label \\\"%s\\\" in group_by", label);
             return true;
         }
     }
-    if (all != 0 && named != 0)
-        text_add(why, "cannot have wildcard group_by (`...`) and other other labels at the same "
-                      "time");
-    return why->used != 0;
+    if (wildcard_count != 0 && label_count != 0)
+        text_add(reason, "cannot have wildcard group_by (`...`) and other other labels at the same "
+                         "time");
+    return reason->used != 0;
 }
 
 bool monitor_labels_are_valid(const struct world *world, uint32_t id)
 {
-    return !labels_are_refused(world, id, &TEXT((char[WHY_BYTES]){0}));
+    return !group_by_is_invalid(world, id, &TEXT((char[CONFIG_ERROR_BYTES]){0}));
 }
 
-static bool manager_refuses(const struct world *world, uint32_t id, struct text *why)
+static bool manager_config_is_invalid(const struct world *world, uint32_t id, struct text *reason)
 {
-    if (!labels_are_refused(world, id, why) && file_value(world, id, MONITOR_REPEAT_INTERVAL) == 0)
-        text_add(why, "repeat_interval cannot be zero");
-    return why->used != 0;
+    if (!group_by_is_invalid(world, id, reason) &&
+        file_value(world, id, MONITOR_REPEAT_INTERVAL) == 0)
+        text_add(reason, "repeat_interval cannot be zero");
+    return reason->used != 0;
 }
 
-static bool is_refused(const struct world *world, uint32_t id, enum monitor_program program,
-                       char why[WHY_BYTES])
+static bool monitor_config_is_invalid(const struct world *world, uint32_t id,
+                                      enum monitor_program program, char reason[CONFIG_ERROR_BYTES])
 {
-    struct text text = {.at = why, .bytes = WHY_BYTES};
+    struct text text = {.at = reason, .bytes = CONFIG_ERROR_BYTES};
     text_clear(&text);
-    return program == MONITOR_PROMETHEUS ? prometheus_refuses(world, id, &text)
-                                         : manager_refuses(world, id, &text);
+    return program == MONITOR_PROMETHEUS ? prometheus_config_is_invalid(world, id, &text)
+                                         : manager_config_is_invalid(world, id, &text);
 }
 
 static void log_monitor_config_error(struct world *world, uint32_t id, enum monitor_program program,
-                                     bool at_startup, const char *why)
+                                     bool at_startup, const char *reason)
 {
-    char words[WHY_BYTES + 160];
-    struct text line = TEXT_CLEARED(words);
-    if (program == MONITOR_MANAGER)
+    char buffer[CONFIG_ERROR_BYTES + 160];
+    struct text line = TEXT_CLEARED(buffer);
+    if (program == MONITOR_ALERTMANAGER)
         text_add(&line, "msg=\"Loading configuration file failed\" file=alertmanager.yml err=\"");
     else if (at_startup)
         text_add(&line, "msg=\"Error loading config (--config.file=prometheus.yml)\" err=\"parsing "
@@ -94,19 +96,19 @@ static void log_monitor_config_error(struct world *world, uint32_t id, enum moni
     else
         text_add(&line, "msg=\"Error reloading config\" err=\"couldn't load configuration "
                         "(--config.file=prometheus.yml): parsing YAML file prometheus.yml: ");
-    text_printf(&line, "%s\"", why);
-    component_log(world, id, words);
+    text_printf(&line, "%s\"", reason);
+    component_log(world, id, buffer);
     trace(world, id, TRACE_SETTINGS_REFUSED, 0, 0);
 }
 
 /* --- Applying settings ------------------------------------------------------------------------ */
 
-static unsigned first_of(enum monitor_program program)
+static unsigned first_program_parameter(enum monitor_program program)
 {
     return program == MONITOR_PROMETHEUS ? 0 : MONITOR_GROUP_WAIT;
 }
 
-static unsigned end_of(enum monitor_program program)
+static unsigned program_parameters_end(enum monitor_program program)
 {
     return program == MONITOR_PROMETHEUS ? MONITOR_GROUP_WAIT : MONITOR_PARAMETERS;
 }
@@ -121,53 +123,53 @@ static uint64_t copy_monitor_setting(struct world *world, unsigned parameter, ui
 /* Makes the file's settings the running ones, and saves them as the last valid settings. */
 static void apply_monitor_config(struct world *world, uint32_t id, enum monitor_program program)
 {
-    for (unsigned i = first_of(program); i < end_of(program); i++) {
+    for (unsigned i = first_program_parameter(program); i < program_parameters_end(program); i++) {
         uint64_t running = copy_monitor_setting(world, i, file_value(world, id, i));
         uint64_t saved = copy_monitor_setting(world, i, running);
         parameter_put(world, id, i, running);
         if (monitor_parameters[i].unit == UNIT_TEXT)
-            string_give(world, (ref)monitor_of(world, id)->taken[i]);
-        monitor_of(world, id)->taken[i] = saved;
+            string_give(world, (ref)monitor_of(world, id)->accepted_settings[i]);
+        monitor_of(world, id)->accepted_settings[i] = saved;
     }
 }
 
 /* Restores the last valid settings. */
 static void restore_monitor_config(struct world *world, uint32_t id, enum monitor_program program)
 {
-    for (unsigned i = first_of(program); i < end_of(program); i++)
+    for (unsigned i = first_program_parameter(program); i < program_parameters_end(program); i++)
         parameter_put(world, id, i,
-                      copy_monitor_setting(world, i, monitor_of(world, id)->taken[i]));
+                      copy_monitor_setting(world, i, monitor_of(world, id)->accepted_settings[i]));
 }
 
 /* --- Startup and reload ----------------------------------------------------------------------- */
 
-bool monitor_file_start(struct world *world, uint32_t id, enum monitor_program program)
+bool monitor_config_load(struct world *world, uint32_t id, enum monitor_program program)
 {
-    char why[WHY_BYTES];
-    bool good = !is_refused(world, id, program, why);
-    if (good)
+    char reason[CONFIG_ERROR_BYTES];
+    bool is_valid = !monitor_config_is_invalid(world, id, program, reason);
+    if (is_valid)
         apply_monitor_config(world, id, program);
     else
-        log_monitor_config_error(world, id, program, true, why);
-    return good;
+        log_monitor_config_error(world, id, program, true, reason);
+    return is_valid;
 }
 
-bool monitor_file_reload(struct world *world, uint32_t id, enum monitor_program program)
+bool monitor_config_reload(struct world *world, uint32_t id, enum monitor_program program)
 {
-    char why[WHY_BYTES];
-    bool good = !is_refused(world, id, program, why);
-    if (good) {
+    char reason[CONFIG_ERROR_BYTES];
+    bool is_valid = !monitor_config_is_invalid(world, id, program, reason);
+    if (is_valid) {
         apply_monitor_config(world, id, program);
     } else {
         restore_monitor_config(world, id, program);
-        log_monitor_config_error(world, id, program, false, why);
+        log_monitor_config_error(world, id, program, false, reason);
     }
-    return good;
+    return is_valid;
 }
 
-void monitor_file_end(struct world *world, uint32_t id)
+void monitor_config_free(struct world *world, uint32_t id)
 {
     for (unsigned i = 0; i < MONITOR_PARAMETERS; i++)
         if (monitor_parameters[i].unit == UNIT_TEXT)
-            string_give(world, (ref)monitor_of(world, id)->taken[i]);
+            string_give(world, (ref)monitor_of(world, id)->accepted_settings[i]);
 }

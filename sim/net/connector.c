@@ -16,13 +16,13 @@ uint32_t connector_connect(struct world *world, uint32_t component, uint32_t to)
     return connector_connect_with(world, component, to, &options);
 }
 
-static void connector_open_socket(struct world *world, const struct connecting *by,
+static void connector_open_socket(struct world *world, const struct connecting *params,
                                   struct connector *c, uint32_t to)
 {
     c->to = component_is_process(world, to) ? to : 0; /* It may have been removed. */
-    c->socket = c->to != 0 ? by->open(world, by->component, to) : 0;
+    c->socket = c->to != 0 ? params->open(world, params->component, to) : 0;
     if (c->socket != 0)
-        socket_set_cookie(world, c->socket, by->component, by->cookie);
+        socket_set_cookie(world, c->socket, params->component, params->cookie);
 }
 
 /* --- Discovery -------------------------------------------------------------------------------- */
@@ -46,48 +46,50 @@ uint32_t component_named(const struct world *world, const char *names, uint32_t 
 }
 
 /* The position wraps around. */
-static uint32_t component_at_turn(const struct world *world, const char *names, uint32_t turn)
+static uint32_t component_at_position(const struct world *world, const char *names,
+                                      uint32_t position)
 {
     uint32_t count = names_count(names);
-    return count == 0 ? 0 : component_named(world, names, turn % count);
+    return count == 0 ? 0 : component_named(world, names, position % count);
 }
 
-static void connector_start_discovery(struct world *world, const struct connecting *by,
+static void connector_start_discovery(struct world *world, const struct connecting *params,
                                       struct connector *c)
 {
-    c->turn = by->route->turn;
-    connector_open_socket(world, by, c, component_at_turn(world, by->via, c->turn));
+    c->node_index = params->route->node_index;
+    connector_open_socket(world, params, c,
+                          component_at_position(world, params->via, c->node_index));
 }
 
 /* If several connections find the same node unresponsive, the position advances only once. */
-void connector_skip_discovery_node(const struct connector *c, struct discovery *route)
+void connector_skip_discovery_node(const struct connector *c, struct discovery *discovery)
 {
-    route->turn += c->asks != 0 && route->turn == c->turn;
+    discovery->node_index += c->asks != 0 && discovery->node_index == c->node_index;
 }
 
-static void connector_read_discovery_reply(struct world *world, const struct connecting *by,
+static void connector_read_discovery_reply(struct world *world, const struct connecting *params,
                                            struct connector *c)
 {
-    struct message answer;
-    if (!socket_receive(world, c->socket, by->component, &answer))
+    struct message reply;
+    if (!socket_receive(world, c->socket, params->component, &reply))
         return;
-    by->route->told = by->guide->told(&answer);
+    params->route->told = params->guide->told(&reply);
     c->asks = 0;
-    connector_redirect(world, by, c, by->route->told);
+    connector_redirect(world, params, c, params->route->told);
 }
 
-bool connector_handle_discovery(struct world *world, const struct connecting *by,
-                                struct connector *c, enum socket_event what)
+bool connector_handle_discovery(struct world *world, const struct connecting *params,
+                                struct connector *c, enum socket_event event)
 {
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
-        by->guide->ask(world, c->socket, by->component);
+        params->guide->ask(world, c->socket, params->component);
         return true;
     case SOCKET_READABLE:
-        connector_read_discovery_reply(world, by, c);
+        connector_read_discovery_reply(world, params, c);
         return true;
     case SOCKET_CLOSED:
-        socket_close(world, c->socket, by->component);
+        socket_close(world, c->socket, params->component);
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
@@ -96,28 +98,29 @@ bool connector_handle_discovery(struct world *world, const struct connecting *by
         return true;
     }
     c->socket = 0;
-    connector_skip_discovery_node(c, by->route);
-    if (++c->tried >= names_count(by->via))
+    connector_skip_discovery_node(c, params->route);
+    if (++c->failed_nodes >= names_count(params->via))
         return false;
-    connector_start_discovery(world, by, c);
+    connector_start_discovery(world, params, c);
     return true;
 }
 
 /* --- Opening and redirecting ------------------------------------------------------------------ */
 
-void connector_open(struct world *world, const struct connecting *by, struct connector *c)
+void connector_open(struct world *world, const struct connecting *params, struct connector *c)
 {
-    *c = (struct connector){.asks = by->via[0] != 0};
+    *c = (struct connector){.asks = params->via[0] != 0};
     if (c->asks != 0)
-        connector_start_discovery(world, by, c);
+        connector_start_discovery(world, params, c);
     else
-        connector_open_socket(world, by, c, component_at_turn(world, by->to, by->route->turn));
+        connector_open_socket(world, params, c,
+                              component_at_position(world, params->to, params->route->node_index));
 }
 
-void connector_redirect(struct world *world, const struct connecting *by, struct connector *c,
+void connector_redirect(struct world *world, const struct connecting *params, struct connector *c,
                         uint32_t to)
 {
     if (c->socket != 0)
-        socket_close(world, c->socket, by->component);
-    connector_open_socket(world, by, c, to);
+        socket_close(world, c->socket, params->component);
+    connector_open_socket(world, params, c, to);
 }

@@ -16,22 +16,22 @@
 /* The protocol for querying discovery nodes. */
 struct guide {
     void (*ask)(struct world *world, uint32_t socket, uint32_t component);
-    uint32_t (*told)(const struct message *answer); /* Returns the target, or 0 if there is none. */
+    uint32_t (*told)(const struct message *reply); /* Returns the target, or 0 if there is none. */
 };
 
 /* The discovery state that a process keeps between connections. */
 struct discovery {
-    uint32_t turn; /* round-robin position; the node that last responded stays first */
-    uint32_t told; /* the most recently discovered target */
+    uint32_t node_index; /* round-robin position; the node that last responded stays first */
+    uint32_t told;       /* the most recently discovered target */
 };
 
 /* One connection, from the start of the attempt. */
 struct connector {
-    uint32_t socket; /* 0 if there is nothing to connect to */
-    uint32_t to;     /* the component that it connects to, or 0 */
-    uint32_t turn;   /* position of the discovery node being queried */
-    uint16_t tried;  /* discovery nodes that have failed */
-    uint16_t asks;   /* 1 while it is querying a discovery node */
+    uint32_t socket;       /* 0 if there is nothing to connect to */
+    uint32_t to;           /* the component that it connects to, or 0 */
+    uint32_t node_index;   /* position of the discovery node being queried */
+    uint16_t failed_nodes; /* discovery nodes that have failed */
+    uint16_t asks;         /* 1 while it is querying a discovery node */
 };
 
 /* The parameters for opening a connection. */
@@ -50,18 +50,18 @@ struct connecting {
 uint32_t names_count(const char *names);
 uint32_t component_named(const struct world *world, const char *names, uint32_t i);
 
-void connector_open(struct world *world, const struct connecting *by, struct connector *c);
+void connector_open(struct world *world, const struct connecting *params, struct connector *c);
 /* Closes the current socket and connects to another component. */
-void connector_redirect(struct world *world, const struct connecting *by, struct connector *c,
+void connector_redirect(struct world *world, const struct connecting *params, struct connector *c,
                         uint32_t to);
 
 /* Handles a socket event during discovery. Returns false if every discovery node has failed, in
  * which case the connector has no socket. */
-bool connector_handle_discovery(struct world *world, const struct connecting *by,
-                                struct connector *c, enum socket_event what);
+bool connector_handle_discovery(struct world *world, const struct connecting *params,
+                                struct connector *c, enum socket_event event);
 /* Call this when the owner gives up, so that the unresponsive discovery node is not tried first
  * next time. */
-void connector_skip_discovery_node(const struct connector *c, struct discovery *route);
+void connector_skip_discovery_node(const struct connector *c, struct discovery *discovery);
 
 /* connect(2) with TCP_NODELAY or with the given options. These return 0 if the target does not
  * exist. */

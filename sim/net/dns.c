@@ -25,7 +25,7 @@ static bool belongs_to(const struct world *world, const struct dns_answer *answe
 {
     const struct component *process = component_at(world, caller);
     return answer->caller == caller && answer->caller_order == process->order &&
-           answer->caller_life == process->life;
+           answer->caller_generation == process->life;
 }
 
 uint32_t dns_resolve(struct world *world, uint32_t caller, uint32_t to)
@@ -51,7 +51,7 @@ uint32_t dns_resolve(struct world *world, uint32_t caller, uint32_t to)
     return target;
 }
 
-void dns_connected(struct world *world, uint32_t caller, uint32_t to, uint32_t socket)
+void dns_record_connection(struct world *world, uint32_t caller, uint32_t to, uint32_t socket)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ENDPOINT)) != 0;) {
         struct vector *callers = &((struct dns_record *)component_state(world, id))->callers;

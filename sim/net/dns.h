@@ -13,7 +13,7 @@ enum { DNS_TO, DNS_TTL, DNS_PARAMETERS }; /* The first parameters of an endpoint
 
 /* The last lookup by one caller that returned one target. */
 struct dns_answer {
-    uint32_t caller, caller_order, caller_life; /* A restarted process has an empty cache. */
+    uint32_t caller, caller_order, caller_generation; /* A restarted process has an empty cache. */
     uint32_t target;
     uint64_t expires_ns;
 };
@@ -33,7 +33,7 @@ uint32_t dns_target(const struct world *world, uint32_t endpoint);
 uint32_t dns_resolve(struct world *world, uint32_t caller, uint32_t to);
 /* Records that the caller has opened a socket to `to`, the component that it named.  Callers also
  * report their direct connections to a database, because the numbers of sockets are reused. */
-void dns_connected(struct world *world, uint32_t caller, uint32_t to, uint32_t socket);
+void dns_record_connection(struct world *world, uint32_t caller, uint32_t to, uint32_t socket);
 /* Whether the caller opened this socket through the endpoint. */
 bool dns_was_used(const struct world *world, uint32_t endpoint, uint32_t caller, uint32_t socket);
 

@@ -8,12 +8,12 @@
 
 #include "sim/net/tcp/tcp.h"
 
-struct external_ports {
+struct external_port {
     uint32_t component, port;
-    char missed[120];
+    char unsupported_commands[120];
 };
 
-static struct external_ports *row_at(const struct world *world, uint32_t i)
+static struct external_port *row_at(const struct world *world, uint32_t i)
 {
     return vector_at(&world->region, &world->served, i);
 }
@@ -34,7 +34,7 @@ uint32_t external_ports_component(const struct world *world, uint16_t port)
     return 0;
 }
 
-static struct external_ports *row_of(const struct world *world, uint32_t component)
+static struct external_port *row_of(const struct world *world, uint32_t component)
 {
     for (uint32_t i = 0; i < world->served.count; i++)
         if (row_at(world, i)->component == component)
@@ -44,38 +44,38 @@ static struct external_ports *row_of(const struct world *world, uint32_t compone
 
 uint16_t external_ports_port(const struct world *world, uint32_t component)
 {
-    const struct external_ports *row = row_of(world, component);
-    return row == NULL ? 0 : (uint16_t)row->port;
+    const struct external_port *entry = row_of(world, component);
+    return entry == NULL ? 0 : (uint16_t)entry->port;
 }
 
 void external_ports_put(struct world *world, uint32_t component, uint16_t port)
 {
-    struct external_ports *row = row_of(world, component);
-    if (row != NULL)
-        row->port = port;
-    else if ((row = vector_push(&world->region, &world->served, sizeof *row)) != NULL)
-        *row = (struct external_ports){.component = component, .port = port};
+    struct external_port *entry = row_of(world, component);
+    if (entry != NULL)
+        entry->port = port;
+    else if ((entry = vector_push(&world->region, &world->served, sizeof *entry)) != NULL)
+        *entry = (struct external_port){.component = component, .port = port};
 }
 
 void external_ports_note_unsupported(struct world *world, uint32_t component, const char *name)
 {
-    struct external_ports *row = row_of(world, component);
-    size_t bytes = strlen(name), used = row == NULL ? 0 : strlen(row->missed);
-    if (row == NULL || used + bytes + 3 > sizeof row->missed)
+    struct external_port *entry = row_of(world, component);
+    size_t bytes = strlen(name), used = entry == NULL ? 0 : strlen(entry->unsupported_commands);
+    if (entry == NULL || used + bytes + 3 > sizeof entry->unsupported_commands)
         return;
-    for (const char *at = row->missed; *at != '\0'; at += strspn(at, ", ")) {
+    for (const char *at = entry->unsupported_commands; *at != '\0'; at += strspn(at, ", ")) {
         size_t length = strcspn(at, ",");
         if (length == bytes && memcmp(at, name, bytes) == 0)
             return;
         at += length;
     }
-    struct text text = TEXT(row->missed);
+    struct text text = TEXT(entry->unsupported_commands);
     text.used = used;
     text_printf(&text, "%s%s", used > 0 ? ", " : "", name);
 }
 
 const char *external_ports_unsupported_commands(const struct world *world, uint32_t component)
 {
-    const struct external_ports *row = row_of(world, component);
-    return row == NULL ? "" : row->missed;
+    const struct external_port *entry = row_of(world, component);
+    return entry == NULL ? "" : entry->unsupported_commands;
 }

@@ -12,12 +12,12 @@ static void append_host_and_port(const struct world *world, uint32_t to, struct 
     text_add_u64(text, component_port(world, to));
 }
 
-static void append_connect_error(const struct world *world, const struct connector *on,
+static void append_connect_error(const struct world *world, const struct connector *connector,
                                  struct text *text)
 {
     static const struct {
         uint32_t number;
-        const char *words;
+        const char *description;
     } errors[] = {[TCP_FINE] = {0, NULL}, /* abandoned without a response */
                   [TCP_REFUSED] = {111, "Connection refused"},
                   [TCP_TIMED_OUT] = {110, "Connection timed out"},
@@ -25,19 +25,20 @@ static void append_connect_error(const struct world *world, const struct connect
                   [TCP_LOCAL_POWER] = {0, NULL},
                   [TCP_NO_PORT] = {99, "Cannot assign requested address"},
                   [TCP_NO_ROUTE] = {113, "No route to host"}};
-    enum tcp_failure why =
-        on->socket == 0 || quic_is(on->socket) ? TCP_FINE : tcp_failure(world, on->socket);
-    if (errors[why].words == NULL) {
+    enum tcp_failure failure = connector->socket == 0 || quic_is(connector->socket)
+                                   ? TCP_FINE
+                                   : tcp_failure(world, connector->socket);
+    if (errors[failure].description == NULL) {
         text_add(text, "Timeout connecting to ");
-        append_host_and_port(world, on->to, text);
+        append_host_and_port(world, connector->to, text);
         return;
     }
-    text_printf(text, "Error %u connecting to ", errors[why].number);
-    append_host_and_port(world, on->to, text);
-    text_printf(text, ". %s.", errors[why].words);
+    text_printf(text, "Error %u connecting to ", errors[failure].number);
+    append_host_and_port(world, connector->to, text);
+    text_printf(text, ". %s.", errors[failure].description);
 }
 
-static const char *reason_of(uint32_t status)
+static const char *http_status_reason(uint32_t status)
 {
     switch (status) {
     case 400:
@@ -56,43 +57,44 @@ static const char *reason_of(uint32_t status)
 }
 
 static void append_error_response(const struct world *world, uint32_t to,
-                                  const struct message *answer, struct text *text)
+                                  const struct message *response, struct text *text)
 {
-    const struct message_row *row = message_row_of(answer);
-    if (message_protocol(answer) == PROTOCOL_RESP) {
+    const struct message_row *row = message_row_of(response);
+    if (message_protocol(response) == PROTOCOL_RESP) {
         text_add(text, row->wire + (row->wire[0] == '-'));
         return;
     }
-    if (answer->type != HTTP_RESPONSE) {
+    if (response->type != HTTP_RESPONSE) {
         text_printf(text, "%s from ", row->name);
         append_host_and_port(world, to, text);
         return;
     }
-    text_printf(text, "%u %s Error: %s for url: http://", answer->http.status,
-                answer->http.status < 500 ? "Client" : "Server", reason_of(answer->http.status));
+    text_printf(text, "%u %s Error: %s for url: http://", response->http.status,
+                response->http.status < 500 ? "Client" : "Server",
+                http_status_reason(response->http.status));
     append_host_and_port(world, to, text);
     text_add_char(text, '/');
 }
 
-void failure_log(struct world *world, uint32_t id, const struct connector *on, enum refusal why,
-                 const struct message *answer)
+void failure_log(struct world *world, uint32_t id, const struct connector *connector,
+                 enum refusal refusal, const struct message *response)
 {
-    char words[192] = "";
-    struct text text = TEXT(words);
-    if (on->asks != 0) {
+    char line[192] = "";
+    struct text text = TEXT(line);
+    if (connector->asks != 0) {
         text_add(&text, "No master found: no Sentinel answers.");
-    } else if (on->to == 0 || component_kind(world, on->to) == NULL) {
+    } else if (connector->to == 0 || component_kind(world, connector->to) == NULL) {
         text_add(&text, "Error -2 connecting. Name or service not known.");
-    } else if (answer != NULL) {
-        append_error_response(world, on->to, answer, &text);
-    } else if (why == REFUSED_CONNECT) {
-        append_connect_error(world, on, &text);
+    } else if (response != NULL) {
+        append_error_response(world, connector->to, response, &text);
+    } else if (refusal == REFUSED_CONNECT) {
+        append_connect_error(world, connector, &text);
     } else {
-        text_add(&text, why == REFUSED_TIMED_OUT ? "Timeout reading from "
-                                                 : "Connection closed by server ");
-        append_host_and_port(world, on->to, &text);
+        text_add(&text, refusal == REFUSED_TIMED_OUT ? "Timeout reading from "
+                                                     : "Connection closed by server ");
+        append_host_and_port(world, connector->to, &text);
     }
-    component_log_often(world, id, words);
+    component_log_often(world, id, line);
 }
 
 void failure_log_pool(struct world *world, uint32_t id)

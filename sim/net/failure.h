@@ -7,10 +7,10 @@
 
 #include "sim/net/connector.h"
 
-/* `why` is REFUSED_CONNECT if connecting failed. `answer` is the error response, or NULL if
+/* `refusal` is REFUSED_CONNECT if connecting failed. `response` is the error response, or NULL if
  * there was none. Call this before releasing the socket, which holds the details of the failure. */
-void failure_log(struct world *world, uint32_t id, const struct connector *on, enum refusal why,
-                 const struct message *answer);
+void failure_log(struct world *world, uint32_t id, const struct connector *connector,
+                 enum refusal refusal, const struct message *response);
 /* Logs that the request failed while waiting for a pooled connection. */
 void failure_log_pool(struct world *world, uint32_t id);
 

@@ -25,20 +25,21 @@ static const char *connection_header_line(const struct message *message)
 uint16_t http_path_flags(const char *path)
 {
     static const char actuator[] = "/actuator/health";
-    const size_t suffix = sizeof actuator - 1;
+    const size_t suffix_bytes = sizeof actuator - 1;
     if (path[0] != '/' || path[1] == 0)
         return 0;
     size_t length = strcspn(path, "?");
     length -= path[length - 1] == '/';
-    bool aggregate = length >= suffix && strncmp(path + length - suffix, actuator, suffix) == 0;
-    return aggregate ? HTTP_FLAG_HEALTH | HTTP_FLAG_ACTUATOR : HTTP_FLAG_HEALTH;
+    bool is_actuator = length >= suffix_bytes &&
+                       strncmp(path + length - suffix_bytes, actuator, suffix_bytes) == 0;
+    return is_actuator ? HTTP_FLAG_HEALTH | HTTP_FLAG_ACTUATOR : HTTP_FLAG_HEALTH;
 }
 
 /* The path is padded to give the request its size. */
-static void serialize_http_request(struct spelling *to, const struct message *message,
+static void serialize_http_request(struct spelling *wire_bytes, const struct message *message,
                                    const char *wire)
 {
-    struct text *head = &to->head;
+    struct text *head = &wire_bytes->head;
     const char *version = http_version_of(message) == HTTP_1_0 ? "1.0" : "1.1";
     if ((message->flags & HTTP_FLAG_HEALTH) != 0)
         wire = (message->flags & HTTP_FLAG_ACTUATOR) != 0 ? "GET /actuator/health" : "GET /health";
@@ -77,14 +78,14 @@ static const char *http_reason_phrase(uint64_t status)
 }
 
 /* The last header is padded to give the headers the size that the server sent. */
-static void serialize_http_response(struct spelling *to, const struct message *message,
+static void serialize_http_response(struct spelling *wire_bytes, const struct message *message,
                                     const char *wire)
 {
-    struct text *head = &to->head;
-    bool closes = (message->flags & HTTP_FLAG_CLOSE) != 0;
+    struct text *head = &wire_bytes->head;
+    bool is_closing = (message->flags & HTTP_FLAG_CLOSE) != 0;
     enum http_version version = http_version_of(message);
     uint64_t status = message->http.status, body = message->http.body_bytes;
-    uint64_t bytes = http_response_bytes(version, (uint32_t)status, body, !closes) - body;
+    uint64_t bytes = http_response_bytes(version, (uint32_t)status, body, !is_closing) - body;
     if (version == HTTP_2)
         return;
     text_add(head, version == HTTP_1_0 ? "HTTP/1.0 " : "HTTP/1.1 ");
@@ -93,19 +94,19 @@ static void serialize_http_response(struct spelling *to, const struct message *m
     text_add(head, http_reason_phrase(status));
     text_add(head, "\r\nContent-Type: text/plain\r\nContent-Length: ");
     text_add_u64(head, body);
-    text_add(head, closes ? "\r\nConnection: close" : "\r\nConnection: keep-alive");
+    text_add(head, is_closing ? "\r\nConnection: close" : "\r\nConnection: keep-alive");
     text_add(head, wire);
     while (head->used + 4 < bytes && !head->cut)
         text_add_char(head, '0');
     text_add(head, "\r\n\r\n");
-    spelling_fill(to, 'x');
+    wire_format_fill(wire_bytes, 'x');
 }
 
-static void serialize_http_body(struct spelling *to, const struct message *message,
+static void serialize_http_body(struct spelling *wire_bytes, const struct message *message,
                                 const char *wire)
 {
     if (http_version_of(message) != HTTP_2)
-        spelling_fill(to, wire[0]);
+        wire_format_fill(wire_bytes, wire[0]);
 }
 
 static const struct message_row http_rows[] = {

@@ -86,7 +86,7 @@ struct message {
 
         /* sim/kafka/kafka.h */
         struct {
-            uint32_t place; /* a partition index or a group number */
+            uint32_t index; /* a partition index or a group number */
             uint32_t epoch;
             uint32_t error; /* enum kafka_error */
             uint32_t tag;   /* chosen by the requester and echoed in the response */
@@ -99,7 +99,7 @@ struct message {
             uint64_t key; /* a row's key */
             union {
                 uint64_t time_ns; /* in a statement: its duration apart from CPU time */
-                uint64_t place;   /* in a response: the position for ledger_ack */
+                uint64_t index;   /* in a response: the position for ledger_ack */
             };
             uint32_t write; /* 0 if there is none */
             uint32_t tag;   /* chosen by the requester and echoed in the response */

@@ -11,10 +11,10 @@
 
 #include "sim/machine/machine.h"
 
-#define ARP_RESOLVE_NS (3 * SECOND_NS)     /* mcast_solicit times retrans_time_ms */
-#define SUSPECT_NS     (5 * SECOND_NS)     /* delay_first_probe_time */
-#define PROBE_NS       (3 * SECOND_NS)     /* ucast_solicit times retrans_time_ms */
-#define REACHABLE_NS   (30ull * SECOND_NS) /* base_reachable_time_ms */
+#define ARP_RESOLVE_NS       (3 * SECOND_NS)     /* mcast_solicit times retrans_time_ms */
+#define DELAY_FIRST_PROBE_NS (5 * SECOND_NS)     /* delay_first_probe_time */
+#define PROBE_NS             (3 * SECOND_NS)     /* ucast_solicit times retrans_time_ms */
+#define REACHABLE_NS         (30ull * SECOND_NS) /* base_reachable_time_ms */
 
 /* The values of `neighbour` in struct way. */
 enum neighbour_state {
@@ -25,31 +25,32 @@ enum neighbour_state {
 };
 
 /* If neither machine names a subnet, machines of one zone share one. */
-static bool same_subnet(const struct world *world, uint32_t from, uint32_t to, bool *named)
+static bool same_subnet(const struct world *world, uint32_t from, uint32_t to, bool *has_subnet)
 {
-    const char *here = parameter_text(world, from, MACHINE_SUBNET);
-    const char *there = parameter_text(world, to, MACHINE_SUBNET);
-    *named = here[0] != 0 || there[0] != 0;
-    if (!*named) {
-        here = parameter_text(world, from, MACHINE_ZONE);
-        there = parameter_text(world, to, MACHINE_ZONE);
+    const char *from_subnet = parameter_text(world, from, MACHINE_SUBNET);
+    const char *to_subnet = parameter_text(world, to, MACHINE_SUBNET);
+    *has_subnet = from_subnet[0] != 0 || to_subnet[0] != 0;
+    if (!*has_subnet) {
+        from_subnet = parameter_text(world, from, MACHINE_ZONE);
+        to_subnet = parameter_text(world, to, MACHINE_ZONE);
     }
-    return strcmp(here, there) == 0;
+    return strcmp(from_subnet, to_subnet) == 0;
 }
 
 /* A cut between machines that name no subnet models a firewall, which lets ARP through. */
 bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut)
 {
     bool powered_off = !component_at(world, to)->up;
-    bool named;
-    return (powered_off || cut) && same_subnet(world, from, to, &named) && (powered_off || named);
+    bool has_subnet;
+    return (powered_off || cut) && same_subnet(world, from, to, &has_subnet) &&
+           (powered_off || has_subnet);
 }
 
-bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t back)
+bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t reverse)
 {
-    const struct way *way = way_at(world, index);
-    return neighbour_would_be_silent(world, way->from, way->to,
-                                     way->cut != 0 || way_at(world, back)->cut != 0);
+    const struct way *path = way_at(world, index);
+    return neighbour_would_be_silent(world, path->from, path->to,
+                                     path->cut != 0 || way_at(world, reverse)->cut != 0);
 }
 
 /* Like Linux's neigh_rand_reach_time, returns 0.5 to 1.5 times the base, so that machines do not
@@ -60,38 +61,38 @@ static uint64_t reachable_ns(const struct world *world, uint32_t machine)
     return REACHABLE_NS / 2 + stream_below(&stream, REACHABLE_NS);
 }
 
-uint64_t neighbour_sent(struct world *world, uint32_t index, uint32_t back)
+uint64_t neighbour_sent(struct world *world, uint32_t index, uint32_t reverse)
 {
-    struct way *way = way_at(world, index);
-    uint64_t confirmed_ns = way_at(world, back)->came_ns;
-    if (!neighbour_is_silent(world, index, back))
+    struct way *path = way_at(world, index);
+    uint64_t confirmed_ns = way_at(world, reverse)->came_ns;
+    if (!neighbour_is_silent(world, index, reverse))
         return 0;
-    if (way->neighbour != NEIGHBOUR_REACHABLE && confirmed_ns > way->asked_ns)
-        way->neighbour = NEIGHBOUR_REACHABLE;
-    uint64_t probing_ns = world->now_ns - way->asked_ns;
-    if (way->neighbour == NEIGHBOUR_REACHABLE && confirmed_ns != 0) {
-        if (world->now_ns - confirmed_ns < reachable_ns(world, way->from))
+    if (path->neighbour != NEIGHBOUR_REACHABLE && confirmed_ns > path->asked_ns)
+        path->neighbour = NEIGHBOUR_REACHABLE;
+    uint64_t probing_ns = world->now_ns - path->asked_ns;
+    if (path->neighbour == NEIGHBOUR_REACHABLE && confirmed_ns != 0) {
+        if (world->now_ns - confirmed_ns < reachable_ns(world, path->from))
             return 0;
-        way->neighbour = NEIGHBOUR_PROBING;
-        way->asked_ns = world->now_ns;
+        path->neighbour = NEIGHBOUR_PROBING;
+        path->asked_ns = world->now_ns;
         return 0;
     }
-    if (way->neighbour == NEIGHBOUR_PROBING && probing_ns < SUSPECT_NS + PROBE_NS)
+    if (path->neighbour == NEIGHBOUR_PROBING && probing_ns < DELAY_FIRST_PROBE_NS + PROBE_NS)
         return 0;
-    if (way->neighbour != NEIGHBOUR_INCOMPLETE || probing_ns >= ARP_RESOLVE_NS) {
-        way->neighbour = NEIGHBOUR_INCOMPLETE;
-        way->asked_ns = world->now_ns;
+    if (path->neighbour != NEIGHBOUR_INCOMPLETE || probing_ns >= ARP_RESOLVE_NS) {
+        path->neighbour = NEIGHBOUR_INCOMPLETE;
+        path->asked_ns = world->now_ns;
     }
-    return way->asked_ns + ARP_RESOLVE_NS;
+    return path->asked_ns + ARP_RESOLVE_NS;
 }
 
 void neighbour_forget(struct world *world, uint32_t machine)
 {
     for (uint32_t i = 1; i < world->links.count; i++) {
-        struct way *way = way_at(world, i);
-        if (way->from == machine)
-            way->neighbour = NEIGHBOUR_REACHABLE;
-        if (way->to == machine)
-            way->came_ns = 0;
+        struct way *path = way_at(world, i);
+        if (path->from == machine)
+            path->neighbour = NEIGHBOUR_REACHABLE;
+        if (path->to == machine)
+            path->came_ns = 0;
     }
 }

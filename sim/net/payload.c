@@ -8,14 +8,14 @@
 #include "sim/net/tcp/tcp_state.h"
 
 /* A temporary payload, as listed in world->in_hand. */
-struct in_hand {
+struct temporary_payload {
     ref at;
     uint32_t bytes;
 };
 
 static void payload_free(struct world *world, ref at, uint32_t bytes)
 {
-    if (bytes == PAYLOAD_POST) {
+    if (bytes == PAYLOAD_BUS_MESSAGE) {
         bus_message_drop(world, at);
         return;
     }
@@ -48,12 +48,12 @@ void payload_keep(struct world *world, const struct message *message)
 {
     struct vector *temporary = &world->in_hand;
     for (uint32_t i = temporary->count; message->payload != 0 && i-- > 0;) {
-        struct in_hand *row = vector_at(&world->region, temporary, i);
-        if (row->at != message->payload)
+        struct temporary_payload *entry = vector_at(&world->region, temporary, i);
+        if (entry->at != message->payload)
             continue;
-        struct in_hand *last = vector_at(&world->region, temporary, temporary->count - 1);
-        *row = *last;
-        *last = (struct in_hand){0};
+        struct temporary_payload *last = vector_at(&world->region, temporary, temporary->count - 1);
+        *entry = *last;
+        *last = (struct temporary_payload){0};
         temporary->count--;
         return;
     }
@@ -63,9 +63,9 @@ void payload_drop(struct world *world, const struct message *message)
 {
     if (message->payload == 0)
         return;
-    struct in_hand *row = vector_push(&world->region, &world->in_hand, sizeof *row);
-    if (row != NULL)
-        *row = (struct in_hand){message->payload, message->payload_bytes};
+    struct temporary_payload *entry = vector_push(&world->region, &world->in_hand, sizeof *entry);
+    if (entry != NULL)
+        *entry = (struct temporary_payload){message->payload, message->payload_bytes};
 }
 
 void payload_copy(struct world *world, struct message *sent)
@@ -92,9 +92,9 @@ void payload_lost(struct world *world, struct message *message)
 void payloads_free_temporary(struct world *world)
 {
     for (uint32_t i = 0; i < world->in_hand.count; i++) {
-        struct in_hand *row = vector_at(&world->region, &world->in_hand, i);
-        payload_free(world, row->at, row->bytes);
-        *row = (struct in_hand){0};
+        struct temporary_payload *entry = vector_at(&world->region, &world->in_hand, i);
+        payload_free(world, entry->at, entry->bytes);
+        *entry = (struct temporary_payload){0};
     }
     world->in_hand.count = 0;
 }
@@ -111,7 +111,7 @@ static uint64_t count_payloads_in_transit(const struct world *world)
     return count;
 }
 
-bool payloads_check(const struct world *world, struct text *why)
+bool payloads_check(const struct world *world, struct text *report)
 {
     uint64_t found = world->in_hand.count + count_payloads_in_transit(world);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -119,7 +119,7 @@ bool payloads_check(const struct world *world, struct text *why)
             found += component_kind(world, id)->payloads(world, id);
     if (found == world->payloads)
         return true;
-    text_printf(why, "payloads of messages: %" PRIu64 " were taken, %" PRIu64 " are found",
+    text_printf(report, "payloads of messages: %" PRIu64 " were taken, %" PRIu64 " are found",
                 world->payloads, found);
     return false;
 }

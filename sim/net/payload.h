@@ -41,7 +41,7 @@ void payload_lost(struct world *world, struct message *message);
 void payloads_free_temporary(struct world *world);
 
 /* Checks that every allocated payload is temporary, in transit or kept. Describes any mismatch
- * in `why`. */
-bool payloads_check(const struct world *world, struct text *why);
+ * in `report`. */
+bool payloads_check(const struct world *world, struct text *report);
 
 #endif

@@ -6,10 +6,10 @@
 const struct protocol *protocol_find(enum protocol_id id)
 {
     for (unsigned kind = 1; kind < KIND_COUNT; kind++) {
-        const struct protocol *const *one = catalog[kind]->protocols;
-        for (; one != NULL && *one != NULL; one++)
-            if ((*one)->id == id)
-                return *one;
+        const struct protocol *const *protocol = catalog[kind]->protocols;
+        for (; protocol != NULL && *protocol != NULL; protocol++)
+            if ((*protocol)->id == id)
+                return *protocol;
     }
     return NULL;
 }
@@ -17,9 +17,9 @@ const struct protocol *protocol_find(enum protocol_id id)
 const struct message_row *message_row_of(const struct message *message)
 {
     const struct protocol *protocol = protocol_find(message_protocol(message));
-    unsigned row = message->type & ((1u << PROTOCOL_SHIFT) - 1);
-    return protocol != NULL && row < protocol->count && protocol->rows[row].name != NULL
-               ? &protocol->rows[row]
+    unsigned index = message->type & ((1u << PROTOCOL_SHIFT) - 1);
+    return protocol != NULL && index < protocol->count && protocol->rows[index].name != NULL
+               ? &protocol->rows[index]
                : NULL;
 }
 
@@ -36,15 +36,16 @@ void message_words(struct text *text, const struct message *message)
         return;
     }
     text_add(text, row->name);
-    if (row->more != NULL)
-        row->more(text, message);
-    if (row->way != MESSAGE_IS_RESPONSE || !protocol_find(message_protocol(message))->sized)
+    if (row->append_details != NULL)
+        row->append_details(text, message);
+    if (row->direction != MESSAGE_IS_RESPONSE ||
+        !protocol_find(message_protocol(message))->shows_size)
         return;
     text_add(text, "  ");
     append_message_size(text, message);
 }
 
-void spelling_fill(struct spelling *to, char letter)
+void wire_format_fill(struct spelling *to, char letter)
 {
     memset(to->fill, letter, sizeof to->fill);
 }
@@ -53,7 +54,7 @@ void message_serialize(struct spelling *to, const struct message *message)
 {
     const struct message_row *row = message_row_of(message);
     to->tail = "";
-    spelling_fill(to, '.');
-    if (row != NULL && row->spell != NULL)
-        row->spell(to, message, row->wire);
+    wire_format_fill(to, '.');
+    if (row != NULL && row->serialize != NULL)
+        row->serialize(to, message, row->wire);
 }

@@ -23,16 +23,16 @@ enum message_direction { MESSAGE_IS_REQUEST, MESSAGE_IS_RESPONSE, MESSAGE_EITHER
 
 struct message_row {
     const char *name; /* "SET", "101 Switching Protocols" */
-    enum message_direction way;
+    enum message_direction direction;
     /* appends details such as " k:17"; may be NULL */
-    void (*more)(struct text *text, const struct message *message);
-    void (*spell)(struct spelling *to, const struct message *message, const char *wire);
-    const char *wire; /* text passed to `spell` */
+    void (*append_details)(struct text *text, const struct message *message);
+    void (*serialize)(struct spelling *to, const struct message *message, const char *wire);
+    const char *wire; /* text passed to `serialize` */
 };
 
 struct protocol {
     enum protocol_id id;
-    bool sized;                     /* Descriptions of responses include their size. */
+    bool shows_size;                /* Descriptions of responses include their size. */
     uint16_t count;                 /* number of rows */
     const struct message_row *rows; /* indexed by the type's lower byte */
 };
@@ -46,7 +46,7 @@ void message_words(struct text *text, const struct message *message);
 /* Produces the message's bytes on the wire. `to` must have an empty head. Binary content is
  * filled with dots. */
 void message_serialize(struct spelling *to, const struct message *message);
-void spelling_fill(struct spelling *to, char letter);
+void wire_format_fill(struct spelling *to, char letter);
 
 extern const struct protocol resp_protocol, replication_protocol, sentinel_protocol;
 extern const struct protocol http_protocol, tls_protocol, ws_protocol, position_protocol;

@@ -7,8 +7,8 @@
 
 struct string subscription_name(const struct region *region, const struct vector *list, uint32_t i)
 {
-    const struct subscription *row = vector_at(region, list, i);
-    return (struct string){arena_at(region, row->name), row->bytes};
+    const struct subscription *entry = vector_at(region, list, i);
+    return (struct string){arena_at(region, entry->name), entry->bytes};
 }
 
 uint32_t subscription_find(const struct region *region, const struct vector *list,
@@ -25,103 +25,104 @@ static void subscription_add(struct region *region, struct vector *list, struct 
     if (subscription_find(region, list, name) != UINT32_MAX)
         return;
     ref at = arena_take(region, (uint64_t)name.bytes + 1);
-    struct subscription *row = at == 0 ? NULL : vector_push(region, list, sizeof *row);
-    if (row == NULL)
+    struct subscription *entry = at == 0 ? NULL : vector_push(region, list, sizeof *entry);
+    if (entry == NULL)
         return;
     memcpy(arena_at(region, at), name.at, name.bytes);
-    *row = (struct subscription){.name = at, .bytes = name.bytes};
+    *entry = (struct subscription){.name = at, .bytes = name.bytes};
 }
 
 static void subscription_remove(struct region *region, struct vector *list, uint32_t i)
 {
-    struct subscription *row = vector_at(region, list, i);
-    arena_give(region, row->name, (uint64_t)row->bytes + 1);
-    memmove(row, row + 1, (list->count - i - 1) * sizeof *row);
+    struct subscription *entry = vector_at(region, list, i);
+    arena_give(region, entry->name, (uint64_t)entry->bytes + 1);
+    memmove(entry, entry + 1, (list->count - i - 1) * sizeof *entry);
     *(struct subscription *)vector_at(region, list, --list->count) = (struct subscription){0};
     if (list->count == 0)
         vector_clear(region, list);
 }
 
-void listening_end(struct region *region, struct listening *to)
+void subscription_set_clear(struct region *region, struct subscription_set *set)
 {
-    while (to->channels.count != 0)
-        subscription_remove(region, &to->channels, to->channels.count - 1);
-    while (to->patterns.count != 0)
-        subscription_remove(region, &to->patterns, to->patterns.count - 1);
+    while (set->channels.count != 0)
+        subscription_remove(region, &set->channels, set->channels.count - 1);
+    while (set->patterns.count != 0)
+        subscription_remove(region, &set->patterns, set->patterns.count - 1);
 }
 
 /* --- SUBSCRIBE and related commands ----------------------------------------------------------- */
 
 /* Replies with the action, the name and the number of remaining subscriptions. */
-static void reply_subscription_change(struct reply *reply, const struct listening *to,
-                                      const char *what, const struct string *name)
+static void reply_subscription_change(struct reply *reply, const struct subscription_set *set,
+                                      const char *action, const struct string *name)
 {
     reply_push(reply, 3);
-    reply_words(reply, what);
+    reply_words(reply, action);
     if (name == NULL)
         reply_nil(reply);
     else
         reply_word(reply, *name);
-    reply_integer(reply, listening_count(to));
+    reply_integer(reply, subscription_set_count(set));
 }
 
 /* Unsubscribes from everything. Each name is copied into the reply before it is freed. */
-static void unsubscribe_from_all(struct reply *reply, struct listening *to, struct vector *list,
-                                 const char *what)
+static void unsubscribe_from_all(struct reply *reply, struct subscription_set *set,
+                                 struct vector *list, const char *action)
 {
     struct region *region = &reply->world->region;
     if (list->count == 0)
-        reply_subscription_change(reply, to, what, NULL);
+        reply_subscription_change(reply, set, action, NULL);
     while (list->count != 0) {
         struct string name = subscription_name(region, list, 0);
         reply_push(reply, 3);
-        reply_words(reply, what);
+        reply_words(reply, action);
         reply_word(reply, name);
         subscription_remove(region, list, 0);
-        reply_integer(reply, listening_count(to));
+        reply_integer(reply, subscription_set_count(set));
     }
 }
 
-void listening_change(struct reply *reply, struct listening *to, const struct string *words,
-                      uint32_t count)
+void subscription_set_run_command(struct reply *reply, struct subscription_set *set,
+                                  const struct string *args, uint32_t count)
 {
     struct region *region = &reply->world->region;
-    bool patterns = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "PUNSUBSCRIBE");
-    bool subscribes = string_is(words[0], "PSUBSCRIBE") || string_is(words[0], "SUBSCRIBE") ||
-                      string_is(words[0], "SSUBSCRIBE");
-    bool shards = string_is(words[0], "SSUBSCRIBE") || string_is(words[0], "SUNSUBSCRIBE");
-    struct vector *list = patterns ? &to->patterns : &to->channels;
-    const char *what = subscribes ? (patterns ? "psubscribe" : "subscribe")
-                                  : (patterns ? "punsubscribe" : "unsubscribe");
-    if (shards)
-        what = subscribes ? "ssubscribe" : "sunsubscribe";
+    bool is_pattern = string_is(args[0], "PSUBSCRIBE") || string_is(args[0], "PUNSUBSCRIBE");
+    bool is_subscribe = string_is(args[0], "PSUBSCRIBE") || string_is(args[0], "SUBSCRIBE") ||
+                        string_is(args[0], "SSUBSCRIBE");
+    bool is_sharded = string_is(args[0], "SSUBSCRIBE") || string_is(args[0], "SUNSUBSCRIBE");
+    struct vector *list = is_pattern ? &set->patterns : &set->channels;
+    const char *action = is_subscribe ? (is_pattern ? "psubscribe" : "subscribe")
+                                      : (is_pattern ? "punsubscribe" : "unsubscribe");
+    if (is_sharded)
+        action = is_subscribe ? "ssubscribe" : "sunsubscribe";
     if (count == 1)
-        unsubscribe_from_all(reply, to, list, what);
+        unsubscribe_from_all(reply, set, list, action);
     for (uint32_t i = 1; i < count; i++) {
-        uint32_t index = subscribes ? UINT32_MAX : subscription_find(region, list, words[i]);
-        if (subscribes)
-            subscription_add(region, list, words[i]);
+        uint32_t index = is_subscribe ? UINT32_MAX : subscription_find(region, list, args[i]);
+        if (is_subscribe)
+            subscription_add(region, list, args[i]);
         else if (index != UINT32_MAX)
             subscription_remove(region, list, index);
-        reply_subscription_change(reply, to, what, &words[i]);
+        reply_subscription_change(reply, set, action, &args[i]);
     }
 }
 
 /* --- Message delivery ------------------------------------------------------------------------- */
 
-bool listening_build_message(struct reply *reply, const struct listening *to, uint32_t by,
-                             struct string channel, struct string words)
+bool subscription_build_message(struct reply *reply, const struct subscription_set *set,
+                                uint32_t pattern_number, struct string channel, struct string text)
 {
     const struct region *region = &reply->world->region;
-    if (by == 0 && subscription_find(region, &to->channels, channel) == UINT32_MAX)
+    if (pattern_number == 0 && subscription_find(region, &set->channels, channel) == UINT32_MAX)
         return false;
-    if (by != 0 && !string_matches(subscription_name(region, &to->patterns, by - 1), channel))
+    if (pattern_number != 0 &&
+        !string_matches(subscription_name(region, &set->patterns, pattern_number - 1), channel))
         return false;
-    reply_push(reply, by == 0 ? 3 : 4);
-    reply_words(reply, by == 0 ? "message" : "pmessage");
-    if (by != 0)
-        reply_word(reply, subscription_name(region, &to->patterns, by - 1));
+    reply_push(reply, pattern_number == 0 ? 3 : 4);
+    reply_words(reply, pattern_number == 0 ? "message" : "pmessage");
+    if (pattern_number != 0)
+        reply_word(reply, subscription_name(region, &set->patterns, pattern_number - 1));
     reply_word(reply, channel);
-    reply_word(reply, words);
+    reply_word(reply, text);
     return true;
 }

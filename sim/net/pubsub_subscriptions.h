@@ -8,7 +8,7 @@
 #include "sim/net/reply.h"
 
 /* Subscriptions are kept in the order in which they were made. */
-struct listening {
+struct subscription_set {
     struct vector channels; /* struct subscription */
     struct vector patterns;
 };
@@ -17,26 +17,26 @@ struct subscription {
     uint32_t bytes;
 };
 
-static inline uint32_t listening_count(const struct listening *to)
+static inline uint32_t subscription_set_count(const struct subscription_set *set)
 {
-    return to->channels.count + to->patterns.count;
+    return set->channels.count + set->patterns.count;
 }
-void listening_end(struct region *region, struct listening *to);
+void subscription_set_clear(struct region *region, struct subscription_set *set);
 
 /* Executes SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE or PUNSUBSCRIBE, and replies once for each name.
- * SSUBSCRIBE and SUNSUBSCRIBE also use this, with a separate `to`. */
-void listening_change(struct reply *reply, struct listening *to, const struct string *words,
-                      uint32_t count);
+ * SSUBSCRIBE and SUNSUBSCRIBE also use this, with a separate `set`. */
+void subscription_set_run_command(struct reply *reply, struct subscription_set *set,
+                                  const struct string *args, uint32_t count);
 
 struct string subscription_name(const struct region *region, const struct vector *list, uint32_t i);
 /* Returns UINT32_MAX if the name is not in the list. */
 uint32_t subscription_find(const struct region *region, const struct vector *list,
                            struct string name);
 
-/* Builds the message that a subscriber receives for a publish to `channel`. `by` is 0 for the
- * channel subscription, and higher values select its patterns. Returns false if that
+/* Builds the message that a subscriber receives for a publish to `channel`. `pattern_number` is 0
+ * for the channel subscription, and higher values select its patterns. Returns false if that
  * subscription does not match. */
-bool listening_build_message(struct reply *reply, const struct listening *to, uint32_t by,
-                             struct string channel, struct string words);
+bool subscription_build_message(struct reply *reply, const struct subscription_set *set,
+                                uint32_t pattern_number, struct string channel, struct string text);
 
 #endif

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#define MORE 0x80u /* Another byte of the length follows. */
+#define VARINT_CONTINUATION 0x80u /* Another byte of the length follows. */
 
-struct string string_of(const char *words)
+struct string string_of(const char *text)
 {
-    return (struct string){words, (uint32_t)strlen(words)};
+    return (struct string){text, (uint32_t)strlen(text)};
 }
 
 /* --- Packing ---------------------------------------------------------------------------------- */
@@ -22,36 +22,36 @@ uint32_t string_packed_bytes(uint32_t bytes)
 
 char *string_pack_length(char *to, uint32_t bytes)
 {
-    for (; bytes >= MORE; bytes >>= 7)
-        *to++ = (char)(unsigned char)(bytes | MORE);
+    for (; bytes >= VARINT_CONTINUATION; bytes >>= 7)
+        *to++ = (char)(unsigned char)(bytes | VARINT_CONTINUATION);
     *to++ = (char)bytes;
     return to;
 }
 
-char *string_pack(char *to, struct string word)
+char *string_pack(char *to, struct string string)
 {
-    to = string_pack_length(to, word.bytes);
-    if (word.bytes != 0)
-        memcpy(to, word.at, word.bytes);
-    to[word.bytes] = '\0';
-    return to + word.bytes + 1;
+    to = string_pack_length(to, string.bytes);
+    if (string.bytes != 0)
+        memcpy(to, string.at, string.bytes);
+    to[string.bytes] = '\0';
+    return to + string.bytes + 1;
 }
 
-uint32_t strings_packed_bytes(const struct string *words, uint32_t count)
+uint32_t strings_packed_bytes(const struct string *strings, uint32_t count)
 {
     uint32_t bytes = 0;
     for (uint32_t i = 0; i < count; i++)
-        bytes += string_packed_bytes(words[i].bytes);
+        bytes += string_packed_bytes(strings[i].bytes);
     return bytes;
 }
 
-void strings_pack(char *to, const struct string *words, uint32_t count)
+void strings_pack(char *to, const struct string *strings, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        to = string_pack(to, words[i]);
+        to = string_pack(to, strings[i]);
 }
 
-bool string_next(const char **at, const char *end, struct string *word)
+bool string_next(const char **at, const char *end, struct string *string)
 {
     uint32_t bytes = 0;
     const char *from = *at;
@@ -59,22 +59,22 @@ bool string_next(const char **at, const char *end, struct string *word)
         return false;
     for (unsigned shift = 0;; shift += 7) {
         unsigned char byte = (unsigned char)*from++;
-        bytes |= (uint32_t)(byte & (MORE - 1)) << shift;
-        if ((byte & MORE) == 0)
+        bytes |= (uint32_t)(byte & (VARINT_CONTINUATION - 1)) << shift;
+        if ((byte & VARINT_CONTINUATION) == 0)
             break;
     }
-    *word = (struct string){from, bytes};
+    *string = (struct string){from, bytes};
     *at = from + bytes + 1;
     return true;
 }
 
-uint32_t strings_unpack(const char *at, uint32_t bytes, struct string *words, uint32_t room)
+uint32_t strings_unpack(const char *at, uint32_t bytes, struct string *strings, uint32_t max_count)
 {
-    struct string word;
+    struct string string;
     uint32_t count = 0;
-    for (const char *end = at + bytes; string_next(&at, end, &word); count++)
-        if (count < room)
-            words[count] = word;
+    for (const char *end = at + bytes; string_next(&at, end, &string); count++)
+        if (count < max_count)
+            strings[count] = string;
     return count;
 }
 
@@ -87,31 +87,31 @@ static char lower(char c)
     return c;
 }
 
-bool string_is(struct string word, const char *name)
+bool string_is(struct string string, const char *name)
 {
-    for (uint32_t i = 0; i < word.bytes; i++)
-        if (name[i] == '\0' || lower(word.at[i]) != lower(name[i]))
+    for (uint32_t i = 0; i < string.bytes; i++)
+        if (name[i] == '\0' || lower(string.at[i]) != lower(name[i]))
             return false;
-    return name[word.bytes] == '\0';
+    return name[string.bytes] == '\0';
 }
 
-bool string_equals(struct string word, struct string other)
+bool string_equals(struct string string, struct string other)
 {
-    return word.bytes == other.bytes &&
-           (word.bytes == 0 || memcmp(word.at, other.at, word.bytes) == 0);
+    return string.bytes == other.bytes &&
+           (string.bytes == 0 || memcmp(string.at, other.at, string.bytes) == 0);
 }
 
-int string_compare(struct string word, struct string other)
+int string_compare(struct string string, struct string other)
 {
-    uint32_t bytes = word.bytes < other.bytes ? word.bytes : other.bytes;
-    int order = bytes == 0 ? 0 : memcmp(word.at, other.at, bytes);
-    return order != 0 ? order : (word.bytes > other.bytes) - (word.bytes < other.bytes);
+    uint32_t bytes = string.bytes < other.bytes ? string.bytes : other.bytes;
+    int order = bytes == 0 ? 0 : memcmp(string.at, other.at, bytes);
+    return order != 0 ? order : (string.bytes > other.bytes) - (string.bytes < other.bytes);
 }
 
-bool string_number(struct string word, int64_t *number)
+bool string_number(struct string string, int64_t *number)
 {
-    bool negative = word.bytes > 0 && word.at[0] == '-';
-    const char *c = word.at + negative, *end = word.at + word.bytes;
+    bool negative = string.bytes > 0 && string.at[0] == '-';
+    const char *c = string.at + negative, *end = string.at + string.bytes;
     uint64_t sum = 0, limit = (uint64_t)INT64_MAX + negative;
     if (c == end || (*c == '0' && (end - c > 1 || negative)))
         return false;
@@ -129,24 +129,24 @@ bool string_number(struct string word, int64_t *number)
 
 /* Returns whether a class such as [a-c] or [^x] matches `c`. Advances *pattern to the closing ],
  * or to `end`. */
-static bool class_has(const char **pattern, const char *end, char c)
+static bool glob_class_matches(const char **pattern, const char *end, char c)
 {
     const char *p = *pattern + 1;
-    bool not = p < end && *p == '^', has = false;
-    for (p += not ; p < end && *p != ']'; p++) {
+    bool is_negated = p < end && *p == '^', matches = false;
+    for (p += is_negated; p < end && *p != ']'; p++) {
         if (*p == '\\' && p + 1 < end) {
             p++;
-            has = has || *p == c;
+            matches = matches || *p == c;
         } else if (p + 2 < end && p[1] == '-') {
             int low = p[0] < p[2] ? p[0] : p[2], high = p[0] < p[2] ? p[2] : p[0];
-            has = has || (c >= low && c <= high);
+            matches = matches || (c >= low && c <= high);
             p += 2;
         } else {
-            has = has || *p == c;
+            matches = matches || *p == c;
         }
     }
     *pattern = p;
-    return has != not ;
+    return matches != is_negated;
 }
 
 /* stringmatchlen gives up on patterns that are crafted to be slow. */
@@ -154,9 +154,10 @@ static bool class_has(const char **pattern, const char *end, char c)
 
 /* The text between two stars is matched at its earliest position, so only the last star needs
  * backtracking. */
-bool string_matches(struct string pattern, struct string word)
+bool string_matches(struct string pattern, struct string string)
 {
-    const char *p = pattern.at, *p_end = p + pattern.bytes, *w = word.at, *w_end = w + word.bytes;
+    const char *p = pattern.at, *p_end = p + pattern.bytes, *w = string.at,
+               *w_end = w + string.bytes;
     const char *star = NULL, *backtrack = NULL;
     uint32_t stars = 0;
     while (w < w_end) {
@@ -172,7 +173,7 @@ bool string_matches(struct string pattern, struct string word)
         if (p < p_end && *p == '?')
             matches = true;
         else if (p < p_end && *p == '[')
-            matches = class_has(&next, p_end, *w);
+            matches = glob_class_matches(&next, p_end, *w);
         else if (p + 1 < p_end && *p == '\\')
             matches = *++next == *w;
         else if (p < p_end)

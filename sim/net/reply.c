@@ -3,23 +3,23 @@
 
 #include <string.h>
 
-#define FIRST_BYTES  64u
-#define NUMBER_BYTES 24u
+#define REPLY_INITIAL_CAPACITY 64u
+#define NUMBER_BYTES           24u
 
 /* Extends the reply by `bytes` and returns the new space, or NULL if the region is full. */
 static char *reply_extend(struct reply *reply, uint32_t bytes)
 {
     struct region *region = &reply->world->region;
-    if (reply->used + bytes > reply->limit) {
-        uint32_t limit = reply->limit == 0 ? FIRST_BYTES : reply->limit * 2;
-        while (limit < reply->used + bytes)
-            limit *= 2;
-        ref at = reply->limit == 0 ? arena_take(region, limit)
-                                   : arena_grow(region, reply->at, reply->limit, limit);
+    if (reply->used + bytes > reply->capacity) {
+        uint32_t capacity = reply->capacity == 0 ? REPLY_INITIAL_CAPACITY : reply->capacity * 2;
+        while (capacity < reply->used + bytes)
+            capacity *= 2;
+        ref at = reply->capacity == 0 ? arena_take(region, capacity)
+                                      : arena_grow(region, reply->at, reply->capacity, capacity);
         if (at == 0)
             return NULL;
         reply->at = at;
-        reply->limit = limit;
+        reply->capacity = capacity;
     }
     char *to = (char *)arena_at(region, reply->at) + reply->used;
     reply->used += bytes;
@@ -28,9 +28,9 @@ static char *reply_extend(struct reply *reply, uint32_t bytes)
 
 void reply_release(struct reply *reply)
 {
-    if (reply->limit != 0)
-        arena_give(&reply->world->region, reply->at, reply->limit);
-    reply->at = reply->used = reply->limit = 0;
+    if (reply->capacity != 0)
+        arena_give(&reply->world->region, reply->at, reply->capacity);
+    reply->at = reply->used = reply->capacity = 0;
 }
 
 void reply_raw(struct reply *reply, const char *at, uint32_t bytes)
@@ -41,7 +41,7 @@ void reply_raw(struct reply *reply, const char *at, uint32_t bytes)
 }
 
 /* Writes a signed decimal number and returns its length. */
-static uint32_t digits_write(char *to, int64_t number)
+static uint32_t write_decimal(char *to, int64_t number)
 {
     char digits[NUMBER_BYTES];
     uint32_t count = 0, bytes = 0;
@@ -57,92 +57,92 @@ static uint32_t digits_write(char *to, int64_t number)
 }
 
 /* Writes a type character, a number and CRLF. */
-static uint32_t head_write(char *to, char sign, int64_t number)
+static uint32_t write_reply_header(char *to, char type_char, int64_t number)
 {
-    to[0] = sign;
-    uint32_t bytes = 1 + digits_write(to + 1, number);
+    to[0] = type_char;
+    uint32_t bytes = 1 + write_decimal(to + 1, number);
     to[bytes++] = '\r';
     to[bytes++] = '\n';
     return bytes;
 }
 
-static void reply_append_header(struct reply *reply, char sign, int64_t number)
+static void reply_append_header(struct reply *reply, char type_char, int64_t number)
 {
     char line[NUMBER_BYTES + 4];
-    reply_raw(reply, line, head_write(line, sign, number));
+    reply_raw(reply, line, write_reply_header(line, type_char, number));
 }
 
-static void line_add(struct reply *reply, char sign, const char *words, uint32_t bytes)
+static void append_reply_line(struct reply *reply, char type_char, const char *text, uint32_t bytes)
 {
     char *to = reply_extend(reply, bytes + 3);
     if (to == NULL)
         return;
-    *to++ = sign;
+    *to++ = type_char;
     for (uint32_t i = 0; i < bytes; i++)
-        *to++ = (char)(words[i] == '\r' || words[i] == '\n' ? ' ' : words[i]);
+        *to++ = (char)(text[i] == '\r' || text[i] == '\n' ? ' ' : text[i]);
     *to++ = '\r';
     *to = '\n';
 }
 
 /* --- Scalar values ---------------------------------------------------------------------------- */
 
-void reply_status(struct reply *reply, const char *words)
+void reply_status(struct reply *reply, const char *text)
 {
-    line_add(reply, '+', words, (uint32_t)strlen(words));
+    append_reply_line(reply, '+', text, (uint32_t)strlen(text));
 }
 
-void reply_error(struct reply *reply, const char *words)
+void reply_error(struct reply *reply, const char *text)
 {
-    line_add(reply, '-', words, (uint32_t)strlen(words));
+    append_reply_line(reply, '-', text, (uint32_t)strlen(text));
 }
 
 void reply_error_of(struct reply *reply, const char *template, struct string a, struct string b)
 {
-    uint32_t begun = reply->used;
+    uint32_t start = reply->used;
     reply_raw(reply, "-", 1);
     for (const char *c = template; *c != '\0'; c++) {
-        bool argument = c[0] == '{' && (c[1] == '0' || c[1] == '1') && c[2] == '}';
-        struct string word = argument ? (c[1] == '0' ? a : b) : (struct string){c, 1};
-        const char *nul = word.bytes == 0 ? NULL : memchr(word.at, '\0', word.bytes);
+        bool is_placeholder = c[0] == '{' && (c[1] == '0' || c[1] == '1') && c[2] == '}';
+        struct string value = is_placeholder ? (c[1] == '0' ? a : b) : (struct string){c, 1};
+        const char *nul = value.bytes == 0 ? NULL : memchr(value.at, '\0', value.bytes);
         /* Stop at a NUL, as %s does. */
-        word.bytes = nul == NULL ? word.bytes : (uint32_t)(nul - word.at);
-        reply_raw(reply, word.at, word.bytes);
-        c += argument ? 2 : 0;
+        value.bytes = nul == NULL ? value.bytes : (uint32_t)(nul - value.at);
+        reply_raw(reply, value.at, value.bytes);
+        c += is_placeholder ? 2 : 0;
     }
     char *at = arena_at(&reply->world->region, reply->at);
-    for (uint32_t i = begun; i < reply->used; i++)
+    for (uint32_t i = start; i < reply->used; i++)
         if (at[i] == '\r' || at[i] == '\n')
             at[i] = ' ';
     reply_raw(reply, "\r\n", 2);
 }
 
 /* Appends at most `max_bytes` of a string, stopping at a NUL. */
-static void append_truncated_argument(struct text *text, struct string word, size_t max_bytes)
+static void append_truncated_argument(struct text *text, struct string value, size_t max_bytes)
 {
-    for (uint32_t i = 0; i < word.bytes && i < max_bytes && word.at[i] != '\0'; i++)
-        text_add_char(text, word.at[i]);
+    for (uint32_t i = 0; i < value.bytes && i < max_bytes && value.at[i] != '\0'; i++)
+        text_add_char(text, value.at[i]);
 }
 
-void reply_unknown(struct reply *reply, const struct string *words, uint32_t count)
+void reply_unknown_command(struct reply *reply, const struct string *args, uint32_t count)
 {
     char message[400];
     struct text text = TEXT(message);
     text_add(&text, "ERR unknown command '");
-    append_truncated_argument(&text, words[0], 128);
+    append_truncated_argument(&text, args[0], 128);
     text_add(&text, "', with args beginning with: ");
-    size_t begun = text.used;
-    for (uint32_t i = 1; i < count && text.used - begun < 128; i++) {
-        size_t left = 128 - (text.used - begun);
+    size_t start = text.used;
+    for (uint32_t i = 1; i < count && text.used - start < 128; i++) {
+        size_t remaining = 128 - (text.used - start);
         text_add_char(&text, '\'');
-        append_truncated_argument(&text, words[i], left);
+        append_truncated_argument(&text, args[i], remaining);
         text_add(&text, "' ");
     }
     reply_error(reply, message);
 }
 
-bool reply_version(struct reply *reply, struct string word, int64_t *version)
+bool reply_parse_protocol_version(struct reply *reply, struct string value, int64_t *version)
 {
-    if (!string_number(word, version))
+    if (!string_number(value, version))
         reply_error(reply, "ERR Protocol version is not an integer or out of range");
     else if (*version != 2 && *version != 3)
         reply_error(reply, "NOPROTO unsupported protocol version");
@@ -156,29 +156,29 @@ void reply_integer(struct reply *reply, int64_t number)
     reply_append_header(reply, ':', number);
 }
 
-void reply_word(struct reply *reply, struct string word)
+void reply_word(struct reply *reply, struct string value)
 {
     char line[NUMBER_BYTES + 4];
-    uint32_t bytes = head_write(line, '$', word.bytes);
-    char *to = reply_extend(reply, bytes + word.bytes + 2);
+    uint32_t bytes = write_reply_header(line, '$', value.bytes);
+    char *to = reply_extend(reply, bytes + value.bytes + 2);
     if (to == NULL)
         return;
     memcpy(to, line, bytes);
-    if (word.bytes != 0)
-        memcpy(to + bytes, word.at, word.bytes);
-    to[bytes + word.bytes] = '\r';
-    to[bytes + word.bytes + 1] = '\n';
+    if (value.bytes != 0)
+        memcpy(to + bytes, value.at, value.bytes);
+    to[bytes + value.bytes] = '\r';
+    to[bytes + value.bytes + 1] = '\n';
 }
 
-void reply_words(struct reply *reply, const char *words)
+void reply_words(struct reply *reply, const char *text)
 {
-    reply_word(reply, string_of(words));
+    reply_word(reply, string_of(text));
 }
 
 void reply_number_word(struct reply *reply, int64_t number)
 {
     char digits[NUMBER_BYTES];
-    reply_word(reply, (struct string){digits, digits_write(digits, number)});
+    reply_word(reply, (struct string){digits, write_decimal(digits, number)});
 }
 
 void reply_nil(struct reply *reply)
@@ -197,15 +197,15 @@ void reply_nil_array(struct reply *reply)
         reply_raw(reply, "*-1\r\n", 5);
 }
 
-void reply_verbatim(struct reply *reply, struct string words)
+void reply_verbatim(struct reply *reply, struct string text)
 {
     if (reply->protocol != 3) {
-        reply_word(reply, words);
+        reply_word(reply, text);
         return;
     }
-    reply_append_header(reply, '=', (int64_t)words.bytes + 4);
+    reply_append_header(reply, '=', (int64_t)text.bytes + 4);
     reply_raw(reply, "txt:", 4);
-    reply_raw(reply, words.at, words.bytes);
+    reply_raw(reply, text.at, text.bytes);
     reply_raw(reply, "\r\n", 2);
 }
 
@@ -237,34 +237,36 @@ uint32_t reply_array_begin(struct reply *reply)
     return reply->used;
 }
 
-/* Inserts a header before everything that was added since `begun`. */
-static void head_insert(struct reply *reply, uint32_t begun, const char *line, uint32_t bytes)
+/* Inserts a header before everything that was added since `start`. */
+static void insert_reply_header(struct reply *reply, uint32_t start, const char *line,
+                                uint32_t bytes)
 {
-    uint32_t moved = reply->used - begun;
+    uint32_t moved = reply->used - start;
     if (reply_extend(reply, bytes) == NULL)
         return;
-    char *at = (char *)arena_at(&reply->world->region, reply->at) + begun;
+    char *at = (char *)arena_at(&reply->world->region, reply->at) + start;
     memmove(at + bytes, at, moved);
     memcpy(at, line, bytes);
 }
 
-void reply_array_end(struct reply *reply, uint32_t begun, uint32_t count)
+void reply_array_end(struct reply *reply, uint32_t start, uint32_t count)
 {
     char line[NUMBER_BYTES + 4];
-    head_insert(reply, begun, line, head_write(line, '*', count));
+    insert_reply_header(reply, start, line, write_reply_header(line, '*', count));
 }
 
-void reply_verbatim_end(struct reply *reply, uint32_t begun)
+void reply_verbatim_end(struct reply *reply, uint32_t start)
 {
     char line[NUMBER_BYTES + 8];
     static const char type[4] = {'t', 'x', 't', ':'};
-    bool typed = reply->protocol == 3;
-    int64_t bytes = (int64_t)reply->used - begun;
-    uint32_t used = head_write(line, typed ? '=' : '$', bytes + (typed ? (int64_t)sizeof type : 0));
-    if (typed) {
+    bool is_verbatim = reply->protocol == 3;
+    int64_t bytes = (int64_t)reply->used - start;
+    uint32_t used = write_reply_header(line, is_verbatim ? '=' : '$',
+                                       bytes + (is_verbatim ? (int64_t)sizeof type : 0));
+    if (is_verbatim) {
         memcpy(line + used, type, sizeof type);
         used += sizeof type;
     }
-    head_insert(reply, begun, line, used);
+    insert_reply_header(reply, start, line, used);
     reply_raw(reply, "\r\n", 2);
 }

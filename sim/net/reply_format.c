@@ -14,7 +14,7 @@ struct reply_printer {
 };
 
 /* Consumes the rest of a line and returns it without the CRLF. */
-static struct string line_next(struct reply_printer *reply_printer)
+static struct string read_reply_line(struct reply_printer *reply_printer)
 {
     const char *from = reply_printer->at, *c = from;
     while (c + 1 < reply_printer->end && !(c[0] == '\r' && c[1] == '\n'))
@@ -23,20 +23,20 @@ static struct string line_next(struct reply_printer *reply_printer)
     return (struct string){from, (uint32_t)(c - from)};
 }
 
-static int64_t number_next(struct reply_printer *reply_printer)
+static int64_t read_reply_number(struct reply_printer *reply_printer)
 {
     int64_t number = 0;
-    string_number(line_next(reply_printer), &number);
+    string_number(read_reply_line(reply_printer), &number);
     return number;
 }
 
 /* Quotes a string like sdscatrepr. */
-static void quoted_add(struct text *text, struct string word)
+static void append_quoted_string(struct text *text, struct string value)
 {
     static const char letters[] = "\n\r\t\a\b\"\\", names[] = "nrtab\"\\";
     text_add_char(text, '"');
-    for (uint32_t i = 0; i < word.bytes; i++) {
-        unsigned char c = (unsigned char)word.at[i];
+    for (uint32_t i = 0; i < value.bytes; i++) {
+        unsigned char c = (unsigned char)value.at[i];
         const char *special = c == 0 ? NULL : strchr(letters, c);
         if (special != NULL) {
             text_add_char(text, '\\');
@@ -53,24 +53,24 @@ static void quoted_add(struct text *text, struct string word)
 }
 
 /* Appends text without carriage returns, because INFO ends its lines with CRLF. */
-static void lines_add(struct text *text, struct string word)
+static void append_plain_lines(struct text *text, struct string value)
 {
-    if (word.bytes > 0 && word.at[word.bytes - 1] == '\n')
-        word.bytes--;
-    for (uint32_t i = 0; i < word.bytes; i++)
-        if (word.at[i] != '\r')
-            text_add_char(text, word.at[i]);
+    if (value.bytes > 0 && value.at[value.bytes - 1] == '\n')
+        value.bytes--;
+    for (uint32_t i = 0; i < value.bytes; i++)
+        if (value.at[i] != '\r')
+            text_add_char(text, value.at[i]);
 }
 
 static void print_bulk_string(struct reply_printer *reply_printer, uint32_t bytes)
 {
-    uint32_t left = (uint32_t)(reply_printer->end - reply_printer->at);
-    const struct string word = {reply_printer->at, bytes < left ? bytes : left};
-    reply_printer->at = bytes + 2 < left ? reply_printer->at + bytes + 2 : reply_printer->end;
+    uint32_t remaining = (uint32_t)(reply_printer->end - reply_printer->at);
+    const struct string value = {reply_printer->at, bytes < remaining ? bytes : remaining};
+    reply_printer->at = bytes + 2 < remaining ? reply_printer->at + bytes + 2 : reply_printer->end;
     if (reply_printer->plain)
-        lines_add(reply_printer->text, word);
+        append_plain_lines(reply_printer->text, value);
     else
-        quoted_add(reply_printer->text, word);
+        append_quoted_string(reply_printer->text, value);
 }
 
 static void print_reply_value(struct reply_printer *reply_printer, unsigned indent, unsigned depth);
@@ -101,22 +101,22 @@ static void print_reply_value(struct reply_printer *reply_printer, unsigned inde
         return;
     switch (*reply_printer->at++) {
     case '+': {
-        struct string line = line_next(reply_printer);
+        struct string line = read_reply_line(reply_printer);
         text_add_bytes(reply_printer->text, line.at, line.bytes);
         break;
     }
     case '-': {
-        struct string line = line_next(reply_printer);
+        struct string line = read_reply_line(reply_printer);
         text_add(reply_printer->text, reply_printer->plain ? "" : "(error) ");
         text_add_bytes(reply_printer->text, line.at, line.bytes);
         break;
     }
     case ':':
         text_add(reply_printer->text, reply_printer->plain ? "" : "(integer) ");
-        text_add_i64(reply_printer->text, number_next(reply_printer));
+        text_add_i64(reply_printer->text, read_reply_number(reply_printer));
         break;
     case '$': {
-        int64_t bytes = number_next(reply_printer);
+        int64_t bytes = read_reply_number(reply_printer);
         if (bytes < 0)
             text_add(reply_printer->text, reply_printer->plain ? "" : "(nil)");
         else
@@ -124,12 +124,12 @@ static void print_reply_value(struct reply_printer *reply_printer, unsigned inde
         break;
     }
     default: /* An array (*), because `tell` uses RESP2. */
-        print_reply_array(reply_printer, number_next(reply_printer), indent, depth);
+        print_reply_array(reply_printer, read_reply_number(reply_printer), indent, depth);
         break;
     }
 }
 
-void reply_show(struct text *text, const char *at, uint32_t bytes, bool plain)
+void reply_format(struct text *text, const char *at, uint32_t bytes, bool plain)
 {
     struct reply_printer reply_printer = {text, at, at + bytes, plain};
     print_reply_value(&reply_printer, 0, 0);

@@ -10,29 +10,28 @@
 #include "sim/net/payload.h"
 #include "sim/net/resp.h"
 
-static inline bool resp_answer_is_short(const struct message *answer)
+static inline bool resp_reply_is_inline(const struct message *reply)
 {
-    return answer->type == RESP_ANSWER && answer->bytes != 0 &&
-           answer->bytes <= sizeof answer->reply.unused;
+    return reply->type == RESP_ANSWER && reply->bytes != 0 &&
+           reply->bytes <= sizeof reply->reply.unused;
 }
 
 /* Copies as many bytes from `at` as the reply's size says. If the region is full, the reply has
  * no content. */
-static inline void resp_answer_write(struct world *world, struct message *answer, const char *at)
+static inline void resp_reply_write(struct world *world, struct message *reply, const char *at)
 {
-    void *to = resp_answer_is_short(answer) ? &answer->reply.unused
-                                            : payload_write(world, answer, answer->bytes);
+    void *to = resp_reply_is_inline(reply) ? &reply->reply.unused
+                                           : payload_write(world, reply, reply->bytes);
     if (to != NULL)
-        memcpy(to, at, answer->bytes);
+        memcpy(to, at, reply->bytes);
 }
 
 /* Returns the reply's bytes, which are valid as long as the message is, or NULL if it has no
  * content. */
-static inline const char *resp_answer_of(const struct world *world, const struct message *answer)
+static inline const char *resp_reply_content(const struct world *world, const struct message *reply)
 {
-    return answer->payload == 0 && resp_answer_is_short(answer)
-               ? (const char *)&answer->reply.unused
-               : payload_of(world, answer);
+    return reply->payload == 0 && resp_reply_is_inline(reply) ? (const char *)&reply->reply.unused
+                                                              : payload_of(world, reply);
 }
 
 #endif

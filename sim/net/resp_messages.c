@@ -9,12 +9,12 @@
 
 /* --- RESP building blocks --------------------------------------------------------------------- */
 
-static void bulk_add(struct text *text, const char *words, size_t bytes)
+static void append_bulk_string(struct text *text, const char *value, size_t bytes)
 {
     text_add_char(text, '$');
     text_add_u64(text, bytes);
     text_add(text, "\r\n");
-    text_add_bytes(text, words, bytes);
+    text_add_bytes(text, value, bytes);
     text_add(text, "\r\n");
 }
 
@@ -28,7 +28,7 @@ static void serialize_bulk_value(struct spelling *to, uint32_t bytes)
     text_add_char(&to->head, '$');
     text_add_u64(&to->head, value);
     text_add(&to->head, "\r\n");
-    spelling_fill(to, 'v');
+    wire_format_fill(to, 'v');
     to->tail = "\r\n";
 }
 
@@ -37,17 +37,17 @@ static void serialize_bulk_value(struct spelling *to, uint32_t bytes)
 static void serialize_resp_array(struct spelling *to, const struct message *message,
                                  const char *wire)
 {
-    char word[64], inner[256];
-    struct text words = TEXT_CLEARED(inner);
+    char element[64], inner[256];
+    struct text elements = TEXT_CLEARED(inner);
     unsigned count = 0;
-    for (const char *list = wire; text_list_next(&list, word, sizeof word); count++)
-        bulk_add(&words, word, strlen(word));
-    bool more = words.used + 4 < message->bytes;
+    for (const char *list = wire; text_list_next(&list, element, sizeof element); count++)
+        append_bulk_string(&elements, element, strlen(element));
+    bool has_padding = elements.used + 4 < message->bytes;
     text_add_char(&to->head, '*');
-    text_add_u64(&to->head, count + more);
+    text_add_u64(&to->head, count + has_padding);
     text_add(&to->head, "\r\n");
-    text_add_bytes(&to->head, inner, words.used);
-    if (more)
+    text_add_bytes(&to->head, inner, elements.used);
+    if (has_padding)
         serialize_bulk_value(to, message->bytes - (uint32_t)to->head.used);
 }
 
@@ -57,7 +57,7 @@ static void serialize_resp_line(struct spelling *to, const struct message *messa
 {
     (void)message;
     text_add(&to->head, wire);
-    spelling_fill(to, ' ');
+    wire_format_fill(to, ' ');
     to->tail = "\r\n";
 }
 
@@ -81,14 +81,14 @@ static void serialize_key_command(struct spelling *to, const struct message *mes
     text_add(&key, "k:");
     text_add_u64(&key, message->command.key);
     text_add(&to->head, message->type == RESP_SET ? "*3\r\n" : "*2\r\n");
-    bulk_add(&to->head, wire, strlen(wire));
-    bulk_add(&to->head, name, key.used);
+    append_bulk_string(&to->head, wire, strlen(wire));
+    append_bulk_string(&to->head, name, key.used);
     if (message->type != RESP_SET)
         return;
     text_add_char(&to->head, '$');
     text_add_u64(&to->head, message->command.value_bytes);
     text_add(&to->head, "\r\n");
-    spelling_fill(to, 'v');
+    wire_format_fill(to, 'v');
     to->tail = "\r\n";
 }
 
@@ -99,9 +99,9 @@ static void serialize_wait_command(struct spelling *to, const struct message *me
     struct text replicas = TEXT(name);
     text_add_u64(&replicas, message->wait.replicas);
     text_add(&to->head, "*3\r\n");
-    bulk_add(&to->head, wire, strlen(wire));
-    bulk_add(&to->head, name, replicas.used);
-    bulk_add(&to->head, "0", 1);
+    append_bulk_string(&to->head, wire, strlen(wire));
+    append_bulk_string(&to->head, name, replicas.used);
+    append_bulk_string(&to->head, "0", 1);
 }
 
 static void serialize_ok_reply(struct spelling *to, const struct message *message, const char *wire)
@@ -137,7 +137,7 @@ static void serialize_moved_reply(struct spelling *to, const struct message *mes
     text_add(&to->head, wire);
     text_add_u64(&to->head, message->moved.slot);
     text_add_char(&to->head, ' ');
-    spelling_fill(to, '.');
+    wire_format_fill(to, '.');
     to->tail = "\r\n";
 }
 
@@ -148,57 +148,62 @@ static void serialize_bulk_message(struct spelling *to, const struct message *me
     serialize_bulk_value(to, message->bytes);
 }
 
-#define ASKS(type, name, more, spell, wire)                                                        \
+#define RESP_REQUEST_ROW(type, name, more, spell, wire)                                            \
     [(type)&0xff] = {name, MESSAGE_IS_REQUEST, more, spell, wire}
-#define ANSWERS(type, name, more, spell, wire)                                                     \
+#define RESP_REPLY_ROW(type, name, more, spell, wire)                                              \
     [(type)&0xff] = {name, MESSAGE_IS_RESPONSE, more, spell, wire}
 
 static const struct message_row resp_rows[] = {
-    ASKS(RESP_SET, "SET", append_command_key, serialize_key_command, "SET"),
-    ASKS(RESP_GET, "GET", append_command_key, serialize_key_command, "GET"),
-    ASKS(RESP_INCR, "INCR", append_command_key, serialize_key_command, "INCR"),
-    ASKS(RESP_DEL, "DEL", append_command_key, serialize_key_command, "DEL"),
-    ASKS(RESP_WAIT, "WAIT", append_wait_replicas, serialize_wait_command, "WAIT"),
-    ASKS(RESP_PING, "PING", NULL, serialize_resp_array, "PING"),
-    ANSWERS(RESP_OK, "OK", NULL, serialize_ok_reply, "+OK"),
-    ANSWERS(RESP_NIL, "(nil)", NULL, serialize_resp_line, "$-1"),
-    ANSWERS(RESP_MISCONF, "-MISCONF", NULL, serialize_resp_line,
-            "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to "
-            "persist to disk."),
-    ANSWERS(RESP_OOM, "-OOM", NULL, serialize_resp_line,
-            "-OOM command not allowed when used memory > 'maxmemory'."),
-    ANSWERS(RESP_READONLY, "-READONLY", NULL, serialize_resp_line,
-            "-READONLY You can't write against a read only replica."),
-    ANSWERS(RESP_LOADING, "-LOADING", NULL, serialize_resp_line,
-            "-LOADING Redis is loading the dataset in memory"),
-    ANSWERS(RESP_NOREPLICAS, "-NOREPLICAS", NULL, serialize_resp_line,
-            "-NOREPLICAS Not enough good replicas to write."),
-    ANSWERS(RESP_MASTERDOWN, "-MASTERDOWN", NULL, serialize_resp_line,
-            "-MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."),
-    ANSWERS(RESP_UNBLOCKED, "-UNBLOCKED", NULL, serialize_resp_line,
-            "-UNBLOCKED force unblock from blocking operation, instance state changed"),
-    ANSWERS(RESP_COUNT, "(integer)", NULL, serialize_count_reply, ":"),
-    ANSWERS(RESP_ERROR, "-ERR", NULL, serialize_resp_line,
-            "-ERR value is not an integer or out of range"),
-    ANSWERS(RESP_MAXCLIENTS, "-ERR max number of clients", NULL, serialize_resp_line,
-            "-ERR max number of clients reached"),
-    ASKS(RESP_CLUSTER_SLOTS, "CLUSTER SLOTS", NULL, serialize_resp_array, "CLUSTER SLOTS"),
-    ANSWERS(RESP_SLOTS, "slots", NULL, serialize_bulk_message, ""),
-    ANSWERS(RESP_MOVED, "-MOVED", append_moved_slot, serialize_moved_reply, "-MOVED "),
-    ANSWERS(RESP_CLUSTERDOWN, "-CLUSTERDOWN", NULL, serialize_resp_line,
-            "-CLUSTERDOWN The cluster is down"),
-    ANSWERS(RESP_UNSERVED, "-CLUSTERDOWN", NULL, serialize_resp_line,
-            "-CLUSTERDOWN Hash slot not served"),
-    ASKS(RESP_PSUBSCRIBE, "PSUBSCRIBE room:*", NULL, serialize_resp_array, "PSUBSCRIBE room:*"),
-    ANSWERS(RESP_SUBSCRIBED, "psubscribe", NULL, serialize_resp_array, "psubscribe room:*"),
-    ASKS(RESP_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
-    ANSWERS(RESP_PUSHED, "pmessage", NULL, serialize_resp_array, "pmessage room:* room:"),
-    ASKS(RESP_QUERY, "command", NULL, serialize_bulk_message, ""),
-    ANSWERS(RESP_ANSWER, "answer", NULL, serialize_bulk_message, ""),
-    ANSWERS(RESP_BUSY, "-BUSY", NULL, serialize_resp_line,
-            "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
-            "NOSAVE."),
-    ASKS(RESP_STEP, "command", NULL, serialize_bulk_message, ""),
+    RESP_REQUEST_ROW(RESP_SET, "SET", append_command_key, serialize_key_command, "SET"),
+    RESP_REQUEST_ROW(RESP_GET, "GET", append_command_key, serialize_key_command, "GET"),
+    RESP_REQUEST_ROW(RESP_INCR, "INCR", append_command_key, serialize_key_command, "INCR"),
+    RESP_REQUEST_ROW(RESP_DEL, "DEL", append_command_key, serialize_key_command, "DEL"),
+    RESP_REQUEST_ROW(RESP_WAIT, "WAIT", append_wait_replicas, serialize_wait_command, "WAIT"),
+    RESP_REQUEST_ROW(RESP_PING, "PING", NULL, serialize_resp_array, "PING"),
+    RESP_REPLY_ROW(RESP_OK, "OK", NULL, serialize_ok_reply, "+OK"),
+    RESP_REPLY_ROW(RESP_NIL, "(nil)", NULL, serialize_resp_line, "$-1"),
+    RESP_REPLY_ROW(
+        RESP_MISCONF, "-MISCONF", NULL, serialize_resp_line,
+        "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to "
+        "persist to disk."),
+    RESP_REPLY_ROW(RESP_OOM, "-OOM", NULL, serialize_resp_line,
+                   "-OOM command not allowed when used memory > 'maxmemory'."),
+    RESP_REPLY_ROW(RESP_READONLY, "-READONLY", NULL, serialize_resp_line,
+                   "-READONLY You can't write against a read only replica."),
+    RESP_REPLY_ROW(RESP_LOADING, "-LOADING", NULL, serialize_resp_line,
+                   "-LOADING Redis is loading the dataset in memory"),
+    RESP_REPLY_ROW(RESP_NOREPLICAS, "-NOREPLICAS", NULL, serialize_resp_line,
+                   "-NOREPLICAS Not enough good replicas to write."),
+    RESP_REPLY_ROW(
+        RESP_MASTERDOWN, "-MASTERDOWN", NULL, serialize_resp_line,
+        "-MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."),
+    RESP_REPLY_ROW(RESP_UNBLOCKED, "-UNBLOCKED", NULL, serialize_resp_line,
+                   "-UNBLOCKED force unblock from blocking operation, instance state changed"),
+    RESP_REPLY_ROW(RESP_COUNT, "(integer)", NULL, serialize_count_reply, ":"),
+    RESP_REPLY_ROW(RESP_ERROR, "-ERR", NULL, serialize_resp_line,
+                   "-ERR value is not an integer or out of range"),
+    RESP_REPLY_ROW(RESP_MAXCLIENTS, "-ERR max number of clients", NULL, serialize_resp_line,
+                   "-ERR max number of clients reached"),
+    RESP_REQUEST_ROW(RESP_CLUSTER_SLOTS, "CLUSTER SLOTS", NULL, serialize_resp_array,
+                     "CLUSTER SLOTS"),
+    RESP_REPLY_ROW(RESP_SLOTS, "slots", NULL, serialize_bulk_message, ""),
+    RESP_REPLY_ROW(RESP_MOVED, "-MOVED", append_moved_slot, serialize_moved_reply, "-MOVED "),
+    RESP_REPLY_ROW(RESP_CLUSTERDOWN, "-CLUSTERDOWN", NULL, serialize_resp_line,
+                   "-CLUSTERDOWN The cluster is down"),
+    RESP_REPLY_ROW(RESP_UNSERVED, "-CLUSTERDOWN", NULL, serialize_resp_line,
+                   "-CLUSTERDOWN Hash slot not served"),
+    RESP_REQUEST_ROW(RESP_PSUBSCRIBE, "PSUBSCRIBE room:*", NULL, serialize_resp_array,
+                     "PSUBSCRIBE room:*"),
+    RESP_REPLY_ROW(RESP_SUBSCRIBED, "psubscribe", NULL, serialize_resp_array, "psubscribe room:*"),
+    RESP_REQUEST_ROW(RESP_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
+    RESP_REPLY_ROW(RESP_PUSHED, "pmessage", NULL, serialize_resp_array, "pmessage room:* room:"),
+    RESP_REQUEST_ROW(RESP_QUERY, "command", NULL, serialize_bulk_message, ""),
+    RESP_REPLY_ROW(RESP_ANSWER, "answer", NULL, serialize_bulk_message, ""),
+    RESP_REPLY_ROW(
+        RESP_BUSY, "-BUSY", NULL, serialize_resp_line,
+        "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN "
+        "NOSAVE."),
+    RESP_REQUEST_ROW(RESP_STEP, "command", NULL, serialize_bulk_message, ""),
 };
 
 const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / sizeof resp_rows[0],
@@ -213,7 +218,7 @@ static void serialize_snapshot_header(struct spelling *to, const struct message 
     to->tail = "\r\n";
     if (message->flags != 0) {
         text_add(&to->head, wire);
-        spelling_fill(to, '0');
+        wire_format_fill(to, '0');
         return;
     }
     text_add_char(&to->head, '$');
@@ -228,23 +233,23 @@ static void serialize_wire_text(struct spelling *to, const struct message *messa
 }
 
 static const struct message_row replication_rows[] = {
-    ASKS(RESP_REPLCONF, "REPLCONF", NULL, serialize_resp_array, "REPLCONF"),
-    ASKS(RESP_PSYNC, "PSYNC", NULL, serialize_resp_array, "PSYNC"),
-    ASKS(RESP_ACK, "REPLCONF ACK", NULL, serialize_resp_array, "REPLCONF ACK"),
-    ANSWERS(RESP_FULLRESYNC, "+FULLRESYNC", NULL, serialize_resp_line, "+FULLRESYNC"),
-    ANSWERS(RESP_CONTINUE, "+CONTINUE", NULL, serialize_resp_line, "+CONTINUE"),
-    ANSWERS(RESP_NOMASTERLINK, "-NOMASTERLINK", NULL, serialize_resp_line,
-            "-NOMASTERLINK Can't SYNC while not connected with my master"),
-    ANSWERS(RESP_NEWLINE, "newline", NULL, serialize_wire_text, "\n"),
-    ANSWERS(RESP_BULK_HEAD, "snapshot", NULL, serialize_snapshot_header, "$EOF:"),
-    ANSWERS(RESP_BULK, "snapshot", NULL, NULL, NULL),
-    ANSWERS(RESP_COMMAND, "stream", NULL, serialize_resp_array, "SET"),
-    ANSWERS(RESP_SELECT, "SELECT 0", NULL, serialize_resp_array, "SELECT 0"),
-    ANSWERS(RESP_STREAM_PING, "PING", NULL, serialize_resp_array, "PING"),
-    ANSWERS(RESP_GETACK, "REPLCONF GETACK", NULL, serialize_resp_array, "REPLCONF GETACK *"),
-    ANSWERS(RESP_STREAM_PUBLISH, "PUBLISH", NULL, serialize_resp_array,
-            "PUBLISH __sentinel__:hello"),
-    ANSWERS(RESP_STREAM_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
+    RESP_REQUEST_ROW(RESP_REPLCONF, "REPLCONF", NULL, serialize_resp_array, "REPLCONF"),
+    RESP_REQUEST_ROW(RESP_PSYNC, "PSYNC", NULL, serialize_resp_array, "PSYNC"),
+    RESP_REQUEST_ROW(RESP_ACK, "REPLCONF ACK", NULL, serialize_resp_array, "REPLCONF ACK"),
+    RESP_REPLY_ROW(RESP_FULLRESYNC, "+FULLRESYNC", NULL, serialize_resp_line, "+FULLRESYNC"),
+    RESP_REPLY_ROW(RESP_CONTINUE, "+CONTINUE", NULL, serialize_resp_line, "+CONTINUE"),
+    RESP_REPLY_ROW(RESP_NOMASTERLINK, "-NOMASTERLINK", NULL, serialize_resp_line,
+                   "-NOMASTERLINK Can't SYNC while not connected with my master"),
+    RESP_REPLY_ROW(RESP_NEWLINE, "newline", NULL, serialize_wire_text, "\n"),
+    RESP_REPLY_ROW(RESP_BULK_HEAD, "snapshot", NULL, serialize_snapshot_header, "$EOF:"),
+    RESP_REPLY_ROW(RESP_BULK, "snapshot", NULL, NULL, NULL),
+    RESP_REPLY_ROW(RESP_COMMAND, "stream", NULL, serialize_resp_array, "SET"),
+    RESP_REPLY_ROW(RESP_SELECT, "SELECT 0", NULL, serialize_resp_array, "SELECT 0"),
+    RESP_REPLY_ROW(RESP_STREAM_PING, "PING", NULL, serialize_resp_array, "PING"),
+    RESP_REPLY_ROW(RESP_GETACK, "REPLCONF GETACK", NULL, serialize_resp_array, "REPLCONF GETACK *"),
+    RESP_REPLY_ROW(RESP_STREAM_PUBLISH, "PUBLISH", NULL, serialize_resp_array,
+                   "PUBLISH __sentinel__:hello"),
+    RESP_REPLY_ROW(RESP_STREAM_POST, "PUBLISH", NULL, serialize_resp_array, "PUBLISH room:"),
 };
 
 const struct protocol replication_protocol = {PROTOCOL_REPLICATION, true,
@@ -259,28 +264,29 @@ static void serialize_info_reply(struct spelling *to, const struct message *mess
 {
     serialize_bulk_value(to, message->bytes + 2);
     text_add(&to->head, wire);
-    spelling_fill(to, '.');
+    wire_format_fill(to, '.');
     to->tail = "";
 }
 
 static const struct message_row sentinel_rows[] = {
-    ASKS(RESP_INFO, "INFO", NULL, serialize_resp_array, "INFO"),
-    ASKS(RESP_SUBSCRIBE, "SUBSCRIBE", NULL, serialize_resp_array, "SUBSCRIBE"),
-    ASKS(RESP_PUBLISH, "PUBLISH hello", NULL, serialize_resp_array, "PUBLISH __sentinel__:hello"),
-    ASKS(RESP_SLAVEOF, "SLAVEOF", NULL, serialize_resp_array, "SLAVEOF"),
-    ASKS(RESP_IS_DOWN, "IS-MASTER-DOWN-BY-ADDR", NULL, serialize_resp_array,
-         "SENTINEL IS-MASTER-DOWN-BY-ADDR"),
-    ASKS(RESP_GET_MASTER, "GET-MASTER-ADDR-BY-NAME", NULL, serialize_resp_array,
-         "SENTINEL GET-MASTER-ADDR-BY-NAME"),
-    ANSWERS(RESP_INFO_HEAD, "INFO", NULL, serialize_info_reply, "# Server\r\n"),
-    ANSWERS(RESP_INFO_END, "end of INFO", NULL, serialize_wire_text, "\r\n"),
-    ANSWERS(RESP_HELLO, "hello", NULL, serialize_resp_array, "message __sentinel__:hello"),
-    ANSWERS(RESP_VOTE, "vote", NULL, serialize_resp_array, ""),
-    ANSWERS(RESP_ADDRESS, "address", NULL, serialize_resp_array, ""),
-    ASKS(RESP_GET_REPLICAS, "SLAVES", NULL, serialize_resp_array, "SENTINEL SLAVES"),
-    ANSWERS(RESP_REPLICAS, "replicas", NULL, serialize_resp_array, ""),
-    ASKS(RESP_GET_TOPOLOGY, "MASTER", NULL, serialize_resp_array, "SENTINEL MASTER"),
-    ANSWERS(RESP_TOPOLOGY, "master and replicas", NULL, serialize_resp_array, ""),
+    RESP_REQUEST_ROW(RESP_INFO, "INFO", NULL, serialize_resp_array, "INFO"),
+    RESP_REQUEST_ROW(RESP_SUBSCRIBE, "SUBSCRIBE", NULL, serialize_resp_array, "SUBSCRIBE"),
+    RESP_REQUEST_ROW(RESP_PUBLISH, "PUBLISH hello", NULL, serialize_resp_array,
+                     "PUBLISH __sentinel__:hello"),
+    RESP_REQUEST_ROW(RESP_SLAVEOF, "SLAVEOF", NULL, serialize_resp_array, "SLAVEOF"),
+    RESP_REQUEST_ROW(RESP_IS_DOWN, "IS-MASTER-DOWN-BY-ADDR", NULL, serialize_resp_array,
+                     "SENTINEL IS-MASTER-DOWN-BY-ADDR"),
+    RESP_REQUEST_ROW(RESP_GET_MASTER, "GET-MASTER-ADDR-BY-NAME", NULL, serialize_resp_array,
+                     "SENTINEL GET-MASTER-ADDR-BY-NAME"),
+    RESP_REPLY_ROW(RESP_INFO_HEAD, "INFO", NULL, serialize_info_reply, "# Server\r\n"),
+    RESP_REPLY_ROW(RESP_INFO_END, "end of INFO", NULL, serialize_wire_text, "\r\n"),
+    RESP_REPLY_ROW(RESP_HELLO, "hello", NULL, serialize_resp_array, "message __sentinel__:hello"),
+    RESP_REPLY_ROW(RESP_VOTE, "vote", NULL, serialize_resp_array, ""),
+    RESP_REPLY_ROW(RESP_ADDRESS, "address", NULL, serialize_resp_array, ""),
+    RESP_REQUEST_ROW(RESP_GET_REPLICAS, "SLAVES", NULL, serialize_resp_array, "SENTINEL SLAVES"),
+    RESP_REPLY_ROW(RESP_REPLICAS, "replicas", NULL, serialize_resp_array, ""),
+    RESP_REQUEST_ROW(RESP_GET_TOPOLOGY, "MASTER", NULL, serialize_resp_array, "SENTINEL MASTER"),
+    RESP_REPLY_ROW(RESP_TOPOLOGY, "master and replicas", NULL, serialize_resp_array, ""),
 };
 
 const struct protocol sentinel_protocol = {

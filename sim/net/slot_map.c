@@ -34,11 +34,11 @@ static uint32_t slots_node(const struct world *world, const struct slot_map *map
 /* Returns the i-th distinct node that serves slots, or 0 at the end. */
 static uint32_t slots_node_at(const struct world *world, const struct slot_map *map, uint32_t i)
 {
-    for (uint32_t row = 0; row < map->ranges.count; row++) {
-        uint32_t node = range_at(world, map, row)->node, before = 0;
-        while (before < row && range_at(world, map, before)->node != node)
-            before++;
-        if (before == row && i-- == 0)
+    for (uint32_t index = 0; index < map->ranges.count; index++) {
+        uint32_t node = range_at(world, map, index)->node, earlier = 0;
+        while (earlier < index && range_at(world, map, earlier)->node != node)
+            earlier++;
+        if (earlier == index && i-- == 0)
             return node;
     }
     return 0;
@@ -85,19 +85,19 @@ static uint32_t nodes_count(const struct world *world, const struct slot_map *ma
 static uint32_t next_slot_map_source(const struct world *world, const struct slot_map *map,
                                      const char *via)
 {
-    uint32_t names = names_count(via), all = names + nodes_count(world, map);
-    uint32_t turn = all == 0 ? 0 : map->turn % all;
-    return turn >= names ? slots_node_at(world, map, turn - names)
-                         : component_named(world, via, turn);
+    uint32_t seed_count = names_count(via), total = seed_count + nodes_count(world, map);
+    uint32_t position = total == 0 ? 0 : map->node_index % total;
+    return position >= seed_count ? slots_node_at(world, map, position - seed_count)
+                                  : component_named(world, via, position);
 }
 
 /* Tries the nodes in turn until a connection attempt can be started. */
 static enum slot_refresh_result connect_to_next_node(struct world *world, struct slot_map *map,
                                                      const struct slot_map_owner *owner)
 {
-    uint32_t all = names_count(owner->via) + nodes_count(world, map);
-    map->asked_ns = world->now_ns;
-    for (map->socket = 0; map->tried < all; map->tried++, map->turn++) {
+    uint32_t total = names_count(owner->via) + nodes_count(world, map);
+    map->attempt_start_ns = world->now_ns;
+    for (map->socket = 0; map->failed_nodes < total; map->failed_nodes++, map->node_index++) {
         uint32_t to = next_slot_map_source(world, map, owner->via);
         map->socket =
             component_is_process(world, to) ? owner->open(world, owner->component, to) : 0;
@@ -112,18 +112,19 @@ static enum slot_refresh_result connect_to_next_node(struct world *world, struct
 enum slot_refresh_result slots_refresh(struct world *world, struct slot_map *map,
                                        const struct slot_map_owner *owner)
 {
-    bool is_recent = map->asked_ns != 0 && world->now_ns - map->asked_ns < SLOT_REFRESH_MIN_NS;
+    bool is_recent =
+        map->attempt_start_ns != 0 && world->now_ns - map->attempt_start_ns < SLOT_REFRESH_MIN_NS;
     if (map->socket != 0 || (is_recent && map->ranges.count != 0))
         return SLOTS_PENDING;
-    map->tried = 0;
+    map->failed_nodes = 0;
     return connect_to_next_node(world, map, owner);
 }
 
 static enum slot_refresh_result skip_failed_node(struct world *world, struct slot_map *map,
                                                  const struct slot_map_owner *owner)
 {
-    map->turn++;
-    map->tried++;
+    map->node_index++;
+    map->failed_nodes++;
     return connect_to_next_node(world, map, owner);
 }
 
@@ -138,31 +139,32 @@ enum slot_refresh_result slots_try_next_node(struct world *world, struct slot_ma
 static enum slot_refresh_result read_cluster_slots_reply(struct world *world, struct slot_map *map,
                                                          const struct slot_map_owner *owner)
 {
-    struct message answer;
-    if (!tcp_receive(world, map->socket, owner->component, &answer))
+    struct message reply;
+    if (!tcp_receive(world, map->socket, owner->component, &reply))
         return SLOTS_PENDING;
-    const struct slot_range *ranges = payload_of(world, &answer);
-    if (answer.type != RESP_SLOTS || ranges == NULL)
+    const struct slot_range *ranges = payload_of(world, &reply);
+    if (reply.type != RESP_SLOTS || ranges == NULL)
         return slots_try_next_node(world, map, owner); /* The node is loading or knows no slots. */
     vector_clear(&world->region, &map->ranges);
-    for (uint32_t i = 0; i < answer.payload_bytes / sizeof *ranges; i++) {
-        struct slot_range *row = vector_push(&world->region, &map->ranges, sizeof *row);
-        if (row != NULL)
-            *row = ranges[i];
+    for (uint32_t i = 0; i < reply.payload_bytes / sizeof *ranges; i++) {
+        struct slot_range *range = vector_push(&world->region, &map->ranges, sizeof *range);
+        if (range != NULL)
+            *range = ranges[i];
     }
     tcp_close(world, map->socket, owner->component);
     map->socket = 0;
     return SLOTS_UPDATED;
 }
 
-enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
-                                      const struct slot_map_owner *owner, enum socket_event what)
+enum slot_refresh_result slots_on_socket(struct world *world, struct slot_map *map,
+                                         const struct slot_map_owner *owner,
+                                         enum socket_event event)
 {
-    const struct message ask = {.bytes = resp_request_bytes(RESP_CLUSTER_SLOTS, 0, 0),
-                                .type = RESP_CLUSTER_SLOTS};
-    switch (what) {
+    const struct message request = {.bytes = resp_request_bytes(RESP_CLUSTER_SLOTS, 0, 0),
+                                    .type = RESP_CLUSTER_SLOTS};
+    switch (event) {
     case SOCKET_CONNECTED:
-        tcp_send(world, map->socket, owner->component, &ask);
+        tcp_send(world, map->socket, owner->component, &request);
         return SLOTS_PENDING;
     case SOCKET_READABLE:
         return read_cluster_slots_reply(world, map, owner);
@@ -176,7 +178,7 @@ enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
     }
 }
 
-void slots_forget(struct world *world, struct slot_map *map)
+void slots_clear(struct world *world, struct slot_map *map)
 {
     vector_clear(&world->region, &map->ranges);
     *map = (struct slot_map){0};
@@ -207,11 +209,11 @@ uint32_t slots_lead_to(const struct world *world, const struct slot_map *map, co
 }
 
 void slots_depend(const struct world *world, const struct slot_map *map, const char *via,
-                  bool optional, struct dependencies *on)
+                  bool optional, struct dependencies *list)
 {
     uint32_t node;
     for (uint32_t i = 0; (node = slots_lead_to(world, map, via, i)) != 0; i++)
         dependency_add_replicas(
-            world, on,
+            world, list,
             (struct dependency){.part = node, .need = (uint16_t)i, .optional = optional});
 }

@@ -12,12 +12,12 @@
 #include "sim/net/slot.h"
 
 struct slot_map {
-    struct vector ranges; /* struct slot_range, sorted by slot */
-    uint32_t socket;      /* the socket of the refresh in progress, or 0 */
-    uint32_t turn;        /* round-robin position among `via` and the known nodes */
-    uint32_t tried;       /* nodes that have failed during this refresh */
+    struct vector ranges;  /* struct slot_range, sorted by slot */
+    uint32_t socket;       /* the socket of the refresh in progress, or 0 */
+    uint32_t node_index;   /* round-robin position among `via` and the known nodes */
+    uint32_t failed_nodes; /* nodes that have failed during this refresh */
     uint32_t unused;
-    uint64_t asked_ns; /* when the current attempt started */
+    uint64_t attempt_start_ns; /* when the current attempt started */
 };
 
 /* The map's owner: its component, its seed nodes, and its function for connecting. */
@@ -38,12 +38,13 @@ enum slot_refresh_result {
 enum slot_refresh_result slots_refresh(struct world *world, struct slot_map *map,
                                        const struct slot_map_owner *owner);
 /* Handles an event on the refresh socket. */
-enum slot_refresh_result slots_socket(struct world *world, struct slot_map *map,
-                                      const struct slot_map_owner *owner, enum socket_event what);
+enum slot_refresh_result slots_on_socket(struct world *world, struct slot_map *map,
+                                         const struct slot_map_owner *owner,
+                                         enum socket_event event);
 /* Abandons the unresponsive node and tries the next one. */
 enum slot_refresh_result slots_try_next_node(struct world *world, struct slot_map *map,
                                              const struct slot_map_owner *owner);
-void slots_forget(struct world *world, struct slot_map *map); /* Called when the process exits. */
+void slots_clear(struct world *world, struct slot_map *map); /* Called when the process exits. */
 
 /* Returns the node that serves the key's slot. If none does, returns the first node, which will
  * reject the command. Returns 0 if there is no map yet. */
@@ -65,6 +66,6 @@ uint32_t slots_lead_to(const struct world *world, const struct slot_map *map, co
                        uint32_t i);
 /* Adds a dependency on each node that serves slots, which one of its replicas can also satisfy. */
 void slots_depend(const struct world *world, const struct slot_map *map, const char *via,
-                  bool optional, struct dependencies *on);
+                  bool optional, struct dependencies *list);
 
 #endif

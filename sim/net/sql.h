@@ -15,19 +15,21 @@
 
 enum sql_dialect { SQL_POSTGRES, SQL_MYSQL, SQL_MARIADB, SQL_DIALECTS };
 
-#define PROTOCOL_SQL      (PROTOCOLS + KIND_POSTGRES)
-#define PROTOCOL_SQL_COPY (PROTOCOLS + KIND_MYSQL) /* between a database and its replicas */
+#define PROTOCOL_SQL (PROTOCOLS + KIND_POSTGRES)
+#define PROTOCOL_SQL_REPLICATION                                                                   \
+    (PROTOCOLS + KIND_MYSQL) /* between a database and its replicas                                \
+                              */
 
 /* The fields are in message.sql. A response echoes the request's `tag` and `write`. */
 enum sql_type {
     SQL_HELLO = PROTOCOL_SQL << PROTOCOL_SHIFT, /* PostgreSQL's StartupMessage */
     SQL_CHALLENGE, /* MySQL's greeting, or a step of the authentication */
-    SQL_PROOF,
+    SQL_AUTH_RESPONSE,
     SQL_READY, /* key: the session's pid, for SQL_CANCEL */
     SQL_BEGIN,
-    SQL_COMMIT, /* In PostgreSQL it rolls back after an error, and the OK has SQL_UNDONE. */
+    SQL_COMMIT, /* In PostgreSQL it rolls back after an error, and the OK has SQL_ROLLED_BACK. */
     SQL_ROLLBACK,
-    SQL_SELECT, /* table, key, time_ns; write: a write to check for (SQL_SAW), or 0 */
+    SQL_SELECT, /* table, key, time_ns; write: a write to check for (SQL_WRITE_VISIBLE), or 0 */
     SQL_INSERT, /* table, write, value_bytes, time_ns */
     SQL_UPDATE, /* as SQL_INSERT, plus key; one of two updates in a transaction may have no write */
     SQL_PING,
@@ -68,26 +70,26 @@ enum sql_level {
 #define SQL_LEVEL_BITS 7u
 
 /* Request flags. */
-#define SQL_BEGINS   8u  /* BEGIN precedes it in the same packet, as drivers send it. */
-#define SQL_PREPARED 16u /* EXECUTE of a statement from SQL_PREPARE */
+#define SQL_WITH_BEGIN 8u  /* BEGIN precedes it in the same packet, as drivers send it. */
+#define SQL_PREPARED   16u /* EXECUTE of a statement from SQL_PREPARE */
 /* Response flags. */
 #define SQL_IN_TRANSACTION 32u
 #define SQL_FATAL          64u
-#define SQL_SAW            128u /* The select saw the write that it checked for. */
-#define SQL_UNDONE         256u /* The whole transaction was rolled back, not just the statement. */
+#define SQL_WRITE_VISIBLE  128u /* The select saw the write that it checked for. */
+#define SQL_ROLLED_BACK    256u /* The whole transaction was rolled back, not just the statement. */
 /* Both requests and responses carry the dialect in their flags. */
 #define SQL_DIALECT_SHIFT 14u
-static inline enum sql_dialect sql_dialect_in(const struct message *message)
+static inline enum sql_dialect sql_message_dialect(const struct message *message)
 {
     return (enum sql_dialect)(message->flags >> SQL_DIALECT_SHIFT);
 }
 
 enum sql_error {
-    SQL_FINE,
-    SQL_RESERVED_SLOTS, /* 53300 for an application; 1040 */
-    SQL_TOO_MANY,       /* 53300 for an administrator; 1040 */
-    SQL_STARTING_UP,    /* 57P03, like the next three */
-    SQL_NOT_YET,
+    SQL_NO_ERROR,
+    SQL_RESERVED_SLOTS,   /* 53300 for an application; 1040 */
+    SQL_TOO_MANY_CLIENTS, /* 53300 for an administrator; 1040 */
+    SQL_STARTING_UP,      /* 57P03, like the next three */
+    SQL_NOT_YET_ACCEPTING,
     SQL_IN_RECOVERY,
     SQL_SHUTTING_DOWN,
     SQL_TERMINATED, /* 57P01; 1053 */
@@ -130,8 +132,8 @@ enum sql_error {
 /* These give an error's code, such as "40P01" or "1213", and its exact message. The message
  * names the table where the real one does. */
 const char *sql_error_code(enum sql_dialect dialect, enum sql_error error);
-void sql_error_add(struct text *text, const struct world *world, enum sql_dialect dialect,
-                   enum sql_error error, uint32_t table);
+void sql_append_error(struct text *text, const struct world *world, enum sql_dialect dialect,
+                      enum sql_error error, uint32_t table);
 
 /* PgBouncer and endpoints accept SQL (sql_is_spoken), but they are not databases. */
 static inline bool sql_is_database(unsigned kind)
@@ -176,7 +178,7 @@ struct message sql_error_message(enum sql_dialect dialect, enum sql_error error,
 enum sql_login { SQL_LOGIN_IN_PROGRESS, SQL_LOGIN_DONE, SQL_LOGIN_REFUSED };
 void sql_login_begin(struct world *world, uint32_t socket, uint32_t id);
 enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,
-                              const struct message *answer);
+                              const struct message *response);
 
 extern const struct protocol sql_protocol;
 

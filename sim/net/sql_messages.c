@@ -9,11 +9,11 @@
 
 /* --- Errors ----------------------------------------------------------------------------------- */
 
-struct error_words {
-    const char *code, *words; /* {0} is the table, and {1} its unique index. */
+struct sql_error_display {
+    const char *code, *message; /* {0} is the table, and {1} its unique index. */
 };
 
-#define STARTS(words)                                                                              \
+#define STARTUP_ERROR(words)                                                                       \
     {                                                                                              \
         {                                                                                          \
             "57P03", "FATAL:  the database system is " words                                       \
@@ -25,17 +25,17 @@ struct error_words {
     }
 
 /* A dialect without its own entry uses that of the previous dialect. */
-static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
-    [SQL_FINE] = {{"00000", ""}},
+static const struct sql_error_display errors[SQL_ERRORS][SQL_DIALECTS] = {
+    [SQL_NO_ERROR] = {{"00000", ""}},
     [SQL_RESERVED_SLOTS] = {{"53300", "FATAL:  remaining connection slots are reserved for "
                                       "non-replication superuser connections"},
                             {"1040", "Too many connections"}},
-    [SQL_TOO_MANY] = {{"53300", "FATAL:  sorry, too many clients already"},
-                      {"1040", "Too many connections"}},
-    [SQL_STARTING_UP] = STARTS("starting up"),
-    [SQL_NOT_YET] = STARTS("not yet accepting connections"),
-    [SQL_IN_RECOVERY] = STARTS("in recovery mode"),
-    [SQL_SHUTTING_DOWN] = STARTS("shutting down"),
+    [SQL_TOO_MANY_CLIENTS] = {{"53300", "FATAL:  sorry, too many clients already"},
+                              {"1040", "Too many connections"}},
+    [SQL_STARTING_UP] = STARTUP_ERROR("starting up"),
+    [SQL_NOT_YET_ACCEPTING] = STARTUP_ERROR("not yet accepting connections"),
+    [SQL_IN_RECOVERY] = STARTUP_ERROR("in recovery mode"),
+    [SQL_SHUTTING_DOWN] = STARTUP_ERROR("shutting down"),
     [SQL_TERMINATED] = {{"57P01", "FATAL:  terminating connection due to administrator command"},
                         {"1053", "Server shutdown in progress"}},
     [SQL_IDLE_IN_TRANSACTION] = {{"25P03", "FATAL:  terminating connection due to "
@@ -111,12 +111,13 @@ static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
                                         "constraint fails"}},
 };
 
-static const struct error_words *find_sql_error_text(enum sql_dialect dialect, enum sql_error error)
+static const struct sql_error_display *find_sql_error_text(enum sql_dialect dialect,
+                                                           enum sql_error error)
 {
-    const struct error_words *words = &errors[error][dialect];
-    while (words->code == NULL)
-        words--;
-    return words;
+    const struct sql_error_display *entry = &errors[error][dialect];
+    while (entry->code == NULL)
+        entry--;
+    return entry;
 }
 
 const char *sql_error_code(enum sql_dialect dialect, enum sql_error error)
@@ -124,14 +125,14 @@ const char *sql_error_code(enum sql_dialect dialect, enum sql_error error)
     return find_sql_error_text(dialect, error)->code;
 }
 
-void sql_error_add(struct text *text, const struct world *world, enum sql_dialect dialect,
-                   enum sql_error error, uint32_t table)
+void sql_append_error(struct text *text, const struct world *world, enum sql_dialect dialect,
+                      enum sql_error error, uint32_t table)
 {
     static const char *const indexes[2][2] = {{"PRIMARY", "id"}, {"pkey", "id_key"}};
     const uint32_t declared = error == SQL_DUPLICATE_KEY ? sql_table_component(world, table) : 0;
     const bool is_secondary =
         declared != 0 && parameter_is_set_to(world, declared, "unique", "secondary");
-    TEXT_TEMPLATE(text, find_sql_error_text(dialect, error)->words, sql_table_name(world, table),
+    TEXT_TEMPLATE(text, find_sql_error_text(dialect, error)->message, sql_table_name(world, table),
                   indexes[dialect == SQL_POSTGRES][is_secondary]);
 }
 
@@ -170,7 +171,7 @@ uint16_t sql_table_find(const struct world *world, const char *name)
     return SQL_NO_NUMBER;
 }
 
-static uint16_t name_append(struct world *world, const char *name)
+static uint16_t append_table_name(struct world *world, const char *name)
 {
     struct table_name *added = world->tables.count + 1 < SQL_TABLES_MAX
                                    ? vector_push(&world->region, &world->tables, sizeof *added)
@@ -184,14 +185,14 @@ static uint16_t name_append(struct world *world, const char *name)
 uint16_t sql_table(struct world *world, const char *name)
 {
     const uint16_t table = sql_table_find(world, name);
-    return table != SQL_NO_NUMBER ? table : name_append(world, name);
+    return table != SQL_NO_NUMBER ? table : append_table_name(world, name);
 }
 
 uint16_t sql_table_declare(struct world *world, uint32_t component)
 {
     const char *name = component_at(world, component)->name;
     uint16_t table = sql_table(world, name);
-    table = table != 0 ? table : name_append(world, name);
+    table = table != 0 ? table : append_table_name(world, name);
     if (name_at(world, table) != NULL)
         name_at(world, table)->component = component;
     return table;
@@ -208,12 +209,14 @@ void sql_table_retire(struct world *world, uint32_t table)
 #define ROW(type) [(type)&0xff]
 
 static const uint8_t sizes[SQL_TYPES_END & 0xff] = {
-    ROW(SQL_HELLO) = 84,   ROW(SQL_CHALLENGE) = 78, ROW(SQL_PROOF) = 104,   ROW(SQL_READY) = 64,
-    ROW(SQL_BEGIN) = 11,   ROW(SQL_COMMIT) = 12,    ROW(SQL_ROLLBACK) = 14, ROW(SQL_SELECT) = 48,
-    ROW(SQL_INSERT) = 44,  ROW(SQL_UPDATE) = 52,    ROW(SQL_PING) = 6,      ROW(SQL_SET) = 36,
-    ROW(SQL_PREPARE) = 60, ROW(SQL_RESET) = 17,     ROW(SQL_CANCEL) = 16,   ROW(SQL_QUIT) = 5,
-    ROW(SQL_ALTER) = 48,   ROW(SQL_LOCK) = 24,      ROW(SQL_DROP) = 24,     ROW(SQL_OK) = 22,
-    ROW(SQL_ERROR) = 110,  ROW(SQL_DELETE) = 44};
+    ROW(SQL_HELLO) = 84,    ROW(SQL_CHALLENGE) = 78, ROW(SQL_AUTH_RESPONSE) = 104,
+    ROW(SQL_READY) = 64,    ROW(SQL_BEGIN) = 11,     ROW(SQL_COMMIT) = 12,
+    ROW(SQL_ROLLBACK) = 14, ROW(SQL_SELECT) = 48,    ROW(SQL_INSERT) = 44,
+    ROW(SQL_UPDATE) = 52,   ROW(SQL_PING) = 6,       ROW(SQL_SET) = 36,
+    ROW(SQL_PREPARE) = 60,  ROW(SQL_RESET) = 17,     ROW(SQL_CANCEL) = 16,
+    ROW(SQL_QUIT) = 5,      ROW(SQL_ALTER) = 48,     ROW(SQL_LOCK) = 24,
+    ROW(SQL_DROP) = 24,     ROW(SQL_OK) = 22,        ROW(SQL_ERROR) = 110,
+    ROW(SQL_DELETE) = 44};
 
 struct message sql_message(enum sql_dialect dialect, enum sql_type type)
 {
@@ -226,7 +229,7 @@ struct message sql_error_message(enum sql_dialect dialect, enum sql_error error,
 {
     struct message message = sql_message(dialect, SQL_ERROR);
     message.sql.error = (uint16_t)error;
-    message.flags |= fatal ? SQL_FATAL | SQL_UNDONE : 0;
+    message.flags |= fatal ? SQL_FATAL | SQL_ROLLED_BACK : 0;
     return message;
 }
 
@@ -239,12 +242,13 @@ void sql_login_begin(struct world *world, uint32_t socket, uint32_t id)
 }
 
 enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,
-                              const struct message *answer)
+                              const struct message *response)
 {
-    if (answer->type != SQL_CHALLENGE)
-        return answer->type == SQL_READY ? SQL_LOGIN_DONE : SQL_LOGIN_REFUSED;
-    const struct message proof = sql_message(sql_dialect_in(answer), SQL_PROOF);
-    tcp_send(world, socket, id, &proof);
+    if (response->type != SQL_CHALLENGE)
+        return response->type == SQL_READY ? SQL_LOGIN_DONE : SQL_LOGIN_REFUSED;
+    const struct message auth_response =
+        sql_message(sql_message_dialect(response), SQL_AUTH_RESPONSE);
+    tcp_send(world, socket, id, &auth_response);
     return SQL_LOGIN_IN_PROGRESS;
 }
 
@@ -253,44 +257,45 @@ static void append_sql_row_key(struct text *text, const struct message *message)
     text_printf(text, " id=%" PRIu64, message->sql.key);
 }
 
-static void error_words(struct text *text, const struct message *message)
+static void sql_error_display(struct text *text, const struct message *message)
 {
     text_add_char(text, ' ');
-    text_add(text, sql_error_code(sql_dialect_in(message), (enum sql_error)message->sql.error));
+    text_add(text,
+             sql_error_code(sql_message_dialect(message), (enum sql_error)message->sql.error));
 }
 
-#define ASKS(name, more)                                                                           \
+#define SQL_REQUEST_ROW(name, more)                                                                \
     {                                                                                              \
         name, MESSAGE_IS_REQUEST, more, NULL, NULL                                                 \
     }
-#define ANSWERS(name, more)                                                                        \
+#define SQL_RESPONSE_ROW(name, more)                                                               \
     {                                                                                              \
         name, MESSAGE_IS_RESPONSE, more, NULL, NULL                                                \
     }
 
 static const struct message_row sql_rows[] = {
-    ROW(SQL_HELLO) = ASKS("Startup", NULL),
-    ROW(SQL_CHALLENGE) = ANSWERS("Authentication", NULL),
-    ROW(SQL_PROOF) = ASKS("Password", NULL),
-    ROW(SQL_READY) = ANSWERS("Ready", NULL),
-    ROW(SQL_BEGIN) = ASKS("BEGIN", NULL),
-    ROW(SQL_COMMIT) = ASKS("COMMIT", NULL),
-    ROW(SQL_ROLLBACK) = ASKS("ROLLBACK", NULL),
-    ROW(SQL_SELECT) = ASKS("SELECT", append_sql_row_key),
-    ROW(SQL_INSERT) = ASKS("INSERT", NULL),
-    ROW(SQL_UPDATE) = ASKS("UPDATE", append_sql_row_key),
-    ROW(SQL_PING) = ASKS("Ping", NULL),
-    ROW(SQL_SET) = ASKS("SET", NULL),
-    ROW(SQL_PREPARE) = ASKS("PREPARE", NULL),
-    ROW(SQL_RESET) = ASKS("DISCARD ALL", NULL),
-    ROW(SQL_CANCEL) = ASKS("Cancel", NULL),
-    ROW(SQL_QUIT) = ASKS("Quit", NULL),
-    ROW(SQL_ALTER) = ASKS("ALTER TABLE", NULL),
-    ROW(SQL_LOCK) = ASKS("LOCK TABLE", NULL),
-    ROW(SQL_DROP) = ASKS("DROP TABLE", NULL),
-    ROW(SQL_OK) = ANSWERS("OK", NULL),
-    ROW(SQL_ERROR) = ANSWERS("ERROR", error_words),
-    ROW(SQL_DELETE) = ASKS("DELETE", append_sql_row_key),
+    ROW(SQL_HELLO) = SQL_REQUEST_ROW("Startup", NULL),
+    ROW(SQL_CHALLENGE) = SQL_RESPONSE_ROW("Authentication", NULL),
+    ROW(SQL_AUTH_RESPONSE) = SQL_REQUEST_ROW("Password", NULL),
+    ROW(SQL_READY) = SQL_RESPONSE_ROW("Ready", NULL),
+    ROW(SQL_BEGIN) = SQL_REQUEST_ROW("BEGIN", NULL),
+    ROW(SQL_COMMIT) = SQL_REQUEST_ROW("COMMIT", NULL),
+    ROW(SQL_ROLLBACK) = SQL_REQUEST_ROW("ROLLBACK", NULL),
+    ROW(SQL_SELECT) = SQL_REQUEST_ROW("SELECT", append_sql_row_key),
+    ROW(SQL_INSERT) = SQL_REQUEST_ROW("INSERT", NULL),
+    ROW(SQL_UPDATE) = SQL_REQUEST_ROW("UPDATE", append_sql_row_key),
+    ROW(SQL_PING) = SQL_REQUEST_ROW("Ping", NULL),
+    ROW(SQL_SET) = SQL_REQUEST_ROW("SET", NULL),
+    ROW(SQL_PREPARE) = SQL_REQUEST_ROW("PREPARE", NULL),
+    ROW(SQL_RESET) = SQL_REQUEST_ROW("DISCARD ALL", NULL),
+    ROW(SQL_CANCEL) = SQL_REQUEST_ROW("Cancel", NULL),
+    ROW(SQL_QUIT) = SQL_REQUEST_ROW("Quit", NULL),
+    ROW(SQL_ALTER) = SQL_REQUEST_ROW("ALTER TABLE", NULL),
+    ROW(SQL_LOCK) = SQL_REQUEST_ROW("LOCK TABLE", NULL),
+    ROW(SQL_DROP) = SQL_REQUEST_ROW("DROP TABLE", NULL),
+    ROW(SQL_OK) = SQL_RESPONSE_ROW("OK", NULL),
+    ROW(SQL_ERROR) = SQL_RESPONSE_ROW("ERROR", sql_error_display),
+    ROW(SQL_DELETE) = SQL_REQUEST_ROW("DELETE", append_sql_row_key),
 };
 
 const struct protocol sql_protocol = {PROTOCOL_OF(KIND_POSTGRES), false,

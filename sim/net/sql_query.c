@@ -1,7 +1,8 @@
 /* Evaluates the expressions of statements, for the database and for the routes that send them. */
 #include "sim/net/sql_query.h"
 
-static const struct sql_value *operand(const struct sql_value *term, const struct sql_value *row)
+static const struct sql_value *resolve_operand(const struct sql_value *term,
+                                               const struct sql_value *row)
 {
     return term->type == SQL_COLUMN && row != NULL ? row : term;
 }
@@ -16,7 +17,8 @@ static int64_t divide(int64_t dividend, int64_t divisor, bool wants_remainder)
 
 struct sql_value sql_evaluate(const struct sql_expression *value, const struct sql_value *row)
 {
-    const struct sql_value *left = operand(&value->left, row), *right = operand(&value->right, row);
+    const struct sql_value *left = resolve_operand(&value->left, row),
+                           *right = resolve_operand(&value->right, row);
     if (value->op == SQL_NO_OPERATOR)
         return *left;
     const uint64_t a = (uint64_t)left->number, b = (uint64_t)right->number;
@@ -35,8 +37,8 @@ struct sql_value sql_evaluate(const struct sql_expression *value, const struct s
 
 bool sql_is_true(const struct sql_expression *condition, const struct sql_value *row)
 {
-    const struct sql_value *a = operand(&condition->left, row);
-    const struct sql_value *b = operand(&condition->right, row);
+    const struct sql_value *a = resolve_operand(&condition->left, row);
+    const struct sql_value *b = resolve_operand(&condition->right, row);
     const uint64_t op = condition->op;
     if (op == SQL_EQUAL || op == SQL_NOT_EQUAL)
         return (a->type == b->type && a->number == b->number) == (op == SQL_EQUAL);

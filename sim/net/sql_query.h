@@ -6,8 +6,8 @@
  * value_bytes, tag and flags mean the same as without a payload. A statement that changes no row
  * logs nothing, so its write never reaches the database's ledger.
  *
- * After an error with SQL_UNDONE, MySQL has left the transaction, and would commit the session's
- * next statement by itself. PostgreSQL answers SQL_ABORTED until the ROLLBACK.
+ * After an error with SQL_ROLLED_BACK, MySQL has left the transaction, and would commit the
+ * session's next statement by itself. PostgreSQL answers SQL_ABORTED until the ROLLBACK.
  */
 #ifndef SIM_NET_SQL_QUERY_H
 #define SIM_NET_SQL_QUERY_H
@@ -104,9 +104,9 @@ struct sql_query {
     uint8_t scope;     /* enum sql_scope */
     uint8_t locking;   /* enum sql_locking, for a select */
     uint8_t isolation; /* enum sql_isolation. Only a transaction's first statement decides it. */
-    uint8_t counts;    /* 1: SELECT COUNT(*) */
+    uint8_t is_count;  /* 1: SELECT COUNT(*) */
     uint32_t has_cpu;
-    uint32_t skips_locked; /* 1: SKIP LOCKED */
+    uint32_t skip_locked; /* 1: SKIP LOCKED */
     int64_t keys[];
 };
 
@@ -130,9 +130,9 @@ static inline struct sql_query *sql_query_write(struct world *world, struct mess
 
 /* Returns NULL for an error, for a COMMIT, and for a statement that had no query. */
 static inline const struct sql_result *sql_result_of(const struct world *world,
-                                                     const struct message *answer)
+                                                     const struct message *response)
 {
-    return payload_of(world, answer);
+    return payload_of(world, response);
 }
 
 #endif

@@ -15,14 +15,14 @@ struct tls_side {
 };
 
 /* Handles a handshake message or close_notify. Returns false if the message is unexpected.
- * `newest` is the highest HTTP version offered through ALPN. */
+ * `max_http` is the highest HTTP version offered through ALPN. */
 bool tls_side_receive(struct world *world, uint32_t socket, uint32_t component,
-                      enum http_version newest, struct tls_side *side,
+                      enum http_version max_http, struct tls_side *tls,
                       const struct message *message);
 
-/* Sends a message as TLS records. With `last`, it also closes the connection, sending
+/* Sends a message as TLS records. With `is_last`, it also closes the connection, sending
  * close_notify before the FIN. Returns false if the kernel cannot accept the message now. */
 bool tls_side_send(struct world *world, uint32_t socket, uint32_t component,
-                   enum tls_version version, const struct message *message, bool last);
+                   enum tls_version version, const struct message *message, bool is_last);
 
 #endif

@@ -15,9 +15,10 @@
     "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"                                            \
     "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"                                              \
     "Sec-WebSocket-Version: 13\r\n"
-static const char switched[] = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
-                               "Connection: Upgrade\r\n"
-                               "Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n";
+static const char switching_protocols_header[] =
+    "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
+    "Connection: Upgrade\r\n"
+    "Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n";
 
 static void append_ws_message_number(struct text *text, const struct message *message)
 {
@@ -34,49 +35,50 @@ static void append_history_page(struct text *text, const struct message *message
 /* --- HTTP headers ----------------------------------------------------------------------------- */
 
 /* Writes `begin` and `end`, with enough filler between them to reach `bytes`. */
-static void serialize_padded_header(struct spelling *to, const char *begin, const char *end,
+static void serialize_padded_header(struct spelling *wire_bytes, const char *begin, const char *end,
                                     uint64_t bytes)
 {
-    struct text *text = &to->head;
+    struct text *text = &wire_bytes->head;
     text_add(text, begin);
     while (text->used + strlen(end) < bytes && !text->cut)
         text_add_char(text, 'x');
     text_add(text, end);
-    spelling_fill(to, 'x');
+    wire_format_fill(wire_bytes, 'x');
 }
 
-static void serialize_ws_upgrade(struct spelling *to, const struct message *message,
+static void serialize_ws_upgrade(struct spelling *wire_bytes, const struct message *message,
                                  const char *wire)
 {
     if ((message->flags & WS_FLAG_DEFLATE) != 0)
-        serialize_padded_header(to, wire, UPGRADE_HEADERS WS_DEFLATE_OFFER "\r\n", message->bytes);
+        serialize_padded_header(wire_bytes, wire, UPGRADE_HEADERS WS_DEFLATE_OFFER "\r\n",
+                                message->bytes);
     else
-        serialize_padded_header(to, wire, UPGRADE_HEADERS "\r\n", message->bytes);
+        serialize_padded_header(wire_bytes, wire, UPGRADE_HEADERS "\r\n", message->bytes);
 }
 
-static void serialize_ws_accept(struct spelling *to, const struct message *message,
+static void serialize_ws_accept(struct spelling *wire_bytes, const struct message *message,
                                 const char *wire)
 {
     const char *extensions = (message->flags & WS_FLAG_DEFLATE) != 0 ? WS_DEFLATE_ACCEPT : "";
-    text_add(&to->head, wire);
-    text_add(&to->head, extensions);
+    text_add(&wire_bytes->head, wire);
+    text_add(&wire_bytes->head, extensions);
     if (message->bytes > WS_SWITCHED_BYTES + strlen(extensions))
-        serialize_padded_header(to, "Date: ", "\r\n\r\n", message->bytes);
+        serialize_padded_header(wire_bytes, "Date: ", "\r\n\r\n", message->bytes);
     else
-        text_add(&to->head, "\r\n");
+        text_add(&wire_bytes->head, "\r\n");
 }
 
-static void serialize_position_request(struct spelling *to, const struct message *message,
+static void serialize_position_request(struct spelling *wire_bytes, const struct message *message,
                                        const char *wire)
 {
-    serialize_padded_header(to, wire, "\r\n\r\n", message->bytes);
+    serialize_padded_header(wire_bytes, wire, "\r\n\r\n", message->bytes);
 }
 
-static void serialize_position_response(struct spelling *to, const struct message *message,
+static void serialize_position_response(struct spelling *wire_bytes, const struct message *message,
                                         const char *wire)
 {
     (void)message;
-    serialize_padded_header(to, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
+    serialize_padded_header(wire_bytes, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
 }
 
 /* --- Frames ----------------------------------------------------------------------------------- */
@@ -89,31 +91,34 @@ static bool is_masked(const struct message *message)
            (message->type == WS_CLOSE && message->bytes > WS_CLOSE_BYTES);
 }
 
-static void head_add(struct text *head, uint64_t byte)
+static void append_frame_byte(struct text *head, uint64_t byte)
 {
     text_add_char(head, (char)(uint8_t)byte);
 }
 
 /* `wire` holds the opcode. The data is filler, and a close frame starts with status code 1000. */
-static void serialize_ws_frame(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_ws_frame(struct spelling *wire_bytes, const struct message *message,
+                               const char *wire)
 {
-    struct text *head = &to->head;
+    struct text *head = &wire_bytes->head;
     bool masked = is_masked(message);
-    uint64_t data = ws_data_bytes(message->bytes, masked);
-    uint32_t key = masked ? (uint32_t)(message->ws.number + 1) * 0x9E3779B1u : 0;
-    uint32_t more = data <= 125 ? 0 : data <= 65535 ? 2 : 8;
-    head_add(head, 0x80u | (uint8_t)wire[0]); /* FIN */
-    head_add(head, (masked ? MASKED : 0u) | (more == 0 ? data : more == 2 ? 126u : 127u));
-    for (uint32_t i = more; i-- > 0;)
-        head_add(head, data >> (8 * i));
+    uint64_t data_bytes = ws_data_bytes(message->bytes, masked);
+    uint32_t mask = masked ? (uint32_t)(message->ws.number + 1) * 0x9E3779B1u : 0;
+    uint32_t length_bytes = data_bytes <= 125 ? 0 : data_bytes <= 65535 ? 2 : 8;
+    append_frame_byte(head, 0x80u | (uint8_t)wire[0]); /* FIN */
+    append_frame_byte(head, (masked ? MASKED : 0u) | (length_bytes == 0   ? data_bytes
+                                                      : length_bytes == 2 ? 126u
+                                                                          : 127u));
+    for (uint32_t i = length_bytes; i-- > 0;)
+        append_frame_byte(head, data_bytes >> (8 * i));
     for (uint32_t i = 0; masked && i < 4; i++)
-        head_add(head, key >> (24 - 8 * i));
+        append_frame_byte(head, mask >> (24 - 8 * i));
     if (message->type == WS_CLOSE) {
-        head_add(head, (1000 >> 8) ^ (key >> 24));
-        head_add(head, (1000 & 0xff) ^ (key >> 16));
+        append_frame_byte(head, (1000 >> 8) ^ (mask >> 24));
+        append_frame_byte(head, (1000 & 0xff) ^ (mask >> 16));
     }
     for (uint32_t i = 0; i < 4; i++)
-        to->fill[i] = (char)(uint8_t)('x' ^ (key >> (24 - 8 * i)));
+        wire_bytes->fill[i] = (char)(uint8_t)('x' ^ (mask >> (24 - 8 * i)));
 }
 
 /* --- Protocol tables -------------------------------------------------------------------------- */
@@ -122,7 +127,7 @@ static const struct message_row ws_rows[] = {
     [WS_UPGRADE & 0xff] = {"GET /chat Upgrade", MESSAGE_IS_REQUEST, NULL, serialize_ws_upgrade,
                            "GET /chat HTTP/1.1\r\nHost: "},
     [WS_SWITCHED & 0xff] = {"101 Switching Protocols", MESSAGE_IS_RESPONSE, NULL,
-                            serialize_ws_accept, switched},
+                            serialize_ws_accept, switching_protocols_header},
     [WS_TEXT & 0xff] = {"text", MESSAGE_IS_REQUEST, append_ws_message_number, serialize_ws_frame,
                         "\x1"},
     [WS_DELIVERY & 0xff] = {"text", MESSAGE_IS_RESPONSE, append_ws_message_number,

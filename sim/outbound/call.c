@@ -20,8 +20,8 @@ HOT void timer_start(struct world *world, uint32_t id, const struct call_setting
 {
     uint64_t timeout_ns = c->request.timeout_ns;
     /* A database's health check is limited only by connectionTimeout and socketTimeout. */
-    if (call_has(c, CALL_GENERATED))
-        timeout_ns = settings->sql && call_has(c, CALL_HEALTH) ? 0 : settings->timeout_ns;
+    if (call_has_flag(c, CALL_GENERATED))
+        timeout_ns = settings->is_sql && call_has_flag(c, CALL_HEALTH) ? 0 : settings->timeout_ns;
     const struct payload payload = {.u32 = {call}};
     if (timeout_ns != 0)
         c->timer =
@@ -30,7 +30,7 @@ HOT void timer_start(struct world *world, uint32_t id, const struct call_setting
 
 void call_timer_ensure(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     if (c->timer == 0 && !c->expired)
         timer_start(world, id, &call_target_at(world, id, c->request.target)->settings, c, call);
 }
@@ -39,7 +39,7 @@ HOT void enqueue(struct world *world, uint32_t id, struct call_target *target,
                  struct outgoing_call *c, uint32_t call)
 {
     uint32_t index = c->request.target, *link = &calls_of(world, id)->waiting;
-    row_list_put_last(outgoing_links(world, id), &target->queue, call);
+    row_list_put_last(outgoing_call_links(world, id), &target->queue, call);
     c->state = ATTEMPT_QUEUED;
     c->sequence = 0;
     target->queued++;
@@ -54,7 +54,7 @@ HOT void enqueue(struct world *world, uint32_t id, struct call_target *target,
 
 void call_enqueue(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     enqueue(world, id, call_target_at(world, id, c->request.target), c, call);
 }
 
@@ -62,7 +62,7 @@ void call_enqueue(struct world *world, uint32_t id, uint32_t call)
 HOT void attempt_send(struct world *world, uint32_t id, struct call_target *target,
                       struct outgoing_call *c, uint32_t call)
 {
-    bool shared = lettuce_carries(target, c);
+    bool shared = lettuce_handles_call(target, c);
     if (shared || target->settings.lookup == LOOKUP_CLUSTER)
         request_prepare(world, id, c, target);
     if (shared)
@@ -73,7 +73,7 @@ HOT void attempt_send(struct world *world, uint32_t id, struct call_target *targ
 
 COLD void call_dispatch_again(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     attempt_send(world, id, call_target_at(world, id, c->request.target), c, call);
 }
 
@@ -81,22 +81,25 @@ static void attempt_reset(struct world *world, struct outgoing_call *c)
 {
     if (c->timer != 0)
         world_cancel(world, c->timer);
-    *c = (struct outgoing_call){
-        .cure = c->cure, .retries = c->retries + 1, .state = ATTEMPT_GATED, .request = c->request};
+    *c = (struct outgoing_call){.mitigation = c->mitigation,
+                                .retries = c->retries + 1,
+                                .state = ATTEMPT_GATED,
+                                .request = c->request};
 }
 
-COLD static void gate_enter(struct world *world, uint32_t id, uint32_t call)
+COLD static void enter_mitigations(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     uint32_t gate = call_target_gate(world, id, c->request.target), caller = call | CALL_CALLER_BIT;
     c->state = ATTEMPT_GATED;
-    c->cure = call_has(c, CALL_BREAKER_ONLY) ? mitigation_call_breaker_only(world, id, gate, caller)
-                                             : mitigation_call(world, id, gate, caller, 0);
+    c->mitigation = call_has_flag(c, CALL_BREAKER_ONLY)
+                        ? mitigation_call_breaker_only(world, id, gate, caller)
+                        : mitigation_call(world, id, gate, caller, 0);
 }
 
-static bool is_gated(const struct world *world, uint32_t id, const struct outgoing_call *c)
+static bool uses_mitigations(const struct world *world, uint32_t id, const struct outgoing_call *c)
 {
-    return mitigations_are_on(world, id) && call_has(c, CALL_MITIGATED | CALL_BREAKER_ONLY);
+    return mitigations_are_on(world, id) && call_has_flag(c, CALL_MITIGATED | CALL_BREAKER_ONLY);
 }
 
 __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
@@ -108,20 +111,20 @@ __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
                         : rows_take(&world->region, &calls->calls, sizeof(struct outgoing_call));
     if (call == 0)
         return 0;
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     struct call_target *target = call_target_at(world, id, request->target);
     c->request = *request;
-    c->request.since_ns = request->since_ns != 0 ? request->since_ns : world->now_ns;
+    c->request.start_ns = request->start_ns != 0 ? request->start_ns : world->now_ns;
     if (call_owns_payload(c))
         payload_keep(world, &request->message);
-    calls->made += call_has(c, CALL_COUNTED);
-    if (is_gated(world, id, c)) {
-        gate_enter(world, id, call);
+    calls->started += call_has_flag(c, CALL_COUNTED);
+    if (uses_mitigations(world, id, c)) {
+        enter_mitigations(world, id, call);
         return call;
     }
-    mitigations_of(world, id)->attempts += call_has(c, CALL_COUNTED);
+    mitigations_of(world, id)->attempts += call_has_flag(c, CALL_COUNTED);
     timer_start(world, id, &target->settings, c, call);
-    if (call_has(c, CALL_SUBSCRIBES))
+    if (call_has_flag(c, CALL_SUBSCRIBES))
         call_connection_open(world, id, call);
     else
         attempt_send(world, id, target, c, call);
@@ -136,51 +139,53 @@ HOT void call_free(struct world *world, uint32_t id, struct outgoing_call *c, ui
     if (c->timer != 0)
         world_cancel(world, c->timer);
     if (c->is_readable)
-        row_list_take_out(outgoing_links(world, id), &calls->readable, call);
+        row_list_take_out(outgoing_call_links(world, id), &calls->readable, call);
     if (call_owns_payload(c))
         payload_drop(world, &c->request.message);
     rows_give(&world->region, &calls->calls, sizeof *c, call);
 }
 
 /* Returns true if sim/resilience will start another attempt. */
-COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t call, unsigned why)
+COLD static bool attempt_end_or_retry(struct world *world, uint32_t id, uint32_t call,
+                                      unsigned refusal)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     struct call_target *target = call_target_at(world, id, c->request.target);
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, target, call);
-    bool retried =
-        c->cure != 0 && mitigation_attempt_ended(world, id, c->cure, why) == MITIGATION_RETRIED;
-    if (why == 0)
+    bool retried = c->mitigation != 0 && mitigation_attempt_ended(world, id, c->mitigation,
+                                                                  refusal) == MITIGATION_RETRIED;
+    if (refusal == 0)
         return false;
-    trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
-    call_writes_failed(world, c, why);
+    trace(world, id, TRACE_CALL_FAILED, c->request.number, refusal);
+    call_record_failed_writes(world, c, refusal);
     if (retried) {
         attempt_reset(world, c);
         return true;
     }
-    calls_of(world, id)->failed += call_has(c, CALL_COUNTED);
+    calls_of(world, id)->failed += call_has_flag(c, CALL_COUNTED);
     /* The pool records a database's exceptions itself, but it is unaware of this timeout. */
-    if (!call_has(c, CALL_HEALTH) && (!target->settings.sql || c->expired))
-        mitigations_count_failure(world, id, target->settings.name, why, is_gated(world, id, c));
+    if (!call_has_flag(c, CALL_HEALTH) && (!target->settings.is_sql || c->expired))
+        mitigations_count_failure(world, id, target->settings.name, refusal,
+                                  uses_mitigations(world, id, c));
     return false;
 }
 
-bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                    struct call_result *result)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
-    if (why != 0 && redisson_resends(world, id, call, why))
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
+    if (refusal != 0 && redisson_schedule_resend(world, id, call, refusal))
         return false;
-    if ((why != 0 || c->cure != 0 || c->state == ATTEMPT_QUEUED) &&
-        attempt_is_retried(world, id, call, why))
+    if ((refusal != 0 || c->mitigation != 0 || c->state == ATTEMPT_QUEUED) &&
+        attempt_end_or_retry(world, id, call, refusal))
         return false;
     result->news = CALL_ENDED;
     result->origin = (enum call_origin)c->request.origin;
     result->caller = c->request.caller;
-    result->why = why;
-    result->tries = c->retries + 1;
-    if (call_has(c, CALL_PIPELINED))
+    result->why = refusal;
+    result->attempts = c->retries + 1;
+    if (call_has_flag(c, CALL_PIPELINED))
         result->write = pipeline_free(world, c);
     call_free(world, id, c, call);
     return true;
@@ -188,46 +193,46 @@ bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why
 
 bool call_awaits_finish(const struct world *world, uint32_t id, uint32_t call)
 {
-    const struct outgoing_call *c = outgoing_at(world, id, call);
+    const struct outgoing_call *c = outgoing_call_at(world, id, call);
     return c->state == ATTEMPT_DELEGATED && !c->expired;
 }
 
-bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                  struct call_result *result)
 {
-    *result = (struct call_result){.to = 0};
-    return call_complete(world, id, call, why, result);
+    *result = (struct call_result){.peer = 0};
+    return call_complete(world, id, call, refusal, result);
 }
 
 void call_cancel(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, call_target_at(world, id, c->request.target), call);
     else if (c->state == ATTEMPT_CONNECTED)
-        call_connection_close(world, id, c->carrier);
+        call_connection_close(world, id, c->transport);
     else if (c->state >= ATTEMPT_BUFFERED)
         lettuce_withdraw(world, id, call);
     else if (call_transaction(world, id, call) != 0)
-        pools_abandon(world, id, c->carrier, false);
-    if (c->cure != 0)
-        mitigation_drop(world, id, c->cure);
+        pools_abandon(world, id, c->transport, false);
+    if (c->mitigation != 0)
+        mitigation_drop(world, id, c->mitigation);
     if (c->write != 0)
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
-    if (call_has(c, CALL_PIPELINED))
+    if (call_has_flag(c, CALL_PIPELINED))
         pipeline_free(world, c);
     call_free(world, id, c, call);
 }
 
 uint32_t call_transaction(const struct world *world, uint32_t id, uint32_t call)
 {
-    const struct outgoing_call *c = outgoing_at(world, id, call);
-    return c->state == ATTEMPT_IN_POOL ? c->carrier : 0;
+    const struct outgoing_call *c = outgoing_call_at(world, id, call);
+    return c->state == ATTEMPT_IN_POOL ? c->transport : 0;
 }
 
 bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call)
 {
-    uint32_t target = outgoing_at(world, id, call)->request.target;
+    uint32_t target = outgoing_call_at(world, id, call)->request.target;
     uint32_t database = component_find(world, call_target_at(world, id, target)->settings.name);
     struct pool_status pool;
     for (uint32_t i = 0; pool_status(world, id, i, &pool); i++)
@@ -236,38 +241,38 @@ bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call)
     return call_transaction(world, id, call) != 0;
 }
 
-bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                             struct call_result *result)
 {
-    pools_abandon(world, id, outgoing_at(world, id, call)->carrier, false);
-    return call_finish(world, id, call, why, result);
+    pools_abandon(world, id, outgoing_call_at(world, id, call)->transport, false);
+    return call_finish(world, id, call, refusal, result);
 }
 
 /* --- Timeouts --------------------------------------------------------------------------------- */
 
 bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_result *result)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     if (!c->expired)
         return false;
     if (c->state == ATTEMPT_RESENDING) {
         struct call_target *target = call_target_at(world, id, c->request.target);
         c->expired = 0;
-        mitigations_of(world, id)->attempts += call_has(c, CALL_COUNTED);
+        mitigations_of(world, id)->attempts += call_has_flag(c, CALL_COUNTED);
         timer_start(world, id, &target->settings, c, call);
         attempt_send(world, id, target, c, call);
         return false;
     }
     if (c->state == ATTEMPT_CONNECTED)
-        return call_connection_time_out(world, id, c->carrier, result);
+        return call_connection_time_out(world, id, c->transport, result);
     if (c->state == ATTEMPT_IN_POOL) {
-        pools_abandon(world, id, c->carrier, false);
+        pools_abandon(world, id, c->transport, false);
         component_log_often(world, id,
                             "java.util.concurrent.TimeoutException: the database did not answer "
                             "within calls_timeout");
     } else if (c->state == ATTEMPT_QUEUED) {
         failure_log_pool(world, id);
-        call_cluster_silent(world, id, c->request.target);
+        call_cluster_on_timeout(world, id, c->request.target);
     } else if (c->state == ATTEMPT_ORPHANED) {
         component_log_often(
             world, id,
@@ -287,15 +292,15 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
     uint32_t call = event->payload.u32[0];
     if (call == 0) {
         if (event->payload.u32[1] != 0)
-            lettuce_timer_fired(world, id, event->payload.u32[1]);
+            lettuce_on_timer(world, id, event->payload.u32[1]);
         else if (event->payload.u32[2] == IDLE_TIMER_MARK)
             call_evict_idle_in_background(world, id, stopped);
         else
             replica_scan_on_timer(world, id, event->payload.u32[2], stopped);
         return false;
     }
-    outgoing_at(world, id, call)->timer = 0;
-    outgoing_at(world, id, call)->expired = 1;
+    outgoing_call_at(world, id, call)->timer = 0;
+    outgoing_call_at(world, id, call)->expired = 1;
     if (stopped && (calls->overdue == 0 || call < calls->overdue))
         calls->overdue = call;
     return !stopped && call_expire(world, id, call, result);
@@ -303,18 +308,19 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
 
 /* --- Running pending work --------------------------------------------------------------------- */
 
-static bool handle_mitigation_turn(struct world *world, uint32_t id,
-                                   const struct mitigation_action *turn, struct call_result *result)
+static bool handle_mitigation_action(struct world *world, uint32_t id,
+                                     const struct mitigation_action *action,
+                                     struct call_result *result)
 {
-    uint32_t call = (uint32_t)turn->caller & ~CALL_CALLER_BIT;
-    if ((turn->caller & CALL_CALLER_BIT) == 0) {
+    uint32_t call = (uint32_t)action->caller & ~CALL_CALLER_BIT;
+    if ((action->caller & CALL_CALLER_BIT) == 0) {
         *result = (struct call_result){
-            .news = CALL_OTHER_TURN, .caller = (uint32_t)turn->caller, .turn = *turn};
+            .news = CALL_OTHER_ACTION, .caller = (uint32_t)action->caller, .action = *action};
         return true;
     }
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     struct call_target *target = call_target_at(world, id, c->request.target);
-    switch (turn->step) {
+    switch (action->step) {
     case MITIGATION_TIMED:
         timer_start(world, id, &target->settings, c, call);
         break;
@@ -325,36 +331,41 @@ static bool handle_mitigation_turn(struct world *world, uint32_t id,
         attempt_reset(world, c);
         break;
     case MITIGATION_FAILED:
-        c->cure = 0;
-        return call_finish(world, id, call, turn->why, result);
+        c->mitigation = 0;
+        return call_finish(world, id, call, action->why, result);
     }
     return false;
 }
 
-COLD static bool deferred_next(struct world *world, uint32_t id, struct call_result *result)
+COLD static bool next_deferred_result(struct world *world, uint32_t id, struct call_result *result)
 {
     struct calls *calls = calls_of(world, id);
-    struct mitigation_action turn;
+    struct mitigation_action action;
     while (calls->overdue != 0 && calls->overdue <= calls->calls.used)
         if (call_expire(world, id, calls->overdue++, result))
             return true;
     calls->overdue = 0;
-    while (mitigation_next(world, id, &turn))
-        if (handle_mitigation_turn(world, id, &turn, result))
+    while (mitigation_next(world, id, &action))
+        if (handle_mitigation_action(world, id, &action, result))
             return true;
     return call_subscription_next(world, id, result);
 }
 
-static bool transaction_ended(struct world *world, uint32_t id, const struct pool_end *end,
-                              struct call_result *result)
+static bool handle_transaction_result(struct world *world, uint32_t id,
+                                      const struct pool_result *pool_result,
+                                      struct call_result *result)
 {
-    if ((end->caller & CALL_CALLER_BIT) == 0) {
-        *result = (struct call_result){.news = CALL_OTHER_END, .caller = end->caller, .end = *end};
+    if ((pool_result->caller & CALL_CALLER_BIT) == 0) {
+        *result = (struct call_result){.news = CALL_OTHER_POOL_RESULT,
+                                       .caller = pool_result->caller,
+                                       .pool_result = *pool_result};
         return true;
     }
-    *result = (struct call_result){.to = end->to, .write = end->why == 0 ? end->write : 0};
-    result->response.sql.key = end->seen;
-    return call_complete(world, id, end->caller & ~CALL_CALLER_BIT, end->why, result);
+    *result = (struct call_result){.peer = pool_result->database,
+                                   .write = pool_result->refusal == 0 ? pool_result->write : 0};
+    result->response.sql.key = pool_result->observed_write;
+    return call_complete(world, id, pool_result->caller & ~CALL_CALLER_BIT, pool_result->refusal,
+                         result);
 }
 
 /* Sends the target's waiting calls for as long as it has connections for them. */
@@ -363,8 +374,8 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
 {
     struct call_target *target = call_target_at(world, id, index);
     for (uint32_t call; (call = target->queue.first) != 0;) {
-        struct outgoing_call *c = outgoing_at(world, id, call);
-        if (call_has(c, CALL_DELEGATED)) {
+        struct outgoing_call *c = outgoing_call_at(world, id, call);
+        if (call_has_flag(c, CALL_DELEGATED)) {
             call_dequeue(world, id, target, call);
             c->state = ATTEMPT_DELEGATED;
             *result = (struct call_result){.news = CALL_READY,
@@ -372,7 +383,7 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
                                            .caller = c->request.caller};
             return true;
         }
-        if (target->settings.sql) {
+        if (target->settings.is_sql) {
             call_dequeue(world, id, target, call);
             request_send_sql(world, id, call);
             continue;
@@ -387,13 +398,13 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
         }
         if (calls_of(world, id)->eviction.max_idle_ns != 0)
             call_evict_idle_connections_on_acquire(world, id, index);
-        if (target->idle == 0 && target->connection_count >= target->settings.connections)
+        if (target->first_idle == 0 && target->connection_count >= target->settings.max_connections)
             return false;
-        uint32_t connection = idle_take(call_connection_links(world, id), &target->idle);
+        uint32_t connection = idle_take(call_connection_links(world, id), &target->first_idle);
         call_dequeue(world, id, target, call);
         if (connection == 0)
             call_connection_open(world, id, call);
-        else if (call_connection_lend(world, id, connection, call, result))
+        else if (call_connection_assign(world, id, connection, call, result))
             return true;
     }
     return false;
@@ -407,7 +418,7 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
             return true;
         if ((calls->overdue | calls->readable.first | mitigations_of(world, id)->ready.first) !=
                 0 &&
-            deferred_next(world, id, result))
+            next_deferred_result(world, id, result))
             return true;
         for (uint32_t *link = &calls->waiting; *link != 0;) {
             if (target_dispatch(world, id, *link, result))
@@ -421,10 +432,10 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
         }
         if (calls->lettuce_has_work)
             continue;
-        struct pool_end end;
-        if (!pools_next(world, id, &end))
+        struct pool_result pool_result;
+        if (!pools_next(world, id, &pool_result))
             return false;
-        if (transaction_ended(world, id, &end, result))
+        if (handle_transaction_result(world, id, &pool_result, result))
             return true;
     }
 }

@@ -39,13 +39,13 @@ struct calls {
     uint32_t http_connections_max; /* The same for HTTP.  RestTemplate has no limit by default. */
     uint32_t event;
     uint32_t lettuce_has_work;
-    ref lettuce;            /* Lettuce's state, or 0 until redis_client=lettuce is set. */
-    uint16_t read_mode;     /* enum read_mode */
-    uint16_t uses_redisson; /* One of Redisson's parameters is set. */
-    uint64_t made, failed;  /* Calls with CALL_COUNTED. */
+    ref lettuce;              /* Lettuce's state, or 0 until redis_client=lettuce is set. */
+    uint16_t read_mode;       /* enum read_mode */
+    uint16_t uses_redisson;   /* One of Redisson's parameters is set. */
+    uint64_t started, failed; /* Calls with CALL_COUNTED. */
     uint64_t
         heartbeat_ns; /* When an AMQP connection needs a heartbeat, or 0; the owner clears it. */
-    struct stream keys;
+    struct stream key_random;
     uint64_t resends_max;      /* retryAttempts (sim/outbound/redisson.h) */
     uint64_t redis_timeout_ns; /* redis_timeout, or 0 if it is not set. */
     struct idle_eviction eviction;
@@ -57,10 +57,10 @@ static inline struct calls *calls_of(const struct world *world, uint32_t id)
 }
 
 static inline uint64_t calls_redis_timeout(const struct world *world, uint32_t id,
-                                           uint64_t otherwise_ns)
+                                           uint64_t default_ns)
 {
     const uint64_t timeout_ns = calls_of(world, id)->redis_timeout_ns;
-    return timeout_ns != 0 ? timeout_ns : otherwise_ns;
+    return timeout_ns != 0 ? timeout_ns : default_ns;
 }
 
 /* --- Starting a call -------------------------------------------------------------------------- */
@@ -99,7 +99,7 @@ struct call_request {
     uint32_t slot;       /* With CALL_HAS_SLOT. */
     uint64_t timeout_ns; /* For each attempt, including the wait for a connection; 0 for none. */
     uint64_t number;     /* The request's number in the trace. */
-    uint64_t since_ns;   /* The trace measures a write from this time; 0 for the call's start. */
+    uint64_t start_ns;   /* The trace measures a write from this time; 0 for the call's start. */
     union {
         uint64_t key;      /* With CALL_HAS_KEY. */
         uint64_t pipeline; /* With CALL_PIPELINED, a ref. */
@@ -119,14 +119,15 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call);
 
 /* --- Results ---------------------------------------------------------------------------------- */
 
-enum call_news {
-    CALL_ENDED,        /* The call is over, and its index is free. */
-    CALL_READY,        /* CALL_DELEGATED: send an attempt now, and report it with call_finish. */
-    CALL_MESSAGE,      /* With CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
-    /* A socket event, in `why`, for the socket in `to`; see CALL_COOKIE_OTHER. */
+enum call_result_type {
+    CALL_ENDED,   /* The call is over, and its index is free. */
+    CALL_READY,   /* CALL_DELEGATED: send an attempt now, and report it with call_finish. */
+    CALL_MESSAGE, /* With CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
+    /* A socket event, in `why`, for the socket in `peer`; see CALL_COOKIE_OTHER. */
     CALL_OTHER_SOCKET,
-    CALL_OTHER_TURN,   /* `turn` belongs to a mitigation_call that the origin made itself. */
-    CALL_OTHER_END     /* `end` belongs to a pools_submit that the origin made itself. */
+    CALL_OTHER_ACTION,     /* `action` belongs to a mitigation_call that the origin made itself. */
+    CALL_OTHER_POOL_RESULT /* `pool_result` belongs to a pools_submit that the origin made itself.
+                            */
 };
 
 /* Only calls_next consumes mitigation_next and pools_next. A caller ID that other code passes to
@@ -134,19 +135,19 @@ enum call_news {
 #define CALL_CALLER_BIT (1u << 31)
 
 struct call_result {
-    enum call_news news;
+    enum call_result_type news;
     enum call_origin origin;
     uint32_t caller;
-    uint32_t why;   /* enum refusal; 0 for success. */
-    uint32_t to;    /* The component that the last attempt was sent to, or 0. */
-    uint32_t tries; /* The number of attempts made. */
-    uint64_t write; /* The acknowledged write of this call or of the called server, or 0. */
+    uint32_t why;      /* enum refusal; 0 for success. */
+    uint32_t peer;     /* The component that the last attempt was sent to, or 0. */
+    uint32_t attempts; /* The number of attempts made. */
+    uint64_t write;    /* The acknowledged write of this call or of the called server, or 0. */
     union {
         /* Its type is 0 if no response arrived. Its payload is valid until the current event
          * ends. */
         struct message response;
-        struct mitigation_action turn;
-        struct pool_end end;
+        struct mitigation_action action;
+        struct pool_result pool_result;
     };
 };
 
@@ -155,7 +156,7 @@ struct call_result {
 bool call_awaits_finish(const struct world *world, uint32_t id, uint32_t call);
 /* Ends the current attempt of a delegated call.  Returns false if the call will be retried, in
  * which case CALL_READY follows again.  It also follows after an attempt has timed out. */
-bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                  struct call_result *result);
 
 /* --- The owner's process ---------------------------------------------------------------------- */
@@ -175,7 +176,7 @@ static inline bool calls_own_cookie(uint64_t cookie)
     return cookie >> 62 == 1;
 }
 bool calls_socket(struct world *world, uint32_t id, uint64_t cookie, uint32_t socket,
-                  enum socket_event what, struct call_result *result);
+                  enum socket_event event, struct call_result *result);
 /* While the process is `stopped`, a timeout is only recorded, and calls_next reports it later. */
 bool calls_event(struct world *world, uint32_t id, const struct event *event, bool stopped,
                  struct call_result *result);
@@ -188,7 +189,7 @@ static inline bool calls_have_work(const struct world *world, uint32_t id)
     const struct pools *pools = pools_of(world, id);
     const struct calls *calls = calls_of(world, id);
     return (calls->waiting | calls->readable.first | calls->overdue | pools->cures.ready.first |
-            pools->to_do | calls->lettuce_has_work) != 0;
+            pools->has_work | calls->lettuce_has_work) != 0;
 }
 /* Sends what can be sent, until there is a result.  Returns false when nothing can proceed. */
 bool calls_next(struct world *world, uint32_t id, struct call_result *result);

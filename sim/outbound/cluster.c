@@ -21,37 +21,37 @@ static struct slot_map_owner call_slot_map_owner(const struct world *world, uint
 void call_cluster_refresh(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_target *target = call_target_at(world, id, index);
-    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
+    const struct slot_map_owner owner = call_slot_map_owner(world, id, index);
     if (target->settings.lookup == LOOKUP_CLUSTER)
-        slots_refresh(world, &target->slots, &by);
+        slots_refresh(world, &target->slots, &owner);
 }
 
-void call_cluster_silent(struct world *world, uint32_t id, uint32_t index)
+void call_cluster_on_timeout(struct world *world, uint32_t id, uint32_t index)
 {
     struct slot_map *slots = &call_target_at(world, id, index)->slots;
-    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
+    const struct slot_map_owner owner = call_slot_map_owner(world, id, index);
     if (slots->socket != 0)
-        slots_try_next_node(world, slots, &by);
+        slots_try_next_node(world, slots, &owner);
     else
         call_cluster_refresh(world, id, index);
 }
 
-void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                         enum socket_event what)
+void call_cluster_on_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                            enum socket_event event)
 {
     struct slot_map *slots = &call_target_at(world, id, index)->slots;
-    const struct slot_map_owner by = call_slot_map_owner(world, id, index);
+    const struct slot_map_owner owner = call_slot_map_owner(world, id, index);
     if (slots->socket == socket)
-        lettuce_slots_news(world, id, index, slots_socket(world, slots, &by, what));
+        lettuce_slots_on_result(world, id, index, slots_on_socket(world, slots, &owner, event));
 }
 
 uint32_t call_slot(const struct outgoing_call *call)
 {
     const struct call_request *request = &call->request;
-    if (call_has(call, CALL_HAS_SLOT))
+    if (call_has_flag(call, CALL_HAS_SLOT))
         return request->slot;
-    return slot_of_number(call_has(call, CALL_GENERATED) ? request->key
-                                                         : request->message.command.key);
+    return slot_of_number(call_has_flag(call, CALL_GENERATED) ? request->key
+                                                              : request->message.command.key);
 }
 
 uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
@@ -63,14 +63,14 @@ uint32_t call_cluster_node(const struct world *world, const struct call_target *
 uint32_t call_node_connections(const struct world *world, const struct call_target *target,
                                uint32_t node)
 {
-    uint32_t others = 0;
+    uint32_t node_total = 0;
     for (uint32_t i = 0; i < target->node_pools.count; i++) {
         const struct node_pool *pool = vector_at(&world->region, &target->node_pools, i);
         if (node != 0 && pool->node == node)
             return pool->connections;
-        others += pool->connections;
+        node_total += pool->connections;
     }
-    return node != 0 ? 0 : target->connection_count - others;
+    return node != 0 ? 0 : target->connection_count - node_total;
 }
 
 struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node)
@@ -90,13 +90,13 @@ struct node_pool *call_node_pool(struct world *world, struct call_target *target
 void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,
                           uint32_t call)
 {
-    const struct outgoing_call *c = outgoing_at(world, id, call);
+    const struct outgoing_call *c = outgoing_call_at(world, id, call);
     struct node_pool *pool = call_node_pool(world, target, c->node);
     if (pool->first_waiter != call)
         return;
     pool->first_waiter = 0;
-    while (pool->first_waiter == 0 && (call = c->after) != 0) {
-        c = outgoing_at(world, id, call);
+    while (pool->first_waiter == 0 && (call = c->next) != 0) {
+        c = outgoing_call_at(world, id, call);
         if (c->sequence != 0 && c->node == pool->node)
             pool->first_waiter = call;
     }
@@ -106,12 +106,12 @@ void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *
 static void assign_nodes(struct world *world, uint32_t id, struct call_target *target)
 {
     uint32_t call = 0, last = target->queue.last;
-    for (; last != 0 && outgoing_at(world, id, last)->sequence == 0;
-         last = outgoing_at(world, id, last)->before)
+    for (; last != 0 && outgoing_call_at(world, id, last)->sequence == 0;
+         last = outgoing_call_at(world, id, last)->prev)
         call = last;
-    uint32_t sequence = last != 0 ? outgoing_at(world, id, last)->sequence : 0;
-    for (struct outgoing_call *c; call != 0; call = c->after) {
-        c = outgoing_at(world, id, call);
+    uint32_t sequence = last != 0 ? outgoing_call_at(world, id, last)->sequence : 0;
+    for (struct outgoing_call *c; call != 0; call = c->next) {
+        c = outgoing_call_at(world, id, call);
         const bool is_cluster = target->settings.lookup == LOOKUP_CLUSTER;
         /* A command for a known node must be prepared before it is sent. For a cluster, that has
          * already happened. */
@@ -133,7 +133,7 @@ static uint32_t idle_connection(const struct world *world, uint32_t id,
                                 const struct call_target *target, uint32_t node)
 {
     uint32_t found = 0;
-    for (uint32_t index = target->idle; index != 0;
+    for (uint32_t index = target->first_idle; index != 0;
          index = call_connection_at(world, id, index)->next)
         if (index > found && call_connection_at(world, id, index)->node == node)
             found = index;
@@ -148,12 +148,12 @@ static uint32_t next_sendable(const struct world *world, uint32_t id,
     for (uint32_t i = 0; i < target->node_pools.count; i++) {
         const struct node_pool *pool = vector_at(&world->region, &target->node_pools, i);
         uint32_t call = pool->first_waiter;
-        if (call == 0 || (oldest != 0 && outgoing_at(world, id, oldest)->sequence <
-                                             outgoing_at(world, id, call)->sequence))
+        if (call == 0 || (oldest != 0 && outgoing_call_at(world, id, oldest)->sequence <
+                                             outgoing_call_at(world, id, call)->sequence))
             continue;
         const uint32_t connections =
             pool->node != 0 ? pool->connections : call_node_connections(world, target, 0);
-        if (connections < target->settings.connections ||
+        if (connections < target->settings.max_connections ||
             idle_connection(world, id, target, pool->node) != 0)
             oldest = call;
     }
@@ -175,23 +175,23 @@ void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index)
     assign_nodes(world, id, target);
     for (uint32_t call; (call = next_sendable(world, id, target)) != 0;) {
         uint32_t connection =
-            idle_connection(world, id, target, outgoing_at(world, id, call)->node);
+            idle_connection(world, id, target, outgoing_call_at(world, id, call)->node);
         call_dequeue(world, id, target, call);
         if (connection == 0) {
             call_connection_open(world, id, call);
             continue;
         }
-        idle_forget(call_connection_links(world, id), &target->idle, connection);
-        call_connection_lend(world, id, connection, call, &unused);
+        idle_forget(call_connection_links(world, id), &target->first_idle, connection);
+        call_connection_assign(world, id, connection, call, &unused);
     }
 }
 
 bool call_cluster_redirect(struct world *world, uint32_t id, uint32_t call,
-                           const struct message *response, unsigned why)
+                           const struct message *response, unsigned refusal)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     call_cluster_refresh(world, id, c->request.target);
-    if (why != REFUSED_MOVED || c->redirects == REDIRECTS_MAX)
+    if (refusal != REFUSED_MOVED || c->redirects == REDIRECTS_MAX)
         return false;
     c->redirects++;
     c->node = response->moved.to;

@@ -24,7 +24,7 @@ static void keepalive_apply(struct world *world, uint32_t id, uint32_t socket,
     tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
 }
 
-static struct connecting connecting_of(const struct world *world, uint32_t id, uint32_t index)
+static struct connecting connection_params(const struct world *world, uint32_t id, uint32_t index)
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     struct call_target *target = call_target_at(world, id, connection->target);
@@ -39,8 +39,8 @@ static struct connecting connecting_of(const struct world *world, uint32_t id, u
         .cookie = CALL_COOKIE_BIT | index};
 }
 
-static void connections_add(struct world *world, struct call_target *target, uint32_t node,
-                            int change)
+static void adjust_connection_count(struct world *world, struct call_target *target, uint32_t node,
+                                    int change)
 {
     struct node_pool *pool = node != 0 ? call_node_pool(world, target, node) : NULL;
     target->connection_count += (uint32_t)change;
@@ -49,49 +49,49 @@ static void connections_add(struct world *world, struct call_target *target, uin
 }
 
 /* The limit may have been lowered.  In a cluster, it applies to each node. */
-static bool has_too_many(struct world *world, struct call_target *target, uint32_t node)
+static bool exceeds_connection_limit(struct world *world, struct call_target *target, uint32_t node)
 {
-    if (target->connection_count <= target->settings.connections)
+    if (target->connection_count <= target->settings.max_connections)
         return false;
-    return call_node_connections(world, target, node) > target->settings.connections;
+    return call_node_connections(world, target, node) > target->settings.max_connections;
 }
 
 void call_connection_open(struct world *world, uint32_t id, uint32_t call)
 {
     uint32_t index = rows_take(&world->region, &calls_of(world, id)->connections,
                                sizeof(struct call_connection));
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     c->state = index != 0 ? ATTEMPT_CONNECTED : ATTEMPT_GATED;
     if (index == 0)
         return; /* The region is full, so the simulation stops. */
     struct call_target *target = call_target_at(world, id, c->request.target);
     struct call_connection *connection = call_connection_at(world, id, index);
-    bool dedicated = call_has(c, CALL_SUBSCRIBES);
+    bool dedicated = call_has_flag(c, CALL_SUBSCRIBES);
     *connection =
         (struct call_connection){.call = call,
                                  .target = c->request.target,
                                  .node = dedicated ? call_cluster_node(world, target, c) : c->node,
                                  .state = CONNECTION_IS_OPENING,
                                  .dedicated = dedicated};
-    c->carrier = index;
-    connections_add(world, target, connection->node, !dedicated);
+    c->transport = index;
+    adjust_connection_count(world, target, connection->node, !dedicated);
     busy_time_add(&target->busy, world->now_ns, !dedicated);
-    const struct connecting by = connecting_of(world, id, index);
-    if (call_is_exchange(world, component_named(world, by.to, 0)))
-        exchange_open(world, &by, CALL_EXCHANGE, false, &connection->link);
+    const struct connecting params = connection_params(world, id, index);
+    if (call_is_exchange(world, component_named(world, params.to, 0)))
+        exchange_open(world, &params, CALL_EXCHANGE, false, &connection->link);
     else
-        connector_open(world, &by, &connection->on);
-    keepalive_apply(world, id, connection->on.socket, &target->settings);
+        connector_open(world, &params, &connection->connector);
+    keepalive_apply(world, id, connection->connector.socket, &target->settings);
 }
 
-bool call_connection_lend(struct world *world, uint32_t id, uint32_t index, uint32_t call,
-                          struct call_result *result)
+bool call_connection_assign(struct world *world, uint32_t id, uint32_t index, uint32_t call,
+                            struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     busy_time_add(&call_target_at(world, id, connection->target)->busy, world->now_ns, 1);
     connection->call = call;
-    c->carrier = index;
+    c->transport = index;
     c->state = ATTEMPT_CONNECTED;
     return request_send(world, id, index, result);
 }
@@ -100,26 +100,27 @@ COLD void call_connection_close(struct world *world, uint32_t id, uint32_t index
 {
     struct call_connection *connection = call_connection_at(world, id, index);
     struct call_target *target = call_target_at(world, id, connection->target);
-    if (connection->on.socket != 0)
-        tcp_close(world, connection->on.socket, id);
+    if (connection->connector.socket != 0)
+        tcp_close(world, connection->connector.socket, id);
     if (connection->state == CONNECTION_IS_IDLE)
-        idle_forget(call_connection_links(world, id), &target->idle, index);
+        idle_forget(call_connection_links(world, id), &target->first_idle, index);
     if (!connection->dedicated) {
-        connections_add(world, target, connection->node, -1);
+        adjust_connection_count(world, target, connection->node, -1);
         busy_time_add(&target->busy, world->now_ns, -(connection->call != 0));
     }
     rows_give(&world->region, &calls_of(world, id)->connections, sizeof *connection, index);
 }
 
-void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool closes)
+void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool must_close)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
     struct call_target *target = call_target_at(world, id, connection->target);
-    if (closes || connection->obsolete || has_too_many(world, target, connection->node)) {
+    if (must_close || connection->obsolete ||
+        exceeds_connection_limit(world, target, connection->node)) {
         call_connection_close(world, id, index);
         return;
     }
-    idle_put(call_connection_links(world, id), &target->idle, index);
+    idle_put(call_connection_links(world, id), &target->first_idle, index);
     busy_time_add(&target->busy, world->now_ns, -1);
     connection->call = 0;
     connection->state = CONNECTION_IS_IDLE;
@@ -128,15 +129,16 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
 
 /* --- Failures --------------------------------------------------------------------------------- */
 
-COLD static bool connection_fail(struct world *world, uint32_t id, uint32_t index, unsigned why,
+COLD static bool connection_fail(struct world *world, uint32_t id, uint32_t index, unsigned refusal,
                                  struct call_result *result)
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     uint32_t call = connection->call, target = connection->target;
-    *result = (struct call_result){.to = connection->on.asks == 0 ? connection->on.to : 0};
+    *result = (struct call_result){
+        .peer = connection->connector.asks == 0 ? connection->connector.to : 0};
     call_connection_close(world, id, index);
     call_cluster_refresh(world, id, target);
-    return call != 0 && call_complete(world, id, call, why, result);
+    return call != 0 && call_complete(world, id, call, refusal, result);
 }
 
 static void skip_broker(struct world *world, uint32_t id, const struct call_connection *connection)
@@ -144,7 +146,7 @@ static void skip_broker(struct world *world, uint32_t id, const struct call_conn
     struct call_target *target = call_target_at(world, id, connection->target);
     if (connection->state == CONNECTION_IS_OPENING)
         call_skip_broker(world, call_target_names(world, target), &target->discovery,
-                         connection->on.to);
+                         connection->connector.to);
 }
 
 bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
@@ -152,8 +154,9 @@ bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     bool opening = connection->state == CONNECTION_IS_OPENING;
-    failure_log(world, id, &connection->on, opening ? REFUSED_CONNECT : REFUSED_TIMED_OUT, NULL);
-    connector_skip_discovery_node(&connection->on,
+    failure_log(world, id, &connection->connector, opening ? REFUSED_CONNECT : REFUSED_TIMED_OUT,
+                NULL);
+    connector_skip_discovery_node(&connection->connector,
                                   &call_target_at(world, id, connection->target)->discovery);
     skip_broker(world, id, connection);
     return connection_fail(world, id, index, REFUSED_TIMED_OUT, result);
@@ -164,84 +167,85 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
                                  struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    enum refusal why =
+    enum refusal refusal =
         connection->state == CONNECTION_IS_OPENING ? REFUSED_CONNECT : REFUSED_BROKEN;
     if (!closed)
-        connection->on.socket = 0;
+        connection->connector.socket = 0;
     if (connection->state == CONNECTION_IS_BUSY && connection->is_redis &&
         redisson_awaits_timeout(world, id, connection->call)) {
         const uint32_t target = connection->target;
-        outgoing_at(world, id, connection->call)->state = ATTEMPT_ORPHANED;
+        outgoing_call_at(world, id, connection->call)->state = ATTEMPT_ORPHANED;
         call_connection_close(world, id, index);
         call_cluster_refresh(world, id, target);
         return false;
     }
     if (connection->call != 0)
-        failure_log(world, id, &connection->on, why, NULL);
-    return connection_fail(world, id, index, why, result);
+        failure_log(world, id, &connection->connector, refusal, NULL);
+    return connection_fail(world, id, index, refusal, result);
 }
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-COLD static bool error_received(struct world *world, uint32_t id, uint32_t index, unsigned why,
-                                struct call_result *result)
+COLD static bool handle_error_response(struct world *world, uint32_t id, uint32_t index,
+                                       unsigned refusal, struct call_result *result)
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     const struct message *response = &result->response;
     uint32_t call = connection->call;
     enum call_lookup lookup = call_target_at(world, id, connection->target)->settings.lookup;
-    if (why == REFUSED_STATUS)
+    if (refusal == REFUSED_STATUS)
         mitigations_of(world, id)->status = (uint16_t)response->http.status;
-    if (why != REFUSED_MOVED)
-        failure_log(world, id, &connection->on, (enum refusal)why, response);
+    if (refusal != REFUSED_MOVED)
+        failure_log(world, id, &connection->connector, (enum refusal)refusal, response);
     /* After a master has become a replica, a new connection queries the Sentinels again. */
     call_connection_release(world, id, index,
-                            why == REFUSED_STATUS
+                            refusal == REFUSED_STATUS
                                 ? (response->flags & HTTP_FLAG_CLOSE) != 0
-                                : why == REFUSED_READONLY && lookup == LOOKUP_SENTINELS);
-    if (lookup == LOOKUP_CLUSTER && call_cluster_redirect(world, id, call, response, why))
+                                : refusal == REFUSED_READONLY && lookup == LOOKUP_SENTINELS);
+    if (lookup == LOOKUP_CLUSTER && call_cluster_redirect(world, id, call, response, refusal))
         return false;
-    return call_complete(world, id, call, why, result);
+    return call_complete(world, id, call, refusal, result);
 }
 
 /* A nil reply to a write means that its condition, such as NX, has prevented it. */
-uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *c,
-                             uint64_t write, const struct call_result *result)
+uint64_t call_record_write_reply(struct world *world, uint32_t id, const struct outgoing_call *c,
+                                 uint64_t write, const struct call_result *result)
 {
     if (result->response.type == RESP_NIL) {
         ledger_end(world, write, LEDGER_REFUSED);
         return 0;
     }
-    ledger_ack(world, write, result->to, result->response.reply.position);
-    trace(world, id, TRACE_WRITE_ACKED, write, world->now_ns - c->request.since_ns);
+    ledger_ack(world, write, result->peer, result->response.reply.position);
+    trace(world, id, TRACE_WRITE_ACKED, write, world->now_ns - c->request.start_ns);
     return write;
 }
 
-HOT bool response_received(struct world *world, uint32_t id, uint32_t index,
-                           struct call_result *result)
+HOT bool handle_call_response(struct world *world, uint32_t id, uint32_t index,
+                              struct call_result *result)
 {
     const struct call_connection *connection = call_connection_at(world, id, index);
     const struct message *response = &result->response;
-    bool http = message_protocol(response) != PROTOCOL_RESP;
+    bool is_http = message_protocol(response) != PROTOCOL_RESP;
     if (connection->state != CONNECTION_IS_BUSY ||
-        (http && (response->flags & HTTP_FLAG_LAST) == 0))
+        (is_http && (response->flags & HTTP_FLAG_LAST) == 0))
         return false;
     uint32_t call = connection->call;
-    const struct outgoing_call *c = outgoing_at(world, id, call);
-    if (call_has(c, CALL_PIPELINED) && !pipeline_receive(world, id, c, connection->on.to, result))
+    const struct outgoing_call *c = outgoing_call_at(world, id, call);
+    if (call_has_flag(c, CALL_PIPELINED) &&
+        !pipeline_receive(world, id, c, connection->connector.to, result))
         return false;
-    unsigned why = !http                         ? resp_refusal((enum resp_type)response->type)
-                   : response->http.status < 400 ? 0
-                                                 : REFUSED_STATUS;
-    result->to = connection->on.to;
+    unsigned refusal = !is_http                      ? resp_refusal((enum resp_type)response->type)
+                       : response->http.status < 400 ? 0
+                                                     : REFUSED_STATUS;
+    result->peer = connection->connector.to;
     result->write = 0;
-    if (why != 0 && (connection->node != 0 || !call_has(c, CALL_HEALTH)))
-        return error_received(world, id, index, why, result);
-    if (http)
+    if (refusal != 0 && (connection->node != 0 || !call_has_flag(c, CALL_HEALTH)))
+        return handle_error_response(world, id, index, refusal, result);
+    if (is_http)
         result->write = response->http.wrote;
     else if (c->write != 0)
-        result->write = call_write_answered(world, id, c, c->write, result);
-    call_connection_release(world, id, index, http && (response->flags & HTTP_FLAG_CLOSE) != 0);
+        result->write = call_record_write_reply(world, id, c, c->write, result);
+    call_connection_release(world, id, index, is_http && (response->flags & HTTP_FLAG_CLOSE) != 0);
     return call_complete(world, id, call, 0, result);
 }
 
@@ -249,40 +253,40 @@ bool call_subscription_next(struct world *world, uint32_t id, struct call_result
 {
     struct row_list *readable = &calls_of(world, id)->readable;
     for (uint32_t call; (call = readable->first) != 0;) {
-        struct outgoing_call *c = outgoing_at(world, id, call);
-        const struct connector *on = &call_connection_at(world, id, c->carrier)->on;
+        struct outgoing_call *c = outgoing_call_at(world, id, call);
+        const struct connector *connector = &call_connection_at(world, id, c->transport)->connector;
         *result = (struct call_result){.news = CALL_MESSAGE,
                                        .origin = (enum call_origin)c->request.origin,
                                        .caller = c->request.caller,
-                                       .to = on->to};
-        if (tcp_receive(world, on->socket, id, &result->response)) {
+                                       .peer = connector->to};
+        if (tcp_receive(world, connector->socket, id, &result->response)) {
             if (c->timer != 0)
                 world_cancel(world, c->timer);
             c->timer = c->expired = 0;
             return true;
         }
-        row_list_take_out(outgoing_links(world, id), readable, call);
+        row_list_take_out(outgoing_call_links(world, id), readable, call);
         c->is_readable = 0;
     }
     return false;
 }
 
 /* AMQP has a handshake before the first message, and a confirm for each message. */
-static bool exchange_event(struct world *world, uint32_t id, uint32_t index, enum socket_event what,
-                           struct call_result *result)
+static bool handle_exchange_event(struct world *world, uint32_t id, uint32_t index,
+                                  enum socket_event event, struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    struct exchange_link_event news;
+    struct exchange_link_event link_event;
     uint32_t call = connection->call;
-    if (!exchange_socket(world, id, &connection->link, what)) {
+    if (!exchange_socket(world, id, &connection->link, event)) {
         skip_broker(world, id, connection);
         return connection_lost(world, id, index, false, result);
     }
-    while (exchange_receive(world, id, &connection->link, &news)) {
+    while (exchange_receive(world, id, &connection->link, &link_event)) {
         calls_of(world, id)->heartbeat_ns = exchange_heartbeat_due(&connection->link);
-        if (news.what == EXCHANGE_READY)
+        if (link_event.type == EXCHANGE_READY)
             return request_send(world, id, index, result);
-        if (news.what == EXCHANGE_CONFIRMED) {
+        if (link_event.type == EXCHANGE_CONFIRMED) {
             call_connection_release(world, id, index, false);
             return call_finish(world, id, call, 0, result);
         }
@@ -290,90 +294,92 @@ static bool exchange_event(struct world *world, uint32_t id, uint32_t index, enu
     return false;
 }
 
-static bool sentinel_event(struct world *world, uint32_t id, uint32_t index, enum socket_event what,
-                           struct call_result *result)
+static bool handle_discovery_event(struct world *world, uint32_t id, uint32_t index,
+                                   enum socket_event event, struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    const struct connecting by = connecting_of(world, id, index);
-    uint32_t socket = connection->on.socket;
-    if (!connector_handle_discovery(world, &by, &connection->on, what)) {
-        failure_log(world, id, &connection->on, REFUSED_CONNECT, NULL);
+    const struct connecting params = connection_params(world, id, index);
+    uint32_t socket = connection->connector.socket;
+    if (!connector_handle_discovery(world, &params, &connection->connector, event)) {
+        failure_log(world, id, &connection->connector, REFUSED_CONNECT, NULL);
         return connection_fail(world, id, index, REFUSED_CONNECT, result);
     }
-    if (connection->on.socket != socket)
-        keepalive_apply(world, id, connection->on.socket,
+    if (connection->connector.socket != socket)
+        keepalive_apply(world, id, connection->connector.socket,
                         &call_target_at(world, id, connection->target)->settings);
     return false;
 }
 
-COLD static bool other_event(struct world *world, uint32_t id, uint32_t index,
-                             enum socket_event what, struct call_result *result)
+COLD static bool handle_other_socket_event(struct world *world, uint32_t id, uint32_t index,
+                                           enum socket_event event, struct call_result *result)
 {
     struct call_connection *connection = call_connection_at(world, id, index);
-    if (connection->on.asks != 0)
-        return sentinel_event(world, id, index, what, result);
-    if (call_is_exchange(world, connection->on.to))
-        return exchange_event(world, id, index, what, result);
-    if (what == SOCKET_CONNECTED && !connection->dedicated &&
+    if (connection->connector.asks != 0)
+        return handle_discovery_event(world, id, index, event, result);
+    if (call_is_exchange(world, connection->connector.to))
+        return handle_exchange_event(world, id, index, event, result);
+    if (event == SOCKET_CONNECTED && !connection->dedicated &&
         calls_of(world, id)->read_mode != READ_MODE_MASTER &&
         call_target_at(world, id, connection->target)->settings.lookup == LOOKUP_CLUSTER) {
-        replica_reads_enable(world, id, connection->on.socket);
+        replica_reads_enable(world, id, connection->connector.socket);
         return false;
     }
     /* While the connection is opening, the only possible reply is the one to READONLY. */
-    if (what == SOCKET_CONNECTED ||
-        (what == SOCKET_READABLE && connection->state == CONNECTION_IS_OPENING &&
-         tcp_receive(world, connection->on.socket, id, &(struct message){0}))) {
-        connection->is_redis = connection->on.to != 0 && resp_is_target(world, connection->on.to);
+    if (event == SOCKET_CONNECTED ||
+        (event == SOCKET_READABLE && connection->state == CONNECTION_IS_OPENING &&
+         tcp_receive(world, connection->connector.socket, id, &(struct message){0}))) {
+        connection->is_redis =
+            connection->connector.to != 0 && resp_is_target(world, connection->connector.to);
         connection->is_pooled = !connection->dedicated;
         return request_send(world, id, index, result);
     }
-    if (what == SOCKET_WRITABLE && connection->state == CONNECTION_IS_BUSY &&
-        call_has(outgoing_at(world, id, connection->call), CALL_PIPELINED))
-        pipeline_send(world, id, outgoing_at(world, id, connection->call), connection->on.socket);
-    if (what == SOCKET_READABLE && connection->dedicated &&
-        !outgoing_at(world, id, connection->call)->is_readable) {
-        outgoing_at(world, id, connection->call)->is_readable = 1;
-        row_list_put_last(outgoing_links(world, id), &calls_of(world, id)->readable,
+    if (event == SOCKET_WRITABLE && connection->state == CONNECTION_IS_BUSY &&
+        call_has_flag(outgoing_call_at(world, id, connection->call), CALL_PIPELINED))
+        pipeline_send(world, id, outgoing_call_at(world, id, connection->call),
+                      connection->connector.socket);
+    if (event == SOCKET_READABLE && connection->dedicated &&
+        !outgoing_call_at(world, id, connection->call)->is_readable) {
+        outgoing_call_at(world, id, connection->call)->is_readable = 1;
+        row_list_put_last(outgoing_call_links(world, id), &calls_of(world, id)->readable,
                           connection->call);
     }
-    return (what == SOCKET_FAILED || what == SOCKET_RESET || what == SOCKET_CLOSED) &&
-           connection_lost(world, id, index, what == SOCKET_CLOSED, result);
+    return (event == SOCKET_FAILED || event == SOCKET_RESET || event == SOCKET_CLOSED) &&
+           connection_lost(world, id, index, event == SOCKET_CLOSED, result);
 }
 
 __attribute__((flatten)) bool calls_socket(struct world *world, uint32_t id, uint64_t cookie,
-                                           uint32_t socket, enum socket_event what,
+                                           uint32_t socket, enum socket_event event,
                                            struct call_result *result)
 {
     uint32_t index = (uint32_t)cookie;
     if ((cookie & CALL_COOKIE_OTHER) != 0) {
         *result = (struct call_result){
-            .news = CALL_OTHER_SOCKET, .caller = index, .why = what, .to = socket};
+            .news = CALL_OTHER_SOCKET, .caller = index, .why = event, .peer = socket};
         return true;
     }
     if ((cookie & (SLOTS_COOKIE_BIT | SCAN_COOKIE_BIT)) != 0) {
         if ((cookie & SLOTS_COOKIE_BIT) != 0)
-            call_cluster_socket(world, id, index, socket, what);
+            call_cluster_on_socket(world, id, index, socket, event);
         else
-            replica_scan_on_socket_event(world, id, index, socket, what);
+            replica_scan_on_socket_event(world, id, index, socket, event);
         return false;
     }
     if ((cookie & LETTUCE_COOKIE_BIT) != 0) {
-        lettuce_socket(world, id, index, socket, what);
+        lettuce_on_socket(world, id, index, socket, event);
         return false;
     }
     if (index - 1 >= calls_of(world, id)->connections.used)
         return false;
     const struct call_connection *connection = call_connection_at(world, id, index);
-    if (connection->on.socket != socket)
+    if (connection->connector.socket != socket)
         return false;
-    if (what != SOCKET_READABLE || !connection->is_pooled)
-        return other_event(world, id, index, what, result);
+    if (event != SOCKET_READABLE || !connection->is_pooled)
+        return handle_other_socket_event(world, id, index, event, result);
     /* The socket is read until it is empty, and whatever follows the response is discarded. */
     struct message unexpected;
     bool ended = false;
-    while (connection->on.socket == socket &&
+    while (connection->connector.socket == socket &&
            tcp_receive(world, socket, id, ended ? &unexpected : &result->response))
-        ended = ended || response_received(world, id, index, result);
+        ended = ended || handle_call_response(world, id, index, result);
     return ended;
 }

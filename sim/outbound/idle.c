@@ -26,7 +26,7 @@ static bool connection_evict_if_expired(struct world *world, uint32_t id, uint32
         idle_ns < calls_of(world, id)->eviction.max_idle_ns)
         return false;
     assert(connection->call == 0);
-    trace(world, id, TRACE_IDLE_EVICTED, connection->on.to, idle_ns);
+    trace(world, id, TRACE_IDLE_EVICTED, connection->connector.to, idle_ns);
     call_connection_close(world, id, index);
     return true;
 }
@@ -43,7 +43,7 @@ static void idle_eviction_schedule(struct world *world, uint32_t id)
 /* The background check starts with the first call, because Reactor Netty creates its pool then. */
 COLD void call_evict_idle_connections_on_acquire(struct world *world, uint32_t id, uint32_t target)
 {
-    const uint32_t *next = &call_target_at(world, id, target)->idle;
+    const uint32_t *next = &call_target_at(world, id, target)->first_idle;
     while (*next != 0 && connection_evict_if_expired(world, id, *next))
         continue;
     idle_eviction_schedule(world, id);

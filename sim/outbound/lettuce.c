@@ -6,10 +6,10 @@
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
+void lettuce_configure(struct world *world, uint32_t id, struct redis_client_parameters parameters,
                        uint64_t timeout_ns)
 {
-    const unsigned first = rows.lettuce;
+    const unsigned first = parameters.lettuce;
     struct calls *calls = calls_of(world, id);
     if (calls->lettuce == 0 && parameter_get(world, id, first + LETTUCE_CLIENT) != 0)
         calls->lettuce = arena_take(&world->region, sizeof(struct lettuce));
@@ -26,33 +26,33 @@ void lettuce_configure(struct world *world, uint32_t id, struct redis_client_row
         lettuce->settings[i] = value;
     }
     for (unsigned i = 0; i < KEEPALIVE_OPTIONS; i++) {
-        uint64_t value = parameter_get(world, id, rows.keepalive + i);
+        uint64_t value = parameter_get(world, id, parameters.keepalive + i);
         if (value != lettuce->keepalive[i])
             lettuce_retire(world, id, 0);
         lettuce->keepalive[i] = value;
     }
     lettuce->adaptive_timeout_ns =
-        parameter_get(world, id, rows.options + REDIS_OPTION_ADAPTIVE_TIMEOUT);
+        parameter_get(world, id, parameters.options + REDIS_OPTION_ADAPTIVE_TIMEOUT);
     for (uint32_t index = 1; index <= calls->targets.count; index++)
         if (!call_target_at(world, id, index)->is_reserved)
             lettuce_target_update(world, id, call_target_at(world, id, index));
 }
 
-bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
-                    enum call_lookup lookup, bool previous)
+bool lettuce_handles_target(const struct world *world, uint32_t id, const char *names,
+                            enum call_lookup lookup, bool was_served)
 {
     if (calls_of(world, id)->lettuce == 0 || lettuce_of(world, id)->settings[LETTUCE_CLIENT] == 0)
         return false;
     return call_names_are_redis(world, names, lookup) ||
-           (previous && names[0] != 0 && component_named(world, names, 0) == 0);
+           (was_served && names[0] != 0 && component_named(world, names, 0) == 0);
 }
 
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target)
 {
     struct call_settings *settings = &target->settings;
-    settings->lettuce = lettuce_serves(world, id, call_target_names(world, target),
-                                       settings->lookup, settings->lettuce);
-    if (settings->lettuce)
+    settings->uses_lettuce = lettuce_handles_target(world, id, call_target_names(world, target),
+                                                    settings->lookup, settings->uses_lettuce);
+    if (settings->uses_lettuce)
         settings->timeout_ns = lettuce_of(world, id)->timeout_ns;
 }
 
@@ -70,7 +70,7 @@ void lettuce_retire(struct world *world, uint32_t id, uint32_t target)
     }
 }
 
-void lettuce_gone(struct world *world, uint32_t id)
+void lettuce_on_exit(struct world *world, uint32_t id)
 {
     if (calls_of(world, id)->lettuce == 0)
         return;
@@ -81,7 +81,7 @@ void lettuce_gone(struct world *world, uint32_t id)
     calls_of(world, id)->lettuce_has_work = 0;
 }
 
-void lettuce_removed(struct world *world, uint32_t id)
+void lettuce_on_remove(struct world *world, uint32_t id)
 {
     if (calls_of(world, id)->lettuce != 0)
         arena_give(&world->region, calls_of(world, id)->lettuce, sizeof(struct lettuce));
@@ -97,7 +97,7 @@ static const char *find_rejection(const struct lettuce *lettuce,
     if (endpoint->state == ENDPOINT_NO_MASTER)
         return "io.lettuce.core.RedisException: Master is currently unknown";
     /* TRUTH lettuce.reject */
-    if (endpoint->last != 0 && endpoint->state != ENDPOINT_ACTIVE &&
+    if (endpoint->last_peer != 0 && endpoint->state != ENDPOINT_ACTIVE &&
         lettuce->settings[LETTUCE_DISCONNECTED_BEHAVIOR] != 0)
         return "io.lettuce.core.RedisException: Currently not connected. Commands are rejected.";
     return NULL;
@@ -105,7 +105,7 @@ static const char *find_rejection(const struct lettuce *lettuce,
 
 void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     uint32_t index = lettuce_route(world, id, c);
     c->state = ATTEMPT_GATED;
     if (index == 0)
@@ -125,17 +125,17 @@ void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
     else if (c->timer == 0)
         call_timer_ensure(world, id, call);
     c->state = ATTEMPT_BUFFERED;
-    c->carrier = index;
-    row_list_put_last(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,
-                      call);
+    c->transport = index;
+    row_list_put_last(outgoing_call_links(world, id),
+                      &lettuce_endpoint_at(world, id, index)->buffered, call);
     calls_of(world, id)->lettuce_has_work = 1;
 }
 
 void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call)
 {
-    struct outgoing_call *c = outgoing_at(world, id, call);
-    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, c->carrier);
-    row_list_take_out(outgoing_links(world, id),
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, c->transport);
+    row_list_take_out(outgoing_call_links(world, id),
                       c->state == ATTEMPT_BUFFERED ? &endpoint->buffered : &endpoint->in_flight,
                       call);
     c->state = ATTEMPT_GATED;
@@ -148,57 +148,59 @@ static void commands_flush(struct world *world, uint32_t id, struct lettuce_endp
 {
     struct call_target *target = call_target_at(world, id, endpoint->target);
     if (endpoint->role == ENDPOINT_PIPELINE && endpoint->in_flight.first != 0)
-        pipeline_send(world, id, outgoing_at(world, id, endpoint->in_flight.first),
-                      endpoint->on.socket);
+        pipeline_send(world, id, outgoing_call_at(world, id, endpoint->in_flight.first),
+                      endpoint->connector.socket);
     for (uint32_t call; (call = endpoint->buffered.first) != 0;) {
-        if (!tcp_writable(world, endpoint->on.socket, id))
+        if (!tcp_writable(world, endpoint->connector.socket, id))
             return;
-        struct outgoing_call *c = outgoing_at(world, id, call);
-        row_list_take_out(outgoing_links(world, id), &endpoint->buffered, call);
-        row_list_put_last(outgoing_links(world, id), &endpoint->in_flight, call);
+        struct outgoing_call *c = outgoing_call_at(world, id, call);
+        row_list_take_out(outgoing_call_links(world, id), &endpoint->buffered, call);
+        row_list_put_last(outgoing_call_links(world, id), &endpoint->in_flight, call);
         c->state = ATTEMPT_IN_FLIGHT;
         c->sequence = endpoint->sent++;
-        request_send_redis(world, id, c, target, &endpoint->on);
+        request_send_redis(world, id, c, target, &endpoint->connector);
     }
 }
 
-static bool command_fail(struct world *world, uint32_t id, uint32_t call, unsigned why,
+static bool command_fail(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                          struct call_result *result)
 {
     lettuce_withdraw(world, id, call);
-    return call_finish(world, id, call, why, result);
+    return call_finish(world, id, call, refusal, result);
 }
 
 /* TRUTH lettuce.late-reply: the reply to a command that has timed out is discarded. */
-static bool reply_received(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint,
-                           struct call_result *result)
+static bool handle_redis_reply(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint,
+                               struct call_result *result)
 {
     const uint32_t call = endpoint->in_flight.first;
     if (endpoint->role == ENDPOINT_PIPELINE && call != 0 &&
-        !pipeline_receive(world, id, outgoing_at(world, id, call), endpoint->on.to, result))
+        !pipeline_receive(world, id, outgoing_call_at(world, id, call), endpoint->connector.to,
+                          result))
         return false;
     const uint32_t sequence = endpoint->received++;
-    if (call == 0 || outgoing_at(world, id, call)->sequence != sequence)
+    if (call == 0 || outgoing_call_at(world, id, call)->sequence != sequence)
         return false;
-    struct outgoing_call *c = outgoing_at(world, id, call);
-    bool cluster = call_target_at(world, id, endpoint->target)->settings.lookup == LOOKUP_CLUSTER;
-    unsigned why = message_protocol(&result->response) != PROTOCOL_RESP ? REFUSED_BROKEN
-                   : call_has(c, CALL_HEALTH) && !cluster
-                       ? 0
-                       : resp_refusal((enum resp_type)result->response.type);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
+    bool is_cluster =
+        call_target_at(world, id, endpoint->target)->settings.lookup == LOOKUP_CLUSTER;
+    unsigned refusal = message_protocol(&result->response) != PROTOCOL_RESP ? REFUSED_BROKEN
+                       : call_has_flag(c, CALL_HEALTH) && !is_cluster
+                           ? 0
+                           : resp_refusal((enum resp_type)result->response.type);
     lettuce_withdraw(world, id, call);
-    if (why == REFUSED_MOVED && cluster && c->redirects++ < REDIRECTS_MAX) {
+    if (refusal == REFUSED_MOVED && is_cluster && c->redirects++ < REDIRECTS_MAX) {
         c->node = result->response.moved.to;
         lettuce_adaptive_refresh(world, id, endpoint->target);
         lettuce_submit(world, id, call);
         return false;
     }
-    result->to = endpoint->on.to;
+    result->peer = endpoint->connector.to;
     result->write =
-        why == 0 && c->write != 0 ? call_write_answered(world, id, c, c->write, result) : 0;
-    if (why != 0)
-        failure_log(world, id, &endpoint->on, (enum refusal)why, &result->response);
-    return call_complete(world, id, call, why, result);
+        refusal == 0 && c->write != 0 ? call_record_write_reply(world, id, c, c->write, result) : 0;
+    if (refusal != 0)
+        failure_log(world, id, &endpoint->connector, (enum refusal)refusal, &result->response);
+    return call_complete(world, id, call, refusal, result);
 }
 
 /* TRUTH lettuce.replay: commands without a reply are sent again, so Redis may execute them
@@ -206,11 +208,11 @@ static bool reply_received(struct world *world, uint32_t id, struct lettuce_endp
 static void commands_rebuffer(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint)
 {
     for (uint32_t call; (call = endpoint->in_flight.last) != 0;) {
-        struct outgoing_call *c = outgoing_at(world, id, call);
-        row_list_take_out(outgoing_links(world, id), &endpoint->in_flight, call);
-        row_list_put_first(outgoing_links(world, id), &endpoint->buffered, call);
+        struct outgoing_call *c = outgoing_call_at(world, id, call);
+        row_list_take_out(outgoing_call_links(world, id), &endpoint->in_flight, call);
+        row_list_put_first(outgoing_call_links(world, id), &endpoint->buffered, call);
         c->state = ATTEMPT_BUFFERED;
-        if (call_has(c, CALL_PIPELINED))
+        if (call_has_flag(c, CALL_PIPELINED))
             pipeline_rewind(world, c, LEDGER_TIMED_OUT);
         if (c->write == 0 || endpoint->is_retired)
             continue;
@@ -224,10 +226,10 @@ static void commands_rebuffer(struct world *world, uint32_t id, struct lettuce_e
 }
 
 /* The unsent commands of a retired endpoint start again, with the target's current settings. */
-static void commands_hand_over(struct world *world, uint32_t id, uint32_t index)
+static void commands_redispatch(struct world *world, uint32_t id, uint32_t index)
 {
     for (uint32_t call; (call = lettuce_endpoint_at(world, id, index)->buffered.first) != 0;) {
-        struct outgoing_call *c = outgoing_at(world, id, call);
+        struct outgoing_call *c = outgoing_call_at(world, id, call);
         lettuce_withdraw(world, id, call);
         if (c->write != 0)
             ledger_end(world, c->write, LEDGER_TIMED_OUT);
@@ -240,69 +242,69 @@ static void commands_hand_over(struct world *world, uint32_t id, uint32_t index)
 
 /* --- Running pending work --------------------------------------------------------------------- */
 
-static bool replies_next(struct world *world, uint32_t id, uint32_t index,
-                         struct call_result *result)
+static bool next_reply_result(struct world *world, uint32_t id, uint32_t index,
+                              struct call_result *result)
 {
     for (;;) {
         struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
         if (!endpoint->is_readable || endpoint->state != ENDPOINT_ACTIVE)
             return false;
-        if (!tcp_receive(world, endpoint->on.socket, id, &result->response))
+        if (!tcp_receive(world, endpoint->connector.socket, id, &result->response))
             endpoint->is_readable = 0;
         else if (endpoint->role == ENDPOINT_SENTINEL_EVENTS && result->response.flags != 0)
-            lettuce_sentinel_event(world, id, endpoint->target, &result->response);
-        else if (reply_received(world, id, endpoint, result))
+            lettuce_on_sentinel_event(world, id, endpoint->target, &result->response);
+        else if (handle_redis_reply(world, id, endpoint, result))
             return true;
     }
 }
 
 /* TRUTH lettuce.reset: a socket error fails only the oldest command that has no reply. */
-static bool socket_ended(struct world *world, uint32_t id, uint32_t index,
-                         struct call_result *result)
+static bool handle_socket_loss(struct world *world, uint32_t id, uint32_t index,
+                               struct call_result *result)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     uint32_t oldest = endpoint->in_flight.first;
-    bool fails = endpoint->was_reset && oldest != 0 &&
-                 outgoing_at(world, id, oldest)->sequence == endpoint->received;
-    if (fails)
+    bool fails_oldest = endpoint->was_reset && oldest != 0 &&
+                        outgoing_call_at(world, id, oldest)->sequence == endpoint->received;
+    if (fails_oldest)
         lettuce_withdraw(world, id, oldest);
     commands_rebuffer(world, id, endpoint);
     lettuce_disconnect(world, id, index);
-    return fails && call_finish(world, id, oldest, REFUSED_BROKEN, result);
+    return fails_oldest && call_finish(world, id, oldest, REFUSED_BROKEN, result);
 }
 
-static bool closed_next(struct world *world, uint32_t id, uint32_t index,
-                        struct call_result *result)
+static bool drain_closed_endpoint(struct world *world, uint32_t id, uint32_t index,
+                                  struct call_result *result)
 {
     const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     while ((endpoint->in_flight.first | endpoint->buffered.first) != 0)
         if (command_fail(world, id,
                          endpoint->in_flight.first != 0 ? endpoint->in_flight.first
                                                         : endpoint->buffered.first,
-                         endpoint->why, result))
+                         endpoint->refusal, result))
             return true;
     rows_give(&world->region, &lettuce_of(world, id)->endpoints, sizeof *endpoint, index);
     return false;
 }
 
-static bool endpoint_next(struct world *world, uint32_t id, uint32_t index,
-                          struct call_result *result)
+static bool endpoint_run_pending(struct world *world, uint32_t id, uint32_t index,
+                                 struct call_result *result)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->role == ENDPOINT_PIPELINE &&
         (endpoint->in_flight.first | endpoint->buffered.first) == 0)
         lettuce_close(world, id, index, 0);
     if (!endpoint->is_retired)
-        lettuce_maintain(world, id, index);
-    if (replies_next(world, id, index, result) ||
-        (lettuce_endpoint_at(world, id, index)->has_ended &&
-         socket_ended(world, id, index, result)))
+        lettuce_advance_connection(world, id, index);
+    if (next_reply_result(world, id, index, result) ||
+        (lettuce_endpoint_at(world, id, index)->socket_lost &&
+         handle_socket_loss(world, id, index, result)))
         return true;
     endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->state == ENDPOINT_CLOSED)
-        return closed_next(world, id, index, result);
+        return drain_closed_endpoint(world, id, index, result);
     if (endpoint->is_retired)
-        commands_hand_over(world, id, index);
+        commands_redispatch(world, id, index);
     else if (endpoint->state == ENDPOINT_ACTIVE)
         commands_flush(world, id, endpoint);
     return false;
@@ -315,7 +317,7 @@ bool lettuce_next(struct world *world, uint32_t id, struct call_result *result)
         calls->lettuce_has_work = 0;
         for (uint32_t index = 1; index <= lettuce_of(world, id)->endpoints.used; index++)
             if (lettuce_endpoint_at(world, id, index)->target != 0 &&
-                endpoint_next(world, id, index, result)) {
+                endpoint_run_pending(world, id, index, result)) {
                 calls->lettuce_has_work = 1;
                 return true;
             }

@@ -30,9 +30,9 @@ enum lettuce_parameter {
 #define LETTUCE_CONNECT_TIMEOUT_NS (10 * SECOND_NS)
 
 /* Returns true if calls to these names use Lettuce. If the named component has been removed, it
- * returns the earlier result, `previous`. */
-bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
-                    enum call_lookup lookup, bool previous);
+ * returns the earlier result, `was_served`. */
+bool lettuce_handles_target(const struct world *world, uint32_t id, const char *names,
+                            enum call_lookup lookup, bool was_served);
 
 /* Returns the delay before the reconnect attempt with this number, which counts from 1.  The timer
  * fires on ticks that count from `timer_start_ns`. */

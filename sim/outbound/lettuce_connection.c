@@ -47,16 +47,16 @@ void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_
     const struct payload payload = {.u32 = {0, index}};
     if (endpoint->timer != 0)
         world_cancel(world, endpoint->timer);
-    endpoint->is_due = 0;
+    endpoint->timer_fired = 0;
     endpoint->timer = delay_ns == 0 ? 0
                                     : world_after(world, delay_ns, id,
                                                   (uint8_t)calls_of(world, id)->event, &payload);
 }
 
-void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index)
+void lettuce_on_timer(struct world *world, uint32_t id, uint32_t index)
 {
     lettuce_endpoint_at(world, id, index)->timer = 0;
-    lettuce_endpoint_at(world, id, index)->is_due = 1;
+    lettuce_endpoint_at(world, id, index)->timer_fired = 1;
     calls_of(world, id)->lettuce_has_work = 1;
 }
 
@@ -80,7 +80,8 @@ uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
-static struct connecting endpoint_connecting(const struct world *world, uint32_t id, uint32_t index)
+static struct connecting endpoint_connect_params(const struct world *world, uint32_t id,
+                                                 uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     const struct call_target *target = call_target_at(world, id, endpoint->target);
@@ -90,20 +91,21 @@ static struct connecting endpoint_connecting(const struct world *world, uint32_t
         .to = endpoint->node != 0 ? component_at(world, endpoint->node)->name : names,
         .via = endpoint->node == 0 && target->settings.lookup == LOOKUP_SENTINELS ? names : "",
         .guide = &sentinel_guide,
-        .route = &endpoint->sentinels,
+        .route = &endpoint->discovery,
         .open = connector_connect,
         .cookie = CALL_COOKIE_BIT | LETTUCE_COOKIE_BIT | index};
 }
 
 /* Each new socket of an attempt, to a Sentinel or to Redis, has its own timeout. */
-static void socket_opened(struct world *world, uint32_t id, uint32_t index)
+static void configure_new_socket(struct world *world, uint32_t id, uint32_t index)
 {
     const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     uint64_t user_timeout_ns = lettuce_of(world, id)->settings[LETTUCE_TCP_USER_TIMEOUT];
-    if (endpoint->on.socket != 0 && user_timeout_ns != 0)
-        tcp_set_option(world, endpoint->on.socket, id, TCP_OPTION_USER_TIMEOUT, user_timeout_ns);
+    if (endpoint->connector.socket != 0 && user_timeout_ns != 0)
+        tcp_set_option(world, endpoint->connector.socket, id, TCP_OPTION_USER_TIMEOUT,
+                       user_timeout_ns);
     const uint64_t *keepalive = lettuce_of(world, id)->keepalive;
-    const uint32_t socket = endpoint->on.socket;
+    const uint32_t socket = endpoint->connector.socket;
     if (socket != 0 && keepalive[KEEPALIVE_ENABLED] != 0) {
         tcp_set_option(world, socket, id, TCP_OPTION_KEEPIDLE, keepalive[KEEPALIVE_IDLE]);
         tcp_set_option(world, socket, id, TCP_OPTION_KEEPINTVL, keepalive[KEEPALIVE_INTERVAL]);
@@ -116,36 +118,36 @@ static void socket_opened(struct world *world, uint32_t id, uint32_t index)
 void lettuce_connect(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-    const struct connecting by = endpoint_connecting(world, id, index);
+    const struct connecting params = endpoint_connect_params(world, id, index);
     endpoint->state = ENDPOINT_CONNECTING;
-    endpoint->sentinels.turn = 0; /* Every lookup starts with the first Sentinel. */
-    connector_open(world, &by, &endpoint->on);
-    socket_opened(world, id, index);
+    endpoint->discovery.node_index = 0; /* Every lookup starts with the first Sentinel. */
+    connector_open(world, &params, &endpoint->connector);
+    configure_new_socket(world, id, index);
 }
 
 static void socket_release(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint)
 {
-    if (endpoint->on.socket != 0)
-        tcp_close(world, endpoint->on.socket, id);
-    endpoint->on.socket = endpoint->sent = endpoint->received = 0;
-    endpoint->is_readable = endpoint->has_ended = endpoint->was_reset = 0;
+    if (endpoint->connector.socket != 0)
+        tcp_close(world, endpoint->connector.socket, id);
+    endpoint->connector.socket = endpoint->sent = endpoint->received = 0;
+    endpoint->is_readable = endpoint->socket_lost = endpoint->was_reset = 0;
 }
 
-void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why)
+void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned refusal)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     socket_release(world, id, endpoint);
     lettuce_timer_set(world, id, index, 0);
     endpoint->state = ENDPOINT_CLOSED;
-    endpoint->why = (uint8_t)why;
+    endpoint->refusal = (uint8_t)refusal;
     calls_of(world, id)->lettuce_has_work = 1;
 }
 
-void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index)
+void lettuce_fail_first_connect(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     const uint32_t call = endpoint->buffered.first;
-    assert(endpoint->last == 0);
+    assert(endpoint->last_peer == 0);
     if (!endpoint_awaits_first_connection(endpoint) || call == endpoint->buffered.last) {
         lettuce_close(world, id, index, REFUSED_CONNECT);
         return;
@@ -153,17 +155,17 @@ void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index
     socket_release(world, id, endpoint);
     lettuce_timer_set(world, id, index, 0);
     endpoint->state = ENDPOINT_WAITING;
-    endpoint->is_due = 1; /* The next thread gets the lock, and connects at once. */
+    endpoint->timer_fired = 1; /* The next thread gets the lock, and connects at once. */
     /* Only the thread that held the lock fails, so its call moves to a closed endpoint. */
     const uint32_t closed = lettuce_create(world, id, endpoint->target, ENDPOINT_COMMANDS, 0);
     if (closed == 0)
         return; /* The region is full, so the simulation stops. */
     lettuce_close(world, id, closed, REFUSED_CONNECT);
-    row_list_take_out(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,
-                      call);
-    row_list_put_last(outgoing_links(world, id), &lettuce_endpoint_at(world, id, closed)->buffered,
-                      call);
-    outgoing_at(world, id, call)->carrier = closed;
+    row_list_take_out(outgoing_call_links(world, id),
+                      &lettuce_endpoint_at(world, id, index)->buffered, call);
+    row_list_put_last(outgoing_call_links(world, id),
+                      &lettuce_endpoint_at(world, id, closed)->buffered, call);
+    outgoing_call_at(world, id, call)->transport = closed;
 }
 
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
@@ -173,12 +175,12 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
         lettuce_close(world, id, index, REFUSED_CONNECT);
         return;
     }
-    if (endpoint->last == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
+    if (endpoint->last_peer == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
         /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
         if (endpoint_has_commands(endpoint))
             component_log_often(world, id,
                                 "RedisConnectionFailureException: Unable to connect to Redis");
-        lettuce_first_attempt_fail(world, id, index);
+        lettuce_fail_first_connect(world, id, index);
         return;
     }
     socket_release(world, id, endpoint);
@@ -190,32 +192,32 @@ void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
 
 /* If no Sentinel responds, the watchdog uses the previous address. */
 static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
-                            enum socket_event what)
+                            enum socket_event event)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-    const struct connecting by = endpoint_connecting(world, id, index);
-    const struct connector before = endpoint->on;
+    const struct connecting params = endpoint_connect_params(world, id, index);
+    const struct connector previous = endpoint->connector;
     /* A frozen Sentinel accepts the connection, and the handshake then has the command timeout. */
-    if (what == SOCKET_CONNECTED)
+    if (event == SOCKET_CONNECTED)
         lettuce_timer_set(world, id, index,
                           call_target_at(world, id, endpoint->target)->settings.timeout_ns);
     if (endpoint->role == ENDPOINT_REFRESH &&
-        (what == SOCKET_CONNECTED || what == SOCKET_READABLE)) {
-        lettuce_refresh_socket(world, id, index, what);
+        (event == SOCKET_CONNECTED || event == SOCKET_READABLE)) {
+        lettuce_refresh_on_socket(world, id, index, event);
         return;
     }
-    if (!connector_handle_discovery(world, &by, &endpoint->on, what)) {
-        if (endpoint->last == 0) {
-            endpoint->has_ended = 1;
+    if (!connector_handle_discovery(world, &params, &endpoint->connector, event)) {
+        if (endpoint->last_peer == 0) {
+            endpoint->socket_lost = 1;
             return;
         }
-        endpoint->on.asks = 0;
-        connector_redirect(world, &by, &endpoint->on, endpoint->last);
+        endpoint->connector.asks = 0;
+        connector_redirect(world, &params, &endpoint->connector, endpoint->last_peer);
     }
-    if (endpoint->on.asks == 0)
-        call_target_at(world, id, endpoint->target)->discovery.told = endpoint->on.to;
-    if (endpoint->on.tried != before.tried || endpoint->on.asks == 0)
-        socket_opened(world, id, index);
+    if (endpoint->connector.asks == 0)
+        call_target_at(world, id, endpoint->target)->discovery.told = endpoint->connector.to;
+    if (endpoint->connector.failed_nodes != previous.failed_nodes || endpoint->connector.asks == 0)
+        configure_new_socket(world, id, index);
 }
 
 /* A PING represents the HELLO command, to which Redis replies even while it loads its data. */
@@ -224,35 +226,35 @@ static void handshake_send(struct world *world, uint32_t id, uint32_t index)
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     const struct message ping = {.bytes = resp_request_bytes(RESP_PING, 0, 0), .type = RESP_PING};
     endpoint->state = ENDPOINT_HANDSHAKING;
-    tcp_send(world, endpoint->on.socket, id, &ping);
+    tcp_send(world, endpoint->connector.socket, id, &ping);
     lettuce_timer_set(world, id, index,
                       call_target_at(world, id, endpoint->target)->settings.timeout_ns);
 }
 
-void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                    enum socket_event what)
+void lettuce_on_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                       enum socket_event event)
 {
     if (calls_of(world, id)->lettuce == 0 || index - 1 >= lettuce_of(world, id)->endpoints.used)
         return;
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-    if (endpoint->on.socket != socket)
+    if (endpoint->connector.socket != socket)
         return;
     calls_of(world, id)->lettuce_has_work = 1;
-    if (endpoint->on.asks != 0) {
-        lookup_continue(world, id, index, what);
-    } else if (what == SOCKET_CONNECTED) {
+    if (endpoint->connector.asks != 0) {
+        lookup_continue(world, id, index, event);
+    } else if (event == SOCKET_CONNECTED) {
         handshake_send(world, id, index);
-    } else if (what == SOCKET_READABLE) {
+    } else if (event == SOCKET_READABLE) {
         endpoint->is_readable = 1;
-    } else if (what == SOCKET_CLOSED) {
-        endpoint->has_ended = 1;
-    } else if (what == SOCKET_FAILED || what == SOCKET_RESET) {
+    } else if (event == SOCKET_CLOSED) {
+        endpoint->socket_lost = 1;
+    } else if (event == SOCKET_FAILED || event == SOCKET_RESET) {
         if (endpoint_has_commands(endpoint))
-            failure_log(world, id, &endpoint->on,
+            failure_log(world, id, &endpoint->connector,
                         endpoint->state == ENDPOINT_CONNECTING ? REFUSED_CONNECT : REFUSED_BROKEN,
                         NULL);
-        endpoint->on.socket = endpoint->is_readable = 0;
-        endpoint->has_ended = endpoint->was_reset = 1;
+        endpoint->connector.socket = endpoint->is_readable = 0;
+        endpoint->socket_lost = endpoint->was_reset = 1;
     }
 }
 
@@ -260,57 +262,57 @@ static void reconnect_log(struct world *world, uint32_t id, const struct lettuce
                           const char *event)
 {
     char line[160];
-    if (!endpoint_has_commands(endpoint) || !component_is_process(world, endpoint->last))
+    if (!endpoint_has_commands(endpoint) || !component_is_process(world, endpoint->last_peer))
         return;
     text_printf(&TEXT(line), "%s %s:%u", event,
-                component_at(world, component_at(world, endpoint->last)->machine)->name,
-                (unsigned)component_port(world, endpoint->last));
+                component_at(world, component_at(world, endpoint->last_peer)->machine)->name,
+                (unsigned)component_port(world, endpoint->last_peer));
     component_log_often(world, id, line);
 }
 
-static void timer_expired(struct world *world, uint32_t id, uint32_t index)
+static void handle_endpoint_timer(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-    endpoint->is_due = 0;
+    endpoint->timer_fired = 0;
     if (endpoint->role == ENDPOINT_SLOT_LOOKUP) {
-        lettuce_slots_due(world, id, index);
+        lettuce_slots_on_timer(world, id, index);
     } else if (endpoint->state == ENDPOINT_WAITING) {
         reconnect_log(world, id, endpoint, "Reconnecting, last destination was");
         lettuce_connect(world, id, index);
         if (endpoint->attempts >= PERSISTENT_RECONNECTS)
             lettuce_adaptive_refresh(world, id, endpoint->target);
-    } else if (endpoint->on.asks != 0 && !endpoint->has_ended) {
+    } else if (endpoint->connector.asks != 0 && !endpoint->socket_lost) {
         socket_release(world, id, endpoint);
         lookup_continue(world, id, index, SOCKET_FAILED);
     } else {
-        endpoint->has_ended = 1;
+        endpoint->socket_lost = 1;
     }
 }
 
-void lettuce_maintain(struct world *world, uint32_t id, uint32_t index)
+void lettuce_advance_connection(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     struct message reply;
     if (endpoint->state == ENDPOINT_HANDSHAKING && endpoint->is_readable &&
-        tcp_receive(world, endpoint->on.socket, id, &reply)) {
+        tcp_receive(world, endpoint->connector.socket, id, &reply)) {
         if (reply.type == RESP_MAXCLIENTS) {
-            failure_log(world, id, &endpoint->on, REFUSED_CONNECT, &reply);
-            endpoint->has_ended = 1;
+            failure_log(world, id, &endpoint->connector, REFUSED_CONNECT, &reply);
+            endpoint->socket_lost = 1;
             return;
         }
         lettuce_timer_set(world, id, index, 0);
-        for (uint32_t call = endpoint->buffered.first; endpoint->last == 0 && call != 0;
-             call = outgoing_at(world, id, call)->after)
+        for (uint32_t call = endpoint->buffered.first; endpoint->last_peer == 0 && call != 0;
+             call = outgoing_call_at(world, id, call)->next)
             call_timer_ensure(world, id, call);
         endpoint->state = ENDPOINT_ACTIVE;
-        endpoint->last = endpoint->on.to;
+        endpoint->last_peer = endpoint->connector.to;
         if (endpoint->attempts != 0)
             reconnect_log(world, id, endpoint, "Reconnected to");
         endpoint->attempts = 0;
-        lettuce_activated(world, id, index);
+        lettuce_on_active(world, id, index);
     } else if (endpoint->state == ENDPOINT_PROBING) {
-        lettuce_refresh_settle(world, id, index);
-    } else if (endpoint->is_due) {
-        timer_expired(world, id, index);
+        lettuce_refresh_try_finish(world, id, index);
+    } else if (endpoint->timer_fired) {
+        handle_endpoint_timer(world, id, index);
     }
 }

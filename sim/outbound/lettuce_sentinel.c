@@ -38,22 +38,22 @@ static void sentinels_connect(struct world *world, uint32_t id, uint32_t target)
 /* Lettuce subscribes to all channels, and reacts to these (TopologyRefreshMessagePredicate). */
 static void events_subscribe(struct world *world, uint32_t id, uint32_t socket)
 {
-    const struct string words[] = {
+    const struct string args[] = {
         string_of("SUBSCRIBE"), string_of("+elected-leader"), string_of("+switch-master"),
         string_of("+slave"),    string_of("+reset-master"),   string_of("+convert-to-slave"),
         string_of("+sdown"),    string_of("-sdown"),          string_of("+role-change")};
-    const uint32_t count = sizeof words / sizeof *words;
+    const uint32_t count = sizeof args / sizeof *args;
     struct message subscribe = {.bytes = 120, .type = RESP_QUERY};
-    char *packed = payload_write(world, &subscribe, strings_packed_bytes(words, count));
+    char *packed = payload_write(world, &subscribe, strings_packed_bytes(args, count));
     if (packed == NULL)
         return;
-    strings_pack(packed, words, count);
+    strings_pack(packed, args, count);
     tcp_send(world, socket, id, &subscribe);
 }
 
 /* The first event schedules a refresh, which also covers the events that arrive until then. */
-void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
-                            const struct message *event)
+void lettuce_on_sentinel_event(struct world *world, uint32_t id, uint32_t target,
+                               const struct message *event)
 {
     if ((event->flags & RESP_EVENT_MASTER_STATUS) != 0)
         return;
@@ -71,21 +71,21 @@ void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
 void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master)
 {
     uint32_t index = lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0);
-    uint32_t last = index != 0 ? lettuce_endpoint_at(world, id, index)->last : 0;
-    if (last != 0 && last != master)
+    uint32_t last_peer = index != 0 ? lettuce_endpoint_at(world, id, index)->last_peer : 0;
+    if (last_peer != 0 && last_peer != master)
         lettuce_retire(world, id, target);
 }
 
-void lettuce_activated(struct world *world, uint32_t id, uint32_t index)
+void lettuce_on_active(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     if (endpoint->role == ENDPOINT_SENTINEL_EVENTS) {
-        events_subscribe(world, id, endpoint->on.socket);
+        events_subscribe(world, id, endpoint->connector.socket);
     } else if (endpoint->role == ENDPOINT_PROBE) {
         calls_of(world, id)->lettuce_has_work = 1;
     } else if (endpoint->role == ENDPOINT_COMMANDS &&
                follows_sentinels(world, id, endpoint->target)) {
-        endpoint->node = endpoint->on.to; /* From now on it reconnects without a lookup. */
+        endpoint->node = endpoint->connector.to; /* From now on it reconnects without a lookup. */
         sentinels_connect(world, id, endpoint->target);
     }
 }
@@ -102,20 +102,20 @@ static void probe_start(struct world *world, uint32_t id, uint32_t refresh, uint
     lettuce_connect(world, id, index);
 }
 
-void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
-                            enum socket_event what)
+void lettuce_refresh_on_socket(struct world *world, uint32_t id, uint32_t index,
+                               enum socket_event event)
 {
     struct lettuce_endpoint *refresh = lettuce_endpoint_at(world, id, index);
     struct message message = {.bytes = resp_request_bytes(RESP_GET_TOPOLOGY, 0, 0),
                               .type = RESP_GET_TOPOLOGY};
-    if (what == SOCKET_CONNECTED) {
-        tcp_send(world, refresh->on.socket, id, &message);
+    if (event == SOCKET_CONNECTED) {
+        tcp_send(world, refresh->connector.socket, id, &message);
         return;
     }
-    if (!tcp_receive(world, refresh->on.socket, id, &message))
+    if (!tcp_receive(world, refresh->connector.socket, id, &message))
         return;
-    tcp_close(world, refresh->on.socket, id);
-    refresh->on = (struct connector){0};
+    tcp_close(world, refresh->connector.socket, id);
+    refresh->connector = (struct connector){0};
     refresh->node = message.address.master;
     refresh->state = ENDPOINT_PROBING;
     lettuce_timer_set(world, id, index, 0);
@@ -171,7 +171,7 @@ static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
     sentinels_connect(world, id, target);
 }
 
-void lettuce_refresh_settle(struct world *world, uint32_t id, uint32_t index)
+void lettuce_refresh_try_finish(struct world *world, uint32_t id, uint32_t index)
 {
     for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
         const struct lettuce_endpoint *probe = lettuce_endpoint_at(world, id, i);

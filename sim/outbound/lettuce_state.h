@@ -26,7 +26,7 @@ enum endpoint_role {
     ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
     ENDPOINT_REFRESH,         /* Queries a Sentinel for all nodes, and then waits for its probes. */
     ENDPOINT_PROBE,           /* Tests whether `node` responds, on behalf of its `refresh`. */
-    ENDPOINT_SLOT_LOOKUP      /* Reloads the slot map, and buffers commands until a map is available. */
+    ENDPOINT_SLOT_LOOKUP /* Reloads the slot map, and buffers commands until a map is available. */
 };
 
 enum endpoint_state {
@@ -36,7 +36,7 @@ enum endpoint_state {
     ENDPOINT_ACTIVE,
     ENDPOINT_PROBING,   /* A refresh has the Sentinel's reply, and `node` is the master in it. */
     ENDPOINT_NO_MASTER, /* The master failed its last probe, so commands are rejected. */
-    ENDPOINT_CLOSED     /* Its remaining calls fail with `why`, and then it is freed. */
+    ENDPOINT_CLOSED     /* Its remaining calls fail with `refusal`, and then it is freed. */
 };
 
 /* A logical connection, which outlives its sockets, like Lettuce's DefaultEndpoint. */
@@ -44,25 +44,25 @@ struct lettuce_endpoint {
     /* A free entry stores its free-list link here, and its other fields are zero. */
     uint64_t created_ns;
     uint32_t target;
-    uint32_t node; /* A fixed address, or 0 to resolve the target's names. */
-    uint32_t last; /* The component that it was last connected to, or 0 if there was none. */
+    uint32_t node;      /* A fixed address, or 0 to resolve the target's names. */
+    uint32_t last_peer; /* The component that it was last connected to, or 0 if there was none. */
     uint32_t attempts;
     uint32_t refresh; /* The endpoint that a probe belongs to. */
-    struct connector on;
-    struct discovery sentinels;
+    struct connector connector;
+    struct discovery discovery;
     struct row_list buffered, in_flight;
     uint32_t sent, received; /* These count the commands and the replies on this socket. */
     uint8_t role;            /* enum endpoint_role */
     uint8_t state;           /* enum endpoint_state */
-    uint8_t why;             /* enum refusal */
+    uint8_t refusal;         /* enum refusal */
     uint8_t is_retired;      /* It takes no new commands, and closes after the last reply. */
-    uint8_t is_due;          /* Its timer has fired. */
+    uint8_t timer_fired;     /* Its timer has fired. */
     uint8_t is_readable;
-    uint8_t has_ended; /* The socket has been closed by the peer, or has failed. */
+    uint8_t socket_lost; /* The socket has been closed by the peer, or has failed. */
     /* The socket has failed, so the oldest command in flight gets the exception. */
     uint8_t was_reset;
     event_id timer;
-    uint64_t quiet_until_ns; /* There is no adaptive refresh before this time. */
+    uint64_t next_adaptive_refresh_ns; /* There is no adaptive refresh before this time. */
 };
 
 static inline struct lettuce *lettuce_of(const struct world *world, uint32_t id)
@@ -87,22 +87,23 @@ static inline bool endpoint_has_commands(const struct lettuce_endpoint *endpoint
  * a cluster, that attempt loads the slot map. */
 static inline bool endpoint_awaits_first_connection(const struct lettuce_endpoint *endpoint)
 {
-    return endpoint->last == 0 && endpoint->node == 0 && endpoint->state != ENDPOINT_CLOSED &&
+    return endpoint->last_peer == 0 && endpoint->node == 0 && endpoint->state != ENDPOINT_CLOSED &&
            (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP);
 }
 
 /* Returns true if the call uses Lettuce. Locks on a route's target still use the pool, as in
  * Redisson. */
-static inline bool lettuce_carries(const struct call_target *target, const struct outgoing_call *c)
+static inline bool lettuce_handles_call(const struct call_target *target,
+                                        const struct outgoing_call *c)
 {
-    return target->settings.lettuce &&
-           (target->is_reserved || call_has(c, CALL_SHARED | CALL_HEALTH));
+    return target->settings.uses_lettuce &&
+           (target->is_reserved || call_has_flag(c, CALL_SHARED | CALL_HEALTH));
 }
 
 /* lettuce.c */
 /* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.
  * Changing a setting that a connection depends on replaces that connection. */
-void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
+void lettuce_configure(struct world *world, uint32_t id, struct redis_client_parameters parameters,
                        uint64_t timeout_ns);
 /* Decides whether the commands for a route's target use Lettuce. */
 void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target);
@@ -112,8 +113,8 @@ void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call);
 bool lettuce_next(struct world *world, uint32_t id, struct call_result *result);
 /* Retires the endpoints of a target, or of all targets if it is 0. */
 void lettuce_retire(struct world *world, uint32_t id, uint32_t target);
-void lettuce_gone(struct world *world, uint32_t id);
-void lettuce_removed(struct world *world, uint32_t id);
+void lettuce_on_exit(struct world *world, uint32_t id);
+void lettuce_on_remove(struct world *world, uint32_t id);
 
 /* lettuce_connection.c */
 /* Returns the open endpoint, or 0.  A `node` of 0 matches any node. */
@@ -124,36 +125,36 @@ uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum 
                         uint32_t node);
 /* Replaces the endpoint's timer.  A delay of 0 only cancels it. */
 void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns);
-void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index);
+void lettuce_on_timer(struct world *world, uint32_t id, uint32_t index);
 /* How long an attempt waits for a TCP connection. */
 uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_t target);
 void lettuce_connect(struct world *world, uint32_t id, uint32_t index);
 /* Closes the socket. The endpoint reconnects, unless it has never been connected. */
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index);
 /* Handles a failed connection attempt of an endpoint that has never been connected. */
-void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index);
-void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why);
-void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                    enum socket_event what);
+void lettuce_fail_first_connect(struct world *world, uint32_t id, uint32_t index);
+void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned refusal);
+void lettuce_on_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                       enum socket_event event);
 /* Handles the timer and the reply to the handshake. */
-void lettuce_maintain(struct world *world, uint32_t id, uint32_t index);
+void lettuce_advance_connection(struct world *world, uint32_t id, uint32_t index);
 
 /* lettuce_topology.c */
 /* Returns the endpoint for a call, which is created at first use, or 0 if the region is full. */
 uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c);
 void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target);
-void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index);
-void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target,
-                        enum slot_refresh_result news);
+void lettuce_slots_on_timer(struct world *world, uint32_t id, uint32_t index);
+void lettuce_slots_on_result(struct world *world, uint32_t id, uint32_t target,
+                             enum slot_refresh_result result);
 
 /* lettuce_sentinel.c */
-void lettuce_activated(struct world *world, uint32_t id, uint32_t index);
-void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
-                            const struct message *event);
+void lettuce_on_active(struct world *world, uint32_t id, uint32_t index);
+void lettuce_on_sentinel_event(struct world *world, uint32_t id, uint32_t target,
+                               const struct message *event);
 /* Handles an event on a refresh's socket to a Sentinel. */
-void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
-                            enum socket_event what);
+void lettuce_refresh_on_socket(struct world *world, uint32_t id, uint32_t index,
+                               enum socket_event event);
 /* Applies the result of a refresh, unless one of its probes is still connecting. */
-void lettuce_refresh_settle(struct world *world, uint32_t id, uint32_t index);
+void lettuce_refresh_try_finish(struct world *world, uint32_t id, uint32_t index);
 
 #endif

@@ -19,10 +19,10 @@ static void slots_reload(struct world *world, uint32_t id, uint32_t index)
     call_cluster_refresh(world, id, target);
     /* A map that has just been loaded is not requested again. */
     if (call_target_at(world, id, target)->slots.socket == 0)
-        lettuce_slots_news(world, id, target, SLOTS_UNAVAILABLE);
+        lettuce_slots_on_result(world, id, target, SLOTS_UNAVAILABLE);
 }
 
-void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index)
+void lettuce_slots_on_timer(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     uint32_t target = endpoint->target;
@@ -31,19 +31,19 @@ void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index)
         return;
     }
     lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, target));
-    call_cluster_silent(world, id, target);
+    call_cluster_on_timeout(world, id, target);
     if (call_target_at(world, id, target)->slots.socket == 0)
-        lettuce_slots_news(world, id, target, SLOTS_UNAVAILABLE);
+        lettuce_slots_on_result(world, id, target, SLOTS_UNAVAILABLE);
 }
 
-void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target,
-                        enum slot_refresh_result news)
+void lettuce_slots_on_result(struct world *world, uint32_t id, uint32_t target,
+                             enum slot_refresh_result result)
 {
     uint32_t index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
-    if (index == 0 || news == SLOTS_PENDING)
+    if (index == 0 || result == SLOTS_PENDING)
         return;
     if (call_target_at(world, id, target)->slots.ranges.count == 0) {
-        lettuce_first_attempt_fail(world, id, index);
+        lettuce_fail_first_connect(world, id, index);
         return;
     }
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
@@ -63,9 +63,9 @@ void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
 {
     uint32_t index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
     if (index == 0 || lettuce_of(world, id)->settings[LETTUCE_REFRESH_ADAPTIVE] == 0 ||
-        world->now_ns < lettuce_endpoint_at(world, id, index)->quiet_until_ns)
+        world->now_ns < lettuce_endpoint_at(world, id, index)->next_adaptive_refresh_ns)
         return;
-    lettuce_endpoint_at(world, id, index)->quiet_until_ns =
+    lettuce_endpoint_at(world, id, index)->next_adaptive_refresh_ns =
         world->now_ns + lettuce_of(world, id)->adaptive_timeout_ns;
     slots_reload(world, id, index);
 }
@@ -75,18 +75,18 @@ void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
 uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c)
 {
     const uint32_t target = c->request.target;
-    const struct call_target *to = call_target_at(world, id, target);
+    const struct call_target *target_state = call_target_at(world, id, target);
     uint32_t index, node = 0;
-    if (call_has(c, CALL_PIPELINED)) { /* TRUTH lettuce.pipeline */
+    if (call_has_flag(c, CALL_PIPELINED)) { /* TRUTH lettuce.pipeline */
         if ((index = lettuce_create(world, id, target, ENDPOINT_PIPELINE, 0)) != 0)
             lettuce_connect(world, id, index);
         return index;
     }
-    if (to->settings.lookup == LOOKUP_CLUSTER) {
+    if (target_state->settings.lookup == LOOKUP_CLUSTER) {
         index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
         if (index == 0 && (index = lettuce_create(world, id, target, ENDPOINT_SLOT_LOOKUP, 0)) != 0)
             slots_reload(world, id, index);
-        node = c->node != 0 ? c->node : call_cluster_node(world, to, c);
+        node = c->node != 0 ? c->node : call_cluster_node(world, target_state, c);
         if (node == 0)
             return index;
     }

@@ -14,30 +14,30 @@ void calls_init(struct world *world, uint32_t id, uint8_t event)
         (struct calls){.event = event,
                        .connections_max = CALL_CONNECTIONS_DEFAULT,
                        .http_connections_max = UINT32_MAX,
-                       .keys = stream_of(world->seed, component_at(world, id)->name, "keys")};
+                       .key_random = stream_of(world->seed, component_at(world, id)->name, "keys")};
 }
 
 void calls_gone(struct world *world, uint32_t id)
 {
     struct calls *calls = calls_of(world, id);
     for (uint32_t call = 1; call <= calls->calls.used; call++) {
-        const struct outgoing_call *c = outgoing_at(world, id, call);
+        const struct outgoing_call *c = outgoing_call_at(world, id, call);
         if (c->timer != 0)
             world_cancel(world, c->timer);
         if (c->write != 0)
             ledger_end(world, c->write, LEDGER_TIMED_OUT);
         if (call_owns_payload(c))
             payload_drop(world, &c->request.message);
-        if (call_has(c, CALL_PIPELINED))
+        if (call_has_flag(c, CALL_PIPELINED))
             pipeline_free(world, c);
     }
-    lettuce_gone(world, id);
+    lettuce_on_exit(world, id);
     world_cancel_timer(world, &calls->eviction.timer);
     rows_clear(&world->region, &calls->calls, sizeof(struct outgoing_call));
     rows_clear(&world->region, &calls->connections, sizeof(struct call_connection));
     for (uint32_t index = 1; index <= calls->targets.count; index++) {
         struct call_target *target = call_target_at(world, id, index);
-        slots_forget(world, &target->slots);
+        slots_clear(world, &target->slots);
         replica_scan_stop(world, id, target, false);
         vector_clear(&world->region, &target->node_pools);
         *target = (struct call_target){.is_reserved = target->is_reserved,
@@ -58,7 +58,7 @@ void calls_removed(struct world *world, uint32_t id)
     for (uint32_t index = 1; index <= calls_of(world, id)->targets.count; index++)
         string_give(world, call_target_at(world, id, index)->names);
     vector_clear(&world->region, &calls_of(world, id)->targets);
-    lettuce_removed(world, id);
+    lettuce_on_remove(world, id);
     mitigations_removed(world, id);
     pools_removed(world, id);
 }
@@ -67,8 +67,9 @@ uint64_t calls_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
     for (uint32_t call = 1; call <= calls_of(world, id)->calls.used; call++) {
-        const struct outgoing_call *c = outgoing_at(world, id, call);
-        count += call_has(c, CALL_PIPELINED) ? pipeline_payloads(world, c) : call_owns_payload(c);
+        const struct outgoing_call *c = outgoing_call_at(world, id, call);
+        count += call_has_flag(c, CALL_PIPELINED) ? pipeline_count_payloads(world, c)
+                                                  : call_owns_payload(c);
     }
     return count;
 }

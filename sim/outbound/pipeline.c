@@ -16,10 +16,10 @@ struct pipeline_command {
 struct pipeline {
     uint32_t count;
     uint32_t sent, received; /* These and the error belong to the current attempt. */
-    uint16_t writes;         /* The commands are writes, as with CALL_WRITES. */
-    uint16_t why;            /* The enum refusal of the first error, or 0. */
+    uint16_t is_write;       /* The commands are writes, as with CALL_WRITES. */
+    uint16_t refusal;        /* The enum refusal of the first error, or 0. */
     struct message error;
-    uint64_t acknowledged; /* The last acknowledged write of any attempt, or 0. */
+    uint64_t last_acked_write; /* The last acknowledged write of any attempt, or 0. */
     struct pipeline_command commands[];
 };
 
@@ -42,7 +42,7 @@ void call_pipeline_add(struct world *world, ref pipeline, const struct call_requ
 {
     struct pipeline *batch = arena_at(&world->region, pipeline);
     payload_keep(world, &command->message);
-    batch->writes = (command->flags & CALL_WRITES) != 0;
+    batch->is_write = (command->flags & CALL_WRITES) != 0;
     batch->commands[batch->count++] =
         (struct pipeline_command){.message = command->message, .source = command->source};
 }
@@ -63,9 +63,9 @@ void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call 
     while (batch->sent < batch->count && tcp_writable(world, socket, id)) {
         struct pipeline_command *command = &batch->commands[batch->sent++];
         struct message message = command->message;
-        if (batch->writes) {
+        if (batch->is_write) {
             message.command.write = command->write = ledger_write(world, id);
-            request_write(world, command->write, command->source, call->request.effect);
+            request_register_write(world, command->write, command->source, call->request.effect);
             trace(world, id, TRACE_WRITE_SENT, command->write, message.command.key);
         }
         if (batch->sent < batch->count)
@@ -76,28 +76,28 @@ void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call 
 }
 
 bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_call *call,
-                      uint32_t from, struct call_result *result)
+                      uint32_t peer, struct call_result *result)
 {
     struct pipeline *batch = pipeline_of(world, call);
     if (message_protocol(&result->response) != PROTOCOL_RESP)
         return true; /* The peer is not a Redis server, so no further reply will come. */
     const uint64_t write = batch->commands[batch->received++].write;
-    const unsigned why = resp_refusal((enum resp_type)result->response.type);
-    result->to = from;
-    if (why != 0 && batch->why == 0) {
-        batch->why = (uint16_t)why;
+    const unsigned refusal = resp_refusal((enum resp_type)result->response.type);
+    result->peer = peer;
+    if (refusal != 0 && batch->refusal == 0) {
+        batch->refusal = (uint16_t)refusal;
         batch->error = result->response;
         batch->error.payload = batch->error.payload_bytes = 0;
     }
-    if (write != 0 && why != 0) {
+    if (write != 0 && refusal != 0) {
         ledger_end(world, write, LEDGER_REFUSED);
-    } else if (write != 0 && call_write_answered(world, id, call, write, result) != 0) {
-        ledger_follows(world, write, batch->acknowledged);
-        batch->acknowledged = write;
+    } else if (write != 0 && call_record_write_reply(world, id, call, write, result) != 0) {
+        ledger_follows(world, write, batch->last_acked_write);
+        batch->last_acked_write = write;
     }
     if (batch->received < batch->count)
         return false;
-    if (batch->why != 0)
+    if (batch->refusal != 0)
         result->response = batch->error;
     return true;
 }
@@ -106,7 +106,7 @@ void pipeline_rewind(struct world *world, const struct outgoing_call *call,
                      enum ledger_outcome outcome)
 {
     struct pipeline *batch = pipeline_of(world, call);
-    for (uint32_t i = batch->received; batch->writes && i < batch->sent; i++)
+    for (uint32_t i = batch->received; batch->is_write && i < batch->sent; i++)
         ledger_end(world, batch->commands[i].write, outcome);
     batch->sent = batch->received;
 }
@@ -116,21 +116,21 @@ void pipeline_reset(struct world *world, const struct outgoing_call *call,
 {
     struct pipeline *batch = pipeline_of(world, call);
     pipeline_rewind(world, call, outcome);
-    batch->sent = batch->received = batch->why = 0;
+    batch->sent = batch->received = batch->refusal = 0;
 }
 
 uint64_t pipeline_free(struct world *world, const struct outgoing_call *call)
 {
     const struct pipeline *batch = pipeline_of(world, call);
-    const uint64_t acknowledged = batch->acknowledged;
+    const uint64_t last_acked_write = batch->last_acked_write;
     pipeline_rewind(world, call, LEDGER_TIMED_OUT);
     for (uint32_t i = 0; i < batch->count; i++)
         payload_drop(world, &batch->commands[i].message);
     arena_give(&world->region, (ref)call->request.pipeline, pipeline_bytes(batch->count));
-    return acknowledged;
+    return last_acked_write;
 }
 
-uint32_t pipeline_payloads(const struct world *world, const struct outgoing_call *call)
+uint32_t pipeline_count_payloads(const struct world *world, const struct outgoing_call *call)
 {
     return pipeline_of(world, call)->count;
 }

@@ -17,42 +17,43 @@ struct publishers {
     struct rows publications;
     struct row_list ended;
     uint64_t cookie; /* The owner sets it.  A socket's cookie is this plus its publisher's index. */
-    uint64_t max_block_ns, delivery_ns; /* The owner sets Kafka's timeouts before each send. */
+    uint64_t max_block_ns,
+        delivery_timeout_ns; /* The owner sets Kafka's timeouts before each send. */
 };
 
 /* One message that is being published. The sender fills in the fields from `caller` to
- * `confirms`. */
+ * `needs_ack`. */
 struct publication {
-    uint32_t before, after;
+    uint32_t prev, next;
     uint32_t caller; /* An ID chosen by the sender, which must not be 0. */
     uint32_t write;  /* The publisher reports the outcome to the ledger. */
     uint64_t key;
     name_id brokers;
     uint8_t is_kafka;
-    uint8_t keyed;    /* Messages with the same key are ordered. */
+    uint8_t has_key; /* Messages with the same key are ordered. */
     /* The publication ends when the broker acknowledges it, instead of when it is sent. */
-    uint8_t confirms;
+    uint8_t needs_ack;
     uint8_t state;
-    uint8_t acked;   /* The ledger has recorded the write as acknowledged. */
-    uint8_t why;     /* enum refusal; 0 for success. */
-    uint8_t pending; /* Kafka's send() has returned, and the acknowledgment is still to come. */
-    uint64_t since_ns;
+    uint8_t acked;       /* The ledger has recorded the write as acknowledged. */
+    uint8_t refusal;     /* enum refusal; 0 for success. */
+    uint8_t ack_pending; /* Kafka's send() has returned, and the acknowledgment is still to come. */
+    uint64_t start_ns;
 };
 
 /* Returns the publication's index, or 0 if the region is full. */
-uint32_t publishers_send(struct world *world, uint32_t id, struct publishers *all,
+uint32_t publishers_send(struct world *world, uint32_t id, struct publishers *state,
                          const struct publication *publication);
 /* Gives up waiting.  A message that is already in a buffer or a socket may still arrive. */
-void publishers_abandon(struct world *world, uint32_t id, struct publishers *all, uint32_t row);
-/* A publication to Kafka with `confirms` may first be reported as `pending`, in which case its
+void publishers_abandon(struct world *world, uint32_t id, struct publishers *state, uint32_t index);
+/* A publication to Kafka with `needs_ack` may first be reported as `ack_pending`, in which case its
  * index stays valid. */
-bool publishers_next(struct world *world, struct publishers *all, struct publication *ended);
+bool publishers_next(struct world *world, struct publishers *state, struct publication *ended);
 
-void publishers_socket(struct world *world, uint32_t id, struct publishers *all, uint32_t index,
-                       uint32_t socket, enum socket_event what);
-void publishers_poll(struct world *world, uint32_t id, struct publishers *all);
-uint64_t publishers_deadline(const struct world *world, const struct publishers *all);
+void publishers_on_socket(struct world *world, uint32_t id, struct publishers *state,
+                          uint32_t index, uint32_t socket, enum socket_event event);
+void publishers_poll(struct world *world, uint32_t id, struct publishers *state);
+uint64_t publishers_deadline(const struct world *world, const struct publishers *state);
 /* Called when the process exits, which discards its buffered messages. */
-void publishers_gone(struct world *world, struct publishers *all);
+void publishers_on_exit(struct world *world, struct publishers *state);
 
 #endif

@@ -20,7 +20,7 @@ enum keepalive_option {
 };
 
 /* The indexes of the Redis client's parameters in a component type's parameter table. */
-struct redis_client_rows {
+struct redis_client_parameters {
     unsigned lettuce;   /* The first of enum lettuce_parameter. */
     unsigned options;   /* The first of enum redis_option. */
     unsigned keepalive; /* The first of enum keepalive_option. */
@@ -29,8 +29,8 @@ struct redis_client_rows {
 
 /* Reads these parameters. The owner calls it before it sets its targets. `calls_timeout_ns` is
  * calls_timeout if that was set explicitly, and otherwise 0. */
-void redis_client_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
-                            uint64_t calls_timeout_ns);
+void redis_client_configure(struct world *world, uint32_t id,
+                            struct redis_client_parameters parameters, uint64_t calls_timeout_ns);
 
 #define REDIS_OPTION_DAY_NS (86400 * SECOND_NS)
 

@@ -19,16 +19,16 @@ uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt)
 
 bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call)
 {
-    const struct outgoing_call *c = outgoing_at(world, id, call);
-    return calls_of(world, id)->uses_redisson && !call_has(c, CALL_SUBSCRIBES) &&
+    const struct outgoing_call *c = outgoing_call_at(world, id, call);
+    return calls_of(world, id)->uses_redisson && !call_has_flag(c, CALL_SUBSCRIBES) &&
            (c->timer != 0 || c->expired);
 }
 
 static bool is_repeatable(struct world *world, const struct outgoing_call *call,
                           const struct call_settings *settings)
 {
-    if (call_has(call, CALL_GENERATED))
-        return settings->op != CALL_OP_INCR || call_has(call, CALL_HEALTH);
+    if (call_has_flag(call, CALL_GENERATED))
+        return settings->op != CALL_OP_INCR || call_has_flag(call, CALL_HEALTH);
     if (call->request.message.type != RESP_STEP) /* This includes a pipeline, which is a batch. */
         return true;
     const struct resp_step *step = payload_of(world, &call->request.message);
@@ -39,9 +39,9 @@ static bool is_repeatable(struct world *world, const struct outgoing_call *call,
 }
 
 static bool allows_resend(struct world *world, const struct outgoing_call *call,
-                          const struct call_settings *settings, unsigned why)
+                          const struct call_settings *settings, unsigned refusal)
 {
-    switch (why) {
+    switch (refusal) {
     case REFUSED_TIMED_OUT:
     case REFUSED_BROKEN:
         return call->state == ATTEMPT_QUEUED || is_repeatable(world, call, settings);
@@ -57,26 +57,26 @@ static bool allows_resend(struct world *world, const struct outgoing_call *call,
     }
 }
 
-bool redisson_resends(struct world *world, uint32_t id, uint32_t call, unsigned why)
+bool redisson_schedule_resend(struct world *world, uint32_t id, uint32_t call, unsigned refusal)
 {
     const struct calls *calls = calls_of(world, id);
-    struct outgoing_call *c = outgoing_at(world, id, call);
+    struct outgoing_call *c = outgoing_call_at(world, id, call);
     struct call_target *target = call_target_at(world, id, c->request.target);
-    if (c->resends >= calls->resends_max || call_has(c, CALL_SUBSCRIBES | CALL_DELEGATED) ||
-        !allows_resend(world, c, &target->settings, why))
+    if (c->resends >= calls->resends_max || call_has_flag(c, CALL_SUBSCRIBES | CALL_DELEGATED) ||
+        !allows_resend(world, c, &target->settings, refusal))
         return false;
-    uint32_t first = call_target_first(world, target);
+    uint32_t first = call_target_first_component(world, target);
     if (target->settings.lookup == LOOKUP_DIRECT && (first == 0 || !resp_is_target(world, first)))
         return false;
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, target, call);
-    trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
-    call_writes_failed(world, c, why);
+    trace(world, id, TRACE_CALL_FAILED, c->request.number, refusal);
+    call_record_failed_writes(world, c, refusal);
     world_cancel_timer(world, &c->timer);
     c->timer = world_after(world, redisson_delay_ns(world, id, c->resends++), id,
                            (uint8_t)calls->event, &(struct payload){.u32 = {call}});
     c->state = ATTEMPT_RESENDING;
-    c->write = c->carrier = c->node = c->redirects = 0;
+    c->write = c->transport = c->node = c->redirects = 0;
     c->expired = 0;
     return true;
 }

@@ -20,8 +20,8 @@ uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt);
  * fails only unsent commands at that point, so a sent command ends with its timeout. */
 bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call);
 
-/* An attempt has failed with `why` (enum refusal).  Returns true if the call now waits in the state
- * ATTEMPT_RESENDING, until its timer fires. */
-bool redisson_resends(struct world *world, uint32_t id, uint32_t call, unsigned why);
+/* An attempt has failed with `refusal` (enum refusal).  Returns true if the call now waits in the
+ * state ATTEMPT_RESENDING, until its timer fires. */
+bool redisson_schedule_resend(struct world *world, uint32_t id, uint32_t call, unsigned refusal);
 
 #endif

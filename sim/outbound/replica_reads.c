@@ -17,8 +17,8 @@ struct replica_scan {
     struct vector replicas; /* A struct slot_range for each replica and range that it serves. */
     event_id timer;
     uint32_t socket;      /* It stays open between scans. */
-    uint32_t turn;        /* Selects the Sentinel or the node to query. */
-    uint32_t reads;       /* The position of the round robin. */
+    uint32_t node_index;  /* Selects the Sentinel or the node to query. */
+    uint32_t round_robin; /* The position of the round robin. */
     uint16_t is_scanning; /* The timer is the timeout of a request, and not the interval. */
     uint16_t has_scanned; /* The first request has completed or failed. */
 };
@@ -67,7 +67,7 @@ static void replica_scan_begin(struct world *world, uint32_t id, uint32_t index)
     }
     assert(names_count(names) != 0);
     scan->socket = connector_connect(
-        world, id, component_named(world, names, scan->turn % names_count(names)));
+        world, id, component_named(world, names, scan->node_index % names_count(names)));
     if (scan->socket != 0)
         tcp_set_cookie(world, scan->socket, id, CALL_COOKIE_BIT | SCAN_COOKIE_BIT | index);
 }
@@ -90,7 +90,7 @@ static void replica_scan_fail(struct world *world, uint32_t id, uint32_t index)
     if (scan->socket != 0)
         tcp_close(world, scan->socket, id);
     scan->socket = 0;
-    scan->turn++;
+    scan->node_index++;
     replica_scan_finish(world, id, index);
 }
 
@@ -124,20 +124,20 @@ void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, boo
 }
 
 void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                                  enum socket_event what)
+                                  enum socket_event event)
 {
     const struct call_target *target = call_target_at(world, id, index);
     if (target->replica_scan == 0 || replica_scan_get(world, target)->socket != socket)
         return;
     struct replica_scan *scan = replica_scan_get(world, target);
     struct message reply;
-    if (what == SOCKET_CONNECTED)
+    if (event == SOCKET_CONNECTED)
         replica_scan_send_request(world, id, target);
-    if (what == SOCKET_FAILED || what == SOCKET_RESET)
+    if (event == SOCKET_FAILED || event == SOCKET_RESET)
         scan->socket = 0;
-    if (what == SOCKET_FAILED || what == SOCKET_RESET || what == SOCKET_CLOSED)
+    if (event == SOCKET_FAILED || event == SOCKET_RESET || event == SOCKET_CLOSED)
         replica_scan_fail(world, id, index);
-    while (what == SOCKET_READABLE && tcp_receive(world, socket, id, &reply)) {
+    while (event == SOCKET_READABLE && tcp_receive(world, socket, id, &reply)) {
         if (reply.type != RESP_REPLICAS && reply.type != RESP_SLOTS) {
             replica_scan_fail(world, id, index);
             return;
@@ -145,21 +145,21 @@ void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t ind
         const struct slot_range *ranges = payload_of(world, &reply);
         vector_clear(&world->region, &scan->replicas);
         for (uint32_t i = 0; ranges != NULL && i < reply.payload_bytes / sizeof *ranges; i++) {
-            struct slot_range *row = vector_push(&world->region, &scan->replicas, sizeof *row);
-            if (row != NULL)
-                *row = ranges[i];
+            struct slot_range *entry = vector_push(&world->region, &scan->replicas, sizeof *entry);
+            if (entry != NULL)
+                *entry = ranges[i];
         }
         replica_scan_finish(world, id, index);
     }
 }
 
 void replica_scan_stop(struct world *world, uint32_t id, struct call_target *target,
-                       bool closes_socket)
+                       bool close_socket)
 {
     if (target->replica_scan == 0)
         return;
     struct replica_scan *scan = replica_scan_get(world, target);
-    if (closes_socket && scan->socket != 0)
+    if (close_socket && scan->socket != 0)
         tcp_close(world, scan->socket, id);
     world_cancel_timer(world, &scan->timer);
     vector_clear(&world->region, &scan->replicas);
@@ -173,10 +173,10 @@ static bool call_is_read_only(const struct world *world, const struct call_targe
                               const struct outgoing_call *call)
 {
     const struct message *message = &call->request.message;
-    if (call_has(call, CALL_HEALTH | CALL_PIPELINED))
+    if (call_has_flag(call, CALL_HEALTH | CALL_PIPELINED))
         return false;
-    if (call_has(call, CALL_GENERATED))
-        return !call_writes(&target->settings);
+    if (call_has_flag(call, CALL_GENERATED))
+        return !call_op_is_write(&target->settings);
     if (message->type != RESP_STEP)
         return message->type == RESP_GET;
     const struct resp_step *step = payload_of(world, message);
@@ -201,7 +201,7 @@ uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct 
     uint32_t count = mode == READ_MODE_MASTER_SLAVE;
     for (uint32_t i = 0; i < scan->replicas.count; i++)
         count += replica_serves_slot(world, vector_at(&world->region, &scan->replicas, i), slot);
-    uint32_t position = count != 0 ? scan->reads++ % count : 0;
+    uint32_t position = count != 0 ? scan->round_robin++ % count : 0;
     for (uint32_t i = 0; i < scan->replicas.count; i++) {
         const struct slot_range *replica = vector_at(&world->region, &scan->replicas, i);
         if (replica_serves_slot(world, replica, slot) && position-- == 0)
@@ -212,11 +212,11 @@ uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct 
 
 void replica_reads_enable(struct world *world, uint32_t id, uint32_t socket)
 {
-    const struct string word = string_of("READONLY");
+    const struct string name = string_of("READONLY");
     struct message command = {.bytes = 18, .type = RESP_QUERY};
-    char *packed = payload_write(world, &command, strings_packed_bytes(&word, 1));
+    char *packed = payload_write(world, &command, strings_packed_bytes(&name, 1));
     if (packed == NULL)
         return;
-    strings_pack(packed, &word, 1);
+    strings_pack(packed, &name, 1);
     tcp_send(world, socket, id, &command);
 }

@@ -23,10 +23,10 @@ uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct 
 /* `index` is the target's index. */
 void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped);
 void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                                  enum socket_event what);
+                                  enum socket_event event);
 /* Discards the known replicas. A process that has exited has no socket left to close. */
 void replica_scan_stop(struct world *world, uint32_t id, struct call_target *target,
-                       bool closes_socket);
+                       bool close_socket);
 /* Sends READONLY, without which a replica of a cluster redirects every read to its master. */
 void replica_reads_enable(struct world *world, uint32_t id, uint32_t socket);
 

@@ -14,21 +14,21 @@ enum attempt_state {
     ATTEMPT_GATED = 1, /* Waiting in sim/resilience. */
     ATTEMPT_RESENDING, /* Waiting for Redisson's retryDelay. */
     ATTEMPT_QUEUED,
-    ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
-    ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
+    ATTEMPT_CONNECTED, /* `transport` is a connection, which may still be opening. */
+    ATTEMPT_IN_POOL,   /* `transport` is a transaction of sim/pool. */
     ATTEMPT_DELEGATED,
     ATTEMPT_ORPHANED, /* Its connection has closed, but Redisson waits for the timeout. */
-    ATTEMPT_BUFFERED, /* `carrier` is an endpoint of Lettuce, which has not sent the command. */
+    ATTEMPT_BUFFERED, /* `transport` is an endpoint of Lettuce, which has not sent the command. */
     ATTEMPT_IN_FLIGHT /* That endpoint has sent the command. */
 };
 
 struct outgoing_call {
     /* Links in the target's queue, or in the list of readable subscriptions. */
-    uint32_t before, after;
-    uint32_t carrier;
-    uint32_t cure; /* The index of this call in sim/resilience, or 0. */
-    uint32_t node; /* The Redis Cluster node, or 0 until it is known. */
-    uint8_t state; /* enum attempt_state */
+    uint32_t prev, next;
+    uint32_t transport;
+    uint32_t mitigation; /* The index of this call in sim/resilience, or 0. */
+    uint32_t node;       /* The Redis Cluster node, or 0 until it is known. */
+    uint8_t state;       /* enum attempt_state */
     uint8_t redirects;
     uint8_t expired : 1; /* The attempt's timer has fired. */
     uint8_t resends : 7; /* Redisson's resends within this attempt. */
@@ -42,18 +42,18 @@ struct outgoing_call {
     struct call_request request;
 };
 
-static inline struct outgoing_call *outgoing_at(const struct world *world, uint32_t id,
-                                                uint32_t call)
+static inline struct outgoing_call *outgoing_call_at(const struct world *world, uint32_t id,
+                                                     uint32_t call)
 {
     return rows_at(&world->region, &calls_of(world, id)->calls, sizeof(struct outgoing_call), call);
 }
 
-static inline struct row_links outgoing_links(const struct world *world, uint32_t id)
+static inline struct row_links outgoing_call_links(const struct world *world, uint32_t id)
 {
-    return ROW_LINKS(struct outgoing_call, before, outgoing_at(world, id, 1));
+    return ROW_LINKS(struct outgoing_call, prev, outgoing_call_at(world, id, 1));
 }
 
-static inline bool call_has(const struct outgoing_call *call, unsigned flags)
+static inline bool call_has_flag(const struct outgoing_call *call, unsigned flags)
 {
     return (call->request.flags & flags) != 0;
 }
@@ -71,7 +71,7 @@ void call_timer_ensure(struct world *world, uint32_t id, uint32_t call);
 /* Sends an attempt that Lettuce has returned unsent, with the target's current settings. */
 void call_dispatch_again(struct world *world, uint32_t id, uint32_t call);
 /* Like call_finish, but for a result whose peer, write and response are already filled in. */
-bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                    struct call_result *result);
 
 /* request.c */
@@ -81,21 +81,21 @@ void request_prepare(struct world *world, uint32_t id, struct outgoing_call *cal
 bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_result *result);
 /* Sends a prepared command on a shared connection. */
 void request_send_redis(struct world *world, uint32_t id, const struct outgoing_call *call,
-                        struct call_target *target, const struct connector *on);
+                        struct call_target *target, const struct connector *connector);
 void request_send_sql(struct world *world, uint32_t id, uint32_t call);
 
 /* connection.c */
 void call_connection_open(struct world *world, uint32_t id, uint32_t call);
 /* Assigns an idle connection to the call. The caller has already removed it from the idle list. */
-bool call_connection_lend(struct world *world, uint32_t id, uint32_t index, uint32_t call,
-                          struct call_result *result);
-void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool closes);
+bool call_connection_assign(struct world *world, uint32_t id, uint32_t index, uint32_t call,
+                            struct call_result *result);
+void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool must_close);
 void call_connection_close(struct world *world, uint32_t id, uint32_t index);
 bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
                               struct call_result *result);
 /* Records the reply to a write, and returns the write's number if it was acknowledged. */
-uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *call,
-                             uint64_t write, const struct call_result *result);
+uint64_t call_record_write_reply(struct world *world, uint32_t id, const struct outgoing_call *call,
+                                 uint64_t write, const struct call_result *result);
 bool call_subscription_next(struct world *world, uint32_t id, struct call_result *result);
 
 static inline struct row_links call_connection_links(const struct world *world, uint32_t id)
@@ -110,7 +110,7 @@ void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call 
 /* Consumes the reply in `result`. After the last reply it returns true, and `result` holds the
  * reply that determines the attempt's outcome. */
 bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_call *call,
-                      uint32_t from, struct call_result *result);
+                      uint32_t peer, struct call_result *result);
 /* Both end the writes that have no reply. After a rewind only those commands are sent again, and
  * after a reset all of them are. */
 void pipeline_rewind(struct world *world, const struct outgoing_call *call,
@@ -119,17 +119,17 @@ void pipeline_reset(struct world *world, const struct outgoing_call *call,
                     enum ledger_outcome outcome);
 /* Returns the last acknowledged write, or 0. */
 uint64_t pipeline_free(struct world *world, const struct outgoing_call *call);
-uint32_t pipeline_payloads(const struct world *world, const struct outgoing_call *call);
+uint32_t pipeline_count_payloads(const struct world *world, const struct outgoing_call *call);
 
 /* Records in the ledger that an attempt has failed. */
-static inline void call_writes_failed(struct world *world, const struct outgoing_call *call,
-                                      unsigned why)
+static inline void call_record_failed_writes(struct world *world, const struct outgoing_call *call,
+                                             unsigned refusal)
 {
     const enum ledger_outcome outcome =
-        why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED;
+        refusal == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED;
     if (call->write != 0)
         ledger_end(world, call->write, outcome);
-    else if (call_has(call, CALL_PIPELINED))
+    else if (call_has_flag(call, CALL_PIPELINED))
         pipeline_reset(world, call, outcome);
 }
 
@@ -147,19 +147,19 @@ void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *
                           uint32_t call);
 void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index);
 void call_cluster_refresh(struct world *world, uint32_t id, uint32_t index);
-void call_cluster_silent(struct world *world, uint32_t id, uint32_t index);
-void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                         enum socket_event what);
+void call_cluster_on_timeout(struct world *world, uint32_t id, uint32_t index);
+void call_cluster_on_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                            enum socket_event event);
 /* Returns true if the call follows a MOVED to another node. */
 bool call_cluster_redirect(struct world *world, uint32_t id, uint32_t call,
-                           const struct message *response, unsigned why);
+                           const struct message *response, unsigned refusal);
 
 static inline void call_dequeue(struct world *world, uint32_t id, struct call_target *target,
                                 uint32_t call)
 {
-    if (outgoing_at(world, id, call)->sequence != 0)
+    if (outgoing_call_at(world, id, call)->sequence != 0)
         call_cluster_dequeue(world, id, target, call);
-    row_list_take_out(outgoing_links(world, id), &target->queue, call);
+    row_list_take_out(outgoing_call_links(world, id), &target->queue, call);
     target->queued--;
 }
 

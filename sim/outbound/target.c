@@ -9,11 +9,11 @@
 #include "sim/sentinel/sentinel.h"
 
 enum call_lookup call_lookup_of(const struct world *world, const char *names,
-                                enum call_lookup otherwise)
+                                enum call_lookup fallback)
 {
     uint32_t first = component_named(world, names, 0);
     if (first == 0)
-        return names[0] != 0 ? otherwise : LOOKUP_DIRECT;
+        return names[0] != 0 ? fallback : LOOKUP_DIRECT;
     if (component_at(world, first)->kind == KIND_SENTINEL)
         return LOOKUP_SENTINELS;
     return slots_via_is_cluster(world, names) ? LOOKUP_CLUSTER : LOOKUP_DIRECT;
@@ -69,14 +69,15 @@ uint32_t call_target(struct world *world, uint32_t id, const char *names)
     }
     uint32_t index = (uint32_t)(target - call_target_at(world, id, 1)) + 1;
     if (target->connection_count == 0 && target->queued == 0 &&
-        !(target->settings.lettuce && lettuce_find(world, id, index, ENDPOINT_COMMANDS, 0) != 0)) {
-        uint32_t to = component_find(world, names);
+        !(target->settings.uses_lettuce &&
+          lettuce_find(world, id, index, ENDPOINT_COMMANDS, 0) != 0)) {
+        uint32_t component = component_find(world, names);
         target->settings.lookup = (uint8_t)call_lookup_of(world, names, target->settings.lookup);
-        if (to != 0 && target->settings.lookup == LOOKUP_DIRECT)
-            target->settings.op = resp_is_target(world, to) ? CALL_OP_GET : CALL_OP_HTTP;
+        if (component != 0 && target->settings.lookup == LOOKUP_DIRECT)
+            target->settings.op = resp_is_target(world, component) ? CALL_OP_GET : CALL_OP_HTTP;
         lettuce_target_update(world, id, target);
     }
-    target->settings.connections =
+    target->settings.max_connections =
         target->settings.op == CALL_OP_HTTP ? calls->http_connections_max : calls->connections_max;
     return index;
 }
@@ -105,19 +106,19 @@ void call_skip_broker(const struct world *world, const char *names, struct disco
                       uint32_t failed)
 {
     uint32_t count = names_count(names);
-    discovery->turn += count > 1 && call_is_exchange(world, failed) &&
-                       component_named(world, names, discovery->turn % count) == failed;
+    discovery->node_index += count > 1 && call_is_exchange(world, failed) &&
+                             component_named(world, names, discovery->node_index % count) == failed;
 }
 
 /* --- Queries for reports and screens ---------------------------------------------------------- */
 
-uint32_t call_names_lead_to(const struct world *world, const char *names,
-                            const struct call_target *target, uint32_t i)
+uint32_t call_names_destination(const struct world *world, const char *names,
+                                const struct call_target *target, uint32_t i)
 {
-    static const struct call_target unused;
+    static const struct call_target empty_target;
     enum call_lookup lookup =
         target != NULL ? target->settings.lookup : call_lookup_of(world, names, LOOKUP_DIRECT);
-    target = target != NULL ? target : &unused;
+    target = target != NULL ? target : &empty_target;
     if (lookup == LOOKUP_CLUSTER)
         return slots_lead_to(world, &target->slots, names, i);
     if (lookup == LOOKUP_DIRECT)
@@ -126,26 +127,28 @@ uint32_t call_names_lead_to(const struct world *world, const char *names,
     return i == 0 && master == 0 ? target->discovery.told : master;
 }
 
-uint16_t dependencies_next_need(const struct dependencies *on)
+uint16_t dependencies_next_group(const struct dependencies *list)
 {
     uint16_t next = 0;
-    for (uint32_t i = 0; i < on->count; i++)
-        next = on->at[i].need >= next ? (uint16_t)(on->at[i].need + 1) : next;
+    for (uint32_t i = 0; i < list->count; i++)
+        next = list->at[i].need >= next ? (uint16_t)(list->at[i].need + 1) : next;
     return next;
 }
 
-void call_names_depend(const struct world *world, const char *names,
-                       const struct call_target *target, bool optional, struct dependencies *on)
+void call_names_add_dependencies(const struct world *world, const char *names,
+                                 const struct call_target *target, bool optional,
+                                 struct dependencies *list)
 {
     enum call_lookup lookup =
         target != NULL ? target->settings.lookup : call_lookup_of(world, names, LOOKUP_DIRECT);
-    struct dependency part = {.need = dependencies_next_need(on), .optional = optional};
-    for (uint32_t i = 0; (part.part = call_names_lead_to(world, names, target, i)) != 0; i++) {
+    struct dependency dependency = {.need = dependencies_next_group(list), .optional = optional};
+    for (uint32_t i = 0; (dependency.part = call_names_destination(world, names, target, i)) != 0;
+         i++) {
         if (lookup == LOOKUP_DIRECT)
-            dependency_add(world, on, part);
+            dependency_add(world, list, dependency);
         else
-            dependency_add_replicas(world, on, part);
-        part.need = (uint16_t)(part.need + (lookup == LOOKUP_CLUSTER));
+            dependency_add_replicas(world, list, dependency);
+        dependency.need = (uint16_t)(dependency.need + (lookup == LOOKUP_CLUSTER));
     }
 }
 
@@ -156,23 +159,23 @@ void call_target_resources(const struct world *world, uint32_t id, uint32_t inde
 {
     const struct call_target *target = call_target_at(world, id, index);
     uint64_t busy_ns = busy_time_ns(&target->busy, world->now_ns);
-    if (!target->settings.sql && target->settings.connections != UINT32_MAX &&
+    if (!target->settings.is_sql && target->settings.max_connections != UINT32_MAX &&
         (target->connection_count != 0 || busy_ns != 0))
         resource_add(list, (struct resource){.type = RESOURCE_POOL,
                                              .used = target->busy.in_use,
-                                             .limit = target->settings.connections,
+                                             .limit = target->settings.max_connections,
                                              .busy_ns = busy_ns,
                                              .has_busy_ns = true,
                                              .instance = (uint8_t)(RESOURCES_MAX + index),
-                                             .peer = call_target_leads_to(world, target, 0)});
+                                             .peer = call_target_destination(world, target, 0)});
 }
 
-uint32_t call_target_first(const struct world *world, struct call_target *target)
+uint32_t call_target_first_component(const struct world *world, struct call_target *target)
 {
     const char *names = call_target_names(world, target);
     /* One comparison confirms the previous result, which is much cheaper than a search. */
-    if (target->first == 0 || component_kind(world, target->first) == NULL ||
-        strcmp(component_at(world, target->first)->name, names) != 0)
-        target->first = component_named(world, names, 0);
-    return target->first;
+    if (target->first_component == 0 || component_kind(world, target->first_component) == NULL ||
+        strcmp(component_at(world, target->first_component)->name, names) != 0)
+        target->first_component = component_named(world, names, 0);
+    return target->first_component;
 }

@@ -36,18 +36,18 @@ enum call_lookup {
 struct call_settings {
     char name[NAME_BYTES]; /* The name used in error messages and for the circuit breaker. */
     /* For generated requests. If the key count is 0, each write gets its own key. */
-    uint64_t keys, value_bytes;
-    uint64_t timeout_ns;  /* The timeout of generated requests, or 0 for none. */
-    uint32_t connections; /* The maximum per node. For a database, 0 means maximumPoolSize. */
-    uint8_t op;           /* enum call_op */
-    uint8_t sql;          /* Each call is a transaction of sim/pool. */
-    uint8_t lookup;       /* enum call_lookup */
-    uint8_t reads_later;  /* See struct pool_ask. */
+    uint64_t key_count, value_bytes;
+    uint64_t timeout_ns;      /* The timeout of generated requests, or 0 for none. */
+    uint32_t max_connections; /* The maximum per node. For a database, 0 means maximumPoolSize. */
+    uint8_t op;               /* enum call_op */
+    uint8_t is_sql;           /* Each call is a transaction of sim/pool. */
+    uint8_t lookup;           /* enum call_lookup */
+    uint8_t reads_later;      /* See struct pool_request. */
     /* The steps generated for `calls=`, `cache=` and `publish=` use these flags. */
     uint8_t optional, at_start, cached;
     uint8_t keepalive; /* SO_KEEPALIVE, with the three options below. */
     uint16_t keepcnt;
-    uint16_t lettuce; /* Commands use Lettuce's shared connection instead of the pool. */
+    uint16_t uses_lettuce; /* Commands use Lettuce's shared connection instead of the pool. */
     uint64_t keepidle_ns, keepintvl_ns;
 };
 
@@ -63,13 +63,14 @@ struct call_target {
     uint32_t queued;
     uint32_t next_waiting;
     /* The number of connections, and the most recently used idle connection. */
-    uint32_t connection_count, idle;
-    uint32_t gate;                   /* The gate in sim/resilience, or 0 until it is needed. */
-    uint16_t is_waiting;             /* Set while it is in the list at calls.waiting. */
+    uint32_t connection_count, first_idle;
+    uint32_t gate;       /* The gate in sim/resilience, or 0 until it is needed. */
+    uint16_t is_waiting; /* Set while it is in the list at calls.waiting. */
     uint16_t is_reserved;
     ref names;
-    uint32_t first; /* The last result of call_target_first, which may be outdated. */
-    uint64_t sent;  /* Requests other than health checks. */
+    uint32_t first_component; /* The last result of call_target_first_component, which may be
+                                 outdated. */
+    uint64_t sent;            /* Requests other than health checks. */
     struct busy_time busy;
     struct discovery discovery;
     struct slot_map slots;
@@ -87,7 +88,7 @@ struct call_connection {
     uint32_t next; /* The next entry in the target's list of idle connections. */
     uint32_t call; /* The current call, or 0 while the connection is idle. */
     union {
-        struct connector on;
+        struct connector connector;
         /* For a RabbitMQ connection. Its first member is the connector. */
         struct exchange_link link;
     };
@@ -121,7 +122,7 @@ static inline const char *call_target_names(const struct world *world,
     return string_at(world, target->names);
 }
 
-static inline bool call_writes(const struct call_settings *settings)
+static inline bool call_op_is_write(const struct call_settings *settings)
 {
     return settings->op != CALL_OP_GET && settings->op != CALL_OP_SELECT &&
            settings->op != CALL_OP_HTTP;
@@ -135,30 +136,31 @@ struct call_target *call_target_find(const struct world *world, uint32_t id, con
 void call_target_set(struct world *world, uint32_t id, uint32_t index, const char *names,
                      const struct call_settings *settings);
 /* The component that the first of the target's names denotes, or 0. */
-uint32_t call_target_first(const struct world *world, struct call_target *target);
+uint32_t call_target_first_component(const struct world *world, struct call_target *target);
 /* Closes the idle connections now, and each busy one after its call. */
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target);
 uint32_t call_target_gate(struct world *world, uint32_t id, uint32_t index);
 
 /* Returns true if these names refer to Redis. */
 bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup);
-/* Returns the lookup method for these names, or `otherwise` if the first component has been
+/* Returns the lookup method for these names, or `fallback` if the first component has been
  * removed. */
 enum call_lookup call_lookup_of(const struct world *world, const char *names,
-                                enum call_lookup otherwise);
+                                enum call_lookup fallback);
 /* Returns the `i`th component (from 0) that calls to these names go to, or 0 after the last.
  * `target` supplies what the process has discovered, and may be NULL. */
-uint32_t call_names_lead_to(const struct world *world, const char *names,
-                            const struct call_target *target, uint32_t i);
+uint32_t call_names_destination(const struct world *world, const char *names,
+                                const struct call_target *target, uint32_t i);
 /* Adds these components as one dependency, or as one dependency per node of a cluster. */
-void call_names_depend(const struct world *world, const char *names,
-                       const struct call_target *target, bool optional, struct dependencies *on);
-static inline uint32_t call_target_leads_to(const struct world *world,
-                                            const struct call_target *target, uint32_t i)
+void call_names_add_dependencies(const struct world *world, const char *names,
+                                 const struct call_target *target, bool optional,
+                                 struct dependencies *list);
+static inline uint32_t call_target_destination(const struct world *world,
+                                               const struct call_target *target, uint32_t i)
 {
-    return call_names_lead_to(world, call_target_names(world, target), target, i);
+    return call_names_destination(world, call_target_names(world, target), target, i);
 }
-uint16_t dependencies_next_need(const struct dependencies *on);
+uint16_t dependencies_next_group(const struct dependencies *list);
 /* Lists the target's connection pool if it has ever been used. */
 void call_target_resources(const struct world *world, uint32_t id, uint32_t index,
                            struct resource_list *list);
@@ -176,7 +178,7 @@ uint32_t call_transaction(const struct world *world, uint32_t id, uint32_t call)
 /* Returns true if the call waits for a transaction whose pool has no connection at all. */
 bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call);
 /* Abandons that transaction, and ends the attempt as call_finish does. */
-bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned why,
+bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned refusal,
                             struct call_result *result);
 
 #endif

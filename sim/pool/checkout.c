@@ -17,47 +17,47 @@
 static uint64_t deadline_of(const struct world *world, uint32_t id, const struct pool_call *c)
 {
     uint64_t timeout_ms = pool_setting(world, id, POOL_CONNECTION_TIMEOUT);
-    bool is_unlimited = timeout_ms == 0 || pools_of(world, id)->own != 0;
-    return is_unlimited ? TIME_NEVER : c->asked_ns + timeout_ms * MS_NS;
+    bool is_unlimited = timeout_ms == 0 || pools_of(world, id)->rules_override != 0;
+    return is_unlimited ? TIME_NEVER : c->requested_ns + timeout_ms * MS_NS;
 }
 
-static void enqueue_waiting_call(struct world *world, uint32_t id, uint32_t call, bool first)
+static void enqueue_waiting_call(struct world *world, uint32_t id, uint32_t call, bool at_front)
 {
     struct pool_call *c = pool_call_at(world, id, call);
     struct sql_pool *p = sql_pool_at(world, id, c->pool);
     uint64_t deadline_ns = deadline_of(world, id, c);
     c->state = CALL_IS_WAITING;
-    c->line = 0;
-    if (first)
+    c->connection = 0;
+    if (at_front)
         row_list_put_first(pool_call_links(world, id), &p->waiting, call);
     else
         row_list_put_last(pool_call_links(world, id), &p->waiting, call);
     p->waiting_count++;
     pools_of(world, id)->pending++;
-    pools_of(world, id)->to_do = 1;
+    pools_of(world, id)->has_work = 1;
     if (deadline_ns != TIME_NEVER)
         pool_timer_set(world, id, &c->timer, TIMER_WAIT, call, deadline_ns - world->now_ns);
     if (p->rules == POOL_HIKARI && p->waiting_count > p->idle_count)
         hikari_request_connection(p);
 }
 
-void lending_wait(struct world *world, uint32_t id, uint32_t call)
+void checkout_enqueue(struct world *world, uint32_t id, uint32_t call)
 {
     if (pool_call_at(world, id, call)->view != 0 && open_in_view_reuse(world, id, call))
         return;
     struct sql_pool *p = sql_pool_at(world, id, pool_call_at(world, id, call)->pool);
     uint32_t loser = p->waiting.first;
-    bool wins = p->returned != 0 && loser != 0 && p->rules == POOL_HIKARI &&
-                stream_chance(&pools_of(world, id)->chance, 1, HANDOFF_RACE_ODDS);
+    bool wins_race = p->returned != 0 && loser != 0 && p->rules == POOL_HIKARI &&
+                     stream_chance(&pools_of(world, id)->random, 1, HANDOFF_RACE_ODDS);
     p->returned = 0;
-    if (wins) {
+    if (wins_race) {
         row_list_take_out(pool_call_links(world, id), &p->waiting, loser);
         row_list_put_last(pool_call_links(world, id), &p->waiting, loser);
     }
-    enqueue_waiting_call(world, id, call, wins);
+    enqueue_waiting_call(world, id, call, wins_race);
 }
 
-void lending_leave(struct world *world, uint32_t id, uint32_t call)
+void checkout_dequeue(struct world *world, uint32_t id, uint32_t call)
 {
     struct pool_call *c = pool_call_at(world, id, call);
     struct sql_pool *p = sql_pool_at(world, id, c->pool);
@@ -69,50 +69,51 @@ void lending_leave(struct world *world, uint32_t id, uint32_t call)
 
 static void fail_connection_not_available(struct world *world, uint32_t id, uint32_t call)
 {
-    const struct trouble trouble = {.kind = TROUBLE_NOT_AVAILABLE};
-    transaction_end(world, id, call, trouble_throw(world, id, call, 0, trouble));
+    const struct pool_failure failure = {.kind = POOL_FAILURE_NOT_AVAILABLE};
+    transaction_end(world, id, call, pool_throw_exception(world, id, call, 0, failure));
 }
 
-void lending_time_out(struct world *world, uint32_t id, uint32_t call)
+void checkout_time_out(struct world *world, uint32_t id, uint32_t call)
 {
-    lending_leave(world, id, call);
+    checkout_dequeue(world, id, call);
     fail_connection_not_available(world, id, call);
 }
 
 /* --- Checkout --------------------------------------------------------------------------------- */
 
-static void lend_connection(struct world *world, uint32_t id, uint32_t line)
+static void lend_connection(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t leak_ms = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->leak.ms;
-    if (leak_ms != 0 && l->rules == POOL_HIKARI)
-        pool_timer_set(world, id, &l->leak, TIMER_LEAK, line, leak_ms * MS_NS);
-    transaction_begin(world, id, line);
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    uint64_t leak_ms = conn->pool == 0 ? 0 : sql_pool_at(world, id, conn->pool)->leak_threshold.ms;
+    if (leak_ms != 0 && conn->rules == POOL_HIKARI)
+        pool_timer_set(world, id, &conn->leak_timer, TIMER_LEAK, connection, leak_ms * MS_NS);
+    transaction_begin(world, id, connection);
 }
 
 /* Assigns the connection to the first waiting call. */
 static void assign_to_first_waiter(struct world *world, uint32_t id, const struct sql_pool *p,
-                                   uint32_t line)
+                                   uint32_t connection)
 {
     uint32_t call = p->waiting.first;
-    lending_leave(world, id, call);
+    checkout_dequeue(world, id, call);
     pool_call_at(world, id, call)->state = CALL_HAS_CONNECTION;
-    pool_call_at(world, id, call)->line = line;
-    pool_line_at(world, id, line)->call = call;
+    pool_call_at(world, id, call)->connection = connection;
+    pool_connection_at(world, id, connection)->call = call;
 }
 
-void lending_serve_waiting(struct world *world, uint32_t id, uint32_t pool)
+void checkout_serve_waiting(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
     p->returned = 0;
     while (p->waiting.first != 0 && p->idle.first != 0) {
-        uint32_t line = p->idle.first;
-        assign_to_first_waiter(world, id, p, line);
+        uint32_t connection = p->idle.first;
+        assign_to_first_waiter(world, id, p, connection);
         if (p->rules == POOL_HIKARI &&
-            world->now_ns - pool_line_at(world, id, line)->used_ns > ALIVE_BYPASS_WINDOW_NS)
-            driver_test(world, id, line);
+            world->now_ns - pool_connection_at(world, id, connection)->used_ns >
+                ALIVE_BYPASS_WINDOW_NS)
+            driver_validate(world, id, connection);
         else
-            lend_connection(world, id, line);
+            lend_connection(world, id, connection);
     }
     if (p->rules == POOL_HIKARI) {
         hikari_add(world, id, pool);
@@ -125,57 +126,59 @@ void lending_serve_waiting(struct world *world, uint32_t id, uint32_t pool)
     }
 }
 
-void lending_connected(struct world *world, uint32_t id, uint32_t line)
+void checkout_on_connected(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    l->born_ns = l->used_ns = world->now_ns;
-    if (l->rules == POOL_HIKARI) {
-        hikari_added(world, id, l->pool, true);
-        hikari_set_lifetime_timers(world, id, line);
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    conn->created_ns = conn->used_ns = world->now_ns;
+    if (conn->rules == POOL_HIKARI) {
+        hikari_on_add_finished(world, id, conn->pool, true);
+        hikari_set_lifetime_timers(world, id, connection);
     }
-    lending_tested(world, id, line);
+    checkout_on_validated(world, id, connection);
 }
 
-void lending_tested(struct world *world, uint32_t id, uint32_t line)
+void checkout_on_validated(struct world *world, uint32_t id, uint32_t connection)
 {
-    if (pool_line_at(world, id, line)->call != 0)
-        lend_connection(world, id, line);
+    if (pool_connection_at(world, id, connection)->call != 0)
+        lend_connection(world, id, connection);
     else
-        lending_make_idle(world, id, line);
+        checkout_make_idle(world, id, connection);
 }
 
 /* --- Returning connections -------------------------------------------------------------------- */
 
-void lending_make_idle(struct world *world, uint32_t id, uint32_t line)
+void checkout_make_idle(struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct pool_line *l = pool_line_at(world, id, line);
-    const struct sql_pool *p = l->pool != 0 ? sql_pool_at(world, id, l->pool) : NULL;
-    if (p == NULL || l->evicted != 0 || p->rules == POOL_NONE || p->total > p->size)
-        driver_close(world, id, line);
+    const struct pool_connection *conn = pool_connection_at(world, id, connection);
+    const struct sql_pool *p = conn->pool != 0 ? sql_pool_at(world, id, conn->pool) : NULL;
+    if (p == NULL || conn->evicted != 0 || p->rules == POOL_NONE || p->total > p->size)
+        driver_close(world, id, connection);
     else
-        driver_set_state(world, id, line, POOL_LINE_IDLE);
+        driver_set_state(world, id, connection, POOL_CONN_IDLE);
 }
 
-void lending_return(struct world *world, uint32_t id, uint32_t line)
+void checkout_release(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    if (pool_call_at(world, id, l->call)->view != 0 && open_in_view_keep(world, id, l->call, line))
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    if (pool_call_at(world, id, conn->call)->view != 0 &&
+        open_in_view_keep(world, id, conn->call, connection))
         return;
-    bool validated = pool_call_at(world, id, l->call)->op == POOL_VALIDATE;
-    uint64_t leak = validated ? 0 : pool_setting(world, id, POOL_LEAK);
-    l->call = 0;
-    if (leak != 0 && stream_chance(&pools_of(world, id)->chance, leak, 100 * PERCENT_ONE)) {
-        driver_set_state(world, id, line, POOL_LINE_LEAKED);
+    bool was_validation = pool_call_at(world, id, conn->call)->op == POOL_VALIDATE;
+    uint64_t leak_chance = was_validation ? 0 : pool_setting(world, id, POOL_LEAK);
+    conn->call = 0;
+    if (leak_chance != 0 &&
+        stream_chance(&pools_of(world, id)->random, leak_chance, 100 * PERCENT_ONE)) {
+        driver_set_state(world, id, connection, POOL_CONN_LEAKED);
         return;
     }
-    pool_timer_stop(world, &l->leak);
-    if (l->warned != 0)
-        trouble_log_leak(world, id, line, true);
-    l->warned = 0;
-    l->used_ns = world->now_ns;
-    if (l->pool != 0)
-        sql_pool_at(world, id, l->pool)->returned = 1;
-    lending_make_idle(world, id, line);
+    pool_timer_stop(world, &conn->leak_timer);
+    if (conn->leak_reported != 0)
+        pool_log_leak(world, id, connection, true);
+    conn->leak_reported = 0;
+    conn->used_ns = world->now_ns;
+    if (conn->pool != 0)
+        sql_pool_at(world, id, conn->pool)->returned = 1;
+    checkout_make_idle(world, id, connection);
 }
 
 /* Retries the checkout after a connection has failed validation. connectionTimeout does not
@@ -191,31 +194,34 @@ static void retry_checkout(struct world *world, uint32_t id, uint32_t call)
         enqueue_waiting_call(world, id, call, sql_pool_at(world, id, c->pool)->idle_count != 0);
 }
 
-void lending_failed(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
+void checkout_on_failure(struct world *world, uint32_t id, uint32_t connection,
+                         struct pool_failure failure)
 {
-    const struct pool_line l = *pool_line_at(world, id, line);
-    bool was_connecting = l.state == POOL_LINE_CONNECTING,
-         was_validating = l.state == POOL_LINE_VALIDATING;
-    unsigned why = 0;
-    if ((was_connecting || was_validating) && l.pool != 0)
-        sql_pool_at(world, id, l.pool)->failure = trouble;
+    const struct pool_connection conn = *pool_connection_at(world, id, connection);
+    bool was_connecting = conn.state == POOL_CONN_CONNECTING,
+         was_validating = conn.state == POOL_CONN_VALIDATING;
+    unsigned refusal = 0;
+    if ((was_connecting || was_validating) && conn.pool != 0)
+        sql_pool_at(world, id, conn.pool)->failure = failure;
     if (was_validating)
-        trouble_log_invalid(world, id, line);
-    else if (l.rules == POOL_HIKARI && was_connecting)
-        hikari_added(world, id, l.pool, false);
-    else if (l.rules == POOL_HIKARI)
-        trouble_log_broken(world, id, line, trouble);
-    if (l.call == 0 && was_connecting && trouble.kind == TROUBLE_ANSWER)
-        trouble_throw(world, id, 0, line, trouble);
-    if (l.call != 0 && !was_validating) {
-        const struct pool_call *c = pool_call_at(world, id, l.call);
-        why = c->undoes != 0 ? c->why : trouble_throw(world, id, l.call, line, trouble);
+        pool_log_invalid(world, id, connection);
+    else if (conn.rules == POOL_HIKARI && was_connecting)
+        hikari_on_add_finished(world, id, conn.pool, false);
+    else if (conn.rules == POOL_HIKARI)
+        pool_log_broken(world, id, connection, failure);
+    if (conn.call == 0 && was_connecting && failure.kind == POOL_FAILURE_SQL_ERROR)
+        pool_throw_exception(world, id, 0, connection, failure);
+    if (conn.call != 0 && !was_validating) {
+        const struct pool_call *c = pool_call_at(world, id, conn.call);
+        refusal = c->rolling_back != 0
+                      ? c->refusal
+                      : pool_throw_exception(world, id, conn.call, connection, failure);
         if (c->view != 0 && !was_connecting)
-            open_in_view_keep(world, id, l.call, 0);
+            open_in_view_keep(world, id, conn.call, 0);
     }
-    driver_close(world, id, line);
-    if (l.call != 0 && was_validating)
-        retry_checkout(world, id, l.call);
-    else if (l.call != 0)
-        transaction_end(world, id, l.call, why);
+    driver_close(world, id, connection);
+    if (conn.call != 0 && was_validating)
+        retry_checkout(world, id, conn.call);
+    else if (conn.call != 0)
+        transaction_end(world, id, conn.call, refusal);
 }

@@ -12,80 +12,82 @@
  * in one line. */
 #define ERROR_DEDUP_NS (10 * SECOND_NS)
 
-struct trouble trouble_of(const struct message *answer)
+struct pool_failure pool_failure_from_response(const struct message *response)
 {
-    return (struct trouble){.kind = answer->type == SQL_ERROR ? TROUBLE_ANSWER : TROUBLE_BROKEN,
-                            .dialect = (uint16_t)sql_dialect_in(answer),
-                            .error = answer->sql.error};
+    return (struct pool_failure){.kind = response->type == SQL_ERROR ? POOL_FAILURE_SQL_ERROR
+                                                                     : POOL_FAILURE_BROKEN,
+                                 .dialect = (uint16_t)sql_message_dialect(response),
+                                 .error = response->sql.error};
 }
 
 /* --- Logging ---------------------------------------------------------------------------------- */
 
-static void log_lines(struct world *world, uint32_t id, const char *words)
+static void log_lines(struct world *world, uint32_t id, const char *message)
 {
-    while (*words != 0) {
+    while (*message != 0) {
         struct text line = TEXT((char[LOG_LINE_MAX + 1]){0});
-        size_t bytes = strcspn(words, "\n");
+        size_t bytes = strcspn(message, "\n");
         if (bytes > LOG_LINE_MAX)
-            for (bytes = LOG_LINE_MAX; bytes > 1 && words[bytes] != ' ';)
+            for (bytes = LOG_LINE_MAX; bytes > 1 && message[bytes] != ' ';)
                 bytes--;
-        text_add_bytes(&line, words, bytes);
+        text_add_bytes(&line, message, bytes);
         component_log_often(world, id, line.at);
-        words += bytes + (words[bytes] != 0);
+        message += bytes + (message[bytes] != 0);
     }
 }
 
-void trouble_log_pool(struct world *world, uint32_t id, uint32_t pool, const char *words)
+void pool_log_message(struct world *world, uint32_t id, uint32_t pool, const char *message)
 {
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
-    text_printf(&text, "HikariPool-%u - %s", pool != 0 ? pool : 1, words);
+    text_printf(&text, "HikariPool-%u - %s", pool != 0 ? pool : 1, message);
     component_log_often(world, id, text.at);
 }
 
 /* Expands `template`, where {0} is the connection formatted the way Java prints an object. */
-static void format_connection_message(struct text *text, const struct pool_line *l,
+static void format_connection_message(struct text *text, const struct pool_connection *conn,
                                       const char *template, const char *first, const char *second)
 {
     static const char *const classes[SQL_DIALECTS] = {"org.postgresql.jdbc.PgConnection@",
                                                       "com.mysql.cj.jdbc.ConnectionImpl@",
                                                       "org.mariadb.jdbc.MariaDbConnection@"};
     struct text name = TEXT((char[64]){0});
-    text_add(&name, classes[l->dialect]);
-    text_add_hex(&name, (l->number * 0x9E3779B1u >> 2) + 0x10000000u, 8);
+    text_add(&name, classes[conn->dialect]);
+    text_add_hex(&name, (conn->connection_number * 0x9E3779B1u >> 2) + 0x10000000u, 8);
     TEXT_TEMPLATE(text, template, name.at, first, second);
 }
 
-void trouble_log_broken(struct world *world, uint32_t id, uint32_t line, struct trouble trouble)
+void pool_log_broken(struct world *world, uint32_t id, uint32_t connection,
+                     struct pool_failure failure)
 {
-    const struct pool_line *l = pool_line_at(world, id, line);
+    const struct pool_connection *conn = pool_connection_at(world, id, connection);
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
-    bool numbered = trouble.kind == TROUBLE_ANSWER && trouble.dialect != SQL_POSTGRES;
+    bool has_error_code = failure.kind == POOL_FAILURE_SQL_ERROR && failure.dialect != SQL_POSTGRES;
     format_connection_message(
-        &text, l, "Connection {0} marked as broken because of SQLSTATE({1}), ErrorCode({2})",
-        exception_state(trouble), numbered ? exception_code(trouble) : "0");
-    trouble_log_pool(world, id, l->pool, text.at);
+        &text, conn, "Connection {0} marked as broken because of SQLSTATE({1}), ErrorCode({2})",
+        exception_state(failure), has_error_code ? exception_code(failure) : "0");
+    pool_log_message(world, id, conn->pool, text.at);
 }
 
-void trouble_log_invalid(struct world *world, uint32_t id, uint32_t line)
+void pool_log_invalid(struct world *world, uint32_t id, uint32_t connection)
 {
     static const char *const reasons[SQL_DIALECTS] = {
         "This connection has been closed.", "No operations allowed after connection closed.",
         "Connection.setNetworkTimeout cannot be called on a closed connection"};
-    const struct pool_line *l = pool_line_at(world, id, line);
+    const struct pool_connection *conn = pool_connection_at(world, id, connection);
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     format_connection_message(
-        &text, l,
+        &text, conn,
         "Failed to validate connection {0} ({1}). Possibly consider using a shorter "
         "maxLifetime value.",
-        reasons[l->dialect], NULL);
-    trouble_log_pool(world, id, l->pool, text.at);
+        reasons[conn->dialect], NULL);
+    pool_log_message(world, id, conn->pool, text.at);
 }
 
-void trouble_log_leak(struct world *world, uint32_t id, uint32_t line, bool returned)
+void pool_log_leak(struct world *world, uint32_t id, uint32_t connection, bool returned)
 {
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
     format_connection_message(
-        &text, pool_line_at(world, id, line),
+        &text, pool_connection_at(world, id, connection),
         returned ? "Previously reported leaked connection {0} on thread main was returned "
                    "to the pool (unleaked)"
                  : "Connection leak detection triggered for {0} on thread main, stack trace "
@@ -95,13 +97,13 @@ void trouble_log_leak(struct world *world, uint32_t id, uint32_t line, bool retu
 }
 
 static void exception_log(struct world *world, uint32_t id, const struct exception *e,
-                          const char *before)
+                          const char *prefix)
 {
     struct text text = TEXT((char[ERROR_TEXT_BYTES]){0});
-    text_add(&text, before);
-    if (e->rules == POOL_OWN && exception_add_native(&text, world, e)) {
+    text_add(&text, prefix);
+    if (e->rules == POOL_CLIENT_MANAGED && exception_add_native(&text, world, e)) {
         text_add(&text, " (");
-        text_add(&text, exception_code(e->trouble));
+        text_add(&text, exception_code(e->failure));
         text_add_char(&text, ')');
     } else {
         exception_add_java(&text, world, e);
@@ -112,57 +114,58 @@ static void exception_log(struct world *world, uint32_t id, const struct excepti
 /* --- Counting --------------------------------------------------------------------------------- */
 
 static struct exception exception_of(const struct world *world, uint32_t id, uint32_t call,
-                                     uint32_t line, struct trouble trouble)
+                                     uint32_t connection, struct pool_failure failure)
 {
     struct exception e = {
-        .trouble = trouble, .table = pools_of(world, id)->table, .figures_ns = world->now_ns};
+        .failure = failure, .table = pools_of(world, id)->table, .sampled_ns = world->now_ns};
     struct pool_status pool;
     if (call != 0 && pool_call_at(world, id, call)->op == POOL_LEASE)
         e.table = pool_call_at(world, id, call)->table;
-    if (line != 0) {
-        const struct pool_line *l = pool_line_at(world, id, line);
-        e.to = l->to;
-        e.rules = l->rules;
-        e.number = l->number;
-        e.waited_ms = l->heard_ns != 0 ? (world->now_ns - l->heard_ns) / MS_NS : 0;
-        e.sent_ms = l->sent_ns != 0 ? (world->now_ns - l->sent_ns) / MS_NS : 0;
+    if (connection != 0) {
+        const struct pool_connection *conn = pool_connection_at(world, id, connection);
+        e.database = conn->database;
+        e.rules = conn->rules;
+        e.connection_number = conn->connection_number;
+        e.waited_ms = conn->received_ns != 0 ? (world->now_ns - conn->received_ns) / MS_NS : 0;
+        e.since_send_ms = conn->sent_ns != 0 ? (world->now_ns - conn->sent_ns) / MS_NS : 0;
     } else if (pool_status(world, id, pool_call_at(world, id, call)->pool - 1, &pool)) {
         e.pool = pool_call_at(world, id, call)->pool;
-        e.to = pool.database;
+        e.database = pool.database;
         e.rules = sql_pool_at(world, id, e.pool)->rules;
         e.active = pool.active;
         e.idle = pool.idle;
         e.waiting = pool.waiting;
-        e.waited_ms = (world->now_ns - pool_call_at(world, id, call)->asked_ns) / MS_NS;
+        e.waited_ms = (world->now_ns - pool_call_at(world, id, call)->requested_ns) / MS_NS;
     }
     return e;
 }
 
 /* Counts the exception. There is one entry per distinct error and pool. */
 static const struct exception *exception_count(struct world *world, uint32_t id,
-                                               const struct exception *now)
+                                               const struct exception *exception)
 {
-    struct pools *all = pools_of(world, id);
-    struct exception *row = NULL;
-    bool answer = now->trouble.kind == TROUBLE_ANSWER;
-    all->timeouts += now->trouble.kind == TROUBLE_NOT_AVAILABLE;
-    all->sql_errors += now->trouble.kind != TROUBLE_NOT_AVAILABLE;
-    all->deadlocks += answer && (now->trouble.error == SQL_DEADLOCK ||
-                                 now->trouble.error == SQL_USER_LOCK_DEADLOCK);
-    all->lock_timeouts += answer && now->trouble.error == SQL_LOCK_TIMEOUT;
-    for (uint32_t i = 0; row == NULL && i < all->errors.count; i++) {
-        struct exception *other = vector_at(&world->region, &all->errors, i);
-        if (memcmp(&other->trouble, &now->trouble, sizeof now->trouble) == 0 &&
-            other->pool == now->pool)
-            row = other;
+    struct pools *pools = pools_of(world, id);
+    struct exception *entry = NULL;
+    bool is_sql_error = exception->failure.kind == POOL_FAILURE_SQL_ERROR;
+    pools->timeouts += exception->failure.kind == POOL_FAILURE_NOT_AVAILABLE;
+    pools->sql_errors += exception->failure.kind != POOL_FAILURE_NOT_AVAILABLE;
+    pools->deadlocks += is_sql_error && (exception->failure.error == SQL_DEADLOCK ||
+                                         exception->failure.error == SQL_USER_LOCK_DEADLOCK);
+    pools->lock_timeouts += is_sql_error && exception->failure.error == SQL_LOCK_TIMEOUT;
+    for (uint32_t i = 0; entry == NULL && i < pools->errors.count; i++) {
+        struct exception *other = vector_at(&world->region, &pools->errors, i);
+        if (memcmp(&other->failure, &exception->failure, sizeof exception->failure) == 0 &&
+            other->pool == exception->pool)
+            entry = other;
     }
-    if (row == NULL && (row = vector_push(&world->region, &all->errors, sizeof *row)) == NULL)
-        return now; /* The region is full, so the simulation stops. */
-    uint64_t count = row->count;
-    if (count == 0 || world->now_ns - row->figures_ns > ERROR_DEDUP_NS)
-        *row = *now;
-    row->count = count + 1;
-    return row;
+    if (entry == NULL &&
+        (entry = vector_push(&world->region, &pools->errors, sizeof *entry)) == NULL)
+        return exception; /* The region is full, so the simulation stops. */
+    uint64_t count = entry->count;
+    if (count == 0 || world->now_ns - entry->sampled_ns > ERROR_DEDUP_NS)
+        *entry = *exception;
+    entry->count = count + 1;
+    return entry;
 }
 
 /* A route can catch these errors by name. */
@@ -185,30 +188,31 @@ static enum refusal refusal_of(enum sql_error error)
     }
 }
 
-unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t line,
-                       struct trouble trouble)
+unsigned pool_throw_exception(struct world *world, uint32_t id, uint32_t call, uint32_t connection,
+                              struct pool_failure failure)
 {
-    const struct exception now = exception_of(world, id, call, line, trouble);
-    const struct exception *e = exception_count(world, id, &now);
+    const struct exception current = exception_of(world, id, call, connection, failure);
+    const struct exception *e = exception_count(world, id, &current);
     if (call != 0)
         exception_log(world, id, e, "");
-    if (now.pool != 0 && sql_pool_at(world, id, now.pool)->failure.kind != TROUBLE_NONE) {
-        const struct exception cause = {.trouble = sql_pool_at(world, id, now.pool)->failure,
-                                        .to = now.to};
+    if (current.pool != 0 &&
+        sql_pool_at(world, id, current.pool)->failure.kind != POOL_FAILURE_NONE) {
+        const struct exception cause = {.failure = sql_pool_at(world, id, current.pool)->failure,
+                                        .database = current.database};
         exception_log(world, id, &cause, "Caused by: ");
     }
     bool is_lease = call != 0 && pool_call_at(world, id, call)->op == POOL_LEASE;
-    switch ((enum trouble_kind)trouble.kind) {
-    case TROUBLE_ANSWER:
-        if (trouble.error == SQL_INACTIVE)
+    switch ((enum pool_failure_kind)failure.kind) {
+    case POOL_FAILURE_SQL_ERROR:
+        if (failure.error == SQL_INACTIVE)
             return REFUSED_BROKEN;
-        return is_lease ? refusal_of((enum sql_error)trouble.error) : REFUSED_ERROR;
-    case TROUBLE_SILENT:
-    case TROUBLE_NO_CONNECTION:
+        return is_lease ? refusal_of((enum sql_error)failure.error) : REFUSED_ERROR;
+    case POOL_FAILURE_SOCKET_TIMEOUT:
+    case POOL_FAILURE_NO_CONNECTION:
         return REFUSED_TIMED_OUT;
-    case TROUBLE_NOT_AVAILABLE:
+    case POOL_FAILURE_NOT_AVAILABLE:
         return is_lease ? REFUSED_TIMED_OUT : REFUSED_CONNECT;
-    case TROUBLE_REFUSED:
+    case POOL_FAILURE_REFUSED:
         return REFUSED_CONNECT;
     default:
         return REFUSED_BROKEN;
@@ -222,42 +226,42 @@ unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t
 static void append_exception_row(struct text *text, const struct world *world,
                                  const struct exception *e)
 {
-    struct text words = TEXT((char[2 *ERROR_TEXT_BYTES]){0});
-    text_printf(&words, "%-6s ", exception_code(e->trouble));
-    bool native = exception_add_native(&words, world, e);
-    if (!native || (e->rules != POOL_OWN && e->trouble.kind != TROUBLE_ANSWER)) {
+    struct text message = TEXT((char[2 *ERROR_TEXT_BYTES]){0});
+    text_printf(&message, "%-6s ", exception_code(e->failure));
+    bool native = exception_add_native(&message, world, e);
+    if (!native || (e->rules != POOL_CLIENT_MANAGED && e->failure.kind != POOL_FAILURE_SQL_ERROR)) {
         struct text java = TEXT((char[ERROR_TEXT_BYTES]){0});
         text_add(&java, native ? "\n" : "");
         exception_add_java(&java, world, e);
         for (const char *at = java.at; *at != 0; at++)
-            text_printf(&words, "%c%s", *at, *at == '\n' ? CONTINUATION_INDENT : "");
+            text_printf(&message, "%c%s", *at, *at == '\n' ? CONTINUATION_INDENT : "");
     }
-    text_add_count(text, e->count, words.at);
+    text_add_count(text, e->count, message.at);
 }
 
 void pools_report_errors(const struct world *world, uint32_t id, struct text *text,
                          enum language language)
 {
-    bool any = false;
-    for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;) {
-        if (!pools_exist_in(world, part))
+    bool has_errors = false;
+    for (uint32_t component = 0; (component = component_next(world, component, KIND_NONE)) != 0;) {
+        if (!pools_exist_in(world, component))
             continue;
-        const struct vector *errors = &pools_of(world, part)->errors;
+        const struct vector *errors = &pools_of(world, component)->errors;
         struct text heading = TEXT((char[NAME_BYTES + 1]){0});
-        text_printf(&heading, "%s\n", component_at(world, part)->name);
-        const char *only = id != 0 && id != part ? component_at(world, id)->name : NULL;
-        bool named = mitigations_add_errors(text, world, part, only, heading.at);
-        any = any || named;
+        text_printf(&heading, "%s\n", component_at(world, component)->name);
+        const char *name_filter = id != 0 && id != component ? component_at(world, id)->name : NULL;
+        bool has_heading = mitigations_add_errors(text, world, component, name_filter, heading.at);
+        has_errors = has_errors || has_heading;
         for (uint32_t i = 0; i < errors->count; i++) {
             const struct exception *e = vector_at(&world->region, errors, i);
-            if (id != 0 && id != part && id != e->to)
+            if (id != 0 && id != component && id != e->database)
                 continue;
-            text_add(text, named ? "" : heading.at);
-            any = named = true;
+            text_add(text, has_heading ? "" : heading.at);
+            has_errors = has_heading = true;
             append_exception_row(text, world, e);
         }
     }
-    if (!any)
+    if (!has_errors)
         text_add(text, tr(language, "No failed calls or database errors.\n",
                           "실패한 호출이나 DB 에러가 없습니다.\n"));
 }

@@ -5,51 +5,53 @@
 
 /* --- Native database messages ----------------------------------------------------------------- */
 
-static enum sql_error error_of(struct trouble trouble)
+static enum sql_error failure_sql_error(struct pool_failure failure)
 {
-    switch ((enum trouble_kind)trouble.kind) {
-    case TROUBLE_ANSWER:
-        return (enum sql_error)trouble.error;
-    case TROUBLE_BROKEN:
+    switch ((enum pool_failure_kind)failure.kind) {
+    case POOL_FAILURE_SQL_ERROR:
+        return (enum sql_error)failure.error;
+    case POOL_FAILURE_BROKEN:
         return SQL_CONNECTION_LOST;
-    case TROUBLE_GONE:
-    case TROUBLE_IDLED:
+    case POOL_FAILURE_ALREADY_CLOSED:
+    case POOL_FAILURE_WAIT_TIMEOUT:
         return SQL_GONE_AWAY;
     default:
-        return SQL_FINE;
+        return SQL_NO_ERROR;
     }
 }
 
-const char *exception_state(struct trouble trouble)
+const char *exception_state(struct pool_failure failure)
 {
     bool is_connect_error =
-        trouble.kind == TROUBLE_REFUSED || trouble.kind == TROUBLE_NO_CONNECTION;
-    if (trouble.kind == TROUBLE_NOT_AVAILABLE)
+        failure.kind == POOL_FAILURE_REFUSED || failure.kind == POOL_FAILURE_NO_CONNECTION;
+    if (failure.kind == POOL_FAILURE_NOT_AVAILABLE)
         return "-";
-    if (trouble.dialect != SQL_POSTGRES)
-        return trouble.dialect == SQL_MYSQL || trouble.kind == TROUBLE_ANSWER ? "08S01" : "08000";
-    if (trouble.kind == TROUBLE_ANSWER)
-        return sql_error_code(SQL_POSTGRES, (enum sql_error)trouble.error);
+    if (failure.dialect != SQL_POSTGRES)
+        return failure.dialect == SQL_MYSQL || failure.kind == POOL_FAILURE_SQL_ERROR ? "08S01"
+                                                                                      : "08000";
+    if (failure.kind == POOL_FAILURE_SQL_ERROR)
+        return sql_error_code(SQL_POSTGRES, (enum sql_error)failure.error);
     return is_connect_error ? "08001" : "08006";
 }
 
-const char *exception_code(struct trouble trouble)
+const char *exception_code(struct pool_failure failure)
 {
-    enum sql_error error = error_of(trouble);
-    return error != SQL_FINE ? sql_error_code((enum sql_dialect)trouble.dialect, error)
-                             : exception_state(trouble);
+    enum sql_error error = failure_sql_error(failure);
+    return error != SQL_NO_ERROR ? sql_error_code((enum sql_dialect)failure.dialect, error)
+                                 : exception_state(failure);
 }
 
 bool exception_add_native(struct text *text, const struct world *world, const struct exception *e)
 {
-    enum sql_error error = error_of(e->trouble);
-    struct text words = TEXT((char[256]){0});
-    if (error == SQL_FINE)
+    enum sql_error error = failure_sql_error(e->failure);
+    struct text message = TEXT((char[256]){0});
+    if (error == SQL_NO_ERROR)
         return false;
-    sql_error_add(&words, world, (enum sql_dialect)e->trouble.dialect, error, e->table);
+    sql_append_error(&message, world, (enum sql_dialect)e->failure.dialect, error, e->table);
     /* libpq appends this to PgBouncer's reason, but PgJDBC does not. */
-    const char *closed = e->rules != POOL_OWN ? strstr(words.at, " server closed the") : NULL;
-    text_add_bytes(text, words.at, closed != NULL ? (size_t)(closed - words.at) : words.used);
+    const char *closed =
+        e->rules != POOL_CLIENT_MANAGED ? strstr(message.at, " server closed the") : NULL;
+    text_add_bytes(text, message.at, closed != NULL ? (size_t)(closed - message.at) : message.used);
     return true;
 }
 
@@ -72,44 +74,47 @@ bool exception_add_native(struct text *text, const struct world *world, const st
 
 /* {0} and {1} are the milliseconds since the last packet was received and sent, {2} is the host
  * and port, and {3} is the connection number. */
-static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
-    [TROUBLE_BROKEN] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
-    [TROUBLE_GONE] = {[SQL_MARIADB] = WAS_RESET},
-    [TROUBLE_IDLED] = {[SQL_MYSQL] = COMMUNICATIONS LAST_PACKETS
-                       " is longer than the server configured value of 'wait_timeout'. You should "
-                       "consider either expiring and/or testing connection validity before use in "
-                       "your application, increasing the server configured values for client "
-                       "timeouts, or using the Connector/J connection property "
-                       "'autoReconnect=true' to avoid this problem."},
-    [TROUBLE_SILENT] = {IO_ERROR READ_TIMED_OUT, LINK_FAILURE LAST_PACKETS READ_TIMED_OUT,
-                        NON_TRANSIENT "(conn={3}) Read timed out"},
-    [TROUBLE_REFUSED] = {PSQL "Connection to {2} refused. Check that the hostname and port are "
+static const char *const templates[POOL_FAILURE_NOT_AVAILABLE][SQL_DIALECTS] = {
+    [POOL_FAILURE_BROKEN] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
+    [POOL_FAILURE_ALREADY_CLOSED] = {[SQL_MARIADB] = WAS_RESET},
+    [POOL_FAILURE_WAIT_TIMEOUT] =
+        {[SQL_MYSQL] = COMMUNICATIONS LAST_PACKETS
+         " is longer than the server configured value of 'wait_timeout'. You should "
+         "consider either expiring and/or testing connection validity before use in "
+         "your application, increasing the server configured values for client "
+         "timeouts, or using the Connector/J connection property "
+         "'autoReconnect=true' to avoid this problem."},
+    [POOL_FAILURE_SOCKET_TIMEOUT] = {IO_ERROR READ_TIMED_OUT,
+                                     LINK_FAILURE LAST_PACKETS READ_TIMED_OUT,
+                                     NON_TRANSIENT "(conn={3}) Read timed out"},
+    [POOL_FAILURE_REFUSED] = {PSQL
+                              "Connection to {2} refused. Check that the hostname and port are "
                               "correct and that the postmaster is accepting TCP/IP connections.",
-                         LINK_FAILURE NO_PACKETS
-                         "\nCaused by: java.net.ConnectException: Connection refused",
-                         NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
-    [TROUBLE_NO_CONNECTION] = {
+                              LINK_FAILURE NO_PACKETS
+                              "\nCaused by: java.net.ConnectException: Connection refused",
+                              NON_TRANSIENT "Socket fail to connect to {2}. Connection refused"},
+    [POOL_FAILURE_NO_CONNECTION] = {
         PSQL "The connection attempt failed." CONNECT_TIMED_OUT,
         LINK_FAILURE NO_PACKETS CONNECT_TIMED_OUT,
         "java.sql.SQLTimeoutException: Socket timeout when connecting to {2}. Connect timed out"}};
 
-static const char *java_exception_class(struct trouble trouble)
+static const char *java_exception_class(struct pool_failure failure)
 {
-    if (trouble.dialect == SQL_POSTGRES)
+    if (failure.dialect == SQL_POSTGRES)
         return PSQL;
-    switch ((enum sql_error)trouble.error) {
+    switch ((enum sql_error)failure.error) {
     case SQL_DEADLOCK:
     case SQL_LOCK_TIMEOUT:
-        return trouble.dialect == SQL_MYSQL
+        return failure.dialect == SQL_MYSQL
                    ? "com.mysql.cj.jdbc.exceptions.MySQLTransactionRollbackException: "
-               : trouble.error == SQL_DEADLOCK ? "java.sql.SQLTransactionRollbackException: "
+               : failure.error == SQL_DEADLOCK ? "java.sql.SQLTransactionRollbackException: "
                                                : "java.sql.SQLException: ";
     case SQL_RESERVED_SLOTS:
-    case SQL_TOO_MANY:
+    case SQL_TOO_MANY_CLIENTS:
     case SQL_TERMINATED:
         return NON_TRANSIENT;
     case SQL_CANCELED:
-        return trouble.dialect == SQL_MYSQL
+        return failure.dialect == SQL_MYSQL
                    ? "com.mysql.cj.jdbc.exceptions.MySQLQueryInterruptedException: "
                    : "java.sql.SQLException: ";
     case SQL_INACTIVE:
@@ -130,16 +135,16 @@ static const char *java_exception_class(struct trouble trouble)
 static void append_database_exception(struct text *text, const struct world *world,
                                       const struct exception *e)
 {
-    struct text words = TEXT((char[256]){0});
-    exception_add_native(&words, world, e);
-    text_add(text, java_exception_class(e->trouble));
-    if (e->trouble.dialect == SQL_MARIADB && e->trouble.error != SQL_TOO_MANY &&
-        e->trouble.error != SQL_RESERVED_SLOTS) {
+    struct text message = TEXT((char[256]){0});
+    exception_add_native(&message, world, e);
+    text_add(text, java_exception_class(e->failure));
+    if (e->failure.dialect == SQL_MARIADB && e->failure.error != SQL_TOO_MANY_CLIENTS &&
+        e->failure.error != SQL_RESERVED_SLOTS) {
         text_add(text, "(conn=");
-        text_add_u64(text, e->number);
+        text_add_u64(text, e->connection_number);
         text_add(text, ") ");
     }
-    for (const char *at = words.at; *at != 0; at++)
+    for (const char *at = message.at; *at != 0; at++)
         if (at[0] != ' ' || at[1] != ' ')
             text_add_char(text, *at);
 }
@@ -167,22 +172,22 @@ void exception_add_java(struct text *text, const struct world *world, const stru
 {
     struct text received = TEXT((char[32]){0}), sent = TEXT((char[32]){0});
     struct text host = TEXT((char[NAME_BYTES + 8]){0}), number = TEXT((char[16]){0});
-    if (e->trouble.kind == TROUBLE_NOT_AVAILABLE) {
+    if (e->failure.kind == POOL_FAILURE_NOT_AVAILABLE) {
         append_pool_timeout_exception(text, e);
         return;
     }
-    if (e->trouble.kind == TROUBLE_ANSWER) {
+    if (e->failure.kind == POOL_FAILURE_SQL_ERROR) {
         append_database_exception(text, world, e);
         return;
     }
     text_add_grouped(&received, e->waited_ms);
-    text_add_grouped(&sent, e->sent_ms);
-    text_add_u64(&number, e->number);
-    if (component_is_process(world, e->to)) {
-        text_add(&host, component_at(world, component_at(world, e->to)->machine)->name);
+    text_add_grouped(&sent, e->since_send_ms);
+    text_add_u64(&number, e->connection_number);
+    if (component_is_process(world, e->database)) {
+        text_add(&host, component_at(world, component_at(world, e->database)->machine)->name);
         text_add_char(&host, ':');
-        text_add_u64(&host, component_port(world, e->to));
+        text_add_u64(&host, component_port(world, e->database));
     }
-    TEXT_TEMPLATE(text, templates[e->trouble.kind][e->trouble.dialect], received.at, sent.at,
+    TEXT_TEMPLATE(text, templates[e->failure.kind][e->failure.dialect], received.at, sent.at,
                   host.at, number.at);
 }

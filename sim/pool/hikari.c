@@ -4,7 +4,7 @@
  */
 #include "sim/pool/pool_state.h"
 
-#define AFTER_ADDING_NS        (30 * MS_NS)
+#define PAUSE_AFTER_ADD_NS     (30 * MS_NS)
 #define FIRST_BACKOFF_NS       (10 * MS_NS)
 #define ADDER_BACKOFF_MAX_NS   (5 * SECOND_NS)
 #define HOUSEKEEPING_DELAY_NS  (100 * MS_NS)
@@ -21,17 +21,19 @@ static uint32_t minimum_idle(const struct world *world, uint32_t id, const struc
 void hikari_begin(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    p->tasks = 1 + p->waiting_count;
+    p->pending_adds = 1 + p->waiting_count;
     p->started = 0;
     p->backoff_ns = FIRST_BACKOFF_NS;
-    p->housekept_ns = world->now_ns;
-    pool_timer_set(world, id, &p->house, TIMER_HOUSEKEEPER, pool, HOUSEKEEPING_DELAY_NS);
-    trouble_log_pool(world, id, pool, "Starting...");
+    p->housekeeper_ran_ns = world->now_ns;
+    pool_timer_set(world, id, &p->housekeeper_timer, TIMER_HOUSEKEEPER, pool,
+                   HOUSEKEEPING_DELAY_NS);
+    pool_log_message(world, id, pool, "Starting...");
 }
 
 void hikari_request_connection(struct sql_pool *pool)
 {
-    pool->tasks += pool->waiting_count > pool->tasks - (pool->adder == ADDER_CONNECTING);
+    pool->pending_adds +=
+        pool->waiting_count > pool->pending_adds - (pool->adder == ADDER_CONNECTING);
 }
 
 void hikari_fill(struct world *world, uint32_t id, uint32_t pool)
@@ -39,18 +41,18 @@ void hikari_fill(struct world *world, uint32_t id, uint32_t pool)
     struct sql_pool *p = sql_pool_at(world, id, pool);
     uint32_t min_idle = minimum_idle(world, id, p);
     uint32_t missing = p->waiting_count + (min_idle > p->idle_count ? min_idle - p->idle_count : 0);
-    if (p->tasks < missing)
-        p->tasks = missing;
+    if (p->pending_adds < missing)
+        p->pending_adds = missing;
 }
 
 void hikari_add(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    if (p->adder != ADDER_IDLE || p->tasks == 0)
+    if (p->adder != ADDER_IDLE || p->pending_adds == 0)
         return;
     bool needed = p->idle_count < minimum_idle(world, id, p) || p->waiting_count > p->idle_count;
     if (p->total >= p->size || !needed) {
-        p->tasks = 0;
+        p->pending_adds = 0;
         p->backoff_ns = FIRST_BACKOFF_NS;
         return;
     }
@@ -58,18 +60,19 @@ void hikari_add(struct world *world, uint32_t id, uint32_t pool)
     driver_open(world, id, pool);
 }
 
-void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
+void hikari_on_add_finished(struct world *world, uint32_t id, uint32_t pool, bool succeeded)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
     p->adder = ADDER_SLEEPING;
-    pool_timer_set(world, id, &p->sleep, TIMER_ADDER, pool, made ? AFTER_ADDING_NS : p->backoff_ns);
-    if (made) {
+    pool_timer_set(world, id, &p->adder_timer, TIMER_ADDER, pool,
+                   succeeded ? PAUSE_AFTER_ADD_NS : p->backoff_ns);
+    if (succeeded) {
         if (p->started == 0)
-            trouble_log_pool(world, id, pool, "Start completed.");
+            pool_log_message(world, id, pool, "Start completed.");
         p->started = 1;
-        p->tasks--;
+        p->pending_adds--;
         p->backoff_ns = FIRST_BACKOFF_NS;
-        p->failure = (struct trouble){0};
+        p->failure = (struct pool_failure){0};
     } else {
         p->backoff_ns =
             2 * p->backoff_ns < ADDER_BACKOFF_MAX_NS ? 2 * p->backoff_ns : ADDER_BACKOFF_MAX_NS;
@@ -79,44 +82,46 @@ void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
 /* --- The housekeeper -------------------------------------------------------------------------- */
 
 /* The interval is shortened by up to 10%, so that the checks do not all run at once. */
-static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
+static void keepalive_set(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t every_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->keepalive.ms * MS_NS;
-    pool_timer_stop(world, &l->keepalive);
-    if (every_ns != 0)
-        pool_timer_set(world, id, &l->keepalive, TIMER_KEEPALIVE, line,
-                       every_ns - stream_below(&pools_of(world, id)->chance, every_ns / 10));
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    uint64_t interval_ns =
+        conn->pool == 0 ? 0 : sql_pool_at(world, id, conn->pool)->keepalive.ms * MS_NS;
+    pool_timer_stop(world, &conn->keepalive_timer);
+    if (interval_ns != 0)
+        pool_timer_set(world, id, &conn->keepalive_timer, TIMER_KEEPALIVE, connection,
+                       interval_ns - stream_below(&pools_of(world, id)->random, interval_ns / 10));
 }
 
 /* The lifetime is shortened by up to 2.5%, so that the connections do not all expire at once. */
-void hikari_set_lifetime_timers(struct world *world, uint32_t id, uint32_t line)
+void hikari_set_lifetime_timers(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    uint64_t lifetime_ns = l->pool == 0 ? 0 : sql_pool_at(world, id, l->pool)->life.ms * MS_NS;
-    uint64_t age_ns = world->now_ns - l->born_ns;
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    uint64_t lifetime_ns =
+        conn->pool == 0 ? 0 : sql_pool_at(world, id, conn->pool)->max_lifetime.ms * MS_NS;
+    uint64_t age_ns = world->now_ns - conn->created_ns;
     if (lifetime_ns != 0)
-        lifetime_ns -= stream_below(&pools_of(world, id)->chance, lifetime_ns / 40);
-    pool_timer_stop(world, &l->life);
+        lifetime_ns -= stream_below(&pools_of(world, id)->random, lifetime_ns / 40);
+    pool_timer_stop(world, &conn->lifetime_timer);
     if (lifetime_ns != 0)
-        pool_timer_set(world, id, &l->life, TIMER_LIFE, line,
+        pool_timer_set(world, id, &conn->lifetime_timer, TIMER_MAX_LIFETIME, connection,
                        lifetime_ns > age_ns ? lifetime_ns - age_ns : 0);
-    keepalive_set(world, id, line);
+    keepalive_set(world, id, connection);
 }
 
-void hikari_retire(struct world *world, uint32_t id, uint32_t line)
+void hikari_retire(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    l->evicted = 1;
-    if (l->state == POOL_LINE_IDLE)
-        driver_close(world, id, line);
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    conn->evicted = 1;
+    if (conn->state == POOL_CONN_IDLE)
+        driver_close(world, id, connection);
 }
 
-void hikari_keep_alive(struct world *world, uint32_t id, uint32_t line)
+void hikari_keep_alive(struct world *world, uint32_t id, uint32_t connection)
 {
-    keepalive_set(world, id, line);
-    if (pool_line_at(world, id, line)->state == POOL_LINE_IDLE)
-        driver_test(world, id, line);
+    keepalive_set(world, id, connection);
+    if (pool_connection_at(world, id, connection)->state == POOL_CONN_IDLE)
+        driver_validate(world, id, connection);
 }
 
 /* Formats the delay like ClockSource.elapsedDisplayString, for example 1m5s3ms. */
@@ -136,23 +141,25 @@ static void log_starvation(struct world *world, uint32_t id, uint32_t pool, uint
         delta_ns %= units[i].ns;
     }
     text_add(&text, ").");
-    trouble_log_pool(world, id, pool, text.at);
+    pool_log_message(world, id, pool, text.at);
 }
 
 void hikari_run_housekeeper(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
-    uint64_t idle_ns = p->rest.ms * MS_NS;
+    uint64_t idle_ns = p->idle_timeout.ms * MS_NS;
     uint32_t min_idle = minimum_idle(world, id, p);
-    if (world->now_ns - p->housekept_ns > HOUSEKEEPING_PERIOD_NS * 3 / 2)
-        log_starvation(world, id, pool, world->now_ns - p->housekept_ns);
-    p->housekept_ns = world->now_ns;
-    for (uint32_t line = p->idle.last, next; line != 0 && idle_ns != 0; line = next) {
-        const struct pool_line *l = pool_line_at(world, id, line);
-        next = l->before;
-        if (p->idle_count > min_idle && world->now_ns - l->used_ns > idle_ns)
-            driver_close(world, id, line);
+    if (world->now_ns - p->housekeeper_ran_ns > HOUSEKEEPING_PERIOD_NS * 3 / 2)
+        log_starvation(world, id, pool, world->now_ns - p->housekeeper_ran_ns);
+    p->housekeeper_ran_ns = world->now_ns;
+    for (uint32_t connection = p->idle.last, next; connection != 0 && idle_ns != 0;
+         connection = next) {
+        const struct pool_connection *conn = pool_connection_at(world, id, connection);
+        next = conn->prev;
+        if (p->idle_count > min_idle && world->now_ns - conn->used_ns > idle_ns)
+            driver_close(world, id, connection);
     }
     hikari_fill(world, id, pool);
-    pool_timer_set(world, id, &p->house, TIMER_HOUSEKEEPER, pool, HOUSEKEEPING_PERIOD_NS);
+    pool_timer_set(world, id, &p->housekeeper_timer, TIMER_HOUSEKEEPER, pool,
+                   HOUSEKEEPING_PERIOD_NS);
 }

@@ -14,21 +14,21 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/engine/resource.h"
 
-#define BACKLOG      128u /* listen_backlog */
-#define JANITOR_NS   (SECOND_NS / 3)
-#define MEMORY_BYTES (4u << 20)
+#define BACKLOG             128u /* listen_backlog */
+#define JANITOR_INTERVAL_NS (SECOND_NS / 3)
+#define MEMORY_BYTES        (4u << 20)
 
 /* --- Logging ---------------------------------------------------------------------------------- */
 
-void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words)
+void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t slot, const char *message)
 {
     char line[280];
     struct text text = TEXT(line);
-    uint32_t socket = side == 'C' ? pgbouncer_client(world, id, row)->socket : 0;
+    uint32_t socket = side == 'C' ? pgbouncer_client(world, id, slot)->socket : 0;
     uint32_t peer =
-        side == 'C' ? tcp_peer(world, socket, id) : pgbouncer_server(world, id, row)->to;
+        side == 'C' ? tcp_peer(world, socket, id) : pgbouncer_server(world, id, slot)->database;
     text_add(&text, side == 'C' ? "LOG C-0x" : "LOG S-0x");
-    text_add_hex(&text, (side == 'C' ? 0x55d0c0de0000u : 0x55d0c1de0000u) + row * 0x2b0ull, 12);
+    text_add_hex(&text, (side == 'C' ? 0x55d0c0de0000u : 0x55d0c1de0000u) + slot * 0x2b0ull, 12);
     text_add(&text, ": app/app@");
     if (component_is_process(world, peer)) {
         text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
@@ -38,28 +38,28 @@ void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, co
     } else {
         text_add(&text, "(bad-af):0");
     }
-    text_printf(&text, " %s", words);
+    text_printf(&text, " %s", message);
     component_log(world, id, line);
 }
 
-void pgbouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t row,
+void pgbouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t slot,
                            const char *reason)
 {
-    char words[160];
-    struct text text = TEXT(words);
-    uint64_t opened_ns = side == 'C' ? pgbouncer_client(world, id, row)->connected_ns
-                                     : pgbouncer_server(world, id, row)->connected_ns;
+    char message[160];
+    struct text text = TEXT(message);
+    uint64_t opened_ns = side == 'C' ? pgbouncer_client(world, id, slot)->connected_ns
+                                     : pgbouncer_server(world, id, slot)->connected_ns;
     text_printf(&text, "closing because: %s (age=", reason);
     text_add_u64(&text, (world->now_ns - opened_ns) / SECOND_NS);
     text_add(&text, "s)");
-    pgbouncer_log(world, id, side, row, words);
+    pgbouncer_log(world, id, side, slot, message);
 }
 
-void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason)
+void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t slot, const char *reason)
 {
     char line[200];
     struct text text = TEXT(line);
-    uint32_t peer = tcp_peer(world, pgbouncer_client(world, id, row)->socket, id);
+    uint32_t peer = tcp_peer(world, pgbouncer_client(world, id, slot)->socket, id);
     text_add(&text, "LOG C: app/app@");
     if (component_is_process(world, peer))
         text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
@@ -72,7 +72,7 @@ void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const
 uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id)
 {
     uint32_t first = pgbouncer_pool(world, id)->waiting.first;
-    return first == 0 ? 0 : world->now_ns - pgbouncer_client(world, id, first)->waits_ns;
+    return first == 0 ? 0 : world->now_ns - pgbouncer_client(world, id, first)->wait_start_ns;
 }
 
 void pgbouncer_serve_waiting(struct world *world, uint32_t id)
@@ -95,19 +95,19 @@ static bool is_overdue(const struct world *world, uint32_t id, unsigned paramete
     return timeout_ns != 0 && pgbouncer_longest_wait(world, id) > timeout_ns;
 }
 
-static void janitor(struct world *world, uint32_t id, const struct event *event)
+static void run_pgbouncer_janitor(struct world *world, uint32_t id, const struct event *event)
 {
     struct pgbouncer *bouncer = pgbouncer_of(world, id);
     (void)event;
-    bouncer->pool.janitor = world_after(world, JANITOR_NS, id, 0, NULL);
+    bouncer->pool.janitor = world_after(world, JANITOR_INTERVAL_NS, id, 0, NULL);
     if (component_at(world, id)->paused)
         return;
     pgbouncer_servers_maintain(world, id);
     for (; is_overdue(world, id, PGBOUNCER_WAIT_TIMEOUT); bouncer->wait_timeouts++)
         pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_QUERY_WAIT_TIMEOUT,
                                "query_wait_timeout");
-    while (!bouncer->pool.welcome && is_overdue(world, id, PGBOUNCER_LOGIN_TIMEOUT))
-        pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_FINE,
+    while (!bouncer->pool.login_ready && is_overdue(world, id, PGBOUNCER_LOGIN_TIMEOUT))
+        pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_NO_ERROR,
                                "client_login_timeout (server down)");
     pgbouncer_serve_waiting(world, id);
 }
@@ -121,16 +121,16 @@ static void pgbouncer_start(struct world *world, uint32_t id)
     tcp_listen(world, id, BACKLOG);
     component_log(world, id, "LOG listening on 0.0.0.0:6432");
     component_log(world, id, "LOG process up: PgBouncer 1.18.0");
-    pgbouncer_pool(world, id)->janitor = world_after(world, JANITOR_NS, id, 0, NULL);
+    pgbouncer_pool(world, id)->janitor = world_after(world, JANITOR_INTERVAL_NS, id, 0, NULL);
 }
 
 static void pgbouncer_exited(struct world *world, uint32_t id)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     world_cancel(world, pool->janitor);
-    for (uint32_t row = pool->waiting.first; row != 0;
-         row = pgbouncer_client(world, id, row)->links[ROW_AFTER])
-        payload_drop(world, &pgbouncer_client(world, id, row)->question);
+    for (uint32_t slot = pool->waiting.first; slot != 0;
+         slot = pgbouncer_client(world, id, slot)->links[ROW_AFTER])
+        payload_drop(world, &pgbouncer_client(world, id, slot)->query);
     rows_clear(&world->region, &pool->clients, sizeof(struct pgbouncer_client));
     rows_clear(&world->region, &pool->servers, sizeof(struct pgbouncer_server));
     *pool = (struct pgbouncer_pool){.clients = pool->clients, .servers = pool->servers};
@@ -145,27 +145,27 @@ static void pgbouncer_signal(struct world *world, uint32_t id, enum signal signa
     process_signal(world, id, signal, &process);
 }
 
-static void cancel_socket(struct world *world, uint32_t id, uint32_t socket, uint32_t pid,
-                          enum socket_event what)
+static void handle_cancel_socket(struct world *world, uint32_t id, uint32_t socket, uint32_t pid,
+                                 enum socket_event event)
 {
     struct message cancel = sql_message(SQL_POSTGRES, SQL_CANCEL);
     cancel.sql.key = pid;
-    if (what == SOCKET_CONNECTED)
+    if (event == SOCKET_CONNECTED)
         tcp_send_last(world, socket, id, &cancel);
 }
 
 static void pgbouncer_socket(struct world *world, uint32_t id, uint32_t socket,
-                             enum socket_event what)
+                             enum socket_event event)
 {
     uint64_t cookie = socket != 0 ? tcp_cookie(world, socket, id) : 0;
-    if (what == SOCKET_ACCEPTABLE)
+    if (event == SOCKET_ACCEPTABLE)
         pgbouncer_accept(world, id);
     else if (cookie >> 32 == PGBOUNCER_CLIENT)
-        pgbouncer_client_socket(world, id, (uint32_t)cookie, what);
+        pgbouncer_client_on_socket(world, id, (uint32_t)cookie, event);
     else if (cookie >> 32 == PGBOUNCER_SERVER)
-        pgbouncer_server_socket(world, id, (uint32_t)cookie, what);
+        pgbouncer_server_on_socket(world, id, (uint32_t)cookie, event);
     else if (cookie >> 32 == PGBOUNCER_CANCEL)
-        cancel_socket(world, id, socket, (uint32_t)cookie, what);
+        handle_cancel_socket(world, id, socket, (uint32_t)cookie, event);
     pgbouncer_serve_waiting(world, id);
 }
 
@@ -173,14 +173,14 @@ static bool pgbouncer_check(struct world *world, uint32_t id, const uint64_t *va
                             struct error *error)
 {
     const char *name = string_at(world, (ref)values[PGBOUNCER_TO]);
-    uint32_t to = component_find(world, name);
-    if (name[0] != 0 && to == 0 && strcmp(name, parameter_text(world, id, PGBOUNCER_TO)) == 0)
+    uint32_t database = component_find(world, name);
+    if (name[0] != 0 && database == 0 && strcmp(name, parameter_text(world, id, PGBOUNCER_TO)) == 0)
         return true; /* The database was removed after it had been set. */
-    if (name[0] != 0 && to == 0)
+    if (name[0] != 0 && database == 0)
         return error_set(error, ERROR_NOTHING_NAMED, PGBOUNCER_TO, name);
-    if (to != 0 && component_at(world, to)->kind == KIND_ENDPOINT)
-        to = dns_target(world, to);
-    return (to != 0 && component_at(world, to)->kind == KIND_POSTGRES) ||
+    if (database != 0 && component_at(world, database)->kind == KIND_ENDPOINT)
+        database = dns_target(world, database);
+    return (database != 0 && component_at(world, database)->kind == KIND_POSTGRES) ||
            error_set(error, ERROR_BOUNCER_TO, PGBOUNCER_TO, NULL);
 }
 
@@ -195,33 +195,34 @@ static void pgbouncer_changed(struct world *world, uint32_t id, unsigned paramet
 
 /* --- Component interface ---------------------------------------------------------------------- */
 
-static uint32_t pgbouncer_leads_to(const struct world *world, uint32_t id, uint32_t i)
+static uint32_t pgbouncer_destination(const struct world *world, uint32_t id, uint32_t i)
 {
     return i == 0 ? component_find(world, parameter_text(world, id, PGBOUNCER_TO)) : 0;
 }
 
-static void pgbouncer_depends(const struct world *world, uint32_t id, struct dependencies *on)
+static void pgbouncer_add_dependencies(const struct world *world, uint32_t id,
+                                       struct dependencies *list)
 {
-    dependency_add(world, on, (struct dependency){.part = pgbouncer_leads_to(world, id, 0)});
+    dependency_add(world, list, (struct dependency){.part = pgbouncer_destination(world, id, 0)});
 }
 
 static bool pgbouncer_is_full(const struct world *world, uint32_t id)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     return pool->waiting_count != 0 &&
-           pgbouncer_connected(pool) >= parameter_get(world, id, PGBOUNCER_POOL_SIZE);
+           pgbouncer_connected_count(pool) >= parameter_get(world, id, PGBOUNCER_POOL_SIZE);
 }
 
 static uint64_t pgbouncer_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
-    for (uint32_t row = pgbouncer_pool(world, id)->waiting.first; row != 0;
-         row = pgbouncer_client(world, id, row)->links[ROW_AFTER])
-        count += pgbouncer_client(world, id, row)->question.payload != 0;
+    for (uint32_t slot = pgbouncer_pool(world, id)->waiting.first; slot != 0;
+         slot = pgbouncer_client(world, id, slot)->links[ROW_AFTER])
+        count += pgbouncer_client(world, id, slot)->query.payload != 0;
     return count;
 }
 
-static const struct over_time pgbouncer_over_time[] = {
+static const struct over_time pgbouncer_chart_series[] = {
     {"cl_waiting", {"waiting clients", "대기 클라이언트"}},
     {"sv_active", {"connections in use", "사용 중인 커넥션"}},
     {NULL, {NULL, NULL}}};
@@ -252,17 +253,17 @@ const struct kind bouncer_kind = {
     .metrics = pgbouncer_metrics,
     .check = pgbouncer_check,
     .signal = pgbouncer_signal,
-    .event = janitor,
+    .event = run_pgbouncer_janitor,
     .socket = pgbouncer_socket,
     .changed = pgbouncer_changed,
     .tell = pgbouncer_admin_command,
     .tells = "SHOW POOLS|SHOW CLIENTS|SHOW SERVERS|SHOW DATABASES|SHOW CONFIG|SHOW VERSION|SET|"
              "PAUSE|RESUME|RECONNECT",
     .removed = pgbouncer_exited,
-    .leads_to = pgbouncer_leads_to,
-    .depends = pgbouncer_depends,
+    .leads_to = pgbouncer_destination,
+    .depends = pgbouncer_add_dependencies,
     .is_full = pgbouncer_is_full,
-    .over_time = pgbouncer_over_time,
+    .over_time = pgbouncer_chart_series,
     .payloads = pgbouncer_payloads,
     .protocols = pgbouncer_protocols,
 };

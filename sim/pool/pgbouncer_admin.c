@@ -10,36 +10,36 @@
 /* --- Table formatting ------------------------------------------------------------------------- */
 
 struct cells {
-    char at[CONSOLE_COLUMNS_MAX][CELL_BYTES];
-    bool number[CONSOLE_COLUMNS_MAX];
+    char text[CONSOLE_COLUMNS_MAX][CELL_BYTES];
+    bool is_number[CONSOLE_COLUMNS_MAX];
     unsigned count;
 };
 
-static struct text cell(struct cells *cells, bool number)
+static struct text start_cell(struct cells *cells, bool is_number)
 {
-    cells->number[cells->count] = number;
-    struct text text = TEXT_CLEARED(cells->at[cells->count]);
+    cells->is_number[cells->count] = is_number;
+    struct text text = TEXT_CLEARED(cells->text[cells->count]);
     cells->count++;
     return text;
 }
 
-static void append_text_cell(struct cells *cells, const char *words)
+static void append_text_cell(struct cells *cells, const char *value)
 {
-    struct text text = cell(cells, false);
-    text_add(&text, words);
+    struct text text = start_cell(cells, false);
+    text_add(&text, value);
 }
 
 static void append_number_cell(struct cells *cells, uint64_t number)
 {
-    struct text text = cell(cells, true);
+    struct text text = start_cell(cells, true);
     text_add_u64(&text, number);
 }
 
 struct table {
-    const char *name, *heads;
+    const char *name, *headers;
     /* Fills in row `i` (from 1), or leaves it empty to skip it. Returns false after the last
      * row. */
-    bool (*row)(const struct world *world, uint32_t id, uint32_t i, struct cells *cells);
+    bool (*fill_row)(const struct world *world, uint32_t id, uint32_t i, struct cells *cells);
 };
 
 static void repeat(struct text *text, char c, size_t count)
@@ -49,15 +49,15 @@ static void repeat(struct text *text, char c, size_t count)
 }
 
 static void append_console_row(struct text *text, const struct cells *cells, const size_t *widths,
-                               bool head)
+                               bool is_header)
 {
     for (unsigned i = 0; i < cells->count; i++) {
-        size_t padding = widths[i] - strlen(cells->at[i]);
-        size_t before = head ? padding / 2 : cells->number[i] ? padding : 0;
+        size_t padding = widths[i] - strlen(cells->text[i]);
+        size_t left_padding = is_header ? padding / 2 : cells->is_number[i] ? padding : 0;
         text_add(text, i == 0 ? " " : " | ");
-        repeat(text, ' ', before);
-        text_add(text, cells->at[i]);
-        repeat(text, ' ', i + 1 < cells->count ? padding - before : 0);
+        repeat(text, ' ', left_padding);
+        text_add(text, cells->text[i]);
+        repeat(text, ' ', i + 1 < cells->count ? padding - left_padding : 0);
     }
     text_add_char(text, '\n');
 }
@@ -65,24 +65,25 @@ static void append_console_row(struct text *text, const struct cells *cells, con
 static void append_console_table(const struct world *world, uint32_t id, const struct table *table,
                                  struct text *text)
 {
-    struct cells heads = {0}, cells;
+    struct cells headers = {0}, cells;
     size_t widths[CONSOLE_COLUMNS_MAX] = {0};
     uint32_t rows = 0;
-    for (const char *list = table->heads; heads.count < CONSOLE_COLUMNS_MAX &&
-                                          text_list_next(&list, heads.at[heads.count], CELL_BYTES);
-         heads.count++)
-        widths[heads.count] = strlen(heads.at[heads.count]);
-    for (uint32_t i = 1; cells.count = 0, table->row(world, id, i, &cells); i++) {
+    for (const char *list = table->headers;
+         headers.count < CONSOLE_COLUMNS_MAX &&
+         text_list_next(&list, headers.text[headers.count], CELL_BYTES);
+         headers.count++)
+        widths[headers.count] = strlen(headers.text[headers.count]);
+    for (uint32_t i = 1; cells.count = 0, table->fill_row(world, id, i, &cells); i++) {
         rows += cells.count != 0;
         for (unsigned k = 0; k < cells.count; k++)
-            widths[k] = strlen(cells.at[k]) > widths[k] ? strlen(cells.at[k]) : widths[k];
+            widths[k] = strlen(cells.text[k]) > widths[k] ? strlen(cells.text[k]) : widths[k];
     }
-    append_console_row(text, &heads, widths, true);
-    for (unsigned k = 0; k < heads.count; k++) {
+    append_console_row(text, &headers, widths, true);
+    for (unsigned k = 0; k < headers.count; k++) {
         repeat(text, '-', widths[k] + 2);
-        text_add_char(text, k + 1 < heads.count ? '+' : '\n');
+        text_add_char(text, k + 1 < headers.count ? '+' : '\n');
     }
-    for (uint32_t i = 1; cells.count = 0, table->row(world, id, i, &cells); i++)
+    for (uint32_t i = 1; cells.count = 0, table->fill_row(world, id, i, &cells); i++)
         if (cells.count != 0)
             append_console_row(text, &cells, widths, false);
     text_printf(text, "(%u%s", rows, rows == 1 ? " row)" : " rows)");
@@ -93,7 +94,7 @@ static void append_console_table(const struct world *world, uint32_t id, const s
 static void append_setting_cell(const struct world *world, uint32_t id, unsigned index,
                                 struct cells *cells)
 {
-    struct text text = cell(cells, false);
+    struct text text = start_cell(cells, false);
     uint64_t value = parameter_get(world, id, index);
     if (pgbouncer_parameters[index].unit == UNIT_SECONDS)
         text_add_decimal(&text, (int64_t)(value / US_NS), 6);
@@ -127,7 +128,7 @@ static void append_socket_cells(const struct world *world, struct cells *cells, 
     append_text_cell(cells, "app");
     append_text_cell(cells, "app");
     append_text_cell(cells, state);
-    struct text address = cell(cells, false);
+    struct text address = start_cell(cells, false);
     if (component_is_process(world, peer))
         text_add_ip(&address, tcp_address(world, component_at(world, peer)->machine));
 }
@@ -140,8 +141,8 @@ static bool clients_row(const struct world *world, uint32_t id, uint32_t i, stru
     if (client->socket == 0)
         return true;
     uint32_t peer = tcp_peer(world, client->socket, id);
-    uint64_t wait_ns = client->waits ? world->now_ns - client->waits_ns : 0;
-    append_socket_cells(world, cells, "C", client->waits ? "waiting" : "active", peer);
+    uint64_t wait_ns = client->is_waiting ? world->now_ns - client->wait_start_ns : 0;
+    append_socket_cells(world, cells, "C", client->is_waiting ? "waiting" : "active", peer);
     append_number_cell(cells, tcp_port(world, client->socket, peer));
     append_number_cell(cells, wait_ns / SECOND_NS);
     append_number_cell(cells, wait_ns % SECOND_NS / US_NS);
@@ -156,8 +157,8 @@ static bool servers_row(const struct world *world, uint32_t id, uint32_t i, stru
     const struct pgbouncer_server *server = pgbouncer_server(world, id, i);
     if (server->socket == 0)
         return true;
-    append_socket_cells(world, cells, "S", states[server->state], server->to);
-    append_number_cell(cells, component_port(world, server->to));
+    append_socket_cells(world, cells, "S", states[server->state], server->database);
+    append_number_cell(cells, component_port(world, server->database));
     append_number_cell(cells, server->obsolete);
     append_number_cell(cells, server->pid);
     return true;
@@ -173,7 +174,7 @@ static bool databases_row(const struct world *world, uint32_t id, uint32_t i, st
     append_number_cell(cells, parameter_get(world, id, PGBOUNCER_POOL_SIZE));
     append_number_cell(cells, parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE));
     append_number_cell(cells, parameter_get(world, id, PGBOUNCER_RESERVE_SIZE));
-    append_number_cell(cells, pgbouncer_connected(pool) + pool->counts[SERVER_LOGIN]);
+    append_number_cell(cells, pgbouncer_connected_count(pool) + pool->counts[SERVER_LOGIN]);
     append_number_cell(cells, pool->paused);
     return i == 1;
 }
@@ -182,7 +183,7 @@ static bool config_row(const struct world *world, uint32_t id, uint32_t i, struc
 {
     if (i == PGBOUNCER_PARAMETERS)
         return false;
-    /* Index 0 is skipped because `to` is a setting of the database. */
+    /* Index 0 is skipped because `database` is a setting of the database. */
     append_text_cell(cells, pgbouncer_parameters[i].name);
     append_setting_cell(world, id, i, cells);
     append_text_cell(cells, "yes");
@@ -214,14 +215,14 @@ static const struct table tables[] = {
 /* --- Commands that change state --------------------------------------------------------------- */
 
 /* As in the real PgBouncer, the change lasts until the next start. */
-static void run_console_set(struct world *world, uint32_t id, const char *key, const char *words,
-                            struct text *output)
+static void run_console_set(struct world *world, uint32_t id, const char *key,
+                            const char *value_text, struct text *output)
 {
     int index = parameter_find(component_kind(world, id), key);
     struct error error;
     uint64_t value;
-    bool is_valid = index > PGBOUNCER_TO &&
-                    parameter_parse(world, &pgbouncer_parameters[index], words, &value, &error);
+    bool is_valid = index > PGBOUNCER_TO && parameter_parse(world, &pgbouncer_parameters[index],
+                                                            value_text, &value, &error);
     if (is_valid)
         parameter_put(world, id, (unsigned)index, value);
     text_add(output, is_valid ? "SET" : "ERROR:  SET failed");
@@ -243,7 +244,7 @@ static void pause_set(struct world *world, uint32_t id, bool pause, struct text 
 
 /* The tokens of a command. Equals signs, semicolons and quotes only act as separators. */
 struct statement {
-    char words[4][CELL_BYTES];
+    char tokens[4][CELL_BYTES];
     unsigned count;
 };
 
@@ -258,26 +259,26 @@ static void statement_read(struct statement *statement, const struct command *co
         text_add_char(&text, ' ');
     }
     while (statement->count < 4 &&
-           text_list_next(&rest, statement->words[statement->count], CELL_BYTES))
+           text_list_next(&rest, statement->tokens[statement->count], CELL_BYTES))
         statement->count++;
 }
 
-bool pgbouncer_admin_command(struct world *world, uint32_t id, const struct command *words,
+bool pgbouncer_admin_command(struct world *world, uint32_t id, const struct command *command,
                              struct text *output, struct error *error)
 {
     struct statement parsed = {0};
-    statement_read(&parsed, words);
-    const char *verb = parsed.words[0];
+    statement_read(&parsed, command);
+    const char *verb = parsed.tokens[0];
     bool has_valid_arguments =
-        parsed.count == 1 || (parsed.count == 2 && strcmp(parsed.words[1], "app") == 0);
+        parsed.count == 1 || (parsed.count == 2 && strcmp(parsed.tokens[1], "app") == 0);
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
         if (parsed.count == 2 && text_same_key(verb, "SHOW") &&
-            text_same_key(parsed.words[1], tables[i].name)) {
+            text_same_key(parsed.tokens[1], tables[i].name)) {
             append_console_table(world, id, &tables[i], output);
             return true;
         }
     if (parsed.count == 3 && text_same_key(verb, "SET")) {
-        run_console_set(world, id, parsed.words[1], parsed.words[2], output);
+        run_console_set(world, id, parsed.tokens[1], parsed.tokens[2], output);
     } else if (has_valid_arguments &&
                (text_same_key(verb, "PAUSE") || text_same_key(verb, "RESUME"))) {
         pause_set(world, id, text_same_key(verb, "PAUSE"), output);

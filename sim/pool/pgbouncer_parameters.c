@@ -70,40 +70,43 @@ static bool read_active(struct world *world, uint32_t id, struct value *value)
 
 static bool read_servers(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, pgbouncer_connected(pgbouncer_pool(world, id)));
+    return metric_result(value, pgbouncer_connected_count(pgbouncer_pool(world, id)));
 }
 
-static bool read_wait(struct world *world, uint32_t id, struct value *value)
+static bool read_max_wait(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, pgbouncer_longest_wait(world, id));
 }
 
-#define COUNTED(member) UNIT_COUNT, METRIC_COUNTER, offsetof(struct pgbouncer, member), NULL
-#define GAUGED(member)  UNIT_COUNT, METRIC_GAUGE, offsetof(struct pgbouncer, pool.member), NULL
+#define COUNTER_FIELD(member) UNIT_COUNT, METRIC_COUNTER, offsetof(struct pgbouncer, member), NULL
+#define GAUGE_FIELD(member)   UNIT_COUNT, METRIC_GAUGE, offsetof(struct pgbouncer, pool.member), NULL
 
 const struct metric pgbouncer_metrics[] = {
-    {"connections", GAUGED(client_count), "Connected clients", "연결된 클라이언트 수",
+    {"connections", GAUGE_FIELD(client_count), "Connected clients", "연결된 클라이언트 수",
      .sense = SENSE_BENEFIT},
     {"cl_active", UNIT_COUNT, METRIC_GAUGE, 0, read_active, "Clients that are not waiting",
      "대기 중이 아닌 클라이언트 수", .sense = SENSE_NEUTRAL},
-    {"cl_waiting", GAUGED(waiting_count), "Clients waiting for a server connection",
+    {"cl_waiting", GAUGE_FIELD(waiting_count), "Clients waiting for a server connection",
      "DB 커넥션을 기다리는 클라이언트 수", .sense = SENSE_BACKLOG},
-    {"maxwait", UNIT_DURATION, METRIC_GAUGE, 0, read_wait, "Wait time of the oldest waiting client",
-     "가장 오래 기다린 클라이언트의 대기 시간", .sense = SENSE_BACKLOG},
+    {"maxwait", UNIT_DURATION, METRIC_GAUGE, 0, read_max_wait,
+     "Wait time of the oldest waiting client", "가장 오래 기다린 클라이언트의 대기 시간",
+     .sense = SENSE_BACKLOG},
     {"server_connections", UNIT_COUNT, METRIC_GAUGE, 0, read_servers, "Open server connections",
      "열려 있는 DB 커넥션 수", .sense = SENSE_NEUTRAL},
-    {"sv_active", GAUGED(counts[SERVER_ACTIVE]), "Server connections assigned to a client",
+    {"sv_active", GAUGE_FIELD(counts[SERVER_ACTIVE]), "Server connections assigned to a client",
      "클라이언트에 할당된 DB 커넥션 수", .sense = SENSE_NEUTRAL},
-    {"sv_idle", GAUGED(counts[SERVER_IDLE]), "Idle server connections ready for use",
+    {"sv_idle", GAUGE_FIELD(counts[SERVER_IDLE]), "Idle server connections ready for use",
      "바로 사용할 수 있는 유휴 DB 커넥션 수", .sense = SENSE_BENEFIT},
-    {"transactions", COUNTED(transactions), "Transactions forwarded", "전달한 트랜잭션 수",
+    {"transactions", COUNTER_FIELD(transactions), "Transactions forwarded", "전달한 트랜잭션 수",
      .sense = SENSE_NEUTRAL},
-    {"queries", COUNTED(queries), "Statements forwarded", "전달한 쿼리 수", .sense = SENSE_NEUTRAL},
-    {"rejected_connections", COUNTED(rejected), "Clients rejected by max_client_conn",
+    {"queries", COUNTER_FIELD(queries), "Statements forwarded", "전달한 쿼리 수",
+     .sense = SENSE_NEUTRAL},
+    {"rejected_connections", COUNTER_FIELD(rejected), "Clients rejected by max_client_conn",
      "max_client_conn을 넘어 거절한 클라이언트 수", .sense = SENSE_HARM},
-    {"query_wait_timeouts", COUNTED(wait_timeouts), "Clients disconnected by query_wait_timeout",
+    {"query_wait_timeouts", COUNTER_FIELD(wait_timeouts),
+     "Clients disconnected by query_wait_timeout",
      "query_wait_timeout 초과로 연결을 끊은 클라이언트 수", .sense = SENSE_HARM},
-    {"login_failures", COUNTED(login_failures),
+    {"login_failures", COUNTER_FIELD(login_failures),
      "Clients disconnected because the database login failed",
      "DB 로그인 실패로 연결을 끊은 클라이언트 수", .sense = SENSE_HARM},
     {"up", UNIT_COUNT, METRIC_GAUGE, 0, metric_read_up, "1 while the process is running",

@@ -49,7 +49,7 @@ enum pool_rules {
     POOL_HIKARI,
     POOL_PLAIN,
     POOL_NONE,
-    POOL_OWN /* Not a value of `pool=`. It stands for a client's own connections. */
+    POOL_CLIENT_MANAGED /* Not a value of `pool=`. It stands for a client's own connections. */
 };
 /* POOL_VALIDATE borrows a connection only to call isValid(), as a health check does. */
 enum pool_op { POOL_SELECT, POOL_INSERT, POOL_UPDATE, POOL_TRANSFER, POOL_VALIDATE, POOL_LEASE };
@@ -61,29 +61,30 @@ struct pools {
     uint64_t active, idle, pending;
     uint64_t timeouts, sql_errors, deadlocks, lock_timeouts, stale;
     uint64_t connected, connects, connect_failures;
-    uint32_t to_do;           /* 1 if pools_next has work to do. */
+    uint32_t has_work;        /* 1 if pools_next has work to do. */
     uint32_t serial;          /* The serial number of the most recent timer. */
     uint16_t first_parameter; /* The index of POOL_PARAMETER_ROWS in the owner's table. */
     uint16_t connect_parameter;
     uint8_t event;
-    uint8_t own;     /* The enum pool_rules chosen by the owner, plus 1, or 0 to follow `pool=`. */
-    uint16_t named;  /* The number of pools from pools_use. The pools of read_from follow them. */
-    uint32_t turn;   /* The round-robin counter for the read_from pools. */
-    uint32_t opened; /* The number of connections opened so far. */
-    struct vector each, due, errors;
-    struct vector required; /* The targets of leases, whose pools follow the standbys. */
-    struct vector kept;     /* For each view, the lease that holds its connection, or 0. */
-    struct rows lines, calls;
-    struct row_list ended;
-    struct row_list answered; /* Leases that have a result for pools_next_lease. */
-    ref written;              /* The rows that the component has written, for the `stale` metric. */
-    uint32_t written_count, written_limit;
+    uint8_t rules_override; /* The enum pool_rules chosen by the owner, plus 1, or 0 to follow
+                               `pool=`. */
+    uint16_t named; /* The number of pools from pools_use. The pools of read_from follow them. */
+    uint32_t next_standby; /* The round-robin counter for the read_from pools. */
+    uint32_t opened_count; /* The number of connections opened so far. */
+    struct vector list, fired_timers, errors;
+    struct vector lease_targets; /* The targets of leases, whose pools follow the standbys. */
+    struct vector view_leases;   /* For each view, the lease that holds its connection, or 0. */
+    struct rows connections, calls;
+    struct row_list finished_calls;
+    struct row_list ready_leases; /* Leases that have a result for pools_next_lease. */
+    ref last_writes; /* The rows that the component has written, for the `stale` metric. */
+    uint32_t last_writes_count, last_writes_limit;
     uint16_t table;
     /* The owner may set this and the related options for new sockets (struct tcp_options). */
     uint16_t keepalive;
-    uint32_t keepcnt, standbys;
+    uint32_t keepcnt, standby_count;
     uint64_t keepidle_ns, keepintvl_ns, user_timeout_ns;
-    struct stream keys, chance;
+    struct stream key_random, random;
     struct meter active_meter; /* Averages `active`, in thousandths. See POOL_MEAN_SECONDS. */
 };
 
@@ -98,7 +99,7 @@ static inline struct pools *pools_of(const struct world *world, uint32_t id)
 
 /* Returns true if the component accepts SQL, that is, if it is a database or a PgBouncer.
  * Returns false for 0. */
-bool pools_accepts_sql(const struct world *world, uint32_t part);
+bool pools_accepts_sql(const struct world *world, uint32_t component);
 
 /* --- Owner lifecycle -------------------------------------------------------------------------- */
 
@@ -111,8 +112,8 @@ bool pools_check(struct world *world, uint32_t id, const uint64_t *values, unsig
                  struct error *error);
 
 /* Validates the parameters against one database, because only PostgreSQL has synchronous_commit. */
-bool pools_check_level(const struct world *world, uint32_t database, const uint64_t *values,
-                       unsigned first_parameter, struct error *error);
+bool pools_check_commit_level(const struct world *world, uint32_t database, const uint64_t *values,
+                              unsigned first_parameter, struct error *error);
 
 struct pool_target {
     char name[NAME_BYTES];
@@ -128,25 +129,25 @@ void pools_process_exited(struct world *world, uint32_t id);
 void pools_removed(struct world *world, uint32_t id);
 
 bool pools_handle_socket_event(struct world *world, uint32_t id, uint32_t socket,
-                               enum socket_event what);
+                               enum socket_event event);
 /* Returns false if the socket does not belong to the pools, whose sockets have the highest bit
  * of the cookie set. */
 static inline bool pools_socket(struct world *world, uint32_t id, uint32_t socket,
-                                enum socket_event what)
+                                enum socket_event event)
 {
-    return pools_of(world, id)->lines.used != 0 &&
-           pools_handle_socket_event(world, id, socket, what);
+    return pools_of(world, id)->connections.used != 0 &&
+           pools_handle_socket_event(world, id, socket, event);
 }
 void pools_event(struct world *world, uint32_t id, const struct event *event);
 
 /* --- Calls, each of which is one transaction -------------------------------------------------- */
 
-struct pool_ask {
-    const char *to;  /* A name passed to pools_use, or NULL for the first one. */
-    uint32_t caller; /* The owner's nonzero identifier for the call. */
+struct pool_request {
+    const char *database; /* A name passed to pools_use, or NULL for the first one. */
+    uint32_t caller;      /* The owner's nonzero identifier for the call. */
     enum pool_op op;
-    uint64_t keys; /* The number of rows to choose from, or 0 for unique keys. */
-    bool keyed;    /* Use `key` as the first row instead of a random one. */
+    uint64_t key_count; /* The number of rows to choose from, or 0 for unique keys. */
+    bool has_key;       /* Use `key` as the first row instead of a random one. */
     uint64_t key;
     /* If this is 0, the pool numbers the write and reports its outcome to the ledger and the
      * trace. Otherwise the owner does both. */
@@ -161,34 +162,34 @@ struct pool_ask {
 };
 /* Starts a call and returns its number, which is valid until pools_next reports the result.
  * Returns 0 if the region is full. */
-uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *submission);
+uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_request *request);
 /* Abandons a call, so the owner gets no result. A connection that is running the call is closed.
  * With `keep_running`, it instead stays in use until the transaction ends, as it does when a
  * thread is blocked reading the socket. */
-void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool goes_on);
+void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool keep_running);
 
-struct pool_end {
+struct pool_result {
     uint32_t caller;
-    uint32_t why; /* enum refusal, or 0 on success. REFUSED_TIMED_OUT means socketTimeout. */
-    uint32_t to;  /* The component that responded. */
+    uint32_t refusal;  /* enum refusal, or 0 on success. REFUSED_TIMED_OUT means socketTimeout. */
+    uint32_t database; /* The component that responded. */
     uint64_t key, write;
-    uint64_t place; /* The position to pass to ledger_ack. */
-    uint64_t seen;  /* For a select, the last write to the row that it read. */
+    uint64_t log_position;   /* The position to pass to ledger_ack. */
+    uint64_t observed_write; /* For a select, the last write to the row that it read. */
 };
-bool pools_work(struct world *world, uint32_t id, struct pool_end *end);
-static inline bool pools_next(struct world *world, uint32_t id, struct pool_end *end)
+bool pools_run_pending(struct world *world, uint32_t id, struct pool_result *result);
+static inline bool pools_next(struct world *world, uint32_t id, struct pool_result *result)
 {
-    return pools_of(world, id)->to_do != 0 && pools_work(world, id, end);
+    return pools_of(world, id)->has_work != 0 && pools_run_pending(world, id, result);
 }
 
 /* With open-in-view, the owner gives each request in progress a small number from 1, called its
  * view. The first connection of a call or lease with that view also serves the request's later
  * calls, and only this function returns it to the pool. View 0 keeps no connection. */
-void pools_release_kept(struct world *world, uint32_t id, uint32_t view);
+void pools_release_view_connection(struct world *world, uint32_t id, uint32_t view);
 static inline void pools_end_view(struct world *world, uint32_t id, uint32_t view)
 {
-    if (view - 1 < pools_of(world, id)->kept.count)
-        pools_release_kept(world, id, view);
+    if (view - 1 < pools_of(world, id)->view_leases.count)
+        pools_release_view_connection(world, id, view);
 }
 
 /* Returns the `i`th standby of read_from (from 0), or 0 after the last. Used for leads_to and

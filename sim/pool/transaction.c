@@ -13,126 +13,131 @@
 
 /* --- Submitting and abandoning calls ---------------------------------------------------------- */
 
-static uint32_t call_begin(struct world *world, uint32_t id, const struct pool_call *what)
+static uint32_t call_begin(struct world *world, uint32_t id, const struct pool_call *initial)
 {
-    uint32_t call = rows_take(&world->region, &pools_of(world, id)->calls, sizeof *what);
+    uint32_t call = rows_take(&world->region, &pools_of(world, id)->calls, sizeof *initial);
     if (call == 0)
         return 0;
     struct pool_call *c = pool_call_at(world, id, call);
-    *c = *what;
-    c->asked_ns = world->now_ns;
-    c->home = c->pool;
+    *c = *initial;
+    c->requested_ns = world->now_ns;
+    c->requested_pool = c->pool;
     if (c->pool != 0 && c->op == POOL_SELECT)
         c->pool = pool_for_reading(world, id, c->pool);
     if (c->pool != 0)
-        lending_wait(world, id, call);
+        checkout_enqueue(world, id, call);
     else
         transaction_end(world, id, call, REFUSED_CONNECT);
     return call;
 }
 
-uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_ask *submission)
+uint32_t pools_submit(struct world *world, uint32_t id, const struct pool_request *request)
 {
-    const struct pools *all = pools_of(world, id);
-    bool validates = submission->op == POOL_VALIDATE,
-         writes = submission->op != POOL_SELECT && !validates;
+    const struct pools *pools = pools_of(world, id);
+    bool is_validation = request->op == POOL_VALIDATE,
+         is_write = request->op != POOL_SELECT && !is_validation;
     bool has_pause = pool_setting(world, id, POOL_IN_TRANSACTION) != 0;
     const struct pool_call call = {
-        .caller = submission->caller,
-        .pool = submission->to != NULL ? pool_for_name(world, id, submission->to) : all->named != 0,
-        .op = (uint8_t)submission->op,
-        .numbers = writes && submission->write == 0,
-        .keyed = submission->keyed || validates,
-        .reads_back = writes && !submission->reads_later && all->standbys != 0,
-        .commits = !validates && (has_pause || submission->op == POOL_TRANSFER ||
-                                  pool_setting(world, id, POOL_AUTOCOMMIT) == 0),
-        .value_bytes = submission->value_bytes != 0 ? submission->value_bytes : VALUE_BYTES,
-        .view = submission->view,
-        .keys = submission->keys,
-        .key = submission->key,
-        .write = submission->write,
-        .origin = submission->origin};
+        .caller = request->caller,
+        .pool = request->database != NULL ? pool_for_name(world, id, request->database)
+                                          : pools->named != 0,
+        .op = (uint8_t)request->op,
+        .tracks_write = is_write && request->write == 0,
+        .has_key = request->has_key || is_validation,
+        .reads_back = is_write && !request->reads_later && pools->standby_count != 0,
+        .needs_commit = !is_validation && (has_pause || request->op == POOL_TRANSFER ||
+                                           pool_setting(world, id, POOL_AUTOCOMMIT) == 0),
+        .value_bytes = request->value_bytes != 0 ? request->value_bytes : VALUE_BYTES,
+        .view = request->view,
+        .key_count = request->key_count,
+        .key = request->key,
+        .write = request->write,
+        .origin = request->origin};
     return call_begin(world, id, &call);
 }
 
-void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool goes_on)
+void pools_abandon(struct world *world, uint32_t id, uint32_t call, bool keep_running)
 {
-    struct pools *all = pools_of(world, id);
+    struct pools *pools = pools_of(world, id);
     struct pool_call *c = pool_call_at(world, id, call);
-    if (c->state == CALL_HAS_CONNECTION && c->numbers != 0 && c->write != 0) {
+    if (c->state == CALL_HAS_CONNECTION && c->tracks_write != 0 && c->write != 0) {
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
         trace(world, id, TRACE_WRITE_TIMED_OUT, c->write, 0);
     }
     c->caller = 0;
-    c->numbers = 0;
+    c->tracks_write = 0;
     if (c->state == CALL_IS_WAITING) {
-        lending_leave(world, id, call);
-    } else if (c->state == CALL_IS_OVER) {
-        row_list_take_out(pool_call_links(world, id), &all->ended, call);
-    } else if (pool_line_at(world, id, c->line)->state == POOL_LINE_VALIDATING) {
-        pool_line_at(world, id, c->line)->call = 0;
-    } else if (goes_on && pool_line_at(world, id, c->line)->state != POOL_LINE_CONNECTING) {
+        checkout_dequeue(world, id, call);
+    } else if (c->state == CALL_IS_FINISHED) {
+        row_list_take_out(pool_call_links(world, id), &pools->finished_calls, call);
+    } else if (pool_connection_at(world, id, c->connection)->state == POOL_CONN_VALIDATING) {
+        pool_connection_at(world, id, c->connection)->call = 0;
+    } else if (keep_running &&
+               pool_connection_at(world, id, c->connection)->state != POOL_CONN_CONNECTING) {
         return;
     } else {
-        driver_close(world, id, c->line);
+        driver_close(world, id, c->connection);
     }
-    rows_give(&world->region, &all->calls, sizeof *c, call);
+    rows_give(&world->region, &pools->calls, sizeof *c, call);
 }
 
 /* --- Completion ------------------------------------------------------------------------------- */
 
-static void write_ended(struct world *world, uint32_t id, const struct pool_call *c)
+static void report_write_result(struct world *world, uint32_t id, const struct pool_call *c)
 {
-    if (c->why == 0) {
-        ledger_ack(world, c->write, c->to, c->place);
-        trace(world, id, TRACE_WRITE_ACKED, c->write, world->now_ns - c->asked_ns);
-    } else if (c->why == REFUSED_TIMED_OUT) {
+    if (c->refusal == 0) {
+        ledger_ack(world, c->write, c->database, c->log_position);
+        trace(world, id, TRACE_WRITE_ACKED, c->write, world->now_ns - c->requested_ns);
+    } else if (c->refusal == REFUSED_TIMED_OUT) {
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
         trace(world, id, TRACE_WRITE_TIMED_OUT, c->write, 0);
     } else {
         ledger_end(world, c->write, LEDGER_REFUSED);
-        trace(world, id, TRACE_WRITE_REFUSED, c->write, c->why);
+        trace(world, id, TRACE_WRITE_REFUSED, c->write, c->refusal);
     }
 }
 
 /* Combines the key with the pool, because the same key in another database is a different row. */
-static uint64_t row_of(const struct pool_call *c)
+static uint64_t pool_row_key(const struct pool_call *c)
 {
-    return c->key ^ (uint64_t)c->home << 48;
+    return c->key ^ (uint64_t)c->requested_pool << 48;
 }
 
 /* From now on the application knows about the write, so a select that misses it is stale. */
-static void write_acked(struct world *world, uint32_t id, const struct pool_call *c)
+static void record_acked_write(struct world *world, uint32_t id, const struct pool_call *c)
 {
-    const struct pool_call read = {
-        .pool = c->pool, .op = POOL_SELECT, .keyed = 1, .key = c->key, .expected = c->write};
-    if (c->op != POOL_INSERT || c->keys == 0)
-        written_put(world, pools_of(world, id), row_of(c), c->write);
+    const struct pool_call read = {.pool = c->pool,
+                                   .op = POOL_SELECT,
+                                   .has_key = 1,
+                                   .key = c->key,
+                                   .expected_write = c->write};
+    if (c->op != POOL_INSERT || c->key_count == 0)
+        last_writes_put(world, pools_of(world, id), pool_row_key(c), c->write);
     if (c->reads_back != 0)
         call_begin(world, id, &read);
 }
 
-void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned why)
+void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned refusal)
 {
-    struct pools *all = pools_of(world, id);
+    struct pools *pools = pools_of(world, id);
     struct pool_call *c = pool_call_at(world, id, call);
-    c->why = why;
-    c->line = 0;
-    c->state = CALL_IS_OVER;
-    all->to_do = 1;
+    c->refusal = refusal;
+    c->connection = 0;
+    c->state = CALL_IS_FINISHED;
+    pools->has_work = 1;
     if (c->op == POOL_LEASE) {
         lease_notify(world, id, call, NULL);
         return;
     }
     if (c->caller == 0) {
-        rows_give(&world->region, &all->calls, sizeof *c, call);
+        rows_give(&world->region, &pools->calls, sizeof *c, call);
         return;
     }
-    row_list_put_last(pool_call_links(world, id), &all->ended, call);
-    if (c->numbers != 0 && c->write != 0)
-        write_ended(world, id, c);
-    if (c->write != 0 && why == 0)
-        write_acked(world, id, c);
+    row_list_put_last(pool_call_links(world, id), &pools->finished_calls, call);
+    if (c->tracks_write != 0 && c->write != 0)
+        report_write_result(world, id, c);
+    if (c->write != 0 && refusal == 0)
+        record_acked_write(world, id, c);
 }
 
 /* --- Statements ------------------------------------------------------------------------------- */
@@ -140,36 +145,37 @@ void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned w
 /* Chooses the call's keys. With unique keys, a select reads one of the rows written so far. */
 static void choose_transaction_keys(struct world *world, uint32_t id, struct pool_call *c)
 {
-    struct stream *keys = &pools_of(world, id)->keys;
-    if (c->keyed == 0)
-        c->key = c->keys != 0    ? stream_below(keys, c->keys)
-                 : c->write != 0 ? c->write
-                                 : 1 + stream_below(keys, world->writes);
+    struct stream *key_random = &pools_of(world, id)->key_random;
+    if (c->has_key == 0)
+        c->key = c->key_count != 0 ? stream_below(key_random, c->key_count)
+                 : c->write != 0   ? c->write
+                                   : 1 + stream_below(key_random, world->writes);
     if (c->op != POOL_TRANSFER)
         return;
-    c->second_key = c->keys == 0 ? c->key | SECOND_ROW_BIT
-                                 : (c->key + 1 + stream_below(keys, c->keys - 1)) % c->keys;
+    c->second_key = c->key_count == 0
+                        ? c->key | SECOND_ROW_BIT
+                        : (c->key + 1 + stream_below(key_random, c->key_count - 1)) % c->key_count;
 }
 
-void transaction_begin(struct world *world, uint32_t id, uint32_t line)
+void transaction_begin(struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct pool_line *l = pool_line_at(world, id, line);
-    struct pool_call *c = pool_call_at(world, id, l->call);
-    c->to = l->to;
+    const struct pool_connection *conn = pool_connection_at(world, id, connection);
+    struct pool_call *c = pool_call_at(world, id, conn->call);
+    c->database = conn->database;
     if (c->op == POOL_LEASE) {
-        lease_notify(world, id, l->call, NULL);
+        lease_notify(world, id, conn->call, NULL);
         return;
     }
-    if (c->numbers != 0)
+    if (c->tracks_write != 0)
         c->write = ledger_write(world, id);
-    if (c->numbers != 0 && c->origin.request != 0)
-        request_write(world, c->write, c->origin, l->to);
+    if (c->tracks_write != 0 && c->origin.request != 0)
+        request_register_write(world, c->write, c->origin, conn->database);
     choose_transaction_keys(world, id, c);
-    if (c->numbers != 0)
+    if (c->tracks_write != 0)
         trace(world, id, TRACE_WRITE_SENT, c->write, c->key);
-    if (c->op == POOL_SELECT && c->expected == 0)
-        c->expected = written_get(world, pools_of(world, id), row_of(c));
-    transaction_send_next(world, id, line);
+    if (c->op == POOL_SELECT && c->expected_write == 0)
+        c->expected_write = last_writes_get(world, pools_of(world, id), pool_row_key(c));
+    transaction_send_next(world, id, connection);
 }
 
 static unsigned call_statement_count(const struct pool_call *c)
@@ -183,16 +189,16 @@ static struct message build_next_statement(struct world *world, uint32_t id,
     static const enum sql_type types[] = {SQL_SELECT, SQL_INSERT, SQL_UPDATE, SQL_UPDATE};
     if (c->op == POOL_VALIDATE)
         return sql_message(dialect, SQL_PING);
-    if (c->undoes != 0 || c->step == call_statement_count(c))
-        return sql_message(dialect, c->undoes != 0 ? SQL_ROLLBACK : SQL_COMMIT);
+    if (c->rolling_back != 0 || c->step == call_statement_count(c))
+        return sql_message(dialect, c->rolling_back != 0 ? SQL_ROLLBACK : SQL_COMMIT);
     struct message message = sql_message(dialect, types[c->op]);
     message.sql.key = c->step == 0 ? c->key : c->second_key;
     message.sql.time_ns = pool_setting(world, id, POOL_QUERY_TIME);
     message.sql.table = pools_of(world, id)->table;
     if (c->step == 0)
-        message.sql.write = (uint32_t)(c->op == POOL_SELECT ? c->expected : c->write);
-    if (c->step == 0 && c->commits != 0)
-        message.flags |= SQL_BEGINS;
+        message.sql.write = (uint32_t)(c->op == POOL_SELECT ? c->expected_write : c->write);
+    if (c->step == 0 && c->needs_commit != 0)
+        message.flags |= SQL_WITH_BEGIN;
     if (c->op != POOL_SELECT) {
         message.sql.value_bytes = c->value_bytes;
         message.bytes += c->value_bytes;
@@ -200,47 +206,50 @@ static struct message build_next_statement(struct world *world, uint32_t id,
     return message;
 }
 
-void transaction_send_next(struct world *world, uint32_t id, uint32_t line)
+void transaction_send_next(struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct pool_line *l = pool_line_at(world, id, line);
-    struct message message = build_next_statement(world, id, pool_call_at(world, id, l->call),
-                                                  (enum sql_dialect)l->dialect);
-    if (l->dialect == SQL_POSTGRES)
+    const struct pool_connection *conn = pool_connection_at(world, id, connection);
+    struct message message = build_next_statement(world, id, pool_call_at(world, id, conn->call),
+                                                  (enum sql_dialect)conn->dialect);
+    if (conn->dialect == SQL_POSTGRES)
         message.flags |= (uint16_t)pool_setting(world, id, POOL_SYNCHRONOUS_COMMIT);
-    driver_set_state(world, id, line, POOL_LINE_QUERYING);
-    driver_send(world, id, line, &message, pool_setting(world, id, POOL_SOCKET_TIMEOUT) * MS_NS);
+    driver_set_state(world, id, connection, POOL_CONN_QUERYING);
+    driver_send(world, id, connection, &message,
+                pool_setting(world, id, POOL_SOCKET_TIMEOUT) * MS_NS);
 }
 
-void transaction_handle_response(struct world *world, uint32_t id, uint32_t line,
-                                 const struct message *answer)
+void transaction_handle_response(struct world *world, uint32_t id, uint32_t connection,
+                                 const struct message *response)
 {
-    struct pool_line *l = pool_line_at(world, id, line);
-    uint32_t call = l->call;
+    struct pool_connection *conn = pool_connection_at(world, id, connection);
+    uint32_t call = conn->call;
     struct pool_call *c = pool_call_at(world, id, call);
     if (c->op == POOL_LEASE) {
-        lease_notify(world, id, call, answer);
+        lease_notify(world, id, call, response);
         return;
     }
     uint64_t pause_ns = pool_setting(world, id, POOL_IN_TRANSACTION);
-    bool is_finished = c->undoes != 0 || c->commits == 0 || c->step == call_statement_count(c);
-    if (answer->type == SQL_ERROR && c->undoes == 0) {
-        c->why = trouble_throw(world, id, call, line, trouble_of(answer));
-        c->undoes = 1;
-    } else if (c->undoes == 0) {
-        if (c->step++ == 0 && c->expected != 0 && (answer->flags & SQL_SAW) == 0)
+    bool is_finished =
+        c->rolling_back != 0 || c->needs_commit == 0 || c->step == call_statement_count(c);
+    if (response->type == SQL_ERROR && c->rolling_back == 0) {
+        c->refusal =
+            pool_throw_exception(world, id, call, connection, pool_failure_from_response(response));
+        c->rolling_back = 1;
+    } else if (c->rolling_back == 0) {
+        if (c->step++ == 0 && c->expected_write != 0 && (response->flags & SQL_WRITE_VISIBLE) == 0)
             pools_of(world, id)->stale++;
-        c->place = answer->sql.place;
+        c->log_position = response->sql.index;
         if (c->step == 1)
-            c->seen = answer->sql.key;
+            c->observed_write = response->sql.key;
     }
     if (is_finished) {
-        unsigned why = c->why;
-        lending_return(world, id, line);
-        transaction_end(world, id, call, why);
-    } else if (c->undoes == 0 && c->step == 1 && pause_ns != 0) {
-        driver_set_state(world, id, line, POOL_LINE_HELD);
-        pool_timer_set(world, id, &l->timer, TIMER_LINE, line, pause_ns);
+        unsigned refusal = c->refusal;
+        checkout_release(world, id, connection);
+        transaction_end(world, id, call, refusal);
+    } else if (c->rolling_back == 0 && c->step == 1 && pause_ns != 0) {
+        driver_set_state(world, id, connection, POOL_CONN_HELD);
+        pool_timer_set(world, id, &conn->timer, TIMER_CONNECTION, connection, pause_ns);
     } else {
-        transaction_send_next(world, id, line);
+        transaction_send_next(world, id, connection);
     }
 }

@@ -13,7 +13,7 @@ bool pools_exist_in(const struct world *world, uint32_t id)
 
 bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool_status *status)
 {
-    if (!pools_exist_in(world, id) || i >= pools_of(world, id)->each.count)
+    if (!pools_exist_in(world, id) || i >= pools_of(world, id)->list.count)
         return false;
     const struct sql_pool *p = sql_pool_at(world, id, i + 1);
     *status = (struct pool_status){
@@ -22,25 +22,25 @@ bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool
         .active = p->total - p->idle_count - (p->adder == ADDER_CONNECTING),
         .idle = p->idle_count,
         .waiting = p->waiting_count,
-        .waits_since_ns = p->waiting.first != 0
-                              ? pool_call_at(world, id, p->waiting.first)->asked_ns
-                              : TIME_NEVER};
+        .waiting_since_ns = p->waiting.first != 0
+                                ? pool_call_at(world, id, p->waiting.first)->requested_ns
+                                : TIME_NEVER};
     return true;
 }
 
-bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *at,
+bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *cursor,
                             struct pool_connection_status *status)
 {
-    while (pools_exist_in(world, id) && *at < pools_of(world, id)->lines.used) {
-        const struct pool_line *l = pool_line_at(world, id, ++*at);
-        if (l->state == 0)
+    while (pools_exist_in(world, id) && *cursor < pools_of(world, id)->connections.used) {
+        const struct pool_connection *conn = pool_connection_at(world, id, ++*cursor);
+        if (conn->state == 0)
             continue;
-        *status = (struct pool_connection_status){.pool = l->pool - 1,
-                                                  .number = l->number,
-                                                  .socket = l->socket,
-                                                  .database = l->to,
-                                                  .state = (enum pool_line_state)l->state,
-                                                  .since_ns = l->since_ns};
+        *status = (struct pool_connection_status){.pool = conn->pool - 1,
+                                                  .number = conn->connection_number,
+                                                  .socket = conn->socket,
+                                                  .database = conn->database,
+                                                  .state = (enum pool_connection_state)conn->state,
+                                                  .since_ns = conn->state_since_ns};
         return true;
     }
     return false;
@@ -77,15 +77,16 @@ uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *
     if (p == NULL || p->idle_count != 0)
         return 0;
     /* A connection that has been stuck for a whole timeout is not expected to be returned. */
-    for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
-        const struct pool_line *l = pool_line_at(world, id, line);
-        progressing += l->pool == pool && l->state > POOL_LINE_IDLE &&
-                       l->state != POOL_LINE_LEAKED &&
-                       (*timeout_ns == 0 || world->now_ns - l->since_ns < *timeout_ns);
+    for (uint32_t connection = 1; connection <= pools_of(world, id)->connections.used;
+         connection++) {
+        const struct pool_connection *conn = pool_connection_at(world, id, connection);
+        progressing += conn->pool == pool && conn->state > POOL_CONN_IDLE &&
+                       conn->state != POOL_CONN_LEAKED &&
+                       (*timeout_ns == 0 || world->now_ns - conn->state_since_ns < *timeout_ns);
     }
-    bool cannot_connect = p->rules == POOL_HIKARI && p->failure.kind != TROUBLE_NONE;
+    bool cannot_connect = p->rules == POOL_HIKARI && p->failure.kind != POOL_FAILURE_NONE;
     if (progressing == 0 && (p->total >= p->size || cannot_connect))
         return TIME_NEVER;
     uint32_t first = p->waiting.first;
-    return first != 0 ? world->now_ns - pool_call_at(world, id, first)->asked_ns : 0;
+    return first != 0 ? world->now_ns - pool_call_at(world, id, first)->requested_ns : 0;
 }

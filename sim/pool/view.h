@@ -4,13 +4,13 @@
 
 #include "sim/engine/world.h"
 
-enum pool_line_state {
-    POOL_LINE_CONNECTING = 1,
-    POOL_LINE_IDLE,
-    POOL_LINE_VALIDATING, /* Being validated before checkout or because of keepaliveTime. */
-    POOL_LINE_QUERYING,   /* Waiting for the response to a statement. */
-    POOL_LINE_HELD,       /* The application holds it while it does something else. */
-    POOL_LINE_LEAKED
+enum pool_connection_state {
+    POOL_CONN_CONNECTING = 1,
+    POOL_CONN_IDLE,
+    POOL_CONN_VALIDATING, /* Being validated before checkout or because of keepaliveTime. */
+    POOL_CONN_QUERYING,   /* Waiting for the response to a statement. */
+    POOL_CONN_HELD,       /* The application holds it while it does something else. */
+    POOL_CONN_LEAKED
 };
 
 struct pool_status {
@@ -18,7 +18,7 @@ struct pool_status {
     uint32_t size;     /* 0 means no limit. */
     uint32_t active, idle, waiting;
     /* When the oldest waiting call began, or TIME_NEVER if none is waiting. */
-    uint64_t waits_since_ns;
+    uint64_t waiting_since_ns;
 };
 struct pool_connection_status {
     uint32_t pool;   /* The index for pool_status, or UINT32_MAX if the pool was replaced. */
@@ -26,7 +26,7 @@ struct pool_connection_status {
     /* The same socket as in the database's session, or 0 if the connection has ended unnoticed. */
     uint32_t socket;
     uint32_t database; /* The component. */
-    enum pool_line_state state;
+    enum pool_connection_state state;
     uint64_t since_ns;
 };
 
@@ -34,7 +34,7 @@ struct pool_connection_status {
 bool pool_status(const struct world *world, uint32_t id, uint32_t i, struct pool_status *status);
 /* Iterates over the connections, starting with *cursor set to 0. Each connection keeps its
  * cursor value. Returns false at the end. */
-bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *at,
+bool pool_connection_status(const struct world *world, uint32_t id, uint32_t *cursor,
                             struct pool_connection_status *status);
 /* How long a new caller would wait for a connection to this database, judged by the pool's state;
  * TIME_NEVER if it would get none.  *timeout_ns becomes connectionTimeout. */

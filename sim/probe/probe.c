@@ -13,7 +13,7 @@
 struct worker {
     /* The next probe or the timeout of the current one, or 0 if the worker is stopped. */
     event_id event;
-    uint64_t began_ns;
+    uint64_t started_ns;
     uint32_t socket;
     uint32_t in_progress;
     uint32_t consecutive; /* The number of consecutive identical results. */
@@ -22,9 +22,9 @@ struct worker {
 
 struct probes {
     struct worker workers[PROBE_TYPES];
-    uint64_t clock_ns; /* Probes run at multiples of their period from this time. */
-    uint32_t life;     /* The generation of the process that is being probed. */
-    uint16_t started;  /* The startupProbe has passed, or there is none. */
+    uint64_t origin_ns;  /* Probes run at multiples of their period from this time. */
+    uint32_t generation; /* The generation of the process that is being probed. */
+    uint16_t started;    /* The startupProbe has passed, or there is none. */
     uint16_t killed;
 };
 
@@ -46,10 +46,11 @@ static uint32_t machine_of(const struct world *world, uint32_t id)
 }
 
 static uint64_t get_probe_setting(const struct world *world, uint32_t id, enum probe_type type,
-                                  enum probe_setting which)
+                                  enum probe_setting setting)
 {
-    uint64_t own = restart_probe_setting(world, id, PROBE_ROW_OF(type, which));
-    return own != PROBE_SAME ? own : restart_probe_setting(world, id, PROBE_ROW_OF_ALL(which));
+    uint64_t value = restart_probe_setting(world, id, PROBE_ROW_OF(type, setting));
+    return value != PROBE_SAME ? value
+                               : restart_probe_setting(world, id, PROBE_SHARED_ROW(setting));
 }
 
 static bool is_http_probe(const struct world *world, uint32_t id, enum probe_type type)
@@ -72,13 +73,13 @@ static void schedule_probe_event(struct world *world, uint32_t id, enum probe_ty
 static uint64_t next_tick_ns(const struct world *world, uint32_t id, enum probe_type type,
                              uint64_t after_ns)
 {
-    uint64_t clock_ns = probes_of(world, id)->clock_ns;
+    uint64_t origin_ns = probes_of(world, id)->origin_ns;
     uint64_t period_ns = get_probe_setting(world, id, type, PROBE_PERIOD);
     uint64_t min_ns =
         restart_of(world, id)->started_ns + get_probe_setting(world, id, type, PROBE_DELAY);
     min_ns = min_ns > after_ns ? min_ns : after_ns + 1;
-    uint64_t ticks = (min_ns - clock_ns + period_ns - 1) / period_ns;
-    return clock_ns + ticks * period_ns;
+    uint64_t ticks = (min_ns - origin_ns + period_ns - 1) / period_ns;
+    return origin_ns + ticks * period_ns;
 }
 
 /* The kubelet also triggers the readiness probe as soon as it sees a started container that is not
@@ -99,7 +100,7 @@ static void stop_probe_worker(struct world *world, uint32_t id, enum probe_type 
     struct worker *worker = &probes_of(world, id)->workers[type];
     const struct component *machine = component_at(world, machine_of(world, id));
     world_cancel(world, worker->event);
-    if (worker->socket != 0 && machine->up && machine->stopped_ns < worker->began_ns)
+    if (worker->socket != 0 && machine->up && machine->stopped_ns < worker->started_ns)
         tcp_close(world, worker->socket, machine_of(world, id));
     worker->event = 0;
     worker->socket = worker->in_progress = 0;
@@ -143,7 +144,7 @@ static void sync_probes_with_process(struct world *world, uint32_t id)
             return;
         restart->probes = world->probes.count;
     }
-    if (probes_of(world, id)->life != component_at(world, id)->life) {
+    if (probes_of(world, id)->generation != component_at(world, id)->life) {
         for (enum probe_type type = 0; type < PROBE_TYPES; type++)
             stop_probe_worker(world, id, type);
         const struct component *process = component_at(world, id);
@@ -151,8 +152,8 @@ static void sync_probes_with_process(struct world *world, uint32_t id)
         /* A newly added component counts as started. A pod that a fleet created has a nonzero
          * due time. */
         *probes_of(world, id) = (struct probes){
-            .clock_ns = pod != NULL && pod->due_ns != 0 ? pod->made_ns : process->began_ns,
-            .life = process->life,
+            .origin_ns = pod != NULL && pod->due_ns != 0 ? pod->created_ns : process->began_ns,
+            .generation = process->life,
             .started = process->life == 1};
     }
     update_probe_workers(world, id);
@@ -162,10 +163,10 @@ void probe_was_set(struct world *world, uint32_t id, const bool *given)
 {
     const struct kind *kind = component_kind(world, id);
     unsigned first = restart_first_row(kind) + RESTART_PROBES;
-    bool any = false;
-    for (unsigned row = first; row < kind->parameter_count; row++)
-        any = any || given[row];
-    if (!any || (!restart_is_probed(world, id) && restart_of(world, id)->probes == 0))
+    bool any_changed = false;
+    for (unsigned parameter = first; parameter < kind->parameter_count; parameter++)
+        any_changed = any_changed || given[parameter];
+    if (!any_changed || (!restart_is_probed(world, id) && restart_of(world, id)->probes == 0))
         return;
     for (enum probe_type type = 0; type < PROBE_TYPES && restart_of(world, id)->probes; type++)
         if (!probes_of(world, id)->workers[type].in_progress)
@@ -186,7 +187,7 @@ static void append_probe_address(struct text *text, const struct world *world, u
 
 /* Logs a failed probe. An @ in `reason` is replaced by the component's address. */
 static void log_probe_failure(struct world *world, uint32_t id, enum probe_type type,
-                              const char *why, uint32_t status)
+                              const char *reason, uint32_t status)
 {
     char line[240];
     struct text text = TEXT(line);
@@ -196,11 +197,11 @@ static void log_probe_failure(struct world *world, uint32_t id, enum probe_type 
         append_probe_address(&text, world, id);
         text_printf(&text, "%s\": ", restart_probe(world, id, type));
     }
-    for (; *why; why++)
-        if (*why == '@')
+    for (; *reason; reason++)
+        if (*reason == '@')
             append_probe_address(&text, world, id);
         else
-            text_add_char(&text, *why);
+            text_add_char(&text, *reason);
     if (status != 0)
         text_add_u64(&text, status);
     component_log_often(world, id, line);
@@ -216,22 +217,22 @@ static void kill_unhealthy_container(struct world *world, uint32_t id, enum prob
     update_probe_workers(world, id);
     world_after(world, restart_probe_setting(world, id, PROBE_ROW_GRACE), world->self,
                 PROBE_EVENT_GRACE, &payload);
-    restart_unhealthy(world, id);
+    restart_terminate_unhealthy(world, id);
 }
 
 /* Records the result of a probe. `reason` is NULL if it passed. */
 static void record_probe_result(struct world *world, uint32_t id, enum probe_type type,
-                                const char *why, uint32_t status)
+                                const char *reason, uint32_t status)
 {
     struct worker *worker = &probes_of(world, id)->workers[type];
-    bool passed = why == NULL;
+    bool passed = reason == NULL;
     stop_probe_worker(world, id, type);
-    schedule_probe_event(world, id, type, next_tick_ns(world, id, type, worker->began_ns));
+    schedule_probe_event(world, id, type, next_tick_ns(world, id, type, worker->started_ns));
     worker->consecutive = worker->passed == passed ? worker->consecutive + 1 : 1;
     worker->passed = passed;
     if (!passed) {
         restart_of(world, id)->probe_failures++;
-        log_probe_failure(world, id, type, why, status);
+        log_probe_failure(world, id, type, reason, status);
     }
     if (passed && type == PROBE_STARTUP) {
         probes_of(world, id)->started = 1;
@@ -243,7 +244,7 @@ static void record_probe_result(struct world *world, uint32_t id, enum probe_typ
     if (type == PROBE_READINESS)
         set_probe_readiness(world, id, passed);
     /* Probes do not kill a manually stopped process. */
-    else if (!passed && !restart_of(world, id)->by_hand)
+    else if (!passed && !restart_of(world, id)->manual_action)
         kill_unhealthy_container(world, id, type);
 }
 
@@ -253,7 +254,7 @@ static void start_probe(struct world *world, uint32_t id, enum probe_type type)
 {
     static const struct tcp_options options = {.nodelay = true};
     struct worker *worker = &probes_of(world, id)->workers[type];
-    worker->began_ns = world->now_ns;
+    worker->started_ns = world->now_ns;
     worker->in_progress = 1;
     schedule_probe_event(world, id, type,
                          world->now_ns + get_probe_setting(world, id, type, PROBE_TIMEOUT));
@@ -271,12 +272,12 @@ static void start_probe(struct world *world, uint32_t id, enum probe_type type)
 static void send_probe_request(struct world *world, uint32_t id, enum probe_type type,
                                uint32_t connection)
 {
-    bool own = restart_probe(world, id, type)[1] != 0;
-    const struct message request = {.bytes = http_request_bytes(HTTP_1_1, HTTP_CLOSE, true) + own,
-                                    .type = HTTP_REQUEST,
-                                    .label = HTTP_ROUTE_NONE,
-                                    .flags = HTTP_FLAG_CLOSE |
-                                             http_path_flags(restart_probe(world, id, type))};
+    bool has_path = restart_probe(world, id, type)[1] != 0;
+    const struct message request = {
+        .bytes = http_request_bytes(HTTP_1_1, HTTP_CLOSE, true) + has_path,
+        .type = HTTP_REQUEST,
+        .label = HTTP_ROUTE_NONE,
+        .flags = HTTP_FLAG_CLOSE | http_path_flags(restart_probe(world, id, type))};
     tcp_send(world, connection, machine_of(world, id), &request);
 }
 
@@ -295,7 +296,7 @@ static void receive_probe_response(struct world *world, uint32_t id, enum probe_
 }
 
 void probe_socket(struct world *world, uint32_t machine, uint32_t connection,
-                  enum socket_event what)
+                  enum socket_event event)
 {
     uint64_t cookie = tcp_cookie(world, connection, machine);
     uint32_t id = (uint32_t)cookie / PROBE_TYPES;
@@ -303,19 +304,19 @@ void probe_socket(struct world *world, uint32_t machine, uint32_t connection,
     if (cookie >> 32 != PROBE_COOKIE || !component_at(world, id)->up ||
         probes_of(world, id)->workers[type].socket != connection)
         return;
-    if (what == SOCKET_FAILED || what == SOCKET_RESET)
+    if (event == SOCKET_FAILED || event == SOCKET_RESET)
         probes_of(world, id)->workers[type].socket = 0;
-    if (what == SOCKET_CONNECTED && is_http_probe(world, id, type))
+    if (event == SOCKET_CONNECTED && is_http_probe(world, id, type))
         send_probe_request(world, id, type, connection);
-    else if (what == SOCKET_CONNECTED)
+    else if (event == SOCKET_CONNECTED)
         record_probe_result(world, id, type, NULL, 0);
-    else if (what == SOCKET_READABLE)
+    else if (event == SOCKET_READABLE)
         receive_probe_response(world, id, type, connection);
-    else if (what == SOCKET_CLOSED)
+    else if (event == SOCKET_CLOSED)
         record_probe_result(world, id, type, "EOF", 0);
-    else if (what == SOCKET_RESET)
+    else if (event == SOCKET_RESET)
         record_probe_result(world, id, type, "read tcp @: read: connection reset by peer", 0);
-    else if (what == SOCKET_FAILED)
+    else if (event == SOCKET_FAILED)
         record_probe_result(world, id, type, "dial tcp @: connect: connection refused", 0);
 }
 
@@ -329,10 +330,10 @@ static const char *probe_timeout_message(const struct world *world, uint32_t id,
 
 static void handle_probe_timer(struct world *world, uint32_t id, enum probe_type type)
 {
-    const struct component *part = component_at(world, id);
+    const struct component *component = component_at(world, id);
     struct worker *worker = &probes_of(world, id)->workers[type];
     worker->event = 0;
-    if (!part->up) {
+    if (!component->up) {
         stop_probe_worker(world, id, type); /* The host has lost power. */
     } else if (worker->in_progress) {
         record_probe_result(world, id, type, probe_timeout_message(world, id, type), 0);
@@ -344,8 +345,8 @@ static void handle_probe_timer(struct world *world, uint32_t id, enum probe_type
 void probe_event(struct world *world, const struct event *event)
 {
     uint32_t id = event->payload.u32[0];
-    const struct component *part = component_at(world, id);
-    bool same_generation = part->kind != KIND_NONE && part->life == event->payload.u32[1];
+    const struct component *component = component_at(world, id);
+    bool same_generation = component->kind != KIND_NONE && component->life == event->payload.u32[1];
     switch (event_what(event)) {
     case PROBE_EVENT_DUE:
         handle_probe_timer(world, id, (enum probe_type)event->payload.u32[1]);
@@ -355,7 +356,7 @@ void probe_event(struct world *world, const struct event *event)
             component_signal(world, id, SIGNAL_KILL);
         break;
     default:
-        if (part->kind != KIND_NONE)
+        if (component->kind != KIND_NONE)
             sync_probes_with_process(world, id);
     }
 }

@@ -21,7 +21,7 @@ static inline bool probe_is_event(const struct event *event)
 }
 void probe_event(struct world *world, const struct event *event);
 void probe_socket(struct world *world, uint32_t machine, uint32_t connection,
-                  enum socket_event what);
+                  enum socket_event event);
 
 /* Called after a command has set the component's parameters that are marked in `given`. */
 void probe_was_set(struct world *world, uint32_t id, const bool *given);

@@ -41,10 +41,10 @@ enum amqp_type {
      * body_bytes: the commit index. tag: nonzero to request a reply. payload: the log entries. */
     AMQP_NODE_APPEND,
     /* key: the term. write: the index. body_bytes: 0 if the logs do not match. */
-    AMQP_NODE_APPENDED,
+    AMQP_NODE_APPEND_REPLY,
     /* key: the term. write and body_bytes: the index and term of the candidate's last entry. */
     AMQP_NODE_VOTE,
-    AMQP_NODE_VOTED, /* key: the term. write: 1 if the vote is granted. */
+    AMQP_NODE_VOTE_REPLY, /* key: the term. write: 1 if the vote is granted. */
     /* key: the term. tag: a command. write: the command's serial number. */
     AMQP_NODE_FORWARD,
     /* key: the current term and the snapshot's term. write: the snapshot's index. payload: the
@@ -55,8 +55,8 @@ enum amqp_type {
      * if the lost node is alive. body_bytes: how many times the relaying node has connected to
      * it. */
     AMQP_NODE_CHECK_PARTITION,
-    AMQP_NODE_HEAL, /* key: a set of nodes. tag: the autoheal step (partition.c). */
-    AMQP_NODE_END = AMQP_NODE_HEAL,
+    AMQP_NODE_AUTOHEAL, /* key: a set of nodes. tag: the autoheal step (partition.c). */
+    AMQP_NODE_END = AMQP_NODE_AUTOHEAL,
     /* Fanout exchanges and exclusive queues (sim/rabbitmq/amqp_exchange.h). */
     /* key: a hash of the exchange's name. Later publishes on the channel go to that exchange. */
     AMQP_EXCHANGE_DECLARE,
@@ -103,8 +103,8 @@ static inline bool amqp_is(const struct message *message)
 
 /* Returns a message of this type without a body. */
 struct message amqp_message(enum amqp_type type);
-uint32_t amqp_publish_bytes(uint64_t body);
-uint32_t amqp_deliver_bytes(uint64_t body);
+uint32_t amqp_publish_bytes(uint64_t body_bytes);
+uint32_t amqp_deliver_bytes(uint64_t body_bytes);
 
 /* Builds the client's reply to a handshake message. Returns false if the handshake is complete
  * and the channel is open. */

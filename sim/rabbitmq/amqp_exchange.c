@@ -12,39 +12,39 @@ static uint64_t hash_exchange_name(const char *name)
     return hash_add_bytes(HASH_START, name, strlen(name));
 }
 
-void exchange_open(struct world *world, const struct connecting *by, const char *exchange,
-                   bool subscribes, struct exchange_link *link)
+void exchange_open(struct world *world, const struct connecting *options, const char *exchange,
+                   bool is_subscriber, struct exchange_link *link)
 {
     *link = (struct exchange_link){.exchange = hash_exchange_name(exchange),
                                    .state = EXCHANGE_CONNECTING,
-                                   .subscribes = subscribes};
-    connector_open(world, by, &link->on);
-    if (link->on.socket == 0)
+                                   .is_subscriber = is_subscriber};
+    connector_open(world, options, &link->connector);
+    if (link->connector.socket == 0)
         link->state = EXCHANGE_CLOSED;
 }
 
 void exchange_close(struct world *world, uint32_t id, struct exchange_link *link)
 {
-    if (link->on.socket != 0)
-        tcp_close(world, link->on.socket, id);
-    link->on.socket = 0;
+    if (link->connector.socket != 0)
+        tcp_close(world, link->connector.socket, id);
+    link->connector.socket = 0;
     link->state = EXCHANGE_CLOSED;
 }
 
 bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *link,
-                     enum socket_event what)
+                     enum socket_event event)
 {
     const struct message header = amqp_message(AMQP_HEADER);
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
-        tcp_send(world, link->on.socket, id, &header);
+        tcp_send(world, link->connector.socket, id, &header);
         return true;
     case SOCKET_CLOSED:
         exchange_close(world, id, link);
         return false;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        link->on.socket = 0;
+        link->connector.socket = 0;
         link->state = EXCHANGE_CLOSED;
         return false;
     default:
@@ -62,13 +62,13 @@ static bool send_next_setup_step(struct world *world, uint32_t id, struct exchan
         /* The tag is the broker's heartbeat timeout. The connection ends if sent data stays
          * unacknowledged for twice that time. */
         if (received->amqp.tag != 0)
-            tcp_set_option(world, link->on.socket, id, TCP_OPTION_USER_TIMEOUT,
+            tcp_set_option(world, link->connector.socket, id, TCP_OPTION_USER_TIMEOUT,
                            2 * received->amqp.tag);
         link->heartbeat_ns = received->amqp.tag;
         link->sent_ns = world->now_ns;
-        tcp_send(world, link->on.socket, id, &select);
+        tcp_send(world, link->connector.socket, id, &select);
         step = amqp_message(AMQP_EXCHANGE_DECLARE);
-    } else if (received->type == AMQP_EXCHANGE_OK && link->subscribes != 0) {
+    } else if (received->type == AMQP_EXCHANGE_OK && link->is_subscriber != 0) {
         step = amqp_message(AMQP_QUEUE_DECLARE);
     } else if (received->type == AMQP_QUEUE_OK) {
         step = amqp_message(AMQP_QUEUE_BIND);
@@ -76,7 +76,7 @@ static bool send_next_setup_step(struct world *world, uint32_t id, struct exchan
         return false;
     }
     step.amqp.key = link->exchange;
-    tcp_send(world, link->on.socket, id, &step);
+    tcp_send(world, link->connector.socket, id, &step);
     return true;
 }
 
@@ -84,24 +84,25 @@ bool exchange_receive(struct world *world, uint32_t id, struct exchange_link *li
                       struct exchange_link_event *event)
 {
     struct message received;
-    while (link->on.socket != 0 && tcp_receive(world, link->on.socket, id, &received)) {
+    while (link->connector.socket != 0 &&
+           tcp_receive(world, link->connector.socket, id, &received)) {
         link->received_ns = world->now_ns;
-        event->word = (struct exchange_message){received.amqp.key, received.amqp.body_bytes,
-                                                bus_message_of(&received)};
+        event->message = (struct exchange_message){received.amqp.key, received.amqp.body_bytes,
+                                                   bus_message_of(&received)};
         switch ((enum amqp_type)received.type) {
         case AMQP_HEARTBEAT:
             break;
         case AMQP_DELIVER:
-            event->what = EXCHANGE_MESSAGE;
+            event->type = EXCHANGE_MESSAGE;
             return true;
         case AMQP_CONFIRM:
-            event->what = EXCHANGE_CONFIRMED;
+            event->type = EXCHANGE_CONFIRMED;
             return true;
         default:
             if (link->state == EXCHANGE_OPEN || send_next_setup_step(world, id, link, &received))
                 break;
             link->state = EXCHANGE_OPEN;
-            event->what = EXCHANGE_READY;
+            event->type = EXCHANGE_READY;
             return true;
         }
     }
@@ -110,7 +111,7 @@ bool exchange_receive(struct world *world, uint32_t id, struct exchange_link *li
 
 uint64_t exchange_heartbeat_due(const struct exchange_link *link)
 {
-    if (link->on.socket == 0 || link->heartbeat_ns == 0)
+    if (link->connector.socket == 0 || link->heartbeat_ns == 0)
         return TIME_NEVER;
     uint64_t send_ns = link->sent_ns + (link->heartbeat_ns + 1) / 2;
     uint64_t timeout_ns = link->received_ns + 2 * link->heartbeat_ns;
@@ -122,22 +123,23 @@ bool exchange_heartbeat(struct world *world, uint32_t id, struct exchange_link *
     const struct message heartbeat = amqp_message(AMQP_HEARTBEAT);
     if (exchange_heartbeat_due(link) > world->now_ns)
         return true;
-    if (tcp_waiting(world, link->on.socket, id) != 0) /* A slow consumer has unread frames. */
+    if (tcp_waiting(world, link->connector.socket, id) !=
+        0) /* A slow consumer has unread frames. */
         link->received_ns = world->now_ns;
     if (world->now_ns >= link->received_ns + 2 * link->heartbeat_ns)
         return false;
     link->sent_ns = world->now_ns;
-    tcp_send(world, link->on.socket, id, &heartbeat);
+    tcp_send(world, link->connector.socket, id, &heartbeat);
     return true;
 }
 
 bool exchange_publish(struct world *world, uint32_t id, const struct exchange_link *link,
-                      const struct exchange_message *word)
+                      const struct exchange_message *message)
 {
-    struct message publish = {.bytes = amqp_publish_bytes(word->bytes),
+    struct message publish = {.bytes = amqp_publish_bytes(message->bytes),
                               .type = AMQP_PUBLISH,
                               .flags = AMQP_FANOUT,
-                              .amqp = {.key = word->id, .body_bytes = word->bytes}};
-    bus_message_carry(&publish, word->post);
-    return link->state == EXCHANGE_OPEN && tcp_send(world, link->on.socket, id, &publish);
+                              .amqp = {.key = message->id, .body_bytes = message->bytes}};
+    bus_message_carry(&publish, message->chat_message);
+    return link->state == EXCHANGE_OPEN && tcp_send(world, link->connector.socket, id, &publish);
 }

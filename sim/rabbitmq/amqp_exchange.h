@@ -31,10 +31,10 @@
 enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTING, EXCHANGE_OPEN };
 
 struct exchange_link {
-    struct connector on;
+    struct connector connector;
     uint64_t exchange; /* A hash of the exchange's name. */
     uint32_t state;    /* enum exchange_state */
-    uint32_t subscribes;
+    uint32_t is_subscriber;
     uint64_t heartbeat_ns;         /* The negotiated timeout; 0 if heartbeats are off. */
     uint64_t received_ns, sent_ns; /* The last frame received and the last heartbeat sent. */
 };
@@ -44,25 +44,25 @@ struct exchange_message {
     uint64_t bytes; /* The size of the body. */
     /* The chat message, or 0. For a received message, it is valid until the end of the current
      * event. */
-    ref post;
+    ref chat_message;
 };
 
 enum exchange_event_type { EXCHANGE_READY, EXCHANGE_MESSAGE, EXCHANGE_CONFIRMED };
 struct exchange_link_event {
-    enum exchange_event_type what;
-    struct exchange_message word;
+    enum exchange_event_type type;
+    struct exchange_message message;
 };
 
 /* Opens a connection that subscribes or only publishes. link->connector.socket is 0 if the
  * broker does not exist. */
-void exchange_open(struct world *world, const struct connecting *by, const char *exchange,
-                   bool subscribes, struct exchange_link *link);
+void exchange_open(struct world *world, const struct connecting *options, const char *exchange,
+                   bool is_subscriber, struct exchange_link *link);
 
 /* Handles a socket event. Returns false if the connection is lost, in which case the link is
  * closed. Otherwise, call exchange_receive next. After SOCKET_WRITABLE, the socket accepts
  * messages again. */
 bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *link,
-                     enum socket_event what);
+                     enum socket_event event);
 
 /* Gets the next event, or returns false if there is none. The socket is only read here, so if
  * the owner stops calling this, the TCP window closes and messages wait at the broker. */
@@ -72,7 +72,7 @@ bool exchange_receive(struct world *world, uint32_t id, struct exchange_link *li
 /* Returns false if the link is not ready or the send buffer is full, as happens during a broker
  * alarm. SOCKET_WRITABLE follows when the buffer has room again. */
 bool exchange_publish(struct world *world, uint32_t id, const struct exchange_link *link,
-                      const struct exchange_message *word);
+                      const struct exchange_message *message);
 
 /* Sends a heartbeat if one is due. Returns false if the broker has been silent for two heartbeat
  * timeouts. The owner calls it at the time that exchange_heartbeat_due returns. */

@@ -17,15 +17,15 @@
 static void broker_update_memory(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    uint64_t before = b->memory, now = IDLE_BYTES + b->content_bytes + b->copy_bytes +
-                                       b->raft.table_bytes + b->raft.old_table_bytes;
-    if (b->state == BROKER_DOWN || before == now)
+    uint64_t old_bytes = b->memory, new_bytes = IDLE_BYTES + b->content_bytes + b->exclusive_bytes +
+                                                b->raft.table_bytes + b->raft.old_table_bytes;
+    if (b->state == BROKER_DOWN || old_bytes == new_bytes)
         return;
-    b->memory = now;
-    if (now > before)
-        memory_take(world, id, now - before);
+    b->memory = new_bytes;
+    if (new_bytes > old_bytes)
+        memory_take(world, id, new_bytes - old_bytes);
     else
-        memory_give(world, id, before - now);
+        memory_give(world, id, old_bytes - new_bytes);
 }
 
 /* --- Startup ---------------------------------------------------------------------------------- */
@@ -40,32 +40,32 @@ static void broker_begin_serving(struct world *world, uint32_t id)
         ledger_service(world, id, true, LOST_CAUSES);
     tables_serve(world, id);
     alarm_start(world, id);
-    queue_turn(world, id);
+    queue_process(world, id);
 }
 
 /* A newly added broker is up immediately. Only restarts take the `startup` time. */
 void broker_start_app(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    const struct payload life = life_of(world, id);
+    const struct payload generation = life_of(world, id);
     b->state = BROKER_BOOTING;
     b->started_ns = world->now_ns;
-    b->starts++;
-    b->awaits = AWAITS_NOTHING;
+    b->start_count++;
+    b->resume_condition = RESUME_NOT_PAUSED;
     raft_declare(world, id);
     tables_open(world, id);
     if (!raft_is_quorum_node(world, id)) {
         index_open(world, id);
         queue_load(world, id);
     }
-    if (b->starts == 1)
+    if (b->start_count == 1)
         broker_begin_serving(world, id);
     else
         world_after(world, parameter_get(world, id, BROKER_STARTUP), id, BROKER_EVENT_BOOTED,
-                    &life);
+                    &generation);
 }
 
-static void starts(struct world *world, uint32_t id)
+static void broker_start_process(struct world *world, uint32_t id)
 {
     tcp_listen_at(world, id, BACKLOG, NODE_PORT);
     mesh_start(world, id);
@@ -87,7 +87,7 @@ COLD static void broker_boot_delay_elapsed(struct world *world, uint32_t id)
     broker_of(world, id)->state = BROKER_WAITING;
     tables_begin(world, id);
     broker_try_finish_boot(world, id);
-    if (!broker_serves(broker_of(world, id)))
+    if (!broker_is_serving(broker_of(world, id)))
         tables_wait(world, id);
 }
 
@@ -97,15 +97,15 @@ static void broker_app_stopped(struct world *world, uint32_t id, enum ledger_cau
 {
     struct broker *b = broker_of(world, id);
     if (raft_is_quorum_node(world, id)) {
-        raft_stopped(world, id, cause);
+        raft_on_stopped(world, id, cause);
     } else {
         ledger_service(world, id, false, cause);
         index_discard_unpersisted(world, id, cause);
     }
-    remote_forget(world, id);
-    world_cancel_timer(world, &b->expires);
+    remote_clear(world, id);
+    world_cancel_timer(world, &b->expiry_timer);
     b->alarms = 0;
-    b->stays = 0;
+    b->keep_process = 0;
     disk_forget(world, id);
 }
 
@@ -116,12 +116,12 @@ static void broker_process_exited(struct world *world, uint32_t id, enum ledger_
         tcp_process_ended(world, id);
     b->state = BROKER_DOWN;
     broker_app_stopped(world, id, cause);
-    mesh_forget(world, id);
-    channels_forget(world, id);
-    b->owed_ns = 0;
-    b->losers = 0;
+    mesh_reset_peers(world, id);
+    channels_clear(world, id);
+    b->deferred_cpu_ns = 0;
+    b->autoheal_losers = 0;
     b->memory = 0;
-    vector_clear(&world->region, &b->missed);
+    vector_clear(&world->region, &b->deferred_events);
     cpu_cancel_all(world, id);
     memory_give_all(world, id);
 }
@@ -135,8 +135,8 @@ COLD static void broker_exit_with_status(struct world *world, uint32_t id, uint6
 static void broker_enter_pause(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    remote_home_gone(world, id);
-    letters_disconnect(world, id, 0);
+    remote_on_host_down(world, id);
+    dead_letters_disconnect(world, id, 0);
     broker_app_stopped(world, id, LOST_SHUTDOWN);
     b->state = BROKER_PAUSED;
     b->stopped_ns = world->now_ns;
@@ -148,34 +148,34 @@ COLD static void broker_stop_when_flushed(struct world *world, uint32_t id)
     const struct broker *b = broker_of(world, id);
     if (b->state != BROKER_STOPPING)
         return;
-    queue_turn(world, id); /* Process the messages that have already arrived. */
+    queue_process(world, id); /* Process the messages that have already arrived. */
     if (raft_is_quorum_node(world, id))
         raft_log_sync(world, id);
-    else if (b->syncs != 0 || index_flush(world, id))
+    else if (b->pending_syncs != 0 || index_flush(world, id))
         return;
-    if (b->stays != 0)
+    if (b->keep_process != 0)
         broker_enter_pause(world, id);
     else
         broker_exit_with_status(world, id, 0);
 }
 
 /* Stops the application gracefully, which closes the connections and writes the index. */
-static void broker_begin_shutdown(struct world *world, uint32_t id, bool stays)
+static void broker_begin_shutdown(struct world *world, uint32_t id, bool keep_process)
 {
     struct broker *b = broker_of(world, id);
     b->state = BROKER_STOPPING;
-    b->stays = stays;
+    b->keep_process = keep_process;
     tcp_unlisten(world, id);
-    if (stays)
+    if (keep_process)
         tcp_listen_at(world, id, BACKLOG, NODE_PORT);
-    channels_close_from(world, id, 0, stays ? component_port(world, id) : 0);
+    channels_close_from(world, id, 0, keep_process ? component_port(world, id) : 0);
     mesh_broadcast_state(world, id);
     broker_stop_when_flushed(world, id);
 }
 
 void broker_stop_app(struct world *world, uint32_t id)
 {
-    if (broker_serves(broker_of(world, id)))
+    if (broker_is_serving(broker_of(world, id)))
         broker_begin_shutdown(world, id, true);
 }
 
@@ -185,8 +185,8 @@ static void broker_handle_sigterm(struct world *world, uint32_t id)
     if (!component_at(world, id)->up)
         return;
     if (b->state == BROKER_STOPPING)
-        b->stays = 0;
-    else if (broker_serves(b))
+        b->keep_process = 0;
+    else if (broker_is_serving(b))
         broker_begin_shutdown(world, id, false);
     else
         broker_exit_with_status(world, id, 0);
@@ -194,38 +194,38 @@ static void broker_handle_sigterm(struct world *world, uint32_t id)
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void broker_dispatch_event(struct world *world, uint32_t id, unsigned what,
+static void broker_dispatch_event(struct world *world, uint32_t id, unsigned type,
                                   const struct payload *payload)
 {
     bool same_generation = payload->u32[0] == component_at(world, id)->life;
-    switch ((enum broker_event)what) {
+    switch ((enum broker_event)type) {
     case BROKER_EVENT_READ:
         channels_read(world, id, payload);
         break;
     case BROKER_EVENT_SYNCED:
-        index_synced(world, id, payload);
-        queue_turn(world, id);
+        index_on_synced(world, id, payload);
+        queue_process(world, id);
         broker_stop_when_flushed(world, id);
         break;
     case BROKER_EVENT_IDLE:
-        index_idle(world, id);
+        index_on_idle(world, id);
         break;
     case BROKER_EVENT_BOOTED:
         if (same_generation && broker_of(world, id)->state == BROKER_BOOTING)
             broker_boot_delay_elapsed(world, id);
         break;
     case BROKER_EVENT_MEMORY:
-        if (same_generation && broker_serves(broker_of(world, id)))
-            alarm_memory(world, id);
+        if (same_generation && broker_is_serving(broker_of(world, id)))
+            alarm_poll_memory(world, id);
         break;
     case BROKER_EVENT_DISK:
-        if (same_generation && broker_serves(broker_of(world, id)))
-            alarm_disk(world, id);
+        if (same_generation && broker_is_serving(broker_of(world, id)))
+            alarm_poll_disk(world, id);
         break;
     case BROKER_EVENT_EXPIRES:
-        queue_expired(world, id);
+        queue_handle_expiry(world, id);
         break;
-    case BROKER_EVENT_BEAT:
+    case BROKER_EVENT_HEARTBEAT:
         channels_heartbeat(world, id, payload);
         break;
     case BROKER_EVENT_TICK:
@@ -233,20 +233,20 @@ static void broker_dispatch_event(struct world *world, uint32_t id, unsigned wha
         break;
     case BROKER_EVENT_WAL:
     case BROKER_EVENT_SNAPSHOT:
-        (what == BROKER_EVENT_WAL ? raft_log_synced : raft_snapshot_synced)(world, id, payload);
-        raft_synced(world, id);
-        queue_turn(world, id);
+        (type == BROKER_EVENT_WAL ? raft_log_synced : raft_snapshot_synced)(world, id, payload);
+        raft_report_synced(world, id);
+        queue_process(world, id);
         break;
     case BROKER_EVENT_SEGMENT:
         raft_log_flushed(world, id);
         break;
     case BROKER_EVENT_ELECT:
-        if (same_generation && broker_serves(broker_of(world, id)))
-            raft_elect(world, id, payload->u32[1]);
+        if (same_generation && broker_is_serving(broker_of(world, id)))
+            raft_start_election(world, id, payload->u32[1]);
         break;
     case BROKER_EVENT_POLL:
-        if (same_generation &&
-            (broker_of(world, id)->state != BROKER_STOPPING || broker_of(world, id)->stays != 0))
+        if (same_generation && (broker_of(world, id)->state != BROKER_STOPPING ||
+                                broker_of(world, id)->keep_process != 0))
             mesh_poll(world, id);
         break;
     case BROKER_EVENT_TABLES:
@@ -260,7 +260,7 @@ static void broker_dispatch_event(struct world *world, uint32_t id, unsigned wha
 static void broker_event(struct world *world, uint32_t id, const struct event *event)
 {
     if (component_at(world, id)->paused != 0) {
-        late_keep(world, &broker_of(world, id)->missed, event);
+        late_keep(world, &broker_of(world, id)->deferred_events, event);
         return;
     }
     broker_dispatch_event(world, id, event_what(event), &event->payload);
@@ -268,11 +268,12 @@ static void broker_event(struct world *world, uint32_t id, const struct event *e
 }
 
 static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
-                          enum socket_event what)
+                          enum socket_event event)
 {
-    if (!channels_socket(world, id, connection, what) &&
-        !letters_socket(world, id, connection, what) && !mesh_socket(world, id, connection, what))
-        remote_socket(world, id, connection, what);
+    if (!channels_socket(world, id, connection, event) &&
+        !dead_letter_socket(world, id, connection, event) &&
+        !mesh_socket(world, id, connection, event))
+        remote_socket(world, id, connection, event);
     broker_update_memory(world, id);
 }
 
@@ -280,14 +281,14 @@ static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
 static void broker_resume_process(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &broker_of(world, id)->missed, broker_dispatch_event);
+    late_happen(world, id, &broker_of(world, id)->deferred_events, broker_dispatch_event);
 }
 
 static void broker_signal(struct world *world, uint32_t id, enum signal signal)
 {
     switch (signal) {
     case SIGNAL_START:
-        starts(world, id);
+        broker_start_process(world, id);
         break;
     case SIGNAL_KILL:
         broker_process_exited(world, id, LOST_KILL);
@@ -310,47 +311,50 @@ static void broker_signal(struct world *world, uint32_t id, enum signal signal)
 
 /* A quorum queue's settings are those of its first broker. The other brokers may only repeat
  * them. */
-static bool quorum_check(const struct world *world, uint32_t id, const uint64_t *values,
-                         struct error *error)
+static bool check_quorum_parameters(const struct world *world, uint32_t id, const uint64_t *values,
+                                    struct error *error)
 {
-    static const enum broker_parameter rows[] = {BROKER_MAX_LENGTH, BROKER_OVERFLOW,
-                                                 BROKER_MESSAGE_TTL};
+    static const enum broker_parameter queue_parameters[] = {BROKER_MAX_LENGTH, BROKER_OVERFLOW,
+                                                             BROKER_MESSAGE_TTL};
     const char *join = string_at(world, (ref)values[BROKER_JOIN]);
-    const char *letters = string_at(world, (ref)values[BROKER_DEAD_LETTER]);
-    uint32_t to = component_find(world, join), other = 0;
-    if (join[0] != 0 && to == 0 && strcmp(join, parameter_text(world, id, BROKER_JOIN)) == 0)
+    const char *dead_letter_name = string_at(world, (ref)values[BROKER_DEAD_LETTER]);
+    uint32_t first_broker = component_find(world, join), conflicting = 0;
+    if (join[0] != 0 && first_broker == 0 &&
+        strcmp(join, parameter_text(world, id, BROKER_JOIN)) == 0)
         return true; /* The first broker was removed after this one had joined it. */
-    if (join[0] != 0 && (to == 0 || to == id || component_at(world, to)->kind != KIND_RABBITMQ ||
-                         parameter_text(world, to, BROKER_JOIN)[0] != 0 ||
-                         (values[BROKER_TYPE] == BROKER_QUORUM && !raft_is_quorum_node(world, to))))
+    if (join[0] != 0 &&
+        (first_broker == 0 || first_broker == id ||
+         component_at(world, first_broker)->kind != KIND_RABBITMQ ||
+         parameter_text(world, first_broker, BROKER_JOIN)[0] != 0 ||
+         (values[BROKER_TYPE] == BROKER_QUORUM && !raft_is_quorum_node(world, first_broker))))
         return error_set(error, ERROR_NO_QUORUM, BROKER_JOIN, join);
     if (values[BROKER_TYPE] == BROKER_QUORUM && values[BROKER_DURABLE] == 0)
         return error_set(error, ERROR_CLASSIC_ONLY, BROKER_DURABLE, "durable=no");
     if (join[0] == 0)
         return true;
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if (values[rows[i]] != parameter_get(world, id, rows[i]) &&
-            values[rows[i]] != parameter_get(world, to, rows[i]))
-            other = rows[i];
-    if (strcmp(letters, parameter_text(world, id, BROKER_DEAD_LETTER)) != 0 &&
-        strcmp(letters, parameter_text(world, to, BROKER_DEAD_LETTER)) != 0)
-        other = BROKER_DEAD_LETTER;
-    return other == 0 ||
-           error_set(error, ERROR_QUEUE_OF, (uint16_t)other, broker_parameters[other].name, join);
+    for (unsigned i = 0; i < sizeof queue_parameters / sizeof queue_parameters[0]; i++)
+        if (values[queue_parameters[i]] != parameter_get(world, id, queue_parameters[i]) &&
+            values[queue_parameters[i]] != parameter_get(world, first_broker, queue_parameters[i]))
+            conflicting = queue_parameters[i];
+    if (strcmp(dead_letter_name, parameter_text(world, id, BROKER_DEAD_LETTER)) != 0 &&
+        strcmp(dead_letter_name, parameter_text(world, first_broker, BROKER_DEAD_LETTER)) != 0)
+        conflicting = BROKER_DEAD_LETTER;
+    return conflicting == 0 || error_set(error, ERROR_QUEUE_OF, (uint16_t)conflicting,
+                                         broker_parameters[conflicting].name, join);
 }
 
 static bool broker_check(struct world *world, uint32_t id, const uint64_t *values,
                          struct error *error)
 {
     const char *name = string_at(world, (ref)values[BROKER_DEAD_LETTER]);
-    uint32_t to = component_find(world, name);
-    if (!quorum_check(world, id, values, error))
+    uint32_t target = component_find(world, name);
+    if (!check_quorum_parameters(world, id, values, error))
         return false;
     if (name[0] == 0 || strcmp(name, parameter_text(world, id, BROKER_DEAD_LETTER)) == 0)
         return true;
-    if (to == 0)
+    if (target == 0)
         return error_set(error, ERROR_NOTHING_NAMED, BROKER_DEAD_LETTER, name);
-    if (to == id || component_at(world, to)->kind != KIND_RABBITMQ)
+    if (target == id || component_at(world, target)->kind != KIND_RABBITMQ)
         return error_set(error, ERROR_NO_LETTERS, BROKER_DEAD_LETTER, name);
     return true;
 }
@@ -363,10 +367,10 @@ static void broker_init(struct world *world, uint32_t id)
 
 static void broker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    if (!broker_serves(broker_of(world, id)) || component_at(world, id)->paused != 0)
+    if (!broker_is_serving(broker_of(world, id)) || component_at(world, id)->paused != 0)
         return; /* The parameter will be read when it is needed. */
-    alarm_changed(world, id, parameter);
-    queue_turn(world, id);
+    alarm_on_limit_changed(world, id, parameter);
+    queue_process(world, id);
     broker_update_memory(world, id);
 }
 
@@ -377,8 +381,8 @@ static void broker_removed(struct world *world, uint32_t id)
     vector_clear(&world->region, &b->entries);
     vector_clear(&world->region, &b->channels);
     vector_clear(&world->region, &b->segments);
-    vector_clear(&world->region, &b->returns);
-    vector_clear(&world->region, &b->missed);
+    vector_clear(&world->region, &b->requeue_records);
+    vector_clear(&world->region, &b->deferred_events);
     vector_clear(&world->region, &b->mesh.peers);
 }
 
@@ -435,7 +439,7 @@ const struct kind broker_kind = {
              "rabbitmqctl start_app|rabbitmqctl force_boot",
     .keeps = &message_tracking_keeper,
     .list_destroyed = broker_list_destroyed_messages,
-    .payloads = channels_payloads,
+    .payloads = channels_payload_count,
     .over_time = broker_over_time,
     .protocols = protocols,
 };

@@ -16,16 +16,16 @@
 static void alarm_set(struct world *world, uint32_t id, enum alarm alarm, bool on)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t before = b->alarms;
-    b->alarms = on ? before | (uint32_t)alarm : before & ~(uint32_t)alarm;
-    if (b->alarms == before)
+    uint32_t previous = b->alarms;
+    b->alarms = on ? previous | (uint32_t)alarm : previous & ~(uint32_t)alarm;
+    if (b->alarms == previous)
         return;
     component_log(
         world, id,
         alarm == ALARM_MEMORY
             ? (on ? "memory resource limit alarm set" : "memory resource limit alarm cleared")
             : (on ? "disk resource limit alarm set" : "disk resource limit alarm cleared"));
-    if ((before == 0) == (b->alarms == 0))
+    if ((previous == 0) == (b->alarms == 0))
         return;
     trace(world, id, on ? TRACE_ALARM : TRACE_ALARM_ENDED, 0, 0);
     channels_block(world, id, on);
@@ -38,16 +38,17 @@ static void check_memory_alarm(struct world *world, uint32_t id)
     alarm_set(world, id, ALARM_MEMORY, broker_of(world, id)->memory > limit);
 }
 
-void alarm_memory(struct world *world, uint32_t id)
+void alarm_poll_memory(struct world *world, uint32_t id)
 {
-    const struct payload life = life_of(world, id);
+    const struct payload generation = life_of(world, id);
     check_memory_alarm(world, id);
-    world_after(world, MEMORY_CHECK_INTERVAL_NS, id, BROKER_EVENT_MEMORY, &life);
+    world_after(world, MEMORY_CHECK_INTERVAL_NS, id, BROKER_EVENT_MEMORY, &generation);
 }
 
-static uint64_t disk_next_ns(uint64_t left, uint64_t limit)
+static uint64_t disk_check_interval_ns(uint64_t free_bytes, uint64_t limit)
 {
-    uint64_t ideal_ns = left <= limit ? DISK_CHECK_MAX_NS : 2 * (left - limit) / FAST_RATE * MS_NS;
+    uint64_t ideal_ns =
+        free_bytes <= limit ? DISK_CHECK_MAX_NS : 2 * (free_bytes - limit) / FAST_RATE * MS_NS;
     return ideal_ns < DISK_CHECK_MIN_NS   ? DISK_CHECK_MIN_NS
            : ideal_ns > DISK_CHECK_MAX_NS ? DISK_CHECK_MAX_NS
                                           : ideal_ns;
@@ -59,19 +60,19 @@ static uint64_t check_disk_alarm(struct world *world, uint32_t id)
     uint32_t machine = component_at(world, id)->machine;
     const struct machine_state *state = component_state(world, machine);
     uint64_t size = parameter_get(world, machine, MACHINE_DISK_SIZE);
-    uint64_t left = size > state->disk_used ? size - state->disk_used : 0;
+    uint64_t free_bytes = size > state->disk_used ? size - state->disk_used : 0;
     uint64_t limit = parameter_get(world, id, BROKER_DISK_FREE_LIMIT);
-    alarm_set(world, id, ALARM_DISK, left < limit);
-    return disk_next_ns(left, limit);
+    alarm_set(world, id, ALARM_DISK, free_bytes < limit);
+    return disk_check_interval_ns(free_bytes, limit);
 }
 
-void alarm_disk(struct world *world, uint32_t id)
+void alarm_poll_disk(struct world *world, uint32_t id)
 {
-    const struct payload life = life_of(world, id);
-    world_after(world, check_disk_alarm(world, id), id, BROKER_EVENT_DISK, &life);
+    const struct payload generation = life_of(world, id);
+    world_after(world, check_disk_alarm(world, id), id, BROKER_EVENT_DISK, &generation);
 }
 
-void alarm_changed(struct world *world, uint32_t id, unsigned parameter)
+void alarm_on_limit_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (parameter == BROKER_WATERMARK)
         check_memory_alarm(world, id);
@@ -82,6 +83,6 @@ void alarm_changed(struct world *world, uint32_t id, unsigned parameter)
 void alarm_start(struct world *world, uint32_t id)
 {
     broker_of(world, id)->alarms = 0;
-    alarm_memory(world, id);
-    alarm_disk(world, id);
+    alarm_poll_memory(world, id);
+    alarm_poll_disk(world, id);
 }

@@ -46,7 +46,7 @@ COLD static void channel_open(struct world *world, uint32_t id, uint32_t socket)
     if (channel > b->channels.count &&
         vector_push(&world->region, &b->channels, sizeof(struct channel)) == NULL)
         return;
-    *channel_at(world, b, channel) = (struct channel){.socket = socket, .serial = ++b->serials};
+    *channel_at(world, b, channel) = (struct channel){.socket = socket, .serial = ++b->last_serial};
     tcp_set_cookie(world, socket, id, channel);
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
 }
@@ -54,18 +54,18 @@ COLD static void channel_open(struct world *world, uint32_t id, uint32_t socket)
 /* Releases the held message, which stays valid until the end of the current event. */
 static void release_held_message(struct world *world, struct channel *c)
 {
-    if ((c->flags & CHANNEL_HOLDS) != 0)
-        payload_drop(world, &c->held);
-    c->flags &= ~(uint32_t)CHANNEL_HOLDS;
+    if ((c->flags & CHANNEL_HAS_HELD_MESSAGE) != 0)
+        payload_drop(world, &c->held_message);
+    c->flags &= ~(uint32_t)CHANNEL_HAS_HELD_MESSAGE;
 }
 
-uint64_t channels_payloads(const struct world *world, uint32_t id)
+uint64_t channels_payload_count(const struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    uint64_t count = b->copy_posts;
+    uint64_t count = b->exclusive_payloads;
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         const struct channel *c = channel_at(world, b, i);
-        count += (c->flags & CHANNEL_HOLDS) != 0 && c->held.payload != 0;
+        count += (c->flags & CHANNEL_HAS_HELD_MESSAGE) != 0 && c->held_message.payload != 0;
     }
     return count;
 }
@@ -77,7 +77,7 @@ COLD static void channel_cleanup(struct world *world, uint32_t id, uint32_t chan
     struct channel *c = channel_at(world, b, channel);
     message_tracking_reader_closed(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
     queue_requeue_unacked(world, id, channel);
-    exclusive_end(world, id, channel);
+    exclusive_delete_queue(world, id, channel);
     release_held_message(world, c);
     remote_close_relay(world, id, channel);
     *c = (struct channel){0};
@@ -99,10 +99,10 @@ void channels_close_from(struct world *world, uint32_t id, uint32_t component, u
             (port == 0 || tcp_port(world, socket, id) == port))
             channel_close(world, id, i);
     }
-    queue_turn(world, id);
+    queue_process(world, id);
 }
 
-uint32_t channels_clients(const struct world *world, uint32_t id)
+uint32_t channels_client_count(const struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
     uint32_t count = 0;
@@ -114,10 +114,10 @@ uint32_t channels_clients(const struct world *world, uint32_t id)
     return count;
 }
 
-void channels_forget(struct world *world, uint32_t id)
+void channels_clear(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    exclusive_forget(world, id);
+    exclusive_clear(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         release_held_message(world, channel_at(world, b, i));
         vector_clear(&world->region, &channel_at(world, b, i)->unacked_counts);
@@ -126,23 +126,23 @@ void channels_forget(struct world *world, uint32_t id)
                                            MESSAGE_TRACKING_TO_BROKER);
     }
     vector_clear(&world->region, &b->channels);
-    vector_clear(&world->region, &b->returns);
+    vector_clear(&world->region, &b->requeue_records);
 }
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-void channels_send_confirm(struct world *world, uint32_t id, const struct confirm *to,
+void channels_send_confirm(struct world *world, uint32_t id, const struct confirm *confirm,
                            enum amqp_type type)
 {
     struct broker *b = broker_of(world, id);
     struct message reply = amqp_message(type);
-    if (!channel_is_current(world, b, to->channel, to->serial))
+    if (!channel_is_current(world, b, confirm->channel, confirm->serial))
         return;
     reply.flags = type == AMQP_NACK ? REFUSED_ERROR : 0;
-    reply.amqp.key = to->key;
-    reply.amqp.write = to->write;
-    reply.amqp.tag = to->tag;
-    tcp_send(world, channel_at(world, b, to->channel)->socket, id, &reply);
+    reply.amqp.key = confirm->key;
+    reply.amqp.write = confirm->write;
+    reply.amqp.tag = confirm->tag;
+    tcp_send(world, channel_at(world, b, confirm->channel)->socket, id, &reply);
 }
 
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry)
@@ -166,12 +166,12 @@ static void channel_write(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    while (c->unsent != 0 && tcp_writable(world, c->socket, id)) {
-        uint32_t entry = c->unsent;
+    while (c->first_unsent != 0 && tcp_writable(world, c->socket, id)) {
+        uint32_t entry = c->first_unsent;
         if (!channels_deliver(world, id, c->socket, entry))
             return;
         const struct entry *e = entry_at(world, b, entry);
-        c->unsent = e->after;
+        c->first_unsent = e->next;
         if (e->state != ENTRY_WRITING)
             continue;
         row_list_take_out(entry_links(world, b), &c->unacked, entry);
@@ -185,19 +185,19 @@ void channels_assign_delivery(struct world *world, uint32_t id, uint32_t channel
     struct channel *c = channel_at(world, b, channel);
     struct entry *e = entry_at(world, b, entry);
     e->channel = channel;
-    e->given_ns = world->now_ns;
+    e->delivered_ns = world->now_ns;
     b->redelivered += (e->flags & AMQP_REDELIVERED) != 0;
-    b->owed_ns += DELIVER_NS;
-    index_delivered(world, id, e);
+    b->deferred_cpu_ns += DELIVER_NS;
+    index_record_delivery(world, id, e);
     if ((c->flags & CHANNEL_NO_ACK) != 0) {
         e->state = ENTRY_WRITING;
     } else {
-        c->in_hand++;
+        c->unacked_count++;
         b->unacked_count++;
     }
     row_list_put_last(entry_links(world, b), &c->unacked, entry);
-    if (c->unsent == 0)
-        c->unsent = entry;
+    if (c->first_unsent == 0)
+        c->first_unsent = entry;
     channel_write(world, id, channel);
 }
 
@@ -208,24 +208,25 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    bool publishes = (c->flags & CHANNEL_PUBLISHED) != 0;
+    bool is_publisher = (c->flags & CHANNEL_PUBLISHED) != 0;
     if ((c->flags & (CHANNEL_BUSY | CHANNEL_BLOCKED)) != 0 ||
-        (publishes && c->exchange == 0 && b->starved != 0))
+        (is_publisher && c->exchange == 0 && b->flow_blocked != 0))
         return;
     uint32_t waiting = tcp_waiting(world, c->socket, id);
     if (waiting == 0) {
-        if ((c->flags & CHANNEL_ENDED) != 0) {
+        if ((c->flags & CHANNEL_PEER_CLOSED) != 0) {
             channel_close(world, id, channel);
-            queue_turn(world, id);
+            queue_process(world, id);
         }
         return;
     }
     struct payload payload = channel_event_payload(c, channel);
     payload.u32[2] = waiting < CHANNEL_READ_BATCH_MAX ? waiting : CHANNEL_READ_BATCH_MAX;
     c->flags |= CHANNEL_BUSY;
-    cpu_run(world, id, payload.u32[2] * (publishes ? PUBLISH_NS : DELIVER_NS) + b->owed_ns,
+    cpu_run(world, id,
+            payload.u32[2] * (is_publisher ? PUBLISH_NS : DELIVER_NS) + b->deferred_cpu_ns,
             BROKER_EVENT_READ, &payload);
-    b->owed_ns = 0;
+    b->deferred_cpu_ns = 0;
 }
 
 /* Returns the component that consumes from a socket. This is the peer, unless the peer is a
@@ -234,24 +235,24 @@ static uint32_t find_final_consumer(const struct world *world, uint32_t peer, ui
 {
     if (peer == 0 || component_at(world, peer)->kind != KIND_RABBITMQ)
         return peer;
-    const struct broker *relaying = broker_of(world, peer);
-    for (uint32_t i = 1; i <= relaying->channels.count; i++)
-        if (channel_at(world, relaying, i)->relay == socket)
-            return channel_at(world, relaying, i)->consumer;
+    const struct broker *relay_broker = broker_of(world, peer);
+    for (uint32_t i = 1; i <= relay_broker->channels.count; i++)
+        if (channel_at(world, relay_broker, i)->relay_socket == socket)
+            return channel_at(world, relay_broker, i)->consumer;
     return 0;
 }
 
-COLD static void consume(struct world *world, uint32_t id, uint32_t channel,
-                         const struct message *what)
+COLD static void channel_handle_consume(struct world *world, uint32_t id, uint32_t channel,
+                                        const struct message *message)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
     struct payload payload = channel_event_payload(c, channel);
     c->consumer = find_final_consumer(world, tcp_peer(world, c->socket, id), c->socket);
-    queue_note_return(world, id, c->consumer, 0);
-    c->flags |= CHANNEL_CONSUMES | ((what->flags & AMQP_NO_ACK) != 0 ? CHANNEL_NO_ACK : 0);
-    c->prefetch = (c->flags & CHANNEL_NO_ACK) != 0 ? 0 : (uint32_t)what->amqp.tag;
-    c->consumer_count = what->amqp.key != 0 ? (uint16_t)what->amqp.key : 1;
+    queue_record_requeue(world, id, c->consumer, 0);
+    c->flags |= CHANNEL_CONSUMES | ((message->flags & AMQP_NO_ACK) != 0 ? CHANNEL_NO_ACK : 0);
+    c->prefetch = (c->flags & CHANNEL_NO_ACK) != 0 ? 0 : (uint32_t)message->amqp.tag;
+    c->consumer_count = message->amqp.key != 0 ? (uint16_t)message->amqp.key : 1;
     world_after(world, TICK_NS, id, BROKER_EVENT_TICK, &payload);
     if (raft_is_quorum_node(world, id)) {
         raft_consume(world, id, channel);
@@ -263,34 +264,35 @@ COLD static void consume(struct world *world, uint32_t id, uint32_t channel,
     }
 }
 
-static void publish(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
+static void channel_handle_publish(struct world *world, uint32_t id, uint32_t channel,
+                                   const struct message *message)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
     c->flags |= CHANNEL_PUBLISHED;
     if (b->alarms != 0) { /* The message has been read, but is held until the alarm clears. */
-        c->held = *what;
-        payload_keep(world, what);
-        c->flags |= CHANNEL_BLOCKED | CHANNEL_HOLDS;
+        c->held_message = *message;
+        payload_keep(world, message);
+        c->flags |= CHANNEL_BLOCKED | CHANNEL_HAS_HELD_MESSAGE;
         tcp_set_reading(world, c->socket, id, false);
         return;
     }
-    if ((what->flags & AMQP_FANOUT) != 0) {
-        exclusive_publish(world, id, channel, what);
+    if ((message->flags & AMQP_FANOUT) != 0) {
+        exclusive_publish(world, id, channel, message);
         return;
     }
-    bool tracked =
-        message_tracking_received(world, c->socket, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
+    bool tracked = message_tracking_received(world, c->socket, MESSAGE_TRACKING_TO_BROKER,
+                                             message->amqp.write);
     if (raft_is_quorum_node(world, id))
-        raft_publish(world, id, channel, what, tracked);
+        raft_publish(world, id, channel, message, tracked);
     else if (remote_hosts_queue(world, id))
-        remote_publish(world, id, channel, what, tracked);
+        remote_publish(world, id, channel, message, tracked);
     else
-        queue_arrived(world, id, channel, what, tracked);
+        queue_post_publish(world, id, channel, message, tracked);
 }
 
 static void channel_handle_message(struct world *world, uint32_t id, uint32_t channel,
-                                   const struct message *what)
+                                   const struct message *message)
 {
     static const uint16_t replies[] = {[AMQP_HEADER & 0xff] = AMQP_START,
                                        [AMQP_START_OK & 0xff] = AMQP_TUNE,
@@ -300,47 +302,47 @@ static void channel_handle_message(struct world *world, uint32_t id, uint32_t ch
     const struct payload payload = channel_event_payload(c, channel);
     uint64_t heartbeat_ns = parameter_get(world, id, BROKER_HEARTBEAT);
     struct message reply;
-    c->heard++;
-    if (!amqp_is(what))
+    c->received++;
+    if (!amqp_is(message))
         return;
-    if (amqp_is_cluster_message(what)) {
-        mesh_handle_message(world, id, tcp_peer(world, c->socket, id), what);
+    if (amqp_is_cluster_message(message)) {
+        mesh_handle_message(world, id, tcp_peer(world, c->socket, id), message);
         return;
     }
-    switch ((enum amqp_type)what->type) {
+    switch ((enum amqp_type)message->type) {
     case AMQP_HEADER:
     case AMQP_START_OK:
     case AMQP_TUNE_OK:
     case AMQP_CHANNEL_OPEN:
-        reply = amqp_message((enum amqp_type)replies[what->type & 0xff]);
+        reply = amqp_message((enum amqp_type)replies[message->type & 0xff]);
         reply.amqp.tag = heartbeat_ns;
         tcp_send(world, c->socket, id, &reply);
-        if (what->type == AMQP_CHANNEL_OPEN && heartbeat_ns != 0)
-            world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_BEAT, &payload);
+        if (message->type == AMQP_CHANNEL_OPEN && heartbeat_ns != 0)
+            world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_HEARTBEAT, &payload);
         break;
     case AMQP_SELECT:
         c->flags |= CHANNEL_CONFIRMS;
         break;
     case AMQP_CONSUME:
-        consume(world, id, channel, what);
+        channel_handle_consume(world, id, channel, message);
         break;
     case AMQP_PUBLISH:
-        publish(world, id, channel, what);
+        channel_handle_publish(world, id, channel, message);
         break;
     case AMQP_ACK:
     case AMQP_REJECT:
         if (raft_is_quorum_node(world, id))
-            raft_acked(world, id, channel, what);
+            raft_propose_ack(world, id, channel, message);
         else if (remote_hosts_queue(world, id))
-            remote_acked(world, id, channel, what);
+            remote_forward_ack(world, id, channel, message);
         else
-            queue_acked(world, id, channel, what);
+            queue_post_ack(world, id, channel, message);
         break;
     case AMQP_CLOSE: /* The peer closes the channel. */
         reply = amqp_message(AMQP_CLOSE);
         c->flags |= CHANNEL_CLOSED;
         queue_requeue_unacked(world, id, channel);
-        exclusive_end(world, id, channel);
+        exclusive_delete_queue(world, id, channel);
         remote_close_relay(world, id, channel);
         tcp_send(world, c->socket, id, &reply);
         break;
@@ -348,7 +350,7 @@ static void channel_handle_message(struct world *world, uint32_t id, uint32_t ch
     case AMQP_EXCHANGE_DECLARE:
     case AMQP_QUEUE_DECLARE:
     case AMQP_QUEUE_BIND:
-        exclusive_handle_message(world, id, channel, what);
+        exclusive_handle_message(world, id, channel, message);
         break;
     default:
         break;
@@ -359,17 +361,17 @@ void channels_read(struct world *world, uint32_t id, const struct payload *paylo
 {
     struct broker *b = broker_of(world, id);
     uint32_t channel = payload->u32[0];
-    struct message what;
+    struct message message;
     if (!channel_is_current(world, b, channel, payload->u32[1]))
         return;
     struct channel *c = channel_at(world, b, channel);
     c->flags &= ~(uint32_t)CHANNEL_BUSY;
     for (uint32_t i = 0; i < payload->u32[2] && (c->flags & CHANNEL_BLOCKED) == 0 &&
-                         (b->home == 0 || b->starved == 0);
+                         (b->host_socket == 0 || b->flow_blocked == 0);
          i++)
-        if (tcp_receive(world, c->socket, id, &what))
-            channel_handle_message(world, id, channel, &what);
-    queue_turn(world, id);
+        if (tcp_receive(world, c->socket, id, &message))
+            channel_handle_message(world, id, channel, &message);
+    queue_process(world, id);
     if (channel_is_current(world, b, channel, payload->u32[1]))
         channel_read(world, id, channel);
 }
@@ -391,21 +393,21 @@ void channels_block(struct world *world, uint32_t id, bool block)
         if (c->socket == 0 || (c->flags & CHANNEL_PUBLISHED) == 0 || is_blocked == block)
             continue;
         c->flags ^= CHANNEL_BLOCKED;
-        bool holds = (c->flags & CHANNEL_HOLDS) != 0;
+        bool had_held_message = (c->flags & CHANNEL_HAS_HELD_MESSAGE) != 0;
         release_held_message(world, c);
-        if (holds)
-            publish(world, id, i, &c->held);
+        if (had_held_message)
+            channel_handle_publish(world, id, i, &c->held_message);
         tcp_set_reading(world, c->socket, id, !block);
     }
-    queue_turn(world, id);
+    queue_process(world, id);
     if (!block)
         channels_resume_reading(world, id);
 }
 
-bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event)
 {
     const struct broker *b = broker_of(world, id);
-    if (what == SOCKET_ACCEPTABLE) {
+    if (event == SOCKET_ACCEPTABLE) {
         for (uint32_t next; (next = tcp_accept(world, id)) != 0;)
             channel_open(world, id, next);
         return true;
@@ -414,26 +416,26 @@ bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
     if (channel == 0 || channel > b->channels.count ||
         channel_at(world, b, channel)->socket != socket)
         return false;
-    switch (what) {
+    switch (event) {
     case SOCKET_READABLE:
         channel_read(world, id, channel);
         break;
     case SOCKET_CLOSED:
-        channel_at(world, b, channel)->flags |= CHANNEL_ENDED;
+        channel_at(world, b, channel)->flags |= CHANNEL_PEER_CLOSED;
         channel_read(world, id, channel);
         break;
     case SOCKET_RESET:
         channel_cleanup(world, id, channel);
-        queue_turn(world, id);
+        queue_process(world, id);
         break;
     case SOCKET_WRITABLE:
         if (raft_is_quorum_node(world, id))
-            raft_write_out(world, id, channel);
+            raft_send_deliveries(world, id, channel);
         else
             channel_write(world, id, channel);
         exclusive_write(world, id, channel);
         remote_relay_deliveries(world, id, channel);
-        queue_turn(world, id);
+        queue_process(world, id);
         break;
     default:
         break;
@@ -453,20 +455,21 @@ void channels_heartbeat(struct world *world, uint32_t id, const struct payload *
     if (!channel_is_current(world, b, channel, payload->u32[1]) || heartbeat_ns == 0)
         return;
     struct channel *c = channel_at(world, b, channel);
-    const struct message beat = amqp_message(AMQP_HEARTBEAT);
-    tcp_send(world, c->socket, id, &beat);
+    const struct message heartbeat = amqp_message(AMQP_HEARTBEAT);
+    tcp_send(world, c->socket, id, &heartbeat);
     /* A blocked channel is not read, so it is not checked. */
-    if (c->beats++ % 2 != 0 && (c->flags & CHANNEL_BLOCKED) == 0) {
-        c->silent = c->heard == c->heard_before ? c->silent + 1 : 0;
-        c->heard_before = c->heard;
+    if (c->heartbeats_sent++ % 2 != 0 && (c->flags & CHANNEL_BLOCKED) == 0) {
+        c->missed_heartbeats =
+            c->received == c->received_at_last_check ? c->missed_heartbeats + 1 : 0;
+        c->received_at_last_check = c->received;
     }
-    if (c->silent == MISSED_HEARTBEATS_MAX) {
+    if (c->missed_heartbeats == MISSED_HEARTBEATS_MAX) {
         trace(world, id, TRACE_PEER_SILENT, tcp_peer(world, c->socket, id), 0);
         channel_close(world, id, channel);
-        queue_turn(world, id);
+        queue_process(world, id);
         return;
     }
-    world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_BEAT, payload);
+    world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_HEARTBEAT, payload);
 }
 
 /* Closes the channel, and notifies the consumer, if a delivery has been unacked for longer than
@@ -480,10 +483,11 @@ void channels_tick(struct world *world, uint32_t id, const struct payload *paylo
     struct channel *c = channel_at(world, b, channel);
     uint64_t timeout_ns = parameter_get(world, id, BROKER_CONSUMER_TIMEOUT);
     const struct entry *oldest = c->unacked.first ? entry_at(world, b, c->unacked.first) : NULL;
-    uint64_t given_ns = oldest == NULL || oldest->state != ENTRY_UNACKED ? 0 : oldest->given_ns;
+    uint64_t delivered_ns =
+        oldest == NULL || oldest->state != ENTRY_UNACKED ? 0 : oldest->delivered_ns;
     if (raft_is_quorum_node(world, id))
-        given_ns = raft_oldest_ns(world, id, channel);
-    if (given_ns == 0 || given_ns + timeout_ns >= world->now_ns) {
+        delivered_ns = raft_oldest_unacked_ns(world, id, channel);
+    if (delivered_ns == 0 || delivered_ns + timeout_ns >= world->now_ns) {
         world_after(world, TICK_NS, id, BROKER_EVENT_TICK, payload);
         return;
     }
@@ -492,5 +496,5 @@ void channels_tick(struct world *world, uint32_t id, const struct payload *paylo
     c->flags |= CHANNEL_CLOSED;
     tcp_send(world, c->socket, id, &close);
     queue_requeue_unacked(world, id, channel);
-    queue_turn(world, id);
+    queue_process(world, id);
 }

@@ -13,8 +13,8 @@
  * (classic_queue_consumer_unsent_message_limit).  The next consumer subscribes during that wait. */
 #define UNSENT_MESSAGE_LIMIT 200u
 
-static uint32_t *consumer_get_unacked_counter(const struct world *world, const struct channel *c,
-                                              uint32_t consumer)
+static uint32_t *consumer_unacked(const struct world *world, const struct channel *c,
+                                  uint32_t consumer)
 {
     assert(consumer < c->unacked_counts.count);
     return vector_at_sized(&world->region, &c->unacked_counts, consumer, sizeof(uint32_t));
@@ -27,10 +27,10 @@ static bool channel_assign_next_consumer(struct world *world, struct channel *c,
     assert(c->consumer_count > 1);
     if (!vector_reach(&world->region, &c->unacked_counts, c->consumer_count - 1, sizeof(uint32_t)))
         return false; /* The region is full, so the world stops. */
-    bool is_full = c->prefetch != 0 && c->in_hand >= c->prefetch * c->consumer_count;
+    bool is_full = c->prefetch != 0 && c->unacked_count >= c->prefetch * c->consumer_count;
     while (!is_full && c->next_consumer < c->consumer_count) {
         uint32_t consumer = c->next_consumer++;
-        uint32_t *unacked = consumer_get_unacked_counter(world, c, consumer);
+        uint32_t *unacked = consumer_unacked(world, c, consumer);
         if (c->prefetch != 0 && *unacked >= c->prefetch)
             continue;
         *unacked += (c->flags & CHANNEL_NO_ACK) == 0;
@@ -41,9 +41,9 @@ static bool channel_assign_next_consumer(struct world *world, struct channel *c,
     return false;
 }
 
-uint32_t broker_assign_message_to_consumer(struct world *world, struct broker *b, struct entry *e)
+uint32_t broker_assign_consumer(struct world *world, struct broker *b, struct entry *e)
 {
-    uint32_t channel = b->channels.count == 0 ? 0 : b->turn % b->channels.count;
+    uint32_t channel = b->channels.count == 0 ? 0 : b->next_channel % b->channels.count;
     for (uint32_t visits = b->channels.count; visits != 0; visits--) {
         channel = channel == b->channels.count ? 1 : channel + 1;
         struct channel *c = channel_at(world, b, channel);
@@ -53,13 +53,13 @@ uint32_t broker_assign_message_to_consumer(struct world *world, struct broker *b
             visits += c->next_consumer != 0; /* Its earlier consumers come after all others. */
             if (!channel_assign_next_consumer(world, c, e))
                 continue;
-            b->turn = channel - 1;
+            b->next_channel = channel - 1;
             return channel;
         }
-        if (c->prefetch != 0 && c->in_hand >= c->prefetch)
+        if (c->prefetch != 0 && c->unacked_count >= c->prefetch)
             continue;
         e->consumer = 0;
-        b->turn = channel % b->channels.count;
+        b->next_channel = channel % b->channels.count;
         return channel;
     }
     return 0;
@@ -77,7 +77,7 @@ static void channel_deliver_backlog(struct world *world, uint32_t id, uint32_t c
         return; /* The region is full, so the world stops. */
     for (uint16_t consumer = 0; consumer < c->consumer_count; consumer++)
         for (uint32_t sent = 0; sent < batch && b->ready.first != 0; sent++) {
-            *consumer_get_unacked_counter(world, c, consumer) += (c->flags & CHANNEL_NO_ACK) == 0;
+            *consumer_unacked(world, c, consumer) += (c->flags & CHANNEL_NO_ACK) == 0;
             entry_at(world, b, b->ready.first)->consumer = consumer;
             queue_deliver(world, id, channel, b->ready.first);
         }
@@ -99,6 +99,6 @@ COLD void broker_deliver_backlog(struct world *world, uint32_t id)
 void channel_release_prefetch_slot(const struct world *world, struct channel *c,
                                    const struct entry *e)
 {
-    assert(*consumer_get_unacked_counter(world, c, e->consumer) != 0);
-    --*consumer_get_unacked_counter(world, c, e->consumer);
+    assert(*consumer_unacked(world, c, e->consumer) != 0);
+    --*consumer_unacked(world, c, e->consumer);
 }

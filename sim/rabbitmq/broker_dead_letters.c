@@ -17,12 +17,13 @@ static const char *dead_letter_target_name(const struct world *world, uint32_t i
                           BROKER_DEAD_LETTER);
 }
 
-bool letters_are_enabled(const struct world *world, uint32_t id)
+bool dead_letters_are_enabled(const struct world *world, uint32_t id)
 {
     return dead_letter_target_name(world, id)[0] != 0;
 }
 
-static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
+static void drop_dead_letter(struct world *world, uint32_t id, uint32_t entry,
+                             enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     const uint64_t write = entry_at(world, b, entry)->write;
@@ -35,71 +36,74 @@ static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum l
 }
 
 /* Returns false if the send buffer is full. */
-static bool letter_write(struct world *world, uint32_t id, uint32_t entry, uint32_t target)
+static bool send_dead_letter(struct world *world, uint32_t id, uint32_t entry, uint32_t target)
 {
     struct broker *b = broker_of(world, id);
     const struct entry *e = entry_at(world, b, entry);
     const uint64_t write = e->write;
-    const struct message letter = {.bytes = amqp_publish_bytes(e->body_bytes),
-                                   .type = AMQP_PUBLISH,
-                                   .flags =
-                                       e->flags & (AMQP_PERSISTENT | AMQP_KEYED | AMQP_HAS_DEATHS),
-                                   .amqp = {e->key, write, e->body_bytes, e->tag}};
-    if (!tcp_send(world, b->letters_socket, id, &letter))
+    const struct message message = {.bytes = amqp_publish_bytes(e->body_bytes),
+                                    .type = AMQP_PUBLISH,
+                                    .flags =
+                                        e->flags & (AMQP_PERSISTENT | AMQP_KEYED | AMQP_HAS_DEATHS),
+                                    .amqp = {e->key, write, e->body_bytes, e->tag}};
+    if (!tcp_send(world, b->dead_letter_socket, id, &message))
         return false;
     trace(world, id, TRACE_DEAD_LETTER, write, target);
     message_tracking_copy(world, write);
     queue_settle(world, id, entry);
-    message_tracking_sent(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, write);
+    message_tracking_sent(world, b->dead_letter_socket, MESSAGE_TRACKING_TO_BROKER, write);
     return true;
 }
 
-void letters_disconnect(struct world *world, uint32_t id, uint32_t node)
+void dead_letters_disconnect(struct world *world, uint32_t id, uint32_t node)
 {
     struct broker *b = broker_of(world, id);
-    if (b->letters_socket == 0 || (node != 0 && tcp_peer(world, b->letters_socket, id) != node))
+    if (b->dead_letter_socket == 0 ||
+        (node != 0 && tcp_peer(world, b->dead_letter_socket, id) != node))
         return;
-    remote_connection_abandoned(world, id, b->letters_socket);
-    tcp_close(world, b->letters_socket, id);
-    b->letters_socket = 0;
+    remote_connection_abandoned(world, id, b->dead_letter_socket);
+    tcp_close(world, b->dead_letter_socket, id);
+    b->dead_letter_socket = 0;
 }
 
-static void letters_connect(struct world *world, uint32_t id, uint32_t target)
+static void connect_to_dead_letter_queue(struct world *world, uint32_t id, uint32_t target)
 {
     struct broker *b = broker_of(world, id);
-    b->letters_socket = connector_connect(world, id, target);
-    if (b->letters_socket == 0)
+    b->dead_letter_socket = connector_connect(world, id, target);
+    if (b->dead_letter_socket == 0)
         return;
-    message_tracking_open(world, b->letters_socket);
-    message_tracking_lose_as(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, LOST_LETTER);
+    message_tracking_open(world, b->dead_letter_socket);
+    message_tracking_set_loss_cause(world, b->dead_letter_socket, MESSAGE_TRACKING_TO_BROKER,
+                                    LOST_LETTER);
 }
 
-void letters_write(struct world *world, uint32_t id)
+void dead_letters_flush(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     const uint32_t target =
-        b->letters.first == 0 ? 0 : component_find(world, dead_letter_target_name(world, id));
+        b->dead_letters.first == 0 ? 0 : component_find(world, dead_letter_target_name(world, id));
     const struct mesh_peer *peer = target == 0 ? NULL : mesh_add_peer(world, id, target);
     const bool up = peer != NULL && peer->up != 0;
-    if (peer != NULL && peer->known == 0)
+    if (peer != NULL && peer->state_known == 0)
         /* The target's state is unknown, because it was just configured or this broker has just
          * started. */
         return;
-    while (b->letters.first != 0) {
-        uint32_t entry = b->letters.first;
-        if (up && b->letters_socket != 0 && tcp_peer(world, b->letters_socket, id) != target)
-            letters_disconnect(world, id, 0);
-        if (up && b->letters_socket == 0)
-            letters_connect(world, id, target);
-        if (up && !tcp_writable(world, b->letters_socket, id))
+    while (b->dead_letters.first != 0) {
+        uint32_t entry = b->dead_letters.first;
+        if (up && b->dead_letter_socket != 0 &&
+            tcp_peer(world, b->dead_letter_socket, id) != target)
+            dead_letters_disconnect(world, id, 0);
+        if (up && b->dead_letter_socket == 0)
+            connect_to_dead_letter_queue(world, id, target);
+        if (up && !tcp_writable(world, b->dead_letter_socket, id))
             return;
-        row_list_take_out(entry_links(world, b), &b->letters, entry);
-        if (!up || !letter_write(world, id, entry, target))
-            letter_lose(world, id, entry, LOST_LETTER);
+        row_list_take_out(entry_links(world, b), &b->dead_letters, entry);
+        if (!up || !send_dead_letter(world, id, entry, target))
+            drop_dead_letter(world, id, entry, LOST_LETTER);
     }
 }
 
-void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
+void dead_letters_enqueue(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
@@ -109,48 +113,48 @@ void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_
     if (target != 0 && component_at(world, target)->kind == KIND_RABBITMQ &&
         death_history_has_queue(world, history, target)) {
         death_history_log_cycle(world, id, history, target);
-        letter_lose(world, id, entry, cause);
+        drop_dead_letter(world, id, entry, cause);
         return;
     }
     e->state = ENTRY_DEAD;
     e->flags |= AMQP_HAS_DEATHS;
     e->tag = history;
-    row_list_put_last(entry_links(world, b), &b->letters, entry);
-    letters_write(world, id);
+    row_list_put_last(entry_links(world, b), &b->dead_letters, entry);
+    dead_letters_flush(world, id);
 }
 
-bool letters_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool dead_letter_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event)
 {
     struct broker *b = broker_of(world, id);
-    if (socket == 0 || socket != b->letters_socket)
+    if (socket == 0 || socket != b->dead_letter_socket)
         return false;
-    if (what == SOCKET_CLOSED || what == SOCKET_FAILED || what == SOCKET_RESET)
-        letters_disconnect(world, id, 0);
-    letters_write(world, id);
+    if (event == SOCKET_CLOSED || event == SOCKET_FAILED || event == SOCKET_RESET)
+        dead_letters_disconnect(world, id, 0);
+    dead_letters_flush(world, id);
     return true;
 }
 
 /* Puts the unsent dead letters back in the queue, where the next start finds them. */
-void letters_requeue(struct world *world, uint32_t id)
+void dead_letters_requeue(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0;
-    while (b->letters.first != 0) {
-        uint32_t entry = b->letters.first;
-        row_list_take_out(entry_links(world, b), &b->letters, entry);
+    while (b->dead_letters.first != 0) {
+        uint32_t entry = b->dead_letters.first;
+        row_list_take_out(entry_links(world, b), &b->dead_letters, entry);
         queue_insert_ready(world, b, entry, &hint);
     }
-    b->letters_socket = 0;
+    b->dead_letter_socket = 0;
 }
 
-void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause)
+void dead_letters_drop(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    while (b->letters.first != 0) {
-        uint32_t entry = b->letters.first;
-        row_list_take_out(entry_links(world, b), &b->letters, entry);
+    while (b->dead_letters.first != 0) {
+        uint32_t entry = b->dead_letters.first;
+        row_list_take_out(entry_links(world, b), &b->dead_letters, entry);
         message_tracking_drop(world, entry_at(world, b, entry)->write, cause);
         queue_free(world, b, entry);
     }
-    b->letters_socket = 0;
+    b->dead_letter_socket = 0;
 }

@@ -12,9 +12,9 @@ static bool broker_has_lost_files(const struct world *world, uint32_t id)
     if (file_gone_ns(world, id) == 0)
         return false;
     if (raft_is_quorum_node(world, id))
-        index_name_file(world, id, &TEXT(name), "wal-", 1 + raft_of(world, id)->files);
+        index_file_name(world, id, &TEXT(name), "wal-", 1 + raft_of(world, id)->wal_number);
     else
-        index_name_file(world, id, &TEXT(name), "journal", 0);
+        index_file_name(world, id, &TEXT(name), "journal", 0);
     return file_find(world, id, name) == 0;
 }
 
@@ -22,7 +22,7 @@ static bool raft_log_has_command(const struct world *world, uint32_t id, uint32_
                                  uint32_t command)
 {
     const struct raft *raft = raft_of(world, id);
-    return index > raft->cut && index <= raft_last(raft) &&
+    return index > raft->snapshot_index && index <= raft_last_index(raft) &&
            raft_slot(world, raft, index)->command == command;
 }
 
@@ -31,20 +31,20 @@ static void list_destroyed_raft_messages(const struct world *world, uint32_t id,
                                          struct destroyed_copies *copies)
 {
     const struct raft *raft = raft_of(world, id);
-    uint32_t first = raft->cut + 1;
+    uint32_t first = raft->snapshot_index + 1;
     /* By Raft's log matching, a node that has an entry also has all entries before it.  A node that
      * has lost its files counts as well if it comes earlier, because it lists these messages. */
     for (uint32_t other = 0; (other = component_next(world, other, KIND_RABBITMQ)) != 0;) {
         if (other == id || !raft_same_queue(world, id, other) ||
             (other > id && broker_has_lost_files(world, other)))
             continue;
-        for (uint32_t index = raft_last(raft); index >= first; index--)
+        for (uint32_t index = raft_last_index(raft); index >= first; index--)
             if (raft_log_has_command(world, other, index, raft_slot(world, raft, index)->command)) {
                 first = index + 1;
                 break;
             }
     }
-    for (uint32_t index = first; index <= raft_last(raft); index++) {
+    for (uint32_t index = first; index <= raft_last_index(raft); index++) {
         const struct raft_command *command =
             raft_command(world, raft_slot(world, raft, index)->command);
         /* A command that was proposed again is in the log twice, but is applied only once. */
@@ -65,6 +65,6 @@ void broker_list_destroyed_messages(const struct world *world, uint32_t id,
         return;
     }
     /* The crash has returned every message that the index held to the ready list. */
-    for (uint32_t i = broker->ready.first; i != 0; i = entry_at(world, broker, i)->after)
+    for (uint32_t i = broker->ready.first; i != 0; i = entry_at(world, broker, i)->next)
         count_destroyed_message_copy(copies, entry_at(world, broker, i)->write);
 }

@@ -22,55 +22,55 @@
 #define PUBLISH_BYTES       60u /* Overhead besides the body: id, expiry and properties. */
 #define MARK_BYTES          8u  /* The size of a delivery or ack record. */
 
-void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
-                     uint64_t number)
+void index_file_name(const struct world *world, uint32_t id, struct text *name,
+                     const char *base_name, uint64_t number)
 {
     text_clear(name);
-    text_printf(name, "%s/%s", component_at(world, id)->name, end);
+    text_printf(name, "%s/%s", component_at(world, id)->name, base_name);
     if (number != 0)
         text_add_u64(name, number - 1);
 }
 
 /* --- Records ---------------------------------------------------------------------------------- */
 
-static void record_add(struct broker *b, uint64_t bytes)
+static void add_index_record(struct broker *b, uint64_t bytes)
 {
-    b->records++;
+    b->unflushed_records++;
     b->journal_count++;
     b->record_bytes += bytes;
 }
 
-void index_published(struct world *world, uint32_t id, struct entry *entry)
+void index_record_publish(struct world *world, uint32_t id, struct entry *entry)
 {
     struct broker *b = broker_of(world, id);
     if (parameter_get(world, id, BROKER_DURABLE) == 0 || (entry->flags & AMQP_PERSISTENT) == 0)
         return;
-    entry->published = b->flush;
-    record_add(b, PUBLISH_BYTES + entry->body_bytes);
+    entry->publish_flush = b->next_flush;
+    add_index_record(b, PUBLISH_BYTES + entry->body_bytes);
 }
 
-void index_delivered(struct world *world, uint32_t id, const struct entry *entry)
+void index_record_delivery(struct world *world, uint32_t id, const struct entry *entry)
 {
-    if (entry->published != 0)
-        record_add(broker_of(world, id), MARK_BYTES);
+    if (entry->publish_flush != 0)
+        add_index_record(broker_of(world, id), MARK_BYTES);
 }
 
-bool index_acked(struct world *world, uint32_t id, struct entry *entry)
+bool index_record_ack(struct world *world, uint32_t id, struct entry *entry)
 {
     struct broker *b = broker_of(world, id);
-    if (entry->published == 0)
+    if (entry->publish_flush == 0)
         return false;
-    entry->acked = b->flush;
-    record_add(b, MARK_BYTES);
+    entry->ack_flush = b->next_flush;
+    add_index_record(b, MARK_BYTES);
     return true;
 }
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static struct segment *segment_of(struct world *world, uint32_t id, uint64_t place)
+static struct segment *ensure_segment(struct world *world, uint32_t id, uint64_t position)
 {
     struct broker *b = broker_of(world, id);
-    uint64_t number = place / SEGMENT_POSITIONS + 1;
+    uint64_t number = position / SEGMENT_POSITIONS + 1;
     for (uint32_t i = b->segments.count; i > 0; i--) {
         struct segment *segment = vector_at(&world->region, &b->segments, i - 1);
         if (segment->number == number)
@@ -81,7 +81,7 @@ static struct segment *segment_of(struct world *world, uint32_t id, uint64_t pla
     struct text name = TEXT(path);
     if (segment == NULL)
         return NULL;
-    index_name_file(world, id, &name, "segment-", number);
+    index_file_name(world, id, &name, "segment-", number);
     *segment = (struct segment){.number = number, .file = file_create(world, id, path)};
     return segment;
 }
@@ -94,12 +94,12 @@ static bool move_journal_to_segments(struct world *world, uint32_t id)
     for (uint32_t i = 1; i <= b->entries.count; i++) {
         struct entry *e = entry_at(world, b, i);
         uint64_t bytes = PUBLISH_BYTES + e->body_bytes, written = 0;
-        if (e->published == 0 || e->stored != 0 || e->state == ENTRY_SETTLED)
+        if (e->publish_flush == 0 || e->in_segment != 0 || e->state == ENTRY_SETTLED)
             continue;
-        struct segment *segment = segment_of(world, id, e->place);
+        struct segment *segment = ensure_segment(world, id, e->position);
         if (segment == NULL || file_append(world, segment->file, bytes, &written) != FILE_OK)
             return false;
-        e->stored = 1;
+        e->in_segment = 1;
         segment->live++;
     }
     return true;
@@ -108,10 +108,10 @@ static bool move_journal_to_segments(struct world *world, uint32_t id)
 static bool journal_write(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    uint64_t before = file_at(world, b->file)->length, written = 0;
-    if (file_append(world, b->file, b->record_bytes, &written) == FILE_OK)
+    uint64_t old_length = file_at(world, b->journal_file)->length, written = 0;
+    if (file_append(world, b->journal_file, b->record_bytes, &written) == FILE_OK)
         return true;
-    file_truncate(world, b->file, before);
+    file_truncate(world, b->journal_file, old_length);
     return false;
 }
 
@@ -119,19 +119,19 @@ static bool journal_write(struct world *world, uint32_t id)
  * or to empty the journal. */
 static void set_index_idle_timer(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
+    static const struct payload empty_payload;
     struct broker *b = broker_of(world, id);
-    uint64_t due_ns = b->active_ns + (b->records != 0 ? IDLE_NS : HIBERNATE_NS);
+    uint64_t due_ns = b->active_ns + (b->unflushed_records != 0 ? IDLE_NS : HIBERNATE_NS);
     if (due_ns <= world->now_ns)
         due_ns = world->now_ns + IDLE_NS;
-    if (b->idle != 0 && b->idle_ns <= due_ns)
+    if (b->idle_timer != 0 && b->idle_ns <= due_ns)
         return;
-    world_cancel(world, b->idle);
+    world_cancel(world, b->idle_timer);
     b->idle_ns = due_ns;
-    b->idle = world_at(world, due_ns, id, BROKER_EVENT_IDLE, &nothing);
+    b->idle_timer = world_at(world, due_ns, id, BROKER_EVENT_IDLE, &empty_payload);
 }
 
-static bool flush(struct world *world, uint32_t id, bool to_segments)
+static bool flush_index(struct world *world, uint32_t id, bool to_segments)
 {
     struct broker *b = broker_of(world, id);
     if (!(to_segments ? move_journal_to_segments(world, id) : journal_write(world, id))) {
@@ -140,26 +140,26 @@ static bool flush(struct world *world, uint32_t id, bool to_segments)
         set_index_idle_timer(world, id); /* Retry later. */
         return false;
     }
-    b->written = b->flush++;
+    b->written_flush = b->next_flush++;
     b->unsynced = b->unwritten;
     b->unwritten = 0;
-    b->records = 0;
+    b->unflushed_records = 0;
     b->record_bytes = 0;
     for (uint32_t i = 0; to_segments && i < b->segments.count; i++) {
         const struct segment *segment = vector_at(&world->region, &b->segments, i);
         const struct file *file = file_at(world, segment->file);
         if (file->durable == file->length)
             continue;
-        b->syncs++;
-        file_fsync(world, id, segment->file, BROKER_EVENT_SYNCED, b->written);
+        b->pending_syncs++;
+        file_fsync(world, id, segment->file, BROKER_EVENT_SYNCED, b->written_flush);
     }
     if (to_segments) {
-        file_truncate(world, b->file, 0);
+        file_truncate(world, b->journal_file, 0);
         b->journal_count = 0;
     }
-    if (b->syncs == 0) {
-        b->syncs = 1;
-        file_fsync(world, id, b->file, BROKER_EVENT_SYNCED, b->written);
+    if (b->pending_syncs == 0) {
+        b->pending_syncs = 1;
+        file_fsync(world, id, b->journal_file, BROKER_EVENT_SYNCED, b->written_flush);
     }
     return true;
 }
@@ -167,8 +167,8 @@ static bool flush(struct world *world, uint32_t id, bool to_segments)
 bool index_flush(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    return b->records != 0 && b->syncs == 0 &&
-           flush(world, id, b->journal_count > JOURNAL_ENTRIES_MAX);
+    return b->unflushed_records != 0 && b->pending_syncs == 0 &&
+           flush_index(world, id, b->journal_count > JOURNAL_ENTRIES_MAX);
 }
 
 void index_flush_if_needed(struct world *world, uint32_t id)
@@ -180,27 +180,27 @@ void index_flush_if_needed(struct world *world, uint32_t id)
         set_index_idle_timer(world, id);
 }
 
-void index_idle(struct world *world, uint32_t id)
+void index_on_idle(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    b->idle = 0;
-    if (b->journal_count == 0 || b->syncs != 0)
+    b->idle_timer = 0;
+    if (b->journal_count == 0 || b->pending_syncs != 0)
         return;
-    if (b->active_ns + (b->records != 0 ? IDLE_NS : HIBERNATE_NS) > world->now_ns)
+    if (b->active_ns + (b->unflushed_records != 0 ? IDLE_NS : HIBERNATE_NS) > world->now_ns)
         set_index_idle_timer(world, id);
-    else if (b->records != 0)
+    else if (b->unflushed_records != 0)
         index_flush(world, id);
     else
-        flush(world, id, true);
+        flush_index(world, id, true);
 }
 
 /* --- After the sync --------------------------------------------------------------------------- */
 
 /* Removes a message from its segment, and deletes the file once its last message has been acked. */
-static void segment_remove_message(struct world *world, uint32_t id, uint64_t place)
+static void segment_remove_message(struct world *world, uint32_t id, uint64_t position)
 {
     struct broker *b = broker_of(world, id);
-    struct segment *segment = segment_of(world, id, place);
+    struct segment *segment = ensure_segment(world, id, position);
     if (segment == NULL || --segment->live != 0)
         return;
     file_remove(world, segment->file);
@@ -210,42 +210,43 @@ static void segment_remove_message(struct world *world, uint32_t id, uint64_t pl
 }
 
 /* Frees the entries whose acks are on disk. */
-static void settled_free(struct world *world, uint32_t id)
+static void free_settled_entries(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     while (b->settled.first != 0) {
         uint32_t entry = b->settled.first;
         const struct entry *e = entry_at(world, b, entry);
-        if (e->acked > b->synced)
+        if (e->ack_flush > b->synced_flush)
             break;
-        if (e->stored != 0)
-            segment_remove_message(world, id, e->place);
+        if (e->in_segment != 0)
+            segment_remove_message(world, id, e->position);
         row_list_take_out(entry_links(world, b), &b->settled, entry);
         queue_free(world, b, entry);
     }
 }
 
-static void confirm_all(struct world *world, uint32_t id)
+static void send_pending_confirms(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 0; i < b->confirms.count; i++) {
-        const struct confirm to = *(struct confirm *)vector_at(&world->region, &b->confirms, i);
-        channels_send_confirm(world, id, &to, AMQP_CONFIRM);
+        const struct confirm confirm =
+            *(struct confirm *)vector_at(&world->region, &b->confirms, i);
+        channels_send_confirm(world, id, &confirm, AMQP_CONFIRM);
     }
     vector_clear(&world->region, &b->confirms);
 }
 
-void index_synced(struct world *world, uint32_t id, const struct payload *payload)
+void index_on_synced(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct broker *b = broker_of(world, id);
-    if (b->syncs == 0 || --b->syncs != 0)
+    if (b->pending_syncs == 0 || --b->pending_syncs != 0)
         return;
     b->unsynced = 0;
     if (payload->u64[2] == FILE_OK) {
-        b->synced = b->written;
-        trace(world, id, TRACE_INDEX_SYNCED, b->written, b->confirms.count);
-        settled_free(world, id);
-        confirm_all(world, id);
+        b->synced_flush = b->written_flush;
+        trace(world, id, TRACE_INDEX_SYNCED, b->written_flush, b->confirms.count);
+        free_settled_entries(world, id);
+        send_pending_confirms(world, id);
     } else {
         component_log(world, id, "queue index: eio");
     }
@@ -255,10 +256,10 @@ void index_synced(struct world *world, uint32_t id, const struct payload *payloa
 
 /* Returns true if everything that was written has reached the disk. The kernel keeps flushing
  * after the process has died. */
-static bool all_durable(const struct world *world, const struct broker *b)
+static bool is_index_durable(const struct world *world, const struct broker *b)
 {
-    bool durable =
-        b->file != 0 && file_at(world, b->file)->durable == file_at(world, b->file)->length;
+    bool durable = b->journal_file != 0 && file_at(world, b->journal_file)->durable ==
+                                               file_at(world, b->journal_file)->length;
     for (uint32_t i = 0; i < b->segments.count; i++) {
         const struct segment *segment = vector_at(&world->region, &b->segments, i);
         const struct file *file = file_at(world, segment->file);
@@ -268,39 +269,40 @@ static bool all_durable(const struct world *world, const struct broker *b)
 }
 
 /* Requeues the messages whose acks were not persisted, and returns their number. */
-static uint32_t requeue_unpersisted_acks(struct world *world, uint32_t id, uint32_t limit)
+static uint32_t requeue_unpersisted_acks(struct world *world, uint32_t id,
+                                         uint32_t last_durable_flush)
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0, count = 0;
     for (uint32_t entry = b->settled.first, next; entry != 0; entry = next) {
         struct entry *e = entry_at(world, b, entry);
-        next = e->after;
-        if (e->acked <= limit)
+        next = e->next;
+        if (e->ack_flush <= last_durable_flush)
             continue;
         row_list_take_out(entry_links(world, b), &b->settled, entry);
-        if (e->published > limit) {
+        if (e->publish_flush > last_durable_flush) {
             queue_free(world, b, entry);
             continue;
         }
         message_tracking_copy(world, e->write);
-        e->acked = 0;
+        e->ack_flush = 0;
         queue_insert_ready(world, b, entry, &hint);
         count++;
     }
     return count;
 }
 
-static uint32_t drop_unpersisted_ready(struct world *world, uint32_t id, uint32_t limit,
-                                       enum ledger_cause cause)
+static uint32_t drop_unpersisted_ready(struct world *world, uint32_t id,
+                                       uint32_t last_durable_flush, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t lost = 0;
     for (uint32_t entry = b->ready.first, next; entry != 0; entry = next) {
         struct entry *e = entry_at(world, b, entry);
-        next = e->after;
+        next = e->next;
         if (cause != LOST_SHUTDOWN)
             e->flags |= AMQP_REDELIVERED; /* This includes messages that were never delivered. */
-        if (e->published != 0 && e->published <= limit)
+        if (e->publish_flush != 0 && e->publish_flush <= last_durable_flush)
             continue;
         queue_remove_ready(world, b, entry);
         message_tracking_drop(world, e->write, cause);
@@ -315,10 +317,10 @@ static uint32_t discard_queue_mailbox(struct world *world, uint32_t id, enum led
 {
     struct broker *b = broker_of(world, id);
     uint32_t hint = 0, lost = 0;
-    while (b->mail.first != 0) {
-        uint32_t entry = b->mail.first;
+    while (b->mailbox.first != 0) {
+        uint32_t entry = b->mailbox.first;
         const struct entry *e = entry_at(world, b, entry);
-        row_list_take_out(entry_links(world, b), &b->mail, entry);
+        row_list_take_out(entry_links(world, b), &b->mailbox, entry);
         if (e->state == ENTRY_ACKING) {
             queue_insert_ready(world, b, entry, &hint);
             continue;
@@ -328,7 +330,7 @@ static uint32_t discard_queue_mailbox(struct world *world, uint32_t id, enum led
         lost += e->tracked;
         queue_free(world, b, entry);
     }
-    b->mail_count = b->starved = 0;
+    b->mailbox_count = b->flow_blocked = 0;
     return lost;
 }
 
@@ -337,17 +339,18 @@ void index_discard_unpersisted(struct world *world, uint32_t id, enum ledger_cau
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++)
         queue_requeue_unacked(world, id, i);
-    letters_requeue(world, id);
-    uint32_t limit = cause != LOST_POWER || all_durable(world, b) ? b->written : b->synced;
+    dead_letters_requeue(world, id);
+    uint32_t last_durable_flush =
+        cause != LOST_POWER || is_index_durable(world, b) ? b->written_flush : b->synced_flush;
     uint32_t lost = discard_queue_mailbox(world, id, cause);
-    uint32_t again = requeue_unpersisted_acks(world, id, limit);
-    lost += drop_unpersisted_ready(world, id, limit, cause);
+    uint32_t requeued = requeue_unpersisted_acks(world, id, last_durable_flush);
+    lost += drop_unpersisted_ready(world, id, last_durable_flush, cause);
     if (lost != 0)
         trace(world, id, TRACE_MESSAGES_LOST, lost, trace_lost(0, (unsigned)cause, 0));
-    if (again != 0)
-        trace(world, id, TRACE_ACKS_FORGOTTEN, again, 0);
-    world_cancel_timer(world, &b->idle);
-    b->unacked_count = b->syncs = b->records = b->journal_count = 0;
+    if (requeued != 0)
+        trace(world, id, TRACE_ACKS_FORGOTTEN, requeued, 0);
+    world_cancel_timer(world, &b->idle_timer);
+    b->unacked_count = b->pending_syncs = b->unflushed_records = b->journal_count = 0;
     b->transient = b->unwritten = b->unsynced = 0;
     b->record_bytes = b->content_bytes = 0;
     vector_clear(&world->region, &b->confirms);
@@ -358,13 +361,13 @@ void index_open(struct world *world, uint32_t id)
     struct broker *b = broker_of(world, id);
     char path[48];
     struct text name = TEXT(path);
-    index_name_file(world, id, &name, "journal", 0);
-    b->file = file_find(world, id, path);
-    if (b->file == 0) { /* This is a new disk or the first start. */
-        b->written = b->synced = 0;
+    index_file_name(world, id, &name, "journal", 0);
+    b->journal_file = file_find(world, id, path);
+    if (b->journal_file == 0) { /* This is a new disk or the first start. */
+        b->written_flush = b->synced_flush = 0;
         index_discard_unpersisted(world, id, LOST_DISK);
         vector_clear(&world->region, &b->segments);
-        b->file = file_create(world, id, path);
-        b->flush = 1;
+        b->journal_file = file_create(world, id, path);
+        b->next_flush = 1;
     }
 }

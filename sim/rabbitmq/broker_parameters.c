@@ -84,7 +84,7 @@ _Static_assert(sizeof broker_parameters / sizeof broker_parameters[0] ==
 static bool read_ready(struct world *world, uint32_t id, struct value *value)
 {
     const struct broker *b = broker_of(world, id);
-    value->number = broker_serves(b) ? b->ready_count : 0;
+    value->number = broker_is_serving(b) ? b->ready_count : 0;
     return true;
 }
 
@@ -119,7 +119,7 @@ static bool read_partitions(struct world *world, uint32_t id, struct value *valu
     value->number = 0;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
         value->number +=
-            broker_serves(broker_of(world, id)) && tables_are_partitioned(world, id, i);
+            broker_is_serving(broker_of(world, id)) && tables_are_partitioned(world, id, i);
     return true;
 }
 
@@ -158,7 +158,7 @@ const struct metric broker_metrics[] = {
      "Acknowledged messages in the queue that would be lost if the power failed now",
      "성공 응답을 받은 대기 메시지 중 지금 정전이 나면 유실될 메시지 수", .sense = SENSE_BACKLOG,
      .flags = METRIC_AT_RISK},
-    {"exclusive_ready", UNIT_COUNT, METRIC_GAUGE, offsetof(struct broker, copy_count), NULL,
+    {"exclusive_ready", UNIT_COUNT, METRIC_GAUGE, offsetof(struct broker, exclusive_count), NULL,
      "Messages waiting in exclusive queues (one queue per exchange subscriber)",
      "exclusive 큐의 대기 메시지 수. exchange 구독자마다 큐가 하나씩 있습니다",
      .sense = SENSE_BACKLOG},

@@ -42,8 +42,8 @@ uint32_t queue_alloc_entry(struct world *world, struct broker *b)
 {
     uint32_t entry = b->free_entries;
     if (entry != 0) {
-        b->free_entries = entry_at(world, b, entry)->after;
-        entry_at(world, b, entry)->after = 0;
+        b->free_entries = entry_at(world, b, entry)->next;
+        entry_at(world, b, entry)->next = 0;
         return entry;
     }
     return vector_push(&world->region, &b->entries, sizeof(struct entry)) == NULL
@@ -53,27 +53,28 @@ uint32_t queue_alloc_entry(struct world *world, struct broker *b)
 
 void queue_free(struct world *world, struct broker *b, uint32_t entry)
 {
-    *entry_at(world, b, entry) = (struct entry){.after = b->free_entries};
+    *entry_at(world, b, entry) = (struct entry){.next = b->free_entries};
     b->free_entries = entry;
 }
 
 /* Updates the counters when an entry joins the ready list (`delta` is 1) or leaves it
  * (UINT32_MAX, that is, -1). */
-static void ready_count(struct broker *b, const struct entry *e, uint32_t delta)
+static void update_ready_counts(struct broker *b, const struct entry *e, uint32_t delta)
 {
     b->ready_count += delta;
-    if (e->published == 0)
+    if (e->publish_flush == 0)
         b->transient += delta;
-    else if (e->asker == 0 && e->published == b->flush)
+    else if (e->confirm_channel == 0 && e->publish_flush == b->next_flush)
         b->unwritten += delta;
-    else if (e->asker == 0 && b->syncs != 0 && e->published == b->written)
+    else if (e->confirm_channel == 0 && b->pending_syncs != 0 &&
+             e->publish_flush == b->written_flush)
         b->unsynced += delta;
 }
 
 void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry)
 {
     row_list_take_out(entry_links(world, b), &b->ready, entry);
-    ready_count(b, entry_at(world, b, entry), UINT32_MAX);
+    update_ready_counts(b, entry_at(world, b, entry), UINT32_MAX);
 }
 
 /* Inserts the entry into the ready list by its position. Requeued messages arrive roughly in
@@ -81,36 +82,37 @@ void queue_remove_ready(struct world *world, struct broker *b, uint32_t entry)
 void queue_insert_ready(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint)
 {
     struct entry *e = entry_at(world, b, entry);
-    uint32_t after = *hint; /* The entry is inserted after this one. */
-    if (after == 0 && b->ready.last != 0 && entry_at(world, b, b->ready.last)->place < e->place)
-        after = b->ready.last;
-    while (after != 0 && entry_at(world, b, after)->place > e->place)
-        after = entry_at(world, b, after)->before;
-    for (uint32_t next = after == 0 ? b->ready.first : entry_at(world, b, after)->after;
-         next != 0 && entry_at(world, b, next)->place < e->place;
-         next = entry_at(world, b, next)->after)
-        after = next;
-    uint32_t before = after == 0 ? b->ready.first : entry_at(world, b, after)->after;
-    e->before = after;
-    e->after = before;
-    if (after != 0)
-        entry_at(world, b, after)->after = entry;
+    uint32_t predecessor = *hint; /* The entry is inserted after this one. */
+    if (predecessor == 0 && b->ready.last != 0 &&
+        entry_at(world, b, b->ready.last)->position < e->position)
+        predecessor = b->ready.last;
+    while (predecessor != 0 && entry_at(world, b, predecessor)->position > e->position)
+        predecessor = entry_at(world, b, predecessor)->prev;
+    for (uint32_t next = predecessor == 0 ? b->ready.first : entry_at(world, b, predecessor)->next;
+         next != 0 && entry_at(world, b, next)->position < e->position;
+         next = entry_at(world, b, next)->next)
+        predecessor = next;
+    uint32_t successor = predecessor == 0 ? b->ready.first : entry_at(world, b, predecessor)->next;
+    e->prev = predecessor;
+    e->next = successor;
+    if (predecessor != 0)
+        entry_at(world, b, predecessor)->next = entry;
     else
         b->ready.first = entry;
-    if (before != 0)
-        entry_at(world, b, before)->before = entry;
+    if (successor != 0)
+        entry_at(world, b, successor)->prev = entry;
     else
         b->ready.last = entry;
     e->state = ENTRY_READY;
     e->channel = 0;
-    ready_count(b, e, 1);
+    update_ready_counts(b, e, 1);
     *hint = entry;
 }
 
 void queue_load(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
-    for (uint32_t i = b->ready.first; i != 0; i = entry_at(world, b, i)->after) {
+    for (uint32_t i = b->ready.first; i != 0; i = entry_at(world, b, i)->next) {
         entry_at(world, b, i)->memory_bytes = 0;
         queue_count_memory(world, id, entry_at(world, b, i));
     }
@@ -120,13 +122,13 @@ void queue_load(struct world *world, uint32_t id)
 
 static void queue_mailbox_push(struct world *world, struct broker *b, uint32_t entry)
 {
-    row_list_put_last(entry_links(world, b), &b->mail, entry);
-    b->mail_count++;
-    b->starved |= b->mail_count >= MAILBOX_MAX;
+    row_list_put_last(entry_links(world, b), &b->mailbox, entry);
+    b->mailbox_count++;
+    b->flow_blocked |= b->mailbox_count >= MAILBOX_MAX;
 }
 
-void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
-                   bool tracked)
+void queue_post_publish(struct world *world, uint32_t id, uint32_t channel,
+                        const struct message *message, bool tracked)
 {
     struct broker *b = broker_of(world, id);
     uint32_t entry = queue_alloc_entry(world, b);
@@ -134,21 +136,21 @@ void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const str
         return; /* The region is full, so the simulation stops. */
     const struct channel *c = channel_at(world, b, channel);
     struct entry *e = entry_at(world, b, entry);
-    *e = (struct entry){.write = (uint32_t)what->amqp.write,
-                        .key = what->amqp.key,
-                        .body_bytes = (uint32_t)what->amqp.body_bytes,
-                        .flags = (uint8_t)what->flags,
+    *e = (struct entry){.write = (uint32_t)message->amqp.write,
+                        .key = message->amqp.key,
+                        .body_bytes = (uint32_t)message->amqp.body_bytes,
+                        .flags = (uint8_t)message->flags,
                         .state = ENTRY_ARRIVED,
                         .tracked = tracked,
-                        .tag = what->amqp.tag};
-    if ((c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0) {
-        e->asker = channel;
-        e->asker_serial = c->serial;
+                        .tag = message->amqp.tag};
+    if ((c->flags & CHANNEL_CONFIRMS) != 0 && (message->flags & AMQP_NO_ACK) == 0) {
+        e->confirm_channel = channel;
+        e->confirm_serial = c->serial;
     }
     queue_mailbox_push(world, b, entry);
 }
 
-void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
+void queue_post_ack(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
 {
     struct broker *b = broker_of(world, id);
     uint64_t tag = ack->amqp.tag;
@@ -175,7 +177,7 @@ void queue_settle(struct world *world, uint32_t id, uint32_t entry)
     e->channel = 0;
     queue_count_memory(world, id, e);
     message_tracking_drop(world, e->write, LOST_WORKER);
-    if (!index_acked(world, id, e)) {
+    if (!index_record_ack(world, id, e)) {
         queue_free(world, b, entry);
         return;
     }
@@ -188,8 +190,8 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
 {
     struct broker *b = broker_of(world, id);
     uint64_t write = entry_at(world, b, entry)->write;
-    if (letters_are_enabled(world, id)) {
-        letters_send(world, id, entry, cause);
+    if (dead_letters_are_enabled(world, id)) {
+        dead_letters_enqueue(world, id, entry, cause);
         return;
     }
     b->dropped++;
@@ -201,7 +203,7 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
 }
 
 /* Dead-letters or drops the message at the head of the queue. */
-COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
+COLD static void discard_head_message(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     uint32_t entry = b->ready.first;
@@ -210,7 +212,7 @@ COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause 
 }
 
 /* A requeued message returns to its original position (TRUTH brokers.rabbit.requeue.1). */
-COLD static void entry_nacked(struct world *world, uint32_t id, uint32_t entry)
+COLD static void handle_nack(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
@@ -229,9 +231,9 @@ COLD static void entry_nacked(struct world *world, uint32_t id, uint32_t entry)
 static void reply_to_publisher(struct world *world, uint32_t id, const struct entry *e,
                                enum amqp_type type)
 {
-    const struct confirm to = {e->asker, e->asker_serial, e->tag, e->write, 0};
-    if (e->asker != 0)
-        channels_send_confirm(world, id, &to, type);
+    const struct confirm confirm = {e->confirm_channel, e->confirm_serial, e->tag, e->write, 0};
+    if (e->confirm_channel != 0)
+        channels_send_confirm(world, id, &confirm, type);
 }
 
 /* Rejects a publish because the queue is full. Only a publisher that asked for a confirm is
@@ -264,17 +266,17 @@ static void enqueue_published_message(struct world *world, uint32_t id, uint32_t
     if (e->tracked == 0)
         message_tracking_publish(world, id, e->write);
     e->tracked = 1;
-    e->since_ns = world->now_ns;
-    e->place = ++b->places;
+    e->enqueued_ns = world->now_ns;
+    e->position = ++b->position_count;
     b->published++;
     trace(world, id, TRACE_QUEUED, e->write, b->ready_count);
-    index_published(world, id, e);
-    if (e->published == 0) {
+    index_record_publish(world, id, e);
+    if (e->publish_flush == 0) {
         reply_to_publisher(world, id, e, AMQP_CONFIRM);
-    } else if (e->asker != 0) {
+    } else if (e->confirm_channel != 0) {
         struct confirm *confirm = vector_push(&world->region, &b->confirms, sizeof *confirm);
         if (confirm != NULL)
-            *confirm = (struct confirm){e->asker, e->asker_serial, e->tag, e->write, 0};
+            *confirm = (struct confirm){e->confirm_channel, e->confirm_serial, e->tag, e->write, 0};
     }
     uint32_t hint = b->ready.last;
     queue_insert_ready(world, b, entry, &hint);
@@ -288,7 +290,7 @@ static void drop_overflow_from_head(struct world *world, uint32_t id)
     uint64_t max_length = parameter_get(world, id, BROKER_MAX_LENGTH);
     while (max_length != 0 && b->ready_count > max_length &&
            parameter_get(world, id, BROKER_OVERFLOW) == OVERFLOW_DROP_HEAD)
-        drop_first(world, id, LOST_LENGTH);
+        discard_head_message(world, id, LOST_LENGTH);
 }
 
 void queue_deliver(struct world *world, uint32_t id, uint32_t channel, uint32_t entry)
@@ -307,7 +309,7 @@ static void deliver_ready_messages(struct world *world, uint32_t id)
     while (b->ready.first != 0) {
         uint32_t entry = b->ready.first;
         struct entry *e = entry_at(world, b, entry);
-        uint32_t channel = broker_assign_message_to_consumer(world, b, e);
+        uint32_t channel = broker_assign_consumer(world, b, e);
         if (channel == 0)
             return;
         queue_deliver(world, id, channel, entry);
@@ -316,33 +318,33 @@ static void deliver_ready_messages(struct world *world, uint32_t id)
 
 COLD static void expire_head_messages(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
+    static const struct payload empty_payload;
     struct broker *b = broker_of(world, id);
     uint64_t ttl_ns = parameter_get(world, id, BROKER_MESSAGE_TTL);
     while (b->ready.first != 0 &&
-           entry_at(world, b, b->ready.first)->since_ns + ttl_ns <= world->now_ns)
-        drop_first(world, id, LOST_TTL);
-    if (b->ready.first != 0 && b->expires == 0)
-        b->expires = world_at(world, entry_at(world, b, b->ready.first)->since_ns + ttl_ns, id,
-                              BROKER_EVENT_EXPIRES, &nothing);
+           entry_at(world, b, b->ready.first)->enqueued_ns + ttl_ns <= world->now_ns)
+        discard_head_message(world, id, LOST_TTL);
+    if (b->ready.first != 0 && b->expiry_timer == 0)
+        b->expiry_timer = world_at(world, entry_at(world, b, b->ready.first)->enqueued_ns + ttl_ns,
+                                   id, BROKER_EVENT_EXPIRES, &empty_payload);
 }
 
-void queue_expired(struct world *world, uint32_t id)
+void queue_handle_expiry(struct world *world, uint32_t id)
 {
-    broker_of(world, id)->expires = 0;
+    broker_of(world, id)->expiry_timer = 0;
     if (raft_is_quorum_node(world, id))
-        raft_time_passed(world, id);
-    queue_turn(world, id);
+        raft_propose_expiry(world, id);
+    queue_process(world, id);
 }
 
 static void process_queue_mailbox(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    while (b->mail.first != 0) {
-        uint32_t entry = b->mail.first;
+    while (b->mailbox.first != 0) {
+        uint32_t entry = b->mailbox.first;
         struct entry *e = entry_at(world, b, entry);
-        row_list_take_out(entry_links(world, b), &b->mail, entry);
-        b->mail_count--;
+        row_list_take_out(entry_links(world, b), &b->mailbox, entry);
+        b->mailbox_count--;
         b->active_ns = world->now_ns;
         if (e->state == ENTRY_ARRIVED) {
             enqueue_published_message(world, id, entry);
@@ -354,12 +356,12 @@ static void process_queue_mailbox(struct world *world, uint32_t id)
         b->unacked_count--;
         if (e->channel != 0) {
             struct channel *c = channel_at(world, b, e->channel);
-            c->in_hand--;
+            c->unacked_count--;
             if (c->consumer_count > 1)
                 channel_release_prefetch_slot(world, c, e);
         }
         if (e->outcome != OUTCOME_ACKED) {
-            entry_nacked(world, id, entry);
+            handle_nack(world, id, entry);
             continue;
         }
         trace(world, id, TRACE_QUEUE_ACKED, e->write, 0);
@@ -367,69 +369,69 @@ static void process_queue_mailbox(struct world *world, uint32_t id)
     }
 }
 
-void queue_turn(struct world *world, uint32_t id)
+void queue_process(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     if (raft_is_quorum_node(world, id)) {
-        if (broker_serves(b))
+        if (broker_is_serving(b))
             raft_process_pending(world, id);
         return;
     }
-    if (b->syncs != 0 || (b->state != BROKER_UP && b->state != BROKER_STOPPING))
+    if (b->pending_syncs != 0 || (b->state != BROKER_UP && b->state != BROKER_STOPPING))
         return;
-    bool expires = parameter_get(world, id, BROKER_MESSAGE_TTL) != 0;
+    bool has_ttl = parameter_get(world, id, BROKER_MESSAGE_TTL) != 0;
     if (b->has_new_consumers != 0) {
-        if (expires)
+        if (has_ttl)
             expire_head_messages(world, id);
         broker_deliver_backlog(world, id);
     }
     process_queue_mailbox(world, id);
-    if (expires)
+    if (has_ttl)
         expire_head_messages(world, id);
     if (b->ready.first != 0)
         deliver_ready_messages(world, id);
-    if (expires)
+    if (has_ttl)
         expire_head_messages(world, id);
     index_flush_if_needed(world, id);
-    if (b->starved != 0 && b->mail_count < MAILBOX_MAX && !remote_hosts_queue(world, id)) {
-        b->starved = 0;
+    if (b->flow_blocked != 0 && b->mailbox_count < MAILBOX_MAX && !remote_hosts_queue(world, id)) {
+        b->flow_blocked = 0;
         channels_resume_reading(world, id);
     }
 }
 
-void queue_note_return(struct world *world, uint32_t id, uint32_t consumer, uint32_t count)
+void queue_record_requeue(struct world *world, uint32_t id, uint32_t consumer, uint32_t count)
 {
     struct broker *b = broker_of(world, id);
-    struct queue_return *row = NULL;
+    struct requeue_record *record = NULL;
     if (consumer == 0)
         return;
-    for (uint32_t i = 0; i < b->returns.count && row == NULL; i++) {
-        struct queue_return *delta = vector_at(&world->region, &b->returns, i);
-        row = delta->consumer == consumer ? delta : NULL;
+    for (uint32_t i = 0; i < b->requeue_records.count && record == NULL; i++) {
+        struct requeue_record *candidate = vector_at(&world->region, &b->requeue_records, i);
+        record = candidate->consumer == consumer ? candidate : NULL;
     }
-    if (row == NULL && count != 0)
-        row = vector_push(&world->region, &b->returns, sizeof *row);
-    if (row != NULL)
-        *row = (struct queue_return){consumer, count, world->now_ns};
+    if (record == NULL && count != 0)
+        record = vector_push(&world->region, &b->requeue_records, sizeof *record);
+    if (record != NULL)
+        *record = (struct requeue_record){consumer, count, world->now_ns};
 }
 
 void queue_requeue_unacked(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    uint32_t hint = 0, unsent = c->unsent, count = 0;
+    uint32_t hint = 0, first_unsent = c->first_unsent, count = 0;
     bool sent = true;
     if (raft_is_quorum_node(world, id)) {
         raft_cancel(world, id, channel);
         return;
     }
-    for (uint32_t i = b->mail.first; i != 0; i = entry_at(world, b, i)->after)
+    for (uint32_t i = b->mailbox.first; i != 0; i = entry_at(world, b, i)->next)
         if (entry_at(world, b, i)->channel == channel)
             entry_at(world, b, i)->channel = 0; /* The ack is still applied. */
     while (c->unacked.first != 0) {
         uint32_t entry = c->unacked.first;
         struct entry *e = entry_at(world, b, entry);
-        sent = sent && entry != unsent;
+        sent = sent && entry != first_unsent;
         row_list_take_out(entry_links(world, b), &c->unacked, entry);
         /* Already acked automatically, so it is lost with the connection. */
         if (e->state == ENTRY_WRITING) {
@@ -441,12 +443,12 @@ void queue_requeue_unacked(struct world *world, uint32_t id, uint32_t channel)
         e->flags |= AMQP_REDELIVERED;
         queue_insert_ready(world, b, entry, &hint);
         queue_count_memory(world, id, e);
-        if (broker_serves(b))
+        if (broker_is_serving(b))
             trace(world, id, TRACE_REQUEUED, e->write, sent);
     }
-    c->unsent = 0;
-    c->in_hand = 0;
+    c->first_unsent = 0;
+    c->unacked_count = 0;
     vector_clear(&world->region, &c->unacked_counts);
     if (count != 0)
-        queue_note_return(world, id, c->consumer, count);
+        queue_record_requeue(world, id, c->consumer, count);
 }

@@ -19,14 +19,13 @@ void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t writ
     unsigned state = message_tracking_keeper.fate(copies->world, copies->member, write).state;
     if (state != WRITE_THERE && state != WRITE_AWAY)
         return;
-    uint32_t away;
-    uint32_t all = message_tracking_copies(copies->world, write, &away);
-    if (write_counter_count_copy_of_write(&copies->counter, write, all == 1) == all)
-        loss_scan_record_missing_write(copies->scan, write, LOST_DISK);
+    uint32_t unavailable;
+    uint32_t total = message_tracking_copies(copies->world, write, &unavailable);
+    if (write_counter_add(&copies->counter, write, total == 1) == total)
+        loss_scan_add_missing(copies->scan, write, LOST_DISK);
 }
 
-void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
-                                             struct loss_scan *scan)
+void find_destroyed_messages(const struct world *world, uint32_t member, struct loss_scan *scan)
 {
     /* An initializer would clear the counters on every read, although they are rarely used. */
     struct destroyed_copies copies;
@@ -38,5 +37,5 @@ void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (component_kind(world, id)->list_destroyed != NULL)
                 component_kind(world, id)->list_destroyed(world, id, &copies);
-    } while (write_counter_start_next_pass(&copies.counter));
+    } while (write_counter_next_pass(&copies.counter));
 }

@@ -42,21 +42,21 @@ static void ensure_mesh_peer(struct world *world, uint32_t id, uint32_t node)
 /* --- Sending ---------------------------------------------------------------------------------- */
 
 bool mesh_send(struct world *world, uint32_t id, const struct mesh_peer *peer,
-               const struct message *what)
+               const struct message *message)
 {
-    return peer != NULL && peer->linked != 0 && tcp_send(world, peer->socket, id, what);
+    return peer != NULL && peer->connected != 0 && tcp_send(world, peer->socket, id, message);
 }
 
 /* `is_greeting` marks the first message on a new connection. */
 static void send_alive_message(struct world *world, uint32_t id, const struct mesh_peer *peer,
-                               bool first)
+                               bool is_greeting)
 {
     const struct broker *b = broker_of(world, id);
     struct message alive = amqp_message(AMQP_NODE_ALIVE);
-    alive.amqp.key = b->state | (uint64_t)channels_clients(world, id) << 32;
-    alive.amqp.write = b->listed;
-    alive.amqp.body_bytes = first;
-    alive.amqp.tag = partition_of(world, id);
+    alive.amqp.key = b->state | (uint64_t)channels_client_count(world, id) << 32;
+    alive.amqp.write = b->queue_declared;
+    alive.amqp.body_bytes = is_greeting;
+    alive.amqp.tag = partition_lost_nodes(world, id);
     mesh_send(world, id, peer, &alive);
 }
 
@@ -69,37 +69,39 @@ void mesh_broadcast_state(struct world *world, uint32_t id)
 
 /* --- Peer state ------------------------------------------------------------------------------- */
 
-static void update_peer_state(struct world *world, uint32_t id, struct mesh_peer *peer, bool linked,
-                              uint32_t says)
+static void update_peer_state(struct world *world, uint32_t id, struct mesh_peer *peer,
+                              bool connected, uint32_t reported_state)
 {
     const struct broker *b = broker_of(world, id);
     const uint32_t node = peer->node;
-    const bool was_up = peer->up != 0, ran = broker_runs(peer->says);
-    const bool lost = !linked && peer->linked != 0;
-    const bool up = linked && says == BROKER_UP;
-    peer->linked = linked;
-    peer->says = says;
+    const bool was_up = peer->up != 0, was_running = broker_state_is_running(peer->reported_state);
+    const bool lost = !connected && peer->connected != 0;
+    const bool up = connected && reported_state == BROKER_UP;
+    peer->connected = connected;
+    peer->reported_state = reported_state;
     peer->up = up;
     /* Otherwise, one of the two directions is still being opened. */
-    peer->known |= linked == (says != 0);
-    peer->parted |= ran && !broker_runs(says) && broker_runs(b->state);
-    if (up != was_up && broker_serves(b))
+    peer->state_known |= connected == (reported_state != 0);
+    peer->went_down |= was_running && !broker_state_is_running(reported_state) &&
+                       broker_state_is_running(b->state);
+    if (up != was_up && broker_is_serving(b))
         (up ? tables_node_up : tables_node_down)(world, id, node);
     if (lost)
-        partition_lost(world, id);
-    letters_write(world, id);
+        partition_on_node_lost(world, id);
+    dead_letters_flush(world, id);
     broker_try_finish_boot(world, id);
 }
 
 /* Handles a broken connection, and discards the peer's unread messages. If `peer_exited` is set,
  * the peer's process has exited and its kernel closes the remaining connections. Otherwise this
  * node must close them. */
-static void link_lost(struct world *world, uint32_t id, struct mesh_peer *peer, bool ended)
+static void handle_peer_connection_lost(struct world *world, uint32_t id, struct mesh_peer *peer,
+                                        bool peer_exited)
 {
     const uint32_t node = peer->node;
     peer->socket = 0;
     update_peer_state(world, id, peer, false, 0);
-    channels_close_from(world, id, node, ended ? NODE_PORT : 0);
+    channels_close_from(world, id, node, peer_exited ? NODE_PORT : 0);
 }
 
 void mesh_disconnect(struct world *world, uint32_t id, uint32_t node)
@@ -108,7 +110,7 @@ void mesh_disconnect(struct world *world, uint32_t id, uint32_t node)
     if (peer == NULL || peer->socket == 0)
         return;
     tcp_close(world, peer->socket, id);
-    link_lost(world, id, peer, false);
+    handle_peer_connection_lost(world, id, peer, false);
 }
 
 /* --- Connections ------------------------------------------------------------------------------ */
@@ -119,22 +121,23 @@ static void peer_connect(struct world *world, uint32_t id, struct mesh_peer *pee
                          uint64_t timeout_ns)
 {
     static const struct tcp_options options = {.nodelay = true, .port = NODE_PORT};
-    if (peer->socket != 0 && peer->says == 0 && peer->since_ns + timeout_ns <= world->now_ns) {
+    if (peer->socket != 0 && peer->reported_state == 0 &&
+        peer->connect_started_ns + timeout_ns <= world->now_ns) {
         tcp_close(world, peer->socket, id);
-        peer->socket = peer->linked = 0;
-        peer->known = 1;
+        peer->socket = peer->connected = 0;
+        peer->state_known = 1;
     }
     if (peer->socket != 0)
         return;
     peer->socket = connector_connect_with(world, id, peer->node, &options);
-    peer->since_ns = world->now_ns;
+    peer->connect_started_ns = world->now_ns;
 }
 
 /* Connects to all peers and starts polling. A classic queue's node that has no peers does not
  * poll. */
 static void mesh_connect(struct world *world, uint32_t id)
 {
-    const struct payload life = life_of(world, id);
+    const struct payload generation = life_of(world, id);
     struct mesh *mesh = mesh_of(world, id);
     struct mesh_peer *peer;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
@@ -142,10 +145,11 @@ static void mesh_connect(struct world *world, uint32_t id)
             ensure_mesh_peer(world, id, i);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         peer_connect(world, id, peer, SETUP_NS);
-    if (mesh->life == life.u32[0] || (mesh->peers.count == 0 && !raft_is_quorum_node(world, id)))
+    if (mesh->generation == generation.u32[0] ||
+        (mesh->peers.count == 0 && !raft_is_quorum_node(world, id)))
         return;
-    mesh->life = life.u32[0];
-    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &life);
+    mesh->generation = generation.u32[0];
+    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &generation);
 }
 
 struct mesh_peer *mesh_add_peer(struct world *world, uint32_t id, uint32_t node)
@@ -161,17 +165,18 @@ struct mesh_peer *mesh_add_peer(struct world *world, uint32_t id, uint32_t node)
 void mesh_start(struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
-    struct stream draws = stream_of(world->seed, component->name, "nodes");
+    struct stream random = stream_of(world->seed, component->name, "nodes");
     if (component->life == 1)
-        mesh_of(world, id)->looks = (uint32_t)stream_below(&draws, POLLS_PER_TICK);
+        mesh_of(world, id)->poll_count = (uint32_t)stream_below(&random, POLLS_PER_TICK);
     mesh_connect(world, id);
 }
 
-void mesh_forget(struct world *world, uint32_t id)
+void mesh_reset_peers(struct world *world, uint32_t id)
 {
     struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        *peer = (struct mesh_peer){peer->node, .met = peer->met, .parted = peer->parted};
+        *peer = (struct mesh_peer){peer->node, .connect_count = peer->connect_count,
+                                   .went_down = peer->went_down};
 }
 
 /* Runs at every tick, and disconnects the peers that have been silent for four ticks. */
@@ -179,7 +184,7 @@ static void disconnect_silent_peers(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
-        if (peer->linked == 0 || peer->heard_ns + NET_TICKTIME_NS > world->now_ns)
+        if (peer->connected == 0 || peer->received_ns + NET_TICKTIME_NS > world->now_ns)
             continue;
         tables_log(world, id, "** Node ", peer->node, " not responding **");
         mesh_disconnect(world, id, peer->node);
@@ -188,19 +193,19 @@ static void disconnect_silent_peers(struct world *world, uint32_t id)
 
 void mesh_poll(struct world *world, uint32_t id)
 {
-    const struct payload life = life_of(world, id);
+    const struct payload generation = life_of(world, id);
     const struct broker *b = broker_of(world, id);
-    uint32_t looks = ++mesh_of(world, id)->looks;
+    uint32_t poll_count = ++mesh_of(world, id)->poll_count;
     mesh_connect(world, id);
-    if (looks % POLLS_PER_TICK == 0)
+    if (poll_count % POLLS_PER_TICK == 0)
         disconnect_silent_peers(world, id);
     mesh_broadcast_state(world, id);
-    if (raft_is_quorum_node(world, id) && broker_serves(b))
-        raft_beat(world, id);
+    if (raft_is_quorum_node(world, id) && broker_is_serving(b))
+        raft_poll(world, id);
     partition_poll(world, id);
-    letters_write(world, id);
+    dead_letters_flush(world, id);
     broker_try_finish_boot(world, id);
-    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &life);
+    world_after(world, MESH_POLL_NS, id, BROKER_EVENT_POLL, &generation);
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
@@ -210,66 +215,66 @@ void mesh_poll(struct world *world, uint32_t id)
 static void handle_alive_message(struct world *world, uint32_t id, struct mesh_peer *peer,
                                  const struct message *alive)
 {
-    const uint32_t state = broker_of(world, id)->state, says = (uint32_t)alive->amqp.key;
-    const bool is_starting = state == BROKER_WAITING || says == BROKER_WAITING;
-    if (amqp_is_greeting(alive) && peer->linked != 0 && peer->says != 0) {
+    const uint32_t state = broker_of(world, id)->state, reported_state = (uint32_t)alive->amqp.key;
+    const bool is_starting = state == BROKER_WAITING || reported_state == BROKER_WAITING;
+    if (amqp_is_greeting(alive) && peer->connected != 0 && peer->reported_state != 0) {
         /* The peer is reconnecting, so the previous connection has broken. */
         mesh_disconnect(world, id, peer->node);
         return;
     }
-    if (broker_runs(state) && broker_runs(says) &&
-        (is_starting || !partition_has(world, id, alive->amqp.tag)))
-        peer->parted = 0;
+    if (broker_state_is_running(state) && broker_state_is_running(reported_state) &&
+        (is_starting || !partition_contains_node(world, id, alive->amqp.tag)))
+        peer->went_down = 0;
     peer->clients = (uint32_t)(alive->amqp.key >> 32);
-    peer->unseen = alive->amqp.tag;
-    peer->listed = (uint32_t)alive->amqp.write;
-    update_peer_state(world, id, peer, peer->linked != 0, says);
+    peer->partitioned_from = alive->amqp.tag;
+    peer->queue_declared = (uint32_t)alive->amqp.write;
+    update_peer_state(world, id, peer, peer->connected != 0, reported_state);
 }
 
 void mesh_handle_message(struct world *world, uint32_t id, uint32_t from,
-                         const struct message *what)
+                         const struct message *message)
 {
     struct mesh_peer *peer = mesh_add_peer(world, id, from);
     if (peer == NULL)
         return;
-    if (peer->linked == 0)
+    if (peer->connected == 0)
         peer_connect(world, id, peer, MESH_POLL_NS);
-    peer->heard_ns = world->now_ns;
-    if (what->type == AMQP_NODE_ALIVE)
-        handle_alive_message(world, id, peer, what);
-    else if (what->type == AMQP_NODE_HEAL)
-        partition_handle_message(world, id, what);
-    else if (what->type == AMQP_NODE_TABLE || what->type == AMQP_NODE_CHECK_PARTITION)
-        tables_handle_message(world, id, peer, what);
-    else if (raft_is_quorum_node(world, id) && broker_serves(broker_of(world, id)))
-        raft_handle_message(world, id, peer, what);
+    peer->received_ns = world->now_ns;
+    if (message->type == AMQP_NODE_ALIVE)
+        handle_alive_message(world, id, peer, message);
+    else if (message->type == AMQP_NODE_AUTOHEAL)
+        partition_handle_message(world, id, message);
+    else if (message->type == AMQP_NODE_TABLE || message->type == AMQP_NODE_CHECK_PARTITION)
+        tables_handle_message(world, id, peer, message);
+    else if (raft_is_quorum_node(world, id) && broker_is_serving(broker_of(world, id)))
+        raft_handle_message(world, id, peer, message);
 }
 
-bool mesh_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool mesh_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event)
 {
     struct mesh_peer *peer = NULL;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL && peer->socket != socket; i++)
         ;
     if (socket == 0 || peer == NULL)
         return false;
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
-        peer->linked = 1;
-        peer->met++;
-        peer->heard_ns = world->now_ns;
+        peer->connected = 1;
+        peer->connect_count++;
+        peer->received_ns = world->now_ns;
         send_alive_message(world, id, peer, true);
-        update_peer_state(world, id, peer, true, peer->says);
+        update_peer_state(world, id, peer, true, peer->reported_state);
         break;
     case SOCKET_CLOSED:
         tcp_close(world, socket, id);
-        link_lost(world, id, peer, true);
+        handle_peer_connection_lost(world, id, peer, true);
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        link_lost(world, id, peer, what == SOCKET_FAILED);
+        handle_peer_connection_lost(world, id, peer, event == SOCKET_FAILED);
         break;
     case SOCKET_WRITABLE:
-        queue_turn(world, id);
+        queue_process(world, id);
         break;
     default:
         break;

@@ -10,15 +10,15 @@
 
 #define ORDERS_INITIAL_SLOTS 64u
 
-struct tracked {
+struct tracked_message {
     /* When the message was accepted or, if it has no copies, when the last one disappeared. */
     uint64_t since_ns;
     uint16_t copies;
     /* The ledger member that accepted it first, or 0 if the write is not an accepted message. */
     uint16_t member;
-    uint8_t done;
-    uint8_t cause; /* Why the last copy disappeared. */
-    uint16_t away; /* The number of unavailable copies. */
+    uint8_t processed_count;
+    uint8_t cause;        /* Why the last copy disappeared. */
+    uint16_t unavailable; /* The number of unavailable copies. */
 };
 
 /* The latest write of a key that a group has processed. */
@@ -28,22 +28,22 @@ struct order {
 };
 
 /* The messages in a socket, in order. */
-struct wire {
+struct socket_queue {
     struct row_list queue;
     uint32_t reader_closed; /* 1 if the reading end is gone. */
     uint32_t cause;         /* The enum ledger_cause of messages that are lost with the socket. */
 };
-struct transit {
+struct transit_entry {
     uint32_t next;
     uint32_t write;
 };
 
 struct message_tracking_root {
-    uint64_t first; /* The write number of the first element of `messages`. */
-    struct vector rows;
-    struct vector wires; /* Indexed by socket, with one entry per direction. */
+    uint64_t first_write; /* The write number of the first element of `messages`. */
+    struct vector messages;
+    struct vector socket_queues; /* Indexed by socket, with one entry per direction. */
     struct vector transits;
-    uint32_t free; /* The list of unused transits. */
+    uint32_t free_transits; /* The list of unused transits. */
     uint32_t order_count, order_limit;
     ref orders; /* struct order[order_limit] */
     uint32_t unused;
@@ -57,12 +57,13 @@ static struct message_tracking_root *root_of(const struct world *world)
     return world->messages.count == 0 ? NULL : arena_at(&world->region, world->messages.at);
 }
 
-static struct tracked *row_of(const struct world *world, uint64_t write)
+static struct tracked_message *find_tracked_message(const struct world *world, uint64_t write)
 {
     const struct message_tracking_root *root = root_of(world);
-    if (root == NULL || write - root->first >= root->rows.count)
+    if (root == NULL || write - root->first_write >= root->messages.count)
         return NULL;
-    return (struct tracked *)arena_at(&world->region, root->rows.at) + (write - root->first);
+    return (struct tracked_message *)arena_at(&world->region, root->messages.at) +
+           (write - root->first_write);
 }
 
 static struct message_tracking_root *ensure_tracking_root(struct world *world)
@@ -84,145 +85,153 @@ struct vector *message_tracking_ensure_commands(struct world *world)
 
 /* Shifts the messages to make room for a write that is older than the first one but arrives
  * later. */
-COLD static void extend_tracked_rows_back(struct world *world, struct message_tracking_root *root,
+COLD static void prepend_tracked_messages(struct world *world, struct message_tracking_root *root,
                                           uint64_t write)
 {
-    struct vector before = root->rows;
-    uint64_t first = root->first;
-    root->rows = (struct vector){0};
-    root->first = write;
-    for (uint64_t i = write; i < first + before.count && !world->region.full; i++) {
-        struct tracked *row = vector_push(&world->region, &root->rows, sizeof *row);
-        if (row != NULL && i >= first)
-            *row = *(struct tracked *)vector_at(&world->region, &before, (uint32_t)(i - first));
+    struct vector old_messages = root->messages;
+    uint64_t first = root->first_write;
+    root->messages = (struct vector){0};
+    root->first_write = write;
+    for (uint64_t i = write; i < first + old_messages.count && !world->region.full; i++) {
+        struct tracked_message *message =
+            vector_push(&world->region, &root->messages, sizeof *message);
+        if (message != NULL && i >= first)
+            *message = *(struct tracked_message *)vector_at(&world->region, &old_messages,
+                                                            (uint32_t)(i - first));
     }
-    vector_clear(&world->region, &before);
+    vector_clear(&world->region, &old_messages);
 }
 
-static struct tracked *ensure_tracked_row(struct world *world, uint64_t write)
+static struct tracked_message *ensure_tracked_message(struct world *world, uint64_t write)
 {
     struct message_tracking_root *root = ensure_tracking_root(world);
     if (root == NULL)
         return NULL;
-    if (root->first == 0)
-        root->first = write;
-    else if (write < root->first)
-        extend_tracked_rows_back(world, root, write);
-    while (root->first + root->rows.count <= write)
-        if (vector_push(&world->region, &root->rows, sizeof(struct tracked)) == NULL)
+    if (root->first_write == 0)
+        root->first_write = write;
+    else if (write < root->first_write)
+        prepend_tracked_messages(world, root, write);
+    while (root->first_write + root->messages.count <= write)
+        if (vector_push(&world->region, &root->messages, sizeof(struct tracked_message)) == NULL)
             return NULL;
-    return row_of(world, write);
+    return find_tracked_message(world, write);
 }
 
 /* --- Message state ---------------------------------------------------------------------------- */
 
-static struct ledger_fate fate_of(const struct tracked *row)
+static struct ledger_fate message_status(const struct tracked_message *message)
 {
-    if (row == NULL || row->member == 0)
+    if (message == NULL || message->member == 0)
         return (struct ledger_fate){.state = WRITE_UNKNOWN};
-    if (row->done != 0)
+    if (message->processed_count != 0)
         return (struct ledger_fate){.state = WRITE_DONE};
-    if (row->copies == 0)
-        return (struct ledger_fate){.state = WRITE_GONE, .cause = row->cause};
-    return (struct ledger_fate){.state = row->away == row->copies ? WRITE_AWAY : WRITE_THERE};
+    if (message->copies == 0)
+        return (struct ledger_fate){.state = WRITE_GONE, .cause = message->cause};
+    return (struct ledger_fate){.state = message->unavailable == message->copies ? WRITE_AWAY
+                                                                                 : WRITE_THERE};
 }
 
 static inline void report_message_state_change(struct world *world, uint64_t write,
-                                               const struct tracked *row, struct ledger_fate was)
+                                               const struct tracked_message *message,
+                                               struct ledger_fate old_status)
 {
-    const struct ledger_fate is = fate_of(row);
-    if (was.state != is.state || was.cause != is.cause)
-        ledger_changed(world, row->member, write, was, is);
+    const struct ledger_fate new_status = message_status(message);
+    if (old_status.state != new_status.state || old_status.cause != new_status.cause)
+        ledger_changed(world, message->member, write, old_status, new_status);
     if (world->table_events != 0)
-        events_changed(world, write, is.state != WRITE_GONE && is.state != WRITE_UNKNOWN, false);
+        events_update_message(world, write,
+                              new_status.state != WRITE_GONE && new_status.state != WRITE_UNKNOWN,
+                              false);
 }
 
 void message_tracking_publish(struct world *world, uint32_t broker, uint64_t write)
 {
-    struct tracked *row = ensure_tracked_row(world, write);
-    if (row == NULL)
+    struct tracked_message *message = ensure_tracked_message(world, write);
+    if (message == NULL)
         return;
-    const struct ledger_fate was = fate_of(row);
-    bool again = row->member != 0;
-    if (!again) {
-        row->member = (uint16_t)ledger_member(world, broker);
-        row->since_ns = world->now_ns;
+    const struct ledger_fate old_status = message_status(message);
+    bool is_duplicate = message->member != 0;
+    if (!is_duplicate) {
+        message->member = (uint16_t)ledger_member(world, broker);
+        message->since_ns = world->now_ns;
     }
-    row->copies++;
-    ledger_taken(world, row->member, write, (uint32_t)write);
-    if (again)
-        ledger_twice(world, row->member, write);
-    report_message_state_change(world, write, row, was);
+    message->copies++;
+    ledger_taken(world, message->member, write, (uint32_t)write);
+    if (is_duplicate)
+        ledger_twice(world, message->member, write);
+    report_message_state_change(world, write, message, old_status);
 }
 
 void message_tracking_copy(struct world *world, uint64_t write)
 {
-    struct tracked *row = row_of(world, write);
-    if (row == NULL)
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL)
         return;
     /* The message is already available, so its state does not change. */
-    if (row->copies > row->away) {
-        row->copies++;
+    if (message->copies > message->unavailable) {
+        message->copies++;
         return;
     }
-    const struct ledger_fate was = fate_of(row);
-    row->copies++;
-    report_message_state_change(world, write, row, was);
+    const struct ledger_fate old_status = message_status(message);
+    message->copies++;
+    report_message_state_change(world, write, message, old_status);
 }
 
 void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause)
 {
-    struct tracked *row = row_of(world, write);
-    if (row == NULL || row->copies == 0)
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL || message->copies == 0)
         return;
-    if (row->copies > row->away + 1) { /* The message stays available. */
-        row->copies--;
+    if (message->copies > message->unavailable + 1) { /* The message stays available. */
+        message->copies--;
         return;
     }
-    const struct ledger_fate was = fate_of(row);
-    if (--row->copies == 0) {
-        row->cause = (uint8_t)cause;
-        row->since_ns = world->now_ns;
+    const struct ledger_fate old_status = message_status(message);
+    if (--message->copies == 0) {
+        message->cause = (uint8_t)cause;
+        message->since_ns = world->now_ns;
     }
-    report_message_state_change(world, write, row, was);
+    report_message_state_change(world, write, message, old_status);
 }
 
-void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again)
+void message_tracking_append(struct world *world, uint32_t kafka, uint64_t write, bool is_duplicate)
 {
-    const struct tracked *row = row_of(world, write);
-    if (row == NULL || row->member == 0 || again)
-        message_tracking_publish(world, log, write);
+    const struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL || message->member == 0 || is_duplicate)
+        message_tracking_publish(world, kafka, write);
     else
         message_tracking_copy(world, write);
 }
 
-void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
-                              enum ledger_cause cause)
+void message_tracking_adjust_copies(struct world *world, uint64_t write, int copies,
+                                    int unavailable, enum ledger_cause cause)
 {
-    struct tracked *row = row_of(world, write);
-    if (row == NULL)
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL)
         return;
-    const struct ledger_fate was = fate_of(row);
-    row->copies = (uint16_t)(row->copies + copies);
-    row->away = (uint16_t)(row->away + away);
-    if (row->copies == 0) {
-        row->cause = (uint8_t)cause;
-        row->since_ns = world->now_ns;
+    const struct ledger_fate old_status = message_status(message);
+    message->copies = (uint16_t)(message->copies + copies);
+    message->unavailable = (uint16_t)(message->unavailable + unavailable);
+    if (message->copies == 0) {
+        message->cause = (uint8_t)cause;
+        message->since_ns = world->now_ns;
     }
-    report_message_state_change(world, write, row, was);
+    report_message_state_change(world, write, message, old_status);
 }
 
-uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away)
+uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *unavailable)
 {
-    const struct tracked *row = row_of(world, write);
-    *away = row == NULL ? 0 : row->away;
-    return row == NULL ? 0 : row->copies;
+    const struct tracked_message *message = find_tracked_message(world, write);
+    *unavailable = message == NULL ? 0 : message->unavailable;
+    return message == NULL ? 0 : message->copies;
 }
 
-uint64_t message_tracking_waits_since(const struct world *world, uint64_t write)
+uint64_t message_tracking_accepted_ns(const struct world *world, uint64_t write)
 {
-    const struct tracked *row = row_of(world, write);
-    return row == NULL || row->done != 0 || row->copies == 0 ? TIME_NEVER : row->since_ns;
+    const struct tracked_message *message = find_tracked_message(world, write);
+    return message == NULL || message->processed_count != 0 || message->copies == 0
+               ? TIME_NEVER
+               : message->since_ns;
 }
 
 /* --- Processing and ordering ------------------------------------------------------------------ */
@@ -237,8 +246,8 @@ static struct order *order_at(const struct world *world, const struct message_tr
 static struct order *order_find(const struct world *world, const struct message_tracking_root *root,
                                 uint64_t key, uint32_t group)
 {
-    uint64_t mix = (key ^ (uint64_t)group << 20) * 0x9e3779b97f4a7c15ull;
-    uint32_t i = (uint32_t)(mix >> 32) & (root->order_limit - 1);
+    uint64_t hash = (key ^ (uint64_t)group << 20) * 0x9e3779b97f4a7c15ull;
+    uint32_t i = (uint32_t)(hash >> 32) & (root->order_limit - 1);
     struct order *order;
     while ((order = order_at(world, root, i))->key != 0 &&
            (order->key != key || order->group != group))
@@ -267,7 +276,8 @@ COLD static bool orders_grow(struct world *world, struct message_tracking_root *
 
 /* Records the write as its key's latest, or returns true if a later one has already been
  * processed. */
-static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t group)
+static bool record_and_check_out_of_order(struct world *world, uint64_t write, uint64_t key,
+                                          uint32_t group)
 {
     struct message_tracking_root *root = root_of(world);
     if (2 * root->order_count >= root->order_limit && !orders_grow(world, root))
@@ -315,204 +325,214 @@ bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint
 bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key,
                               bool keyed)
 {
-    struct tracked *row = row_of(world, write);
-    if (row == NULL)
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL)
         return true;
     if (!mark_done_in_group(world, group, write)) {
-        if (row->done < 2)
+        if (message->processed_count < 2)
             ledger_done(world, write, true, false);
-        row->done = 2;
+        message->processed_count = 2;
         return false;
     }
-    const struct ledger_fate was = fate_of(row);
-    bool late = keyed && is_late(world, write, key, group);
-    if (row->done != 0) { /* Another group has processed it. */
-        if (late)
+    const struct ledger_fate old_status = message_status(message);
+    bool out_of_order = keyed && record_and_check_out_of_order(world, write, key, group);
+    if (message->processed_count != 0) { /* Another group has processed it. */
+        if (out_of_order)
             ledger_late(world, write);
         return true;
     }
-    row->done = 1;
-    report_message_state_change(world, write, row, was);
-    ledger_done(world, write, false, late);
+    message->processed_count = 1;
+    report_message_state_change(world, write, message, old_status);
+    ledger_done(world, write, false, out_of_order);
     return true;
 }
 
 bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
 {
-    struct tracked *row = row_of(world, write);
-    if (row == NULL)
+    struct tracked_message *message = find_tracked_message(world, write);
+    if (message == NULL)
         return true;
-    const struct ledger_fate was = fate_of(row);
-    uint8_t times = row->done;
-    bool late = times == 0 && keyed && is_late(world, write, key, 0);
-    row->done = (uint8_t)(times < 2 ? times + 1 : times);
-    report_message_state_change(world, write, row, was);
-    if (times < 2)
-        ledger_done(world, write, times == 1, late);
-    return times == 0;
+    const struct ledger_fate old_status = message_status(message);
+    uint8_t processed_count = message->processed_count;
+    bool out_of_order =
+        processed_count == 0 && keyed && record_and_check_out_of_order(world, write, key, 0);
+    message->processed_count =
+        (uint8_t)(processed_count < 2 ? processed_count + 1 : processed_count);
+    report_message_state_change(world, write, message, old_status);
+    if (processed_count < 2)
+        ledger_done(world, write, processed_count == 1, out_of_order);
+    return processed_count == 0;
 }
 
 /* --- Messages in transit ---------------------------------------------------------------------- */
 
-static struct wire *wire_of(const struct world *world, uint32_t socket,
-                            enum message_tracking_direction direction)
+static struct socket_queue *socket_queue_of(const struct world *world, uint32_t socket,
+                                            enum message_tracking_direction direction)
 {
     const struct message_tracking_root *root = root_of(world);
     uint32_t i = socket * MESSAGE_TRACKING_DIRECTIONS + (uint32_t)direction;
-    return root == NULL || i >= root->wires.count
+    return root == NULL || i >= root->socket_queues.count
                ? NULL
-               : vector_at_sized(&world->region, &root->wires, i, sizeof(struct wire));
+               : vector_at_sized(&world->region, &root->socket_queues, i,
+                                 sizeof(struct socket_queue));
 }
 
 static struct row_links transit_links(const struct world *world)
 {
-    return ROW_LINKS(struct transit, next, arena_at(&world->region, root_of(world)->transits.at));
+    return ROW_LINKS(struct transit_entry, next,
+                     arena_at(&world->region, root_of(world)->transits.at));
 }
 
-static struct transit *transit_at(const struct world *world, uint32_t row)
+static struct transit_entry *transit_at(const struct world *world, uint32_t index)
 {
-    return (struct transit *)arena_at(&world->region, root_of(world)->transits.at) + (row - 1);
+    return (struct transit_entry *)arena_at(&world->region, root_of(world)->transits.at) +
+           (index - 1);
 }
 
 void message_tracking_open(struct world *world, uint32_t socket)
 {
     struct message_tracking_root *root = ensure_tracking_root(world);
-    while (root != NULL && root->wires.count < (socket + 1) * MESSAGE_TRACKING_DIRECTIONS)
-        if (vector_push(&world->region, &root->wires, sizeof(struct wire)) == NULL)
+    while (root != NULL && root->socket_queues.count < (socket + 1) * MESSAGE_TRACKING_DIRECTIONS)
+        if (vector_push(&world->region, &root->socket_queues, sizeof(struct socket_queue)) == NULL)
             return;
     for (enum message_tracking_direction direction = MESSAGE_TRACKING_TO_BROKER;
          root != NULL && direction < MESSAGE_TRACKING_DIRECTIONS; direction++) {
-        wire_of(world, socket, direction)->reader_closed = 0;
-        wire_of(world, socket, direction)->cause = LOST_SOCKET;
+        socket_queue_of(world, socket, direction)->reader_closed = 0;
+        socket_queue_of(world, socket, direction)->cause = LOST_SOCKET;
     }
 }
 
-void message_tracking_lose_as(struct world *world, uint32_t socket,
-                              enum message_tracking_direction direction, enum ledger_cause cause)
+void message_tracking_set_loss_cause(struct world *world, uint32_t socket,
+                                     enum message_tracking_direction direction,
+                                     enum ledger_cause cause)
 {
-    struct wire *wire = wire_of(world, socket, direction);
-    if (wire != NULL)
-        wire->cause = cause;
+    struct socket_queue *socket_queue = socket_queue_of(world, socket, direction);
+    if (socket_queue != NULL)
+        socket_queue->cause = cause;
 }
 
 void message_tracking_sent(struct world *world, uint32_t socket,
                            enum message_tracking_direction direction, uint64_t write)
 {
-    struct wire *wire = wire_of(world, socket, direction);
+    struct socket_queue *socket_queue = socket_queue_of(world, socket, direction);
     struct message_tracking_root *root = root_of(world);
-    if (wire == NULL || wire->reader_closed != 0) {
+    if (socket_queue == NULL || socket_queue->reader_closed != 0) {
         message_tracking_drop(world, write,
-                              wire == NULL ? LOST_SOCKET : (enum ledger_cause)wire->cause);
+                              socket_queue == NULL ? LOST_SOCKET
+                                                   : (enum ledger_cause)socket_queue->cause);
         return;
     }
-    uint32_t row = root->free;
-    if (row != 0)
-        root->free = *row_link(transit_links(world), row);
-    else if (vector_push(&world->region, &root->transits, sizeof(struct transit)) != NULL)
-        row = root->transits.count;
-    if (row == 0)
+    uint32_t index = root->free_transits;
+    if (index != 0)
+        root->free_transits = *row_link(transit_links(world), index);
+    else if (vector_push(&world->region, &root->transits, sizeof(struct transit_entry)) != NULL)
+        index = root->transits.count;
+    if (index == 0)
         return; /* The region is full, so the simulation stops. */
-    *transit_at(world, row) = (struct transit){.write = (uint32_t)write};
-    row_queue_push(transit_links(world), &wire->queue, row);
+    *transit_at(world, index) = (struct transit_entry){.write = (uint32_t)write};
+    row_queue_push(transit_links(world), &socket_queue->queue, index);
 }
 
-static uint32_t wire_pop(struct world *world, struct wire *wire)
+static uint32_t socket_queue_pop(struct world *world, struct socket_queue *socket_queue)
 {
     struct message_tracking_root *root = root_of(world);
-    uint32_t row = row_queue_pop(transit_links(world), &wire->queue);
-    struct transit *transit = transit_at(world, row);
-    uint32_t write = transit->write;
-    *transit = (struct transit){.next = root->free};
-    root->free = row;
+    uint32_t index = row_queue_pop(transit_links(world), &socket_queue->queue);
+    struct transit_entry *transit_entry = transit_at(world, index);
+    uint32_t write = transit_entry->write;
+    *transit_entry = (struct transit_entry){.next = root->free_transits};
+    root->free_transits = index;
     return write;
 }
 
 bool message_tracking_received(struct world *world, uint32_t socket,
                                enum message_tracking_direction direction, uint64_t write)
 {
-    struct wire *wire = wire_of(world, socket, direction);
-    if (wire == NULL || wire->queue.first == 0 ||
-        transit_at(world, wire->queue.first)->write != write)
+    struct socket_queue *socket_queue = socket_queue_of(world, socket, direction);
+    if (socket_queue == NULL || socket_queue->queue.first == 0 ||
+        transit_at(world, socket_queue->queue.first)->write != write)
         return false;
-    wire_pop(world, wire);
+    socket_queue_pop(world, socket_queue);
     if (world->table_events != 0 && direction == MESSAGE_TRACKING_TO_BROKER)
-        events_changed(world, write, true, true);
+        events_update_message(world, write, true, true);
     return true;
 }
 
 void message_tracking_reader_closed(struct world *world, uint32_t socket,
                                     enum message_tracking_direction direction)
 {
-    struct wire *wire = wire_of(world, socket, direction);
-    if (wire == NULL)
+    struct socket_queue *socket_queue = socket_queue_of(world, socket, direction);
+    if (socket_queue == NULL)
         return;
-    wire->reader_closed = 1;
-    while (wire->queue.first != 0)
-        message_tracking_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
+    socket_queue->reader_closed = 1;
+    while (socket_queue->queue.first != 0)
+        message_tracking_drop(world, socket_queue_pop(world, socket_queue),
+                              (enum ledger_cause)socket_queue->cause);
 }
 
 /* --- Ledger queries --------------------------------------------------------------------------- */
 
-static struct ledger_fate keeper_fate(const struct world *world, uint32_t member, uint64_t write)
+static struct ledger_fate tracking_write_status(const struct world *world, uint32_t member,
+                                                uint64_t write)
 {
-    const struct tracked *row = row_of(world, write);
-    return fate_of(row != NULL && row->member == member ? row : NULL);
+    const struct tracked_message *message = find_tracked_message(world, write);
+    return message_status(message != NULL && message->member == member ? message : NULL);
 }
 
-static struct ledger_fate keeper_acked(struct world *world, uint32_t member, uint64_t write)
+static struct ledger_fate tracking_write_acked(struct world *world, uint32_t member, uint64_t write)
 {
-    return keeper_fate(world, member, write);
+    return tracking_write_status(world, member, write);
 }
 
-static uint64_t keeper_gone_ns(const struct world *world, uint32_t member, uint64_t write)
+static uint64_t tracking_lost_ns(const struct world *world, uint32_t member, uint64_t write)
 {
-    const struct tracked *row = row_of(world, write);
-    return row != NULL && row->member == member && row->copies == 0 ? row->since_ns : 0;
+    const struct tracked_message *message = find_tracked_message(world, write);
+    return message != NULL && message->member == member && message->copies == 0 ? message->since_ns
+                                                                                : 0;
 }
 
 /* The write's number serves as its position, because positions in a queue are not permanent. */
-static uint32_t keeper_place(const struct world *world, uint32_t member, uint64_t write)
+static uint32_t tracking_write_position(const struct world *world, uint32_t member, uint64_t write)
 {
-    const struct tracked *row = row_of(world, write);
-    return row != NULL && row->member == member ? (uint32_t)write : 0;
+    const struct tracked_message *message = find_tracked_message(world, write);
+    return message != NULL && message->member == member ? (uint32_t)write : 0;
 }
 
-static uint32_t keeper_taker(const struct world *world, uint64_t place)
+static uint32_t tracking_accepting_member(const struct world *world, uint64_t position)
 {
-    const struct tracked *row = row_of(world, place);
-    return row == NULL ? 0 : row->member;
+    const struct tracked_message *message = find_tracked_message(world, position);
+    return message == NULL ? 0 : message->member;
 }
 
-static bool keeper_takes_writes(const struct world *world, uint32_t id)
+static bool tracking_accepts_writes(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->up != 0;
 }
 
 /* Checks that the ledger's counts of processed messages, summed over all writers, agree with the
  * tracked messages. */
-static bool keeper_check(const struct world *world, uint32_t member, struct text *why)
+static bool tracking_check_counts(const struct world *world, uint32_t member, struct text *mismatch)
 {
     const struct message_tracking_root *root = root_of(world);
-    struct ledger_work counted = {0};
-    for (uint32_t i = 0; root != NULL && i < root->rows.count; i++) {
-        const struct tracked *row = vector_at(&world->region, &root->rows, i);
-        counted.done += row->done > 0;
-        counted.twice += row->done > 1;
+    struct ledger_work actual = {0};
+    for (uint32_t i = 0; root != NULL && i < root->messages.count; i++) {
+        const struct tracked_message *message = vector_at(&world->region, &root->messages, i);
+        actual.done += message->processed_count > 0;
+        actual.twice += message->processed_count > 1;
     }
-    const struct ledger_work kept = ledger_work_of_all(world);
+    const struct ledger_work recorded = ledger_work_of_all(world);
     (void)member;
-    return !ledger_differs(why, "messages: done", counted.done, kept.done) &&
-           !ledger_differs(why, "messages: done twice", counted.twice, kept.twice);
+    return !ledger_differs(mismatch, "messages: done", actual.done, recorded.done) &&
+           !ledger_differs(mismatch, "messages: done twice", actual.twice, recorded.twice);
 }
 
 const struct ledger_keeper message_tracking_keeper = {
-    .fate = keeper_fate,
-    .acked = keeper_acked,
-    .gone_ns = keeper_gone_ns,
-    .place = keeper_place,
-    .taker = keeper_taker,
-    .takes_writes = keeper_takes_writes,
-    .check = keeper_check,
-    .find_missing = find_messages_with_all_copies_destroyed,
+    .fate = tracking_write_status,
+    .acked = tracking_write_acked,
+    .gone_ns = tracking_lost_ns,
+    .place = tracking_write_position,
+    .taker = tracking_accepting_member,
+    .takes_writes = tracking_accepts_writes,
+    .check = tracking_check_counts,
+    .find_missing = find_destroyed_messages,
     .forwards_writes = true,
 };

@@ -20,19 +20,20 @@ void message_tracking_drop(struct world *world, uint64_t write, enum ledger_caus
 
 /* Records that the leader of a Kafka partition has appended the message. `is_duplicate` is true
  * if its log already had it. */
-void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again);
+void message_tracking_append(struct world *world, uint32_t kafka, uint64_t write,
+                             bool is_duplicate);
 /* Adjusts the number of copies by `copies`, and the number of unavailable copies by
  * `unavailable`. A copy is unavailable if it is in a follower's log or on a broker that is down. */
-void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
-                              enum ledger_cause cause);
+void message_tracking_adjust_copies(struct world *world, uint64_t write, int copies,
+                                    int unavailable, enum ledger_cause cause);
 
 /* Returns the number of copies and sets *unavailable to the number of unavailable ones. Used by
  * tests. */
-uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away);
+uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *unavailable);
 
 /* Returns when a broker first accepted the message, or TIME_NEVER if it has been processed or
  * lost. */
-uint64_t message_tracking_waits_since(const struct world *world, uint64_t write);
+uint64_t message_tracking_accepted_ns(const struct world *world, uint64_t write);
 
 /* Records that a worker has processed the message. Returns false if it was processed before. If
  * `keyed` is set, the order of messages with the same key is checked. */
@@ -53,8 +54,9 @@ enum message_tracking_direction {
 /* Starts tracking a new connection, both of whose ends are reading. */
 void message_tracking_open(struct world *world, uint32_t socket);
 /* Sets the cause, instead of LOST_SOCKET, for messages that are lost when the connection breaks. */
-void message_tracking_lose_as(struct world *world, uint32_t socket,
-                              enum message_tracking_direction direction, enum ledger_cause cause);
+void message_tracking_set_loss_cause(struct world *world, uint32_t socket,
+                                     enum message_tracking_direction direction,
+                                     enum ledger_cause cause);
 /* Records that a copy was written to the socket. The copy is lost if the other end has stopped
  * reading. */
 void message_tracking_sent(struct world *world, uint32_t socket,
@@ -78,8 +80,7 @@ struct vector *message_tracking_ensure_commands(struct world *world);
 /* Counts one copy of a message on a destroyed disk (`list_destroyed` of struct kind). */
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);
 /* Reports the messages whose copies are all on destroyed disks. */
-void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
-                                             struct loss_scan *scan);
+void find_destroyed_messages(const struct world *world, uint32_t member, struct loss_scan *scan);
 
 extern const struct ledger_keeper message_tracking_keeper;
 

@@ -21,21 +21,21 @@
 
 /* --- Logging ---------------------------------------------------------------------------------- */
 
-void tables_log(struct world *world, uint32_t id, const char *before, uint32_t node,
-                const char *after)
+void tables_log(struct world *world, uint32_t id, const char *prefix, uint32_t node,
+                const char *suffix)
 {
-    log_printf(world, id, "%s'rabbit@%s'%s", before, component_at(world, node)->name, after);
+    log_printf(world, id, "%s'rabbit@%s'%s", prefix, component_at(world, node)->name, suffix);
 }
 
 static void append_cluster_members(const struct world *world, struct text *text, uint32_t id,
-                                   bool self)
+                                   bool include_self)
 {
-    const char *between = "[";
+    const char *separator = "[";
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;) {
-        if (i == id ? !self : !mesh_same_cluster(world, id, i))
+        if (i == id ? !include_self : !mesh_same_cluster(world, id, i))
             continue;
-        text_printf(text, "%s'rabbit@%s'", between, component_at(world, i)->name);
-        between = ",";
+        text_printf(text, "%s'rabbit@%s'", separator, component_at(world, i)->name);
+        separator = ",";
     }
     text_add(text, "]");
 }
@@ -45,23 +45,23 @@ static void append_cluster_members(const struct world *world, struct text *text,
 /* Returns true if the node has a new disk, and therefore knows nothing about the other nodes. */
 static bool has_empty_disk(const struct world *world, uint32_t id)
 {
-    bool quorum = raft_is_quorum_node(world, id);
-    char words[48];
-    struct text name = TEXT(words);
-    index_name_file(world, id, &name, quorum ? "wal-" : "journal",
-                    quorum ? 1 + broker_of(world, id)->raft.files : 0);
-    return file_find(world, id, words) == 0;
+    bool is_quorum = raft_is_quorum_node(world, id);
+    char path[48];
+    struct text name = TEXT(path);
+    index_file_name(world, id, &name, is_quorum ? "wal-" : "journal",
+                    is_quorum ? 1 + broker_of(world, id)->raft.wal_number : 0);
+    return file_find(world, id, path) == 0;
 }
 
 void tables_open(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct mesh_peer *peer;
-    b->listed = b->starts == 1; /* A newly added node knows the cluster immediately. */
-    b->alone = has_empty_disk(world, id);
-    b->forced = b->forced != 0 && b->alone == 0;
-    for (uint32_t i = 0; b->alone != 0 && (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        peer->parted = 0;
+    b->queue_declared = b->start_count == 1; /* A newly added node knows the cluster immediately. */
+    b->can_boot_alone = has_empty_disk(world, id);
+    b->force_boot = b->force_boot != 0 && b->can_boot_alone == 0;
+    for (uint32_t i = 0; b->can_boot_alone != 0 && (peer = mesh_peer_at(world, id, i)) != NULL; i++)
+        peer->went_down = 0;
 }
 
 /* Starts Mnesia, which first uses what the disk records about the other nodes, and then checks
@@ -70,13 +70,14 @@ void tables_begin(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct mesh_peer *peer;
-    bool last = true; /* True if all other nodes went down before this one. */
+    bool stopped_last = true; /* True if all other nodes went down before this one. */
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
-        last = last && (peer->parted != 0 || !mesh_same_cluster(world, id, peer->node));
-        peer->parted = peer->parted != 0 && !broker_runs(peer->says);
+        stopped_last =
+            stopped_last && (peer->went_down != 0 || !mesh_same_cluster(world, id, peer->node));
+        peer->went_down = peer->went_down != 0 && !broker_state_is_running(peer->reported_state);
     }
-    b->alone |= last || b->forced != 0;
-    b->forced = 0;
+    b->can_boot_alone |= stopped_last || b->force_boot != 0;
+    b->force_boot = 0;
     mesh_broadcast_state(world, id);
 }
 
@@ -85,28 +86,29 @@ void tables_begin(struct world *world, uint32_t id)
 bool tables_load(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    bool known = true, first = true;
+    bool all_known = true, is_first_by_name = true;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;) {
         const struct mesh_peer *peer = mesh_peer(world, id, i);
         if (i == id || peer == NULL || !mesh_same_cluster(world, id, i))
             continue;
         if (peer->up != 0) {
-            b->listed = peer->listed;
+            b->queue_declared = peer->queue_declared;
             return true;
         }
-        known = known && peer->known != 0;
-        first = first && peer->linked != 0 && peer->says == BROKER_WAITING &&
-                strcmp(component_at(world, id)->name, component_at(world, i)->name) < 0;
+        all_known = all_known && peer->state_known != 0;
+        is_first_by_name = is_first_by_name && peer->connected != 0 &&
+                           peer->reported_state == BROKER_WAITING &&
+                           strcmp(component_at(world, id)->name, component_at(world, i)->name) < 0;
     }
-    return known && (b->alone != 0 || first);
+    return all_known && (b->can_boot_alone != 0 || is_first_by_name);
 }
 
 static void begin_table_load_attempt(struct world *world, uint32_t id)
 {
-    const struct payload life = life_of(world, id);
+    const struct payload generation = life_of(world, id);
     log_printf(world, id, "Waiting for Mnesia tables for 30000 ms, %u retries left",
-               TABLE_LOAD_RETRIES - 1 - broker_of(world, id)->tries % TABLE_LOAD_RETRIES);
-    world_after(world, TABLE_LOAD_TIMEOUT_NS, id, BROKER_EVENT_TABLES, &life);
+               TABLE_LOAD_RETRIES - 1 - broker_of(world, id)->load_attempts % TABLE_LOAD_RETRIES);
+    world_after(world, TABLE_LOAD_TIMEOUT_NS, id, BROKER_EVENT_TABLES, &generation);
 }
 
 /* A node that cannot reach any other node first retries ten times for a feature flag, where the
@@ -114,40 +116,40 @@ static void begin_table_load_attempt(struct world *world, uint32_t id)
 void tables_wait(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
-    uint32_t tries = 0;
+    uint32_t attempts = 0;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        tries = peer->linked != 0 ? TABLE_LOAD_RETRIES : tries;
-    broker_of(world, id)->tries = tries;
+        attempts = peer->connected != 0 ? TABLE_LOAD_RETRIES : attempts;
+    broker_of(world, id)->load_attempts = attempts;
     trace(world, id, TRACE_TABLES_WAIT, 0, 0);
     begin_table_load_attempt(world, id);
 }
 
-static void timeout_log(struct world *world, uint32_t id, const char *before)
+static void log_table_timeout(struct world *world, uint32_t id, const char *prefix)
 {
-    char words[LOG_BYTES];
-    struct text text = TEXT(words);
-    text_printf(&text, "%s{timeout_waiting_for_tables,", before);
+    char line[LOG_BYTES];
+    struct text text = TEXT(line);
+    text_printf(&text, "%s{timeout_waiting_for_tables,", prefix);
     append_cluster_members(world, &text, id, true);
     text_add(&text, ",[rabbit_durable_queue]}");
-    component_log(world, id, words);
+    component_log(world, id, line);
 }
 
 bool tables_retry_load(struct world *world, uint32_t id)
 {
-    char words[LOG_BYTES];
-    struct text text = TEXT(words);
-    uint32_t tries = ++broker_of(world, id)->tries;
-    if (tries < 2 * TABLE_LOAD_RETRIES) {
-        timeout_log(world, id,
-                    tries == TABLE_LOAD_RETRIES
-                        ? "Feature flag `quorum_queue`: migration function crashed: "
-                        : "Error while waiting for Mnesia tables: ");
+    char line[LOG_BYTES];
+    struct text text = TEXT(line);
+    uint32_t attempts = ++broker_of(world, id)->load_attempts;
+    if (attempts < 2 * TABLE_LOAD_RETRIES) {
+        log_table_timeout(world, id,
+                          attempts == TABLE_LOAD_RETRIES
+                              ? "Feature flag `quorum_queue`: migration function crashed: "
+                              : "Error while waiting for Mnesia tables: ");
         begin_table_load_attempt(world, id);
         return true;
     }
     text_add(&text, "BOOT FAILED.  Timeout contacting cluster nodes: ");
     append_cluster_members(world, &text, id, false);
-    component_log(world, id, words);
+    component_log(world, id, line);
     component_log(world, id,
                   "This cluster node was shut down while other nodes were still running. To avoid "
                   "losing data, you should start the other nodes first, then start this one.");
@@ -160,34 +162,35 @@ bool tables_retry_load(struct world *world, uint32_t id)
 
 /* --- Table updates ---------------------------------------------------------------------------- */
 
-bool tables_shared(const struct world *world, uint32_t id, uint32_t node)
+bool tables_are_shared(const struct world *world, uint32_t id, uint32_t node)
 {
     const struct mesh_peer *peer = mesh_peer(world, id, node);
-    return peer != NULL && peer->linked != 0 && peer->parted == 0 && broker_runs(peer->says) &&
-           mesh_same_cluster(world, id, node);
+    return peer != NULL && peer->connected != 0 && peer->went_down == 0 &&
+           broker_state_is_running(peer->reported_state) && mesh_same_cluster(world, id, node);
 }
 
 bool tables_are_partitioned(const struct world *world, uint32_t id, uint32_t node)
 {
     const struct mesh_peer *peer = mesh_peer(world, id, node);
-    return peer != NULL && peer->up != 0 && peer->parted != 0 && mesh_same_cluster(world, id, node);
+    return peer != NULL && peer->up != 0 && peer->went_down != 0 &&
+           mesh_same_cluster(world, id, node);
 }
 
 /* Sends a message to all nodes that share this node's tables. */
-static void send_to_table_peers(struct world *world, uint32_t id, const struct message *what)
+static void send_to_table_peers(struct world *world, uint32_t id, const struct message *message)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        if (tables_shared(world, id, peer->node))
-            mesh_send(world, id, peer, what);
+        if (tables_are_shared(world, id, peer->node))
+            mesh_send(world, id, peer, message);
 }
 
 /* Records that the classic queue has been declared, or deleted because its node is down. */
-static void table_write(struct world *world, uint32_t id, uint32_t listed)
+static void set_queue_declared(struct world *world, uint32_t id, uint32_t declared)
 {
-    const struct message row = raft_make_message(AMQP_NODE_TABLE, listed, 0, 0, 0);
-    broker_of(world, id)->listed = listed;
-    send_to_table_peers(world, id, &row);
+    const struct message update = raft_make_message(AMQP_NODE_TABLE, declared, 0, 0, 0);
+    broker_of(world, id)->queue_declared = declared;
+    send_to_table_peers(world, id, &update);
 }
 
 void tables_serve(struct world *world, uint32_t id)
@@ -195,7 +198,7 @@ void tables_serve(struct world *world, uint32_t id)
     const struct mesh_peer *peer;
     mesh_broadcast_state(world, id);
     if (!raft_is_quorum_node(world, id) && !remote_hosts_queue(world, id))
-        table_write(world, id, 1);
+        set_queue_declared(world, id, 1);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         if (peer->up != 0)
             tables_node_up(world, id, peer->node);
@@ -221,57 +224,60 @@ void tables_node_down(struct world *world, uint32_t id, uint32_t node)
 {
     const struct message check = raft_make_message(AMQP_NODE_CHECK_PARTITION, node, id, 0, 0);
     tables_log(world, id, "rabbit on node ", node, " down");
-    letters_disconnect(world, id, node);
+    dead_letters_disconnect(world, id, node);
     if (raft_is_quorum_node(world, id)) {
         raft_node_down(world, id, node);
     } else if (remote_hosts_queue(world, id) && node == raft_root(world, id)) {
-        remote_home_gone(world, id);
-        table_write(world, id, 0);
+        remote_on_host_down(world, id);
+        set_queue_declared(world, id, 0);
     }
     send_to_table_peers(world, id, &check);
 }
 
 /* Handles a partial partition. The node `proxy` can still reach the lost node and would keep
  * sharing tables with both sides, so this node pauses or disconnects from it too. */
-static void partial_partition(struct world *world, uint32_t id, uint32_t lost, uint32_t between)
+static void handle_partial_partition(struct world *world, uint32_t id, uint32_t lost_node,
+                                     uint32_t proxy)
 {
-    if (mesh_peer(world, id, lost) == NULL || mesh_peer(world, id, lost)->linked != 0)
+    if (mesh_peer(world, id, lost_node) == NULL || mesh_peer(world, id, lost_node)->connected != 0)
         return;
-    tables_log(world, id, "Partial partition detected: We saw DOWN from ", lost, "");
-    tables_log(world, id, "We can still see ", between, " which can see it");
+    tables_log(world, id, "Partial partition detected: We saw DOWN from ", lost_node, "");
+    tables_log(world, id, "We can still see ", proxy, " which can see it");
     if (partition_pause_if_configured(world, id))
         return;
-    tables_log(world, id, "We will therefore intentionally disconnect from ", between, "");
-    mesh_disconnect(world, id, between);
+    tables_log(world, id, "We will therefore intentionally disconnect from ", proxy, "");
+    mesh_disconnect(world, id, proxy);
 }
 
 /* Relays a partial partition check to the lost node and back, through a node that shares its
  * tables. The reply is dropped if the relaying node has reconnected to the lost node in the
  * meantime. */
 static void handle_partition_check(struct world *world, uint32_t id, uint32_t from,
-                                   const struct message *what)
+                                   const struct message *message)
 {
-    const uint32_t lost = (uint32_t)what->amqp.key, asker = (uint32_t)what->amqp.write;
-    const struct mesh_peer *peer = mesh_peer(world, id, lost);
-    struct message forwarded = *what;
-    forwarded.amqp.tag = what->amqp.tag != 0 || lost == id;
-    if (lost == id) {
+    const uint32_t lost_node = (uint32_t)message->amqp.key,
+                   requester = (uint32_t)message->amqp.write;
+    const struct mesh_peer *peer = mesh_peer(world, id, lost_node);
+    struct message forwarded = *message;
+    forwarded.amqp.tag = message->amqp.tag != 0 || lost_node == id;
+    if (lost_node == id) {
         mesh_send(world, id, mesh_peer(world, id, from), &forwarded);
-    } else if (what->amqp.tag == 0 && tables_shared(world, id, lost)) {
-        forwarded.amqp.body_bytes = peer->met;
+    } else if (message->amqp.tag == 0 && tables_are_shared(world, id, lost_node)) {
+        forwarded.amqp.body_bytes = peer->connect_count;
         mesh_send(world, id, peer, &forwarded);
-    } else if (what->amqp.tag != 0 && asker == id) {
-        partial_partition(world, id, lost, from);
-    } else if (what->amqp.tag != 0 && peer != NULL && peer->met == what->amqp.body_bytes) {
-        mesh_send(world, id, mesh_peer(world, id, asker), &forwarded);
+    } else if (message->amqp.tag != 0 && requester == id) {
+        handle_partial_partition(world, id, lost_node, from);
+    } else if (message->amqp.tag != 0 && peer != NULL &&
+               peer->connect_count == message->amqp.body_bytes) {
+        mesh_send(world, id, mesh_peer(world, id, requester), &forwarded);
     }
 }
 
 void tables_handle_message(struct world *world, uint32_t id, const struct mesh_peer *from,
-                           const struct message *what)
+                           const struct message *message)
 {
-    if (what->type == AMQP_NODE_CHECK_PARTITION)
-        handle_partition_check(world, id, from->node, what);
-    else if (remote_hosts_queue(world, id) && tables_shared(world, id, from->node))
-        broker_of(world, id)->listed = (uint32_t)what->amqp.key;
+    if (message->type == AMQP_NODE_CHECK_PARTITION)
+        handle_partition_check(world, id, from->node, message);
+    else if (remote_hosts_queue(world, id) && tables_are_shared(world, id, from->node))
+        broker_of(world, id)->queue_declared = (uint32_t)message->amqp.key;
 }

@@ -11,10 +11,10 @@
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define BROADCAST_NS      (100 * MS_NS) /* DEFAULT_BROADCAST_TIME */
-#define ELECTION_MULT     5u            /* DEFAULT_ELECTION_MULT */
-#define POLL_BEATS        5u            /* aten's poll_interval */
-#define LEADER_SILENCE_NS (8 * SECOND_NS)
+#define BROADCAST_NS       (100 * MS_NS) /* DEFAULT_BROADCAST_TIME */
+#define ELECTION_MULT      5u            /* DEFAULT_ELECTION_MULT */
+#define LEADER_CHECK_POLLS 5u            /* aten's poll_interval */
+#define LEADER_SILENCE_NS  (8 * SECOND_NS)
 
 /* --- Availability ----------------------------------------------------------------------------- */
 
@@ -33,27 +33,27 @@ void raft_report_availability(struct world *world, uint32_t id, enum ledger_caus
     bool is_available = false;
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;) {
         const struct raft *r = raft_of(world, i);
-        is_available = is_available ||
-                       (raft_same_queue(world, id, i) && r->role == RAFT_LEADER && r->serves != 0 &&
-                        count_reachable_nodes(world, i) >= raft_majority(world, i));
+        is_available = is_available || (raft_same_queue(world, id, i) && r->role == RAFT_LEADER &&
+                                        r->serving != 0 &&
+                                        count_reachable_nodes(world, i) >= raft_majority(world, i));
     }
     ledger_service(world, raft_root(world, id), is_available, cause);
 }
 
 /* --- Proposals -------------------------------------------------------------------------------- */
 
-uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_command *what)
+uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_command *proposal)
 {
     struct raft *r = raft_of(world, id);
-    struct raft_command prototype = *what;
+    struct raft_command prototype = *proposal;
     prototype.node = id;
-    prototype.number = ++r->numbers;
+    prototype.number = ++r->last_proposal;
     prototype.refs = 1;
     uint32_t command = raft_command_new(world, &prototype);
-    uint32_t *row = command == 0 ? NULL : vector_push(&world->region, &r->waiting, sizeof *row);
-    if (row == NULL)
+    uint32_t *slot = command == 0 ? NULL : vector_push(&world->region, &r->proposals, sizeof *slot);
+    if (slot == NULL)
         return 0;
-    *row = command;
+    *slot = command;
     return command;
 }
 
@@ -62,10 +62,11 @@ uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_comman
 static void forward_proposals(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
-    for (; r->forwarded < r->waiting.count; r->forwarded++) {
-        uint32_t command = *(uint32_t *)vector_at(&world->region, &r->waiting, r->forwarded);
+    for (; r->first_unforwarded < r->proposals.count; r->first_unforwarded++) {
+        uint32_t command =
+            *(uint32_t *)vector_at(&world->region, &r->proposals, r->first_unforwarded);
         struct message outgoing = raft_make_message(AMQP_NODE_FORWARD, r->term, 0, 0, command);
-        outgoing.amqp.write = raft_command(world, command)->born;
+        outgoing.amqp.write = raft_command(world, command)->command_serial;
         outgoing.bytes += raft_command(world, command)->body_bytes;
         if (r->role == RAFT_LEADER)
             raft_log_add(world, id, command, r->term);
@@ -81,8 +82,8 @@ static void commit_and_apply(struct world *world, uint32_t id)
     struct raft *r = raft_of(world, id);
     if (r->role == RAFT_LEADER)
         raft_commit(world, id);
-    while (r->applied < r->commit && r->applied < r->synced)
-        raft_apply(world, id, raft_slot(world, r, ++r->applied)->command);
+    while (r->applied_index < r->commit_index && r->applied_index < r->synced_index)
+        raft_apply(world, id, raft_slot(world, r, ++r->applied_index)->command);
 }
 
 void raft_process_pending(struct world *world, uint32_t id)
@@ -92,7 +93,7 @@ void raft_process_pending(struct world *world, uint32_t id)
     raft_replicate(world, id);
     raft_log_sync(world, id);
     commit_and_apply(world, id);
-    raft_expire_arm(world, id);
+    raft_arm_expiry_timer(world, id);
 }
 
 /* --- Elections -------------------------------------------------------------------------------- */
@@ -101,48 +102,48 @@ static void set_raft_election_timer(struct world *world, uint32_t id, uint64_t m
 {
     struct raft *r = raft_of(world, id);
     const struct payload payload = {.u32 = {component_at(world, id)->life, ++r->election}};
-    world_after(world, min_ns + 1 + stream_below(&r->draws, BROADCAST_NS * ELECTION_MULT), id,
+    world_after(world, min_ns + 1 + stream_below(&r->random, BROADCAST_NS * ELECTION_MULT), id,
                 BROKER_EVENT_ELECT, &payload);
 }
 
 static void become_raft_leader(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
-    const struct raft_command nothing = {.op = RAFT_NOOP, .refs = 1};
+    const struct raft_command noop = {.op = RAFT_NOOP, .refs = 1};
     struct mesh_peer *peer;
     r->role = RAFT_LEADER;
     r->leader = id;
-    r->serves = 0;
-    r->forwarded = r->waiting_first;
-    r->expires = 0;
-    memcpy(r->told, r->settings, sizeof r->told);
+    r->serving = 0;
+    r->first_unforwarded = r->first_pending;
+    r->expiry_pending = 0;
+    memcpy(r->proposed_settings, r->settings, sizeof r->proposed_settings);
     trace(world, id, TRACE_QUEUE_LEADER, raft_root(world, id), r->term);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
-        peer->logged = 0;
+        peer->last_proposal = 0;
         raft_probe(world, id, peer);
     }
-    uint32_t command = raft_command_new(world, &nothing);
+    uint32_t command = raft_command_new(world, &noop);
     if (command == 0)
         return;
     raft_log_add(world, id, command, r->term);
     raft_unref(world, command, LOST_CAUSES);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
         /* Remove the consumers of nodes that are down. */
-        const struct raft_command gone = {.op = RAFT_NODE_GONE, .argument = peer->node};
+        const struct raft_command node_down = {.op = RAFT_NODE_DOWN, .argument = peer->node};
         if (peer->up == 0)
-            raft_propose(world, id, &gone);
+            raft_propose(world, id, &node_down);
     }
     raft_process_pending(world, id);
 }
 
-void raft_elect(struct world *world, uint32_t id, uint32_t election)
+void raft_start_election(struct world *world, uint32_t id, uint32_t election)
 {
     struct raft *r = raft_of(world, id);
     struct mesh_peer *peer;
     if (election != r->election || r->leader != 0)
         return;
     r->term++;
-    r->voted = id;
+    r->voted_for = id;
     r->role = RAFT_CANDIDATE;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         peer->voted = 0;
@@ -150,24 +151,24 @@ void raft_elect(struct world *world, uint32_t id, uint32_t election)
         become_raft_leader(world, id);
         return;
     }
-    const struct message request = raft_make_message(AMQP_NODE_VOTE, r->term, raft_last(r),
-                                                     raft_term_at(world, r, raft_last(r)), 0);
+    const struct message request = raft_make_message(AMQP_NODE_VOTE, r->term, raft_last_index(r),
+                                                     raft_term_at(world, r, raft_last_index(r)), 0);
     raft_broadcast(world, id, &request);
     set_raft_election_timer(world, id, BROADCAST_NS);
 }
 
-void raft_follow(struct world *world, uint32_t id, uint32_t term)
+void raft_become_follower(struct world *world, uint32_t id, uint32_t term)
 {
     struct raft *r = raft_of(world, id);
     bool was_leader = r->role == RAFT_LEADER;
     if (term > r->term) {
-        r->voted = 0;
+        r->voted_for = 0;
         r->leader = 0;
         set_raft_election_timer(world, id, BROADCAST_NS);
     }
     r->term = term;
     r->role = RAFT_FOLLOWER;
-    r->serves = 0;
+    r->serving = 0;
     if (was_leader)
         raft_report_availability(world, id, LOST_BEHIND);
 }
@@ -176,15 +177,17 @@ static void handle_raft_vote_request(struct world *world, uint32_t id, uint32_t 
                                      const struct message *request)
 {
     struct raft *r = raft_of(world, id);
-    uint32_t term = (uint32_t)request->amqp.key, last = raft_term_at(world, r, raft_last(r));
+    uint32_t term = (uint32_t)request->amqp.key,
+             last_term = raft_term_at(world, r, raft_last_index(r));
     if (term > r->term)
-        raft_follow(world, id, term);
-    bool newer = request->amqp.body_bytes > last ||
-                 (request->amqp.body_bytes == last && request->amqp.write >= raft_last(r));
-    bool granted = term == r->term && newer && (r->voted == 0 || r->voted == from);
+        raft_become_follower(world, id, term);
+    bool is_up_to_date =
+        request->amqp.body_bytes > last_term ||
+        (request->amqp.body_bytes == last_term && request->amqp.write >= raft_last_index(r));
+    bool granted = term == r->term && is_up_to_date && (r->voted_for == 0 || r->voted_for == from);
     if (granted)
-        r->voted = from;
-    const struct message reply = raft_make_message(AMQP_NODE_VOTED, r->term, granted, 0, 0);
+        r->voted_for = from;
+    const struct message reply = raft_make_message(AMQP_NODE_VOTE_REPLY, r->term, granted, 0, 0);
     raft_send(world, id, from, &reply);
 }
 
@@ -195,7 +198,7 @@ static void handle_raft_vote_reply(struct world *world, uint32_t id, struct mesh
     const struct mesh_peer *peer;
     uint32_t votes = 1;
     if (vote->amqp.key > r->term)
-        raft_follow(world, id, (uint32_t)vote->amqp.key);
+        raft_become_follower(world, id, (uint32_t)vote->amqp.key);
     if (r->role != RAFT_CANDIDATE || vote->amqp.key != r->term || vote->amqp.write == 0)
         return;
     from->voted = 1;
@@ -209,42 +212,42 @@ static void handle_raft_vote_reply(struct world *world, uint32_t id, struct mesh
 
 /* Handles another node's proposal. After a broken connection, that node resends all of its
  * pending proposals. */
-static void forwarded(struct world *world, uint32_t id, struct mesh_peer *peer,
-                      const struct message *what)
+static void handle_forwarded_proposal(struct world *world, uint32_t id, struct mesh_peer *peer,
+                                      const struct message *message)
 {
     const struct raft *r = raft_of(world, id);
-    uint32_t command = (uint32_t)what->amqp.tag;
+    uint32_t command = (uint32_t)message->amqp.tag;
     /* Earlier proposals may be missing. */
-    if (r->role != RAFT_LEADER || what->amqp.key != r->term ||
-        !raft_command_is_live(world, command, (uint32_t)what->amqp.write) ||
-        raft_command(world, command)->number <= peer->logged)
+    if (r->role != RAFT_LEADER || message->amqp.key != r->term ||
+        !raft_command_is_live(world, command, (uint32_t)message->amqp.write) ||
+        raft_command(world, command)->number <= peer->last_proposal)
         return;
-    peer->logged = raft_command(world, command)->number;
+    peer->last_proposal = raft_command(world, command)->number;
     raft_log_add(world, id, command, r->term);
 }
 
 void raft_handle_message(struct world *world, uint32_t id, struct mesh_peer *peer,
-                         const struct message *what)
+                         const struct message *message)
 {
     const uint32_t from = peer->node;
-    switch ((enum amqp_type)what->type) {
+    switch ((enum amqp_type)message->type) {
     case AMQP_NODE_APPEND:
-        raft_handle_append(world, id, from, what);
+        raft_handle_append(world, id, from, message);
         break;
-    case AMQP_NODE_APPENDED:
-        raft_handle_append_reply(world, id, from, what);
+    case AMQP_NODE_APPEND_REPLY:
+        raft_handle_append_reply(world, id, from, message);
         break;
     case AMQP_NODE_VOTE:
-        handle_raft_vote_request(world, id, from, what);
+        handle_raft_vote_request(world, id, from, message);
         break;
-    case AMQP_NODE_VOTED:
-        handle_raft_vote_reply(world, id, peer, what);
+    case AMQP_NODE_VOTE_REPLY:
+        handle_raft_vote_reply(world, id, peer, message);
         break;
     case AMQP_NODE_FORWARD:
-        forwarded(world, id, peer, what);
+        handle_forwarded_proposal(world, id, peer, message);
         break;
     case AMQP_NODE_SNAPSHOT:
-        raft_handle_snapshot(world, id, from, what);
+        raft_handle_snapshot(world, id, from, message);
         break;
     default:
         break;
@@ -261,38 +264,38 @@ void raft_node_up(struct world *world, uint32_t id, uint32_t node)
         raft_report_availability(world, id, LOST_CAUSES);
     }
     if (r->leader == node)
-        r->forwarded = r->waiting_first;
-    queue_turn(world, id);
+        r->first_unforwarded = r->first_pending;
+    queue_process(world, id);
 }
 
 void raft_node_down(struct world *world, uint32_t id, uint32_t node)
 {
     struct raft *r = raft_of(world, id);
-    const struct raft_command gone = {.op = RAFT_NODE_GONE, .argument = node};
+    const struct raft_command node_down = {.op = RAFT_NODE_DOWN, .argument = node};
     if (r->leader == node) {
         r->leader = 0;
         set_raft_election_timer(world, id, BROADCAST_NS);
     }
     if (r->role == RAFT_LEADER) {
-        raft_propose(world, id, &gone);
+        raft_propose(world, id, &node_down);
         raft_report_availability(world, id, LOST_KILL);
     }
-    queue_turn(world, id);
+    queue_process(world, id);
 }
 
 /* Checks every fifth second whether the leader is still alive. */
-void raft_beat(struct world *world, uint32_t id)
+void raft_poll(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
     const struct mesh_peer *leader = mesh_peer(world, id, r->leader);
     raft_resend_to_lagging(world, id);
     raft_log_move_to_segments(world, id);
-    if (++r->beats % POLL_BEATS == 0 && leader != NULL &&
-        leader->heard_ns + LEADER_SILENCE_NS <= world->now_ns) {
+    if (++r->poll_count % LEADER_CHECK_POLLS == 0 && leader != NULL &&
+        leader->received_ns + LEADER_SILENCE_NS <= world->now_ns) {
         r->leader = 0;
         set_raft_election_timer(world, id, BROADCAST_NS);
     }
-    queue_turn(world, id);
+    queue_process(world, id);
 }
 
 /* --- Lifecycle -------------------------------------------------------------------------------- */
@@ -300,35 +303,36 @@ void raft_beat(struct world *world, uint32_t id)
 void raft_start(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
-    const uint32_t starts = broker_of(world, id)->starts;
-    const struct raft_command back = {.op = RAFT_NODE_GONE, .argument = id};
-    if (starts == 1)
-        r->draws = stream_of(world->seed, component_at(world, id)->name, "raft");
+    const uint32_t start_count = broker_of(world, id)->start_count;
+    const struct raft_command remove_old_consumers = {.op = RAFT_NODE_DOWN, .argument = id};
+    if (start_count == 1)
+        r->random = stream_of(world->seed, component_at(world, id)->name, "raft");
     raft_log_open(world, id);
-    r->beats = (uint32_t)stream_below(&r->draws, POLL_BEATS);
+    r->poll_count = (uint32_t)stream_below(&r->random, LEADER_CHECK_POLLS);
     r->role = RAFT_FOLLOWER;
     r->leader = 0;
-    if (starts > 1)
-        raft_propose(world, id, &back); /* Its consumers from before the restart are gone. */
+    if (start_count > 1)
+        raft_propose(world, id,
+                     &remove_old_consumers); /* Its consumers from before the restart are gone. */
     if (raft_majority(world, id) == 1)
-        raft_elect(world, id, r->election);
+        raft_start_election(world, id, r->election);
     else
         set_raft_election_timer(world, id,
                                 SECOND_NS); /* A live leader makes contact before this fires. */
 }
 
-void raft_stopped(struct world *world, uint32_t id, enum ledger_cause cause)
+void raft_on_stopped(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct raft *r = raft_of(world, id);
-    const struct file *file = r->file == 0 ? NULL : file_at(world, r->file);
-    bool kept = cause != LOST_POWER || (file != NULL && file->durable == file->length);
-    raft_log_truncate(world, id, kept ? r->written : r->synced, cause);
-    for (uint32_t i = r->waiting_first; i < r->waiting.count; i++)
-        raft_unref(world, *(uint32_t *)vector_at(&world->region, &r->waiting, i), cause);
-    vector_clear(&world->region, &r->waiting);
+    const struct file *file = r->wal_file == 0 ? NULL : file_at(world, r->wal_file);
+    bool writes_survive = cause != LOST_POWER || (file != NULL && file->durable == file->length);
+    raft_log_truncate(world, id, writes_survive ? r->written_index : r->synced_index, cause);
+    for (uint32_t i = r->first_pending; i < r->proposals.count; i++)
+        raft_unref(world, *(uint32_t *)vector_at(&world->region, &r->proposals, i), cause);
+    vector_clear(&world->region, &r->proposals);
     raft_snapshot_stop(world, id);
-    letters_lose(world, id, cause);
-    r->waiting_first = r->forwarded = r->syncing = r->serves = r->flushing = 0;
+    dead_letters_drop(world, id, cause);
+    r->first_pending = r->first_unforwarded = r->syncing = r->serving = r->pending_flushes = 0;
     r->role = RAFT_FOLLOWER;
     r->leader = 0;
     r->election++;
@@ -338,11 +342,11 @@ void raft_stopped(struct world *world, uint32_t id, enum ledger_cause cause)
 void raft_removed(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
-    if (r->file == 0)
+    if (r->wal_file == 0)
         return;
-    raft_snapshot_forget(world, id, false);
-    raft_log_truncate(world, id, r->cut, LOST_DISK);
-    raft_forget_queue(world, id, LOST_DISK);
+    raft_snapshot_discard_all(world, id, false);
+    raft_log_truncate(world, id, r->snapshot_index, LOST_DISK);
+    raft_clear_queue(world, id, LOST_DISK);
     vector_clear(&world->region, &r->log);
     vector_clear(&world->region, &r->segments);
 }

@@ -17,54 +17,57 @@ void raft_propose_changed_settings(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
     uint32_t root = raft_root(world, id);
-    const uint64_t wanted[RAFT_SETTINGS] = {
+    const uint64_t configured[RAFT_SETTINGS] = {
         [RAFT_MAX_LENGTH] = parameter_get(world, root, BROKER_MAX_LENGTH),
-        [RAFT_REJECTS] = parameter_get(world, root, BROKER_OVERFLOW) == OVERFLOW_REJECT_PUBLISH,
+        [RAFT_REJECT_PUBLISH] =
+            parameter_get(world, root, BROKER_OVERFLOW) == OVERFLOW_REJECT_PUBLISH,
         [RAFT_TTL_NS] = parameter_get(world, root, BROKER_MESSAGE_TTL)};
     for (uint32_t i = 0; r->role == RAFT_LEADER && i < RAFT_SETTINGS; i++) {
-        const struct raft_command set = {.op = RAFT_SETTING, .argument = i, .tag = wanted[i]};
-        if (r->told[i] == wanted[i])
+        const struct raft_command command = {
+            .op = RAFT_SETTING, .argument = i, .tag = configured[i]};
+        if (r->proposed_settings[i] == configured[i])
             continue;
-        r->told[i] = wanted[i];
-        raft_propose(world, id, &set);
+        r->proposed_settings[i] = configured[i];
+        raft_propose(world, id, &command);
     }
 }
 
-void raft_set(struct world *world, uint32_t id, const struct raft_command *c)
+void raft_apply_setting(struct world *world, uint32_t id, const struct raft_command *c)
 {
     broker_of(world, id)->raft.settings[c->argument] = c->tag;
 }
 
 /* --- Dropping and dead-lettering -------------------------------------------------------------- */
 
-static void letter_send(struct world *world, uint32_t id, const struct entry *dead,
-                        enum ledger_cause cause)
+static void dead_letter_entry(struct world *world, uint32_t id, const struct entry *dead,
+                              enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t letter = queue_alloc_entry(world, b);
-    if (letter == 0)
+    uint32_t copy = queue_alloc_entry(world, b);
+    if (copy == 0)
         return;
-    *entry_at(world, b, letter) =
+    *entry_at(world, b, copy) =
         (struct entry){.write = dead->write,
                        .key = dead->key,
                        .body_bytes = dead->body_bytes,
                        .flags = dead->flags | AMQP_PERSISTENT,
                        .tag = raft_command(world, (uint32_t)dead->tag)->tag};
     message_tracking_copy(world, dead->write);
-    letters_send(world, id, letter, cause);
+    dead_letters_enqueue(world, id, copy, cause);
 }
 
 void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     const struct entry dead = *entry_at(world, b, entry);
-    bool is_leader = b->raft.role == RAFT_LEADER, wanted = letters_are_enabled(world, id);
-    b->dropped += !wanted;
-    if (is_leader && wanted)
-        letter_send(world, id, &dead, cause);
+    bool is_leader = b->raft.role == RAFT_LEADER,
+         has_dead_letter_queue = dead_letters_are_enabled(world, id);
+    b->dropped += !has_dead_letter_queue;
+    if (is_leader && has_dead_letter_queue)
+        dead_letter_entry(world, id, &dead, cause);
     else if (is_leader)
         trace(world, id, TRACE_QUEUE_DROPPED, dead.write, trace_lost(0, (unsigned)cause, 0));
-    raft_finish(world, id, entry, cause);
+    raft_settle_entry(world, id, entry, cause);
 }
 
 static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
@@ -87,17 +90,17 @@ void raft_expire(struct world *world, uint32_t id, uint64_t now_ns)
     }
 }
 
-void raft_limit(struct world *world, uint32_t id)
+void raft_enforce_max_length(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct raft *r = &b->raft;
     uint64_t max_length = r->settings[RAFT_MAX_LENGTH];
-    bool rejects = max_length != 0 && r->settings[RAFT_REJECTS] != 0;
-    if (rejects && b->ready_count > max_length)
-        r->refuses = 1;
-    else if (!rejects || b->ready_count <= RESUME_LENGTH(max_length))
-        r->refuses = 0;
-    while (max_length != 0 && r->settings[RAFT_REJECTS] == 0 && b->ready_count > max_length)
+    bool reject_publish = max_length != 0 && r->settings[RAFT_REJECT_PUBLISH] != 0;
+    if (reject_publish && b->ready_count > max_length)
+        r->rejecting = 1;
+    else if (!reject_publish || b->ready_count <= RESUME_LENGTH(max_length))
+        r->rejecting = 0;
+    while (max_length != 0 && r->settings[RAFT_REJECT_PUBLISH] == 0 && b->ready_count > max_length)
         drop_first(world, id, LOST_LENGTH);
 }
 
@@ -105,46 +108,46 @@ void raft_limit(struct world *world, uint32_t id)
 
 /* The leader decides when the first message has expired, and that decision also goes through the
  * log. */
-void raft_expire_arm(struct world *world, uint32_t id)
+void raft_arm_expiry_timer(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
+    static const struct payload empty_payload;
     struct broker *b = broker_of(world, id);
-    if (b->raft.role != RAFT_LEADER || b->ready.first == 0 || b->expires != 0 ||
-        b->raft.expires != 0)
+    if (b->raft.role != RAFT_LEADER || b->ready.first == 0 || b->expiry_timer != 0 ||
+        b->raft.expiry_pending != 0)
         return;
     uint64_t expires_ns =
         raft_expires_ns(raft_command(world, (uint32_t)entry_at(world, b, b->ready.first)->tag));
     if (expires_ns != 0)
-        b->expires = world_at(world, expires_ns > world->now_ns ? expires_ns : world->now_ns, id,
-                              BROKER_EVENT_EXPIRES, &nothing);
+        b->expiry_timer = world_at(world, expires_ns > world->now_ns ? expires_ns : world->now_ns,
+                                   id, BROKER_EVENT_EXPIRES, &empty_payload);
 }
 
-void raft_time_passed(struct world *world, uint32_t id)
+void raft_propose_expiry(struct world *world, uint32_t id)
 {
-    const struct raft_command time = {.op = RAFT_NOOP};
+    const struct raft_command noop = {.op = RAFT_NOOP};
     struct raft *r = &broker_of(world, id)->raft;
     if (r->role != RAFT_LEADER)
         return;
-    r->expires = 1;
-    raft_propose(world, id, &time);
+    r->expiry_pending = 1;
+    raft_propose(world, id, &noop);
 }
 
 /* --- Overflow --------------------------------------------------------------------------------- */
 
 bool raft_reject_if_full(struct world *world, uint32_t id, uint32_t channel,
-                         const struct message *what, bool tracked)
+                         const struct message *message, bool tracked)
 {
     struct broker *b = broker_of(world, id);
     const struct channel *c = channel_at(world, b, channel);
-    const struct confirm to = {channel, c->serial, what->amqp.tag, what->amqp.write, 0};
-    if (b->raft.refuses == 0)
+    const struct confirm confirm = {channel, c->serial, message->amqp.tag, message->amqp.write, 0};
+    if (b->raft.rejecting == 0)
         return false;
-    if ((c->flags & CHANNEL_CONFIRMS) != 0 && (what->flags & AMQP_NO_ACK) == 0)
-        channels_send_confirm(world, id, &to, AMQP_NACK);
+    if ((c->flags & CHANNEL_CONFIRMS) != 0 && (message->flags & AMQP_NO_ACK) == 0)
+        channels_send_confirm(world, id, &confirm, AMQP_NACK);
     b->dropped += tracked;
     if (tracked) {
-        trace(world, id, TRACE_QUEUE_DROPPED, what->amqp.write, trace_lost(0, LOST_LENGTH, 0));
-        message_tracking_drop(world, what->amqp.write, LOST_LENGTH);
+        trace(world, id, TRACE_QUEUE_DROPPED, message->amqp.write, trace_lost(0, LOST_LENGTH, 0));
+        message_tracking_drop(world, message->amqp.write, LOST_LENGTH);
     }
     return true;
 }

@@ -35,14 +35,15 @@ uint32_t raft_command_new(struct world *world, const struct raft_command *protot
     else
         return 0;
     *raft_command(world, command) = *prototype;
-    raft_command(world, command)->born = ++raft_command(world, 0)->born;
+    raft_command(world, command)->command_serial = ++raft_command(world, 0)->command_serial;
     return command;
 }
 
-bool raft_command_is_live(const struct world *world, uint32_t command, uint32_t born)
+bool raft_command_is_live(const struct world *world, uint32_t command, uint32_t command_serial)
 {
     return command != 0 && command < message_tracking_commands(world)->count &&
-           raft_command(world, command)->refs != 0 && raft_command(world, command)->born == born;
+           raft_command(world, command)->refs != 0 &&
+           raft_command(world, command)->command_serial == command_serial;
 }
 
 /* Drops a reference. After the last one, no node has the command or will propose it again, so an
@@ -69,40 +70,40 @@ void raft_log_add(struct world *world, uint32_t id, uint32_t command, uint32_t t
         return;
     *slot = (struct raft_slot){command, term};
     c->refs++;
-    if (c->at_ns == 0)
-        c->at_ns = world->now_ns;
+    if (c->appended_ns == 0)
+        c->appended_ns = world->now_ns;
 }
 
 void raft_log_truncate(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    while (raft_last(r) > last && r->log.count != 0) {
-        struct raft_slot *slot = raft_slot(world, r, raft_last(r));
+    while (raft_last_index(r) > last && r->log.count != 0) {
+        struct raft_slot *slot = raft_slot(world, r, raft_last_index(r));
         uint32_t command = slot->command;
         *slot = (struct raft_slot){0};
         r->log.count--;
         raft_unref(world, command, cause);
     }
-    r->written = r->written < last ? r->written : last;
-    r->synced = r->synced < last ? r->synced : last;
+    r->written_index = r->written_index < last ? r->written_index : last;
+    r->synced_index = r->synced_index < last ? r->synced_index : last;
     /* A power cut may have lost entries that other nodes have committed. */
-    r->commit = r->commit < last ? r->commit : last;
-    r->flushed = r->flushed < last ? r->flushed : last;
-    r->old_last = r->old_last < last ? r->old_last : last;
+    r->commit_index = r->commit_index < last ? r->commit_index : last;
+    r->flushed_index = r->flushed_index < last ? r->flushed_index : last;
+    r->old_wal_last_index = r->old_wal_last_index < last ? r->old_wal_last_index : last;
 }
 
-static void segments_release(struct world *world, struct raft *r)
+static void delete_released_segments(struct world *world, struct raft *r)
 {
-    uint32_t kept = 0;
+    uint32_t kept_count = 0;
     for (uint32_t i = 0; i < r->segments.count; i++) {
-        const struct raft_segment one =
+        const struct raft_segment segment =
             *(struct raft_segment *)vector_at(&world->region, &r->segments, i);
-        if (one.last <= r->cut)
-            file_remove(world, one.file);
+        if (segment.last <= r->snapshot_index)
+            file_remove(world, segment.file);
         else
-            *(struct raft_segment *)vector_at(&world->region, &r->segments, kept++) = one;
+            *(struct raft_segment *)vector_at(&world->region, &r->segments, kept_count++) = segment;
     }
-    while (r->segments.count > kept)
+    while (r->segments.count > kept_count)
         *(struct raft_segment *)vector_at(&world->region, &r->segments, --r->segments.count) =
             (struct raft_segment){0};
 }
@@ -110,26 +111,27 @@ static void segments_release(struct world *world, struct raft *r)
 void raft_log_release(struct world *world, uint32_t id, uint32_t index, uint32_t term)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    uint32_t count = index - r->cut, left = count < r->log.count ? r->log.count - count : 0;
+    uint32_t count = index - r->snapshot_index,
+             remaining = count < r->log.count ? r->log.count - count : 0;
     /* Freed slots are zeroed. */
     struct raft_slot *slots = r->log.count == 0 ? NULL : vector_at(&world->region, &r->log, 0);
-    count = r->log.count - left;
+    count = r->log.count - remaining;
     for (uint32_t i = 0; i < count; i++)
         raft_unref(world, slots[i].command, LOST_BEHIND);
     if (slots != NULL) {
-        memmove(slots, slots + count, left * sizeof *slots);
-        memset(slots + left, 0, count * sizeof *slots);
+        memmove(slots, slots + count, remaining * sizeof *slots);
+        memset(slots + remaining, 0, count * sizeof *slots);
     }
-    r->log.count = left;
-    r->cut = index;
-    r->cut_term = term;
-    segments_release(world, r);
+    r->log.count = remaining;
+    r->snapshot_index = index;
+    r->snapshot_term = term;
+    delete_released_segments(world, r);
 }
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-static uint64_t bytes_of(const struct world *world, const struct raft *r, uint32_t first,
-                         uint32_t last)
+static uint64_t log_range_bytes(const struct world *world, const struct raft *r, uint32_t first,
+                                uint32_t last)
 {
     uint64_t bytes = 0;
     for (uint32_t i = first; i <= last; i++)
@@ -137,11 +139,12 @@ static uint64_t bytes_of(const struct world *world, const struct raft *r, uint32
     return bytes;
 }
 
-static uint32_t file_new(struct world *world, uint32_t id, const char *end, uint64_t number)
+static uint32_t create_log_file(struct world *world, uint32_t id, const char *base_name,
+                                uint64_t number)
 {
     char path[48];
     struct text name = TEXT(path);
-    index_name_file(world, id, &name, end, number);
+    index_file_name(world, id, &name, base_name, number);
     return file_create(world, id, path);
 }
 
@@ -149,32 +152,32 @@ static uint32_t file_new(struct world *world, uint32_t id, const char *end, uint
  * on disk. */
 static void remove_old_wal_file(struct world *world, struct raft *r)
 {
-    file_remove(world, r->old_file);
-    r->flushed = r->old_last;
-    r->old_file = r->old_last = 0;
+    file_remove(world, r->old_wal_file);
+    r->flushed_index = r->old_wal_last_index;
+    r->old_wal_file = r->old_wal_last_index = 0;
     r->old_table_bytes = 0;
 }
 
 /* Starts a new WAL file because the current one is full. */
-static void roll_over(struct world *world, uint32_t id)
+static void roll_over_wal(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    r->old_file = r->file;
-    r->old_last = r->written;
+    r->old_wal_file = r->wal_file;
+    r->old_wal_last_index = r->written_index;
     r->old_table_bytes = r->table_bytes;
     r->table_bytes = 0;
-    r->file = file_new(world, id, "wal-", 1 + ++r->files);
+    r->wal_file = create_log_file(world, id, "wal-", 1 + ++r->wal_number);
     raft_log_move_to_segments(world, id);
 }
 
 /* Deletes the segments of an attempt that failed because the disk was full or the process died. */
-static void segments_drop(struct world *world, struct raft *r)
+static void delete_incomplete_segments(struct world *world, struct raft *r)
 {
     while (r->segments.count != 0) {
         struct raft_segment *last = vector_at(&world->region, &r->segments, r->segments.count - 1);
-        if (last->last <= r->flushed)
+        if (last->last <= r->flushed_index)
             return;
-        r->flushed = last->first <= r->flushed ? last->first - 1 : r->flushed;
+        r->flushed_index = last->first <= r->flushed_index ? last->first - 1 : r->flushed_index;
         file_remove(world, last->file);
         *last = (struct raft_segment){0};
         r->segments.count--;
@@ -188,10 +191,11 @@ static bool segment_write(struct world *world, uint32_t id, uint32_t first, uint
     struct raft_segment *segment = vector_push(&world->region, &r->segments, sizeof *segment);
     if (segment == NULL)
         return false;
-    *segment = (struct raft_segment){first, last, file_new(world, id, "segment-", first)};
-    if (file_append(world, segment->file, bytes_of(world, r, first, last), &written) != FILE_OK)
+    *segment = (struct raft_segment){first, last, create_log_file(world, id, "segment-", first)};
+    if (file_append(world, segment->file, log_range_bytes(world, r, first, last), &written) !=
+        FILE_OK)
         return false;
-    r->flushing++;
+    r->pending_flushes++;
     file_fsync(world, id, segment->file, BROKER_EVENT_SEGMENT, 0);
     return true;
 }
@@ -199,45 +203,47 @@ static bool segment_write(struct world *world, uint32_t id, uint32_t first, uint
 void raft_log_move_to_segments(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    if (r->old_file == 0 || r->flushing != 0)
+    if (r->old_wal_file == 0 || r->pending_flushes != 0)
         return;
-    segments_drop(world, r);
-    uint32_t first = 1 + (r->flushed > r->cut ? r->flushed : r->cut);
-    bool good = true;
-    for (; good && first <= r->old_last; first += SEGMENT_ENTRIES) {
+    delete_incomplete_segments(world, r);
+    uint32_t first =
+        1 + (r->flushed_index > r->snapshot_index ? r->flushed_index : r->snapshot_index);
+    bool ok = true;
+    for (; ok && first <= r->old_wal_last_index; first += SEGMENT_ENTRIES) {
         uint32_t last = first + SEGMENT_ENTRIES - 1;
-        good = segment_write(world, id, first, last < r->old_last ? last : r->old_last);
+        ok = segment_write(world, id, first,
+                           last < r->old_wal_last_index ? last : r->old_wal_last_index);
     }
-    r->flush_failed = !good;
-    if (!good)
+    r->flush_failed = !ok;
+    if (!ok)
         component_log(world, id, "ra: no space left on device");
-    else if (r->flushing == 0)
+    else if (r->pending_flushes == 0)
         remove_old_wal_file(world, r);
 }
 
 void raft_log_flushed(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    if (r->flushing != 0 && --r->flushing == 0 && r->flush_failed == 0)
+    if (r->pending_flushes != 0 && --r->pending_flushes == 0 && r->flush_failed == 0)
         remove_old_wal_file(world, r);
 }
 
 void raft_log_sync(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
-    uint64_t written = 0, before = file_at(world, r->file)->length;
-    if (r->syncing != 0 || r->synced == raft_last(r))
+    uint64_t written = 0, old_length = file_at(world, r->wal_file)->length;
+    if (r->syncing != 0 || r->synced_index == raft_last_index(r))
         return;
-    uint64_t bytes = bytes_of(world, r, r->written + 1, raft_last(r));
-    if (bytes != 0 && file_append(world, r->file, bytes, &written) != FILE_OK) {
-        file_truncate(world, r->file, before);
+    uint64_t bytes = log_range_bytes(world, r, r->written_index + 1, raft_last_index(r));
+    if (bytes != 0 && file_append(world, r->wal_file, bytes, &written) != FILE_OK) {
+        file_truncate(world, r->wal_file, old_length);
         component_log(world, id, "ra: no space left on device");
         return; /* The next poll tries again. */
     }
     r->table_bytes += bytes;
-    r->written = raft_last(r);
+    r->written_index = raft_last_index(r);
     r->syncing = 1;
-    file_fsync(world, id, r->file, BROKER_EVENT_WAL, r->written);
+    file_fsync(world, id, r->wal_file, BROKER_EVENT_WAL, r->written_index);
 }
 
 void raft_log_synced(struct world *world, uint32_t id, const struct payload *payload)
@@ -248,10 +254,10 @@ void raft_log_synced(struct world *world, uint32_t id, const struct payload *pay
     if (payload->u64[2] != FILE_OK)
         return;
     /* The log may have been truncated during the fsync. */
-    up_to = up_to < r->written ? up_to : r->written;
-    r->synced = r->synced < up_to ? up_to : r->synced;
-    if (r->old_file == 0 && file_at(world, r->file)->length >= RAFT_WAL_MAX_BYTES)
-        roll_over(world, id);
+    up_to = up_to < r->written_index ? up_to : r->written_index;
+    r->synced_index = r->synced_index < up_to ? up_to : r->synced_index;
+    if (r->old_wal_file == 0 && file_at(world, r->wal_file)->length >= RAFT_WAL_MAX_BYTES)
+        roll_over_wal(world, id);
 }
 
 /* --- Startup ---------------------------------------------------------------------------------- */
@@ -262,16 +268,17 @@ void raft_log_open(struct world *world, uint32_t id)
     struct raft *r = &broker_of(world, id)->raft;
     char path[48];
     struct text name = TEXT(path);
-    index_name_file(world, id, &name, "wal-", 1 + r->files);
-    r->file = file_find(world, id, path);
-    if (r->file != 0)
+    index_file_name(world, id, &name, "wal-", 1 + r->wal_number);
+    r->wal_file = file_find(world, id, path);
+    if (r->wal_file != 0)
         return;
-    raft_snapshot_forget(world, id, false);
-    raft_log_truncate(world, id, r->cut, LOST_DISK);
-    raft_forget_queue(world, id, LOST_DISK);
+    raft_snapshot_discard_all(world, id, false);
+    raft_log_truncate(world, id, r->snapshot_index, LOST_DISK);
+    raft_clear_queue(world, id, LOST_DISK);
     vector_clear(&world->region, &r->segments);
-    r->cut = r->cut_term = r->written = r->synced = r->flushed = 0;
-    r->old_file = r->old_last = 0;
+    r->snapshot_index = r->snapshot_term = r->written_index = r->synced_index = r->flushed_index =
+        0;
+    r->old_wal_file = r->old_wal_last_index = 0;
     r->table_bytes = r->old_table_bytes = 0;
-    r->file = file_new(world, id, "wal-", 1 + r->files);
+    r->wal_file = create_log_file(world, id, "wal-", 1 + r->wal_number);
 }

@@ -5,14 +5,14 @@
 
 bool raft_is_quorum_node(const struct world *world, uint32_t id)
 {
-    return broker_of(world, id)->quorum != 0;
+    return broker_of(world, id)->is_quorum != 0;
 }
 
 void raft_declare(struct world *world, uint32_t id)
 {
     uint32_t root = raft_root(world, id);
-    broker_of(world, id)->quorum = parameter_get(world, id, BROKER_TYPE) == BROKER_QUORUM ||
-                                   parameter_get(world, root, BROKER_TYPE) == BROKER_QUORUM;
+    broker_of(world, id)->is_quorum = parameter_get(world, id, BROKER_TYPE) == BROKER_QUORUM ||
+                                      parameter_get(world, root, BROKER_TYPE) == BROKER_QUORUM;
 }
 
 static const char *root_name(const struct world *world, uint32_t id)
@@ -28,15 +28,15 @@ uint32_t raft_root(const struct world *world, uint32_t id)
     return root != 0 ? root : id; /* The declaring broker may have been removed. */
 }
 
-bool mesh_same_cluster(const struct world *world, uint32_t one, uint32_t other)
+bool mesh_same_cluster(const struct world *world, uint32_t node, uint32_t other)
 {
     return component_at(world, other)->kind == KIND_RABBITMQ &&
-           strcmp(root_name(world, one), root_name(world, other)) == 0;
+           strcmp(root_name(world, node), root_name(world, other)) == 0;
 }
 
-bool raft_same_queue(const struct world *world, uint32_t one, uint32_t other)
+bool raft_same_queue(const struct world *world, uint32_t node, uint32_t other)
 {
-    return mesh_same_cluster(world, one, other) && raft_is_quorum_node(world, one) &&
+    return mesh_same_cluster(world, node, other) && raft_is_quorum_node(world, node) &&
            raft_is_quorum_node(world, other);
 }
 
@@ -48,17 +48,17 @@ uint32_t raft_majority(const struct world *world, uint32_t id)
     return nodes / 2 + 1;
 }
 
-bool raft_send(struct world *world, uint32_t id, uint32_t node, const struct message *what)
+bool raft_send(struct world *world, uint32_t id, uint32_t node, const struct message *message)
 {
     const struct mesh_peer *peer = mesh_peer(world, id, node);
-    return peer != NULL && peer->up != 0 && mesh_send(world, id, peer, what);
+    return peer != NULL && peer->up != 0 && mesh_send(world, id, peer, message);
 }
 
-void raft_broadcast(struct world *world, uint32_t id, const struct message *what)
+void raft_broadcast(struct world *world, uint32_t id, const struct message *message)
 {
     const struct mesh_peer *peer;
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++)
-        raft_send(world, id, peer->node, what);
+        raft_send(world, id, peer->node, message);
 }
 
 /* --- Names in to= and from= ------------------------------------------------------------------- */

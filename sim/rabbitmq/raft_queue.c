@@ -23,34 +23,34 @@ static uint32_t consumer_find(const struct world *world, const struct raft *r, u
 
 /* --- Proposals from this node's channels ------------------------------------------------------ */
 
-void raft_publish(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
+void raft_publish(struct world *world, uint32_t id, uint32_t channel, const struct message *message,
                   bool tracked)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
-    if (raft_reject_if_full(world, id, channel, what, tracked))
+    if (raft_reject_if_full(world, id, channel, message, tracked))
         return;
-    const struct raft_command enqueue = {.op = RAFT_ENQUEUE,
-                                         .key = what->amqp.key,
-                                         .tag = what->amqp.tag,
-                                         .write = (uint32_t)what->amqp.write,
-                                         .body_bytes = (uint32_t)what->amqp.body_bytes,
+    const struct raft_command command = {.op = RAFT_ENQUEUE,
+                                         .key = message->amqp.key,
+                                         .tag = message->amqp.tag,
+                                         .write = (uint32_t)message->amqp.write,
+                                         .body_bytes = (uint32_t)message->amqp.body_bytes,
                                          .channel = channel,
-                                         .serial = c->serial,
-                                         .flags = what->flags & (AMQP_KEYED | AMQP_HAS_DEATHS),
-                                         .asks = (c->flags & CHANNEL_CONFIRMS) != 0 &&
-                                                 (what->flags & AMQP_NO_ACK) == 0};
+                                         .channel_serial = c->serial,
+                                         .flags = message->flags & (AMQP_KEYED | AMQP_HAS_DEATHS),
+                                         .wants_confirm = (c->flags & CHANNEL_CONFIRMS) != 0 &&
+                                                          (message->flags & AMQP_NO_ACK) == 0};
     if (!tracked)
-        message_tracking_publish(world, raft_root(world, id), what->amqp.write);
-    raft_propose(world, id, &enqueue);
+        message_tracking_publish(world, raft_root(world, id), message->amqp.write);
+    raft_propose(world, id, &command);
 }
 
-static void propose_for(struct world *world, uint32_t id, uint32_t channel, enum raft_op op,
-                        uint32_t argument, uint32_t tag)
+static void propose_channel_command(struct world *world, uint32_t id, uint32_t channel,
+                                    enum raft_op op, uint32_t argument, uint32_t tag)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
     const struct raft_command command = {.op = (uint8_t)op,
                                          .channel = channel,
-                                         .serial = c->serial,
+                                         .channel_serial = c->serial,
                                          .argument = argument,
                                          .tag = tag,
                                          .key = c->consumer,
@@ -61,10 +61,10 @@ static void propose_for(struct world *world, uint32_t id, uint32_t channel, enum
 void raft_consume(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
-    propose_for(world, id, channel, RAFT_CONSUME, c->prefetch, c->consumer_count);
+    propose_channel_command(world, id, channel, RAFT_CONSUME, c->prefetch, c->consumer_count);
 }
 
-void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
+void raft_propose_ack(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
 {
     static const enum raft_op ops[] = {[OUTCOME_ACKED] = RAFT_SETTLE,
                                        [OUTCOME_REQUEUED] = RAFT_RETURN,
@@ -80,14 +80,15 @@ void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct
     if (consumer->node != id || consumer->channel != channel)
         return;
     e->state = ENTRY_ACKING;
-    propose_for(world, id, channel, ops[amqp_outcome_of(ack)], (uint32_t)e->place, consumer->index);
+    propose_channel_command(world, id, channel, ops[amqp_outcome_of(ack)], (uint32_t)e->position,
+                            consumer->index);
 }
 
 void raft_cancel(struct world *world, uint32_t id, uint32_t channel)
 {
-    if (broker_serves(broker_of(world, id)) &&
+    if (broker_is_serving(broker_of(world, id)) &&
         (channel_at(world, broker_of(world, id), channel)->flags & CHANNEL_CONSUMES) != 0)
-        propose_for(world, id, channel, RAFT_CANCEL, 0, 0);
+        propose_channel_command(world, id, channel, RAFT_CANCEL, 0, 0);
 }
 
 /* --- Messages --------------------------------------------------------------------------------- */
@@ -104,7 +105,7 @@ static void remove_from_live_list(struct world *world, struct broker *b, uint32_
     row_list_take_out(live_links(world, b), &b->raft.live, entry);
 }
 
-void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
+void raft_settle_entry(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
@@ -124,7 +125,7 @@ void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_c
 }
 
 /* Adds a message to the queue, as ready if `consumer` is 0 and as unacked otherwise. */
-void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t consumer)
+void raft_add_entry(struct world *world, uint32_t id, uint32_t entry, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
@@ -145,27 +146,27 @@ void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t c
 static void send_consumer_deliveries(struct world *world, uint32_t id, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
-    struct raft_consumer *to = raft_consumer_at(world, &b->raft, consumer);
+    struct raft_consumer *target = raft_consumer_at(world, &b->raft, consumer);
     const struct channel *c =
-        to->channel > b->channels.count ? NULL : channel_at(world, b, to->channel);
-    if (c == NULL || c->socket == 0 || c->serial != to->serial || !broker_serves(b))
+        target->channel > b->channels.count ? NULL : channel_at(world, b, target->channel);
+    if (c == NULL || c->socket == 0 || c->serial != target->serial || !broker_is_serving(b))
         return; /* The consumer has disconnected, and its messages will be requeued. */
-    while (to->unsent != 0 && tcp_writable(world, c->socket, id)) {
-        uint32_t entry = to->unsent;
+    while (target->first_unsent != 0 && tcp_writable(world, c->socket, id)) {
+        uint32_t entry = target->first_unsent;
         struct entry *e = entry_at(world, b, entry);
-        e->consumer = to->index;
-        if (e->stored == 0 && !channels_deliver(world, id, c->socket, entry))
+        e->consumer = target->index;
+        if (e->in_segment == 0 && !channels_deliver(world, id, c->socket, entry))
             /* Retry later. An entry from a snapshot is skipped, because its body is gone. */
             return;
-        to->unsent = e->after;
+        target->first_unsent = e->next;
         if (e->state != ENTRY_WRITING)
             continue;
-        row_list_take_out(entry_links(world, b), &to->unacked, entry);
-        raft_finish(world, id, entry, LOST_WORKER);
+        row_list_take_out(entry_links(world, b), &target->unacked, entry);
+        raft_settle_entry(world, id, entry, LOST_WORKER);
     }
 }
 
-void raft_write_out(struct world *world, uint32_t id, uint32_t channel)
+void raft_send_deliveries(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct broker *b = broker_of(world, id);
     uint32_t serial = channel_at(world, b, channel)->serial;
@@ -173,14 +174,14 @@ void raft_write_out(struct world *world, uint32_t id, uint32_t channel)
         send_consumer_deliveries(world, id, i);
 }
 
-static uint32_t consumer_next(const struct world *world, struct raft *r)
+static uint32_t next_available_consumer(const struct world *world, struct raft *r)
 {
     for (uint32_t i = 0; i < r->consumers.count; i++) {
-        uint32_t consumer = 1 + (r->turn + i) % r->consumers.count;
+        uint32_t consumer = 1 + (r->next_consumer + i) % r->consumers.count;
         const struct raft_consumer *c = raft_consumer_at(world, r, consumer);
-        if (c->node == 0 || (c->prefetch != 0 && c->in_hand >= c->prefetch))
+        if (c->node == 0 || (c->prefetch != 0 && c->unacked_count >= c->prefetch))
             continue;
-        r->turn = consumer % r->consumers.count;
+        r->next_consumer = consumer % r->consumers.count;
         return consumer;
     }
     return 0;
@@ -196,20 +197,20 @@ static void check_out_first(struct world *world, uint32_t id, uint32_t consumer)
     queue_remove_ready(world, b, entry);
     b->redelivered += (e->flags & AMQP_REDELIVERED) != 0;
     e->channel = consumer;
-    e->given_ns = world->now_ns;
+    e->delivered_ns = world->now_ns;
     e->state = c->no_ack != 0 ? ENTRY_WRITING : ENTRY_UNACKED;
     if (c->no_ack != 0)
         remove_from_live_list(world, b, entry);
     queue_count_memory(world, id, e);
     if (c->no_ack != 0 && c->node != id) {
-        raft_finish(world, id, entry, LOST_WORKER);
+        raft_settle_entry(world, id, entry, LOST_WORKER);
         return;
     }
     row_list_put_last(entry_links(world, b), &c->unacked, entry);
-    c->in_hand += c->no_ack == 0;
+    c->unacked_count += c->no_ack == 0;
     b->unacked_count += c->no_ack == 0;
-    if (c->unsent == 0 && c->node == id)
-        c->unsent = entry;
+    if (c->first_unsent == 0 && c->node == id)
+        c->first_unsent = entry;
     if (c->node == id)
         send_consumer_deliveries(world, id, consumer);
 }
@@ -218,7 +219,7 @@ static void check_out(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     uint32_t consumer;
-    while (b->ready.first != 0 && (consumer = consumer_next(world, &b->raft)) != 0)
+    while (b->ready.first != 0 && (consumer = next_available_consumer(world, &b->raft)) != 0)
         check_out_first(world, id, consumer);
 }
 
@@ -244,7 +245,7 @@ static uint32_t remove_quorum_consumer(struct world *world, uint32_t id, uint32_
         struct entry *e = entry_at(world, b, entry);
         row_list_take_out(entry_links(world, b), &c->unacked, entry);
         if (e->state == ENTRY_WRITING) {
-            raft_finish(world, id, entry, LOST_WORKER);
+            raft_settle_entry(world, id, entry, LOST_WORKER);
             continue;
         }
         b->unacked_count--;
@@ -261,11 +262,11 @@ static uint32_t remove_quorum_consumer(struct world *world, uint32_t id, uint32_
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
-static void enqueue(struct world *world, uint32_t id, uint32_t command)
+static void apply_enqueue(struct world *world, uint32_t id, uint32_t command)
 {
     struct broker *b = broker_of(world, id);
     struct raft_command *c = raft_command(world, command);
-    const struct confirm to = {c->channel, c->serial, c->tag, c->write, 0};
+    const struct confirm confirm = {c->channel, c->channel_serial, c->tag, c->write, 0};
     const uint64_t ttl_ms = (b->raft.settings[RAFT_TTL_NS] + MS_NS - 1) / MS_NS;
     uint32_t entry = queue_alloc_entry(world, b);
     if (entry == 0)
@@ -274,31 +275,31 @@ static void enqueue(struct world *world, uint32_t id, uint32_t command)
     c->ttl_ms = ttl_ms < UINT32_MAX ? (uint32_t)ttl_ms : 0;
     *entry_at(world, b, entry) = (struct entry){.write = c->write,
                                                 .key = c->key,
-                                                .place = ++b->places,
-                                                .since_ns = c->at_ns,
+                                                .position = ++b->position_count,
+                                                .enqueued_ns = c->appended_ns,
                                                 .body_bytes = c->body_bytes,
                                                 .flags = c->flags,
-                                                .published = 1,
-                                                .asker = 1,
+                                                .publish_flush = 1,
+                                                .confirm_channel = 1,
                                                 .tag = command};
     b->published++;
     b->raft.enqueued++;
     if (b->raft.role == RAFT_LEADER)
         trace(world, id, TRACE_QUEUED, c->write, b->ready_count);
-    raft_entry_put(world, id, entry, 0);
-    if (c->node == id && c->asks != 0)
-        channels_send_confirm(world, id, &to, AMQP_CONFIRM);
+    raft_add_entry(world, id, entry, 0);
+    if (c->node == id && c->wants_confirm != 0)
+        channels_send_confirm(world, id, &confirm, AMQP_CONFIRM);
 }
 
 /* Without a delivery limit, the message goes to the back (TRUTH brokers.rabbit.requeue-quorum.1).
  */
-static void entry_return(struct world *world, uint32_t id, uint32_t entry)
+static void requeue_entry(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
     struct entry *e = entry_at(world, b, entry);
     uint32_t hint = 0;
     e->flags |= AMQP_REDELIVERED;
-    e->place = ++b->places;
+    e->position = ++b->position_count;
     queue_insert_ready(world, b, entry, &hint);
     queue_count_memory(world, id, e);
     if (b->raft.role == RAFT_LEADER)
@@ -310,31 +311,32 @@ static void apply_settlement(struct world *world, uint32_t id, const struct raft
     struct broker *b = broker_of(world, id);
     uint32_t consumer = 0;
     do
-        consumer = consumer_find(world, &b->raft, c->node, c->channel, c->serial, consumer);
+        consumer = consumer_find(world, &b->raft, c->node, c->channel, c->channel_serial, consumer);
     while (consumer != 0 && raft_consumer_at(world, &b->raft, consumer)->index != c->tag);
-    struct raft_consumer *from = consumer == 0 ? NULL : raft_consumer_at(world, &b->raft, consumer);
-    uint32_t entry = from == NULL ? 0 : from->unacked.first;
-    while (entry != 0 && entry_at(world, b, entry)->place != c->argument)
-        entry = entry_at(world, b, entry)->after;
+    struct raft_consumer *owner =
+        consumer == 0 ? NULL : raft_consumer_at(world, &b->raft, consumer);
+    uint32_t entry = owner == NULL ? 0 : owner->unacked.first;
+    while (entry != 0 && entry_at(world, b, entry)->position != c->argument)
+        entry = entry_at(world, b, entry)->next;
     if (entry == 0)
         return; /* The message has already been requeued. */
-    row_list_take_out(entry_links(world, b), &from->unacked, entry);
-    from->in_hand--;
+    row_list_take_out(entry_links(world, b), &owner->unacked, entry);
+    owner->unacked_count--;
     b->unacked_count--;
     if (c->op == RAFT_RETURN)
-        entry_return(world, id, entry);
+        requeue_entry(world, id, entry);
     else if (c->op == RAFT_DISCARD)
         raft_discard(world, id, entry, LOST_REJECTED);
     else
-        raft_finish(world, id, entry, LOST_WORKER);
+        raft_settle_entry(world, id, entry, LOST_WORKER);
 }
 
-static void consume(struct world *world, uint32_t id, const struct raft_command *c)
+static void apply_consume(struct world *world, uint32_t id, const struct raft_command *c)
 {
     struct raft *r = &broker_of(world, id)->raft;
     uint32_t consumer = 1;
-    queue_note_return(world, id, (uint32_t)c->key, 0);
-    if (consumer_find(world, r, c->node, c->channel, c->serial, 0) != 0)
+    queue_record_requeue(world, id, (uint32_t)c->key, 0);
+    if (consumer_find(world, r, c->node, c->channel, c->channel_serial, 0) != 0)
         return; /* The consumer has already been registered again. */
     for (uint16_t index = 0; index < c->tag; index++) {
         while (consumer <= r->consumers.count && raft_consumer_at(world, r, consumer)->node != 0)
@@ -344,25 +346,26 @@ static void consume(struct world *world, uint32_t id, const struct raft_command 
             return;
         *raft_consumer_at(world, r, consumer) = (struct raft_consumer){.node = c->node,
                                                                        .channel = c->channel,
-                                                                       .serial = c->serial,
+                                                                       .serial = c->channel_serial,
                                                                        .prefetch = c->argument,
                                                                        .no_ack = c->flags,
                                                                        .index = index};
         if (c->tag > 1) {
-            raft_expire(world, id, c->at_ns);
+            raft_expire(world, id, c->appended_ns);
             check_out_backlog(world, id, consumer);
         }
     }
 }
 
-static void connection_cancel(struct world *world, uint32_t id, const struct raft_command *c)
+static void apply_cancel(struct world *world, uint32_t id, const struct raft_command *c)
 {
     const struct raft *r = &broker_of(world, id)->raft;
-    uint32_t returned = 0;
-    for (uint32_t i = 0; (i = consumer_find(world, r, c->node, c->channel, c->serial, i)) != 0;)
-        returned += remove_quorum_consumer(world, id, i);
-    if (returned != 0)
-        queue_note_return(world, id, (uint32_t)c->key, returned);
+    uint32_t requeued = 0;
+    for (uint32_t i = 0;
+         (i = consumer_find(world, r, c->node, c->channel, c->channel_serial, i)) != 0;)
+        requeued += remove_quorum_consumer(world, id, i);
+    if (requeued != 0)
+        queue_record_requeue(world, id, (uint32_t)c->key, requeued);
 }
 
 /* Removes a node's consumers. If the node was only unreachable, its consumers are still
@@ -382,18 +385,19 @@ static void remove_node_consumers(struct world *world, uint32_t id, uint32_t nod
 
 /* Returns true if the command has been applied before, which happens when a node sent it to two
  * leaders. */
-static bool seen_before(struct world *world, struct raft *r, const struct raft_command *c)
+static bool record_and_check_duplicate(struct world *world, struct raft *r,
+                                       const struct raft_command *c)
 {
-    struct raft_seen *row = NULL;
-    for (uint32_t i = 0; i < r->seen.count && row == NULL; i++) {
-        struct raft_seen *candidate = vector_at(&world->region, &r->seen, i);
-        row = candidate->node == c->node ? candidate : NULL;
+    struct raft_last_applied *record = NULL;
+    for (uint32_t i = 0; i < r->last_applied.count && record == NULL; i++) {
+        struct raft_last_applied *candidate = vector_at(&world->region, &r->last_applied, i);
+        record = candidate->node == c->node ? candidate : NULL;
     }
-    if (row == NULL)
-        row = vector_push(&world->region, &r->seen, sizeof *row);
-    if (row == NULL || c->number <= row->number)
+    if (record == NULL)
+        record = vector_push(&world->region, &r->last_applied, sizeof *record);
+    if (record == NULL || c->number <= record->number)
         return true;
-    *row = (struct raft_seen){c->node, c->number};
+    *record = (struct raft_last_applied){c->node, c->number};
     return false;
 }
 
@@ -401,18 +405,18 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
 {
     struct raft *r = &broker_of(world, id)->raft;
     struct raft_command *c = raft_command(world, command);
-    if (c->number == 0 || seen_before(world, r, c))
+    if (c->number == 0 || record_and_check_duplicate(world, r, c))
         return;
-    c->index = r->applied;
+    c->index = r->applied_index;
     switch ((enum raft_op)c->op) {
     case RAFT_NOOP:
-        r->expires = 0;
+        r->expiry_pending = 0;
         break;
     case RAFT_ENQUEUE:
-        enqueue(world, id, command);
+        apply_enqueue(world, id, command);
         break;
     case RAFT_CONSUME:
-        consume(world, id, c);
+        apply_consume(world, id, c);
         break;
     case RAFT_SETTLE:
     case RAFT_RETURN:
@@ -420,32 +424,33 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
         apply_settlement(world, id, c);
         break;
     case RAFT_CANCEL:
-        connection_cancel(world, id, c);
+        apply_cancel(world, id, c);
         break;
-    case RAFT_NODE_GONE:
+    case RAFT_NODE_DOWN:
         remove_node_consumers(world, id, c->argument);
         break;
     case RAFT_SETTING:
-        raft_set(world, id, c);
+        raft_apply_setting(world, id, c);
         break;
     }
-    raft_expire(world, id, c->at_ns);
+    raft_expire(world, id, c->appended_ns);
     check_out(world, id);
-    raft_limit(world, id);
-    raft_cursor(world, id);
-    if (c->node == id && r->waiting_first < r->waiting.count &&
-        *(uint32_t *)vector_at(&world->region, &r->waiting, r->waiting_first) == command) {
-        r->waiting_first++;
-        r->forwarded = r->forwarded < r->waiting_first ? r->waiting_first : r->forwarded;
+    raft_enforce_max_length(world, id);
+    raft_update_release_cursor(world, id);
+    if (c->node == id && r->first_pending < r->proposals.count &&
+        *(uint32_t *)vector_at(&world->region, &r->proposals, r->first_pending) == command) {
+        r->first_pending++;
+        r->first_unforwarded =
+            r->first_unforwarded < r->first_pending ? r->first_pending : r->first_unforwarded;
         raft_unref(world, command, LOST_CAUSES);
-        if (r->waiting_first == r->waiting.count) {
-            vector_clear(&world->region, &r->waiting);
-            r->waiting_first = r->forwarded = 0;
+        if (r->first_pending == r->proposals.count) {
+            vector_clear(&world->region, &r->proposals);
+            r->first_pending = r->first_unforwarded = 0;
         }
     }
 }
 
-uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel)
+uint64_t raft_oldest_unacked_ns(const struct world *world, uint32_t id, uint32_t channel)
 {
     const struct broker *b = broker_of(world, id);
     uint32_t serial = channel_at(world, b, channel)->serial;
@@ -453,14 +458,15 @@ uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel
     for (uint32_t i = 0; (i = consumer_find(world, &b->raft, id, channel, serial, i)) != 0;) {
         uint32_t first = raft_consumer_at(world, &b->raft, i)->unacked.first;
         const struct entry *e = first == 0 ? NULL : entry_at(world, b, first);
-        if (e != NULL && e->state == ENTRY_UNACKED && (oldest_ns == 0 || e->given_ns < oldest_ns))
-            oldest_ns = e->given_ns;
+        if (e != NULL && e->state == ENTRY_UNACKED &&
+            (oldest_ns == 0 || e->delivered_ns < oldest_ns))
+            oldest_ns = e->delivered_ns;
     }
     return oldest_ns;
 }
 
 /* Clears the queue, because the disk is new or another node's snapshot is being installed. */
-void raft_forget_queue(struct world *world, uint32_t id, enum ledger_cause cause)
+void raft_clear_queue(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->entries.count; i++) {
@@ -471,10 +477,10 @@ void raft_forget_queue(struct world *world, uint32_t id, enum ledger_cause cause
         queue_free(world, b, i);
     }
     vector_clear(&world->region, &b->raft.consumers);
-    vector_clear(&world->region, &b->raft.seen);
+    vector_clear(&world->region, &b->raft.last_applied);
     b->ready = b->raft.live = (struct row_list){0, 0};
     b->ready_count = b->unacked_count = b->transient = 0;
-    b->places = b->content_bytes = 0;
-    b->raft.commit = b->raft.applied = b->raft.turn = b->raft.refuses = 0;
+    b->position_count = b->content_bytes = 0;
+    b->raft.commit_index = b->raft.applied_index = b->raft.next_consumer = b->raft.rejecting = 0;
     memset(b->raft.settings, 0, sizeof b->raft.settings);
 }

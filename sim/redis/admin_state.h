@@ -10,11 +10,11 @@
 #include "sim/net/resp.h"
 
 /* server.failover_state of Redis 7.0 */
-enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
+enum redis_failover_state { TAKEOVER_NONE, TAKEOVER_WAITING, TAKEOVER_RUNNING };
 
 /* The state of FAILOVER, in which a healthy master hands over its role. The master pauses writes
  * until the replica has caught up, so nothing is lost. */
-struct takeover {
+struct redis_failover {
     uint32_t state;  /* enum redis_failover_state */
     uint32_t target; /* The component, or 0 for any replica that has caught up. */
     uint32_t force;
@@ -23,13 +23,13 @@ struct takeover {
 };
 
 /* A SLOWLOG entry. */
-struct slow {
-    uint64_t time_s, us;
+struct slowlog_entry {
+    uint64_t time_s, duration_us;
     uint32_t id;
     uint32_t peer; /* The component, or 0 for `tell`. */
     uint32_t port;
-    uint32_t count; /* The number of arguments. */
-    ref words;      /* The packed arguments, followed by the client's name. */
+    uint32_t argc;   /* The number of arguments. */
+    ref packed_args; /* The packed arguments, followed by the client's name. */
     uint64_t bytes;
 };
 
@@ -48,7 +48,7 @@ enum latency_event {
 };
 #define LATENCY_SAMPLES 160u
 struct latency {
-    uint32_t next, most_ms;
+    uint32_t next, max_ms;
     struct {
         uint32_t time_s, ms; /* A time_s of 0 marks an unused sample. */
     } samples[LATENCY_SAMPLES];
@@ -68,23 +68,23 @@ struct flow_samples {
 };
 
 /* INFO commandstats and errorstats */
-#define CALLS_TYPE_COUNT (RESP_TYPES_END + 8)
+#define COMMAND_STATS_TYPES (RESP_TYPES_END + 8)
 struct call_count {
     uint64_t command; /* See command_number. */
     uint64_t calls, ns, rejected, failed;
 };
 struct calls {
     /* The calls of simulated clients, indexed by calls_type_index. */
-    uint64_t heard[CALLS_TYPE_COUNT], heard_rejected[CALLS_TYPE_COUNT],
-        heard_failed[CALLS_TYPE_COUNT];
+    uint64_t heard[COMMAND_STATS_TYPES], simulated_rejected[COMMAND_STATS_TYPES],
+        simulated_failed[COMMAND_STATS_TYPES];
     struct vector commands; /* struct call_count, for the commands of apps and `tell`. */
     struct vector errors;
     uint64_t error_replies;
     /* The CPU time per simulated command at the last calls_follow_speed, or 0 before the first. */
-    uint32_t heard_ns;
+    uint32_t simulated_cpu_ns;
     /* A u16 per command_number, with its index in `commands` plus 1. This is 0 until it is
      * allocated. */
-    ref rows_of;
+    ref command_indexes;
 };
 
 /* Maps a message type to an index. A server accepts at most four request types each from the
@@ -97,12 +97,12 @@ static inline unsigned calls_type_index(unsigned type)
 }
 
 /* The state of an endless script that is blocking the main thread (commands/script_stuck.c). */
-enum stuck {
+enum script_busy_state {
     STUCK_NO,
-    STUCK_NEW,    /* The script's command has not returned yet. */
-    STUCK_SILENT, /* busy-reply-threshold has not passed yet, so no client is read. */
-    STUCK_BUSY,   /* Clients receive -BUSY. */
-    STUCK_KILLED  /* The next loop iteration ends the script. */
+    SCRIPT_STUCK_NEW,  /* The script's command has not returned yet. */
+    STUCK_SILENT,      /* busy-reply-threshold has not passed yet, so no client is read. */
+    SCRIPT_STUCK_BUSY, /* Clients receive -BUSY. */
+    STUCK_KILLED       /* The next loop iteration ends the script. */
 };
 
 struct tools {
@@ -112,12 +112,12 @@ struct tools {
     uint64_t script_bytes;   /* The scripts' share of used_memory. */
     ref scripts;             /* struct scripts, or 0 until it is needed. */
     uint32_t unused;
-    struct takeover takeover;
+    struct redis_failover takeover;
     struct vector slowlog; /* struct slowlog_entry, oldest first. */
-    uint32_t slow_next;
-    uint32_t saves;     /* enum save_reason: why the main thread is saving. */
-    uint64_t waits_ns;  /* When the main thread began waiting for the disk. */
-    uint64_t flow_next; /* The index of the next sample. */
+    uint32_t next_slowlog_id;
+    uint32_t save_reason;     /* enum save_reason: why the main thread is saving. */
+    uint64_t wait_started_ns; /* When the main thread began waiting for the disk. */
+    uint64_t flow_next;       /* The index of the next sample. */
     struct flow_samples flows[FLOWS];
     ref latency; /* struct latency[LATENCY_EVENTS], or 0 until it is needed. */
     struct calls calls;
@@ -140,12 +140,12 @@ void pause_cron(struct world *world, uint32_t id); /* Ends the pause if it has e
 struct query;
 /* Records a parsed command that ran for `ns` or was rejected. Its reply starts at offset
  * `reply_start`. */
-void calls_record_reply(struct query *query, uint32_t begun, bool ran, uint64_t ns);
+void command_stats_record(struct query *query, uint32_t reply_start, bool executed, uint64_t ns);
 /* Records the reply to a simulated client's request, which may be an error. */
 void calls_record_simulated_reply(struct world *world, uint32_t id, uint16_t request,
-                                  uint16_t answer);
+                                  uint16_t response);
 /* Returns "set" for RESP_SET, and "NULL" for a type without a name. */
-const char *calls_simulated_name(uint32_t type);
+const char *simulated_command_name(uint32_t type);
 /* Runs ten times per second, so that a new cpu-speed does not change the time of earlier
  * commands. */
 void calls_follow_speed(struct world *world, uint32_t id);
@@ -158,13 +158,13 @@ void info_sample(struct world *world, uint32_t id); /* Runs ten times per second
 
 /* --- slowlog.c -----------------------------------------------------------------------------------
  */
-enum save_order { SAVE_AUTOMATIC, SAVE_ORDERED, SAVE_OF_FLUSHALL };
+enum save_reason { SAVE_AUTOMATIC, SAVE_BY_COMMAND, SAVE_BY_FLUSHALL };
 /* Logs a simulated client's command if it was slow. */
 void slowlog_add_simulated(struct world *world, uint32_t id, uint32_t connection,
                            const struct message *request);
 /* Logs a parsed command if it was slow, and also records it for LATENCY. Connection 0 is `tell`. */
-void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *words,
-                 uint32_t count, uint64_t ns);
+void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *argv,
+                 uint32_t argc, uint64_t ns);
 /* Called when a foreground save has finished. */
 void slowlog_saved(struct world *world, uint32_t id);
 /* Keeps the newest `max_entries` entries. */
@@ -173,7 +173,7 @@ void latency_add(struct world *world, uint32_t id, enum latency_event event, uin
 void latency_wait_begins(struct world *world, uint32_t id);
 void latency_wait_ends(struct world *world, uint32_t id, enum latency_event event);
 const struct latency *latency_of(const struct world *world, uint32_t id, enum latency_event event);
-void latency_forget(struct world *world, uint32_t id, enum latency_event event);
+void latency_reset(struct world *world, uint32_t id, enum latency_event event);
 
 /* --- replication/failover_command.c
  * ------------------------------------------------------------------- */

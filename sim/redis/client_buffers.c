@@ -6,13 +6,13 @@
 
 COLD bool client_buffers_grow(struct world *world, struct client_buffers *buffers)
 {
-    uint32_t limit = buffers->limit == 0 ? 4 : buffers->limit * 2;
+    uint32_t capacity = buffers->limit == 0 ? 4 : buffers->limit * 2;
     ref at = arena_grow(&world->region, buffers->at, buffers->limit * sizeof(struct letter),
-                        limit * sizeof(struct letter));
+                        capacity * sizeof(struct letter));
     if (at == 0)
         return false;
     buffers->at = at;
-    buffers->limit = limit;
+    buffers->limit = capacity;
     return true;
 }
 
@@ -31,15 +31,15 @@ uint64_t client_buffers_payloads(const struct world *world, const struct client_
     return count;
 }
 
-void client_buffers_forget(struct world *world, struct client_buffers *buffers, uint32_t connection)
+void client_buffers_detach(struct world *world, struct client_buffers *buffers, uint32_t connection)
 {
     for (uint32_t i = 0; i < buffers->count; i++) {
-        struct letter *letter = letter_at(world, buffers, i);
-        if (letter->connection != connection)
+        struct letter *entry = letter_at(world, buffers, i);
+        if (entry->connection != connection)
             continue;
-        letter->connection = 0;
+        entry->connection = 0;
         /* The server now has a different master or none, so the command must not run. */
-        if (letter->link != 0)
-            letter->message.type = RESP_NONE;
+        if (entry->link != 0)
+            entry->message.type = RESP_NONE;
     }
 }

@@ -29,14 +29,14 @@ static inline struct letter *letter_at(const struct world *world,
 bool client_buffers_grow(struct world *world, struct client_buffers *buffers);
 /* Appends a message and keeps its payload. Returns false if the region is full. */
 static inline bool letter_push(struct world *world, struct client_buffers *buffers,
-                               uint32_t connection, bool link, const struct message *message)
+                               uint32_t connection, bool from_master, const struct message *message)
 {
     if (buffers->count == buffers->limit && !client_buffers_grow(world, buffers))
         return false;
-    struct letter *letter = letter_at(world, buffers, buffers->count++);
-    letter->connection = connection;
-    letter->link = link;
-    letter->message = *message;
+    struct letter *entry = letter_at(world, buffers, buffers->count++);
+    entry->connection = connection;
+    entry->link = from_master;
+    entry->message = *message;
     if (message->payload != 0)
         payload_keep(world, message);
     return true;
@@ -46,17 +46,17 @@ static inline bool letter_push(struct world *world, struct client_buffers *buffe
 static inline struct letter letter_take(struct world *world, struct client_buffers *buffers,
                                         uint32_t i)
 {
-    struct letter *letter = letter_at(world, buffers, i);
-    const struct letter taken = *letter;
-    if (taken.message.payload != 0) {
-        payload_drop(world, &letter->message);
-        letter->message.payload = 0;
+    struct letter *entry = letter_at(world, buffers, i);
+    const struct letter copy = *entry;
+    if (copy.message.payload != 0) {
+        payload_drop(world, &entry->message);
+        entry->message.payload = 0;
     }
-    return taken;
+    return copy;
 }
 void client_buffers_clear(struct world *world, struct client_buffers *buffers);
 /* Detaches the buffered messages from a connection that has been closed. */
-void client_buffers_forget(struct world *world, struct client_buffers *buffers,
+void client_buffers_detach(struct world *world, struct client_buffers *buffers,
                            uint32_t connection);
 uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *buffers);
 

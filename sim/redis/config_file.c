@@ -1,6 +1,6 @@
 /*
  * A Redis server's configuration file, which it reads at startup. CONFIG REWRITE writes the file,
- * and `tell MACHINE cat` and `grep` show it.
+ * and `tell MACHINE cat` and `is_grep` show it.
  */
 #include <string.h>
 
@@ -15,20 +15,20 @@
 void config_keep(struct world *world, uint32_t id, unsigned place)
 {
     uint64_t value = parameter_get(world, id, place);
-    bool text = store_parameters[place].unit == UNIT_TEXT;
-    if (text)
+    bool is_text = store_parameters[place].unit == UNIT_TEXT;
+    if (is_text)
         value = string_take(world, string_at(world, (ref)value));
     uint64_t *values = arena_at(&world->region, component_at(world, id)->file);
-    uint64_t before = values[place];
-    if (text && value == 0)
+    uint64_t old_value = values[place];
+    if (is_text && value == 0)
         return;
     values[place] = value;
-    if (text)
-        string_give(world, (ref)before);
+    if (is_text)
+        string_give(world, (ref)old_value);
 }
 
 /* The new file is written next to the old one, so the old one survives if the disk has no room. */
-static enum file_error file_fits(struct world *world, uint32_t id)
+static enum file_error check_disk_space(struct world *world, uint32_t id)
 {
     uint64_t written;
     uint32_t file = file_create(world, id, "redis.conf.tmp");
@@ -41,7 +41,7 @@ static enum file_error file_fits(struct world *world, uint32_t id)
 
 enum file_error config_rewrite(struct world *world, uint32_t id)
 {
-    enum file_error error = file_fits(world, id);
+    enum file_error error = check_disk_space(world, id);
     if (error != FILE_OK) {
         component_log(world, id,
                       error == FILE_FULL ? "CONFIG REWRITE failed: No space left on device"
@@ -62,7 +62,7 @@ bool config_has_file(const struct world *world, uint32_t id)
 /* --- cat, grep -------------------------------------------------------------------------------- */
 
 /* As CONFIG REWRITE writes it: 2gb, 100mb, 1500 (rewriteConfigFormatMemory). */
-void config_memory_add(struct text *text, uint64_t bytes)
+void config_append_memory(struct text *text, uint64_t bytes)
 {
     static const char *const units[] = {"", "kb", "mb", "gb"};
     unsigned unit = 0;
@@ -75,19 +75,19 @@ static void format_config_line(const struct world *world, uint32_t id, unsigned 
                                struct text *line)
 {
     const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    const struct parameter *row = &store_parameters[index];
-    const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[index]) : "";
+    const struct parameter *parameter = &store_parameters[index];
+    const char *value = parameter->unit == UNIT_TEXT ? string_at(world, (ref)file[index]) : "";
     text_clear(line);
     if (!store_is_redis_setting(index) || index == STORE_RDB_KEY_SAVE_DELAY ||
         (index == STORE_REPLICAOF && value[0] == '\0'))
         return;
-    text_printf(line, "%s ", row->name);
-    size_t named = line->used;
-    if (row->unit == UNIT_REDIS)
-        config_memory_add(line, file[index]);
+    text_printf(line, "%s ", parameter->name);
+    size_t name_end = line->used;
+    if (parameter->unit == UNIT_REDIS)
+        config_append_memory(line, file[index]);
     else
-        parameter_add(line, world, row, file[index]);
-    if (line->used == named)
+        parameter_add(line, world, parameter, file[index]);
+    if (line->used == name_end)
         text_add(line, "\"\"");
     if (index == STORE_REPLICAOF)
         text_printf(line, " %u", store_port(world, repl_component(world, value)));
@@ -108,11 +108,11 @@ bool store_tell_machine(const struct world *world, uint32_t machine, const struc
                         struct text *answer)
 {
     const char *tool = command_word(words, 0);
-    bool cat = strcmp(tool, "cat") == 0 && words->count == 2;
-    bool grep = strcmp(tool, "grep") == 0 && words->count == 3;
-    const char *path = command_word(words, cat ? 1 : 2),
-               *pattern = grep ? command_word(words, 1) : "";
-    if (!cat && !grep)
+    bool is_cat = strcmp(tool, "cat") == 0 && words->count == 2;
+    bool is_grep = strcmp(tool, "grep") == 0 && words->count == 3;
+    const char *path = command_word(words, is_cat ? 1 : 2),
+               *pattern = is_grep ? command_word(words, 1) : "";
+    if (!is_cat && !is_grep)
         return false;
     uint32_t id = find_config_file_owner(world, machine, path);
     for (unsigned i = 0; id != 0 && i < STORE_PARAMETERS; i++) {

@@ -10,19 +10,19 @@
 
 /* --- Numbers ---------------------------------------------------------------------------------- */
 
-bool config_memory(const char *words, uint64_t *bytes)
+bool config_parse_memory(const char *input, uint64_t *bytes)
 {
     static const struct {
         const char *name;
         uint64_t unit;
     } units[] = {{"", 1},        {"b", 1},        {"k", 1000},       {"kb", 1 << 10},
                  {"m", 1000000}, {"mb", 1 << 20}, {"g", 1000000000}, {"gb", 1 << 30}};
-    for (*bytes = 0; *words >= '0' && *words <= '9'; words++) {
-        uint64_t digit = (uint64_t)(*words - '0');
+    for (*bytes = 0; *input >= '0' && *input <= '9'; input++) {
+        uint64_t digit = (uint64_t)(*input - '0');
         *bytes = *bytes > (UINT64_MAX - digit) / 10 ? UINT64_MAX : *bytes * 10 + digit;
     }
     for (unsigned i = 0; i < sizeof units / sizeof units[0]; i++) {
-        if (!text_same_key(words, units[i].name))
+        if (!text_same_key(input, units[i].name))
             continue;
         *bytes = *bytes > UINT64_MAX / units[i].unit ? UINT64_MAX : *bytes * units[i].unit;
         return true;
@@ -49,7 +49,7 @@ void config_limits(unsigned index, int64_t *min, uint64_t *max)
                                                         : INT32_MAX;
 }
 
-static bool check_config_range(unsigned index, bool negative, uint64_t number, struct text *why)
+static bool check_config_range(unsigned index, bool negative, uint64_t number, struct text *error)
 {
     int64_t min;
     uint64_t max;
@@ -57,29 +57,31 @@ static bool check_config_range(unsigned index, bool negative, uint64_t number, s
     bool meets_minimum = negative ? (int64_t)number >= min : min <= 0 || number >= (uint64_t)min;
     if (meets_minimum && (negative || number <= max))
         return true;
-    text_printf(why, "argument must be between %" PRId64 " and %" PRIu64 " inclusive", min, max);
+    text_printf(error, "argument must be between %" PRId64 " and %" PRIu64 " inclusive", min, max);
     return false;
 }
 
-static bool number_read(unsigned index, const char *words, uint64_t *value, struct text *why)
+static bool parse_number_setting(unsigned index, const char *input, uint64_t *value,
+                                 struct text *error)
 {
-    const struct parameter *row = &store_parameters[index];
+    const struct parameter *parameter = &store_parameters[index];
     int64_t number = 0;
-    bool memory = row->unit == UNIT_REDIS || index == STORE_HASH_MAX_LISTPACK_VALUE ||
-                  index == STORE_ZSET_MAX_LISTPACK_VALUE || index == STORE_STREAM_NODE_MAX_BYTES;
-    if (memory ? !config_memory(words, value) : !string_number(string_of(words), &number)) {
-        text_add(why, memory ? "argument must be a memory value"
-                             : "argument couldn't be parsed into an integer");
+    bool is_memory = parameter->unit == UNIT_REDIS || index == STORE_HASH_MAX_LISTPACK_VALUE ||
+                     index == STORE_ZSET_MAX_LISTPACK_VALUE || index == STORE_STREAM_NODE_MAX_BYTES;
+    if (is_memory ? !config_parse_memory(input, value)
+                  : !string_number(string_of(input), &number)) {
+        text_add(error, is_memory ? "argument must be a memory value"
+                                  : "argument couldn't be parsed into an integer");
         return false;
     }
-    if (!memory)
+    if (!is_memory)
         *value = (uint64_t)number;
-    if (!check_config_range(index, number < 0, *value, why))
+    if (!check_config_range(index, number < 0, *value, error))
         return false;
-    if (number < 0 || *value < row->minimum)
-        *value = row->minimum;
-    if (*value > row->maximum || (number < 0 && index == STORE_SLOWLOG_SLOWER_THAN))
-        *value = row->maximum; /* A threshold of -1 disables the slow log. */
+    if (number < 0 || *value < parameter->minimum)
+        *value = parameter->minimum;
+    if (*value > parameter->maximum || (number < 0 && index == STORE_SLOWLOG_SLOWER_THAN))
+        *value = parameter->maximum; /* A threshold of -1 disables the slow log. */
     return true;
 }
 
@@ -96,106 +98,107 @@ static const char *choices_of(unsigned index)
 }
 
 /* Returns the index of a word in "a|b|c", or -1 if it is absent. */
-static int choice_find(const char *named, const char *words)
+static int find_choice(const char *choices, const char *input)
 {
-    size_t length = strlen(words);
-    for (int i = 0; length > 0 && named != NULL; i++) {
-        const char *end = strchr(named, '|');
-        size_t bytes = end == NULL ? strlen(named) : (size_t)(end - named);
+    size_t length = strlen(input);
+    for (int i = 0; length > 0 && choices != NULL; i++) {
+        const char *end = strchr(choices, '|');
+        size_t bytes = end == NULL ? strlen(choices) : (size_t)(end - choices);
         char name[40];
-        text_add_bytes(&TEXT(name), named, bytes);
-        if (text_same_key(name, words))
+        text_add_bytes(&TEXT(name), choices, bytes);
+        if (text_same_key(name, input))
             return i;
-        named = end == NULL ? NULL : end + 1;
+        choices = end == NULL ? NULL : end + 1;
     }
     return -1;
 }
 
-static bool choice_read(unsigned index, const char *words, uint64_t *value, struct text *why)
+static bool parse_choice_setting(unsigned index, const char *input, uint64_t *value,
+                                 struct text *error)
 {
-    int choice = choice_find(store_parameters[index].named, words);
+    int choice = find_choice(store_parameters[index].named, input);
     if (choice >= 0) {
         *value = (uint64_t)choice;
         return true;
     }
-    text_add(why, "argument(s) must be one of the following: ");
+    text_add(error, "argument(s) must be one of the following: ");
     for (const char *c = choices_of(index); *c != '\0'; c++) {
         if (*c == '|')
-            text_add(why, ", ");
+            text_add(error, ", ");
         else
-            text_add_char(why, *c);
+            text_add_char(error, *c);
     }
     return false;
 }
 
-static bool boolean_read(const char *words, uint64_t *value, struct text *why)
+static bool parse_boolean_setting(const char *input, uint64_t *value, struct text *error)
 {
-    *value = text_same_key(words, "yes");
-    if (*value != 0 || text_same_key(words, "no"))
+    *value = text_same_key(input, "yes");
+    if (*value != 0 || text_same_key(input, "no"))
         return true;
-    text_add(why, "argument must be 'yes' or 'no'");
+    text_add(error, "argument must be 'yes' or 'no'");
     return false;
 }
 
 /* Checks rules such as "60 1000 3600 1": pairs separated by single spaces, with at least one
  * second and a nonnegative number of changes. */
-static bool save_rules_strict(const char *words)
+static bool are_save_rules_well_formed(const char *input)
 {
     unsigned count = 0;
-    bool is_valid = words[0] != '\0';
+    bool is_valid = input[0] != '\0';
     while (is_valid) {
-        char word[24] = "";
-        struct text text = TEXT(word);
+        char token[24] = "";
+        struct text text = TEXT(token);
         int64_t number;
-        for (; *words != '\0' && *words != ' '; words++)
-            text_add_char(&text, *words);
-        is_valid = string_number(string_of(word), &number) && number >= (count % 2 == 0);
+        for (; *input != '\0' && *input != ' '; input++)
+            text_add_char(&text, *input);
+        is_valid = string_number(string_of(token), &number) && number >= (count % 2 == 0);
         count++;
-        if (*words++ == '\0')
+        if (*input++ == '\0')
             return is_valid && count % 2 == 0;
     }
-    return words[0] == '\0' && count == 0;
+    return input[0] == '\0' && count == 0;
 }
 
-static bool text_read(struct world *world, uint32_t id, unsigned index, const char *words,
-                      uint64_t *value, struct text *why)
+static bool parse_text_setting(struct world *world, uint32_t id, unsigned index, const char *input,
+                               uint64_t *value, struct text *error)
 {
     char limits[OUTPUT_LIMITS_BYTES], flags[EVENT_FLAGS_BYTES];
     const char *error_text = NULL;
     if (index == STORE_NOTIFY)
-        error_text = events_read(words, flags);
-    if (index == STORE_SAVE && !(save_rules_strict(words) && save_rules_valid(words)))
+        error_text = events_read(input, flags);
+    if (index == STORE_SAVE && !(are_save_rules_well_formed(input) && save_rules_valid(input)))
         error_text = "Invalid save parameters";
     if (index == STORE_OUTPUT_BUFFER_LIMIT)
-        error_text = output_limits_change(world, id, words, limits);
+        error_text = output_limits_change(world, id, input, limits);
     if (error_text != NULL) {
-        text_add(why, error_text);
+        text_add(error, error_text);
         return false;
     }
-    *value = string_take(world, index == STORE_OUTPUT_BUFFER_LIMIT ? limits : words);
+    *value = string_take(world, index == STORE_OUTPUT_BUFFER_LIMIT ? limits : input);
     return *value != 0;
 }
 
 /* --- All settings ----------------------------------------------------------------------------- */
 
-bool config_value(struct world *world, uint32_t id, unsigned index, const char *words,
-                  uint64_t *value, struct text *why)
+bool config_value(struct world *world, uint32_t id, unsigned index, const char *input,
+                  uint64_t *value, struct text *error)
 {
     switch (store_parameters[index].unit) {
     case UNIT_BOOLEAN:
-        return boolean_read(words, value, why);
+        return parse_boolean_setting(input, value, error);
     case UNIT_CHOICE:
-        return choice_read(index, words, value, why);
+        return parse_choice_setting(index, input, value, error);
     case UNIT_TEXT:
-        return text_read(world, id, index, words, value, why);
+        return parse_text_setting(world, id, index, input, value, error);
     default:
-        return number_read(index, words, value, why);
+        return parse_number_setting(index, input, value, error);
     }
 }
 
 void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned index)
 {
-    const struct parameter *row = &store_parameters[index];
+    const struct parameter *parameter = &store_parameters[index];
     if (index == STORE_OUTPUT_BUFFER_LIMIT) {
         char limits[OUTPUT_LIMITS_BYTES];
         output_limits_change(world, id, "", limits);
@@ -209,9 +212,9 @@ void config_value_add(struct text *text, struct world *world, uint32_t id, unsig
         text_add(text, master);
         if (master[0] != '\0')
             text_printf(text, " %u", store_port(world, repl_component(world, master)));
-    } else if (row->unit == UNIT_REDIS) {
+    } else if (parameter->unit == UNIT_REDIS) {
         text_add_u64(text, parameter_get(world, id, index)); /* Redis shows sizes in bytes. */
     } else {
-        parameter_add(text, world, row, parameter_get(world, id, index));
+        parameter_add(text, world, parameter, parameter_get(world, id, index));
     }
 }

@@ -8,7 +8,7 @@
 #define BATCH_NS         (10 * MS_NS)
 #define BATCH_BYTES_MAX  (1u << 20)
 #define TAIL_BATCH_BYTES (64u << 20)
-#define DRAWN_KEYS_MAX   250000u
+#define SAMPLED_KEYS_MAX 250000u
 #define RANGE_KEYS_MAX   1000000000u
 
 /* --- Creating the dataset --------------------------------------------------------------------- */
@@ -22,19 +22,19 @@ static uint64_t range_memory(uint32_t count, uint32_t value_bytes)
 
 /* Returns the maximum number of keys that fit into `bytes` together with their hash table, but
  * at least one. */
-static uint32_t count_keys(uint64_t bytes, uint32_t value_bytes)
+static uint32_t count_fitting_keys(uint64_t bytes, uint32_t value_bytes)
 {
-    uint32_t fits = 1, too_many = RANGE_KEYS_MAX + 1;
-    while (too_many - fits > 1) {
-        const uint32_t middle = fits + (too_many - fits) / 2;
-        *(range_memory(middle, value_bytes) <= bytes ? &fits : &too_many) = middle;
+    uint32_t max_fitting = 1, too_many = RANGE_KEYS_MAX + 1;
+    while (too_many - max_fitting > 1) {
+        const uint32_t middle = max_fitting + (too_many - max_fitting) / 2;
+        *(range_memory(middle, value_bytes) <= bytes ? &max_fitting : &too_many) = middle;
     }
-    return fits;
+    return max_fitting;
 }
 
 bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
-    const struct store *store = store_at(world, id);
+    const struct store *redis = store_at(world, id);
     if (values[STORE_OVERWRITES] != 0 && values[STORE_MAXMEMORY] != 0)
         return error_set(error, ERROR_STORE_COUNTED, STORE_OVERWRITES, "overwrites", "maxmemory");
     if (values[STORE_DATASET] == 0)
@@ -45,11 +45,12 @@ bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, str
         return error_set(error, ERROR_STORE_DATASET_KEYS, STORE_DATASET, "1,000,000,000");
     /* Only a process that has never held anything can pretend that it started with the data. */
     const bool is_new = journal_end_position(world, id) == 0 && !child_active(world, id) &&
-                        store->wants == 0 && component_at(world, id)->life <= 1;
-    for (unsigned row = STORE_DATASET; row <= STORE_DATASET_AOF_GROWTH && !is_new; row++)
-        if (values[row] != parameter_get(world, id, row))
-            return error_set(error, ERROR_NOT_WHILE_RUNNING, (uint16_t)row,
-                             store_parameters[row].name);
+                        redis->wants == 0 && component_at(world, id)->life <= 1;
+    for (unsigned parameter = STORE_DATASET; parameter <= STORE_DATASET_AOF_GROWTH && !is_new;
+         parameter++)
+        if (values[parameter] != parameter_get(world, id, parameter))
+            return error_set(error, ERROR_NOT_WHILE_RUNNING, (uint16_t)parameter,
+                             store_parameters[parameter].name);
     return true;
 }
 
@@ -59,10 +60,10 @@ static bool write_snapshot(struct world *world, uint32_t id, uint32_t file, uint
     uint64_t written;
     if (file == 0)
         return false;
-    const uint64_t before = file_at(world, file)->length;
-    const bool fits = file_append(world, file, bytes - before, &written) == FILE_OK;
+    const uint64_t old_length = file_at(world, file)->length;
+    const bool fits = file_append(world, file, bytes - old_length, &written) == FILE_OK;
     if (!fits)
-        file_truncate(world, file, before);
+        file_truncate(world, file, old_length);
     file_settle(world, file);
     if (fits)
         snapshot_describe(world, id, file, journal_end_position(world, id),
@@ -87,60 +88,60 @@ static uint32_t append_batch(struct world *world, uint32_t id, uint32_t count)
 /* Logs the overwrites that have happened since the last rewrite. */
 static void write_aof_tail(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    const uint64_t bytes = command_bytes(&store->keys.range);
+    struct store *redis = store_at(world, id);
+    const uint64_t bytes = command_bytes(&redis->keys.range);
     const uint64_t growth = parameter_get(world, id, STORE_DATASET_AOF_GROWTH);
-    uint64_t left = store->aof.base_size / 100 * growth / PERCENT_ONE / bytes;
-    if (left == 0)
+    uint64_t remaining = redis->aof.base_size / 100 * growth / PERCENT_ONE / bytes;
+    if (remaining == 0)
         return;
-    for (uint32_t count, position; left != 0; left -= count) {
-        count = (uint32_t)min_u64(left, TAIL_BATCH_BYTES / bytes + 1);
+    for (uint32_t count, position; remaining != 0; remaining -= count) {
+        count = (uint32_t)min_u64(remaining, TAIL_BATCH_BYTES / bytes + 1);
         if ((position = append_batch(world, id, count)) == 0)
             return;
         aof_feed(world, id, position);
     }
     if (!aof_flush(world, id, true))
         return;
-    file_settle(world, store->aof.file);
-    store->aof.fsync_offset = file_at(world, store->aof.file)->length;
-    journal_mark(world, id, STAGE_FSYNCED, store->aof.written);
+    file_settle(world, redis->aof.file);
+    redis->aof.fsync_offset = file_at(world, redis->aof.file)->length;
+    journal_mark(world, id, STAGE_FSYNCED, redis->aof.written);
 }
 
 static void write_files(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
+    struct store *redis = store_at(world, id);
     if (save_rules_on(world, id)) {
         const uint32_t dump = file_create(world, id, "dump.rdb");
         if (!write_snapshot(world, id, dump, rdb_file_bytes(world, id)) && dump != 0)
             file_remove(world, dump);
     }
-    if (store->aof.state != AOF_ON)
+    if (redis->aof.state != AOF_ON)
         return;
     const uint64_t *manifest = file_at(world, manifest_file(world, id))->mark;
     const uint64_t bytes = rewrite_base_bytes(world, id);
     if (!write_snapshot(world, id, file_find(world, id, AOF_BASE_NAME(manifest)), bytes))
         return;
-    store->aof.base_size = store->aof.current_size = bytes;
+    redis->aof.base_size = redis->aof.current_size = bytes;
     write_aof_tail(world, id);
 }
 
 void dataset_create(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
+    struct store *redis = store_at(world, id);
     const uint64_t bytes = parameter_get(world, id, STORE_DATASET);
     const uint32_t value_bytes = (uint32_t)parameter_get(world, id, STORE_DATASET_VALUE);
     if (bytes == 0 || !store_is_up(world, id) || journal_end_position(world, id) != 0 ||
         parameter_text(world, id, STORE_REPLICAOF)[0] != '\0')
         return;
-    struct journal_entry range = {.key = count_keys(bytes, value_bytes),
+    struct journal_entry range = {.key = count_fitting_keys(bytes, value_bytes),
                                   .value_bytes = value_bytes,
                                   .op = OP_RANGE,
                                   .flags = ENTRY_UNLOGGED};
-    const uint32_t position = journal_append(world, store->keys.member, &range);
+    const uint32_t position = journal_append(world, redis->keys.member, &range);
     if (position == 0)
         return;
     aof_break(world, id);
-    key_apply(world, &store->keys, position);
+    key_apply(world, &redis->keys, position);
     keys_loaded(world, id);
     write_files(world, id);
     /* The first cron run allocates the memory, so the kernel never kills a process while it is
@@ -169,19 +170,19 @@ void overwrites_stop(struct world *world, uint32_t id)
 
 void overwrites_start(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
+    struct store *redis = store_at(world, id);
     const uint64_t rate = parameter_get(world, id, STORE_OVERWRITES);
-    world_cancel_timer(world, &store->overwrites.timer);
-    store->overwrites.accrued_ns = world->now_ns;
-    store->overwrites.waiting = 0;
-    if (rate != 0 && store_is_up(world, id) && store->down == 0)
+    world_cancel_timer(world, &redis->overwrites.timer);
+    redis->overwrites.accrued_ns = world->now_ns;
+    redis->overwrites.waiting = 0;
+    if (rate != 0 && store_is_up(world, id) && redis->down == 0)
         schedule_batch(world, id, rate);
 }
 
 void overwrites_due(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    struct overwrites *overwrites = &store->overwrites;
+    struct store *redis = store_at(world, id);
+    struct overwrites *overwrites = &redis->overwrites;
     const uint64_t rate = parameter_get(world, id, STORE_OVERWRITES);
     const uint64_t due = (world->now_ns - overwrites->accrued_ns) / interval_ns(rate);
     overwrites->waiting += due;
@@ -189,7 +190,7 @@ void overwrites_due(struct world *world, uint32_t id)
     schedule_batch(world, id, rate);
     if (overwrites->waiting == 0)
         return;
-    store->wants |= WANT_OVERWRITES;
+    redis->wants |= WANT_OVERWRITES;
     loop_next(world, id);
 }
 
@@ -202,59 +203,60 @@ static bool accepts_overwrites(struct world *world, uint32_t id)
 
 void overwrites_begin_turn(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    struct overwrites *overwrites = &store->overwrites;
+    struct store *redis = store_at(world, id);
+    struct overwrites *overwrites = &redis->overwrites;
     if (!accepts_overwrites(world, id))
         overwrites->waiting = 0;
     if (overwrites->waiting != 0) {
-        const uint64_t bytes = command_bytes(&store->keys.range);
+        const uint64_t bytes = command_bytes(&redis->keys.range);
         overwrites->in_turn = (uint32_t)min_u64(overwrites->waiting, BATCH_BYTES_MAX / bytes + 1);
         overwrites->waiting -= overwrites->in_turn;
-        store->extra_ns += overwrites->in_turn * (TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000);
+        redis->extra_ns += overwrites->in_turn * (TURN_COMMAND_NS + bytes * TURN_BYTE_PS / 1000);
     }
     if (overwrites->waiting == 0)
-        store->wants &= ~(uint32_t)WANT_OVERWRITES;
+        redis->wants &= ~(uint32_t)WANT_OVERWRITES;
 }
 
 void overwrites_apply(struct world *world, uint32_t id, uint32_t count)
 {
-    struct store *store = store_at(world, id);
-    const uint32_t keys = store->keys.range.count;
-    store->dirty += count;
-    if (keys == 0 || store->cow.bits == 0)
+    struct store *redis = store_at(world, id);
+    const uint32_t keys = redis->keys.range.count;
+    redis->dirty += count;
+    if (keys == 0 || redis->cow.bits == 0)
         return;
     /* All slices of a large range behave alike, so only the writes to its last slice are
      * sampled. */
-    const uint32_t parts = (keys + DRAWN_KEYS_MAX - 1) / DRAWN_KEYS_MAX;
-    struct overwrites *overwrites = &store->overwrites;
-    for (overwrites->undrawn += count; overwrites->undrawn >= parts; overwrites->undrawn -= parts)
-        cow_touch_sample(world, id,
-                         keys - 1 - (uint32_t)stream_below(&overwrites->keys, keys / parts), parts);
+    const uint32_t slices = (keys + SAMPLED_KEYS_MAX - 1) / SAMPLED_KEYS_MAX;
+    struct overwrites *overwrites = &redis->overwrites;
+    for (overwrites->unsampled += count; overwrites->unsampled >= slices;
+         overwrites->unsampled -= slices)
+        cow_touch_sample(
+            world, id, keys - 1 - (uint32_t)stream_below(&overwrites->keys, keys / slices), slices);
 }
 
 void overwrites_run(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    const uint32_t count = store->overwrites.in_turn;
-    store->overwrites.in_turn = 0;
+    struct store *redis = store_at(world, id);
+    const uint32_t count = redis->overwrites.in_turn;
+    redis->overwrites.in_turn = 0;
     if (!accepts_overwrites(world, id))
         return;
     const uint32_t position = append_batch(world, id, count);
     if (position == 0)
         return;
     overwrites_apply(world, id, count);
-    store->overwrites.unacknowledged = count;
-    store->commands += count;
-    store->net_in += (uint64_t)count * command_bytes(&store->keys.range);
+    redis->overwrites.unacknowledged = count;
+    redis->commands += count;
+    redis->net_in += (uint64_t)count * command_bytes(&redis->keys.range);
     aof_feed(world, id, position);
     repl_feed(world, id, position);
 }
 
 uint64_t overwrites_count_above(const struct world *world, uint32_t id, uint64_t position)
 {
-    const struct store *store = store_at(world, id);
-    const uint64_t held = journal_overwrites_above(world, id, position);
+    const struct store *redis = store_at(world, id);
+    const uint64_t total = journal_overwrites_above(world, id, position);
     const uint64_t unacknowledged =
-        store->down != 0 ? store->recovery.unacknowledged : store->overwrites.unacknowledged;
-    return held - min_u64(held, unacknowledged);
+        redis->down != 0 ? redis->recovery.unacknowledged : redis->overwrites.unacknowledged;
+    return total - min_u64(total, unacknowledged);
 }

@@ -16,7 +16,7 @@ struct overwrites {
     uint64_t accrued_ns; /* The writes due before this time are in `waiting` or already done. */
     uint64_t waiting;
     /* Writes that were applied during a fork but have not copied any pages yet. */
-    uint64_t undrawn;
+    uint64_t unsampled;
     /* The writes in the batch of the current event loop iteration. */
     uint32_t in_turn;
     /* Writes that were applied, but whose loop iteration is still waiting for the disk. */

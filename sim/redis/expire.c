@@ -16,21 +16,21 @@
  * `bits`-bit numbers. */
 static uint32_t bucket_to_expiry_index(uint32_t bucket, unsigned bits)
 {
-    static const uint32_t odd[] = {0x9e3779b1u, 0x85ebca6bu, 0xc2b2ae35u, 0x27d4eb2fu};
+    static const uint32_t multipliers[] = {0x9e3779b1u, 0x85ebca6bu, 0xc2b2ae35u, 0x27d4eb2fu};
     uint32_t mask = (uint32_t)(((uint64_t)1 << bits) - 1);
     uint32_t index = bucket;
-    for (unsigned round = 0; round < sizeof odd / sizeof odd[0]; round++) {
-        index = (index + (odd[round] >> 7)) & mask;
+    for (unsigned round = 0; round < sizeof multipliers / sizeof multipliers[0]; round++) {
+        index = (index + (multipliers[round] >> 7)) & mask;
         index ^= index >> (bits + 1) / 2;
-        index = index * odd[round] & mask;
+        index = index * multipliers[round] & mask;
     }
     return index ^ index >> (bits + 1) / 2;
 }
 
-static unsigned table_bits(uint32_t rows)
+static unsigned table_bits(uint32_t entries)
 {
     unsigned bits = 2;
-    while (((uint64_t)1 << bits) < rows)
+    while (((uint64_t)1 << bits) < entries)
         bits++;
     return bits;
 }
@@ -42,12 +42,12 @@ static const struct key_extra *expiring_key_at(const struct world *world,
     if (index >= keys->extras.count)
         return NULL;
     const struct key_extra *extra = vector_at(&world->region, &keys->extras, index);
-    const struct key_row *row = key_row(world, keys, extra->key);
-    bool is_current = row != NULL && row->extra == index + 1 && (row->use & KEY_EXPIRES) != 0;
+    const struct key_row *entry = key_row(world, keys, extra->key);
+    bool is_current = entry != NULL && entry->extra == index + 1 && (entry->use & KEY_EXPIRES) != 0;
     return is_current ? extra : NULL;
 }
 
-static bool expire_one(struct world *world, uint32_t id, const struct key_extra *extra)
+static bool expire_key_if_due(struct world *world, uint32_t id, const struct key_extra *extra)
 {
     if (extra->expire_ms > world->now_ns / MS_NS)
         return false;
@@ -60,18 +60,18 @@ static bool expire_one(struct world *world, uint32_t id, const struct key_extra 
  * found. */
 static uint32_t expire_next_sample(struct world *world, uint32_t id, uint64_t *spent_ns)
 {
-    struct store *store = store_at(world, id);
-    unsigned bits = table_bits(store->keys.extras.count);
+    struct store *redis = store_at(world, id);
+    unsigned bits = table_bits(redis->keys.extras.count);
     uint32_t sampled = 0, expired = 0;
-    uint64_t wanted = store->keys.expires < SAMPLES ? store->keys.expires : SAMPLES;
+    uint64_t wanted = redis->keys.expires < SAMPLES ? redis->keys.expires : SAMPLES;
     for (uint32_t visited = 0; sampled < wanted && visited < EXPIRE_BUCKETS_MAX; visited++) {
-        uint32_t bucket = (uint32_t)(store->expire_cursor++ & (((uint64_t)1 << bits) - 1));
+        uint32_t bucket = (uint32_t)(redis->expire_cursor++ & (((uint64_t)1 << bits) - 1));
         const struct key_extra *extra =
-            expiring_key_at(world, &store->keys, bucket_to_expiry_index(bucket, bits));
+            expiring_key_at(world, &redis->keys, bucket_to_expiry_index(bucket, bits));
         if (extra == NULL)
             continue;
         sampled++;
-        expired += expire_one(world, id, extra);
+        expired += expire_key_if_due(world, id, extra);
     }
     *spent_ns += sampled * EXPIRE_CHECK_NS + expired * DELETE_NS;
     return sampled == 0 ? 100 : expired * 100 / sampled;
@@ -81,24 +81,24 @@ static uint32_t expire_next_sample(struct world *world, uint32_t id, uint64_t *s
  * probably more such keys. */
 void expire_cycle(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
+    struct store *redis = store_at(world, id);
     uint64_t spent_ns = 0;
-    while (store->keys.expires > 0 && expire_next_sample(world, id, &spent_ns) > STALE_PERCENT &&
+    while (redis->keys.expires > 0 && expire_next_sample(world, id, &spent_ns) > STALE_PERCENT &&
            cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
         ;
-    uint64_t took_ns = cpu_time_ns(world, id, spent_ns);
-    if (took_ns < MS_NS) /* The stall is too short to notice. */
+    uint64_t elapsed_ns = cpu_time_ns(world, id, spent_ns);
+    if (elapsed_ns < MS_NS) /* The stall is too short to notice. */
         return;
-    store->stall_ns += cpu_cost_ns(world, id, took_ns / MS_NS * MS_NS);
-    latency_add(world, id, LATENCY_EXPIRE, took_ns);
+    redis->stall_ns += cpu_cost_ns(world, id, elapsed_ns / MS_NS * MS_NS);
+    latency_add(world, id, LATENCY_EXPIRE, elapsed_ns);
 }
 
 void expire_all(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    for (uint32_t i = 0; i < store->keys.extras.count; i++) {
-        const struct key_extra *extra = expiring_key_at(world, &store->keys, i);
+    struct store *redis = store_at(world, id);
+    for (uint32_t i = 0; i < redis->keys.extras.count; i++) {
+        const struct key_extra *extra = expiring_key_at(world, &redis->keys, i);
         if (extra != NULL)
-            expire_one(world, id, extra);
+            expire_key_if_due(world, id, extra);
     }
 }

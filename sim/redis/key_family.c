@@ -8,7 +8,7 @@
  */
 #include "sim/redis/store_state.h"
 
-static uint32_t last_at(const struct world *world, uint32_t member, uint32_t key)
+static uint32_t last_entry_on_member(const struct world *world, uint32_t member, uint32_t key)
 {
     uint32_t id = journal_store(world, member);
     const struct key_row *row = id == 0 ? NULL : key_row(world, &store_at(world, id)->keys, key);
@@ -19,7 +19,7 @@ static COLD uint32_t family_latest_entry(const struct world *world, uint32_t fir
                                          uint32_t tip)
 {
     for (uint32_t i = ledger_next_kin(world, first); i != first; i = ledger_next_kin(world, i)) {
-        uint32_t last = last_at(world, i, key);
+        uint32_t last = last_entry_on_member(world, i, key);
         tip = last > tip ? last : tip;
     }
     return tip;
@@ -28,14 +28,14 @@ static COLD uint32_t family_latest_entry(const struct world *world, uint32_t fir
 uint32_t key_tip(const struct world *world, uint32_t store, uint32_t key)
 {
     uint32_t first = ledger_member(world, store);
-    return family_latest_entry(world, first, key, last_at(world, first, key));
+    return family_latest_entry(world, first, key, last_entry_on_member(world, first, key));
 }
 
 uint32_t key_row_tip(const struct world *world, const struct keyspace *keys,
                      const struct key_row *row, uint32_t key)
 {
-    bool alone = ledger_next_kin(world, keys->member) == keys->member;
-    return alone ? row->last : family_latest_entry(world, keys->member, key, row->last);
+    bool has_no_family = ledger_next_kin(world, keys->member) == keys->member;
+    return has_no_family ? row->last : family_latest_entry(world, keys->member, key, row->last);
 }
 
 void key_families_join(struct world *world, uint32_t store, uint32_t other)
@@ -63,11 +63,12 @@ void key_family_leave(struct world *world, uint32_t store)
     if (successor == first)
         return;
     struct keyspace *keys = &store_at(world, store)->keys;
-    struct keyspace *to = &store_at(world, journal_store(world, successor))->keys;
+    struct keyspace *successor_keys = &store_at(world, journal_store(world, successor))->keys;
     const struct key_row *row;
     for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;) {
-        struct key_row *other = row->last == 0 ? NULL : key_need(world, to, key);
-        if (other != NULL && other->last < row->last)
-            other->last = row->last;
+        struct key_row *successor_row =
+            row->last == 0 ? NULL : key_need(world, successor_keys, key);
+        if (successor_row != NULL && successor_row->last < row->last)
+            successor_row->last = row->last;
     }
 }

@@ -14,11 +14,11 @@ struct key_sizes key_range_sizes(uint32_t count, uint32_t value_bytes)
     struct key_sizes total = {0};
     uint32_t name_bytes = sizeof "k:0" - 1;
     for (uint64_t first = 0, end = 10; first < count; first = end, end *= 10, name_bytes++) {
-        const struct key_sizes each = plain_key_sizes(name_bytes, value_bytes);
+        const struct key_sizes per_key = plain_key_sizes(name_bytes, value_bytes);
         const uint64_t keys = min_u64(end, count) - first;
-        total.data_bytes += keys * each.data_bytes;
-        total.rdb_bytes += keys * each.rdb_bytes;
-        total.aof_bytes += keys * each.aof_bytes;
+        total.data_bytes += keys * per_key.data_bytes;
+        total.rdb_bytes += keys * per_key.rdb_bytes;
+        total.aof_bytes += keys * per_key.aof_bytes;
     }
     return total;
 }

@@ -16,21 +16,21 @@ static struct key_slot *slots_of(const struct world *world, const struct keyspac
 }
 
 /* Returns the slot of a block, or the free slot where it belongs. */
-static uint32_t slot_find(const struct world *world, const struct keyspace *keys, uint32_t block)
+static uint32_t find_slot(const struct world *world, const struct keyspace *keys, uint32_t block)
 {
     const struct key_slot *slots = slots_of(world, keys);
     uint32_t mask = keys->index_count - 1;
     uint32_t mixed = (block >> 3) * 2654435769u;
-    uint32_t at = ((mixed ^ mixed >> 15) << 3 | ((block ^ mixed >> 29) & 7u)) & mask;
-    while (slots[at].place != 0 && slots[at].block != block)
-        at = (at + 1) & mask;
-    return at;
+    uint32_t index = ((mixed ^ mixed >> 15) << 3 | ((block ^ mixed >> 29) & 7u)) & mask;
+    while (slots[index].place != 0 && slots[index].block != block)
+        index = (index + 1) & mask;
+    return index;
 }
 
 static struct key_row *row_at(const struct world *world, const struct keyspace *keys,
-                              uint32_t place, uint32_t key)
+                              uint32_t block_index, uint32_t key)
 {
-    uint32_t row = (place - 1) * KEY_BLOCK_ROWS + key % KEY_BLOCK_ROWS;
+    uint32_t row = (block_index - 1) * KEY_BLOCK_ROWS + key % KEY_BLOCK_ROWS;
     const ref *chunk =
         vector_at_sized(&world->region, &keys->chunks, row / KEY_CHUNK_ROWS, sizeof(ref));
     return (struct key_row *)arena_at(&world->region, *chunk) + row % KEY_CHUNK_ROWS;
@@ -38,40 +38,40 @@ static struct key_row *row_at(const struct world *world, const struct keyspace *
 
 struct key_row *key_row(const struct world *world, const struct keyspace *keys, uint32_t key)
 {
-    uint32_t block = key >> KEY_BLOCK_SHIFT, place = 0;
+    uint32_t block = key >> KEY_BLOCK_SHIFT, block_index = 0;
     if (block == keys->last.block)
-        place = keys->last.place;
-    if (place == 0 && keys->index_count != 0)
-        place = slots_of(world, keys)[slot_find(world, keys, block)].place;
-    return place == 0 ? NULL : row_at(world, keys, place, key);
+        block_index = keys->last.place;
+    if (block_index == 0 && keys->index_count != 0)
+        block_index = slots_of(world, keys)[find_slot(world, keys, block)].place;
+    return block_index == 0 ? NULL : row_at(world, keys, block_index, key);
 }
 
-static COLD bool index_grow(struct world *world, struct keyspace *keys)
+static COLD bool grow_index(struct world *world, struct keyspace *keys)
 {
     struct keyspace old = *keys;
     uint32_t count = old.index_count == 0 ? KEY_INDEX_INITIAL_SLOTS : old.index_count * 2;
-    ref at = arena_take(&world->region, (uint64_t)count * sizeof(struct key_slot));
-    if (at == 0)
+    ref slots = arena_take(&world->region, (uint64_t)count * sizeof(struct key_slot));
+    if (slots == 0)
         return false;
-    keys->index = at;
+    keys->index = slots;
     keys->index_count = count;
     for (uint32_t i = 0; i < old.index_count; i++) {
         struct key_slot slot = slots_of(world, &old)[i];
         if (slot.place != 0)
-            slots_of(world, keys)[slot_find(world, keys, slot.block)] = slot;
+            slots_of(world, keys)[find_slot(world, keys, slot.block)] = slot;
     }
     if (old.index_count != 0)
         arena_give(&world->region, old.index, (uint64_t)old.index_count * sizeof(struct key_slot));
     return true;
 }
 
-static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
+static COLD bool add_chunk(struct world *world, struct keyspace *keys)
 {
     ref chunk = arena_take(&world->region, KEY_CHUNK_BYTES);
-    ref *row = vector_push(&world->region, &keys->chunks, sizeof(ref));
-    if (chunk == 0 || row == NULL)
+    ref *slot = vector_push(&world->region, &keys->chunks, sizeof(ref));
+    if (chunk == 0 || slot == NULL)
         return false;
-    *row = chunk;
+    *slot = chunk;
     return true;
 }
 
@@ -79,21 +79,21 @@ static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
  * region is full. */
 static struct key_slot ensure_key_block(struct world *world, struct keyspace *keys, uint32_t block)
 {
-    uint32_t at = keys->index_count == 0 ? 0 : slot_find(world, keys, block);
-    if (keys->index_count != 0 && slots_of(world, keys)[at].place != 0)
-        return slots_of(world, keys)[at];
+    uint32_t index = keys->index_count == 0 ? 0 : find_slot(world, keys, block);
+    if (keys->index_count != 0 && slots_of(world, keys)[index].place != 0)
+        return slots_of(world, keys)[index];
     if (keys->blocks >= keys->index_count / 4 * 3) {
-        if (!index_grow(world, keys))
+        if (!grow_index(world, keys))
             return (struct key_slot){0};
-        at = slot_find(world, keys, block);
+        index = find_slot(world, keys, block);
     }
-    if (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !chunks_grow(world, keys))
+    if (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !add_chunk(world, keys))
         return (struct key_slot){0};
     keys->blocks++;
     for (uint32_t key = block << KEY_BLOCK_SHIFT;
          key < keys->range.count && key >> KEY_BLOCK_SHIFT == block; key++)
         key_range_fill_row(&keys->range, row_at(world, keys, keys->blocks, key), key);
-    return slots_of(world, keys)[at] = (struct key_slot){block, keys->blocks};
+    return slots_of(world, keys)[index] = (struct key_slot){block, keys->blocks};
 }
 
 static COLD void select_key_block(struct world *world, struct keyspace *keys, uint32_t key)
@@ -116,25 +116,25 @@ struct key_row *key_next(const struct world *world, const struct keyspace *keys,
     if (keys->index_count == 0)
         return NULL;
     const struct key_slot *slots = slots_of(world, keys);
-    uint32_t next = *key == UINT32_MAX ? 0 : *key + 1, at = 0;
+    uint32_t next = *key == UINT32_MAX ? 0 : *key + 1, index = 0;
     if (next % KEY_BLOCK_ROWS != 0)
         return key_row(world, keys, *key = next);
     if (*key != UINT32_MAX)
-        at = slot_find(world, keys, *key >> KEY_BLOCK_SHIFT) + 1;
-    while (at < keys->index_count && slots[at].place == 0)
-        at++;
-    if (at == keys->index_count)
+        index = find_slot(world, keys, *key >> KEY_BLOCK_SHIFT) + 1;
+    while (index < keys->index_count && slots[index].place == 0)
+        index++;
+    if (index == keys->index_count)
         return NULL;
-    *key = slots[at].block << KEY_BLOCK_SHIFT;
-    return row_at(world, keys, slots[at].place, *key);
+    *key = slots[index].block << KEY_BLOCK_SHIFT;
+    return row_at(world, keys, slots[index].place, *key);
 }
 
 uint32_t key_draw(const struct world *world, const struct keyspace *keys, struct stream *stream)
 {
     for (unsigned i = 0; i < KEY_DRAW_ATTEMPTS_MAX && keys->index_count != 0; i++) {
-        uint64_t drawn = stream_below(stream, (uint64_t)keys->index_count * KEY_BLOCK_ROWS);
-        struct key_slot slot = slots_of(world, keys)[drawn / KEY_BLOCK_ROWS];
-        uint32_t key = slot.block << KEY_BLOCK_SHIFT | (uint32_t)(drawn % KEY_BLOCK_ROWS);
+        uint64_t random_row = stream_below(stream, (uint64_t)keys->index_count * KEY_BLOCK_ROWS);
+        struct key_slot slot = slots_of(world, keys)[random_row / KEY_BLOCK_ROWS];
+        uint32_t key = slot.block << KEY_BLOCK_SHIFT | (uint32_t)(random_row % KEY_BLOCK_ROWS);
         if (slot.place != 0 && row_at(world, keys, slot.place, key)->holds != 0)
             return key;
     }

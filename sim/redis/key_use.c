@@ -15,21 +15,21 @@
 
 /* The simulation starts at second 0. The minute clock starts far from that, just as a real
  * clock's minutes are far from any LRU time that is misread as minutes. */
-#define MINUTES_AHEAD 32768u
+#define MINUTE_CLOCK_OFFSET 32768u
 
 bool policy_counts_uses(uint64_t policy)
 {
     return policy == POLICY_ALLKEYS_LFU || policy == POLICY_VOLATILE_LFU;
 }
 
-static bool counts_uses(const struct world *world, uint32_t id)
+static bool uses_lfu(const struct world *world, uint32_t id)
 {
     return policy_counts_uses(parameter_get(world, id, STORE_MAXMEMORY_POLICY));
 }
 
 static uint32_t minute_now(const struct world *world)
 {
-    return (uint32_t)(clock_s(world) / 60 + MINUTES_AHEAD) & LFU_MINUTES_MAX;
+    return (uint32_t)(clock_s(world) / 60 + MINUTE_CLOCK_OFFSET) & LFU_MINUTES_MAX;
 }
 
 static void set_key_use_bits(struct key_row *row, uint32_t use)
@@ -44,22 +44,22 @@ static void set_lfu_counter(const struct world *world, struct key_row *row, uint
 
 uint32_t key_idle_s(const struct world *world, const struct key_row *row)
 {
-    uint32_t now = (uint32_t)clock_s(world), used = row->use >> KEY_USE_SHIFT;
-    return now >= used ? now - used : now + LRU_SECONDS_MAX - used;
+    uint32_t now = (uint32_t)clock_s(world), last_used = row->use >> KEY_USE_SHIFT;
+    return now >= last_used ? now - last_used : now + LRU_SECONDS_MAX - last_used;
 }
 
 uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_row *row)
 {
     uint32_t use = row->use >> KEY_USE_SHIFT, counter = use & LFU_COUNTER_MAX;
-    uint32_t then = use >> COUNTER_BITS & LFU_MINUTES_MAX, now = minute_now(world);
-    uint64_t minutes = now >= then ? now - then : LFU_MINUTES_MAX - then + now;
+    uint32_t last_minute = use >> COUNTER_BITS & LFU_MINUTES_MAX, now = minute_now(world);
+    uint64_t minutes = now >= last_minute ? now - last_minute : LFU_MINUTES_MAX - last_minute + now;
     uint64_t decay = parameter_get(world, id, STORE_LFU_DECAY_TIME);
-    uint64_t lost = decay == 0 ? 0 : minutes / decay;
-    return lost > counter ? 0 : counter - (uint32_t)lost;
+    uint64_t decrement = decay == 0 ? 0 : minutes / decay;
+    return decrement > counter ? 0 : counter - (uint32_t)decrement;
 }
 
 /* The higher the counter, the less likely an access is to increment it. */
-static COLD void count_use(struct world *world, uint32_t id, struct key_row *row)
+static COLD void increment_lfu_counter(struct world *world, uint32_t id, struct key_row *row)
 {
     uint32_t counter = key_frequency(world, id, row);
     uint64_t above = counter > LFU_COUNTER_INITIAL ? counter - LFU_COUNTER_INITIAL : 0;
@@ -71,8 +71,8 @@ static COLD void count_use(struct world *world, uint32_t id, struct key_row *row
 
 void key_used(struct world *world, uint32_t id, struct key_row *row)
 {
-    if (counts_uses(world, id))
-        count_use(world, id, row);
+    if (uses_lfu(world, id))
+        increment_lfu_counter(world, id, row);
     else
         set_key_use_bits(row, (uint32_t)clock_s(world));
 }
@@ -83,38 +83,39 @@ static bool continues_same_command(const struct world *world, uint32_t position)
 {
     if (position < 2)
         return false;
-    const struct journal_entry *before = journal_entry(world, position - 1);
-    return (before->flags & ENTRY_MORE) != 0 && before->key == journal_entry(world, position)->key;
+    const struct journal_entry *previous = journal_entry(world, position - 1);
+    return (previous->flags & ENTRY_MORE) != 0 &&
+           previous->key == journal_entry(world, position)->key;
 }
 
 void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position,
                  bool existed)
 {
-    if (!counts_uses(world, id))
+    if (!uses_lfu(world, id))
         set_key_use_bits(row, (uint32_t)clock_s(world));
     else if (!existed)
         set_lfu_counter(world, row, LFU_COUNTER_INITIAL);
     else if (!child_active(world, id) && !continues_same_command(world, position))
-        count_use(world, id, row);
+        increment_lfu_counter(world, id, row);
 }
 
-void key_counted(struct world *world, uint32_t id, struct key_row *row)
+void key_touch_lfu_only(struct world *world, uint32_t id, struct key_row *row)
 {
-    if (row != NULL && counts_uses(world, id) && !child_active(world, id))
-        count_use(world, id, row);
+    if (row != NULL && uses_lfu(world, id) && !child_active(world, id))
+        increment_lfu_counter(world, id, row);
 }
 
 void key_time_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position)
 {
     if (!continues_same_command(world, position))
-        key_counted(world, id, row);
+        key_touch_lfu_only(world, id, row);
 }
 
 void keys_loaded(struct world *world, uint32_t id)
 {
     struct key_row *row;
     struct key_row untouched = {0};
-    if (!counts_uses(world, id))
+    if (!uses_lfu(world, id))
         return;
     set_lfu_counter(world, &untouched, LFU_COUNTER_INITIAL);
     store_at(world, id)->keys.range.use = untouched.use;

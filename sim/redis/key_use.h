@@ -9,7 +9,7 @@ bool policy_counts_uses(uint64_t policy); /* Returns true for an LFU policy. */
 void key_used(struct world *world, uint32_t id, struct key_row *row);
 /* Records an access by MGET or EXPIRE. Only LFU counts these, so that existing LRU scenarios
  * keep their results. */
-void key_counted(struct world *world, uint32_t id, struct key_row *row);
+void key_touch_lfu_only(struct world *world, uint32_t id, struct key_row *row);
 /* These record that the journal entry at `position` changed the key's value, or only its TTL.
  * `existed` is true if the key existed before. */
 void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position,

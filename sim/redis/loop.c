@@ -112,7 +112,7 @@ static COLD bool last_send(struct world *world, uint32_t id, const struct letter
 }
 
 /* Redis writes a client's output buffer at once, so the answers to a pipeline share segments.  The
- * tag of an answer says that its request came in one (EXTERNAL_APP_PIPES). */
+ * tag of an answer says that its request came in one (EXTERNAL_APP_PIPELINE). */
 static bool is_written_with_next(const struct world *world, const struct client_buffers *outbox,
                                  uint32_t i)
 {

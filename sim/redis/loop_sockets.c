@@ -33,8 +33,8 @@ static COLD void reply_while_loading(struct world *world, uint32_t id, uint32_t 
 
 void loop_readable(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct store *store = store_at(world, id);
-    if (store->loading == LOADING_FILES) {
+    struct store *redis = store_at(world, id);
+    if (redis->loading == LOADING_FILES) {
         if (!repl_is_link(world, id, connection))
             reply_while_loading(world, id, connection);
         return;
@@ -42,40 +42,40 @@ void loop_readable(struct world *world, uint32_t id, uint32_t connection)
     uint64_t cookie = tcp_cookie(world, connection, id);
     if ((cookie & (COOKIE_READY | COOKIE_BLOCKED)) != 0)
         return;
-    uint32_t *row = vector_push(&world->region, &store->ready, sizeof(uint32_t));
-    if (row == NULL)
+    uint32_t *slot = vector_push(&world->region, &redis->ready, sizeof(uint32_t));
+    if (slot == NULL)
         return;
-    *row = connection;
+    *slot = connection;
     tcp_set_cookie(world, connection, id, cookie | COOKIE_READY);
     loop_next(world, id);
 }
 
-static void ready_forget(struct world *world, struct store *store, uint32_t connection)
+static void remove_from_ready_list(struct world *world, struct store *redis, uint32_t connection)
 {
-    for (uint32_t i = 0; i < store->ready.count; i++) {
-        uint32_t *row = vector_at(&world->region, &store->ready, i);
-        if (*row == connection)
-            *row = 0;
+    for (uint32_t i = 0; i < redis->ready.count; i++) {
+        uint32_t *slot = vector_at(&world->region, &redis->ready, i);
+        if (*slot == connection)
+            *slot = 0;
     }
 }
 
 void loop_forget(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct store *store = store_at(world, id);
-    ready_forget(world, store, connection);
-    client_buffers_forget(world, &store->inbox, connection);
-    client_buffers_forget(world, &store->outbox, connection);
-    client_buffers_forget(world, &store->held, connection);
+    struct store *redis = store_at(world, id);
+    remove_from_ready_list(world, redis, connection);
+    client_buffers_detach(world, &redis->inbox, connection);
+    client_buffers_detach(world, &redis->outbox, connection);
+    client_buffers_detach(world, &redis->held, connection);
 }
 
 void loop_closed(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct store *store = store_at(world, id);
-    if (store->connected > 0)
-        store->connected--;
+    struct store *redis = store_at(world, id);
+    if (redis->connected > 0)
+        redis->connected--;
     client_remove(world, id, connection);
     watched_closed(world, id, connection);
-    pubsub_closed(world, id, connection);
+    pubsub_on_connection_closed(world, id, connection);
     repl_replica_closed(world, id, connection);
     repl_wait_forget(world, id, connection);
     loop_forget(world, id, connection);
@@ -83,22 +83,22 @@ void loop_closed(struct world *world, uint32_t id, uint32_t connection)
 
 void loop_answer_waiting(struct world *world, uint32_t id)
 {
-    struct store *store = store_at(world, id);
-    for (uint32_t i = 0; i < store->ready.count; i++) {
-        uint32_t connection = *(uint32_t *)vector_at(&world->region, &store->ready, i);
+    struct store *redis = store_at(world, id);
+    for (uint32_t i = 0; i < redis->ready.count; i++) {
+        uint32_t connection = *(uint32_t *)vector_at(&world->region, &redis->ready, i);
         if (connection == 0)
             continue;
         uint64_t cookie = tcp_cookie(world, connection, id);
         tcp_set_cookie(world, connection, id, cookie & ~(uint64_t)COOKIE_READY);
         loop_readable(world, id, connection);
     }
-    store->ready.count = 0;
+    redis->ready.count = 0;
 }
 
 void loop_block(struct world *world, uint32_t id, uint32_t connection)
 {
     uint64_t cookie = tcp_cookie(world, connection, id);
-    ready_forget(world, store_at(world, id), connection);
+    remove_from_ready_list(world, store_at(world, id), connection);
     tcp_set_cookie(world, connection, id, (cookie | COOKIE_BLOCKED) & ~(uint64_t)COOKIE_READY);
 }
 

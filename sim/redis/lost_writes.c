@@ -90,10 +90,10 @@ bool store_key_of(const struct world *world, uint64_t write, struct store_kept *
 static bool entry_survived_fault(const struct world *world, uint32_t id, uint32_t position,
                                  uint64_t fault_ns)
 {
-    const struct component *store = component_at(world, id);
-    bool power = component_at(world, store->machine)->up == 0;
+    const struct component *component = component_at(world, id);
+    bool lost_power = component_at(world, component->machine)->up == 0;
     return journal_holds(world, id, position) && !journal_flushed(world, id, position, fault_ns) &&
-           (store->up != 0 || position <= store_restores(world, id, power));
+           (component->up != 0 || position <= store_restores(world, id, lost_power));
 }
 
 /* Returns the entry that deleted the key between the write and the fault, or 0. */
@@ -103,8 +103,8 @@ static uint32_t find_later_deletion(const struct world *world, uint32_t id, uint
     uint32_t found = 0, key = journal_entry(world, position)->key;
     for (uint32_t p = key_tip(world, id, key); p > position;) {
         const struct journal_entry *entry = journal_entry(world, p);
-        bool deletes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT;
-        if (found == 0 && deletes && entry->value_bytes <= fault_ns / MS_NS)
+        bool is_deletion = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT;
+        if (found == 0 && is_deletion && entry->value_bytes <= fault_ns / MS_NS)
             found = p;
         p = entry->previous;
     }
@@ -120,19 +120,20 @@ bool store_key_found(const struct world *world, uint64_t write, uint64_t fault_n
         return false;
     uint32_t id = history.service, position = (uint32_t)history.position;
     uint32_t deletion = find_later_deletion(world, id, position, fault_ns);
-    uint32_t kept = deletion != 0 ? deletion : position;
+    uint32_t surviving = deletion != 0 ? deletion : position;
     const struct journal_entry *entry = journal_entry(world, position);
     if (deletion != 0 && !entry_is_intended(journal_entry(world, deletion)))
         return false; /* Another client deleted the key, or it was evicted. */
-    while (kept != 0 && !entry_survived_fault(world, id, kept, fault_ns))
-        kept = journal_entry(world, kept)->previous;
+    while (surviving != 0 && !entry_survived_fault(world, id, surviving, fault_ns))
+        surviving = journal_entry(world, surviving)->previous;
     *key = (struct store_key){.store = id,
                               .key = entry->key,
                               .deleted = deletion != 0 || entry->op == OP_DEL ||
                                          set_has_expired(world, position, fault_ns),
-                              .there = kept != 0 && writes_value(journal_entry(world, kept)) &&
-                                       !set_has_expired(world, kept, fault_ns)};
-    key->lost = key->deleted ? key->there : kept != position;
+                              .there = surviving != 0 &&
+                                       writes_value(journal_entry(world, surviving)) &&
+                                       !set_has_expired(world, surviving, fault_ns)};
+    key->lost = key->deleted ? key->there : surviving != position;
     return !key->deleted || key->there;
 }
 
@@ -158,8 +159,8 @@ bool store_write_was_lost(const struct world *world, struct ledger_life *history
 
 void store_key_name(struct text *text, const struct world *world, uint32_t key)
 {
-    char numbered[KEY_NAME_BYTES];
-    struct string name = key_name(world, key, numbered);
+    char name_buffer[KEY_NAME_BYTES];
+    struct string name = key_name(world, key, name_buffer);
     text_add_bytes(text, name.at, name.bytes);
     if (key_database(world, key) == 0)
         return;
@@ -192,15 +193,15 @@ void store_write_value(struct text *text, const struct world *world, uint64_t wr
     const struct journal_entry *entry = journal_entry(world, position);
     if (entry == NULL || (entry->op != OP_EDIT && (entry->flags & ENTRY_TEXT) == 0))
         return;
-    const struct string kept = {journal_text(world, position), entry->value_bytes};
+    const struct string stored = {journal_text(world, position), entry->value_bytes};
     if (entry->op == OP_SET) {
-        text_add_bytes(text, kept.at, kept.bytes);
+        text_add_bytes(text, stored.at, stored.bytes);
         return;
     }
-    const struct edit edit = edit_unpack(kept.at, kept.bytes);
-    const char *at = edit.words;
-    for (struct string word; string_next(&at, edit.end, &word) && !text->cut;) {
-        text_add_bytes(text, word.at, word.bytes);
-        text_add(text, at < edit.end ? " " : "");
+    const struct edit edit = edit_unpack(stored.at, stored.bytes);
+    const char *cursor = edit.words;
+    for (struct string arg; string_next(&cursor, edit.end, &arg) && !text->cut;) {
+        text_add_bytes(text, arg.at, arg.bytes);
+        text_add(text, cursor < edit.end ? " " : "");
     }
 }

@@ -9,19 +9,19 @@
 #include "sim/redis/config.h"
 
 /* Reads the next word. An overlong word is truncated, and is not a valid number or class. */
-static bool limit_word_next(const char **words, char word[24])
+static bool next_limit_word(const char **input, char word[24])
 {
     struct text text = {.at = word, .bytes = 24};
     text_clear(&text);
-    while (**words == ' ')
-        ++*words;
-    for (; **words != '\0' && **words != ' '; ++*words)
-        text_add_char(&text, **words);
+    while (**input == ' ')
+        ++*input;
+    for (; **input != '\0' && **input != ' '; ++*input)
+        text_add_char(&text, **input);
     return word[0] != '\0';
 }
 
 /* Parses normal, replica (or slave), or pubsub. Returns -1 for anything else. */
-static int class_of(const char *word)
+static int parse_output_class(const char *word)
 {
     static const char *const names[] = {"normal", "replica", "pubsub"};
     for (int i = 0; i < OUTPUT_CLASSES; i++)
@@ -32,82 +32,84 @@ static int class_of(const char *word)
 
 /* Parses a limit of 4 words or, unless `needs_class` is set, of 3 words that apply to replicas.
  * Returns NULL or Redis's error message. */
-static const char *limit_read(const char **words, bool whole, struct output_limit *limits)
+static const char *limit_read(const char **input, bool needs_class, struct output_limit *limits)
 {
     char word[4][24];
     unsigned count = 0;
-    while (count < 4 && limit_word_next(words, word[count])) {
+    while (count < 4 && next_limit_word(input, word[count])) {
         count++;
-        if (!whole && count == 3 && class_of(word[0]) < 0)
+        if (!needs_class && count == 3 && parse_output_class(word[0]) < 0)
             break;
     }
     unsigned first = count == 4 ? 1 : 0;
-    int class = first == 1 ? class_of(word[0]) : OUTPUT_REPLICA;
+    int class = first == 1 ? parse_output_class(word[0]) : OUTPUT_REPLICA;
     struct output_limit limit;
     int64_t seconds;
-    if (count < (whole ? 4 : 3))
+    if (count < (needs_class ? 4 : 3))
         return "Wrong number of arguments in buffer limit configuration.";
     if (class < 0)
         return "Invalid client class specified in buffer limit configuration.";
-    if (!config_memory(word[first], &limit.hard) || !config_memory(word[first + 1], &limit.soft) ||
+    if (!config_parse_memory(word[first], &limit.hard) ||
+        !config_parse_memory(word[first + 1], &limit.soft) ||
         !string_number(string_of(word[first + 2]), &seconds) || seconds < 0)
         return "Error in hard, soft or soft_seconds setting in buffer limit configuration.";
-    limit.soft_s = (uint64_t)seconds;
+    limit.soft_seconds = (uint64_t)seconds;
     limits[class] = limit;
     return NULL;
 }
 
-static const char *limits_read(const char *words, bool whole, struct output_limit *limits)
+static const char *parse_limits(const char *input, bool needs_class, struct output_limit *limits)
 {
     const char *error_text = NULL;
     while (error_text == NULL) {
-        while (*words == ' ')
-            words++;
-        if (*words == '\0')
+        while (*input == ' ')
+            input++;
+        if (*input == '\0')
             break;
-        error_text = limit_read(&words, whole, limits);
+        error_text = limit_read(&input, needs_class, limits);
     }
     return error_text;
 }
 
-bool output_limits_read(const char *words, struct output_limit limits[OUTPUT_CLASSES])
+bool output_limits_read(const char *text, struct output_limit limits[OUTPUT_CLASSES])
 {
-    static const struct output_limit initial[OUTPUT_CLASSES] = {
+    static const struct output_limit defaults[OUTPUT_CLASSES] = {
         [OUTPUT_REPLICA] = {256u << 20, 64u << 20, 60},
         [OUTPUT_PUBSUB] = {32u << 20, 8u << 20, 60}};
-    memcpy(limits, initial, sizeof initial);
-    return limits_read(words, false, limits) == NULL;
+    memcpy(limits, defaults, sizeof defaults);
+    return parse_limits(text, false, limits) == NULL;
 }
 
-const char *output_limits_change(const struct world *world, uint32_t id, const char *words,
-                                 char changed[OUTPUT_LIMITS_BYTES])
+const char *output_limits_change(const struct world *world, uint32_t id, const char *input,
+                                 char result[OUTPUT_LIMITS_BYTES])
 {
     static const char *const names[] = {"normal ", " slave ", " pubsub "};
     struct output_limit limits[OUTPUT_CLASSES];
-    struct text text = {.at = changed, .bytes = OUTPUT_LIMITS_BYTES};
+    struct text text = {.at = result, .bytes = OUTPUT_LIMITS_BYTES};
     output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
-    const char *error_text = limits_read(words, true, limits);
+    const char *error_text = parse_limits(input, true, limits);
     text_clear(&text);
     for (unsigned i = 0; i < OUTPUT_CLASSES; i++)
         text_printf(&text, "%s%" PRIu64 " %" PRIu64 " %" PRIu64, names[i], limits[i].hard,
-                    limits[i].soft, limits[i].soft_s);
+                    limits[i].soft, limits[i].soft_seconds);
     return error_text;
 }
 
-bool output_over(const struct world *world, const struct output_limit *limit, uint64_t bytes,
-                 uint64_t *soft_s)
+bool output_limit_exceeded(const struct world *world, const struct output_limit *limit,
+                           uint64_t bytes, uint64_t *soft_limit_reached_s)
 {
     if (limit->soft == 0 || bytes <= limit->soft)
-        *soft_s = 0;
-    else if (*soft_s == 0)
-        *soft_s = clock_s(world) + 1;
-    bool hard = limit->hard != 0 && bytes > limit->hard;
-    return hard || (*soft_s != 0 && clock_s(world) + 1 - *soft_s > limit->soft_s);
+        *soft_limit_reached_s = 0;
+    else if (*soft_limit_reached_s == 0)
+        *soft_limit_reached_s = clock_s(world) + 1;
+    bool is_over_hard_limit = limit->hard != 0 && bytes > limit->hard;
+    return is_over_hard_limit || (*soft_limit_reached_s != 0 &&
+                                  clock_s(world) + 1 - *soft_limit_reached_s > limit->soft_seconds);
 }
 
 /* The pending stream shares its memory with the backlog. A hard limit below the backlog size
  * would save nothing, so it is raised to that size. */
-static struct output_limit limit_of_replicas(const struct world *world, uint32_t id)
+static struct output_limit replica_output_limit(const struct world *world, uint32_t id)
 {
     struct output_limit limits[OUTPUT_CLASSES];
     output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
@@ -120,13 +122,13 @@ static struct output_limit limit_of_replicas(const struct world *world, uint32_t
 
 /* Redis prints the client's entire CLIENT LIST line, but the simulated log only has room for
  * these fields. */
-void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output)
+void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output_bytes)
 {
     const struct store_client *client = client_find(world, id, connection);
     uint32_t peer = tcp_peer(world, connection, id);
     char line[224];
     struct text text = TEXT(line);
-    text_printf(&text, "Client id=%u addr=", client != NULL ? client->number : 0);
+    text_printf(&text, "Client id=%u addr=", client != NULL ? client->client_id : 0);
     if (peer != 0) {
         text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
         text_printf(&text, ":%u", tcp_port(world, connection, peer));
@@ -134,7 +136,7 @@ void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uin
     text_add(&text, repl_replica_of(world, id, connection) != NULL ? " flags=S"
                     : pubsub_is_subscriber(world, id, connection)  ? " flags=P"
                                                                    : " flags=N");
-    text_printf(&text, " omem=%" PRIu64, output);
+    text_printf(&text, " omem=%" PRIu64, output_bytes);
     text_add(&text, " scheduled to be closed ASAP for overcoming of output buffer limits.");
     component_log(world, id, line);
 }
@@ -142,11 +144,11 @@ void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uin
 void repl_limit_check(struct world *world, uint32_t id)
 {
     struct repl *repl = &store_at(world, id)->repl;
-    const struct output_limit limit = limit_of_replicas(world, id);
+    const struct output_limit limit = replica_output_limit(world, id);
     for (uint32_t i = 0; i < repl->replicas.count; i++) {
         struct replica *replica = replica_at(world, repl, i);
         if (replica->state == REPLICA_WAIT_START ||
-            !output_over(world, &limit, replica->pending, &replica->soft_s))
+            !output_limit_exceeded(world, &limit, replica->pending, &replica->soft_s))
             continue;
         client_limit_log(world, id, replica->connection, replica->pending);
         repl_replica_drop(world, id, replica->connection);

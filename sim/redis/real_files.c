@@ -12,41 +12,43 @@ static bool is_aof_file(const struct file *file)
     return strncmp(file->name, AOF_NAME_PREFIX, strlen(AOF_NAME_PREFIX)) == 0;
 }
 
-static bool ends_with(const char *name, const char *end)
+static bool ends_with(const char *name, const char *suffix)
 {
-    size_t bytes = strlen(name), last = strlen(end);
-    return bytes >= last && strcmp(name + bytes - last, end) == 0;
+    size_t bytes = strlen(name), suffix_bytes = strlen(suffix);
+    return bytes >= suffix_bytes && strcmp(name + bytes - suffix_bytes, suffix) == 0;
 }
 
-uint32_t real_file_next(const struct world *world, uint32_t store, uint32_t file)
+uint32_t real_file_next(const struct world *world, uint32_t redis_id, uint32_t file)
 {
-    uint32_t machine = component_at(world, store)->machine;
+    uint32_t machine = component_at(world, redis_id)->machine;
     while ((file = file_next(world, machine, file)) != 0) {
-        const struct file *at = file_at(world, file);
-        if (at->owner == store && (is_aof_file(at) || strcmp(at->name, DUMP_NAME) == 0))
+        const struct file *candidate = file_at(world, file);
+        if (candidate->owner == redis_id &&
+            (is_aof_file(candidate) || strcmp(candidate->name, DUMP_NAME) == 0))
             return file;
     }
     return 0;
 }
 
-void real_file_add_path(struct text *text, const struct world *world, uint32_t file)
+void real_file_append_path(struct text *text, const struct world *world, uint32_t file)
 {
     text_add(text, is_aof_file(file_at(world, file)) ? "appendonlydir/" : "");
     text_add(text, file_at(world, file)->name);
 }
 
-char *writing_buffer(struct writing *writing, uint32_t bytes)
+char *export_buffer(struct export_context *context, uint32_t bytes)
 {
-    if (writing->room == 0 || bytes >= writing->room_bytes) {
-        writing->room_bytes = 2 * bytes + 64;
-        writing->room = arena_take(&writing->world->region, writing->room_bytes);
+    if (context->buffer == 0 || bytes >= context->buffer_bytes) {
+        context->buffer_bytes = 2 * bytes + 64;
+        context->buffer = arena_take(&context->world->region, context->buffer_bytes);
     }
-    return writing->room == 0 ? NULL : arena_at(&writing->world->region, writing->room);
+    return context->buffer == 0 ? NULL : arena_at(&context->world->region, context->buffer);
 }
 
 /* --- The manifest ----------------------------------------------------------------------------- */
 
-static void manifest_line(struct output *output, const char *name, uint64_t sequence, char type)
+static void write_manifest_line(struct output *output, const char *name, uint64_t sequence,
+                                char type)
 {
     char line[120];
     struct text text = TEXT(line);
@@ -54,14 +56,14 @@ static void manifest_line(struct output *output, const char *name, uint64_t sequ
     output_bytes(output, line, text.used);
 }
 
-static void manifest_lines(struct output *output, void *what)
+static void write_manifest(struct output *output, void *user)
 {
-    const struct writing *writing = what;
-    const uint64_t *mark = file_at(writing->world, writing->file)->mark;
+    const struct export_context *context = user;
+    const uint64_t *mark = file_at(context->world, context->file)->mark;
     if (mark[MANIFEST_BASE] != 0)
-        manifest_line(output, AOF_BASE_NAME(mark), mark[MANIFEST_BASE], 'b');
+        write_manifest_line(output, AOF_BASE_NAME(mark), mark[MANIFEST_BASE], 'b');
     for (uint64_t i = mark[MANIFEST_FIRST]; i != 0 && i <= mark[MANIFEST_LAST]; i++)
-        manifest_line(output, AOF_INCR_NAME(i), i, 'i');
+        write_manifest_line(output, AOF_INCR_NAME(i), i, 'i');
 }
 
 /* --- File contents ---------------------------------------------------------------------------- */
@@ -69,47 +71,47 @@ static void manifest_lines(struct output *output, void *what)
 /* Rebuilds the keys from the time when the file was created, as loading it would. */
 static void rebuild_snapshot_keys(struct world *world, uint32_t file, struct keyspace *keys)
 {
-    uint32_t picture = (uint32_t)file_at(world, file)->mark[SNAPSHOT_PICTURE];
-    for (uint32_t i = 0; i < journal_picture_rows(world, picture); i++) {
-        const struct journal_interval row = journal_picture_row(world, picture, i);
-        for (uint64_t p = journal_next(world, row.writer, row.from); p <= row.to;
-             p = journal_next(world, row.writer, p + 1))
+    uint32_t checkpoint = (uint32_t)file_at(world, file)->mark[SNAPSHOT_PICTURE];
+    for (uint32_t i = 0; i < journal_picture_rows(world, checkpoint); i++) {
+        const struct journal_interval interval = journal_picture_row(world, checkpoint, i);
+        for (uint64_t p = journal_next(world, interval.writer, interval.from); p <= interval.to;
+             p = journal_next(world, interval.writer, p + 1))
             key_apply(world, keys, (uint32_t)p);
     }
     keyspace_settle(keys);
 }
 
-static void keys_write(struct output *output, struct writing *writing)
+static void export_keys(struct output *output, struct export_context *context)
 {
     const uint64_t *mark = output->file->mark;
-    struct keyspace keys = {.store = writing->store};
+    struct keyspace keys = {.store = context->redis_id};
     bool is_aof_base = ends_with(output->file->name, ".aof");
-    rebuild_snapshot_keys(writing->world, writing->file, &keys);
-    writing->keys = &keys;
-    writing->base = is_aof_file(output->file);
-    output_part(output, 0, mark[SNAPSHOT_BYTES], is_aof_base ? base_write : snapshot_write,
-                writing);
+    rebuild_snapshot_keys(context->world, context->file, &keys);
+    context->keys = &keys;
+    context->is_aof_base = is_aof_file(output->file);
+    output_part(output, 0, mark[SNAPSHOT_BYTES], is_aof_base ? aof_write_base : rdb_write_snapshot,
+                context);
     output_close(output, mark[SNAPSHOT_BYTES]);
-    writing->keys = NULL;
+    context->keys = NULL;
 }
 
-bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, take_bytes *take,
+bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_sink *sink,
                      void *user)
 {
-    const struct region before = region_lend(&world->region);
-    struct writing writing = {
-        .world = world, .store = file_at(world, file)->owner, .file = file, .date_ms = date_ms};
+    const struct region saved_region = region_lend(&world->region);
+    struct export_context context = {
+        .world = world, .redis_id = file_at(world, file)->owner, .file = file, .date_ms = date_ms};
     struct output output;
     const char *name = file_at(world, file)->name;
-    output_open(&output, world, file, take, user);
+    output_open(&output, world, file, sink, user);
     if (strcmp(name, MANIFEST_NAME) == 0) {
         uint64_t bytes = manifest_bytes(file_at(world, file)->mark);
-        output_part(&output, 0, bytes, manifest_lines, &writing);
+        output_part(&output, 0, bytes, write_manifest, &context);
         output_close(&output, bytes);
     } else if (ends_with(name, ".incr.aof")) {
-        aof_export_incremental(&output, &writing);
+        aof_export_incremental(&output, &context);
     } else {
-        keys_write(&output, &writing);
+        export_keys(&output, &context);
     }
-    return region_regain(&world->region, &before);
+    return region_regain(&world->region, &saved_region);
 }

@@ -12,17 +12,17 @@
 
 /* Iterates over the files that Redis would read at startup. Start with 0, which is also returned
  * at the end. Files that a child process has not finished are skipped. */
-uint32_t real_file_next(const struct world *world, uint32_t store, uint32_t file);
+uint32_t real_file_next(const struct world *world, uint32_t redis_id, uint32_t file);
 /* Appends the path relative to the server's directory, such as dump.rdb or
  * appendonlydir/appendonly.aof.manifest. */
-void real_file_add_path(struct text *text, const struct world *world, uint32_t file);
+void real_file_append_path(struct text *text, const struct world *world, uint32_t file);
 
-typedef void take_bytes(void *user, const char *bytes, size_t count);
+typedef void byte_sink(void *user, const char *bytes, size_t count);
 
 /* Passes the file's contents to `sink` in pieces. `date_ms` is the Unix time of simulated time
  * 0, so a key with ten seconds left expires ten seconds after date_ms + now. The world is left
  * exactly as it was. Returns false if the region has no room for the file's keys. */
-bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, take_bytes *take,
+bool real_file_write(struct world *world, uint32_t file, uint64_t date_ms, byte_sink *sink,
                      void *user);
 
 #endif

@@ -140,16 +140,16 @@ static bool name_is_listed(const char *names, const char *name)
     if (length == 0 || strchr(name, ' ') != NULL)
         return false;
     for (const char *at = names; *at != '\0'; at++) {
-        size_t same = 0;
-        while (*at == ' ' && same < length && at[1 + same] == ascii_lower(name[same]))
-            same++;
-        if (*at == ' ' && same == length && at[1 + same] == ' ')
+        size_t matched = 0;
+        while (*at == ' ' && matched < length && at[1 + matched] == ascii_lower(name[matched]))
+            matched++;
+        if (*at == ' ' && matched == length && at[1 + matched] == ' ')
             return true;
     }
     return false;
 }
 
-const char *redis_group(const char *name)
+const char *redis_command_group(const char *name)
 {
     for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++)
         if (name_is_listed(commands[i].names, name))
@@ -159,7 +159,7 @@ const char *redis_group(const char *name)
 
 bool redis_has_command(const char *name)
 {
-    return redis_group(name) != NULL || name_is_listed(subcommands, name);
+    return redis_command_group(name) != NULL || name_is_listed(subcommands, name);
 }
 
 const char *config_set_refusal(const char *name)
@@ -174,11 +174,11 @@ bool redis_has_setting(const char *name)
     return name_is_listed(settings, name) || config_set_refusal(name) != NULL;
 }
 
-void answer_not_simulated(struct text *answer, const char *what, const char *here)
+void append_not_simulated(struct text *output, const char *feature, const char *available)
 {
     struct error error;
-    error_set(&error, ERROR_NOT_SIMULATED, 0, what, here);
-    error_add(answer, &error, LANGUAGE_EN);
-    text_add_char(answer, '\n');
-    error_add(answer, &error, LANGUAGE_KO);
+    error_set(&error, ERROR_NOT_SIMULATED, 0, feature, available);
+    error_add(output, &error, LANGUAGE_EN);
+    text_add_char(output, '\n');
+    error_add(output, &error, LANGUAGE_KO);
 }

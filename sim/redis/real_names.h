@@ -8,12 +8,12 @@
 bool redis_has_command(const char *name);
 /* Returns the command's group in COMMAND DOCS, such as "string", or NULL if Redis has no such
  * command. */
-const char *redis_group(const char *name);
+const char *redis_command_group(const char *name);
 bool redis_has_setting(const char *name);
 /* Returns the reason why CONFIG SET cannot change this setting, or NULL if it can. */
 const char *config_set_refusal(const char *name);
 /* Appends a message, in English and Korean, that Redis has this feature but the simulator does
  * not. */
-void answer_not_simulated(struct text *answer, const char *what, const char *here);
+void append_not_simulated(struct text *output, const char *feature, const char *available);
 
 #endif

@@ -19,7 +19,7 @@ struct script_bytes {
 
 #define SHA1_HEX_BYTES 40
 /* Writes the SHA-1 as a NUL-terminated string of lowercase hex digits. */
-void sha1_hex(const char *at, uint32_t bytes, char hex[SHA1_HEX_BYTES + 1]);
+void sha1_hex(const char *data, uint32_t bytes, char hex[SHA1_HEX_BYTES + 1]);
 
 /* redis.REPL_NONE is 0, and redis.REPL_ALL is both flags. */
 enum script_repl { SCRIPT_REPL_AOF = 1, SCRIPT_REPL_REPLICA = 2 };
@@ -33,7 +33,7 @@ struct script_host {
      * command, a wrong number of arguments or a command that scripts may not use gives an
      * ordinary RESP error. A reply whose `at` is NULL means that the script has reached its
      * command limit, and stops it with SCRIPT_ENDLESS. */
-    struct script_bytes (*call)(void *user, const struct script_bytes *words, uint32_t count,
+    struct script_bytes (*call)(void *user, const struct script_bytes *argv, uint32_t count,
                                 int protocol);
     /* Implements redis.log, with a level from 0 (LOG_DEBUG) to 3 (LOG_WARNING). */
     void (*log)(void *user, int level, struct script_bytes line);
@@ -41,15 +41,15 @@ struct script_host {
     void (*sha1)(const char *at, uint32_t bytes, char hex[SHA1_HEX_BYTES + 1]);
     /* Receives the next bytes of the script's reply. Together the pieces form one complete RESP
      * value, and the first piece comes after the last `call`. */
-    void (*answer)(void *user, const char *at, uint32_t bytes);
+    void (*reply)(void *user, const char *at, uint32_t bytes);
 };
 
 struct script_job {
-    struct script_bytes text;         /* Excludes any #! line, but keeps that line's newline. */
-    char sha[SHA1_HEX_BYTES + 1];     /* The script's name in error messages. */
-    const struct script_bytes *words; /* KEYS, then ARGV */
-    uint32_t keys, arguments;         /* The lengths of KEYS and ARGV. */
-    int protocol;                     /* The RESP version of the reply, 2 or 3. */
+    struct script_bytes text;        /* Excludes any #! line, but keeps that line's newline. */
+    char sha[SHA1_HEX_BYTES + 1];    /* The script's name in error messages. */
+    const struct script_bytes *args; /* KEYS, then ARGV */
+    uint32_t key_count, arg_count;   /* The lengths of KEYS and ARGV. */
+    int protocol;                    /* The RESP version of the reply, 2 or 3. */
     uint64_t instruction_limit;
     /* In and out: the 48-bit state of math.random, or 0 for the state at startup. */
     uint64_t random;
@@ -58,7 +58,7 @@ struct script_job {
     uint32_t line; /* Out: the line where the script was stopped, for SCRIPT_ENDLESS. */
 };
 
-enum script_end {
+enum script_outcome {
     SCRIPT_DONE, /* The reply is the script's return value, which may be an error. */
     /* The script did not compile or raised an error, and the reply is Redis's error message. */
     SCRIPT_FAILED,
@@ -69,7 +69,7 @@ enum script_end {
 struct script_engine {
     /* Returns true if job->text compiles. Otherwise it replies "-ERR Error compiling ...". */
     bool (*check)(struct script_job *job, const struct script_host *host);
-    enum script_end (*run)(struct script_job *job, const struct script_host *host);
+    enum script_outcome (*run)(struct script_job *job, const struct script_host *host);
 };
 
 /* Call this before the first world runs. Without an engine, EVAL and SCRIPT LOAD reply with an

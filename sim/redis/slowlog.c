@@ -18,52 +18,51 @@ static struct tools *tools_of(const struct world *world, uint32_t id)
 
 void slowlog_trim(struct world *world, uint32_t id, uint64_t max_entries)
 {
-    struct vector *rows = &tools_of(world, id)->slowlog;
-    uint32_t removed = rows->count > max_entries ? rows->count - (uint32_t)max_entries : 0;
+    struct vector *entries = &tools_of(world, id)->slowlog;
+    uint32_t removed = entries->count > max_entries ? entries->count - (uint32_t)max_entries : 0;
     for (uint32_t i = 0; i < removed; i++) {
-        const struct slow *row = vector_at(&world->region, rows, i);
-        arena_give(&world->region, row->words, row->bytes);
+        const struct slowlog_entry *entry = vector_at(&world->region, entries, i);
+        arena_give(&world->region, entry->packed_args, entry->bytes);
     }
-    if (removed > 0 && rows->count > removed)
-        memmove(vector_at(&world->region, rows, 0), vector_at(&world->region, rows, removed),
-                (rows->count - removed) * sizeof(struct slow));
-    rows->count -= removed;
+    if (removed > 0 && entries->count > removed)
+        memmove(vector_at(&world->region, entries, 0), vector_at(&world->region, entries, removed),
+                (entries->count - removed) * sizeof(struct slowlog_entry));
+    entries->count -= removed;
 }
 
 /* Formats an argument, and truncates a long one as "xxxx... (72 more bytes)". */
-static void format_slowlog_argument(struct text *text, struct string word)
+static void format_slowlog_argument(struct text *text, struct string arg)
 {
     text_clear(text);
-    text_add_bytes(text, word.at,
-                   word.bytes < SLOWLOG_ARGUMENT_BYTES_MAX ? word.bytes
-                                                           : SLOWLOG_ARGUMENT_BYTES_MAX);
-    if (word.bytes <= SLOWLOG_ARGUMENT_BYTES_MAX)
+    text_add_bytes(text, arg.at,
+                   arg.bytes < SLOWLOG_ARGUMENT_BYTES_MAX ? arg.bytes : SLOWLOG_ARGUMENT_BYTES_MAX);
+    if (arg.bytes <= SLOWLOG_ARGUMENT_BYTES_MAX)
         return;
     text_add(text, "... (");
-    text_add_u64(text, word.bytes - SLOWLOG_ARGUMENT_BYTES_MAX);
+    text_add_u64(text, arg.bytes - SLOWLOG_ARGUMENT_BYTES_MAX);
     text_add(text, " more bytes)");
 }
 
 /* Packs the arguments, followed by the client's name. With more than 32 arguments, the last one
  * is replaced by a count of the rest. */
-static uint32_t pack_slowlog_arguments(char *packed, const struct string *words, uint32_t count,
+static uint32_t pack_slowlog_arguments(char *packed, const struct string *argv, uint32_t argc,
                                        struct string name)
 {
-    char *to = packed, shown[SLOWLOG_ARGUMENT_BYTES_MAX + 40];
-    struct text text = TEXT(shown);
-    for (uint32_t i = 0; i < count && i < SLOWLOG_ARGUMENTS_MAX; i++) {
-        format_slowlog_argument(&text, words[i]);
-        if (i + 1 == SLOWLOG_ARGUMENTS_MAX && count > SLOWLOG_ARGUMENTS_MAX) {
+    char *out = packed, formatted[SLOWLOG_ARGUMENT_BYTES_MAX + 40];
+    struct text text = TEXT(formatted);
+    for (uint32_t i = 0; i < argc && i < SLOWLOG_ARGUMENTS_MAX; i++) {
+        format_slowlog_argument(&text, argv[i]);
+        if (i + 1 == SLOWLOG_ARGUMENTS_MAX && argc > SLOWLOG_ARGUMENTS_MAX) {
             text_clear(&text);
             text_add(&text, "... (");
-            text_add_u64(&text, count - SLOWLOG_ARGUMENTS_MAX + 1);
+            text_add_u64(&text, argc - SLOWLOG_ARGUMENTS_MAX + 1);
             text_add(&text, " more arguments)");
         }
-        to = string_pack(to, (struct string){shown, (uint32_t)text.used});
+        out = string_pack(out, (struct string){formatted, (uint32_t)text.used});
     }
     if (name.bytes > SLOWLOG_ARGUMENT_BYTES_MAX)
         name.bytes = SLOWLOG_ARGUMENT_BYTES_MAX;
-    return (uint32_t)(string_pack(to, name) - packed);
+    return (uint32_t)(string_pack(out, name) - packed);
 }
 
 static bool is_slow(const struct world *world, uint32_t id, uint64_t ns)
@@ -85,49 +84,53 @@ static struct string slowlog_client_name(const struct world *world, uint32_t id,
                : (struct string){arena_at(&world->region, client->name), client->name_bytes};
 }
 
-static void slow_push(struct world *world, uint32_t id, uint32_t connection,
-                      const struct string *words, uint32_t count, uint64_t ns)
+static void push_slowlog_entry(struct world *world, uint32_t id, uint32_t connection,
+                               const struct string *argv, uint32_t argc, uint64_t ns)
 {
-    struct tools *tools = tools_of(world, id);
+    struct tools *admin = tools_of(world, id);
     char packed[(SLOWLOG_ARGUMENTS_MAX + 1) * (SLOWLOG_ARGUMENT_BYTES_MAX + 48)];
     uint32_t peer = connection == 0 ? 0 : tcp_peer(world, connection, id);
-    uint32_t bytes = pack_slowlog_arguments(packed, words, count,
+    uint32_t bytes = pack_slowlog_arguments(packed, argv, argc,
                                             slowlog_client_name(world, id, connection, peer));
-    ref at = arena_take(&world->region, bytes);
-    struct slow *row = at == 0 ? NULL : vector_push(&world->region, &tools->slowlog, sizeof *row);
-    if (row == NULL)
+    ref packed_args = arena_take(&world->region, bytes);
+    struct slowlog_entry *entry =
+        packed_args == 0 ? NULL : vector_push(&world->region, &admin->slowlog, sizeof *entry);
+    if (entry == NULL)
         return;
-    memcpy(arena_at(&world->region, at), packed, bytes);
-    *row = (struct slow){.time_s = clock_s(world),
-                         .us = ns / US_NS,
-                         .id = tools->slow_next++,
-                         .peer = peer,
-                         .port = peer == 0 ? 0 : tcp_port(world, connection, peer),
-                         .count = count < SLOWLOG_ARGUMENTS_MAX ? count : SLOWLOG_ARGUMENTS_MAX,
-                         .words = at,
-                         .bytes = bytes};
+    memcpy(arena_at(&world->region, packed_args), packed, bytes);
+    *entry =
+        (struct slowlog_entry){.time_s = clock_s(world),
+                               .duration_us = ns / US_NS,
+                               .id = admin->next_slowlog_id++,
+                               .peer = peer,
+                               .port = peer == 0 ? 0 : tcp_port(world, connection, peer),
+                               .argc = argc < SLOWLOG_ARGUMENTS_MAX ? argc : SLOWLOG_ARGUMENTS_MAX,
+                               .packed_args = packed_args,
+                               .bytes = bytes};
     slowlog_trim(world, id, parameter_get(world, id, STORE_SLOWLOG_MAX_LEN));
 }
 
-void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *words,
-                 uint32_t count, uint64_t ns)
+void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *argv,
+                 uint32_t argc, uint64_t ns)
 {
     latency_add(world, id, LATENCY_COMMAND, ns);
     if (is_slow(world, id, ns))
-        slow_push(world, id, connection, words, count, ns);
+        push_slowlog_entry(world, id, connection, argv, argc, ns);
 }
 
 void slowlog_saved(struct world *world, uint32_t id)
 {
-    struct tools *tools = tools_of(world, id);
-    const struct string word = string_of(tools->saves == SAVE_ORDERED ? "SAVE" : "FLUSHALL");
-    if (tools->saves != SAVE_AUTOMATIC)
-        slowlog_add(world, id, 0, &word, 1, world->now_ns - tools->waits_ns);
-    tools->saves = SAVE_AUTOMATIC;
+    struct tools *admin = tools_of(world, id);
+    const struct string command_name =
+        string_of(admin->save_reason == SAVE_BY_COMMAND ? "SAVE" : "FLUSHALL");
+    if (admin->save_reason != SAVE_AUTOMATIC)
+        slowlog_add(world, id, 0, &command_name, 1, world->now_ns - admin->wait_started_ns);
+    admin->save_reason = SAVE_AUTOMATIC;
 }
 
-static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t connection,
-                                   const struct message *request, uint64_t value, uint64_t cost_ns)
+static COLD void log_slow_message(struct world *world, uint32_t id, uint32_t connection,
+                                  const struct message *request, uint64_t value_bytes,
+                                  uint64_t cost_ns)
 {
     static const char *const names[] = {
         [RESP_SET] = "set", [RESP_GET] = "get", [RESP_INCR] = "incr", [RESP_DEL] = "del"};
@@ -138,22 +141,23 @@ static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t co
     struct text text = TEXT(key);
     text_add(&text, "k:");
     text_add_u64(&text, request->command.key);
-    struct string words[3] = {string_of(names[request->type]), string_of(key), {"", 0}};
+    struct string argv[3] = {string_of(names[request->type]), string_of(key), {"", 0}};
     const struct keyspace *keys = &store_at(world, id)->keys;
-    const struct key_row *row = key_row(world, keys, (uint32_t)request->command.key);
-    if (value > 0 && row != NULL && row->holds != 0) /* Show the value that was just written. */
-        words[2] = key_string(world, keys, row);
-    slow_push(world, id, connection, words, value > 0 ? 3 : 2, ns);
+    const struct key_row *entry = key_row(world, keys, (uint32_t)request->command.key);
+    if (value_bytes > 0 && entry != NULL &&
+        entry->holds != 0) /* Show the value that was just written. */
+        argv[2] = key_string(world, keys, entry);
+    push_slowlog_entry(world, id, connection, argv, value_bytes > 0 ? 3 : 2, ns);
 }
 
 void slowlog_add_simulated(struct world *world, uint32_t id, uint32_t connection,
                            const struct message *request)
 {
-    uint64_t value = request->type == RESP_SET ? request->command.value_bytes : 0;
-    uint64_t cost_ns = TURN_COMMAND_NS + value * TURN_BYTE_PS / 1000;
+    uint64_t value_bytes = request->type == RESP_SET ? request->command.value_bytes : 0;
+    uint64_t cost_ns = TURN_COMMAND_NS + value_bytes * TURN_BYTE_PS / 1000;
     bool may_be_slow = is_slow(world, id, cost_ns * CPU_SLOWEST_TIMES);
     if (may_be_slow && request->type >= RESP_SET && request->type <= RESP_DEL && connection != 0)
-        slow_message_push(world, id, connection, request, value, cost_ns);
+        log_slow_message(world, id, connection, request, value_bytes, cost_ns);
 }
 
 /* --- LATENCY ---------------------------------------------------------------------------------- */
@@ -168,10 +172,10 @@ const struct latency *latency_of(const struct world *world, uint32_t id, enum la
     if (tools_of(world, id)->latency == 0)
         return NULL;
     const struct latency *series = series_at(world, id, event);
-    return series->most_ms == 0 ? NULL : series;
+    return series->max_ms == 0 ? NULL : series;
 }
 
-void latency_forget(struct world *world, uint32_t id, enum latency_event event)
+void latency_reset(struct world *world, uint32_t id, enum latency_event event)
 {
     memset(series_at(world, id, event), 0, sizeof(struct latency));
 }
@@ -180,18 +184,18 @@ void latency_forget(struct world *world, uint32_t id, enum latency_event event)
 void latency_add(struct world *world, uint32_t id, enum latency_event event, uint64_t ns)
 {
     uint64_t threshold_ms = parameter_get(world, id, STORE_LATENCY_THRESHOLD), ms = ns / MS_NS;
-    struct tools *tools = tools_of(world, id);
+    struct tools *admin = tools_of(world, id);
     if (threshold_ms == 0 || ms < threshold_ms)
         return;
-    if (tools->latency == 0)
-        tools->latency = arena_take(&world->region, LATENCY_EVENTS * sizeof(struct latency));
-    if (tools->latency == 0)
+    if (admin->latency == 0)
+        admin->latency = arena_take(&world->region, LATENCY_EVENTS * sizeof(struct latency));
+    if (admin->latency == 0)
         return;
     struct latency *series = series_at(world, id, event);
     uint32_t last = (series->next + LATENCY_SAMPLES - 1) % LATENCY_SAMPLES;
     uint32_t now_s = (uint32_t)clock_s(world);
-    if (ms > series->most_ms)
-        series->most_ms = (uint32_t)ms;
+    if (ms > series->max_ms)
+        series->max_ms = (uint32_t)ms;
     if (series->samples[last].ms != 0 && series->samples[last].time_s == now_s) {
         if (ms > series->samples[last].ms)
             series->samples[last].ms = (uint32_t)ms;
@@ -204,12 +208,12 @@ void latency_add(struct world *world, uint32_t id, enum latency_event event, uin
 
 void latency_wait_begins(struct world *world, uint32_t id)
 {
-    tools_of(world, id)->waits_ns = world->now_ns;
+    tools_of(world, id)->wait_started_ns = world->now_ns;
 }
 
 void latency_wait_ends(struct world *world, uint32_t id, enum latency_event event)
 {
-    uint64_t ns = world->now_ns - tools_of(world, id)->waits_ns;
+    uint64_t ns = world->now_ns - tools_of(world, id)->wait_started_ns;
     latency_add(world, id, event, ns);
     if (event == LATENCY_AOF_WRITE) /* Also record it under the event for its cause. */
         latency_add(world, id,
@@ -221,12 +225,12 @@ void latency_wait_ends(struct world *world, uint32_t id, enum latency_event even
 
 void tools_forget(struct world *world, uint32_t id)
 {
-    struct tools *tools = &store_at(world, id)->tools;
+    struct tools *admin = &store_at(world, id)->tools;
     slowlog_trim(world, id, 0);
-    vector_clear(&world->region, &tools->slowlog);
-    if (tools->latency != 0)
-        arena_give(&world->region, tools->latency, LATENCY_EVENTS * sizeof(struct latency));
+    vector_clear(&world->region, &admin->slowlog);
+    if (admin->latency != 0)
+        arena_give(&world->region, admin->latency, LATENCY_EVENTS * sizeof(struct latency));
     calls_forget(world, id);
-    scripts_forget(world, id);
-    *tools = (struct tools){0};
+    scripts_free(world, id);
+    *admin = (struct tools){0};
 }

@@ -19,12 +19,12 @@ const struct key_version *key_version_at(const struct world *world, uint64_t pos
 
 void key_version_append(struct world *world, struct key_version version)
 {
-    struct key_version *row =
+    struct key_version *slot =
         version.position == 0
             ? NULL
-            : vector_push(&world->region, &journal_of(world)->versions, sizeof *row);
-    if (row != NULL)
-        *row = version;
+            : vector_push(&world->region, &journal_of(world)->versions, sizeof *slot);
+    if (slot != NULL)
+        *slot = version;
 }
 
 /* A write without a record came from `tell`, an app or a client, and counts as one update. */
@@ -73,8 +73,8 @@ static bool count_if_stale(const struct world *world, const struct keyspace *key
                            const struct key_row *row, int64_t *count)
 {
     bool readable = is_readable(world, keys, row);
-    char numbered[KEY_NAME_BYTES];
-    const char *name = key_name(world, key, numbered).at;
+    char name_buffer[KEY_NAME_BYTES];
+    const char *name = key_name(world, key, name_buffer).at;
     int64_t row_key = 0, number;
     const struct key_version *version = key_version_at(world, row->holds);
     if (version != NULL && version->row.database != 0) {
@@ -93,23 +93,23 @@ static bool count_if_stale(const struct world *world, const struct keyspace *key
 
 bool store_read_stale_keys(struct world *world, uint32_t id, struct value *value)
 {
-    const struct store *store = store_at(world, id);
-    bool observed = store->caches_rows != 0;
+    const struct store *redis = store_at(world, id);
+    bool observed = redis->caches_rows != 0;
     value->number = 0;
     if (journal_of(world) == NULL ||
         (journal_of(world)->versions.count == 0 && component_next(world, 0, KIND_TABLE) == 0))
         return false;
     const struct key_row *row;
-    for (uint32_t key = UINT32_MAX; (row = key_next(world, &store->keys, &key)) != NULL;)
+    for (uint32_t key = UINT32_MAX; (row = key_next(world, &redis->keys, &key)) != NULL;)
         if (row->last != 0)
-            observed |= count_if_stale(world, &store->keys, key, row, &value->number);
+            observed |= count_if_stale(world, &redis->keys, key, row, &value->number);
     return observed;
 }
 
 /* Finds the key's row, and the keyspace of the node that serves it.  Returns NULL if it is missing.
  */
-static const struct key_row *store_peek_row(struct world *world, uint32_t id, const char *name,
-                                            const struct keyspace **owner)
+static const struct key_row *peek_key_row(struct world *world, uint32_t id, const char *name,
+                                          const struct keyspace **owner)
 {
     const struct kind *kind = component_kind(world, id);
     if (kind != NULL && kind != &store_kind && kind->leads_to != NULL)
@@ -130,13 +130,13 @@ static const struct key_row *store_peek_row(struct world *world, uint32_t id, co
 bool store_peek_number(struct world *world, uint32_t id, const char *name, int64_t *number)
 {
     const struct keyspace *keys;
-    const struct key_row *row = store_peek_row(world, id, name, &keys);
+    const struct key_row *row = peek_key_row(world, id, name, &keys);
     return row != NULL && key_number(world, keys, row, number);
 }
 
-bool store_peek_expirable(struct world *world, uint32_t id, const char *name, bool nx)
+bool redis_peek_expirable(struct world *world, uint32_t id, const char *name, bool nx)
 {
     const struct keyspace *keys;
-    const struct key_row *row = store_peek_row(world, id, name, &keys);
+    const struct key_row *row = peek_key_row(world, id, name, &keys);
     return row != NULL && !(nx && (row->use & KEY_EXPIRES) != 0);
 }

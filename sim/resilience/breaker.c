@@ -12,34 +12,34 @@ static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};
 static void breaker_clear_window(struct world *world, struct breaker *b)
 {
     if (b->ring != 0)
-        arena_give(&world->region, b->ring, b->size * sizeof(struct results));
+        arena_give(&world->region, b->ring, b->size * sizeof(struct call_counts));
     b->ring = 0;
     b->size = 0;
-    b->sum = (struct results){0, 0, 0, 0};
+    b->sum = (struct call_counts){0, 0, 0, 0};
 }
 
 /* Sizes the window for the current state and settings. If its size or type changes, it starts
  * empty. */
 static bool breaker_resize_window(struct world *world, uint32_t id, struct breaker *b)
 {
-    bool half = b->state == BREAKER_HALF_OPEN;
+    bool is_half_open = b->state == BREAKER_HALF_OPEN;
     uint32_t size = (uint32_t)mitigation_setting(
-        world, id, half ? MITIGATION_HALF_OPEN_CALLS : MITIGATION_WINDOW_SIZE);
-    uint32_t by_time = !half && mitigation_setting(world, id, MITIGATION_WINDOW_TYPE) != 0;
-    b->minimum = mitigation_setting(world, id, MITIGATION_MINIMUM_CALLS);
-    if (!by_time && b->minimum > size)
-        b->minimum = size;
-    if (b->size == size && b->by_time == by_time)
+        world, id, is_half_open ? MITIGATION_HALF_OPEN_CALLS : MITIGATION_WINDOW_SIZE);
+    uint32_t by_time = !is_half_open && mitigation_setting(world, id, MITIGATION_WINDOW_TYPE) != 0;
+    b->minimum_calls = mitigation_setting(world, id, MITIGATION_MINIMUM_CALLS);
+    if (!by_time && b->minimum_calls > size)
+        b->minimum_calls = size;
+    if (b->size == size && b->is_time_based == by_time)
         return true;
     breaker_clear_window(world, b);
-    b->ring = arena_take(&world->region, size * sizeof(struct results));
+    b->ring = arena_take(&world->region, size * sizeof(struct call_counts));
     b->size = b->ring != 0 ? size : 0;
-    b->by_time = by_time;
+    b->is_time_based = by_time;
     b->head = world->now_ns / SECOND_NS;
     return b->ring != 0;
 }
 
-static void results_add(struct results *to, bool failed, bool slow)
+static void results_add(struct call_counts *to, bool failed, bool slow)
 {
     to->calls++;
     to->failed += failed;
@@ -47,7 +47,7 @@ static void results_add(struct results *to, bool failed, bool slow)
     to->slow_failed += slow && failed;
 }
 
-static void results_subtract(struct results *from, struct results old)
+static void results_subtract(struct call_counts *from, struct call_counts old)
 {
     from->calls -= old.calls;
     from->failed -= old.failed;
@@ -57,11 +57,11 @@ static void results_subtract(struct results *from, struct results old)
 
 static void window_add(struct world *world, struct breaker *b, bool failed, bool slow)
 {
-    struct results *ring = arena_at(&world->region, b->ring);
-    uint64_t head = b->by_time ? world->now_ns / SECOND_NS : b->head + 1;
+    struct call_counts *ring = arena_at(&world->region, b->ring);
+    uint64_t head = b->is_time_based ? world->now_ns / SECOND_NS : b->head + 1;
     for (uint64_t i = b->head + 1; i <= head && b->sum.calls != 0; i++) {
         results_subtract(&b->sum, ring[i % b->size]);
-        ring[i % b->size] = (struct results){0, 0, 0, 0};
+        ring[i % b->size] = (struct call_counts){0, 0, 0, 0};
     }
     b->head = head;
     results_add(&ring[head % b->size], failed, slow);
@@ -70,19 +70,19 @@ static void window_add(struct world *world, struct breaker *b, bool failed, bool
 
 /* --- States ----------------------------------------------------------------------------------- */
 
-static uint64_t open_until(const struct world *world, uint32_t id, const struct breaker *b)
+static uint64_t open_until_ns(const struct world *world, uint32_t id, const struct breaker *b)
 {
     return b->since_ns + mitigation_setting(world, id, MITIGATION_OPEN_WAIT) * MS_NS;
 }
 
-static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
+static void arm_breaker_timer(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     const struct payload payload = {.u32 = {0, gate}};
     world_cancel_timer(world, &b->timer);
     if (b->state != BREAKER_OPEN || mitigation_setting(world, id, MITIGATION_AUTOMATIC) == 0)
         return;
-    uint64_t at_ns = open_until(world, id, b);
+    uint64_t at_ns = open_until_ns(world, id, b);
     b->timer = world_at(world, at_ns > world->now_ns ? at_ns : world->now_ns, id,
                         mitigations_of(world, id)->event, &payload);
 }
@@ -102,7 +102,7 @@ static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum 
     b->state = state;
     b->since_ns = world->now_ns;
     b->permits = 0;
-    breaker_arm(world, id, gate);
+    arm_breaker_timer(world, id, gate);
 }
 
 static void breaker_transition(struct world *world, uint32_t id, uint32_t gate,
@@ -122,7 +122,7 @@ static void breaker_transition(struct world *world, uint32_t id, uint32_t gate,
 bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
-    if (b->state == BREAKER_OPEN && world->now_ns >= open_until(world, id, b))
+    if (b->state == BREAKER_OPEN && world->now_ns >= open_until_ns(world, id, b))
         breaker_transition(world, id, gate, BREAKER_HALF_OPEN);
     if (b->state == BREAKER_CLOSED)
         return true;
@@ -137,19 +137,20 @@ bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
 
 static bool rate_reaches_threshold(uint64_t count, uint64_t total, uint64_t threshold)
 {
-    return count * MITIGATION_ALL >= total * threshold;
+    return count * MITIGATION_100_PERCENT >= total * threshold;
 }
 
 /* A result counts toward the current state, regardless of when its call started. */
-void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns)
+void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed,
+                    uint64_t elapsed_ns)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     if (mitigation_setting(world, id, MITIGATION_BREAKER) == 0 ||
         (b->state == BREAKER_OPEN ? b->size == 0 : !breaker_resize_window(world, id, b)))
         return;
     window_add(world, b, failed,
-               took_ns > mitigation_setting(world, id, MITIGATION_SLOW_DURATION) * MS_NS);
-    if (b->state == BREAKER_OPEN || b->sum.calls < b->minimum)
+               elapsed_ns > mitigation_setting(world, id, MITIGATION_SLOW_DURATION) * MS_NS);
+    if (b->state == BREAKER_OPEN || b->sum.calls < b->minimum_calls)
         return;
     if (rate_reaches_threshold(b->sum.failed, b->sum.calls,
                                mitigation_setting(world, id, MITIGATION_FAILURE_RATE)) ||
@@ -160,7 +161,7 @@ void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed
         breaker_transition(world, id, gate, BREAKER_CLOSED);
 }
 
-void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
+void breaker_on_timer(struct world *world, uint32_t id, uint32_t gate)
 {
     gate_at(world, id, gate)->breaker.timer = 0;
     /* If the process is paused, the next call makes the transition. */
@@ -168,20 +169,20 @@ void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
         breaker_transition(world, id, gate, BREAKER_HALF_OPEN);
 }
 
-void breaker_changed(struct world *world, uint32_t id, uint32_t gate)
+void breaker_apply_settings(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     if (mitigation_setting(world, id, MITIGATION_BREAKER) == 0)
-        breaker_forget(world, id, gate);
+        breaker_reset(world, id, gate);
     else if (b->state == BREAKER_HALF_OPEN && b->size != 0 &&
              b->size != mitigation_setting(world, id, MITIGATION_HALF_OPEN_CALLS))
         /* The window restarts empty, so the permits must be reset too. */
         breaker_enter(world, id, gate, BREAKER_HALF_OPEN);
     else
-        breaker_arm(world, id, gate);
+        arm_breaker_timer(world, id, gate);
 }
 
-void breaker_forget(struct world *world, uint32_t id, uint32_t gate)
+void breaker_reset(struct world *world, uint32_t id, uint32_t gate)
 {
     breaker_enter(world, id, gate, BREAKER_CLOSED);
 }
@@ -226,9 +227,9 @@ static void append_breaker_rate(struct text *text, const char *name, int64_t rat
 /* Returns the rate, or -1% until the window has the minimum number of calls. */
 static int64_t rate_of(const struct breaker *b, uint64_t count)
 {
-    if (b->sum.calls == 0 || b->sum.calls < b->minimum)
+    if (b->sum.calls == 0 || b->sum.calls < b->minimum_calls)
         return -(int64_t)PERCENT_ONE;
-    return (int64_t)(count * MITIGATION_ALL / b->sum.calls);
+    return (int64_t)(count * MITIGATION_100_PERCENT / b->sum.calls);
 }
 
 static void append_breaker_details(struct text *text, const struct world *world, uint32_t id,

@@ -57,32 +57,33 @@ void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned er
 
 struct failure {
     char target[NAME_BYTES];
-    uint32_t why, status;
+    uint32_t refusal, status;
     uint64_t count;
 };
 
-void mitigations_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
-                               bool gated)
+void mitigations_count_failure(struct world *world, uint32_t id, const char *target,
+                               unsigned refusal, bool is_gated)
 {
-    struct mitigations *all = mitigations_of(world, id);
-    struct failure key = {.why = why, .status = why == REFUSED_STATUS ? all->status : 0};
-    struct failure *row;
-    if (gated && why != REFUSED_STATUS)
+    struct mitigations *mitigations = mitigations_of(world, id);
+    struct failure key = {.refusal = refusal,
+                          .status = refusal == REFUSED_STATUS ? mitigations->status : 0};
+    struct failure *failure;
+    if (is_gated && refusal != REFUSED_STATUS)
         return;
     text_add(&TEXT(key.target), target);
-    for (uint32_t i = 0; i < all->failures.count; i++) {
-        row = vector_at(&world->region, &all->failures, i);
-        if (memcmp(row, &key, offsetof(struct failure, count)) == 0) {
-            row->count++;
+    for (uint32_t i = 0; i < mitigations->failures.count; i++) {
+        failure = vector_at(&world->region, &mitigations->failures, i);
+        if (memcmp(failure, &key, offsetof(struct failure, count)) == 0) {
+            failure->count++;
             return;
         }
     }
     key.count = 1;
-    if ((row = vector_push(&world->region, &all->failures, sizeof *row)) != NULL)
-        *row = key;
+    if ((failure = vector_push(&world->region, &mitigations->failures, sizeof *failure)) != NULL)
+        *failure = key;
 }
 
-static void append_failure_count(struct text *text, const struct failure *row)
+static void append_failure_count(struct text *text, const struct failure *failure)
 {
     static const char *const reasons[REFUSED_BREAKER] = {[REFUSED_TIMED_OUT] = "timed out",
                                                          [REFUSED_CONNECT] = "no connection",
@@ -96,67 +97,67 @@ static void append_failure_count(struct text *text, const struct failure *row)
                                                          [REFUSED_MOVED] = "MOVED",
                                                          [REFUSED_CLUSTERDOWN] = "CLUSTERDOWN"};
     struct text line = TEXT((char[192]){0});
-    const char *reason = row->why < REFUSED_BREAKER ? reasons[row->why] : NULL;
-    if (row->why >= PRODUCER_BAD_CONFIG)
-        text_add(&line, producer_error_text((enum producer_error)row->why));
-    else if (row->why == REFUSED_STATUS)
-        text_printf(&line, "%s: HTTP %u", row->target, row->status);
+    const char *reason = failure->refusal < REFUSED_BREAKER ? reasons[failure->refusal] : NULL;
+    if (failure->refusal >= PRODUCER_BAD_CONFIG)
+        text_add(&line, producer_error_text((enum producer_error)failure->refusal));
+    else if (failure->refusal == REFUSED_STATUS)
+        text_printf(&line, "%s: HTTP %u", failure->target, failure->status);
     else
-        text_printf(&line, "%s: %s", row->target, reason != NULL ? reason : "error reply");
-    text_add_count(text, row->count, line.at);
+        text_printf(&line, "%s: %s", failure->target, reason != NULL ? reason : "error reply");
+    text_add_count(text, failure->count, line.at);
 }
 
 bool mitigations_add_errors(struct text *text, const struct world *world, uint32_t id,
-                            const char *only, const char *heading)
+                            const char *only_target, const char *heading)
 {
-    bool any = false, by_status = false;
+    bool has_rows = false, has_status_row = false;
     for (uint32_t i = 0; i < mitigations_of(world, id)->failures.count; i++) {
-        const struct failure *row =
+        const struct failure *failure =
             vector_at(&world->region, &mitigations_of(world, id)->failures, i);
-        if (only != NULL && strcmp(only, row->target) != 0)
+        if (only_target != NULL && strcmp(only_target, failure->target) != 0)
             continue;
-        text_add(text, any ? "" : heading);
-        append_failure_count(text, row);
-        any = true;
-        by_status |= row->why == REFUSED_STATUS;
+        text_add(text, has_rows ? "" : heading);
+        append_failure_count(text, failure);
+        has_rows = true;
+        has_status_row |= failure->refusal == REFUSED_STATUS;
     }
     for (uint32_t i = 1; i <= mitigations_of(world, id)->gates.count; i++) {
         const struct gate *gate = gate_at(world, id, i);
         for (unsigned error = 1; error < GATE_ERRORS; error++) {
-            if (gate->errors[error] == 0 || (by_status && error == REFUSED_STATUS) ||
-                (only != NULL && strcmp(only, gate->name) != 0))
+            if (gate->errors[error] == 0 || (has_status_row && error == REFUSED_STATUS) ||
+                (only_target != NULL && strcmp(only_target, gate->name) != 0))
                 continue;
             struct text line = TEXT((char[192]){0});
             append_exception_message(&line, gate, error);
-            text_add(text, any ? "" : heading);
+            text_add(text, has_rows ? "" : heading);
             text_add_count(text, gate->errors[error], line.at);
-            any = true;
+            has_rows = true;
         }
     }
-    return any;
+    return has_rows;
 }
 
-bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room)
+bool exceptions_parse(const char *list, uint64_t *bits, char *word, size_t capacity)
 {
     static const struct {
         const char *name;
-        enum refusal why;
-    } rows[] = {{"CallNotPermittedException", REFUSED_BREAKER},
-                {"RequestNotPermitted", REFUSED_RATE_LIMITER},
-                {"BulkheadFullException", REFUSED_BULKHEAD},
-                {"TimeoutException", REFUSED_TIMED_OUT},
-                {"ConnectException", REFUSED_CONNECT},
-                {"SocketException", REFUSED_BROKEN},
-                {"HttpStatusCodeException", REFUSED_STATUS}};
-    const size_t count = sizeof rows / sizeof rows[0];
-    for (*bits = 0; text_list_next(&list, word, room);) {
+        enum refusal refusal;
+    } exceptions[] = {{"CallNotPermittedException", REFUSED_BREAKER},
+                      {"RequestNotPermitted", REFUSED_RATE_LIMITER},
+                      {"BulkheadFullException", REFUSED_BULKHEAD},
+                      {"TimeoutException", REFUSED_TIMED_OUT},
+                      {"ConnectException", REFUSED_CONNECT},
+                      {"SocketException", REFUSED_BROKEN},
+                      {"HttpStatusCodeException", REFUSED_STATUS}};
+    const size_t count = sizeof exceptions / sizeof exceptions[0];
+    for (*bits = 0; text_list_next(&list, word, capacity);) {
         const char *dot = strrchr(word, '.'); /* The name may be qualified by its package. */
         size_t i = 0;
-        while (i < count && strcmp(dot != NULL ? dot + 1 : word, rows[i].name) != 0)
+        while (i < count && strcmp(dot != NULL ? dot + 1 : word, exceptions[i].name) != 0)
             i++;
         if (i == count)
             return false;
-        *bits |= 1ull << rows[i].why;
+        *bits |= 1ull << exceptions[i].refusal;
     }
     return true;
 }

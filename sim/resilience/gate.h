@@ -17,19 +17,19 @@
  * extra slot. */
 enum { GATE_HALF_OPEN_ERROR = REFUSAL_COUNT, GATE_ERRORS };
 
-struct results {
+struct call_counts {
     uint32_t calls, failed, slow, slow_failed;
 };
 
 struct breaker {
     ref ring;      /* struct call_counts[size], with one entry per call or per second. */
     uint32_t size; /* 0 until the first result. */
-    uint32_t by_time;
+    uint32_t is_time_based;
     uint32_t state; /* enum breaker_state */
     uint64_t head;  /* Number of the latest call or second. */
-    struct results sum;
-    uint64_t minimum; /* Results needed before the breaker can change state. */
-    uint64_t permits; /* Permits issued while half-open. */
+    struct call_counts sum;
+    uint64_t minimum_calls; /* Results needed before the breaker can change state. */
+    uint64_t permits;       /* Permits issued while half-open. */
     uint64_t not_permitted;
     uint64_t since_ns; /* When the current state was entered. */
     event_id timer;
@@ -38,13 +38,14 @@ struct breaker {
 struct gate {
     char name[NAME_BYTES];
     struct breaker breaker;
-    uint64_t cycle;  /* Current period of the rate limiter. */
-    uint64_t taken;  /* Permits used in that period, including those reserved from later periods. */
-    uint32_t inside; /* Attempts that hold a bulkhead slot. */
-    uint32_t retrying;     /* Calls that are past their first attempt. */
-    uint32_t timed;        /* Attempts that are in flight or waiting for a bulkhead slot. */
-    uint32_t tokens_gone;  /* Spent part of gRPC's 10 tokens, in thousandths of a token. */
-    struct row_list queue; /* Calls waiting for the bulkhead. */
+    uint64_t cycle;           /* Current period of the rate limiter. */
+    uint64_t permits_used;    /* Permits used in that period, including those reserved from later
+                                 periods. */
+    uint32_t bulkhead_used;   /* Attempts that hold a bulkhead slot. */
+    uint32_t retrying;        /* Calls that are past their first attempt. */
+    uint32_t active_attempts; /* Attempts that are in flight or waiting for a bulkhead slot. */
+    uint32_t tokens_spent;    /* Spent part of gRPC's 10 tokens, in thousandths of a token. */
+    struct row_list queue;    /* Calls waiting for the bulkhead. */
     uint64_t second;
     int64_t balance[BUDGET_SECONDS]; /* In thousandths of a percent of a retry. */
     uint64_t errors[GATE_ERRORS];
@@ -56,17 +57,18 @@ static inline struct gate *gate_at(const struct world *world, uint32_t id, uint3
                            sizeof(struct gate));
 }
 static inline uint64_t mitigation_setting(const struct world *world, uint32_t id,
-                                          enum mitigation_parameter which)
+                                          enum mitigation_parameter setting)
 {
-    return parameter_get(world, id, mitigations_of(world, id)->first + (unsigned)which);
+    return parameter_get(world, id, mitigations_of(world, id)->first_parameter + (unsigned)setting);
 }
 
 /* breaker.c. The breaker's timer event carries the gate in u32[1]. */
 bool breaker_permits(struct world *world, uint32_t id, uint32_t gate);
-void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns);
-void breaker_timer(struct world *world, uint32_t id, uint32_t gate);
-void breaker_changed(struct world *world, uint32_t id, uint32_t gate);
-void breaker_forget(struct world *world, uint32_t id, uint32_t gate);
+void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed,
+                    uint64_t elapsed_ns);
+void breaker_on_timer(struct world *world, uint32_t id, uint32_t gate);
+void breaker_apply_settings(struct world *world, uint32_t id, uint32_t gate);
+void breaker_reset(struct world *world, uint32_t id, uint32_t gate);
 
 /* limits.c. limiter_reserve returns false if the call is rejected, which takes effect only after
  * *wait_ns. */
@@ -81,6 +83,6 @@ void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate);
 void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error);
 /* Parses a list of exception names into one bit per enum refusal. Returns false if a name is
  * unknown, and leaves that name in `name`. */
-bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room);
+bool exceptions_parse(const char *list, uint64_t *bits, char *word, size_t capacity);
 
 #endif

@@ -14,28 +14,32 @@
 
 bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, uint64_t *wait_ns)
 {
-    const struct mitigations *all = mitigations_of(world, id);
-    const struct mitigation_rules *rules = &all->rules;
+    const struct mitigations *mitigations = mitigations_of(world, id);
+    const struct mitigation_rules *rules = &mitigations->rules;
     *wait_ns = 0;
     if (rules->limit == 0)
         return true;
-    uint64_t age_ns = world->now_ns - all->period_ns, cycle = age_ns / rules->period_ns;
-    uint64_t passed = cycle - gate->cycle;
-    gate->taken = passed > gate->taken / rules->limit ? 0 : gate->taken - passed * rules->limit;
+    uint64_t age_ns = world->now_ns - mitigations->period_origin_ns,
+             cycle = age_ns / rules->period_ns;
+    uint64_t elapsed_cycles = cycle - gate->cycle;
+    gate->permits_used = elapsed_cycles > gate->permits_used / rules->limit
+                             ? 0
+                             : gate->permits_used - elapsed_cycles * rules->limit;
     gate->cycle = cycle;
-    uint64_t ahead = gate->taken / rules->limit; /* Periods until a permit is available. */
-    if (ahead != 0)
-        *wait_ns = ahead * rules->period_ns - age_ns % rules->period_ns;
+    uint64_t cycles_ahead =
+        gate->permits_used / rules->limit; /* Periods until a permit is available. */
+    if (cycles_ahead != 0)
+        *wait_ns = cycles_ahead * rules->period_ns - age_ns % rules->period_ns;
     if (*wait_ns > rules->limit_wait_ns) {
         *wait_ns = rules->limit_wait_ns;
         return false;
     }
-    gate->taken++;
+    gate->permits_used++;
     return true;
 }
 
 /* Returns the entry for the current second, after expiring those older than BUDGET_SECONDS. */
-static int64_t *balance_now(const struct world *world, struct gate *gate)
+static int64_t *current_balance(const struct world *world, struct gate *gate)
 {
     uint64_t second = world->now_ns / SECOND_NS;
     for (uint64_t i = 1; i <= second - gate->second && i <= BUDGET_SECONDS; i++)
@@ -48,36 +52,36 @@ void budget_deposit(const struct world *world, uint32_t id, struct gate *gate)
 {
     uint64_t budget = mitigation_setting(world, id, MITIGATION_BUDGET);
     if (budget < BUDGET_ENVOY)
-        *balance_now(world, gate) += (int64_t)budget;
+        *current_balance(world, gate) += (int64_t)budget;
 }
 
 void budget_record(struct gate *gate, bool failed)
 {
     if (failed)
-        gate->tokens_gone += GRPC_TOKEN;
+        gate->tokens_spent += GRPC_TOKEN;
     else
-        gate->tokens_gone -= gate->tokens_gone < GRPC_RATIO ? gate->tokens_gone : GRPC_RATIO;
-    if (gate->tokens_gone > GRPC_TOKENS)
-        gate->tokens_gone = GRPC_TOKENS;
+        gate->tokens_spent -= gate->tokens_spent < GRPC_RATIO ? gate->tokens_spent : GRPC_RATIO;
+    if (gate->tokens_spent > GRPC_TOKENS)
+        gate->tokens_spent = GRPC_TOKENS;
 }
 
 bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate)
 {
-    const int64_t retry = (int64_t)MITIGATION_ALL;
+    const int64_t retry_cost = (int64_t)MITIGATION_100_PERCENT;
     uint64_t budget = mitigation_setting(world, id, MITIGATION_BUDGET);
     if (budget == BUDGET_NONE)
         return true;
     if (budget == BUDGET_GRPC)
-        return gate->tokens_gone < GRPC_TOKENS / 2;
+        return gate->tokens_spent < GRPC_TOKENS / 2;
     if (budget == BUDGET_ENVOY)
         return gate->retrying < ENVOY_MIN_RETRIES ||
-               gate->retrying < (uint64_t)gate->timed * ENVOY_PERCENT / 100;
-    int64_t *now = balance_now(world, gate),
-            sum = retry * FINAGLE_MIN_RETRIES_PER_SECOND * BUDGET_SECONDS;
+               gate->retrying < (uint64_t)gate->active_attempts * ENVOY_PERCENT / 100;
+    int64_t *current = current_balance(world, gate),
+            sum = retry_cost * FINAGLE_MIN_RETRIES_PER_SECOND * BUDGET_SECONDS;
     for (unsigned i = 0; i < BUDGET_SECONDS; i++)
         sum += gate->balance[i];
-    if (sum < retry)
+    if (sum < retry_cost)
         return false;
-    *now -= retry;
+    *current -= retry_cost;
     return true;
 }

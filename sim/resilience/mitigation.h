@@ -72,22 +72,22 @@ struct mitigation_rules {
      * percent. */
     uint64_t delay_ns, multiplier, jitter;
     uint64_t limit, period_ns, limit_wait_ns; /* A limit of 0 disables the rate limiter. */
-    uint64_t concurrent;                      /* UINT64_MAX disables the bulkhead. */
-    uint64_t ignored;    /* One bit for each enum refusal that is not retried. */
-    uint64_t unrecorded; /* One bit for each enum refusal that the breaker ignores. */
+    uint64_t max_concurrent;                  /* UINT64_MAX disables the bulkhead. */
+    uint64_t not_retried;  /* One bit for each enum refusal that is not retried. */
+    uint64_t not_recorded; /* One bit for each enum refusal that the breaker ignores. */
     uint64_t backoff_max_ns, wait_max_ns; /* Limits of a delay before and after its jitter. */
 };
 
 struct mitigations {
     uint64_t attempts, opened, not_permitted, rate_limited, bulkhead_full, withheld;
-    uint64_t open_ns;   /* Total open time of breakers, excluding periods still in progress. */
-    uint64_t period_ns; /* Time from which the rate limiters count their periods. */
+    uint64_t open_ns; /* Total open time of breakers, excluding periods still in progress. */
+    uint64_t period_origin_ns; /* Time from which the rate limiters count their periods. */
     struct mitigation_rules rules;
     struct stream jitter;
     struct vector gates, calls;
     struct vector failures;      /* Failed requests that no gate has counted (exceptions.c). */
     struct row_list ready, free; /* Lists of entries in `calls`. */
-    uint16_t first, first_retry;
+    uint16_t first_parameter, first_retry_parameter;
     uint8_t event, on;
     uint16_t status;    /* Status of the last HTTP error response. */
     uint32_t overruled; /* Bit per enum mitigation_parameter that a later short setting overrode. */
@@ -129,7 +129,7 @@ uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name);
 /* Starts a call, which includes all of its attempts. `attempts` is the number already made.
  * Returns 0 if the region is full. */
 uint32_t mitigation_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller,
-                         uint32_t tries);
+                         uint32_t attempts);
 /* Starts a single attempt that passes only the circuit breaker. Returns 0 if the region is full. */
 uint32_t mitigation_call_breaker_only(struct world *world, uint32_t id, uint32_t gate,
                                       uint64_t caller);
@@ -145,29 +145,29 @@ struct mitigation_action {
     uint32_t call;
     uint32_t tries; /* Including this attempt. */
     enum mitigation_step step;
-    enum refusal why; /* Set for MITIGATION_WILL_RETRY and MITIGATION_FAILED. */
+    enum refusal why; /* Set for MITIGATION_AGAIN and MITIGATION_FAILED. */
 };
-bool mitigation_next(struct world *world, uint32_t id, struct mitigation_action *turn);
+bool mitigation_next(struct world *world, uint32_t id, struct mitigation_action *action);
 static inline bool mitigation_has_next(const struct world *world, uint32_t id)
 {
     return mitigations_of(world, id)->ready.first != 0;
 }
 
 enum mitigation_end {
-    MITIGATION_OVER,     /* The call has finished and been freed. */
+    MITIGATION_FINISHED, /* The call has finished and been freed. */
     MITIGATION_WITHHELD, /* The same, because the retry budget denied a retry. */
     MITIGATION_RETRIED   /* mitigation_next will return the next attempt. */
 };
-/* Reports the end of an attempt, at any time after MITIGATION_START_TIMEOUT. `refusal` is 0 for
+/* Reports the end of an attempt, at any time after MITIGATION_TIMED. `refusal` is 0 for
  * success, or an enum refusal. */
 enum mitigation_end mitigation_attempt_ended(struct world *world, uint32_t id, uint32_t call,
-                                             unsigned why);
+                                             unsigned refusal);
 /* Cancels a call in any phase, without recording a result. */
 void mitigation_drop(struct world *world, uint32_t id, uint32_t call);
 
 /* Returns the delay before the next retry, after `attempts` attempts have been made. */
 uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
-                                uint64_t tries);
+                                uint64_t attempts);
 
 /* --- Reports and metrics ---------------------------------------------------------------------- */
 
@@ -177,12 +177,12 @@ void mitigations_add_actuator(struct text *text, const struct world *world, uint
 /* Appends the rows of `report errors`: the final errors of calls to `only_target`, or to any
  * target if it is NULL. `heading` precedes the first row. Returns false if there are no rows. */
 bool mitigations_add_errors(struct text *text, const struct world *world, uint32_t id,
-                            const char *only, const char *heading);
+                            const char *only_target, const char *heading);
 /* Counts a request to `target` that finally failed, for `report errors`. Its HTTP status is the
- * one last stored in `status`. If it went through mitigation_call (`is_gated`), the gate has
- * already counted it, so only HTTP status errors are recorded here. */
-void mitigations_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
-                               bool gated);
+ * one last stored in `status`. If it went through mitigation_call (`uses_mitigations`), the gate
+ * has already counted it, so only HTTP status errors are recorded here. */
+void mitigations_count_failure(struct world *world, uint32_t id, const char *target,
+                               unsigned refusal, bool is_gated);
 
 bool mitigation_read_state(struct world *world, uint32_t id, struct value *value);
 bool mitigation_read_open_time(struct world *world, uint32_t id, struct value *value);

@@ -6,10 +6,10 @@
 
 #include "sim/resilience/mitigation.h"
 
-#define MITIGATION_YEAR_MS   (365 * 86400 * 1000ull)
-#define MITIGATION_YEAR_NS   (MITIGATION_YEAR_MS * MS_NS)
-#define MITIGATION_CALLS_MAX 100000
-#define MITIGATION_ALL       (100 * PERCENT_ONE)
+#define MITIGATION_YEAR_MS     (365 * 86400 * 1000ull)
+#define MITIGATION_YEAR_NS     (MITIGATION_YEAR_MS * MS_NS)
+#define MITIGATION_CALLS_MAX   100000
+#define MITIGATION_100_PERCENT (100 * PERCENT_ONE)
 
 /* clang-format off */
 /* Defines MITIGATION_PARAMETERS rows, starting at index `first`. */
@@ -29,13 +29,13 @@
         "count-based window",                                                                      \
         "서킷 브레이커가 판정에 필요로 하는 최소 호출 수. COUNT_BASED에서는 윈도 크기가 "          \
         "상한입니다"},                                                                             \
-    {"failureRateThreshold", UNIT_PERCENT, 1, MITIGATION_ALL, "50%", NULL, true,                         \
+    {"failureRateThreshold", UNIT_PERCENT, 1, MITIGATION_100_PERCENT, "50%", NULL, true,                         \
         "Failure rate at which the circuit breaker opens",                                         \
         "서킷 브레이커가 열리는 실패율"},                                                          \
     {"slowCallDurationThreshold", UNIT_MS, 1, MITIGATION_YEAR_MS, "60s", NULL, true,                     \
         "Duration above which the circuit breaker counts a call as slow, even if it succeeds",     \
         "이 시간보다 오래 걸린 호출은 성공해도 서킷 브레이커가 느린 호출로 집계합니다"},                    \
-    {"slowCallRateThreshold", UNIT_PERCENT, 1, MITIGATION_ALL, "100%", NULL, true,                       \
+    {"slowCallRateThreshold", UNIT_PERCENT, 1, MITIGATION_100_PERCENT, "100%", NULL, true,                       \
         "Share of slow calls at which the circuit breaker opens",                                  \
         "서킷 브레이커가 열리는 느린 호출 비율"},                                                  \
     {"waitDurationInOpenState", UNIT_MS, 1, MITIGATION_YEAR_MS, "60s", NULL, true,                       \
@@ -70,7 +70,7 @@
     {"maxWaitDuration", UNIT_MS, 0, MITIGATION_YEAR_MS, "0", NULL, true,                                 \
         "How long a call waits to enter a full bulkhead",                                          \
         "벌크헤드가 가득 찼을 때 호출이 기다리는 시간"},                                           \
-    {"retry_budget", UNIT_PERCENT, 0, 10 * MITIGATION_ALL, "no", "no=max|envoy=2000001|grpc=2000002", true, \
+    {"retry_budget", UNIT_PERCENT, 0, 10 * MITIGATION_100_PERCENT, "no", "no=max|envoy=2000001|grpc=2000002", true, \
         "Retry budget. 20% allows retries for 20% of calls plus 10/s (Finagle); envoy allows "     \
         "20% of active calls, at least 3; grpc stops retrying when half of its 10 tokens are "     \
         "spent",                                                                                   \
@@ -137,7 +137,7 @@
     {"retry_delay_max", UNIT_DURATION, 0, MITIGATION_YEAR_NS, "30s", NULL, true,                         \
         "Maximum delay with backoff=exponential",                                                  \
         "backoff=exponential의 최대 대기 시간"},                                                   \
-    {"jitter", UNIT_PERCENT, 0, MITIGATION_ALL, "none", "none=0|full=max", true,                         \
+    {"jitter", UNIT_PERCENT, 0, MITIGATION_100_PERCENT, "none", "none=0|full=max", true,                         \
         "Randomizes the retry delay. full picks between 0 and the delay, and 30% varies it by "    \
         "up to 30% either way",                                                                    \
         "재시도 대기 시간의 지터. full은 0과 대기 시간 사이에서 무작위로 고르고, 30%는 최대 "      \

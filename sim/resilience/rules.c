@@ -6,29 +6,32 @@
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
-#define YES         UINT64_MAX /* rate_limit=yes or bulkhead=yes: use the Resilience4j settings. */
-#define JITTER_FULL UINT64_MAX
-#define WORD_BYTES  128
+#define SETTING_YES                                                                                \
+    UINT64_MAX /* rate_limit=yes or bulkhead=yes: use the Resilience4j settings.                   \
+                */
+#define JITTER_FULL          UINT64_MAX
+#define EXCEPTION_NAME_BYTES 128
 _Static_assert(MITIGATION_PARAMETERS <= 32, "`overruled` has a bit for each");
 
-static bool is_given(const struct world *world, uint32_t id, enum mitigation_parameter which)
+static bool is_given(const struct world *world, uint32_t id, enum mitigation_parameter setting)
 {
-    const struct mitigations *all = mitigations_of(world, id);
-    return parameter_is_written(world, id, all->first + (unsigned)which) &&
-           (all->overruled >> which & 1) == 0;
+    const struct mitigations *mitigations = mitigations_of(world, id);
+    return parameter_is_written(world, id, mitigations->first_parameter + (unsigned)setting) &&
+           (mitigations->overruled >> setting & 1) == 0;
 }
 
-static uint64_t retry_get(const struct world *world, uint32_t id,
-                          enum mitigation_retry_parameter which)
+static uint64_t retry_setting(const struct world *world, uint32_t id,
+                              enum mitigation_retry_parameter setting)
 {
-    return parameter_get(world, id, mitigations_of(world, id)->first_retry + (unsigned)which);
+    return parameter_get(world, id,
+                         mitigations_of(world, id)->first_retry_parameter + (unsigned)setting);
 }
 
 static bool retry_is_given(const struct world *world, uint32_t id,
-                           enum mitigation_retry_parameter which)
+                           enum mitigation_retry_parameter setting)
 {
-    return parameter_is_written(world, id,
-                                mitigations_of(world, id)->first_retry + (unsigned)which);
+    return parameter_is_written(
+        world, id, mitigations_of(world, id)->first_retry_parameter + (unsigned)setting);
 }
 
 /* Resilience4j applies a factor only with its enable flag, and the flag only with waitDuration.
@@ -43,141 +46,146 @@ static bool factor_applies(const struct world *world, uint32_t id, enum mitigati
             retry_is_given(world, id, MITIGATION_RETRY_DELAY));
 }
 
-static void backoff_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
+static void resolve_backoff(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
-    bool doubles = retry_get(world, id, MITIGATION_BACKOFF) != 0;
+    bool doubles = retry_setting(world, id, MITIGATION_BACKOFF) != 0;
     bool grows = factor_applies(world, id, MITIGATION_MULTIPLIER, MITIGATION_ENABLE_BACKOFF);
     bool varies = factor_applies(world, id, MITIGATION_RANDOMIZED, MITIGATION_ENABLE_RANDOMIZED);
     rules->multiplier = grows     ? mitigation_setting(world, id, MITIGATION_MULTIPLIER)
                         : doubles ? 2 * FACTOR_ONE
                                   : 0;
     rules->jitter = varies ? mitigation_setting(world, id, MITIGATION_RANDOMIZED) *
-                                 (MITIGATION_ALL / FACTOR_ONE)
-                           : retry_get(world, id, MITIGATION_JITTER);
+                                 (MITIGATION_100_PERCENT / FACTOR_ONE)
+                           : retry_setting(world, id, MITIGATION_JITTER);
     /* Resilience4j applies the maximum only if every factor in use is set explicitly. */
-    bool limited = is_given(world, id, MITIGATION_MAX_WAIT) &&
-                   mitigation_setting(world, id, MITIGATION_MAX_WAIT) != 0 &&
-                   (grows ? is_given(world, id, MITIGATION_MULTIPLIER) : doubles) &&
-                   (!varies || is_given(world, id, MITIGATION_RANDOMIZED));
+    bool has_max_wait = is_given(world, id, MITIGATION_MAX_WAIT) &&
+                        mitigation_setting(world, id, MITIGATION_MAX_WAIT) != 0 &&
+                        (grows ? is_given(world, id, MITIGATION_MULTIPLIER) : doubles) &&
+                        (!varies || is_given(world, id, MITIGATION_RANDOMIZED));
     rules->wait_max_ns =
-        limited ? mitigation_setting(world, id, MITIGATION_MAX_WAIT) * MS_NS : UINT64_MAX;
+        has_max_wait ? mitigation_setting(world, id, MITIGATION_MAX_WAIT) * MS_NS : UINT64_MAX;
     /* The default of retry_delay_max belongs to backoff=exponential.  Resilience4j has none. */
     rules->backoff_max_ns =
-        retry_is_given(world, id, MITIGATION_RETRY_DELAY_MAX) || (doubles && !limited)
-            ? retry_get(world, id, MITIGATION_RETRY_DELAY_MAX)
+        retry_is_given(world, id, MITIGATION_RETRY_DELAY_MAX) || (doubles && !has_max_wait)
+            ? retry_setting(world, id, MITIGATION_RETRY_DELAY_MAX)
             : MITIGATION_YEAR_NS;
 }
 
-static uint64_t ignored_read(const struct world *world, uint32_t id,
-                             enum mitigation_parameter which)
+static uint64_t resolve_exceptions(const struct world *world, uint32_t id,
+                                   enum mitigation_parameter setting)
 {
-    char word[WORD_BYTES];
+    char name[EXCEPTION_NAME_BYTES];
     uint64_t bits;
-    exceptions_read(string_at(world, (ref)mitigation_setting(world, id, which)), &bits, word,
-                    sizeof word);
+    exceptions_parse(string_at(world, (ref)mitigation_setting(world, id, setting)), &bits, name,
+                     sizeof name);
     return bits;
 }
 
 /* Returns true if any of Resilience4j's Retry settings is given. */
-static bool retry_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
+static bool resolve_retry(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
-    bool any = false;
+    bool is_any_given = false;
     for (unsigned i = MITIGATION_ATTEMPTS; i <= MITIGATION_MAX_WAIT; i++)
-        any = any || is_given(world, id, (enum mitigation_parameter)i);
+        is_any_given = is_any_given || is_given(world, id, (enum mitigation_parameter)i);
     bool uses_max_attempts = is_given(world, id, MITIGATION_ATTEMPTS) ||
-                             (any && !retry_is_given(world, id, MITIGATION_RETRY));
+                             (is_any_given && !retry_is_given(world, id, MITIGATION_RETRY));
     rules->retries = uses_max_attempts ? mitigation_setting(world, id, MITIGATION_ATTEMPTS) - 1
-                                       : retry_get(world, id, MITIGATION_RETRY);
-    rules->delay_ns = retry_get(world, id, MITIGATION_RETRY_DELAY);
+                                       : retry_setting(world, id, MITIGATION_RETRY);
+    rules->delay_ns = retry_setting(world, id, MITIGATION_RETRY_DELAY);
     if (is_given(world, id, MITIGATION_WAIT) ||
         (uses_max_attempts && !retry_is_given(world, id, MITIGATION_RETRY_DELAY)))
         rules->delay_ns = mitigation_setting(world, id, MITIGATION_WAIT) * MS_NS;
-    backoff_read(world, id, rules);
-    return any;
+    resolve_backoff(world, id, rules);
+    return is_any_given;
 }
 
 /* The period for a rate is a second, a minute or an hour: the first for which the rate is a
  * whole number of calls. */
-static void limiter_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
+static void resolve_rate_limiter(const struct world *world, uint32_t id,
+                                 struct mitigation_rules *rules)
 {
     uint64_t rate = mitigation_setting(world, id, MITIGATION_RATE_LIMIT);
-    bool is_short = rate != 0 && rate != YES;
-    bool limit = is_given(world, id, MITIGATION_LIMIT_FOR_PERIOD);
-    bool period = is_given(world, id, MITIGATION_LIMIT_PERIOD);
+    bool uses_short_form = rate != 0 && rate != SETTING_YES;
+    bool has_limit = is_given(world, id, MITIGATION_LIMIT_FOR_PERIOD);
+    bool has_period = is_given(world, id, MITIGATION_LIMIT_PERIOD);
     uint64_t seconds = rate % RATE_ONE == 0 ? 1 : rate % (RATE_ONE / 60) == 0 ? 60 : 3600;
-    rules->limit = is_short && !limit ? rate / (RATE_ONE / seconds)
-                                      : mitigation_setting(world, id, MITIGATION_LIMIT_FOR_PERIOD);
-    rules->period_ns = is_short && !period ? seconds * SECOND_NS
-                                           : mitigation_setting(world, id, MITIGATION_LIMIT_PERIOD);
-    rules->limit_wait_ns = is_short && !is_given(world, id, MITIGATION_LIMIT_WAIT)
+    rules->limit = uses_short_form && !has_limit
+                       ? rate / (RATE_ONE / seconds)
+                       : mitigation_setting(world, id, MITIGATION_LIMIT_FOR_PERIOD);
+    rules->period_ns = uses_short_form && !has_period
+                           ? seconds * SECOND_NS
+                           : mitigation_setting(world, id, MITIGATION_LIMIT_PERIOD);
+    rules->limit_wait_ns = uses_short_form && !is_given(world, id, MITIGATION_LIMIT_WAIT)
                                ? 0
                                : mitigation_setting(world, id, MITIGATION_LIMIT_WAIT) * MS_NS;
-    if (rate == 0 && !limit && !period)
+    if (rate == 0 && !has_limit && !has_period)
         rules->limit = 0;
 }
 
-static uint64_t bulkhead_read(const struct world *world, uint32_t id)
+static uint64_t resolve_bulkhead(const struct world *world, uint32_t id)
 {
     uint64_t slots = mitigation_setting(world, id, MITIGATION_BULKHEAD);
-    if (slots == YES || is_given(world, id, MITIGATION_CONCURRENT) ||
+    if (slots == SETTING_YES || is_given(world, id, MITIGATION_CONCURRENT) ||
         (slots == 0 && !is_given(world, id, MITIGATION_BULKHEAD) &&
          is_given(world, id, MITIGATION_BULKHEAD_WAIT)))
         return mitigation_setting(world, id, MITIGATION_CONCURRENT);
     return slots != 0 ? slots : UINT64_MAX;
 }
 
-static void rules_read(struct world *world, uint32_t id)
+static void resolve_rules(struct world *world, uint32_t id)
 {
-    struct mitigations *all = mitigations_of(world, id);
-    struct mitigation_rules *rules = &all->rules;
-    bool retries = retry_read(world, id, rules) ||
-                   (rules->retries != 0 && component_at(world, id)->kind != KIND_CLIENT);
-    limiter_read(world, id, rules);
-    rules->concurrent = bulkhead_read(world, id);
-    uint64_t both = ignored_read(world, id, MITIGATION_IGNORE);
-    rules->ignored = both | ignored_read(world, id, MITIGATION_RETRY_IGNORE);
-    rules->unrecorded = both | ignored_read(world, id, MITIGATION_BREAKER_IGNORE);
-    all->on = retries || rules->limit != 0 || rules->concurrent != UINT64_MAX ||
-              rules->ignored != 0 || mitigation_setting(world, id, MITIGATION_BREAKER) != 0 ||
-              mitigation_setting(world, id, MITIGATION_BUDGET) != BUDGET_NONE;
+    struct mitigations *mitigations = mitigations_of(world, id);
+    struct mitigation_rules *rules = &mitigations->rules;
+    bool has_retries = resolve_retry(world, id, rules) ||
+                       (rules->retries != 0 && component_at(world, id)->kind != KIND_CLIENT);
+    resolve_rate_limiter(world, id, rules);
+    rules->max_concurrent = resolve_bulkhead(world, id);
+    uint64_t ignored_by_both = resolve_exceptions(world, id, MITIGATION_IGNORE);
+    rules->not_retried = ignored_by_both | resolve_exceptions(world, id, MITIGATION_RETRY_IGNORE);
+    rules->not_recorded =
+        ignored_by_both | resolve_exceptions(world, id, MITIGATION_BREAKER_IGNORE);
+    mitigations->on = has_retries || rules->limit != 0 || rules->max_concurrent != UINT64_MAX ||
+                      rules->not_retried != 0 ||
+                      mitigation_setting(world, id, MITIGATION_BREAKER) != 0 ||
+                      mitigation_setting(world, id, MITIGATION_BUDGET) != BUDGET_NONE;
 }
 
 void mitigations_init(struct world *world, uint32_t id, unsigned first, unsigned first_retry,
                       unsigned event)
 {
-    struct mitigations *all = mitigations_of(world, id);
-    all->first = (uint16_t)first;
-    all->first_retry = (uint16_t)first_retry;
-    all->event = (uint8_t)event;
-    all->jitter = stream_of(world->seed, component_at(world, id)->name, "retries");
+    struct mitigations *mitigations = mitigations_of(world, id);
+    mitigations->first_parameter = (uint16_t)first;
+    mitigations->first_retry_parameter = (uint16_t)first_retry;
+    mitigations->event = (uint8_t)event;
+    mitigations->jitter = stream_of(world->seed, component_at(world, id)->name, "retries");
     mitigations_start(world, id);
 }
 
 bool mitigations_check(const struct world *world, const uint64_t *values, unsigned first,
                        struct error *error)
 {
-    char word[WORD_BYTES];
+    char name[EXCEPTION_NAME_BYTES];
     uint64_t bits;
     static const unsigned lists[] = {MITIGATION_IGNORE, MITIGATION_RETRY_IGNORE,
                                      MITIGATION_BREAKER_IGNORE};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        unsigned row = first + lists[i];
-        if (!exceptions_read(string_at(world, (ref)values[row]), &bits, word, sizeof word))
-            return error_set(error, ERROR_CURE_EXCEPTION, (uint16_t)row, word);
+        unsigned parameter = first + lists[i];
+        if (!exceptions_parse(string_at(world, (ref)values[parameter]), &bits, name, sizeof name))
+            return error_set(error, ERROR_CURE_EXCEPTION, (uint16_t)parameter, name);
     }
     return true;
 }
 
 static void restart_limiter_periods(struct world *world, uint32_t id)
 {
-    mitigations_of(world, id)->period_ns = world->now_ns;
+    mitigations_of(world, id)->period_origin_ns = world->now_ns;
     for (uint32_t gate = 1; gate <= mitigations_of(world, id)->gates.count; gate++)
-        gate_at(world, id, gate)->cycle = gate_at(world, id, gate)->taken = 0;
+        gate_at(world, id, gate)->cycle = gate_at(world, id, gate)->permits_used = 0;
 }
 
 void mitigations_start(struct world *world, uint32_t id)
 {
-    rules_read(world, id);
+    resolve_rules(world, id);
     restart_limiter_periods(world, id);
 }
 
@@ -190,58 +198,60 @@ static uint32_t overridden_settings(const struct world *world, uint32_t id, unsi
         [MITIGATION_BACKOFF] = 1u << MITIGATION_MULTIPLIER | 1u << MITIGATION_ENABLE_BACKOFF,
         [MITIGATION_RETRY_DELAY_MAX] = 1u << MITIGATION_MAX_WAIT,
         [MITIGATION_JITTER] = 1u << MITIGATION_RANDOMIZED | 1u << MITIGATION_ENABLE_RANDOMIZED};
-    const struct mitigations *all = mitigations_of(world, id);
-    if (parameter == all->first_retry + (unsigned)MITIGATION_BACKOFF &&
-        retry_get(world, id, MITIGATION_BACKOFF) != 0)
+    const struct mitigations *mitigations = mitigations_of(world, id);
+    if (parameter == mitigations->first_retry_parameter + (unsigned)MITIGATION_BACKOFF &&
+        retry_setting(world, id, MITIGATION_BACKOFF) != 0)
         return 0; /* backoff=exponential works with any multiplier. */
-    if (parameter - all->first_retry < MITIGATION_RETRY_PARAMETERS)
-        return overridden_by_retry[parameter - all->first_retry];
-    if (parameter - all->first == MITIGATION_RATE_LIMIT)
+    if (parameter - mitigations->first_retry_parameter < MITIGATION_RETRY_PARAMETERS)
+        return overridden_by_retry[parameter - mitigations->first_retry_parameter];
+    if (parameter - mitigations->first_parameter == MITIGATION_RATE_LIMIT)
         return 1u << MITIGATION_LIMIT_FOR_PERIOD | 1u << MITIGATION_LIMIT_PERIOD;
-    return parameter - all->first == MITIGATION_BULKHEAD ? 1u << MITIGATION_CONCURRENT : 0;
+    return parameter - mitigations->first_parameter == MITIGATION_BULKHEAD
+               ? 1u << MITIGATION_CONCURRENT
+               : 0;
 }
 
 void mitigations_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    struct mitigations *all = mitigations_of(world, id);
-    const struct mitigation_rules before = all->rules;
-    all->overruled |= overridden_settings(world, id, parameter);
-    if (parameter - all->first < MITIGATION_PARAMETERS)
-        all->overruled &= ~(1u << (parameter - all->first));
-    rules_read(world, id);
-    if (before.limit == 0 || before.period_ns != all->rules.period_ns)
+    struct mitigations *mitigations = mitigations_of(world, id);
+    const struct mitigation_rules old_rules = mitigations->rules;
+    mitigations->overruled |= overridden_settings(world, id, parameter);
+    if (parameter - mitigations->first_parameter < MITIGATION_PARAMETERS)
+        mitigations->overruled &= ~(1u << (parameter - mitigations->first_parameter));
+    resolve_rules(world, id);
+    if (old_rules.limit == 0 || old_rules.period_ns != mitigations->rules.period_ns)
         restart_limiter_periods(world, id);
-    for (uint32_t gate = 1; gate <= all->gates.count; gate++) {
-        breaker_changed(world, id, gate);
+    for (uint32_t gate = 1; gate <= mitigations->gates.count; gate++) {
+        breaker_apply_settings(world, id, gate);
         bulkhead_admit(world, id, gate);
     }
 }
 
 /* Full jitter picks a delay between 0 and `delay_ns`. A percentage varies it by up to that share
  * in either direction. */
-static uint64_t delay_jittered(struct stream *jitter, uint64_t share, uint64_t delay_ns)
+static uint64_t apply_jitter(struct stream *jitter, uint64_t share, uint64_t delay_ns)
 {
     if (share == 0)
         return delay_ns;
     if (share == JITTER_FULL)
         return stream_below(jitter, delay_ns + 1);
-    uint64_t max_ns =
-        delay_ns / MITIGATION_ALL * share + delay_ns % MITIGATION_ALL * share / MITIGATION_ALL;
+    uint64_t max_ns = delay_ns / MITIGATION_100_PERCENT * share +
+                      delay_ns % MITIGATION_100_PERCENT * share / MITIGATION_100_PERCENT;
     return delay_ns - max_ns + stream_below(jitter, 2 * max_ns + 1);
 }
 
 uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
-                                uint64_t tries)
+                                uint64_t attempts)
 {
     const struct mitigation_rules *rules = &mitigations_of(world, id)->rules;
-    uint64_t delay_ns = rules->delay_ns, before_ns = 0, growth = rules->multiplier;
+    uint64_t delay_ns = rules->delay_ns, previous_ns = 0, growth = rules->multiplier;
     uint64_t max_ns = rules->backoff_max_ns;
-    for (uint64_t i = 1; growth != 0 && i < tries && delay_ns > before_ns && delay_ns < max_ns;
+    for (uint64_t i = 1; growth != 0 && i < attempts && delay_ns > previous_ns && delay_ns < max_ns;
          i++) {
-        before_ns = delay_ns;
+        previous_ns = delay_ns;
         delay_ns = delay_ns / FACTOR_ONE * growth + delay_ns % FACTOR_ONE * growth / FACTOR_ONE;
     }
     delay_ns =
-        delay_jittered(jitter, rules->jitter, growth != 0 && delay_ns > max_ns ? max_ns : delay_ns);
+        apply_jitter(jitter, rules->jitter, growth != 0 && delay_ns > max_ns ? max_ns : delay_ns);
     return delay_ns < rules->wait_max_ns ? delay_ns : rules->wait_max_ns;
 }

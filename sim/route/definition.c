@@ -19,16 +19,16 @@ ref route_definition_store(struct world *world, const struct route_definition *d
 
 void route_definition_release(struct world *world, ref definition)
 {
-    struct route_definition *freed = route_definition_at(world, definition);
-    if (definition == 0 || --freed->references != 0)
+    struct route_definition *stored = route_definition_at(world, definition);
+    if (definition == 0 || --stored->references != 0)
         return;
-    if (freed->route != 0) {
-        ref *link = &route_of(world, freed->route)->definition;
+    if (stored->route != 0) {
+        ref *link = &route_of(world, stored->route)->definition;
         while (*link != definition)
-            link = &route_definition_at(world, *link)->older;
-        *link = freed->older;
+            link = &route_definition_at(world, *link)->previous;
+        *link = stored->previous;
     }
-    for (unsigned i = 0; i < freed->line_count; i++)
-        string_give(world, freed->lines[i].text);
-    arena_give(&world->region, definition, definition_bytes(freed));
+    for (unsigned i = 0; i < stored->line_count; i++)
+        string_give(world, stored->lines[i].text);
+    arena_give(&world->region, definition, definition_bytes(stored));
 }

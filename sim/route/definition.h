@@ -149,9 +149,9 @@ struct route_step {
     uint8_t type; /* enum step_type */
     /* The line, from 0, of the `commit` or `unlock` that closes this step, or the reverse. */
     uint8_t partner;
-    uint16_t flags;  /* enum step_flag */
-    uint16_t given;  /* Bit i is set if option i was written. */
-    uint16_t limit;  /* The N of `limit N`, or 0. */
+    uint16_t flags;         /* enum step_flag */
+    uint16_t given_options; /* Bit i is set if option i was written. */
+    uint16_t limit;         /* The N of `limit N`, or 0. */
     name_id name;    /* The table, the ITEM's name, or the outcome (NAME_OK for a bare `return`). */
     name_id targets; /* REDIS, QUEUE or SERVER as it was written, such as "s1,s2,s3". */
     /* The table component, or the first of `targets`: read it with route_step_target.  A `begin`
@@ -166,7 +166,7 @@ struct route_step {
 
 /* Statistics that the interpreter collects per line. An edit keeps them for unchanged lines. */
 struct route_line_stats {
-    uint64_t passes, total_ns, iterations;
+    uint64_t executions, total_ns, iterations;
 };
 
 /* Whether a line belongs to an AFTER_COMMIT listener of the transaction before it. */
@@ -182,7 +182,7 @@ struct route_line {
     struct route_term list;            /* The list of `for`, or TERM_ABSENT. */
     uint8_t iterator;                  /* The index + 1 of the variable of `for`, or 0. */
     uint8_t variable;                  /* The index + 1 of the variable before `=`, or 0. */
-    name_id catches;                   /* NAME_NONE if the line has no `catch`. */
+    name_id caught_error;              /* NAME_NONE if the line has no `catch`. */
     ref text;            /* The line as it was written, or 0 if it is printed from its steps. */
     uint32_t listener;   /* enum route_listener */
     int32_t site_offset; /* See line_identity.h. */
@@ -194,7 +194,7 @@ struct route_definition {
     uint32_t references;
     uint32_t route; /* The route's component, or 0 for shorthand. */
     uint32_t line_count, variable_count;
-    ref older; /* The route's previous definition, while a request still runs it. */
+    ref previous; /* The route's previous definition, while a request still runs it. */
     uint32_t unused;
     name_id variables[ROUTE_VARIABLES_MAX];
     struct route_line lines[ROUTE_LINES_MAX]; /* The arena holds only the first `line_count`. */
@@ -229,15 +229,15 @@ static inline bool step_is_sql(const struct route_step *step)
     return step_has_trait(step->type, TRAIT_STATEMENT);
 }
 
-static inline bool step_has(const struct route_step *step, enum step_option option)
+static inline bool step_has_option(const struct route_step *step, enum step_option option)
 {
-    return (step->given >> option & 1) != 0;
+    return (step->given_options >> option & 1) != 0;
 }
 
 static inline uint64_t step_option(const struct route_step *step, enum step_option option,
-                                   uint64_t otherwise)
+                                   uint64_t fallback)
 {
-    return step_has(step, option) ? step->options[option] : otherwise;
+    return step_has_option(step, option) ? step->options[option] : fallback;
 }
 
 /* A pipelined step is a Redis command directly after `for`. */
@@ -248,7 +248,7 @@ static inline bool step_is_pipelined(const struct route_step *step)
 
 static inline void step_set_option(struct route_step *step, enum step_option option, uint64_t value)
 {
-    step->given |= (uint16_t)(1u << option);
+    step->given_options |= (uint16_t)(1u << option);
     step->options[option] = value;
 }
 

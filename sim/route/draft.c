@@ -30,16 +30,16 @@ ROUTE_ERROR(TOO_MANY_OUTCOMES,
 bool draft_fail(const struct draft *draft, unsigned line, size_t offset)
 {
     const struct draft_line *source = &draft->lines[line];
-    draft->error->word = source->word;
-    draft->error->byte = source->is_typed ? (uint16_t)(source->byte + offset) : 0;
+    draft->error->word = source->argument;
+    draft->error->byte = source->is_from_command ? (uint16_t)(source->byte + offset) : 0;
     return false;
 }
 
 static bool fail(const struct draft *draft, unsigned line, const struct error_code *code,
-                 const char *other)
+                 const char *detail)
 {
-    error_set(draft->error, code, 0, draft->lines[line].text, other);
-    return draft_fail(draft, line, draft->lines[line].step_at);
+    error_set(draft->error, code, 0, draft->lines[line].text, detail);
+    return draft_fail(draft, line, draft->lines[line].step_offset);
 }
 
 const char *draft_name(const struct draft *draft, name_id name)
@@ -53,7 +53,7 @@ const char *draft_name(const struct draft *draft, name_id name)
     return pending;
 }
 
-bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t word)
+bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t argument)
 {
     unsigned first = at;
     for (const char *text = source; *(text += strspn(text, BLANKS ";\n")); at++) {
@@ -61,19 +61,19 @@ bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t
         while (strchr(BLANKS, text[bytes - 1]))
             bytes--;
         if (draft->count == ROUTE_LINES_MAX || bytes >= DRAFT_LINE_BYTES) {
-            error_set(draft->error, bytes < DRAFT_LINE_BYTES ? LINE_COUNT : LINE_TOO_LONG, word,
+            error_set(draft->error, bytes < DRAFT_LINE_BYTES ? LINE_COUNT : LINE_TOO_LONG, argument,
                       NULL);
             draft->error->byte = (uint16_t)(text - source);
             return false;
         }
         struct draft_line *line = &draft->lines[at];
         memmove(line + 1, line, (draft->count++ - at) * sizeof *line);
-        *line =
-            (struct draft_line){.word = word, .byte = (uint16_t)(text - source), .is_typed = true};
+        *line = (struct draft_line){
+            .argument = argument, .byte = (uint16_t)(text - source), .is_from_command = true};
         memcpy(line->text, text, bytes);
         text += bytes;
     }
-    return at > first || error_set(draft->error, LINE_COUNT, word, NULL);
+    return at > first || error_set(draft->error, LINE_COUNT, argument, NULL);
 }
 
 /* --- Transactions and locks ------------------------------------------------------------------- */
@@ -91,8 +91,8 @@ static bool locks_same_item(const struct route_step *lock, const struct route_st
 }
 
 /* Returns the index + 1 of the innermost transaction, or of the lock with the step's item. */
-static unsigned open_find(const struct draft *draft, const struct open_lines *open,
-                          const struct route_step *step)
+static unsigned find_opener(const struct draft *draft, const struct open_lines *open,
+                            const struct route_step *step)
 {
     unsigned i = open->count;
     for (; i > 0; i--) {
@@ -106,7 +106,7 @@ static unsigned open_find(const struct draft *draft, const struct open_lines *op
 static bool close_line(struct draft *draft, struct open_lines *open, unsigned line)
 {
     struct route_step *step = &draft->definition.lines[line].step;
-    unsigned found = open_find(draft, open, step);
+    unsigned found = find_opener(draft, open, step);
     if (found == 0)
         return fail(draft, line, NOTHING_OPEN, step->type == STEP_COMMIT ? "begin" : "lock");
     step->partner = open->lines[found - 1];
@@ -119,7 +119,7 @@ static bool close_line(struct draft *draft, struct open_lines *open, unsigned li
     step->targets = opener->targets;
     if (step->target == 0 && step->type == STEP_COMMIT)
         return fail(draft, step->partner, NO_STATEMENT, NULL);
-    return step->target != 0 || step->given == 0 || fail(draft, line, LOCAL_TIMEOUT, NULL);
+    return step->target != 0 || step->given_options == 0 || fail(draft, line, LOCAL_TIMEOUT, NULL);
 }
 
 /* A lock whose `unlock` follows an `if` may be held until the run ends, so it still counts. */
@@ -190,13 +190,14 @@ static bool check_steps(struct draft *draft)
     struct route outcomes = draft->id ? *route_of(draft->world, draft->id) : (struct route){0};
     for (unsigned i = 0; i < 2 * draft->count; i++) {
         const struct route_step *step = definition_step(&draft->definition, i);
-        bool ends = step_has_trait(step->type, TRAIT_ENDS_RUN);
-        if (ends && !route_outcome_add(&outcomes, step->name, false))
+        bool ends_run = step_has_trait(step->type, TRAIT_ENDS_RUN);
+        if (ends_run && !route_outcome_add(&outcomes, step->name, false))
             return fail(draft, i / 2, TOO_MANY_OUTCOMES, NULL);
         if (draft->id != 0 && call_reaches(draft->world, step, draft->id)) {
             error_set(draft->error, ROUTE_CALLS_ITSELF, 0, draft->name);
             return draft_fail(draft, i / 2,
-                              i % 2 ? draft->lines[i / 2].handler_at : draft->lines[i / 2].step_at);
+                              i % 2 ? draft->lines[i / 2].handler_offset
+                                    : draft->lines[i / 2].step_offset);
         }
     }
     return true;

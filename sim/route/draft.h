@@ -12,9 +12,9 @@ extern const struct error_code ROUTE_CALLS_ITSELF[1], NOT_A_ROUTE[1];
 
 struct draft_line {
     char text[DRAFT_LINE_BYTES]; /* Empty for a closing line that the compiler appended. */
-    uint16_t word, byte;         /* The command's argument and byte at which the text starts. */
-    bool is_typed; /* If false, errors point at `argument` as a whole. */
-    uint8_t step_at, handler_at; /* Offsets into the text. */
+    uint16_t argument, byte;     /* The command's argument and byte at which the text starts. */
+    bool is_from_command;        /* If false, errors point at `argument` as a whole. */
+    uint8_t step_offset, handler_offset; /* Offsets into the text. */
     struct route_line_stats stats;
 };
 
@@ -33,7 +33,7 @@ struct draft {
 
 /* Inserts the lines of `source` before the line `at`. `argument` is the index of `source` in the
  * command. */
-bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t word);
+bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t argument);
 bool draft_parse(struct draft *draft);
 const char *draft_name(const struct draft *draft, name_id name);
 /* Sets the position of the current error to an offset in a line. Returns false. */

@@ -32,7 +32,7 @@ static void return_start(struct world *world, struct run *run, const struct rout
 {
     local_trace_start(world, run);
     run->outcome = step->name;
-    run->closing = 1;
+    run->in_cleanup = 1;
     run_done(world, run, (struct sql_value){0});
 }
 
@@ -60,10 +60,10 @@ static void cpu_step_start(struct world *world, struct run *run, const struct ro
     const uint64_t time_ns = duration_start(world, run, step);
     if (time_ns == 0)
         return;
-    const struct runs *all = runs_of(world, run->process);
-    const struct payload payload = {.u32 = {RUN_EVENT_WORKED, all->epoch, run->index}};
+    const struct runs *runs = runs_of(world, run->process);
+    const struct payload payload = {.u32 = {RUN_EVENT_CPU_DONE, runs->epoch, run->index}};
     run->uses_cpu = 1;
-    cpu_run(world, run->process, time_ns, (uint8_t)all->event, &payload);
+    cpu_run(world, run->process, time_ns, (uint8_t)runs->event, &payload);
 }
 
 static void local_timer(struct world *world, struct run *run, const struct route_step *step)
@@ -94,7 +94,7 @@ static void http_attempt(struct world *world, struct run *run, const struct rout
                                        .type = HTTP_REQUEST,
                                        .flags = HTTP_1_1,
                                        .http = {.number = run->number}};
-    http_set_request(&request.message, request_for_call(world, run->origin), step->route);
+    http_set_request(&request.message, request_token_for_call(world, run->origin), step->route);
     run->wait = RUN_WAIT_RESPONSE;
     run_trace(world, run, (struct request_event){.kind = REQUEST_STEP_STARTED});
     if (request.target != 0)
@@ -111,7 +111,7 @@ static void http_result(struct world *world, struct run *run, const struct route
                         const struct call_result *result)
 {
     if (result->why == 0) {
-        run_wrote(world, run, result->write);
+        run_record_write(world, run, result->write);
         run_done(world, run, sql_number(1));
     } else if (run->scratch[0] != 0) {
         run->scratch[0]--;
@@ -138,7 +138,7 @@ static const struct step_executor http_executor = {
 /* The switch has no default, so that a step without an executor is an error in every build. */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic error "-Wswitch"
-const struct step_executor *run_written_executor(const struct route_step *step)
+const struct step_executor *run_explicit_executor(const struct route_step *step)
 {
     switch ((enum step_type)step->type) {
     case STEP_BEGIN:

@@ -9,7 +9,7 @@
 bool run_is_in_step_mode(const struct world *world, const struct run *run)
 {
     return run->origin.route != 0 &&
-           route_of(world, run->origin.route)->pending.fault == ROUTE_FAULT_HOLD;
+           route_of(world, run->origin.route)->pending_break.fault == ROUTE_FAULT_HOLD;
 }
 
 bool run_hold_before_line(struct run *run)
@@ -26,7 +26,7 @@ bool run_hold_before_line(struct run *run)
 
 void hold_start_step_mode(struct world *world, uint32_t route)
 {
-    route_of(world, route)->pending = (struct route_break){.fault = ROUTE_FAULT_HOLD};
+    route_of(world, route)->pending_break = (struct route_break){.fault = ROUTE_FAULT_HOLD};
 }
 
 void hold_release_run(struct world *world, const struct held_run *held)
@@ -42,7 +42,7 @@ void hold_stop_step_mode(struct world *world, uint32_t route)
     for (struct held_run held = {0}; hold_find_next_run(world, &held);)
         if (held.origin.route == route && run_at(world, held.process, held.index)->hold == RUN_HELD)
             hold_release_run(world, &held);
-    route_of(world, route)->pending = (struct route_break){0};
+    route_of(world, route)->pending_break = (struct route_break){0};
 }
 
 bool hold_has_run_failed(const struct world *world, const struct held_run *held)

@@ -14,7 +14,7 @@
 /* The first field of an event's payload. The epoch and a run or a caller follow. */
 enum run_event {
     RUN_EVENT_TIMER,
-    RUN_EVENT_WORKED,
+    RUN_EVENT_CPU_DONE,
     RUN_EVENT_SCHEDULE,
     RUN_EVENT_POOLS,
     RUN_EVENT_EXECUTOR
@@ -23,7 +23,7 @@ enum run_event {
 /* The state at world->runs. */
 struct run_registry {
     struct vector processes; /* The ids of the processes that can run routes now. */
-    struct rows queues, places;
+    struct rows queues, queue_entries;
     ref buckets; /* The hash table of `queues`. */
     uint32_t bucket_count;
 };
@@ -35,7 +35,7 @@ static inline struct run_registry *run_registry(const struct world *world)
 
 static inline struct row_links run_links(const struct world *world, uint32_t id)
 {
-    return ROW_LINKS(struct run, before, run_at(world, id, 1));
+    return ROW_LINKS(struct run, prev, run_at(world, id, 1));
 }
 
 static inline void run_make_ready(struct world *world, struct run *run)
@@ -69,7 +69,7 @@ void run_list_free(struct world *world, struct sql_value *value);
 struct sql_expression run_expression(struct world *world, struct run *run,
                                      const struct route_expression *expression);
 /* Returns true if the run has reached a `break`, which delays it. */
-bool run_breaks(struct world *world, struct run *run);
+bool run_hit_break(struct world *world, struct run *run);
 
 /* Starts the step after `catch`, and returns true if it has ended at once. */
 bool run_start_handler(struct world *world, struct run *run);
@@ -84,22 +84,22 @@ bool run_hold_before_line(struct run *run);
 /* --- executors.c ------------------------------------------------------------------------------ */
 
 extern const struct step_executor sql_executor, lock_executor, database_lock_executor;
-const struct step_executor *run_written_executor(const struct route_step *step);
+const struct step_executor *run_explicit_executor(const struct route_step *step);
 static inline const struct step_executor *run_executor(const struct route_step *step)
 {
-    return (step->flags & STEP_IMPLICIT) != 0 ? &shorthand_executor : run_written_executor(step);
+    return (step->flags & STEP_IMPLICIT) != 0 ? &shorthand_executor : run_explicit_executor(step);
 }
 /* Returns the executor that owns a RUN_CALLER_REDIS or RUN_CALLER_QUEUE caller. */
 const struct step_executor *run_process_executor(uint32_t caller);
 
 /* --- lock.c ----------------------------------------------------------------------------------- */
 
-void run_queues_forget(struct world *world, uint32_t id);
+void run_queues_clear(struct world *world, uint32_t id);
 
 /* --- database_lock.c -------------------------------------------------------------------------- */
 
 void database_lock_receive(struct world *world, struct run *run, const struct route_step *step,
-                           const struct lease_news *news);
+                           const struct lease_event *event);
 
 /* --- sql.c, statement.c ----------------------------------------------------------------------- */
 
@@ -113,14 +113,14 @@ enum session_state {
     SESSION_BROKEN   /* The connection was lost before the `commit`. */
 };
 
-void run_lease_news(struct world *world, uint32_t id, const struct lease_news *news);
+void run_on_lease_event(struct world *world, uint32_t id, const struct lease_event *event);
 /* Ends the innermost transaction's last attempt without a retry. */
 void run_session_close(struct world *world, struct run *run);
 /* Releases the connection that the listener of a committed transaction has held. */
 void run_listener_end(struct world *world, struct run *run);
 /* Gives up the connection of an open transaction, whose `commit` will then fail. */
 void run_session_break(struct world *world, struct run *run, struct run_session *session);
-void run_sessions_forget(struct world *world, struct run *run);
+void run_sessions_clear(struct world *world, struct run *run);
 
 /* Evaluates the key, which stays the same in every attempt. */
 void run_statement_prepare(struct world *world, struct run *run, const struct route_step *step);
@@ -132,7 +132,8 @@ void run_statement_add_begin(const struct world *world, const struct run *run,
                              const struct run_session *session, struct message *message,
                              struct sql_query *query);
 struct sql_value run_statement_result(struct world *world, struct run *run,
-                                      const struct route_step *step, const struct lease_news *news);
+                                      const struct route_step *step,
+                                      const struct lease_event *event);
 
 /* --- persistence_context.c, only for a run with open-in-view --------------------------------- */
 

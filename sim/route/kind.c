@@ -38,7 +38,7 @@ void route_count_run(struct world *world, uint32_t id, name_id outcome, bool fai
         route->outcomes[route_outcome_find(route, outcome)]++;
 }
 
-static bool result(struct value *value, uint64_t number, bool is_known)
+static bool set_value(struct value *value, uint64_t number, bool is_known)
 {
     value->number = (int64_t)number;
     return is_known;
@@ -48,10 +48,10 @@ static bool read_percentile(struct world *world, uint32_t id, uint32_t permille,
                             struct value *value)
 {
     const struct histogram *latency = &route_of(world, id)->latency;
-    return result(value,
-                  permille == 1000 ? latency->maximum
-                                   : histogram_percentile(&world->region, latency, permille),
-                  latency->count != 0);
+    return set_value(value,
+                     permille == 1000 ? latency->maximum
+                                      : histogram_percentile(&world->region, latency, permille),
+                     latency->count != 0);
 }
 
 static bool read_p50(struct world *world, uint32_t id, struct value *value)
@@ -71,24 +71,24 @@ static bool read_max(struct world *world, uint32_t id, struct value *value)
 
 static bool read_duplicated(struct world *world, uint32_t id, struct value *value)
 {
-    return result(value, anomaly_count(world, id, ANOMALY_DUPLICATED), true);
+    return set_value(value, anomaly_count(world, id, ANOMALY_DUPLICATED), true);
 }
 
 static bool read_stale_reads(struct world *world, uint32_t id, struct value *value)
 {
-    return result(value, anomaly_count(world, id, ANOMALY_STALE_READ),
-                  route_of(world, id)->observes_staleness != 0);
+    return set_value(value, anomaly_count(world, id, ANOMALY_STALE_READ),
+                     route_of(world, id)->observes_staleness != 0);
 }
 
 static bool read_stale_age(struct world *world, uint32_t id, struct value *value)
 {
-    return result(value, anomaly_max_age_ns(world, id),
-                  route_of(world, id)->observes_staleness != 0);
+    return set_value(value, anomaly_max_age_ns(world, id),
+                     route_of(world, id)->observes_staleness != 0);
 }
 
 static bool read_lock_overlaps(struct world *world, uint32_t id, struct value *value)
 {
-    return result(value, anomaly_count(world, id, ANOMALY_LOCK_OVERLAP), true);
+    return set_value(value, anomaly_count(world, id, ANOMALY_LOCK_OVERLAP), true);
 }
 
 /* clang-format off */
@@ -152,7 +152,7 @@ static const char *outcome_metric(const struct world *world, uint32_t id, unsign
     return index < route->outcome_count ? name_text(world, route->outcome_names[index]) : NULL;
 }
 
-static void route_removed(struct world *world, uint32_t id)
+static void route_on_removed(struct world *world, uint32_t id)
 {
     route_definition_release(world, route_of(world, id)->definition);
     histogram_release(&world->region, &route_of(world, id)->latency);
@@ -169,5 +169,5 @@ const struct kind route_kind = {
     .metrics = route_metrics,
     .own_metric = outcome_metric,
     .event = route_break_event,
-    .removed = route_removed,
+    .removed = route_on_removed,
 };

@@ -9,45 +9,47 @@
 
 #define BUCKETS_MIN 64u
 
-struct waiters {
+struct wait_queue {
     uint32_t next;    /* Next queue in the hash bucket. */
     uint32_t process; /* 0 for QUEUE_HOLDERS, which all processes share. */
     struct run_item item;
-    struct row_list places;
+    struct row_list entries;
 };
 
-struct place {
-    uint32_t before, after;
+struct queue_entry {
+    uint32_t prev, next;
     uint32_t queue; /* 0 while the entry is free. */
     uint32_t process, run;
 };
 
 /* --- Queues ----------------------------------------------------------------------------------- */
 
-static struct waiters *queue_at(const struct world *world, uint32_t queue)
+static struct wait_queue *queue_at(const struct world *world, uint32_t queue)
 {
-    return rows_at(&world->region, &run_registry(world)->queues, sizeof(struct waiters), queue);
+    return rows_at(&world->region, &run_registry(world)->queues, sizeof(struct wait_queue), queue);
 }
 
-static struct place *place_at(const struct world *world, uint32_t place)
+static struct queue_entry *queue_entry_at(const struct world *world, uint32_t queue_entry)
 {
-    return rows_at(&world->region, &run_registry(world)->places, sizeof(struct place), place);
+    return rows_at(&world->region, &run_registry(world)->queue_entries, sizeof(struct queue_entry),
+                   queue_entry);
 }
 
-static struct run *run_of_queue_entry(const struct world *world, uint32_t place)
+static struct run *run_of_queue_entry(const struct world *world, uint32_t queue_entry)
 {
-    return place != 0 ? run_at(world, place_at(world, place)->process, place_at(world, place)->run)
-                      : NULL;
+    return queue_entry != 0 ? run_at(world, queue_entry_at(world, queue_entry)->process,
+                                     queue_entry_at(world, queue_entry)->run)
+                            : NULL;
 }
 
 /* Returns the link to the item's queue, which is 0 if there is no such queue. */
 static uint32_t *queue_link(const struct world *world, uint32_t id, struct run_item item)
 {
-    const struct run_registry *all = run_registry(world);
+    const struct run_registry *registry = run_registry(world);
     uint32_t process = item.queue == QUEUE_HOLDERS ? 0 : id;
     uint64_t hash = (uint64_t)item.key + ((uint64_t)process << 44) + ((uint64_t)item.name << 28);
-    uint32_t *link = arena_at(&world->region, all->buckets);
-    link += (hash * 0x9e3779b97f4a7c15u >> 32) * all->bucket_count >> 32;
+    uint32_t *link = arena_at(&world->region, registry->buckets);
+    link += (hash * 0x9e3779b97f4a7c15u >> 32) * registry->bucket_count >> 32;
     while (*link != 0 && (queue_at(world, *link)->process != process ||
                           memcmp(&queue_at(world, *link)->item, &item, sizeof item) != 0))
         link = &queue_at(world, *link)->next;
@@ -56,83 +58,88 @@ static uint32_t *queue_link(const struct world *world, uint32_t id, struct run_i
 
 static bool buckets_grow(struct world *world)
 {
-    struct run_registry *all = run_registry(world);
-    uint32_t count = BUCKETS_MIN + 2 * all->bucket_count;
+    struct run_registry *registry = run_registry(world);
+    uint32_t count = BUCKETS_MIN + 2 * registry->bucket_count;
     ref buckets = arena_take(&world->region, count * sizeof(uint32_t));
     if (buckets == 0)
         return false;
-    if (all->buckets != 0)
-        arena_give(&world->region, all->buckets, all->bucket_count * sizeof(uint32_t));
-    all->buckets = buckets;
-    all->bucket_count = count;
-    for (uint32_t row = 1; row <= all->queues.used; row++) {
-        struct waiters *queue = queue_at(world, row);
-        if (queue->places.first == 0)
+    if (registry->buckets != 0)
+        arena_give(&world->region, registry->buckets, registry->bucket_count * sizeof(uint32_t));
+    registry->buckets = buckets;
+    registry->bucket_count = count;
+    for (uint32_t index = 1; index <= registry->queues.used; index++) {
+        struct wait_queue *queue = queue_at(world, index);
+        if (queue->entries.first == 0)
             continue;
         queue->next = 0;
-        *queue_link(world, queue->process, queue->item) = row;
+        *queue_link(world, queue->process, queue->item) = index;
     }
     return true;
 }
 
 uint32_t run_queue_join(struct world *world, const struct run *run, struct run_item item)
 {
-    struct run_registry *all = run_registry(world);
-    if (all->queues.used >= all->bucket_count && !buckets_grow(world))
+    struct run_registry *registry = run_registry(world);
+    if (registry->queues.used >= registry->bucket_count && !buckets_grow(world))
         return 0;
-    uint32_t place = rows_take(&world->region, &all->places, sizeof(struct place));
+    uint32_t queue_entry =
+        rows_take(&world->region, &registry->queue_entries, sizeof(struct queue_entry));
     uint32_t queue = *queue_link(world, run->process, item);
     if (queue == 0 &&
-        (queue = rows_take(&world->region, &all->queues, sizeof(struct waiters))) != 0) {
-        *queue_at(world, queue) = (struct waiters){
+        (queue = rows_take(&world->region, &registry->queues, sizeof(struct wait_queue))) != 0) {
+        *queue_at(world, queue) = (struct wait_queue){
             .process = item.queue == QUEUE_HOLDERS ? 0 : run->process, .item = item};
         *queue_link(world, run->process, item) = queue;
     }
-    if (place == 0 || queue == 0)
+    if (queue_entry == 0 || queue == 0)
         return 0;
-    *place_at(world, place) =
-        (struct place){.queue = queue, .process = run->process, .run = run->index};
-    row_list_put_last(ROW_LINKS(struct place, before, place_at(world, 1)),
-                      &queue_at(world, queue)->places, place);
-    return place;
+    *queue_entry_at(world, queue_entry) =
+        (struct queue_entry){.queue = queue, .process = run->process, .run = run->index};
+    row_list_put_last(ROW_LINKS(struct queue_entry, prev, queue_entry_at(world, 1)),
+                      &queue_at(world, queue)->entries, queue_entry);
+    return queue_entry;
 }
 
-void run_queue_leave(struct world *world, uint32_t id, uint32_t place)
+void run_queue_leave(struct world *world, uint32_t id, uint32_t queue_entry)
 {
-    if (place == 0)
+    if (queue_entry == 0)
         return;
-    uint32_t row = place_at(world, place)->queue;
-    struct waiters *queue = queue_at(world, row);
-    row_list_take_out(ROW_LINKS(struct place, before, place_at(world, 1)), &queue->places, place);
-    rows_give(&world->region, &run_registry(world)->places, sizeof(struct place), place);
-    if (queue->places.first != 0)
+    uint32_t index = queue_entry_at(world, queue_entry)->queue;
+    struct wait_queue *queue = queue_at(world, index);
+    row_list_take_out(ROW_LINKS(struct queue_entry, prev, queue_entry_at(world, 1)),
+                      &queue->entries, queue_entry);
+    rows_give(&world->region, &run_registry(world)->queue_entries, sizeof(struct queue_entry),
+              queue_entry);
+    if (queue->entries.first != 0)
         return;
     *queue_link(world, id, queue->item) = queue->next;
-    rows_give(&world->region, &run_registry(world)->queues, sizeof *queue, row);
+    rows_give(&world->region, &run_registry(world)->queues, sizeof *queue, index);
 }
 
 struct run *run_queue_first(const struct world *world, uint32_t id, struct run_item item)
 {
     uint32_t queue = run_registry(world)->buckets != 0 ? *queue_link(world, id, item) : 0;
-    return queue != 0 ? run_of_queue_entry(world, queue_at(world, queue)->places.first) : NULL;
+    return queue != 0 ? run_of_queue_entry(world, queue_at(world, queue)->entries.first) : NULL;
 }
 
-struct run *run_queue_next(const struct world *world, uint32_t place)
+struct run *run_queue_next(const struct world *world, uint32_t queue_entry)
 {
-    return place != 0 ? run_of_queue_entry(world, place_at(world, place)->after) : NULL;
+    return queue_entry != 0 ? run_of_queue_entry(world, queue_entry_at(world, queue_entry)->next)
+                            : NULL;
 }
 
-void run_queues_forget(struct world *world, uint32_t id)
+void run_queues_clear(struct world *world, uint32_t id)
 {
-    for (uint32_t place = 1; place <= run_registry(world)->places.used; place++)
-        if (place_at(world, place)->process == id)
-            run_queue_leave(world, id, place);
+    for (uint32_t queue_entry = 1; queue_entry <= run_registry(world)->queue_entries.used;
+         queue_entry++)
+        if (queue_entry_at(world, queue_entry)->process == id)
+            run_queue_leave(world, id, queue_entry);
 }
 
 /* --- Held locks ------------------------------------------------------------------------------- */
 
 struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct run_item item,
-                                   uint32_t number, uint32_t store)
+                                   uint32_t number, uint32_t redis)
 {
     item.queue = QUEUE_HOLDERS;
     const struct run *other = run_queue_first(world, run->process, item);
@@ -140,29 +147,29 @@ struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct 
         struct anomaly overlap = {.kind = ANOMALY_LOCK_OVERLAP,
                                   .a = other->origin.request,
                                   .b = run->origin.request,
-                                  .at = run->origin,
-                                  .store = store,
+                                  .origin = run->origin,
+                                  .redis = redis,
                                   .key = item.key};
-        run_item_add(&TEXT(overlap.name), world, item);
+        run_item_append(&TEXT(overlap.name), world, item);
         anomaly_report(world, &overlap, 1);
     }
     assert(run->lock_count < ROUTE_LOCKS_MAX); /* The parser refuses a route that needs more. */
     struct run_lock *lock = run->locks;
-    while (lock->holder != 0)
+    while (lock->holder_entry != 0)
         lock++;
     *lock = (struct run_lock){.item = item,
-                              .holder = run_queue_join(world, run, item),
+                              .holder_entry = run_queue_join(world, run, item),
                               .handle = number,
                               .line = run->origin.line};
-    if (lock->holder != 0)
+    if (lock->holder_entry != 0)
         run->lock_count++;
     return lock;
 }
 
-static struct run_lock *lock_of(struct run *run, const struct route_step *unlock)
+static struct run_lock *find_held_lock(struct run *run, const struct route_step *unlock)
 {
     for (struct run_lock *lock = run->locks; lock < run->locks + ROUTE_LOCKS_MAX; lock++)
-        if (lock->holder != 0 && lock->line == unlock->partner)
+        if (lock->holder_entry != 0 && lock->line == unlock->partner)
             return lock;
     return NULL;
 }
@@ -170,8 +177,8 @@ static struct run_lock *lock_of(struct run *run, const struct route_step *unlock
 struct run_lock run_lock_released(struct world *world, struct run *run,
                                   const struct route_step *unlock)
 {
-    struct run_lock *slot = lock_of(run, unlock), lock = *slot;
-    run_queue_leave(world, run->process, lock.holder);
+    struct run_lock *slot = find_held_lock(run, unlock), lock = *slot;
+    run_queue_leave(world, run->process, lock.holder_entry);
     *slot = (struct run_lock){0};
     run->lock_count--;
     return lock;
@@ -183,7 +190,7 @@ struct run_lock run_lock_released(struct world *world, struct run *run,
  * scratch[0]. */
 static void local_grant(struct world *world, struct run *run, struct run_item item)
 {
-    run_lock_acquired(world, run, item, 0, 0)->place = (uint32_t)run->scratch[0];
+    run_lock_acquired(world, run, item, 0, 0)->position = (uint32_t)run->scratch[0];
     run_done(world, run, (struct sql_value){0});
 }
 
@@ -206,19 +213,19 @@ static void local_lock(struct world *world, struct run *run, const struct route_
         return;
     }
     run->wait = RUN_WAIT_LOCK;
-    run_trace(
-        world, run,
-        (struct request_event){.kind = REQUEST_WAITS_FOR_LOCK, .other = holder->origin.request});
-    if (step_has(step, OPTION_WAIT))
+    run_trace(world, run,
+              (struct request_event){.kind = REQUEST_WAITS_FOR_LOCK,
+                                     .lock_holder = holder->origin.request});
+    if (step_has_option(step, OPTION_WAIT))
         run_timer_set(world, run, step->options[OPTION_WAIT]);
 }
 
 static void local_unlock(struct world *world, struct run *run, const struct route_step *step)
 {
     const struct run_lock lock = run_lock_released(world, run, step);
-    struct run *next = run_queue_next(world, lock.place);
+    struct run *next = run_queue_next(world, lock.position);
     local_trace(world, run, lock.item);
-    run_queue_leave(world, run->process, lock.place);
+    run_queue_leave(world, run->process, lock.position);
     run_done(world, run, (struct sql_value){0});
     if (next != NULL)
         local_grant(world, next, lock.item);
@@ -226,7 +233,7 @@ static void local_unlock(struct world *world, struct run *run, const struct rout
 
 static void lock_start(struct world *world, struct run *run, const struct route_step *step)
 {
-    if (step->type == STEP_UNLOCK && lock_of(run, step) == NULL)
+    if (step->type == STEP_UNLOCK && find_held_lock(run, step) == NULL)
         /* The matching `lock` was skipped or failed. */
         run_done(world, run, (struct sql_value){0});
     else if ((step->flags & STEP_IN_DATABASE) != 0)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define WHOLE (100 * PERCENT_ONE)
+#define HUNDRED_PERCENT (100 * PERCENT_ONE)
 
 static const struct error_code unknown_route = {
     .message = {{"there is no route named {0}; define it first: route {0} \"work 1ms\"",
@@ -33,7 +33,7 @@ static bool refuse(struct error *error, const struct error_code *code, uint16_t 
 bool route_mix_parse(const struct world *world, const char *text, uint16_t parameter,
                      struct route_mix *mix, struct error *error)
 {
-    char name[NAME_BYTES], word[NAME_BYTES] = "";
+    char name[NAME_BYTES], percent_text[NAME_BYTES] = "";
     uint64_t sum = 0;
     *mix = (struct route_mix){0};
     for (size_t at = 0, end = 0; text[end] != 0; at = end + 1) {
@@ -51,21 +51,22 @@ bool route_mix_parse(const struct world *world, const char *text, uint16_t param
         for (uint32_t i = 0; i < mix->count; i++)
             if (mix->routes[i] == route)
                 return refuse(error, &repeated_route, parameter, at, name);
-        uint64_t share = WHOLE;
+        uint64_t share = HUNDRED_PERCENT;
         if (at != 0 || text[colon] != 0) {
             const size_t first = colon + (colon < end);
-            text_printf(&TEXT(word), "%.*s", (int)(end - first), text + first);
-            if (!value_parse(word, UNIT_PERCENT, NULL, &share, error) || share > WHOLE)
+            text_printf(&TEXT(percent_text), "%.*s", (int)(end - first), text + first);
+            if (!value_parse(percent_text, UNIT_PERCENT, NULL, &share, error) ||
+                share > HUNDRED_PERCENT)
                 return refuse(error, &bad_share, parameter, first, NULL);
         }
         sum += share;
         mix->routes[mix->count] = route;
         mix->shares[mix->count++] = (uint32_t)share;
     }
-    if (mix->count == 0 || sum == WHOLE)
+    if (mix->count == 0 || sum == HUNDRED_PERCENT)
         return true;
-    value_add_exact(&TEXT(word), sum, UNIT_PERCENT, NULL);
-    return refuse(error, &bad_sum, parameter, 0, word);
+    value_add_exact(&TEXT(percent_text), sum, UNIT_PERCENT, NULL);
+    return refuse(error, &bad_sum, parameter, 0, percent_text);
 }
 
 struct route_mix route_mix_of(const struct world *world, uint32_t id)
@@ -81,7 +82,7 @@ struct route_mix route_mix_of(const struct world *world, uint32_t id)
 uint32_t route_mix_draw(const struct route_mix *mix, struct stream *stream)
 {
     uint32_t i = 0;
-    for (uint64_t rest = mix->count > 1 ? stream_below(stream, WHOLE) : 0;
+    for (uint64_t rest = mix->count > 1 ? stream_below(stream, HUNDRED_PERCENT) : 0;
          i + 1 < mix->count && rest >= mix->shares[i]; i++)
         rest -= mix->shares[i];
     return mix->routes[i];

@@ -97,47 +97,48 @@ static bool consists_of(const char *word, const char *letters)
     return word[0] != 0 && strlen(word) <= WORD_MAX && word[strspn(word, letters)] == 0;
 }
 
-bool parser_place_error(const struct parser *p, const char *at)
+bool parser_locate_error(const struct parser *p, const char *at)
 {
     return draft_fail(p->draft, p->line, (size_t)(at - p->text));
 }
 
 bool parser_fail(const struct parser *p, const char *at, const struct error_code *code,
-                 const char *other)
+                 const char *detail)
 {
-    error_set(p->error, code, 0, at, other);
-    return parser_place_error(p, at);
+    error_set(p->error, code, 0, at, detail);
+    return parser_locate_error(p, at);
 }
 
 /* A minus between an operator and a digit belongs to the number, as in `n*-2`. */
-static bool is_sign(const char *signs, const char *word, const char *c)
+static bool is_operator_char(const char *operators, const char *word, const char *c)
 {
-    return strchr(signs, *c) &&
-           !(*c == '-' && c > word && strchr(signs, c[-1]) && ascii_is_digit(c[1]));
+    return strchr(operators, *c) &&
+           !(*c == '-' && c > word && strchr(operators, c[-1]) && ascii_is_digit(c[1]));
 }
 
 /* Reports an unexpected word. The usual cause is an operator without spaces. */
 static bool parser_fail_word(const struct parser *p, const char *word,
-                             const struct error_code *code, const char *other)
+                             const struct error_code *code, const char *detail)
 {
     char spaced[2 * DRAFT_LINE_BYTES];
     struct text text = TEXT(spaced);
-    const char *signs =
+    const char *operators =
         code == BAD_ITEM || (code == UNKNOWN_STEP && !strchr(word, '=')) ? "=" : "<>=!+-*/%";
     if (word[0] == 0)
         return parser_fail(p, p->words[p->count - 1], ERROR_MISSING_WORD, p->usage);
     if (strcmp(word, "else") == 0)
         return parser_fail(p, word, NO_ELSE, NULL);
     for (const char *c = word; *c; c++) {
-        if (c > word && is_sign(signs, word, c) != is_sign(signs, word, c - 1))
+        if (c > word &&
+            is_operator_char(operators, word, c) != is_operator_char(operators, word, c - 1))
             text_add_char(&text, ' ');
         text_add_char(&text, *c);
     }
     if (strcmp(spaced, word) == 0 ||
         (code == ERROR_EXTRA_WORD && word[strspn(word, LOWER "-")] == 0))
-        return parser_fail(p, word, code, other);
+        return parser_fail(p, word, code, detail);
     error_set(p->error, NEEDS_SPACES, 0, spaced);
-    return parser_place_error(p, word);
+    return parser_locate_error(p, word);
 }
 
 bool parser_unexpected(const struct parser *p)
@@ -163,7 +164,7 @@ static bool parse_name(struct parser *p, const char *word, name_id *name)
     return next < UINT16_MAX || parser_fail(p, word, TOO_MANY_NAMES, NULL);
 }
 
-enum step_type step_named(const char *word)
+enum step_type step_by_keyword(const char *word)
 {
     for (unsigned type = 0; word[0] != 0 && type < STEP_TYPES; type++)
         if (!step_has_trait(type, TRAIT_OVERLOAD) && strcmp(step_syntax[type].keyword, word) == 0)
@@ -181,7 +182,7 @@ bool parser_unknown_step(const struct parser *p)
     return parser_fail_word(p, peek(p, 0), best ? MISSPELLED : UNKNOWN_STEP, best);
 }
 
-static enum term_type term_named(const char *word)
+static enum term_type term_by_keyword(const char *word)
 {
     for (unsigned type = TERM_NIL; word[0] && type <= TERM_VALUE; type++)
         if (strcmp(route_terms[type], word) == 0)
@@ -198,7 +199,7 @@ bool parse_number(struct parser *p, const char *word, const char *digits, int64_
     const char *magnitude = digits + negative;
     if (!strchr(DIGITS, *magnitude) || !*magnitude || magnitude[strspn(magnitude, DIGITS ",")]) {
         error_set(p->error, ERROR_BAD_VALUE, 0, digits, "whole number", "100");
-        return parser_place_error(p, word);
+        return parser_locate_error(p, word);
     }
     *number = 0;
     for (const char *c = magnitude; *c; c++)
@@ -210,10 +211,10 @@ bool parse_number(struct parser *p, const char *word, const char *digits, int64_
     error_set(p->error, ERROR_OUT_OF_RANGE, 0, digits);
     text_add_i64(&TEXT(p->error->arguments[1]), min);
     text_add_i64(&TEXT(p->error->arguments[2]), max);
-    return parser_place_error(p, word);
+    return parser_locate_error(p, word);
 }
 
-static unsigned variable_find(const struct parser *p, const char *word)
+static unsigned find_variable(const struct parser *p, const char *word)
 {
     const struct route_definition *definition = &p->draft->definition;
     unsigned i = 0;
@@ -225,13 +226,13 @@ static unsigned variable_find(const struct parser *p, const char *word)
 
 bool parser_has_variable(const struct parser *p, const char *word)
 {
-    return variable_find(p, word) < p->draft->definition.variable_count;
+    return find_variable(p, word) < p->draft->definition.variable_count;
 }
 
 /* Returns false, with the error, if the word is a number with a unit, such as `1s` or `-4KiB`. */
 static bool check_no_unit(const struct parser *p, const char *word)
 {
-    static const enum unit others[] = {UNIT_SIZE, UNIT_REDIS, UNIT_PERCENT, UNIT_RATE};
+    static const enum unit other_units[] = {UNIT_SIZE, UNIT_REDIS, UNIT_PERCENT, UNIT_RATE};
     const bool is_negative = word[0] == '-';
     const char *magnitude = word + is_negative;
     char milliseconds[24];
@@ -246,8 +247,8 @@ static bool check_no_unit(const struct parser *p, const char *word)
                     (uint64_t)(number / MS_NS));
         return parser_fail(p, word, DURATION_IN_TERM, milliseconds);
     }
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        if (value_parse(magnitude, others[i], NULL, &number, &ignored))
+    for (size_t i = 0; i < sizeof other_units / sizeof *other_units; i++)
+        if (value_parse(magnitude, other_units[i], NULL, &number, &ignored))
             return parser_fail(p, word, UNIT_IN_TERM, NULL);
     return true;
 }
@@ -262,15 +263,15 @@ static bool starts_clause(const char *word)
     return false;
 }
 
-static bool parse_term_of(struct parser *p, const char *word, enum shape shape, bool has_row,
-                          struct route_term *term)
+static bool parse_term_word(struct parser *p, const char *word, enum shape shape, bool has_row,
+                            struct route_term *term)
 {
     char digits[DRAFT_LINE_BYTES];
     const char *magnitude = word + (word[0] == '-');
     size_t bytes = strlen(word);
-    unsigned variable = variable_find(p, word);
+    unsigned variable = find_variable(p, word);
     bool parsed = true;
-    term->type = term_named(word);
+    term->type = term_by_keyword(word);
     if (variable < p->draft->definition.variable_count) {
         *term = (struct route_term){variable, TERM_VARIABLE, p->shapes[variable] == LIST_SHAPE};
     } else if (strncmp(word, "random(", 7) == 0 && word[bytes - 1] == ')') {
@@ -281,8 +282,8 @@ static bool parse_term_of(struct parser *p, const char *word, enum shape shape, 
         term->type = TERM_NUMBER;
         parsed = parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
     } else if (magnitude != word &&
-               (term_named(magnitude) || strncmp(magnitude, "random(", 7) == 0 ||
-                variable_find(p, magnitude) < p->draft->definition.variable_count)) {
+               (term_by_keyword(magnitude) || strncmp(magnitude, "random(", 7) == 0 ||
+                find_variable(p, magnitude) < p->draft->definition.variable_count)) {
         return parser_fail(p, word, NEGATED_TERM, magnitude);
     } else if (term->type == TERM_ABSENT) {
         return check_no_unit(p, word) &&
@@ -302,7 +303,7 @@ bool parse_term(struct parser *p, enum shape shape, bool has_row, struct route_t
 {
     const char *word = peek(p, 0);
     p->next += word[0] != 0;
-    return parse_term_of(p, word, shape, has_row, term);
+    return parse_term_word(p, word, shape, has_row, term);
 }
 
 bool parse_increment(struct parser *p, const char *word, struct route_term *term)
@@ -311,10 +312,10 @@ bool parse_increment(struct parser *p, const char *word, struct route_term *term
     if (magnitude[0] && strpbrk(magnitude + 1, "+-*/%"))
         return parser_fail(p, word, ROUTE_NO_ARITHMETIC, NULL);
     /* A word such as `1k` is more likely a mistyped number than an unassigned variable. */
-    if (variable_find(p, magnitude) < p->draft->definition.variable_count ||
+    if (find_variable(p, magnitude) < p->draft->definition.variable_count ||
         strncmp(magnitude, "random(", 7) == 0 ||
         (consists_of(magnitude, LOWER DIGITS "_()") && !ascii_is_digit(magnitude[0])))
-        return parse_term_of(p, word, NUMBER_SHAPE, false, term);
+        return parse_term_word(p, word, NUMBER_SHAPE, false, term);
     term->type = TERM_NUMBER;
     return parse_number(p, word, word, INT64_MIN, INT64_MAX, &term->number);
 }
@@ -359,12 +360,13 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
     static const char keywords[] = " if for in catch where limit offset count nx random ";
     struct route_definition *definition = &p->draft->definition;
     char spaced[DRAFT_LINE_BYTES + 2];
-    unsigned i = variable_find(p, word);
+    unsigned i = find_variable(p, word);
     text_printf(&TEXT(spaced), " %s ", word);
     /* A variable may be named `now` or `expire`, because released routes use those names. */
     if (!consists_of(word, LOWER DIGITS "_") || consists_of(word, DIGITS) ||
-        strstr(keywords, spaced) || (step_named(word) && step_named(word) != STEP_EXPIRE) ||
-        (term_named(word) && term_named(word) != TERM_NOW))
+        strstr(keywords, spaced) ||
+        (step_by_keyword(word) && step_by_keyword(word) != STEP_EXPIRE) ||
+        (term_by_keyword(word) && term_by_keyword(word) != TERM_NOW))
         return parser_fail(p, word, BAD_VARIABLE, NULL);
     if (i == ROUTE_VARIABLES_MAX)
         return parser_fail(p, word, TOO_MANY_VARIABLES, NULL);
@@ -381,7 +383,8 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
 /* --- Components and items --------------------------------------------------------------------- */
 
 /* Returns whether the component is valid for a step that needs `wanted`, alone or in a list. */
-static bool target_fits(const struct world *world, uint32_t id, enum kind_id wanted, bool in_list)
+static bool is_valid_target(const struct world *world, uint32_t id, enum kind_id wanted,
+                            bool in_list)
 {
     unsigned kind = component_at(world, id)->kind;
     if (kind == KIND_BALANCER && !in_list && (wanted == KIND_STORE || wanted == KIND_SERVER)) {
@@ -400,20 +403,20 @@ static bool target_fits(const struct world *world, uint32_t id, enum kind_id wan
 }
 
 /* A list of brokers must belong to one cluster, as it must in a client's `to=`. */
-static bool brokers_check(struct parser *p, uint32_t first, const char *list)
+static bool check_brokers(struct parser *p, uint32_t first, const char *list)
 {
     bool is_kafka = component_at(p->world, first)->kind == KIND_KAFKA;
     return (is_kafka ? kafka_broker_check_names : broker_check_names)(p->world, list, 0,
                                                                       p->error) ||
-           parser_place_error(p, list);
+           parser_locate_error(p, list);
 }
 
-bool parse_components(struct parser *p, enum kind_id wanted, const struct error_code *wrong,
+bool parse_components(struct parser *p, enum kind_id wanted, const struct error_code *kind_error,
                       uint32_t *first)
 {
     const char *list = peek(p, 0), *at = list;
     char name[DRAFT_LINE_BYTES];
-    if (step_ends(p))
+    if (at_step_end(p))
         return parser_fail(p, p->words[p->next - 1], ERROR_MISSING_WORD, p->usage);
     p->next++;
     for (unsigned count = 0; count < TARGETS_MAX; count++, at += strlen(name) + 1) {
@@ -428,15 +431,15 @@ bool parse_components(struct parser *p, enum kind_id wanted, const struct error_
                       : best  ? ERROR_UNKNOWN_NAME
                               : ERROR_NOTHING_NAMED,
                       0, name, best);
-            return parser_place_error(p, at);
+            return parser_locate_error(p, at);
         }
-        if (!target_fits(p->world, id, wanted, strchr(list, ',') != NULL) ||
+        if (!is_valid_target(p->world, id, wanted, strchr(list, ',') != NULL) ||
             component_kind(p->world, id) != component_kind(p->world, *first)) {
-            error_set(p->error, wrong, 0, name, component_kind(p->world, id)->name);
-            return parser_place_error(p, at);
+            error_set(p->error, kind_error, 0, name, component_kind(p->world, id)->name);
+            return parser_locate_error(p, at);
         }
         if (at[strlen(name)] == 0)
-            return wanted != KIND_KAFKA || brokers_check(p, *first, list);
+            return wanted != KIND_KAFKA || check_brokers(p, *first, list);
     }
     return parser_fail(p, at, TOO_MANY_TARGETS, NULL);
 }
@@ -444,11 +447,11 @@ bool parse_components(struct parser *p, enum kind_id wanted, const struct error_
 bool parse_target(struct parser *p, enum kind_id wanted, struct route_step *step)
 {
     const char *word = peek(p, 0);
-    const struct error_code *wrong = wanted == KIND_TABLE   ? NOT_A_TABLE
-                                     : wanted == KIND_STORE ? NOT_REDIS
-                                     : wanted == KIND_KAFKA ? NOT_A_QUEUE
-                                                            : NOT_A_SERVER;
-    return parse_components(p, wanted, wrong, &step->target) &&
+    const struct error_code *kind_error = wanted == KIND_TABLE   ? NOT_A_TABLE
+                                          : wanted == KIND_STORE ? NOT_REDIS
+                                          : wanted == KIND_KAFKA ? NOT_A_QUEUE
+                                                                 : NOT_A_SERVER;
+    return parse_components(p, wanted, kind_error, &step->target) &&
            parse_name(p, word, wanted == KIND_TABLE ? &step->name : &step->targets);
 }
 
@@ -465,14 +468,14 @@ bool parse_item(struct parser *p, struct route_step *step)
         return parser_fail_word(p, word, BAD_ITEM, NULL);
     p->next++;
     return parse_name(p, word, &step->name) &&
-           (!has_term || parse_term_of(p, colon + 1, NUMBER_SHAPE, false, &step->key));
+           (!has_term || parse_term_word(p, colon + 1, NUMBER_SHAPE, false, &step->key));
 }
 
 bool parse_outcome(struct parser *p, struct route_step *step)
 {
     const char *word = peek(p, 0);
     step->name = NAME_OK;
-    if (step_ends(p))
+    if (at_step_end(p))
         return step->type == STEP_RETURN ||
                parser_fail(p, p->words[p->next - 1], ERROR_MISSING_WORD, p->usage);
     p->next++;

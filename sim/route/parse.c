@@ -104,7 +104,7 @@ static bool parse_count(struct parser *p, struct route_step *step)
     if (!parse_target(p, KIND_TABLE, step))
         return false;
     const bool has_key =
-        !step_ends(p) && strcmp(peek(p, 0), "where") != 0 && strcmp(peek(p, 0), "for") != 0;
+        !at_step_end(p) && strcmp(peek(p, 0), "where") != 0 && strcmp(peek(p, 0), "for") != 0;
     return (!has_key || parse_term(p, NUMBER_SHAPE, false, &step->key)) &&
            (!accept(p, "where") || parse_expression(p, true, true, &step->where)) &&
            parse_locking_clause(p, step);
@@ -146,7 +146,7 @@ static bool parse_write(struct parser *p, struct route_step *step)
     bool inserts = step->type == STEP_INSERT, deletes = step->type == STEP_DELETE;
     if (!parse_target(p, KIND_TABLE, step))
         return false;
-    bool has_key = !inserts || !(step_ends(p) || strcmp(peek(p, 0), "=") == 0);
+    bool has_key = !inserts || !(at_step_end(p) || strcmp(peek(p, 0), "=") == 0);
     if (has_key && !parse_term(p, deletes ? ANY_SHAPE : NUMBER_SHAPE, false, &step->key))
         return false;
     if (inserts)
@@ -163,7 +163,7 @@ static bool parse_option_value(struct parser *p, const char *value, enum step_op
         return false;
     if (option != OPTION_BY &&
         !parameter_parse(NULL, &step_options[option], value, &number, p->error))
-        return parser_place_error(p, value);
+        return parser_locate_error(p, value);
     step_set_option(step, option, number);
     p->next++;
     return true;
@@ -195,7 +195,7 @@ static bool parse_operands(struct parser *p, struct route_step *step)
                parse_expression(p, false, false, &step->value);
     case STEP_EXPIRE: /* The duration may also be written as `ttl=`, as it is for `set`. */
         return parse_target(p, KIND_STORE, step) && parse_item(p, step) &&
-               (step_ends(p) || strcmp(peek(p, 0), "nx") == 0 ||
+               (at_step_end(p) || strcmp(peek(p, 0), "nx") == 0 ||
                 parse_option_value(p, peek(p, 0), OPTION_TTL, step));
     case STEP_GET:
     case STEP_INCR:
@@ -209,7 +209,7 @@ static bool parse_operands(struct parser *p, struct route_step *step)
                (step->type == STEP_UNLOCK || !accept(p, "in") || parse_lock_target(p, step));
     case STEP_CALL:
         return parse_target(p, KIND_SERVER, step) &&
-               (step_ends(p) || parse_components(p, KIND_ROUTE, NOT_A_ROUTE, &step->route));
+               (at_step_end(p) || parse_components(p, KIND_ROUTE, NOT_A_ROUTE, &step->route));
     case STEP_CPU:
     case STEP_SLEEP:
         return p->next < p->count ? parse_option_value(p, peek(p, 0), OPTION_TIME, step)
@@ -242,28 +242,28 @@ static bool parse_option(struct parser *p, struct route_step *step)
         if (i != OPTION_WAIT &&
             (is_local || ((step->flags & STEP_IN_DATABASE) != 0 && i != OPTION_TIMEOUT)))
             return parser_fail(p, key, NEEDS_REDIS, NULL);
-        return step_has(step, i) ? parser_fail(p, key, OPTION_TWICE, NULL)
-                                 : parse_option_value(p, value, i, step);
+        return step_has_option(step, i) ? parser_fail(p, key, OPTION_TWICE, NULL)
+                                        : parse_option_value(p, value, i, step);
     }
     return parser_fail(p, key, best ? MISSPELLED_OPTION : UNKNOWN_OPTION,
                        best ? best : step_syntax[step->type].keyword);
 }
 
 /* Checks the options that depend on each other. `word` is the step's keyword. */
-static bool check_options(const struct parser *p, const char *word, const char *after,
+static bool check_options(const struct parser *p, const char *word, const char *preceding_keyword,
                           const struct route_step *step)
 {
-    if (step->type == STEP_EXPIRE && !step_has(step, OPTION_TTL))
+    if (step->type == STEP_EXPIRE && !step_has_option(step, OPTION_TTL))
         return parser_fail(p, word, EXPIRE_NEEDS_TTL, NULL);
-    if (step_has(step, OPTION_JITTER) && !step_has(step, OPTION_TTL))
+    if (step_has_option(step, OPTION_JITTER) && !step_has_option(step, OPTION_TTL))
         return parser_fail(p, word, NEEDS_TTL, NULL);
     if ((step->flags & STEP_IN_DATABASE) != 0 &&
         step_option(step, OPTION_WAIT, 0) % SECOND_NS != 0 &&
-        component_at(p->world, sql_database_behind(p->world, step->target))->kind == KIND_MYSQL)
+        component_at(p->world, sql_resolve_database(p->world, step->target))->kind == KIND_MYSQL)
         return parser_fail(p, word, WHOLE_SECONDS, NULL);
     if (!step_is_pipelined(step))
         return true;
-    if (after == NULL || strcmp(after, "for") != 0)
+    if (preceding_keyword == NULL || strcmp(preceding_keyword, "for") != 0)
         return parser_fail(p, word, PIPELINE_NEEDS_FOR, NULL);
     const char *item = draft_name(p->draft, step->name);
     const uint32_t table = component_find(p->world, item);
@@ -277,16 +277,16 @@ static bool check_options(const struct parser *p, const char *word, const char *
 }
 
 /* `preceding_keyword` is the keyword before the step, or NULL. */
-static bool parse_step(struct parser *p, const char *after, struct route_step *step)
+static bool parse_step(struct parser *p, const char *preceding_keyword, struct route_step *step)
 {
     const char *word = peek(p, 0);
-    unsigned type = step_named(word);
+    unsigned type = step_by_keyword(word);
     if (type == STEP_ABSENT)
         return parser_unknown_step(p);
     bool is_lock = step_class_of(type) == STEP_CLASS_LOCK;
-    if (after &&
-        (type == STEP_BEGIN || type == STEP_COMMIT || (is_lock && strcmp(after, "if") != 0)))
-        return parser_fail(p, word, NOT_AFTER, after);
+    if (preceding_keyword && (type == STEP_BEGIN || type == STEP_COMMIT ||
+                              (is_lock && strcmp(preceding_keyword, "if") != 0)))
+        return parser_fail(p, word, NOT_AFTER, preceding_keyword);
     p->next++;
     uint32_t target = component_find(p->world, peek(p, 0));
     if (type == STEP_DELETE && (target ? component_at(p->world, target)->kind != KIND_TABLE
@@ -300,7 +300,7 @@ static bool parse_step(struct parser *p, const char *after, struct route_step *s
         if ((type == STEP_SET || type == STEP_EXPIRE) && accept(p, "nx"))
             step->flags |= STEP_NX;
         else if (!is_option(peek(p, 0)))
-            return check_options(p, word, after, step);
+            return check_options(p, word, preceding_keyword, step);
         else if (!parse_option(p, step))
             return false;
     }
@@ -308,7 +308,8 @@ static bool parse_step(struct parser *p, const char *after, struct route_step *s
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-static bool parse_assignment(struct parser *p, const char *after, struct route_line *line)
+static bool parse_assignment(struct parser *p, const char *preceding_keyword,
+                             struct route_line *line)
 {
     const char *variable = peek(p, 0), *word = peek(p, 2);
     struct route_step *step = &line->step;
@@ -317,9 +318,9 @@ static bool parse_assignment(struct parser *p, const char *after, struct route_l
     /* A misspelled step is followed by an operand, whereas a value is followed by an operator. */
     const bool is_variable =
         parser_has_variable(p, word) && peek(p, 1)[strspn(peek(p, 1), "+-*/%")] == 0;
-    if ((step_named(word) && !is_variable) ||
+    if ((step_by_keyword(word) && !is_variable) ||
         (strchr(LOWER, word[0]) && component_find(p->world, peek(p, 1)))) {
-        if (!parse_step(p, after, step))
+        if (!parse_step(p, preceding_keyword, step))
             return false;
     } else {
         step->type = STEP_ASSIGN;
@@ -340,34 +341,34 @@ static bool parse_catch(struct parser *p, struct route_line *line)
 {
     const char *word = peek(p, 0);
     p->usage = "catch ERROR [STEP]";
-    line->catches = name_lookup(p->world, word);
+    line->caught_error = name_lookup(p->world, word);
     if (word[0] == 0)
         return parser_unexpected(p);
-    if ((line->catches < NAME_TIMEOUT || line->catches > NAME_ERROR) &&
-        !call_may_throw(p->world, &line->step, line->catches))
+    if ((line->caught_error < NAME_TIMEOUT || line->caught_error > NAME_ERROR) &&
+        !call_may_throw(p->world, &line->step, line->caught_error))
         return parser_fail(p, word, UNKNOWN_ERROR, NULL);
     if (++p->next == p->count)
         return true;
-    p->draft->lines[p->line].handler_at = (uint8_t)(peek(p, 0) - p->text);
+    p->draft->lines[p->line].handler_offset = (uint8_t)(peek(p, 0) - p->text);
     return parse_step(p, "catch", &line->handler);
 }
 
 static bool parse_line(struct parser *p, struct route_line *line)
 {
-    const char *after = NULL;
+    const char *preceding_keyword = NULL;
     if (accept(p, "after-commit")) {
         line->listener = LISTENER_WRITTEN;
         p->usage = "after-commit STEP";
     }
     bool assigns = strcmp(peek(p, 1), "=") == 0;
     if (!assigns && accept(p, "if")) {
-        after = "if";
+        preceding_keyword = "if";
         p->usage = "if CONDITION STEP";
         if (!parse_expression(p, true, false, &line->condition))
             return false;
     } else if (!assigns && accept(p, "for")) {
         const char *iterator = peek(p, 0);
-        after = "for";
+        preceding_keyword = "for";
         p->usage = "for NAME in LIST STEP";
         p->next += p->next < p->count;
         if (!parser_expect(p, "in") || !parse_term(p, LIST_SHAPE, false, &line->list) ||
@@ -376,9 +377,9 @@ static bool parse_line(struct parser *p, struct route_line *line)
     }
     if (p->next == p->count)
         return parser_fail(p, p->words[p->count - 1], STEP_ON_NEXT_LINE, p->usage);
-    p->draft->lines[p->line].step_at = (uint8_t)(peek(p, 0) - p->text);
-    if (strcmp(peek(p, 1), "=") == 0 ? !parse_assignment(p, after, line)
-                                     : !parse_step(p, after, &line->step))
+    p->draft->lines[p->line].step_offset = (uint8_t)(peek(p, 0) - p->text);
+    if (strcmp(peek(p, 1), "=") == 0 ? !parse_assignment(p, preceding_keyword, line)
+                                     : !parse_step(p, preceding_keyword, &line->step))
         return false;
     return (!accept(p, "catch") || parse_catch(p, line)) &&
            (p->next == p->count || parser_unexpected(p));
@@ -394,20 +395,20 @@ static bool mark_listeners(struct draft *draft)
     for (unsigned i = 0; i < draft->count; i++) {
         const struct route_step *step = &lines[i].step;
         const bool opens = depth == 0 && step->type == STEP_BEGIN;
-        const bool is_new = opens && (step->flags & STEP_REQUIRES_NEW) != 0;
+        const bool requires_new = opens && (step->flags & STEP_REQUIRES_NEW) != 0;
         const bool is_written = lines[i].listener == LISTENER_WRITTEN;
-        if (is_written && (first == 0 || opens != is_new)) {
+        if (is_written && (first == 0 || opens != requires_new)) {
             error_set(draft->error, first == 0 ? NO_COMMIT : LISTENER_JOINS, 0,
                       first == 0 ? "after-commit" : "begin");
-            return draft_fail(draft, i, first == 0 ? 0 : draft->lines[i].step_at);
+            return draft_fail(draft, i, first == 0 ? 0 : draft->lines[i].step_offset);
         }
-        if (first != 0 && (is_written || depth != 0 || (is_new && is_plain))) {
+        if (first != 0 && (is_written || depth != 0 || (requires_new && is_plain))) {
             for (unsigned k = first; k <= i; k++)
                 if (lines[k].listener == LISTENER_NONE)
                     lines[k].listener = LISTENER_IMPLIED;
         } else if (opens) {
             first = 0;
-            is_plain = !is_new;
+            is_plain = !requires_new;
         }
         depth += step->type == STEP_BEGIN;
         if (step->type == STEP_COMMIT && depth != 0 && --depth == 0 && first == 0)

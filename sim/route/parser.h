@@ -45,7 +45,7 @@ static inline bool is_option(const char *word)
     return key > 0 && word[key] == '=' && word[key + 1] != '=';
 }
 
-static inline bool step_ends(const struct parser *p)
+static inline bool at_step_end(const struct parser *p)
 {
     return p->next == p->count || strcmp(peek(p, 0), "catch") == 0 || is_option(peek(p, 0));
 }
@@ -57,12 +57,12 @@ void parser_split(struct parser *p);
 /* Replaces the error of the current line with a hint if the line uses another language's syntax. */
 void parser_explain(struct parser *p);
 /* Sets the position of the current error to `at`, which points into the line's text. */
-bool parser_place_error(const struct parser *p, const char *at);
+bool parser_locate_error(const struct parser *p, const char *at);
 bool parser_fail(const struct parser *p, const char *at, const struct error_code *code,
-                 const char *other);
+                 const char *detail);
 bool parser_unexpected(const struct parser *p);
 bool parser_expect(struct parser *p, const char *word);
-enum step_type step_named(const char *word);
+enum step_type step_by_keyword(const char *word);
 bool parser_unknown_step(const struct parser *p);
 /* `digits` is the number within `word`. */
 bool parse_number(struct parser *p, const char *word, const char *digits, int64_t min, int64_t max,
@@ -77,7 +77,7 @@ bool parser_has_variable(const struct parser *p, const char *word);
 bool parser_assign(struct parser *p, const char *word, enum shape shape,
                    const struct route_line *line, uint8_t *variable);
 /* Reads the list of components that the step addresses, and stores the first in `first`. */
-bool parse_components(struct parser *p, enum kind_id wanted, const struct error_code *wrong,
+bool parse_components(struct parser *p, enum kind_id wanted, const struct error_code *kind_error,
                       uint32_t *first);
 bool parse_target(struct parser *p, enum kind_id wanted, struct route_step *step);
 bool parse_item(struct parser *p, struct route_step *step);

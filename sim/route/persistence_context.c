@@ -19,11 +19,11 @@ struct persistence_context {
 };
 
 /* REQUIRES_NEW has an EntityManager of its own. */
-static bool uses_context_of_request(const struct world *world, const struct run *run)
+static bool uses_request_context(const struct world *world, const struct run *run)
 {
-    const struct route_definition *code = route_definition_at(world, run->definition);
+    const struct route_definition *definition = route_definition_at(world, run->definition);
     for (unsigned i = 0; i < run->depth; i++)
-        if ((code->lines[run->sessions[i].line].step.flags & STEP_REQUIRES_NEW) != 0 &&
+        if ((definition->lines[run->sessions[i].line].step.flags & STEP_REQUIRES_NEW) != 0 &&
             (i > 0 || run->in_listener))
             return false;
     return true;
@@ -32,10 +32,11 @@ static bool uses_context_of_request(const struct world *world, const struct run 
 /* Most routes read a table once, and so need no memory for their entities. */
 static bool is_table_read_later(const struct world *world, const struct run *run, name_id table)
 {
-    const struct route_definition *code = route_definition_at(world, run->definition);
-    for (unsigned i = 2u * run->origin.line + 1 + run->in_handler; i < 2 * code->line_count; i++)
-        if (definition_step(code, i)->type == STEP_SELECT &&
-            definition_step(code, i)->name == table)
+    const struct route_definition *definition = route_definition_at(world, run->definition);
+    for (unsigned i = 2u * run->origin.line + 1 + run->in_handler; i < 2 * definition->line_count;
+         i++)
+        if (definition_step(definition, i)->type == STEP_SELECT &&
+            definition_step(definition, i)->name == table)
             return true;
     return false;
 }
@@ -71,7 +72,7 @@ struct sql_value persistence_context_load(struct world *world, struct run *run,
                                           const struct route_step *step, int64_t key,
                                           struct sql_value row)
 {
-    if (row.type == SQL_NULL || !uses_context_of_request(world, run))
+    if (row.type == SQL_NULL || !uses_request_context(world, run))
         return row;
     struct entity *entity = find_entity(world, run, step->name, key);
     if (entity == NULL) {
@@ -93,7 +94,7 @@ void persistence_context_update(struct world *world, struct run *run, const stru
     const enum term_type left = step->value.left.type, right = step->value.right.type;
     /* `value - 1` stands for a @Modifying query, which bypasses the context. */
     if (entity == NULL || left == TERM_VALUE || right == TERM_VALUE ||
-        !uses_context_of_request(world, run))
+        !uses_request_context(world, run))
         return;
     if (step->type == STEP_UPDATE && left != TERM_RANDOM && right != TERM_RANDOM)
         entity->value.number = run_value(world, run, &step->value).number;

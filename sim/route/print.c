@@ -15,9 +15,9 @@ static const char *variable_name(const struct printer *p, int64_t index)
 }
 
 /* An absent term prints nothing, not even `prefix`. */
-static void print_term(const struct printer *p, const char *before, const struct route_term *term)
+static void print_term(const struct printer *p, const char *prefix, const struct route_term *term)
 {
-    text_add(p->text, term->type != TERM_ABSENT ? before : "");
+    text_add(p->text, term->type != TERM_ABSENT ? prefix : "");
     if (term->type == TERM_NUMBER)
         text_add_i64(p->text, term->number);
     else if (term->type == TERM_RANDOM)
@@ -27,27 +27,27 @@ static void print_term(const struct printer *p, const char *before, const struct
                                                       : route_terms[term->type]);
 }
 
-static void print_expression(const struct printer *p, const char *before,
+static void print_expression(const struct printer *p, const char *prefix,
                              const struct route_expression *expression)
 {
-    print_term(p, before, &expression->left);
+    print_term(p, prefix, &expression->left);
     if (expression->op != OPERATOR_NONE) {
         text_printf(p->text, " %s", route_operators[expression->op]);
         print_term(p, " ", &expression->right);
     }
 }
 
-static void print_name(const struct printer *p, const char *before, name_id name)
+static void print_name(const struct printer *p, const char *prefix, name_id name)
 {
     if (name != NAME_NONE)
-        text_printf(p->text, "%s%s", before, name_text(p->world, name));
+        text_printf(p->text, "%s%s", prefix, name_text(p->world, name));
 }
 
 static void print_options(const struct printer *p, const struct route_step *step)
 {
     struct text *text = p->text;
     for (unsigned i = 0; i < STEP_OPTIONS; i++) {
-        if (!step_has(step, i) || (step->type == STEP_EXPIRE && i == OPTION_TTL))
+        if (!step_has_option(step, i) || (step->type == STEP_EXPIRE && i == OPTION_TTL))
             continue;
         text_add_char(text, ' ');
         if (!step_has_trait(step->type, TRAIT_DURATION))
@@ -120,7 +120,7 @@ void route_print_line(struct text *text, const struct world *world,
     if (source->variable != 0)
         text_printf(text, "%s = ", variable_name(&p, source->variable - 1));
     route_print_step(text, world, definition, &source->step);
-    print_name(&p, " catch ", source->catches);
+    print_name(&p, " catch ", source->caught_error);
     text_add(text, source->handler.type != STEP_ABSENT ? " " : "");
     route_print_step(text, world, definition, &source->handler);
 }
@@ -155,7 +155,7 @@ static bool starts_with_words(const char *text, const char *words)
 }
 
 /* The number of words that `after-commit`, `if` or `for`, and `NAME =` put before the step. */
-static unsigned prefix_words(const struct route_line *line, bool with_variable)
+static unsigned count_prefix_words(const struct route_line *line, bool with_variable)
 {
     return (line->listener == LISTENER_WRITTEN) +
            (line->condition.op != OPERATOR_NONE || line->iterator ? 4u : 0u) +
@@ -163,16 +163,17 @@ static unsigned prefix_words(const struct route_line *line, bool with_variable)
 }
 
 unsigned route_match_lines(const struct world *world, const struct route_definition *definition,
-                           const char *words, unsigned *line)
+                           const char *prefix, unsigned *line)
 {
     char text[ROUTE_LINE_BYTES];
     unsigned matches = 0;
-    for (unsigned i = 0; *skip_words(words, 0) && i < definition->line_count; i++) {
+    for (unsigned i = 0; *skip_words(prefix, 0) && i < definition->line_count; i++) {
         route_print_line(&TEXT(text), world, definition, i);
-        if (starts_with_words(text, words) ||
-            starts_with_words(skip_words(text, prefix_words(&definition->lines[i], false)),
-                              words) ||
-            starts_with_words(skip_words(text, prefix_words(&definition->lines[i], true)), words)) {
+        if (starts_with_words(text, prefix) ||
+            starts_with_words(skip_words(text, count_prefix_words(&definition->lines[i], false)),
+                              prefix) ||
+            starts_with_words(skip_words(text, count_prefix_words(&definition->lines[i], true)),
+                              prefix)) {
             *line = i;
             matches++;
         }
@@ -183,16 +184,16 @@ unsigned route_match_lines(const struct world *world, const struct route_definit
 void route_print_selector(struct text *text, const struct world *world,
                           const struct route_definition *definition, unsigned line)
 {
-    char whole[ROUTE_LINE_BYTES], words[ROUTE_LINE_BYTES];
+    char full_line[ROUTE_LINE_BYTES], selector[ROUTE_LINE_BYTES];
     const struct route_line *source = &definition->lines[line];
     unsigned found;
-    route_print_line(&TEXT(whole), world, definition, line);
-    const char *step = skip_words(whole, prefix_words(source, true));
+    route_print_line(&TEXT(full_line), world, definition, line);
+    const char *step = skip_words(full_line, count_prefix_words(source, true));
     for (unsigned count = 1; count <= 2 && source->step.type != STEP_ASSIGN; count++) {
         const char *last = skip_words(step, count - 1);
-        text_printf(&TEXT(words), "%.*s", (int)(last + strcspn(last, " ") - step), step);
-        if (route_match_lines(world, definition, words, &found) == 1) {
-            text_printf(text, count == 1 ? "%s" : "\"%s\"", words);
+        text_printf(&TEXT(selector), "%.*s", (int)(last + strcspn(last, " ") - step), step);
+        if (route_match_lines(world, definition, selector, &found) == 1) {
+            text_printf(text, count == 1 ? "%s" : "\"%s\"", selector);
             return;
         }
     }

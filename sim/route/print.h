@@ -24,7 +24,7 @@ void route_print(struct text *text, const struct world *world,
 /* Returns how many lines, or their steps, start with the words of `prefix`, and stores the last
  * such line. */
 unsigned route_match_lines(const struct world *world, const struct route_definition *definition,
-                           const char *words, unsigned *line);
+                           const char *prefix, unsigned *line);
 /* Prints the shortest argument that identifies a line to `edit` and `break`, such as unlock,
  * "insert outbox" or 3. */
 void route_print_selector(struct text *text, const struct world *world,

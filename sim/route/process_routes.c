@@ -13,8 +13,8 @@ struct search {
     uint32_t id, count;
     struct {
         uint32_t route;
-        bool used, served;
-    } at[ROUTES_MAX];
+        bool is_visited, is_served;
+    } routes[ROUTES_MAX];
 };
 
 static const struct route_definition *definition_of(const struct world *world, uint32_t route)
@@ -24,35 +24,35 @@ static const struct route_definition *definition_of(const struct world *world, u
 
 static bool forwards_to(const struct world *world, uint32_t from, uint32_t id, uint32_t hops)
 {
-    struct dependencies on;
+    struct dependencies list;
     unsigned kind = component_at(world, from)->kind;
     if (from == id || hops == 0 || (kind != KIND_BALANCER && kind != KIND_CLIENT))
         return from == id;
-    dependencies_of(world, from, &on);
-    for (uint32_t i = 0; i < on.count; i++)
-        if (forwards_to(world, on.at[i].part, id, hops - 1))
+    dependencies_of(world, from, &list);
+    for (uint32_t i = 0; i < list.count; i++)
+        if (forwards_to(world, list.at[i].part, id, hops - 1))
             return true;
     return false;
 }
 
 /* Marks a route that runs on `component` or on one of its backends, and follows the route's
  * calls once. */
-static void route_mark(struct search *search, uint32_t route, uint32_t at)
+static void mark_route(struct search *search, uint32_t route, uint32_t component)
 {
     const struct world *world = search->world;
     uint32_t index = 0;
-    while (index < search->count && search->at[index].route != route)
+    while (index < search->count && search->routes[index].route != route)
         index++;
     if (index == search->count)
         return;
-    search->at[index].served |= forwards_to(world, at, search->id, BALANCER_HOPS_MAX);
-    if (search->at[index].used)
+    search->routes[index].is_served |= forwards_to(world, component, search->id, BALANCER_HOPS_MAX);
+    if (search->routes[index].is_visited)
         return;
-    search->at[index].used = true;
+    search->routes[index].is_visited = true;
     const struct route_definition *definition = definition_of(world, route);
     for (uint32_t i = 0; i < 2 * definition->line_count; i++)
         if (definition_step(definition, i)->route != 0)
-            route_mark(search, definition_step(definition, i)->route,
+            mark_route(search, definition_step(definition, i)->route,
                        route_step_target(world, definition_step(definition, i)));
 }
 
@@ -64,30 +64,34 @@ uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[R
     for (uint32_t route = 0;
          search.count < ROUTES_MAX && (route = component_next(world, route, KIND_ROUTE)) != 0;)
         if (route_of(world, route)->definition != 0)
-            search.at[search.count++].route = route;
+            search.routes[search.count++].route = route;
     for (size_t k = 0; search.count != 0 && k < sizeof kinds / sizeof kinds[0]; k++) {
         int scheduled = parameter_find(catalog[kinds[k]], "scheduled");
         int history = parameter_find(catalog[kinds[k]], "history_route");
-        for (uint32_t at = 0; (at = component_next(world, at, kinds[k])) != 0;) {
-            struct route_mix mix = route_mix_of(world, at);
+        for (uint32_t component = 0;
+             (component = component_next(world, component, kinds[k])) != 0;) {
+            struct route_mix mix = route_mix_of(world, component);
             for (uint32_t i = 0; i < mix.count; i++)
-                route_mark(&search, mix.routes[i], at);
+                mark_route(&search, mix.routes[i], component);
             if (scheduled >= 0)
-                route_mark(&search,
-                           component_find(world, parameter_text(world, at, (unsigned)scheduled)),
-                           at);
+                mark_route(
+                    &search,
+                    component_find(world, parameter_text(world, component, (unsigned)scheduled)),
+                    component);
             if (history >= 0)
-                route_mark(&search,
-                           component_find(world, parameter_text(world, at, (unsigned)history)), at);
+                mark_route(
+                    &search,
+                    component_find(world, parameter_text(world, component, (unsigned)history)),
+                    component);
         }
     }
     for (uint32_t i = 0; i < search.count; i++)
-        if (search.at[i].served)
-            routes[count++] = search.at[i].route;
+        if (search.routes[i].is_served)
+            routes[count++] = search.routes[i].route;
     return count;
 }
 
-static void target_add(const struct world *world, struct route_targets *targets,
+static void add_target(const struct world *world, struct route_targets *targets,
                        const struct route_step *step, bool optional)
 {
     const char *names = name_text(world, step->targets);
@@ -96,52 +100,57 @@ static void target_add(const struct world *world, struct route_targets *targets,
         names = table_target(world, route_step_target(world, step));
     if (names[0] == 0 || step->type == STEP_UNLOCK)
         return;
-    targets->writes |= step_has_trait(step->type, TRAIT_WRITES);
-    while (i < targets->count && strcmp(targets->at[i].names, names) != 0)
+    targets->has_writes |= step_has_trait(step->type, TRAIT_WRITES);
+    while (i < targets->count && strcmp(targets->items[i].names, names) != 0)
         i++;
     if (i < targets->count)
-        targets->at[i].optional &= optional;
+        targets->items[i].optional &= optional;
     else if (i < ROUTE_TARGETS_MAX)
-        targets->at[targets->count++] = (struct route_target){names, optional};
+        targets->items[targets->count++] = (struct route_target){names, optional};
 }
 
 void route_targets_of(const struct world *world, uint32_t id, struct route_targets *targets)
 {
     uint32_t routes[ROUTES_MAX];
     targets->count = 0;
-    targets->writes = false;
+    targets->has_writes = false;
     if (component_next(world, 0, KIND_ROUTE) == 0)
         return;
     for (uint32_t r = 0, count = routes_served(world, id, routes); r < count; r++) {
         const struct route_definition *definition = definition_of(world, routes[r]);
         for (uint32_t i = 0; i < 2 * definition->line_count; i++) {
             const struct route_line *line = &definition->lines[i / 2];
-            target_add(world, targets, definition_step(definition, i),
-                       i % 2 == 0 && line->catches == NAME_ERROR &&
+            add_target(world, targets, definition_step(definition, i),
+                       i % 2 == 0 && line->caught_error == NAME_ERROR &&
                            line->handler.type != STEP_THROW);
         }
     }
 }
 
-uint32_t routes_lead_to(const struct world *world, uint32_t id, uint32_t *i)
+uint32_t routes_destination(const struct world *world, uint32_t id, uint32_t *i)
 {
     struct route_targets targets;
     route_targets_of(world, id, &targets);
-    for (const struct route_target *t = targets.at; t < targets.at + targets.count; t++) {
-        const struct call_target *known = call_target_find(world, id, t->names);
-        for (uint32_t k = 0, to; (to = call_names_lead_to(world, t->names, known, k)) != 0; k++)
+    for (const struct route_target *target = targets.items; target < targets.items + targets.count;
+         target++) {
+        const struct call_target *call_target = call_target_find(world, id, target->names);
+        for (uint32_t k = 0, destination;
+             (destination = call_names_destination(world, target->names, call_target, k)) != 0; k++)
             if ((*i)-- == 0)
-                return to;
+                return destination;
     }
     return 0;
 }
 
-void routes_depend(const struct world *world, uint32_t id, struct dependencies *on)
+void routes_add_dependencies(const struct world *world, uint32_t id, struct dependencies *list)
 {
     struct route_targets targets;
     route_targets_of(world, id, &targets);
-    for (const struct route_target *t = targets.at; t < targets.at + targets.count; t++)
-        call_names_depend(world, t->names, call_target_find(world, id, t->names), t->optional, on);
+    for (const struct route_target *target = targets.items; target < targets.items + targets.count;
+         target++)
+        call_names_add_dependencies(world, target->names,
+                                    call_target_find(world, id, target->names), target->optional,
+                                    list);
 }
 
 bool route_parameter_check(const struct world *world, const uint64_t *values, uint16_t parameter,

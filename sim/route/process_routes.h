@@ -14,18 +14,18 @@ uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[R
 /* The targets of those routes' steps. Each target appears once. */
 struct route_targets {
     uint32_t count;
-    bool writes; /* A step changes data in a database, Redis or a queue. */
+    bool has_writes; /* A step changes data in a database, Redis or a queue. */
     struct route_target {
         const char *names;
         bool optional; /* Every step that uses it catches all errors. */
-    } at[ROUTE_TARGETS_MAX];
+    } items[ROUTE_TARGETS_MAX];
 };
 void route_targets_of(const struct world *world, uint32_t id, struct route_targets *targets);
 
 /* Implements the kind's `leads_to`. Returns the target component with index *i. If there are too
  * few, subtracts their number from *i and returns 0. */
-uint32_t routes_lead_to(const struct world *world, uint32_t id, uint32_t *i);
-void routes_depend(const struct world *world, uint32_t id, struct dependencies *on);
+uint32_t routes_destination(const struct world *world, uint32_t id, uint32_t *i);
+void routes_add_dependencies(const struct world *world, uint32_t id, struct dependencies *list);
 
 /* For the kind's `check`: the parameter's new value must be empty or name a route. */
 bool route_parameter_check(const struct world *world, const uint64_t *values, uint16_t parameter,

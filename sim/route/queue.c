@@ -16,15 +16,16 @@
 #include "sim/sql/table_events.h"
 
 /* The indexes into run->scratch. */
-enum { CALL, PUBLICATION, KEY };
+enum { CALL, SCRATCH_PUBLICATION, KEY };
 
-struct publishing {
+struct publish_state {
     struct publishers publishers;
     uint64_t timer_ns; /* When the current timer fires, or 0. Older timers are ignored. */
-    int32_t max_block_row, delivery_row; /* Indexes of the process's parameters, or -1 if absent. */
+    int32_t max_block_parameter,
+        delivery_parameter; /* Indexes of the process's parameters, or -1 if absent. */
 };
 
-static struct publishing *publishing_of(const struct world *world, uint32_t id)
+static struct publish_state *publish_state_of(const struct world *world, uint32_t id)
 {
     return arena_at(&world->region, runs_of(world, id)->queue);
 }
@@ -55,44 +56,44 @@ static uint64_t timeout_of(const struct world *world, const struct run *run,
     return step_option(step, OPTION_CONFIRMS, 0) != 0 ? 0 : step_option(step, OPTION_TIMEOUT, 0);
 }
 
-static void step_end(struct world *world, struct run *run, unsigned why)
+static void end_step(struct world *world, struct run *run, unsigned refusal)
 {
-    if (why != 0)
-        run_fail(world, run, why, NAME_NONE);
+    if (refusal != 0)
+        run_fail(world, run, refusal, NAME_NONE);
     else
         run_done(world, run, (struct sql_value){0});
 }
 
 /* Passes finished publications to their runs, and sets the timer. */
-static void publishing_drain(struct world *world, uint32_t id)
+static void drain_publications(struct world *world, uint32_t id)
 {
-    struct publishing *state = publishing_of(world, id);
+    struct publish_state *state = publish_state_of(world, id);
     struct call_result result;
     for (struct publication ended; publishers_next(world, &state->publishers, &ended);) {
         struct run *run = run_at(world, id, ended.caller);
-        if (ended.pending) {
-            run_timer_set(
-                world, run,
-                step_option(run_step(world, run), OPTION_TIMEOUT, state->publishers.delivery_ns));
+        if (ended.ack_pending) {
+            run_timer_set(world, run,
+                          step_option(run_step(world, run), OPTION_TIMEOUT,
+                                      state->publishers.delivery_timeout_ns));
             continue;
         }
         run_timer_stop(world, run);
-        run->scratch[PUBLICATION] = 0;
+        run->scratch[SCRATCH_PUBLICATION] = 0;
         if (!call_awaits_finish(world, id, (uint32_t)run->scratch[CALL]) ||
-            !call_finish(world, id, (uint32_t)run->scratch[CALL], ended.why, &result))
+            !call_finish(world, id, (uint32_t)run->scratch[CALL], ended.refusal, &result))
             continue;
-        run_wrote(world, run, ended.acked ? ended.write : 0);
-        step_end(world, run, result.why);
+        run_record_write(world, run, ended.acked ? ended.write : 0);
+        end_step(world, run, result.why);
     }
     uint64_t due_ns = publishers_deadline(world, &state->publishers);
     if (due_ns == TIME_NEVER || (state->timer_ns != 0 && state->timer_ns <= due_ns))
         return;
     state->timer_ns = due_ns;
-    runs_after(world, id, due_ns > world->now_ns ? due_ns - world->now_ns : 0, RUN_CALLER_QUEUE,
-               due_ns);
+    runs_set_process_timer(world, id, due_ns > world->now_ns ? due_ns - world->now_ns : 0,
+                           RUN_CALLER_QUEUE, due_ns);
 }
 
-static void attempt_send(struct world *world, struct run *run, const struct route_step *step)
+static void send_attempt(struct world *world, struct run *run, const struct route_step *step)
 {
     uint32_t id = run->process, table = table_of(world, step);
     const struct publication message = {.caller = run->index,
@@ -100,48 +101,48 @@ static void attempt_send(struct world *world, struct run *run, const struct rout
                                         .key = run->scratch[KEY],
                                         .brokers = step->targets,
                                         .is_kafka = is_kafka(world, step),
-                                        .keyed = step->key.type != TERM_ABSENT &&
-                                                 step->key.type != TERM_ID,
-                                        .confirms = step_option(step, OPTION_CONFIRMS, 0) != 0};
-    request_write(world, message.write, run->origin, 0);
+                                        .has_key = step->key.type != TERM_ABSENT &&
+                                                   step->key.type != TERM_ID,
+                                        .needs_ack = step_option(step, OPTION_CONFIRMS, 0) != 0};
+    request_register_write(world, message.write, run->origin, 0);
     if (table != 0)
         table_publish(world, table, (int64_t)message.key, message.write,
-                      !message.confirms && !message.is_kafka);
+                      !message.needs_ack && !message.is_kafka);
     trace(world, id, TRACE_WRITE_SENT, message.write, message.key);
-    run->scratch[PUBLICATION] =
-        publishers_send(world, id, &publishing_of(world, id)->publishers, &message);
+    run->scratch[SCRATCH_PUBLICATION] =
+        publishers_send(world, id, &publish_state_of(world, id)->publishers, &message);
 }
 
-static uint64_t timeout_read(const struct world *world, uint32_t id, int32_t row,
-                             uint64_t default_ns)
+static uint64_t read_timeout_ns(const struct world *world, uint32_t id, int32_t parameter,
+                                uint64_t default_ns)
 {
-    return row < 0 ? default_ns : parameter_get(world, id, (unsigned)row) * MS_NS;
+    return parameter < 0 ? default_ns : parameter_get(world, id, (unsigned)parameter) * MS_NS;
 }
 
 /* Creates the process's state at first use, and reads its settings.  Fails if the region is full.
  */
-static bool publishing_prepare(struct world *world, uint32_t id)
+static bool prepare_publish_state(struct world *world, uint32_t id)
 {
     struct runs *runs = runs_of(world, id);
     if (runs->queue == 0) {
-        if ((runs->queue = arena_take(&world->region, sizeof(struct publishing))) == 0)
+        if ((runs->queue = arena_take(&world->region, sizeof(struct publish_state))) == 0)
             return false;
-        *publishing_of(world, id) = (struct publishing){
+        *publish_state_of(world, id) = (struct publish_state){
             .publishers.cookie = CALL_COOKIE_BIT | CALL_COOKIE_OTHER | RUN_CALLER_QUEUE,
-            .max_block_row = parameter_find(component_kind(world, id), "max.block.ms"),
-            .delivery_row = parameter_find(component_kind(world, id), "delivery.timeout.ms")};
+            .max_block_parameter = parameter_find(component_kind(world, id), "max.block.ms"),
+            .delivery_parameter = parameter_find(component_kind(world, id), "delivery.timeout.ms")};
     }
-    struct publishing *state = publishing_of(world, id);
+    struct publish_state *state = publish_state_of(world, id);
     state->publishers.max_block_ns =
-        timeout_read(world, id, state->max_block_row, PRODUCING_MAX_BLOCK_NS);
-    state->publishers.delivery_ns =
-        timeout_read(world, id, state->delivery_row, PRODUCING_DELIVERY_NS);
+        read_timeout_ns(world, id, state->max_block_parameter, PRODUCING_MAX_BLOCK_NS);
+    state->publishers.delivery_timeout_ns =
+        read_timeout_ns(world, id, state->delivery_parameter, PRODUCING_DELIVERY_NS);
     return true;
 }
 
 static void publish_start(struct world *world, struct run *run, const struct route_step *step)
 {
-    if (!publishing_prepare(world, run->process))
+    if (!prepare_publish_state(world, run->process))
         return;
     const struct run_item item = run_item(world, run, step);
     struct call_request request = run_call_request(world, run, step);
@@ -153,7 +154,7 @@ static void publish_start(struct world *world, struct run *run, const struct rou
                                      .flags = item.has_key ? REQUEST_EVENT_HAS_KEY : 0});
     run->wait = RUN_WAIT_RESPONSE;
     run->scratch[KEY] = item.has_key ? (uint64_t)item.key : run->origin.request;
-    run->scratch[PUBLICATION] = 0;
+    run->scratch[SCRATCH_PUBLICATION] = 0;
     run->scratch[CALL] = call_start(world, run->process, &request);
 }
 
@@ -161,15 +162,15 @@ static void publish_result(struct world *world, struct run *run, const struct ro
                            const struct call_result *result)
 {
     uint32_t id = run->process;
-    if (run->scratch[PUBLICATION] != 0) /* The previous attempt has timed out. */
-        publishers_abandon(world, id, &publishing_of(world, id)->publishers,
-                           (uint32_t)run->scratch[PUBLICATION]);
-    run->scratch[PUBLICATION] = 0;
+    if (run->scratch[SCRATCH_PUBLICATION] != 0) /* The previous attempt has timed out. */
+        publishers_abandon(world, id, &publish_state_of(world, id)->publishers,
+                           (uint32_t)run->scratch[SCRATCH_PUBLICATION]);
+    run->scratch[SCRATCH_PUBLICATION] = 0;
     if (result->news == CALL_READY)
-        attempt_send(world, run, step);
+        send_attempt(world, run, step);
     else
-        step_end(world, run, result->why);
-    publishing_drain(world, id);
+        end_step(world, run, result->why);
+    drain_publications(world, id);
 }
 
 /* The acknowledgment is late.  The producer keeps the record, so it may still arrive. */
@@ -177,62 +178,63 @@ static void publish_expired(struct world *world, struct run *run, const struct r
 {
     (void)step;
     struct call_result result;
-    publishers_abandon(world, run->process, &publishing_of(world, run->process)->publishers,
-                       (uint32_t)run->scratch[PUBLICATION]);
-    run->scratch[PUBLICATION] = 0;
+    publishers_abandon(world, run->process, &publish_state_of(world, run->process)->publishers,
+                       (uint32_t)run->scratch[SCRATCH_PUBLICATION]);
+    run->scratch[SCRATCH_PUBLICATION] = 0;
     if (call_finish(world, run->process, (uint32_t)run->scratch[CALL], REFUSED_TIMED_OUT, &result))
-        step_end(world, run, result.why);
+        end_step(world, run, result.why);
 }
 
-static void publish_socket(struct world *world, uint32_t id, const struct call_result *result)
+static void publish_on_socket_event(struct world *world, uint32_t id,
+                                    const struct call_result *result)
 {
-    publishers_socket(world, id, &publishing_of(world, id)->publishers,
-                      result->caller & ~RUN_CALLER_QUEUE, result->to,
-                      (enum socket_event)result->why);
-    publishing_drain(world, id);
+    publishers_on_socket(world, id, &publish_state_of(world, id)->publishers,
+                         result->caller & ~RUN_CALLER_QUEUE, result->peer,
+                         (enum socket_event)result->why);
+    drain_publications(world, id);
 }
 
 static void publish_timer(struct world *world, uint32_t id, uint32_t caller, uint64_t due_ns)
 {
     (void)caller;
-    struct publishing *state = publishing_of(world, id);
+    struct publish_state *state = publish_state_of(world, id);
     if (due_ns != state->timer_ns)
         return;
     state->timer_ns = 0;
     publishers_poll(world, id, &state->publishers);
-    publishing_drain(world, id);
+    drain_publications(world, id);
 }
 
-static void publish_gone(struct world *world, uint32_t id)
+static void publish_on_exit(struct world *world, uint32_t id)
 {
     struct runs *runs = runs_of(world, id);
     if (runs->queue == 0)
         return;
-    publishers_gone(world, &publishing_of(world, id)->publishers);
-    arena_give(&world->region, runs->queue, sizeof(struct publishing));
+    publishers_on_exit(world, &publish_state_of(world, id)->publishers);
+    arena_give(&world->region, runs->queue, sizeof(struct publish_state));
     runs->queue = 0;
 }
 
 const struct step_executor queue_executor = {.start = publish_start,
                                              .result = publish_result,
                                              .timer = publish_expired,
-                                             .process_result = publish_socket,
+                                             .process_result = publish_on_socket_event,
                                              .process_timer = publish_timer,
-                                             .gone = publish_gone};
+                                             .on_exit = publish_on_exit};
 
-void queue_find_events(struct world *world)
+void queue_mark_event_tables(struct world *world)
 {
     for (uint32_t table = 0; (table = component_next(world, table, KIND_TABLE)) != 0;)
         if (events_of(world, table) != NULL)
-            events_of(world, table)->published = 0;
+            events_of(world, table)->is_published = 0;
     for (uint32_t route = 0; (route = component_next(world, route, KIND_ROUTE)) != 0;) {
         const struct route_definition *definition =
             route_definition_at(world, route_of(world, route)->definition);
         for (uint32_t i = 0; i < 2 * definition->line_count; i++) {
             uint32_t table = table_of(world, definition_step(definition, i));
-            struct event_table *events = table != 0 ? events_need(world, table) : NULL;
+            struct event_table *events = table != 0 ? events_find_or_create(world, table) : NULL;
             if (events != NULL)
-                events->published = 1;
+                events->is_published = 1;
         }
     }
 }

@@ -6,6 +6,6 @@
 
 /* Marks the tables for which routes publish events, so that their event metrics have a value
  * even before the first message. A command may have changed the set of these tables. */
-void queue_find_events(struct world *world);
+void queue_mark_event_tables(struct world *world);
 
 #endif

@@ -11,12 +11,12 @@
 
 /* The indexes into run->scratch. SCRATCH_VALUE is the value of a `set`, or the row's value when
  * a `get` began. */
-enum { SCRATCH_KEY, SCRATCH_VALUE, SCRATCH_TABLE, SCRATCH_PLACE };
+enum { SCRATCH_KEY, SCRATCH_VALUE, SCRATCH_TABLE, SCRATCH_QUEUE_ENTRY };
 
 /* A key that one run is loading after a cache miss. That run is first in the key's QUEUE_FLIGHT. */
 struct flight {
     uint32_t next; /* The run's flights form a list from run->flight. */
-    uint32_t place;
+    uint32_t queue_entry;
     struct run_item item;
 };
 
@@ -34,12 +34,12 @@ struct call_request redis_request(struct world *world, const struct run *run,
 {
     struct call_request request = run_call_request(world, run, step);
     struct text key = TEXT(command.key);
-    run_item_add(&key, world, item);
+    run_item_append(&key, world, item);
     command.origin = run->origin;
     request.source = run->origin;
     request.effect = step->type == STEP_INCR ? route_step_target(world, step) : 0;
     request.flags |= CALL_HAS_SLOT;
-    if (!step_has(step, OPTION_TIMEOUT))
+    if (!step_has_option(step, OPTION_TIMEOUT))
         request.timeout_ns = calls_redis_timeout(world, run->process, request.timeout_ns);
     if (request.target != 0 &&
         call_target_at(world, run->process, request.target)->settings.lookup == LOOKUP_CLUSTER)
@@ -56,13 +56,13 @@ static struct run_item current_item(const struct run *run, const struct route_st
 
 /* --- Stale reads ------------------------------------------------------------------------------ */
 
-static void report_stale_read(struct world *world, struct origin at, struct anomaly anomaly,
+static void report_stale_read(struct world *world, struct origin origin, struct anomaly anomaly,
                               const struct key_version *version, struct table_change change)
 {
     anomaly.kind = ANOMALY_STALE_READ;
     anomaly.a = version == NULL ? 0 : version->row.request;
     anomaly.b = change.request;
-    anomaly.at = at;
+    anomaly.origin = origin;
     anomaly.age_ns = world->now_ns - change.time_ns;
     anomaly_report(world, &anomaly, 1);
 }
@@ -76,7 +76,7 @@ static void check_staleness(struct world *world, const struct run *run,
         component_at(world, table)->kind != KIND_TABLE)
         return;
     struct run_item item = current_item(run, step);
-    struct anomaly anomaly = {.table = table, .store = source->to, .key = item.key};
+    struct anomaly anomaly = {.table = table, .redis = source->peer, .key = item.key};
     struct table_row row = table_row(world, table, item.key);
     struct table_change change;
     /* A value that has not been replaced, such as that of a rolled-back write, has no age. */
@@ -84,7 +84,7 @@ static void check_staleness(struct world *world, const struct run *run,
         (!table_replaced(world, table, item.key, &value, &change) &&
          (value != 0 || !table_replaced(world, table, item.key, NULL, &change))))
         change = (struct table_change){world->now_ns, row.request};
-    run_item_add(&TEXT(anomaly.name), world, item);
+    run_item_append(&TEXT(anomaly.name), world, item);
     report_stale_read(world, run->origin, anomaly,
                       key_version_at(world, source->response.reply.position), change);
 }
@@ -102,7 +102,7 @@ static struct sql_value with_row_version(const struct world *world, const struct
     return value;
 }
 
-void redis_trace_to_row(struct world *world, uint32_t table, int64_t key, struct sql_value *operand)
+void redis_link_to_row(struct world *world, uint32_t table, int64_t key, struct sql_value *operand)
 {
     char name[NAME_BYTES + 24];
     const uint32_t depth = (uint32_t)(operand->source >> 32);
@@ -122,18 +122,18 @@ void redis_tag_cached_row(struct world *world, struct message *set, struct resp_
         *payload = row;
 }
 
-void redis_check_cached_row(struct world *world, uint32_t id, struct origin at, uint64_t began_ns,
-                            uint64_t key, const struct call_result *hit)
+void redis_check_cached_row(struct world *world, uint32_t id, struct origin origin,
+                            uint64_t started_ns, uint64_t key, const struct call_result *hit)
 {
     struct table_change change;
     const struct key_version *version =
         world->writes == 0 ? NULL : key_version_at(world, hit->response.reply.unused);
     if (version == NULL || !key_version_is_replaced(world, version, key, &change) ||
-        change.time_ns > began_ns)
+        change.time_ns > started_ns)
         return;
-    struct anomaly anomaly = {.process = id, .store = hit->to, .key = (int64_t)key};
+    struct anomaly anomaly = {.process = id, .redis = hit->peer, .key = (int64_t)key};
     text_printf(&TEXT(anomaly.name), "k:%" PRIu64, key);
-    report_stale_read(world, at, anomaly, version, change);
+    report_stale_read(world, origin, anomaly, version, change);
 }
 
 /* --- sync=yes --------------------------------------------------------------------------------- */
@@ -154,8 +154,8 @@ static void flight_begin(struct world *world, struct run *run, struct run_item i
     if (index == 0)
         return;
     *flight_at(world, run, index) =
-        (struct flight){run->flight, (uint32_t)run->scratch[SCRATCH_PLACE], item};
-    run->flight = index;
+        (struct flight){run->first_flight, (uint32_t)run->scratch[SCRATCH_QUEUE_ENTRY], item};
+    run->first_flight = index;
     run_done(world, run, nil);
 }
 
@@ -168,13 +168,13 @@ static void flight_join(struct world *world, struct run *run, const struct route
         run_done(world, run, nil);
         return;
     }
-    run->scratch[SCRATCH_PLACE] = run_queue_join(world, run, item);
+    run->scratch[SCRATCH_QUEUE_ENTRY] = run_queue_join(world, run, item);
     if (loader == NULL) {
         flight_begin(world, run, item, nil);
         return;
     }
     run->wait = RUN_WAIT_CACHE_FILL;
-    if (step_has(step, OPTION_TIMEOUT))
+    if (step_has_option(step, OPTION_TIMEOUT))
         run_timer_set(world, run, step->options[OPTION_TIMEOUT]);
 }
 
@@ -184,15 +184,15 @@ static struct run_item flight_end(struct world *world, struct run *run, uint32_t
     const struct flight flight = *flight_at(world, run, *link);
     rows_give(&world->region, &redis_client_of(world, run->process)->flights, sizeof flight, *link);
     *link = flight.next;
-    run_queue_leave(world, run->process, flight.place);
+    run_queue_leave(world, run->process, flight.queue_entry);
     return flight.item;
 }
 
-static struct run *take_waiter(struct world *world, uint32_t id, struct run_item item)
+static struct run *dequeue_waiter(struct world *world, uint32_t id, struct run_item item)
 {
     struct run *waiter = run_queue_first(world, id, item);
     if (waiter != NULL)
-        run_queue_leave(world, id, (uint32_t)waiter->scratch[SCRATCH_PLACE]);
+        run_queue_leave(world, id, (uint32_t)waiter->scratch[SCRATCH_QUEUE_ENTRY]);
     return waiter;
 }
 
@@ -204,12 +204,12 @@ static void share_value(struct world *world, struct run *run, const struct route
     int64_t value = (int64_t)run->scratch[SCRATCH_VALUE];
     if (run_queue_first(world, run->process, item) != run)
         return;
-    uint32_t *link = &run->flight;
+    uint32_t *link = &run->first_flight;
     for (struct flight *flight;
          flight = flight_at(world, run, *link), memcmp(&flight->item, &item, sizeof item) != 0;)
         link = &flight->next;
     flight_end(world, run, link);
-    for (struct run *waiter; (waiter = take_waiter(world, run->process, item)) != NULL;) {
+    for (struct run *waiter; (waiter = dequeue_waiter(world, run->process, item)) != NULL;) {
         check_staleness(world, waiter, run_step(world, waiter), value, result);
         run_done(world, waiter,
                  with_row_version(world, waiter, resp_reply_version(&result->response, value)));
@@ -219,11 +219,11 @@ static void share_value(struct world *world, struct run *run, const struct route
 /* A loader that succeeded without a `set` has nothing to share, so the next waiter loads. */
 static void redis_run_ended(struct world *world, struct run *run)
 {
-    while (run->flight != 0) {
-        struct run_item item = flight_end(world, run, &run->flight);
+    while (run->first_flight != 0) {
+        struct run_item item = flight_end(world, run, &run->first_flight);
         struct run *waiter;
-        while (run->failed && (waiter = take_waiter(world, run->process, item)) != NULL)
-            run_fail(world, waiter, run->why, run->outcome);
+        while (run->failed && (waiter = dequeue_waiter(world, run->process, item)) != NULL)
+            run_fail(world, waiter, run->refusal, run->outcome);
         if ((waiter = run_queue_first(world, run->process, item)) != NULL)
             flight_begin(world, waiter, item, (struct sql_value){0});
     }
@@ -232,7 +232,7 @@ static void redis_run_ended(struct world *world, struct run *run)
 static void redis_timer(struct world *world, struct run *run, const struct route_step *step)
 {
     (void)step;
-    run_queue_leave(world, run->process, (uint32_t)run->scratch[SCRATCH_PLACE]);
+    run_queue_leave(world, run->process, (uint32_t)run->scratch[SCRATCH_QUEUE_ENTRY]);
     run_fail(world, run, REFUSED_TIMED_OUT, NAME_NONE);
 }
 
@@ -241,11 +241,13 @@ static void redis_timer(struct world *world, struct run *run, const struct route
 static uint64_t draw_ttl_ms(struct world *world, const struct run *run,
                             const struct route_step *step)
 {
-    if (!step_has(step, OPTION_TTL))
+    if (!step_has_option(step, OPTION_TTL))
         return 0;
-    uint64_t ttl_ms = redis_round_up_ms(step->options[OPTION_TTL]), whole = 100 * PERCENT_ONE;
+    uint64_t ttl_ms = redis_round_up_ms(step->options[OPTION_TTL]),
+             hundred_percent = 100 * PERCENT_ONE;
     uint64_t jitter = step_option(step, OPTION_JITTER, 0);
-    uint64_t spread_ms = ttl_ms / whole * jitter + ttl_ms % whole * jitter / whole;
+    uint64_t spread_ms =
+        ttl_ms / hundred_percent * jitter + ttl_ms % hundred_percent * jitter / hundred_percent;
     if (spread_ms != 0)
         ttl_ms +=
             stream_below(&runs_of(world, run->process)->random, 2 * spread_ms + 1) - spread_ms;
@@ -270,7 +272,7 @@ struct call_request redis_step_request(struct world *world, struct run *run,
     } else if (step->type == STEP_INCR) {
         command.operation = OPERATION_INCR;
         command.value =
-            step_has(step, OPTION_BY) ? run_term(world, run, &step->value.left).number : 1;
+            step_has_option(step, OPTION_BY) ? run_term(world, run, &step->value.left).number : 1;
     } else if (step->type == STEP_EXPIRE) {
         command.operation = (step->flags & STEP_NX) != 0 ? OPERATION_EXPIRE_NX : OPERATION_EXPIRE;
     }
@@ -292,7 +294,7 @@ struct call_request redis_step_request(struct world *world, struct run *run,
     request.flags |= CALL_SHARED;
     const struct call_target *target =
         request.target == 0 ? NULL : call_target_at(world, run->process, request.target);
-    if (target != NULL && target->settings.lettuce && !step_has(step, OPTION_TIMEOUT))
+    if (target != NULL && target->settings.uses_lettuce && !step_has_option(step, OPTION_TIMEOUT))
         request.timeout_ns = target->settings.timeout_ns;
     /* A cached row can be read from its table again, so losing it is not a loss of data.  The
      * ledger follows values, which `expire` does not change. */
@@ -316,12 +318,13 @@ static void redis_result(struct world *world, struct run *run, const struct rout
                          const struct call_result *result)
 {
     const struct message *reply = &result->response;
-    name_id catches = run->in_handler ? NAME_NONE : run_line(world, run)->catches;
-    if (step->type == STEP_SET && run->flight != 0 &&
-        (result->why == 0 || catches == NAME_ERROR || catches == name_of_refusal(result->why)))
+    name_id caught_error = run->in_handler ? NAME_NONE : run_line(world, run)->caught_error;
+    if (step->type == STEP_SET && run->first_flight != 0 &&
+        (result->why == 0 || caught_error == NAME_ERROR ||
+         caught_error == name_of_refusal(result->why)))
         share_value(world, run, step, result);
     if (result->why == 0 || step_is_pipelined(step)) /* A pipeline may have succeeded in part. */
-        run_wrote(world, run, result->write);
+        run_record_write(world, run, result->write);
     if (result->why != 0) {
         run_fail(world, run, result->why, NAME_NONE);
         return;
@@ -343,7 +346,7 @@ static void redis_result(struct world *world, struct run *run, const struct rout
     }
 }
 
-static void redis_gone(struct world *world, uint32_t id)
+static void redis_on_exit(struct world *world, uint32_t id)
 {
     struct runs *runs = runs_of(world, id);
     if (runs->redis == 0)
@@ -361,4 +364,4 @@ const struct step_executor redis_executor = {.start = redis_start,
                                              .run_ended = redis_run_ended,
                                              .process_result = redis_lock_process_result,
                                              .process_timer = redis_lock_process_timer,
-                                             .gone = redis_gone};
+                                             .on_exit = redis_on_exit};

@@ -15,8 +15,7 @@ struct redis_client {
     struct vector subscriptions; /* The connections on which releases of locks arrive. */
 };
 /* If the operand came from the cached TABLE:KEY of this row, it becomes that version of the row. */
-void redis_trace_to_row(struct world *world, uint32_t table, int64_t key,
-                        struct sql_value *operand);
+void redis_link_to_row(struct world *world, uint32_t table, int64_t key, struct sql_value *operand);
 struct redis_client *redis_client_of(struct world *world, uint32_t id);
 
 /* Builds the call for an operation on the item.  It fills in the command's key and origin. */
@@ -41,7 +40,7 @@ void redis_lock_process_timer(struct world *world, uint32_t id, uint32_t caller,
 /* For `cache=`, a fill is tagged with the row that it stores, and a hit counts as a stale read
  * if that row was replaced before the step began. */
 void redis_tag_cached_row(struct world *world, struct message *set, struct resp_cached_row row);
-void redis_check_cached_row(struct world *world, uint32_t id, struct origin at, uint64_t began_ns,
-                            uint64_t key, const struct call_result *hit);
+void redis_check_cached_row(struct world *world, uint32_t id, struct origin origin,
+                            uint64_t started_ns, uint64_t key, const struct call_result *hit);
 
 #endif

@@ -77,7 +77,7 @@ static void wake_first(struct world *world, uint32_t id, uint32_t target, struct
 {
     struct run *run = run_queue_first(world, id, item);
     while (run != NULL && acquisition_of(run).target != target)
-        run = run_queue_next(world, acquisition_of(run).place);
+        run = run_queue_next(world, acquisition_of(run).queue_entry);
     if (run != NULL)
         wake(world, run);
 }
@@ -90,7 +90,7 @@ static struct run *next_waiter(struct world *world, uint32_t id, uint32_t target
         if (run->state == RUN_IS_WAITING && run_step(world, run)->type == STEP_LOCK &&
             run_step(world, run)->targets != NAME_NONE &&
             (run_step(world, run)->flags & STEP_IN_DATABASE) == 0 &&
-            acquisition_of(run).place != 0 && acquisition_of(run).target == target)
+            acquisition_of(run).queue_entry != 0 && acquisition_of(run).target == target)
             return run;
     }
     return NULL;
@@ -111,45 +111,46 @@ struct lock_subscription *redis_lock_subscription(struct world *world, uint32_t 
 
 /* A connection to a lost master stays open without traffic, so an idle connection is replaced:
  * soon if `is_suspect` is set, and otherwise when Redisson's PING would have tested it. */
-static void subscribe(struct world *world, uint32_t id, uint32_t target, bool suspect)
+static void subscribe(struct world *world, uint32_t id, uint32_t target, bool is_suspect)
 {
     struct lock_subscription *subscription = redis_lock_subscription(world, id, target);
-    if (subscription == NULL || subscription->backs_off)
+    if (subscription == NULL || subscription->is_backing_off)
         return;
-    if (subscription->confirmed &&
-        world->now_ns - subscription->received_ns >= (suspect ? RESUBSCRIBE_NS : MAX_SILENCE_NS)) {
+    if (subscription->is_confirmed && world->now_ns - subscription->received_ns >=
+                                          (is_suspect ? RESUBSCRIBE_NS : MAX_SILENCE_NS)) {
         call_cancel(world, id, subscription->call);
-        subscription->call = subscription->confirmed = 0;
+        subscription->call = subscription->is_confirmed = 0;
     }
     if (subscription->call != 0)
         return;
-    const struct string words[] = {string_of("PSUBSCRIBE"), string_of(RESP_LOCK_CHANNEL "*")};
+    const struct string argv[] = {string_of("PSUBSCRIBE"), string_of(RESP_LOCK_CHANNEL "*")};
     struct call_request request = {
         .target = target,
         .caller = RUN_CALLER_REDIS | CALLER_SUBSCRIPTION | target,
         .flags = CALL_SUBSCRIBES | CALL_HAS_SLOT,
         .timeout_ns = calls_redis_timeout(world, id, runs_of(world, id)->timeout_ns),
         .message = {.bytes = 52, .type = RESP_QUERY}};
-    char *packed = payload_write(world, &request.message, strings_packed_bytes(words, 2));
+    char *packed = payload_write(world, &request.message, strings_packed_bytes(argv, 2));
     if (packed == NULL)
         return;
-    strings_pack(packed, words, 2);
+    strings_pack(packed, argv, 2);
     subscription->call = call_start(world, id, &request);
 }
 
 /* The message's channel ends with the lock's name in braces, and the name can contain a hash tag.
  */
-static void release_received(struct world *world, uint32_t id, uint32_t target,
-                             const struct message *message)
+static void handle_release_message(struct world *world, uint32_t id, uint32_t target,
+                                   const struct message *message)
 {
-    const char *bytes = resp_answer_of(world, message);
-    const char *open = bytes == NULL ? NULL : memchr(bytes, '{', message->bytes);
-    const char *end =
-        open == NULL ? NULL : memchr(open, '\r', message->bytes - (size_t)(open - bytes));
+    const char *bytes = resp_reply_content(world, message);
+    const char *open_brace = bytes == NULL ? NULL : memchr(bytes, '{', message->bytes);
+    const char *end = open_brace == NULL
+                          ? NULL
+                          : memchr(open_brace, '\r', message->bytes - (size_t)(open_brace - bytes));
     char name[RESP_KEY_BYTES] = "";
-    if (end == NULL || end - open < 2)
+    if (end == NULL || end - open_brace < 2)
         return;
-    text_add_bytes(&TEXT(name), open + 1, (size_t)(end - open - 2));
+    text_add_bytes(&TEXT(name), open_brace + 1, (size_t)(end - open_brace - 2));
     struct run_item item = {.queue = QUEUE_REDIS_LOCK};
     char *colon = strchr(name, ':');
     item.has_key = colon != NULL && string_number(string_of(colon + 1), &item.key);
@@ -159,26 +160,26 @@ static void release_received(struct world *world, uint32_t id, uint32_t target,
     wake_first(world, id, target, item);
 }
 
-static void subscription_result(struct world *world, uint32_t id, uint32_t target,
-                                const struct call_result *result)
+static void handle_subscription_result(struct world *world, uint32_t id, uint32_t target,
+                                       const struct call_result *result)
 {
     struct lock_subscription *subscription = redis_lock_subscription(world, id, target);
     const struct message *message = &result->response;
-    bool open = result->news == CALL_MESSAGE;
-    if (!open || message->type != RESP_ANSWER) {
-        if (open)
+    bool is_open = result->news == CALL_MESSAGE;
+    if (!is_open || message->type != RESP_ANSWER) {
+        if (is_open)
             call_cancel(world, id, subscription->call);
-        subscription->call = subscription->confirmed = 0;
-        subscription->backs_off = 1;
-        runs_after(world, id, RESUBSCRIBE_NS, result->caller, 0);
+        subscription->call = subscription->is_confirmed = 0;
+        subscription->is_backing_off = 1;
+        runs_set_process_timer(world, id, RESUBSCRIBE_NS, result->caller, 0);
         return;
     }
     subscription->received_ns = world->now_ns;
-    if (subscription->confirmed) {
-        release_received(world, id, target, message);
+    if (subscription->is_confirmed) {
+        handle_release_message(world, id, target, message);
         return;
     }
-    subscription->confirmed = 1;
+    subscription->is_confirmed = 1;
     /* Any lock may have been released while the process was not subscribed. */
     for (struct run *run = next_waiter(world, id, target, 0); run != NULL;
          run = next_waiter(world, id, target, run->index))
@@ -192,7 +193,7 @@ static struct run_lock *held_lock(struct world *world, uint32_t id, uint32_t ind
 {
     struct run *run = index <= runs_of(world, id)->runs.used ? run_at(world, id, index) : NULL;
     for (uint32_t i = 0; run != NULL && i < ROUTE_LOCKS_MAX; i++)
-        if (run->locks[i].holder != 0 && run->locks[i].handle == serial)
+        if (run->locks[i].holder_entry != 0 && run->locks[i].handle == serial)
             return &run->locks[i];
     return NULL;
 }
@@ -201,7 +202,7 @@ void redis_lock_process_timer(struct world *world, uint32_t id, uint32_t caller,
 {
     uint32_t index = caller & CALLER_INDEX;
     if ((caller & CALLER_SUBSCRIPTION) != 0) {
-        redis_lock_subscription(world, id, index)->backs_off = 0;
+        redis_lock_subscription(world, id, index)->is_backing_off = 0;
         if (next_waiter(world, id, index, 0) != NULL)
             subscribe(world, id, index, false);
         return;
@@ -215,14 +216,14 @@ void redis_lock_process_timer(struct world *world, uint32_t id, uint32_t caller,
         lock->item, OPERATION_RENEW, lock->handle);
     request.caller = caller;
     call_start(world, id, &request);
-    runs_after(world, id, WATCHDOG_PERIOD_NS, caller, data);
+    runs_set_process_timer(world, id, WATCHDOG_PERIOD_NS, caller, data);
 }
 
 void redis_lock_process_result(struct world *world, uint32_t id, const struct call_result *result)
 {
     uint32_t index = result->caller & CALLER_INDEX;
     if ((result->caller & CALLER_SUBSCRIPTION) != 0) {
-        subscription_result(world, id, index, result);
+        handle_subscription_result(world, id, index, result);
     } else if (result->why == 0 && result->response.type == RESP_NIL) {
         struct run_lock *lock =
             held_lock(world, id, index, (uint32_t)resp_reply_value(&result->response));
@@ -237,17 +238,18 @@ void redis_lock_process_result(struct world *world, uint32_t id, const struct ca
 static void start_waiting(struct world *world, struct run *run, const struct route_step *step)
 {
     struct acquisition acquisition = acquisition_of(run);
-    if (step_option(step, OPTION_WAIT, TIME_NEVER) != 0 && !step_has(step, OPTION_POLL))
-        acquisition.place = run_queue_join(world, run, item_of(run, step));
+    if (step_option(step, OPTION_WAIT, TIME_NEVER) != 0 && !step_has_option(step, OPTION_POLL))
+        acquisition.queue_entry = run_queue_join(world, run, item_of(run, step));
     acquisition_save(run, acquisition);
 }
 
 static void lock_start(struct world *world, struct run *run, const struct route_step *step)
 {
-    bool locks = step->type == STEP_LOCK;
-    struct run_lock lock = locks ? (struct run_lock){.item = run_item(world, run, step),
-                                                     .handle = request_run(world) & ~HANDLE_LOST}
-                                 : run_lock_released(world, run, step);
+    bool is_lock = step->type == STEP_LOCK;
+    struct run_lock lock = is_lock
+                               ? (struct run_lock){.item = run_item(world, run, step),
+                                                   .handle = request_new_run(world) & ~HANDLE_LOST}
+                               : run_lock_released(world, run, step);
     uint64_t wait_ns = step_option(step, OPTION_WAIT, TIME_NEVER);
     struct acquisition acquisition = {
         .key = lock.item.key,
@@ -255,43 +257,43 @@ static void lock_start(struct world *world, struct run *run, const struct route_
         .handle = lock.handle,
         .target = (uint16_t)call_target(world, run->process, name_text(world, step->targets))};
     acquisition_save(run, acquisition);
-    if (locks)
+    if (is_lock)
         start_waiting(world, run, step);
     run_trace(world, run,
               (struct request_event){.kind = REQUEST_STEP_STARTED,
                                      .flags = lock.item.has_key ? REQUEST_EVENT_HAS_KEY : 0,
                                      .key = lock.item.key});
-    redis_lock_send(world, run, step, locks ? OPERATION_LOCK : OPERATION_UNLOCK, LOCK_TRYING);
+    redis_lock_send(world, run, step, is_lock ? OPERATION_LOCK : OPERATION_UNLOCK, LOCK_TRYING);
 }
 
-static void stop_waiting(struct world *world, struct run *run, uint32_t store)
+static void stop_waiting(struct world *world, struct run *run, uint32_t master)
 {
     struct acquisition acquisition = acquisition_of(run);
-    if (acquisition.place != 0)
-        run_queue_leave(world, run->process, acquisition.place);
-    acquisition.place = 0;
-    acquisition.store = store;
+    if (acquisition.queue_entry != 0)
+        run_queue_leave(world, run->process, acquisition.queue_entry);
+    acquisition.queue_entry = 0;
+    acquisition.master = master;
     acquisition_save(run, acquisition);
 }
 
 /* A wake-up that the run has not used goes to the next waiter. */
 static void give_up(struct world *world, struct run *run, const struct route_step *step,
-                    unsigned why)
+                    unsigned refusal)
 {
     stop_waiting(world, run, 0);
     if (run->phase == LOCK_TRYING_SIGNALED ||
-        (run->phase == LOCK_TRYING_WOKEN && why != REFUSED_LOCK_TIMEOUT))
+        (run->phase == LOCK_TRYING_WOKEN && refusal != REFUSED_LOCK_TIMEOUT))
         wake_first(world, run->process, acquisition_of(run).target, item_of(run, step));
-    run_fail(world, run, why, NAME_NONE);
+    run_fail(world, run, refusal, NAME_NONE);
 }
 
 void redis_lock_acquired(struct world *world, struct run *run, const struct route_step *step)
 {
     const struct acquisition acquisition = acquisition_of(run);
-    run_lock_acquired(world, run, item_of(run, step), acquisition.handle, acquisition.store);
-    if (!step_has(step, OPTION_LEASE))
-        runs_after(world, run->process, WATCHDOG_PERIOD_NS, RUN_CALLER_REDIS | run->index,
-                   acquisition.handle);
+    run_lock_acquired(world, run, item_of(run, step), acquisition.handle, acquisition.master);
+    if (!step_has_option(step, OPTION_LEASE))
+        runs_set_process_timer(world, run->process, WATCHDOG_PERIOD_NS,
+                               RUN_CALLER_REDIS | run->index, acquisition.handle);
     run_done(world, run, sql_number(1));
 }
 
@@ -309,7 +311,7 @@ static void handle_lock_contention(struct world *world, struct run *run,
         const struct key_version *holder = key_version_at(world, reply->reply.position);
         run_trace(world, run,
                   (struct request_event){.kind = REQUEST_WAITS_FOR_LOCK,
-                                         .other = holder == NULL ? 0 : holder->row.request});
+                                         .lock_holder = holder == NULL ? 0 : holder->row.request});
         run->wait = RUN_WAIT_LOCK;
     }
     if (run->phase == LOCK_TRYING_SIGNALED) {
@@ -317,13 +319,13 @@ static void handle_lock_contention(struct world *world, struct run *run,
         return;
     }
     uint64_t ttl_ms = (uint64_t)resp_reply_value(reply),
-             left_ns = acquisition.deadline_ns - world->now_ns;
-    uint64_t sleep_ns =
-        step_option(step, OPTION_POLL, ttl_ms < left_ns / MS_NS ? ttl_ms * MS_NS : left_ns);
+             remaining_ns = acquisition.deadline_ns - world->now_ns;
+    uint64_t sleep_ns = step_option(step, OPTION_POLL,
+                                    ttl_ms < remaining_ns / MS_NS ? ttl_ms * MS_NS : remaining_ns);
     run->phase = LOCK_SLEEPING;
-    if (sleep_ns < left_ns || acquisition.deadline_ns != TIME_NEVER)
-        run_timer_set(world, run, sleep_ns < left_ns ? sleep_ns : left_ns);
-    if (acquisition.place != 0)
+    if (sleep_ns < remaining_ns || acquisition.deadline_ns != TIME_NEVER)
+        run_timer_set(world, run, sleep_ns < remaining_ns ? sleep_ns : remaining_ns);
+    if (acquisition.queue_entry != 0)
         subscribe(world, run->process, acquisition.target, false);
 }
 
@@ -336,7 +338,7 @@ static void lock_timer(struct world *world, struct run *run, const struct route_
     }
     if (run->phase != LOCK_SLEEPING)
         return;
-    if (acquisition.place != 0)
+    if (acquisition.queue_entry != 0)
         subscribe(world, run->process, acquisition.target, true);
     if (world->now_ns >= acquisition.deadline_ns)
         give_up(world, run, step, REFUSED_LOCK_TIMEOUT);
@@ -350,7 +352,7 @@ static void log_lost_lock(struct world *world, const struct run *run, const stru
     struct text text = TEXT(line);
     text_add(&text, "java.lang.IllegalMonitorStateException: attempt to unlock lock, not locked by "
                     "current thread: ");
-    run_item_add(&text, world, item_of(run, step));
+    run_item_append(&text, world, item_of(run, step));
     component_log_often(world, run->process, line);
     trace(world, run->process, TRACE_LOCK_LOST, run->origin.route, run->origin.request);
 }
@@ -370,7 +372,7 @@ static void lock_result(struct world *world, struct run *run, const struct route
     } else if (reply->type == RESP_NIL) {
         handle_lock_contention(world, run, step, reply);
     } else {
-        stop_waiting(world, run, result->to);
+        stop_waiting(world, run, result->peer);
         redis_lock_confirm(world, run, step);
     }
 }

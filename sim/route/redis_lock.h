@@ -17,7 +17,7 @@ enum lock_phase {
     LOCK_SLEEPING,
     LOCK_COUNTING_REPLICAS,
     LOCK_REPLICATING,
-    LOCK_GIVING_BACK,
+    LOCK_RELEASING,
     LOCK_BACKING_OFF
 };
 
@@ -25,20 +25,20 @@ enum lock_phase {
 struct acquisition {
     int64_t key;
     uint64_t deadline_ns;
-    uint32_t handle; /* Unique within the simulation. It is the lower half of the token. */
-    uint32_t place;  /* Entry in QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
-    uint32_t store;
+    uint32_t handle;      /* Unique within the simulation. It is the lower half of the token. */
+    uint32_t queue_entry; /* Entry in QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
+    uint32_t master;
     uint16_t target;
-    uint8_t awaited;     /* The replicas that the last WAIT asked for. */
-    uint8_t retries : 7; /* Retries after attempts that no replica confirmed. */
+    uint8_t awaited_replicas; /* The replicas that the last WAIT asked for. */
+    uint8_t retries : 7;      /* Retries after attempts that no replica confirmed. */
     /* The lock of such an attempt is being released, and the replicas are asked to confirm that. */
-    uint8_t is_given_back : 1;
+    uint8_t is_released : 1;
 };
 _Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
 
 struct lock_subscription {
     uint32_t target;
-    uint16_t confirmed, backs_off;
+    uint16_t is_confirmed, is_backing_off;
     uint32_t call;
     uint32_t replicas;    /* The last count from INFO plus 1, or 0.  It outlives the connection. */
     uint64_t received_ns; /* The time of its last message. */

@@ -38,13 +38,13 @@ static void retry_or_fail(struct world *world, struct run *run, const struct rou
         return;
     }
     acquisition.retries++;
-    acquisition.is_given_back = 0;
+    acquisition.is_released = 0;
     acquisition_save(run, acquisition);
     run->phase = LOCK_BACKING_OFF;
     run_timer_set(world, run, redisson_delay_ns(world, run->process, acquisition.retries));
 }
 
-static void confirmation_end(struct world *world, struct run *run, const struct route_step *step,
+static void end_confirmation(struct world *world, struct run *run, const struct route_step *step,
                              bool confirmed)
 {
     struct acquisition acquisition = acquisition_of(run);
@@ -52,14 +52,14 @@ static void confirmation_end(struct world *world, struct run *run, const struct 
         if (!confirmed)
             log_unconfirmed(world, run);
         run_done(world, run, sql_number(1));
-    } else if (acquisition.is_given_back) {
+    } else if (acquisition.is_released) {
         retry_or_fail(world, run, step);
     } else if (confirmed) {
         redis_lock_acquired(world, run, step);
     } else {
-        acquisition.is_given_back = 1;
+        acquisition.is_released = 1;
         acquisition_save(run, acquisition);
-        redis_lock_send(world, run, step, OPERATION_UNLOCK, LOCK_GIVING_BACK);
+        redis_lock_send(world, run, step, OPERATION_UNLOCK, LOCK_RELEASING);
     }
 }
 
@@ -67,11 +67,11 @@ static void send_wait(struct world *world, struct run *run, const struct route_s
                       uint64_t replicas)
 {
     if (replicas == 0) {
-        confirmation_end(world, run, step, true);
+        end_confirmation(world, run, step, true);
         return;
     }
     struct acquisition acquisition = acquisition_of(run);
-    acquisition.awaited = (uint8_t)replicas;
+    acquisition.awaited_replicas = (uint8_t)replicas;
     acquisition_save(run, acquisition);
     struct call_request request = redis_lock_request(world, run, step, OPERATION_RENEW);
     request.timeout_ns += request.timeout_ns == 0 ? 0 : WAIT_TIMEOUT_MS * MS_NS;
@@ -90,41 +90,43 @@ void redis_lock_confirm(struct world *world, struct run *run, const struct route
         send_wait(world, run, step, replicas);
         return;
     }
-    const struct lock_subscription *known =
+    const struct lock_subscription *subscription =
         redis_lock_subscription(world, run->process, acquisition_of(run).target);
-    if (known != NULL && known->replicas != 0)
-        send_wait(world, run, step, known->replicas - 1);
+    if (subscription != NULL && subscription->replicas != 0)
+        send_wait(world, run, step, subscription->replicas - 1);
     else
         redis_lock_send(world, run, step, OPERATION_INFO, LOCK_COUNTING_REPLICAS);
 }
 
-static void remember_replicas(struct world *world, const struct run *run, uint32_t count_plus_one)
+static void cache_replica_count(struct world *world, const struct run *run, uint32_t count_plus_one)
 {
-    struct lock_subscription *known =
+    struct lock_subscription *subscription =
         redis_lock_subscription(world, run->process, acquisition_of(run).target);
-    if (known != NULL)
-        known->replicas = count_plus_one;
+    if (subscription != NULL)
+        subscription->replicas = count_plus_one;
 }
 
 void redis_lock_confirm_result(struct world *world, struct run *run, const struct route_step *step,
                                const struct call_result *result)
 {
     const struct acquisition acquisition = acquisition_of(run);
-    bool is_connected = replicas_option(world, run, step) == REPLICAS_CONNECTED;
+    bool waits_for_connected = replicas_option(world, run, step) == REPLICAS_CONNECTED;
     /* After a failover, a reply from the new master does not show that the lock was replicated. */
-    bool answered = result->why == 0 && result->to == acquisition.store;
-    if (is_connected && result->why != 0 && step->type == STEP_LOCK && !acquisition.is_given_back) {
+    bool replied_by_master = result->why == 0 && result->peer == acquisition.master;
+    if (waits_for_connected && result->why != 0 && step->type == STEP_LOCK &&
+        !acquisition.is_released) {
         run_fail(world, run, result->why, NAME_NONE); /* The lock stays until its lease ends. */
     } else if (run->phase == LOCK_REPLICATING) {
-        uint64_t synced = answered ? result->response.count.replicas : 0;
-        if (is_connected && synced != acquisition.awaited)
-            remember_replicas(world, run, 0);
-        confirmation_end(world, run, step, synced >= (is_connected ? 1 : acquisition.awaited));
-    } else if (!answered || !is_connected) {
-        confirmation_end(world, run, step, false);
+        uint64_t synced = replied_by_master ? result->response.count.replicas : 0;
+        if (waits_for_connected && synced != acquisition.awaited_replicas)
+            cache_replica_count(world, run, 0);
+        end_confirmation(world, run, step,
+                         synced >= (waits_for_connected ? 1 : acquisition.awaited_replicas));
+    } else if (!replied_by_master || !waits_for_connected) {
+        end_confirmation(world, run, step, false);
     } else {
         if (run->phase == LOCK_COUNTING_REPLICAS)
-            remember_replicas(world, run, (uint32_t)resp_reply_value(&result->response) + 1);
+            cache_replica_count(world, run, (uint32_t)resp_reply_value(&result->response) + 1);
         redis_lock_confirm(world, run, step);
     }
 }

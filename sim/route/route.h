@@ -30,7 +30,7 @@ struct route {
     uint32_t slot; /* Unique among the routes, and below ROUTES_MAX. */
     uint32_t unused;
     uint64_t thrown; /* Bit i is set if a caller can receive outcome i as a failure. */
-    struct route_break pending;
+    struct route_break pending_break;
     /* The other counters are in sim/ledger/anomalies.h. */
     uint64_t runs, running, retries, statements, failed;
     /* Set by a `get` of TABLE:KEY or a read on a standby.  Until then, staleness has no value. */
@@ -53,7 +53,7 @@ void route_count_run(struct world *world, uint32_t id, name_id outcome, bool fai
 
 /* Returns the route named by the command's word at index `argument`. Otherwise sets the error
  * and returns 0. */
-uint32_t need_route(struct world *world, const struct command *command, uint16_t word,
+uint32_t need_route(struct world *world, const struct command *command, uint16_t argument,
                     struct error *error);
 /* Gives each route a metric for every name that the routes which it calls can throw. */
 void routes_inherit_outcomes(struct world *world);

@@ -12,21 +12,21 @@
 
 uint32_t run_start(struct world *world, uint32_t id, const struct run_request *request)
 {
-    struct runs *all = runs_of(world, id);
-    if (all->spare == 0) {
-        if ((all->spare = rows_take(&world->region, &all->runs, sizeof(struct run))) == 0)
+    struct runs *runs = runs_of(world, id);
+    if (runs->free_list == 0) {
+        if ((runs->free_list = rows_take(&world->region, &runs->runs, sizeof(struct run))) == 0)
             return 0;
-        run_at(world, id, all->spare)->index = all->spare;
-        run_at(world, id, all->spare)->process = id;
+        run_at(world, id, runs->free_list)->index = runs->free_list;
+        run_at(world, id, runs->free_list)->process = id;
     }
     ref definition = request->definition;
     if (request->route != 0) {
         definition = route_of(world, request->route)->definition;
         route_of(world, request->route)->running++;
     }
-    struct run *run = run_at(world, id, all->spare);
-    all->spare = run->after;
-    all->count++;
+    struct run *run = run_at(world, id, runs->free_list);
+    runs->free_list = run->next;
+    runs->count++;
     memset(&run->write, 0, offsetof(struct run, key) - offsetof(struct run, write));
     run->tag = request->tag;
     run->view = request->view;
@@ -34,8 +34,8 @@ uint32_t run_start(struct world *world, uint32_t id, const struct run_request *r
     run->origin = (struct origin){.request = request->request, .route = request->route};
     run->number = request->number;
     run->started_ns = world->now_ns;
-    run->state = RUN_IS_BETWEEN;
-    run->origin.run = request_run(world);
+    run->state = RUN_IS_BETWEEN_LINES;
+    run->origin.run = request_new_run(world);
     memset(run->variables, 0,
            route_definition_at(world, definition)->variable_count * sizeof run->variables[0]);
     if (request_is_traced(world, request->request))
@@ -48,28 +48,29 @@ void run_set_key(struct world *world, uint32_t id, uint32_t run, int64_t key)
     run_at(world, id, run)->key = key;
     run_at(world, id, run)->has_key = 1;
     if (run_at(world, id, run)->origin.request != 0) /* Only a request can have duplicates. */
-        request_run_handles(world, run_at(world, id, run)->origin.run, (uint64_t)key);
+        request_run_set_key(world, run_at(world, id, run)->origin.run, (uint64_t)key);
 }
 
 void run_inherit(struct world *world, uint32_t id, uint32_t index, uint32_t token)
 {
     struct run *run = run_at(world, id, index);
-    run->has_key = request_run_inherits(world, run->origin.run, token, &run->key);
+    run->has_key = request_run_inherit_context(world, run->origin.run, token, &run->key);
 }
 
-HOT void run_recycle(struct runs *all, struct run *run)
+HOT void run_recycle(struct runs *runs, struct run *run)
 {
     run->definition = 0;
     run->state = RUN_IS_FREE;
-    run->after = all->spare;
-    all->spare = run->index;
-    all->count--;
+    run->next = runs->free_list;
+    runs->free_list = run->index;
+    runs->count--;
 }
 
 void run_free(struct world *world, struct run *run)
 {
     if (request_is_traced(world, run->origin.request)) {
-        const char *name = run->state == RUN_IS_BETWEEN ? name_text(world, run->outcome) : NULL;
+        const char *name =
+            run->state == RUN_IS_BETWEEN_LINES ? name_text(world, run->outcome) : NULL;
         run_trace(world, run, (struct request_event){.kind = REQUEST_RUN_ENDED, .name = name});
     }
     if (run->has_lists) {
@@ -91,11 +92,11 @@ HOT void run_finish(struct world *world, struct run *run, struct run_result *res
         run->outcome = NAME_OK;
     if (run->in_listener)
         run_listener_end(world, run);
-    if (run->flight != 0)
+    if (run->first_flight != 0)
         run_process_executor(RUN_CALLER_REDIS)->run_ended(world, run);
     *result = (struct run_result){.status = run->failed ? run->status : 200,
                                   .outcome = run->outcome,
-                                  .why = run->failed ? run->why : 0,
+                                  .refusal = run->failed ? run->refusal : 0,
                                   .flags = run->result_flags,
                                   .write = run->write};
     if (run->origin.route != 0) {
@@ -136,13 +137,13 @@ COLD static void step_stop_slow(struct world *world, struct run *run)
 
 HOT void step_stop(struct world *world, struct run *run)
 {
-    struct runs *all = runs_of(world, run->process);
-    if ((run->timer | all->first_ready | all->ready.first) != 0 || run->tag == 0) {
+    struct runs *runs = runs_of(world, run->process);
+    if ((run->timer | runs->first_ready | runs->ready.first) != 0 || run->tag == 0) {
         step_stop_slow(world, run);
         return;
     }
     if (run->state != RUN_IS_STARTING)
-        all->first_ready = run->tag;
+        runs->first_ready = run->tag;
     run->state = RUN_IS_DONE;
 }
 
@@ -152,15 +153,15 @@ void run_done(struct world *world, struct run *run, struct sql_value result)
     step_stop(world, run);
 }
 
-void run_fail(struct world *world, struct run *run, unsigned why, name_id error)
+void run_fail(struct world *world, struct run *run, unsigned refusal, name_id error)
 {
-    run->error = error != NAME_NONE ? error : name_of_refusal((enum refusal)why);
-    run->why = (uint16_t)why;
+    run->error = error != NAME_NONE ? error : name_of_refusal((enum refusal)refusal);
+    run->refusal = (uint16_t)refusal;
     run->status = run->error == NAME_TIMEOUT ? 504 : 502;
     step_stop(world, run);
 }
 
-void run_wrote(struct world *world, struct run *run, uint64_t write)
+void run_record_write(struct world *world, struct run *run, uint64_t write)
 {
     if (write == 0)
         return;
@@ -183,17 +184,17 @@ HOT void step_start(struct world *world, struct run *run, const struct route_ste
 
 HOT void line_end(const struct world *world, struct run *run, struct route_line *line)
 {
-    line->stats.passes++;
+    line->stats.executions++;
     line->stats.total_ns += world->now_ns - run->line_started_ns;
     run->origin.line++;
-    run->state = RUN_IS_BETWEEN;
+    run->state = RUN_IS_BETWEEN_LINES;
 }
 
 /* Starts the iteration `origin.iteration` of a `for`, or ends the line after the last one. */
-COLD static void loop_continue(struct world *world, struct run *run, struct route_line *line)
+COLD static void continue_loop(struct world *world, struct run *run, struct route_line *line)
 {
     const struct sql_value *list = &run->variables[line->list.number];
-    if (run->closing || run->origin.iteration >= list->number) {
+    if (run->in_cleanup || run->origin.iteration >= list->number) {
         line->stats.iterations += run->origin.iteration;
         run->origin.iteration = 0;
         line_end(world, run, line);
@@ -211,53 +212,56 @@ static bool condition_holds(struct world *world, struct run *run, const struct r
 }
 
 /* Returns true if the line is skipped, because a listener only runs after a successful commit. */
-COLD static bool listener_boundary(struct world *world, struct run *run)
+COLD static bool cross_listener_boundary(struct world *world, struct run *run)
 {
     if (run->in_listener && run->depth == 0) /* An appended `commit` still belongs to it. */
         run_listener_end(world, run);
-    else if (!run->in_listener && !run->closing)
+    else if (!run->in_listener && !run->in_cleanup)
         return true;
     return false;
 }
 
 HOT void line_start(struct world *world, struct run *run, struct route_line *line)
 {
-    if ((line->listener != LISTENER_NONE) != run->in_listener && listener_boundary(world, run)) {
+    if ((line->listener != LISTENER_NONE) != run->in_listener &&
+        cross_listener_boundary(world, run)) {
         run->origin.line++;
         return;
     }
-    if (run->origin.route != 0 && route_of(world, run->origin.route)->pending.fault != 0 &&
-        run_breaks(world, run))
+    if (run->origin.route != 0 && route_of(world, run->origin.route)->pending_break.fault != 0 &&
+        run_hit_break(world, run))
         return;
     run->origin.site_offset = (int8_t)line->site_offset;
-    if (line->condition.left.type != TERM_ABSENT && !run->closing &&
+    if (line->condition.left.type != TERM_ABSENT && !run->in_cleanup &&
         !condition_holds(world, run, line))
         line_end(world, run, line);
     else if (line->list.type != TERM_ABSENT)
-        loop_continue(world, run, line);
+        continue_loop(world, run, line);
     else
         step_start(world, run, &line->step);
 }
 
 /* Returns true if the step after `catch` has started. */
-COLD static bool step_failed(struct world *world, struct run *run, const struct route_line *line)
+COLD static bool handle_step_failure(struct world *world, struct run *run,
+                                     const struct route_line *line)
 {
     name_id error = run->error;
     run->error = NAME_NONE;
     run_trace(world, run,
               (struct request_event){.kind = REQUEST_STEP_FAILED, .name = name_text(world, error)});
-    if (run->in_handler || (line->catches != error && line->catches != NAME_ERROR)) {
+    if (run->in_handler || (line->caught_error != error && line->caught_error != NAME_ERROR)) {
         run->outcome = error;
-        run->closing = run->failed = 1;
+        run->in_cleanup = run->failed = 1;
         return false;
     }
     /* A caught failure of `begin` or `commit` leaves no transaction to retry. */
     struct run_session *session = &run->sessions[run->depth != 0 ? run->depth - 1 : 0];
     if (run->depth != 0 && session->state == SESSION_ENDED) {
-        if (session->cure != 0 && mitigation_attempt_ended(world, run->process, session->cure,
-                                                           run->why) == MITIGATION_RETRIED)
-            mitigation_drop(world, run->process, session->cure);
-        session->cure = 0;
+        if (session->mitigation_call != 0 &&
+            mitigation_attempt_ended(world, run->process, session->mitigation_call, run->refusal) ==
+                MITIGATION_RETRIED)
+            mitigation_drop(world, run->process, session->mitigation_call);
+        session->mitigation_call = 0;
         run_session_close(world, run);
     }
     if (line->variable != 0)
@@ -286,10 +290,10 @@ COLD static void trace_result(const struct world *world, const struct run *run)
                   .kind = REQUEST_STEP_DONE, .flags = flags, .value = run->result.number});
 }
 
-HOT void step_ended(struct world *world, struct run *run, struct route_line *line)
+HOT void handle_step_end(struct world *world, struct run *run, struct route_line *line)
 {
     if (run->error != NAME_NONE) {
-        if (step_failed(world, run, line))
+        if (handle_step_failure(world, run, line))
             return;
     } else {
         if (request_is_traced(world, run->origin.request))
@@ -309,11 +313,11 @@ HOT void step_ended(struct world *world, struct run *run, struct route_line *lin
         return;
     }
     run->origin.iteration++;
-    if (run_is_in_step_mode(world, run) && !run->closing &&
+    if (run_is_in_step_mode(world, run) && !run->in_cleanup &&
         run->origin.iteration < run->variables[line->list.number].number)
-        run->state = RUN_IS_BETWEEN; /* The next iteration is held like a line. */
+        run->state = RUN_IS_BETWEEN_LINES; /* The next iteration is held like a line. */
     else
-        loop_continue(world, run, line);
+        continue_loop(world, run, line);
 }
 
 /* --- Cleanup and retries ---------------------------------------------------------------------- */
@@ -323,7 +327,7 @@ static unsigned retry_depth(const struct run *run, const struct route_line *line
 {
     for (unsigned depth = run->failed ? run->depth : 0; depth != 0; depth--) {
         const struct run_session *session = &run->sessions[depth - 1];
-        if (session->cure != 0 ||
+        if (session->mitigation_call != 0 ||
             session->retries < step_option(&lines[session->line].step, OPTION_RETRY, 0))
             return depth;
     }
@@ -338,27 +342,28 @@ static unsigned cleanup_line(const struct run *run, const struct route_line *lin
     if (run->depth != 0 && run->sessions[run->depth - 1].state != SESSION_ENDED)
         first = lines[run->sessions[run->depth - 1].line].step.partner;
     for (const struct run_lock *lock = run->locks; lock < run->locks + ROUTE_LOCKS_MAX; lock++)
-        if (lock->holder != 0 && lock->line >= from && lines[lock->line].step.partner < first)
+        if (lock->holder_entry != 0 && lock->line >= from && lines[lock->line].step.partner < first)
             first = lines[lock->line].step.partner;
     return first;
 }
 
 /* The process's mitigations retry first, and the transaction's own `retry=` surrounds them. */
-static bool transaction_retry(struct world *world, struct run *run, const struct route_line *lines)
+static bool retry_transaction(struct world *world, struct run *run, const struct route_line *lines)
 {
     struct run_session *session = &run->sessions[run->depth - 1];
     const struct route_step *begin = &lines[session->line].step;
-    if (session->cure != 0 && mitigation_attempt_ended(world, run->process, session->cure,
-                                                       run->why) != MITIGATION_RETRIED)
-        session->cure = 0;
-    if (session->cure == 0 && session->retries >= step_option(begin, OPTION_RETRY, 0))
+    if (session->mitigation_call != 0 &&
+        mitigation_attempt_ended(world, run->process, session->mitigation_call, run->refusal) !=
+            MITIGATION_RETRIED)
+        session->mitigation_call = 0;
+    if (session->mitigation_call == 0 && session->retries >= step_option(begin, OPTION_RETRY, 0))
         return false;
     run_count_retries(world, run, 1);
-    run->closing = run->failed = 0;
+    run->in_cleanup = run->failed = 0;
     run->outcome = NAME_NONE;
     run->origin.line = session->line;
     run->line_started_ns = world->now_ns;
-    if (session->cure != 0) {
+    if (session->mitigation_call != 0) {
         step_start(world, run, begin);
         return true;
     }
@@ -371,9 +376,9 @@ static bool transaction_retry(struct world *world, struct run *run, const struct
 
 /* Starts the next line of the cleanup, or a retry.  Returns false if the run is over.  A lock whose
  * `unlock` was skipped by `if` is released here too, so that no lock outlives its run. */
-COLD static bool cleanup_continue(struct world *world, struct run *run, struct route_line *lines)
+COLD static bool continue_cleanup(struct world *world, struct run *run, struct route_line *lines)
 {
-    run->closing = 1;
+    run->in_cleanup = 1;
     for (;;) {
         unsigned depth = retry_depth(run, lines);
         if (run->depth > depth && run->sessions[run->depth - 1].state == SESSION_ENDED) {
@@ -389,7 +394,7 @@ COLD static bool cleanup_continue(struct world *world, struct run *run, struct r
         }
         if (depth == 0)
             return false;
-        if (transaction_retry(world, run, lines))
+        if (retry_transaction(world, run, lines))
             return true;
     }
 }
@@ -401,14 +406,14 @@ enum run_status run_continue(struct world *world, uint32_t id, uint32_t index,
     struct route_definition *definition = route_definition_at(world, run->definition);
     for (;;) {
         if (run->state == RUN_IS_DONE) {
-            step_ended(world, run, &definition->lines[run->origin.line]);
-        } else if (run->state != RUN_IS_BETWEEN) {
+            handle_step_end(world, run, &definition->lines[run->origin.line]);
+        } else if (run->state != RUN_IS_BETWEEN_LINES) {
             return run->uses_cpu ? RUN_WORKS : RUN_WAITS;
-        } else if (!run->closing && run->origin.line < definition->line_count) {
+        } else if (!run->in_cleanup && run->origin.line < definition->line_count) {
             run->line_started_ns = world->now_ns;
             line_start(world, run, &definition->lines[run->origin.line]);
         } else if ((run->depth | run->lock_count) == 0 ||
-                   !cleanup_continue(world, run, definition->lines)) {
+                   !continue_cleanup(world, run, definition->lines)) {
             run_finish(world, run, result);
             return RUN_FINISHED;
         }

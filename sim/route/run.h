@@ -20,18 +20,18 @@ struct runs {
     struct rows runs;
     struct row_list ready; /* Runs whose step has ended or whose timer has fired. */
     uint32_t first_ready;  /* The tag of a run that is ahead of that list, or 0. */
-    uint32_t spare;        /* Ended runs, which are reused without clearing all of their fields. */
-    struct vector due;     /* Events that belong to no run, until runs_next handles them. */
-    uint32_t epoch;        /* Incremented by runs_on_exit, so that older events are ignored. */
+    uint32_t free_list;    /* Ended runs, which are reused without clearing all of their fields. */
+    struct vector due_events; /* Events that belong to no run, until runs_next handles them. */
+    uint32_t epoch;           /* Incremented by runs_gone, so that older events are ignored. */
     uint16_t event, is_configured;
     uint64_t count; /* Runs in progress. */
     struct stream random;
     ref redis, queue; /* Executors may allocate their own state for the process here. */
-    uint32_t scheduled, scheduled_run;
+    uint32_t scheduled_route, scheduled_run;
     uint64_t fixed_delay_ns;
     event_id schedule_timer;
     /* The owner keeps these up to date.  They are the defaults of `timeout=`. */
-    uint64_t timeout_ns;     /* The value of calls_timeout. */
+    uint64_t timeout_ns; /* The value of calls_timeout. */
     /* The value of calls_timeout if it was set explicitly, and otherwise 0. */
     uint64_t sql_timeout_ns;
 };
@@ -47,8 +47,9 @@ void runs_init(struct world *world, uint32_t id, uint8_t event);
 /* Call this when the process has started and after each change of a setting, after pools_use. It
  * opens pools for the tables that the kind's leads_to reaches, and runs `scheduled_route` (a
  * component, or 0 for none) with a fixed delay. A draining process passes 0. */
-void runs_configure(struct world *world, uint32_t id, uint32_t scheduled, uint64_t fixed_delay_ns);
-/* Ends all runs without cleanup. Call it before calls_on_exit, and when the owner is removed. */
+void runs_configure(struct world *world, uint32_t id, uint32_t scheduled_route,
+                    uint64_t fixed_delay_ns);
+/* Ends all runs without cleanup. Call it before calls_gone, and when the owner is removed. */
 void runs_gone(struct world *world, uint32_t id);
 void runs_event(struct world *world, uint32_t id, const struct event *event);
 void run_call_result(struct world *world, uint32_t id, const struct call_result *result);
@@ -86,7 +87,7 @@ enum run_status {
 struct run_result {
     uint16_t status;  /* 200, 500 after `throw`, 504 after a timeout, and otherwise 502. */
     uint16_t outcome; /* The name of the outcome, as sim/route/definition.h numbers it. */
-    uint16_t why;     /* enum refusal; 0 for success. */
+    uint16_t refusal; /* enum refusal; 0 for success. */
     uint16_t flags;   /* The bits that executors have set in the run's `result_flags`. */
     /* The last acknowledged write. The ledger links it to the run's other writes. */
     uint64_t write;
@@ -101,9 +102,9 @@ static inline bool runs_are_ready(const struct runs *runs)
 }
 static inline bool runs_have_work(const struct world *world, uint32_t id)
 {
-    const struct runs *all = runs_of(world, id);
-    return (all->first_ready | all->ready.first | all->due.count |
-            pools_of(world, id)->answered.first) != 0;
+    const struct runs *runs = runs_of(world, id);
+    return (runs->first_ready | runs->ready.first | runs->due_events.count |
+            pools_of(world, id)->ready_leases.first) != 0;
 }
 /* Returns the tag of a run that can continue, or 0 when nothing can proceed.  Scheduled runs have a
  * thread of their own and never appear here.  They can start calls, so check calls_have_work again

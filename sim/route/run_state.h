@@ -25,8 +25,8 @@ struct run_item {
 
 struct run_lock {
     struct run_item item;
-    uint32_t place;  /* Entry in QUEUE_LOCAL_LOCK, or 0 for Redis. See also database_lock.c. */
-    uint32_t holder; /* Entry in QUEUE_HOLDERS, or 0 while the slot is free. */
+    uint32_t position; /* Entry in QUEUE_LOCAL_LOCK, or 0 for Redis. See also database_lock.c. */
+    uint32_t holder_entry; /* Entry in QUEUE_HOLDERS, or 0 while the slot is free. */
     /* The executor's own number for the lock: Redis's handle, or a database lease. */
     uint32_t handle;
     uint32_t line;
@@ -34,10 +34,11 @@ struct run_lock {
 
 /* A transaction, or a statement in autocommit mode (sql.c). */
 struct run_session {
-    uint32_t lease, cure; /* Its connection in sim/pool, and its call in sim/resilience. */
-    uint32_t table;       /* The table that determines its database. */
-    uint8_t state;        /* enum session_state */
-    uint8_t line;         /* The line of its `begin`. */
+    uint32_t lease,
+        mitigation_call; /* Its connection in sim/pool, and its call in sim/resilience. */
+    uint32_t table;      /* The table that determines its database. */
+    uint8_t state;       /* enum session_state */
+    uint8_t line;        /* The line of its `begin`. */
     uint16_t dialect;
     uint64_t retries;     /* Retries made so far because of its own `retry=`. */
     struct vector writes; /* The ledger's numbers of the writes that are not committed yet. */
@@ -47,8 +48,8 @@ struct run_session {
 
 enum run_state {
     RUN_IS_FREE,
-    RUN_IS_BETWEEN,  /* The next line has not started. */
-    RUN_IS_STARTING, /* The executor's `start` is active. */
+    RUN_IS_BETWEEN_LINES, /* The next line has not started. */
+    RUN_IS_STARTING,      /* The executor's `start` is active. */
     RUN_IS_WAITING,
     RUN_IS_DONE,   /* The step has ended, and the interpreter has not seen that yet. */
     RUN_IS_DELAYED /* Delayed by `break` or a hold, or before a transaction is retried. */
@@ -57,7 +58,7 @@ enum run_state {
 enum run_hold { RUN_NOT_HELD, RUN_HELD, RUN_RELEASED };
 
 struct run {
-    uint32_t before, after; /* Links in the list of ready runs or of spare runs. */
+    uint32_t prev, next; /* Links in the list of ready runs or of spare runs. */
     uint32_t index, process;
     uint32_t tag; /* 0 for a scheduled run. */
     ref definition;
@@ -72,20 +73,20 @@ struct run {
     uint8_t wait;       /* enum run_wait.  An executor sets it, and it is reset for each step. */
     uint8_t phase;      /* Private to the executor, and 0 at `start`. */
     uint8_t in_handler; /* The step after `catch` is running. */
-    uint8_t closing;    /* Only the cleanup remains. */
+    uint8_t in_cleanup; /* Only the cleanup remains. */
     uint8_t depth;      /* Open transactions. */
     uint8_t lock_count;
-    uint16_t result_flags; /* For run_result.flags. */
-    name_id error;         /* The error of the step that has just failed. */
-    name_id outcome;       /* Set by a `return` or a failure. */
-    uint16_t why, status;  /* These describe the last failure. */
+    uint16_t result_flags;    /* For run_result.flags. */
+    name_id error;            /* The error of the step that has just failed. */
+    name_id outcome;          /* Set by a `return` or a failure. */
+    uint16_t refusal, status; /* These describe the last failure. */
     uint8_t failed, has_key;
     uint8_t has_lists; /* A variable may own memory. */
     uint8_t uses_cpu;
     uint8_t in_listener; /* A transaction has committed, and its listener has not ended yet. */
     uint8_t hold;        /* enum run_hold */
     /* The keys that the run is loading (QUEUE_FLIGHT). Only the Redis executor uses this. */
-    uint32_t flight;
+    uint32_t first_flight;
     ref persistence_context; /* 0 if the run has none. */
     int64_t key;             /* Valid if has_key is set. */
     uint64_t scratch[4];     /* Private to the executor during a step. It is not cleared. */
@@ -136,7 +137,7 @@ struct step_executor {
      * freed. */
     void (*process_result)(struct world *world, uint32_t id, const struct call_result *result);
     void (*process_timer)(struct world *world, uint32_t id, uint32_t caller, uint64_t data);
-    void (*gone)(struct world *world, uint32_t id);
+    void (*on_exit)(struct world *world, uint32_t id);
 };
 
 /* The executors for `lock ... in REDIS` and its `unlock`, for Redis commands, for `publish`, and
@@ -150,9 +151,9 @@ extern const struct step_executor redis_lock_executor, redis_executor, queue_exe
 void run_done(struct world *world, struct run *run, struct sql_value result);
 /* `error` is the name that `catch` sees, or NAME_NONE to derive it from `refusal` (enum
  * refusal). */
-void run_fail(struct world *world, struct run *run, unsigned why, name_id error);
+void run_fail(struct world *world, struct run *run, unsigned refusal, name_id error);
 /* Adds an acknowledged write to those that the response confirms. 0 is ignored. */
-void run_wrote(struct world *world, struct run *run, uint64_t write);
+void run_record_write(struct world *world, struct run *run, uint64_t write);
 
 /* Replaces the run's single timer, which calls the executor's `timer` when it fires. */
 void run_timer_set(struct world *world, struct run *run, uint64_t delay_ns);
@@ -160,8 +161,8 @@ void run_timer_stop(struct world *world, struct run *run);
 /* Calls `process_timer` after the delay, or later if the process is paused. Because the event
  * may be deferred like that, it cannot be canceled, so `data` should show whether it is still
  * valid. */
-void runs_after(struct world *world, uint32_t id, uint64_t delay_ns, uint32_t caller,
-                uint64_t data);
+void runs_set_process_timer(struct world *world, uint32_t id, uint64_t delay_ns, uint32_t caller,
+                            uint64_t data);
 
 /* A list evaluates to its length, and random(N) is drawn again each time. */
 struct sql_value run_term(struct world *world, struct run *run, const struct route_term *term);
@@ -169,7 +170,7 @@ struct sql_value run_value(struct world *world, struct run *run,
                            const struct route_expression *value);
 struct run_item run_item(struct world *world, struct run *run, const struct route_step *step);
 /* Appends, for example, "a:7". */
-void run_item_add(struct text *text, const struct world *world, struct run_item item);
+void run_item_append(struct text *text, const struct world *world, struct run_item item);
 
 /* Fills in target, caller, origin, timeout_ns, number and flags (CALL_COUNTED, and CALL_MITIGATED
  * outside a transaction) for a step with `targets`. */
@@ -184,7 +185,7 @@ void run_trace(const struct world *world, const struct run *run, struct request_
 
 /* An executor calls this before run_done. It counts `lock_overlaps`; `redis` may be 0. */
 struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct run_item item,
-                                   uint32_t number, uint32_t store);
+                                   uint32_t number, uint32_t redis);
 /* Frees the slot of the lock that an `unlock` closes, and returns a copy.  The interpreter starts
  * an `unlock` only if that lock is held. */
 struct run_lock run_lock_released(struct world *world, struct run *run,
@@ -194,9 +195,9 @@ struct run_lock run_lock_released(struct world *world, struct run *run,
 enum run_queue { QUEUE_LOCAL_LOCK, QUEUE_HOLDERS, QUEUE_REDIS_LOCK, QUEUE_FLIGHT };
 /* Returns the run's queue entry, or 0 if the region is full. A run can be in several queues. */
 uint32_t run_queue_join(struct world *world, const struct run *run, struct run_item item);
-void run_queue_leave(struct world *world, uint32_t id, uint32_t place);
+void run_queue_leave(struct world *world, uint32_t id, uint32_t queue_entry);
 /* Both return NULL if there is no such run. */
 struct run *run_queue_first(const struct world *world, uint32_t id, struct run_item item);
-struct run *run_queue_next(const struct world *world, uint32_t place);
+struct run *run_queue_next(const struct world *world, uint32_t queue_entry);
 
 #endif

@@ -46,30 +46,30 @@ static uint64_t pool_value(const struct compiler *c, enum pool_parameter paramet
 static enum step_type type_of(const struct compiler *c, const struct call_target *target)
 {
     const struct call_settings *call = &target->settings;
-    uint32_t to = component_find(c->world, call->name);
-    if (call->sql && !call_writes(call))
+    uint32_t component = component_find(c->world, call->name);
+    if (call->is_sql && !call_op_is_write(call))
         return STEP_SELECT;
-    if (call->sql)
-        return call->op == CALL_OP_INSERT || (call->op == CALL_OP_SET && call->keys == 0)
+    if (call->is_sql)
+        return call->op == CALL_OP_INSERT || (call->op == CALL_OP_SET && call->key_count == 0)
                    ? STEP_INSERT
                    : STEP_UPDATE;
-    if (call->lookup == LOOKUP_DIRECT && to != 0 && !resp_is_target(c->world, to))
+    if (call->lookup == LOOKUP_DIRECT && component != 0 && !resp_is_target(c->world, component))
         return STEP_CALL;
-    return !call_writes(call) ? STEP_GET : call->op == CALL_OP_INCR ? STEP_INCR : STEP_SET;
+    return !call_op_is_write(call) ? STEP_GET : call->op == CALL_OP_INCR ? STEP_INCR : STEP_SET;
 }
 
 static struct route_term key_of(const struct call_settings *call)
 {
-    return call->keys != 0 ? term(TERM_RANDOM, call->keys) : term(TERM_ID, 0);
+    return call->key_count != 0 ? term(TERM_RANDOM, call->key_count) : term(TERM_ID, 0);
 }
 
-static struct route_line *request_append(struct compiler *c, uint32_t slot, bool keyed)
+static struct route_line *append_request(struct compiler *c, uint32_t slot, bool keyed)
 {
     const struct call_target *target = call_target_at(c->world, c->id, slot);
     const struct call_settings *call = &target->settings;
     struct route_line *line = line_append(c, type_of(c, target), slot);
     struct route_step *step = &line->step;
-    const char *item = call->sql ? string_at(c->world, (ref)pool_value(c, POOL_TABLE)) : "k";
+    const char *item = call->is_sql ? string_at(c->world, (ref)pool_value(c, POOL_TABLE)) : "k";
     step_set_target(c, step, call_target_names(c->world, target),
                     step->type == STEP_CALL ? NULL : item);
     if (step->type != STEP_CALL && step->type != STEP_INSERT)
@@ -81,36 +81,36 @@ static struct route_line *request_append(struct compiler *c, uint32_t slot, bool
     if (step->type == STEP_UPDATE)
         step->value = (struct route_expression){
             .left = term(TERM_VALUE, 0), .right = term(TERM_NUMBER, 1), .op = OPERATOR_ADD};
-    if (call->sql && pool_value(c, POOL_QUERY_TIME) != 0)
+    if (call->is_sql && pool_value(c, POOL_QUERY_TIME) != 0)
         step_set_option(step, OPTION_TIME, pool_value(c, POOL_QUERY_TIME));
     if (call->timeout_ns != 0)
         step_set_option(step, OPTION_TIMEOUT, call->timeout_ns);
-    line->catches = call->optional ? NAME_ERROR : NAME_NONE;
+    line->caught_error = call->optional ? NAME_ERROR : NAME_NONE;
     return line;
 }
 
 /* sim/pool runs a generated transaction as a whole, so only its first statement has a slot. */
-static struct route_line *call_append(struct compiler *c, uint32_t slot, bool keyed)
+static struct route_line *append_call(struct compiler *c, uint32_t slot, bool keyed)
 {
     const struct call_settings *call = &call_target_at(c->world, c->id, slot)->settings;
     uint64_t pause_ns = pool_value(c, POOL_IN_TRANSACTION);
     bool transfers = call->op == CALL_OP_TRANSFER;
-    if (!call->sql || (!transfers && pause_ns == 0 && pool_value(c, POOL_AUTOCOMMIT) != 0))
-        return request_append(c, slot, keyed);
+    if (!call->is_sql || (!transfers && pause_ns == 0 && pool_value(c, POOL_AUTOCOMMIT) != 0))
+        return append_request(c, slot, keyed);
     uint32_t first = c->definition.line_count;
     struct route_line *begin = line_append(c, STEP_BEGIN, 0);
-    struct route_line *statement = request_append(c, slot, keyed);
+    struct route_line *statement = append_request(c, slot, keyed);
     if (pause_ns != 0)
         step_set_option(&line_append(c, STEP_SLEEP, 0)->step, OPTION_TIME, pause_ns);
     if (transfers)
-        request_append(c, slot, false)->step.slot = 0;
+        append_request(c, slot, false)->step.slot = 0;
     begin->step.partner = (uint8_t)c->definition.line_count;
     line_append(c, STEP_COMMIT, 0)->step.partner = (uint8_t)first;
     return statement;
 }
 
 /* Appends a cache step. The request continues even if the step fails. */
-static struct route_line *cache_append(struct compiler *c, enum step_type type)
+static struct route_line *append_cache_step(struct compiler *c, enum step_type type)
 {
     uint32_t slot = c->options->cache_target;
     const struct call_target *cache = call_target_at(c->world, c->id, slot);
@@ -118,35 +118,36 @@ static struct route_line *cache_append(struct compiler *c, enum step_type type)
     step_set_target(c, &line->step, call_target_names(c->world, cache), "k");
     line->step.key = term(TERM_VARIABLE, VARIABLE_KEY);
     line->step.flags |= STEP_COLD | STEP_SKIP_AFTER_FAILURE;
-    line->catches = NAME_ERROR;
+    line->caught_error = NAME_ERROR;
     return line;
 }
 
-static void cached_read_append(struct compiler *c, uint32_t slot)
+static void append_cached_read(struct compiler *c, uint32_t slot)
 {
     const struct route_expression missed = {.left = term(TERM_VARIABLE, VARIABLE_HIT),
                                             .right = term(TERM_NIL, 0),
                                             .op = OPERATOR_EQUAL};
-    struct route_line *line = cache_append(c, STEP_GET);
+    struct route_line *line = append_cache_step(c, STEP_GET);
     line->variable = VARIABLE_HIT + 1;
     if (c->options->single_flight)
         step_set_option(&line->step, OPTION_SYNC, 1);
-    line = call_append(c, slot, true);
+    line = append_call(c, slot, true);
     line->condition = missed;
     line->variable = VARIABLE_VALUE + 1;
-    line = cache_append(c, STEP_SET);
+    line = append_cache_step(c, STEP_SET);
     line->condition = missed;
     line->step.value.left = term(TERM_VARIABLE, VARIABLE_VALUE);
     if (c->options->cache_ttl_ns != 0)
         step_set_option(&line->step, OPTION_TTL, c->options->cache_ttl_ns);
 }
 
-static void target_append(struct compiler *c, uint32_t slot)
+static void append_target(struct compiler *c, uint32_t slot)
 {
     const struct call_settings *call = &call_target_at(c->world, c->id, slot)->settings;
-    bool is_new_row = call_writes(call) && (call->keys == 0 || call->op == CALL_OP_INSERT);
+    bool is_new_row =
+        call_op_is_write(call) && (call->key_count == 0 || call->op == CALL_OP_INSERT);
     if (!call->cached || is_new_row) {
-        call_append(c, slot, false);
+        append_call(c, slot, false);
         return;
     }
     static const char *const variables[VARIABLES] = {"k", "hit", "v"};
@@ -156,11 +157,11 @@ static void target_append(struct compiler *c, uint32_t slot)
     struct route_line *draw = line_append(c, STEP_ASSIGN, slot);
     draw->variable = VARIABLE_KEY + 1;
     draw->step.value.left = key_of(call);
-    if (call_writes(call)) {
-        call_append(c, slot, true);
-        cache_append(c, STEP_DEL);
+    if (call_op_is_write(call)) {
+        append_call(c, slot, true);
+        append_cache_step(c, STEP_DEL);
     } else {
-        cached_read_append(c, slot);
+        append_cached_read(c, slot);
     }
 }
 
@@ -177,7 +178,7 @@ static bool has_same_shape(const struct route_definition *a, const struct route_
 
 /* A setting such as `fallback=` also applies to the requests in progress, so a definition that
  * keeps its shape is updated in place. */
-static void definition_install(struct compiler *c, ref *at)
+static void install_definition(struct compiler *c, ref *at)
 {
     struct route_definition *old = *at != 0 ? route_definition_at(c->world, *at) : NULL;
     if (old != NULL && has_same_shape(old, &c->definition)) {
@@ -209,11 +210,11 @@ static struct shorthand_stage stage_of(const struct route_definition *definition
     return stage;
 }
 
-static void summarize(const struct world *world, struct shorthand *shorthand)
+static void compute_site_and_staleness(const struct world *world, struct shorthand *shorthand)
 {
     uint32_t hash = 0;
-    for (const ref *part = shorthand->parts; *part != 0; part++) {
-        const struct route_definition *definition = route_definition_at(world, *part);
+    for (const ref *entry = shorthand->parts; *entry != 0; entry++) {
+        const struct route_definition *definition = route_definition_at(world, *entry);
         for (uint32_t i = 0; i < definition->line_count; i++) {
             const struct route_step *step = &definition->lines[i].step;
             hash = ((hash * 31 + step->type) * 31 + step->name) * 31 + step->targets;
@@ -230,24 +231,24 @@ void shorthand_compile(struct world *world, uint32_t id, const struct shorthand_
 {
     struct shorthand *shorthand = shorthand_of(world, id);
     struct compiler c = {.world = world, .id = id, .options = options};
-    uint32_t part = 0;
+    uint32_t index = 0;
 
     uint16_t stage_count = 0;
     shorthand->options = *options;
     for (uint32_t slot = 1; slot <= options->call_count; slot++)
         if (call_target_at(world, id, slot)->settings.at_start)
-            request_append(&c, slot, false);
-    definition_install(&c, &shorthand->startup);
+            append_request(&c, slot, false);
+    install_definition(&c, &shorthand->startup);
     for (uint32_t slot = 1; slot <= options->call_count; slot++) {
         const struct call_settings *call = &call_target_at(world, id, slot)->settings;
         if (c.definition.line_count + CALL_LINES_MAX >= ROUTE_LINES_MAX)
-            definition_install(&c, &shorthand->parts[part++]);
+            install_definition(&c, &shorthand->parts[index++]);
         if (call->at_start)
             continue;
         uint32_t first = c.definition.line_count;
-        target_append(&c, slot);
+        append_target(&c, slot);
         shorthand->stages[stage_count++] = stage_of(&c.definition, first);
-        if (call->sql ? call_writes(call) : call->op == CALL_OP_INCR)
+        if (call->is_sql ? call_op_is_write(call) : call->op == CALL_OP_INCR)
             requests_track(world);
     }
     if (publish[0] != 0) {
@@ -257,15 +258,15 @@ void shorthand_compile(struct world *world, uint32_t id, const struct shorthand_
         step_set_target(&c, step, publish, "event");
         step->key = term(TERM_ID, 0);
     }
-    while (part < SHORTHAND_PARTS)
-        definition_install(&c, &shorthand->parts[part++]);
+    while (index < SHORTHAND_DEFINITIONS_MAX)
+        install_definition(&c, &shorthand->parts[index++]);
 
     shorthand->stage_count = shorthand->parts[1] == 0 ? stage_count : 0;
-    summarize(world, shorthand);
+    compute_site_and_staleness(world, shorthand);
 }
 
 void shorthand_removed(struct world *world, uint32_t id)
 {
-    static const struct shorthand_options none;
-    shorthand_compile(world, id, &none, "");
+    static const struct shorthand_options empty_options;
+    shorthand_compile(world, id, &empty_options, "");
 }

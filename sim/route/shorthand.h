@@ -10,7 +10,8 @@
 
 #include "sim/route/run.h"
 
-#define SHORTHAND_PARTS   6u /* Sixteen cached calls need more lines than one definition has. */
+#define SHORTHAND_DEFINITIONS_MAX                                                                  \
+    6u /* Sixteen cached calls need more lines than one definition has. */
 #define HIT_RATE_SLOTS    10u
 #define DIRECT_STAGES_MAX 17u /* Sixteen calls and a `publish`. */
 
@@ -18,7 +19,7 @@ struct shorthand_options {
     uint32_t call_count;   /* The targets 1 to call_count. */
     uint32_t cache_target; /* The target of `cache=`, or 0. */
     uint64_t cache_ttl_ns;
-    uint64_t cold; /* The share of reads whose key has never been read, in PERCENT_ONE. */
+    uint64_t cold_share; /* The share of reads whose key has never been read, in PERCENT_ONE. */
     uint16_t handles_messages; /* In Redis, a worker's key is the number of its message. */
     uint16_t single_flight;
     uint32_t cache_breaker;
@@ -32,10 +33,10 @@ struct shorthand_stage {
 
 struct shorthand {
     /* A request runs these definitions in order; there is usually one.  0 ends the list. */
-    ref parts[SHORTHAND_PARTS + 1];
+    ref parts[SHORTHAND_DEFINITIONS_MAX + 1];
     ref startup;     /* The calls of `calls_at_start=`, or 0. */
     uint32_t leader; /* The run whose single flight has ended, until its followers have resumed. */
-    uint32_t leader_why, flight_why;
+    uint32_t leader_refusal, flight_refusal;
     struct shorthand_stage stages[DIRECT_STAGES_MAX];
     uint16_t stage_count; /* 0 if the steps span several definitions, which always need a run. */
     uint16_t site; /* Equal in processes with equal steps, whose writes are therefore comparable. */
@@ -67,7 +68,7 @@ void shorthand_removed(struct world *world, uint32_t id);
 /* `index` is the run, right after run_start. `post` is a chat message of `body_bytes` bytes that
  * HTTP calls pass on, or 0, and the trace measures writes from `since_ns`. */
 void shorthand_prepare(struct world *world, uint32_t id, uint32_t index, uint64_t since_ns,
-                       ref post, uint32_t body);
+                       ref post, uint32_t body_bytes);
 /* A chat's handshakes and messages skip `publish`, because the server sends messages to its bus. */
 void shorthand_mark_chat(struct world *world, uint32_t id, uint32_t run);
 /* Returns the call that a run of shorthand is waiting for, or 0. */
@@ -81,7 +82,7 @@ void shorthand_wake(struct world *world, uint32_t id);
  * keeps its definition.  tests/worlds/several-calls-change.lab depends on that. */
 struct shorthand_direct {
     uint64_t started_ns;
-    uint64_t lookup; /* The key + 1 of a cache lookup, or 0. */
+    uint64_t lookup_key; /* The key + 1 of a cache lookup, or 0. */
     /* The run number that all calls of the request share, because it has no real run. */
     uint32_t run;
     uint32_t stages; /* The number of stages that the request has started. */

@@ -17,11 +17,11 @@
 enum { SCRATCH_SINCE, SCRATCH_POST, SCRATCH_CALL, SCRATCH_FLIGHT };
 
 void shorthand_prepare(struct world *world, uint32_t id, uint32_t index, uint64_t since_ns,
-                       ref post, uint32_t body)
+                       ref post, uint32_t body_bytes)
 {
     struct run *run = run_at(world, id, index);
     run->scratch[SCRATCH_SINCE] = since_ns;
-    run->scratch[SCRATCH_POST] = post != 0 ? (uint64_t)body << 32 | post : 0;
+    run->scratch[SCRATCH_POST] = post != 0 ? (uint64_t)body_bytes << 32 | post : 0;
     run->scratch[SCRATCH_CALL] = run->scratch[SCRATCH_FLIGHT] = 0;
 }
 
@@ -33,9 +33,9 @@ void shorthand_mark_chat(struct world *world, uint32_t id, uint32_t run)
 uint32_t shorthand_call(const struct world *world, uint32_t id, uint32_t index)
 {
     const struct run *run = run_at(world, id, index);
-    bool calls =
+    bool is_calling =
         run->origin.route == 0 && run->state == RUN_IS_WAITING && run_step(world, run)->slot != 0;
-    return calls ? (uint32_t)run->scratch[SCRATCH_CALL] : 0;
+    return is_calling ? (uint32_t)run->scratch[SCRATCH_CALL] : 0;
 }
 
 static uint64_t key_of(const struct run *run)
@@ -50,7 +50,7 @@ static bool is_cache_step(const struct route_step *step)
 
 /* --- Metrics ---------------------------------------------------------------------------------- */
 
-static void lookup_count(struct world *world, struct shorthand *shorthand, bool hit)
+static void count_lookup(struct world *world, struct shorthand *shorthand, bool hit)
 {
     uint64_t number = world->now_ns / (SECOND_NS / HIT_RATE_SLOTS);
     struct hit_rate_slot *slot = &shorthand->recent[number % HIT_RATE_SLOTS];
@@ -88,15 +88,15 @@ bool shorthand_read_stale_age(struct world *world, uint32_t id, struct value *va
 
 /* --- The end of a step, and single flight ----------------------------------------------------- */
 
-HOT void step_report(struct world *world, struct run *run, unsigned why, uint64_t value)
+HOT void report_step_result(struct world *world, struct run *run, unsigned refusal, uint64_t value)
 {
-    if (why == 0) {
+    if (refusal == 0) {
         run_done(world, run, sql_number((int64_t)value));
         return;
     }
     if (!is_cache_step(run_step(world, run)))
         run->result_flags = (uint16_t)((run->result_flags & ~SHORTHAND_KEYED) | SHORTHAND_DEGRADED);
-    run_fail(world, run, why, NAME_NONE);
+    run_fail(world, run, refusal, NAME_NONE);
 }
 
 static struct run_item flight_of(const struct run *run)
@@ -107,11 +107,11 @@ static struct run_item flight_of(const struct run *run)
 /* Returns true if another run is already loading the key. */
 static bool flight_join(struct world *world, struct run *run)
 {
-    bool follows = run_queue_first(world, run->process, flight_of(run)) != NULL;
+    bool is_follower = run_queue_first(world, run->process, flight_of(run)) != NULL;
     run->scratch[SCRATCH_FLIGHT] = run_queue_join(world, run, flight_of(run));
-    if (follows)
+    if (is_follower)
         run->wait = RUN_WAIT_CACHE_FILL;
-    return follows;
+    return is_follower;
 }
 
 static void flight_leave(struct world *world, struct run *run)
@@ -122,18 +122,18 @@ static void flight_leave(struct world *world, struct run *run)
 }
 
 /* A flight ends with the cache fill, or with the failure of the load. */
-HOT void step_end(struct world *world, struct run *run, const struct route_step *step, unsigned why,
-                  uint64_t value)
+HOT void step_end(struct world *world, struct run *run, const struct route_step *step,
+                  unsigned refusal, uint64_t value)
 {
-    if (run->scratch[SCRATCH_FLIGHT] == 0 || (why == 0 && !is_cache_step(step))) {
-        step_report(world, run, why, value);
+    if (run->scratch[SCRATCH_FLIGHT] == 0 || (refusal == 0 && !is_cache_step(step))) {
+        report_step_result(world, run, refusal, value);
         return;
     }
     struct shorthand *shorthand = shorthand_of(world, run->process);
     flight_leave(world, run);
     shorthand->leader = run->index;
-    shorthand->leader_why = why;
-    shorthand->flight_why = is_cache_step(step) ? 0 : why;
+    shorthand->leader_refusal = refusal;
+    shorthand->flight_refusal = is_cache_step(step) ? 0 : refusal;
 }
 
 void shorthand_wake(struct world *world, uint32_t id)
@@ -143,19 +143,19 @@ void shorthand_wake(struct world *world, uint32_t id)
     struct run *follower = run_queue_first(world, id, flight_of(leader));
     if (follower == NULL) {
         shorthand->leader = 0;
-        step_report(world, leader, shorthand->leader_why, 1);
+        report_step_result(world, leader, shorthand->leader_refusal, 1);
         return;
     }
     flight_leave(world, follower);
-    if (shorthand->flight_why != 0)
-        trace(world, id, TRACE_CALL_FAILED, follower->number, shorthand->flight_why);
-    step_report(world, follower, shorthand->flight_why, 1);
+    if (shorthand->flight_refusal != 0)
+        trace(world, id, TRACE_CALL_FAILED, follower->number, shorthand->flight_refusal);
+    report_step_result(world, follower, shorthand->flight_refusal, 1);
 }
 
 /* --- Steps ------------------------------------------------------------------------------------ */
 
 /* A cold key must be new to every server, so the world's first server keeps the shared counter. */
-static uint64_t cold_key(struct world *world, struct shorthand *own)
+static uint64_t next_cold_key(struct world *world, struct shorthand *own)
 {
     struct shorthand *first = shorthand_of(world, component_next(world, 0, KIND_SERVER));
     uint64_t number = own->cold_keys > first->cold_keys ? own->cold_keys : first->cold_keys;
@@ -166,24 +166,24 @@ static uint64_t cold_key(struct world *world, struct shorthand *own)
 static struct sql_value key_draw(struct world *world, uint32_t id, const struct call_settings *call)
 {
     struct shorthand *shorthand = shorthand_of(world, id);
-    struct stream *stream = &calls_of(world, id)->keys;
-    uint64_t cold = call_writes(call) ? 0 : shorthand->options.cold;
-    uint64_t keys = call->keys != 0 ? call->keys : 1 + world->writes;
+    struct stream *stream = &calls_of(world, id)->key_random;
+    uint64_t cold = call_op_is_write(call) ? 0 : shorthand->options.cold_share;
+    uint64_t keys = call->key_count != 0 ? call->key_count : 1 + world->writes;
     uint64_t key = cold != 0 && stream_below(stream, 100 * PERCENT_ONE) < cold
-                       ? keys + cold_key(world, shorthand)
+                       ? keys + next_cold_key(world, shorthand)
                        : stream_below(stream, keys);
     return sql_number((int64_t)key);
 }
 
 /* The cache keeps track of the row that a fill stores, so that stale reads can be counted. */
-static void fill_describe(struct world *world, const struct run *run, struct message *set)
+static void describe_cache_fill(struct world *world, const struct run *run, struct message *set)
 {
     const struct route_line *line = run_line(world, run);
     while (line->variable == 0)
         line--;
     struct call_target *target = call_target_at(world, run->process, line->step.slot);
     const struct call_settings *call = &target->settings;
-    uint32_t database = call->sql ? call_target_first(world, target) : 0;
+    uint32_t database = call->is_sql ? call_target_first_component(world, target) : 0;
     if (database != 0 && component_at(world, database)->kind == KIND_PGBOUNCER)
         database = component_kind(world, database)->leads_to(world, database, 0);
     set->command.value_bytes = call->value_bytes;
@@ -196,8 +196,8 @@ static void fill_describe(struct world *world, const struct run *run, struct mes
                                      run->origin.request});
 }
 
-HOT void cache_request(struct world *world, uint32_t id, uint64_t key,
-                       const struct route_step *step, struct call_request *request)
+HOT void build_cache_request(struct world *world, uint32_t id, uint64_t key,
+                             const struct route_step *step, struct call_request *request)
 {
     enum resp_type type = step->type == STEP_SET   ? RESP_SET
                           : step->type == STEP_GET ? RESP_GET
@@ -213,15 +213,15 @@ HOT void cache_request(struct world *world, uint32_t id, uint64_t key,
 }
 
 /* Returns false if the step sends nothing, because it has ended or waits for another run. */
-static bool keyed_start(struct world *world, struct run *run, const struct route_step *step,
-                        struct call_request *request)
+static bool start_keyed_step(struct world *world, struct run *run, const struct route_step *step,
+                             struct call_request *request)
 {
     const struct shorthand_options *options = &shorthand_of(world, run->process)->options;
     if (is_cache_step(step)) {
         if ((run->result_flags & SHORTHAND_KEYED) != 0 && options->cache_target != 0) {
-            cache_request(world, run->process, key_of(run), step, request);
+            build_cache_request(world, run->process, key_of(run), step, request);
             if (step->type == STEP_SET)
-                fill_describe(world, run, &request->message);
+                describe_cache_fill(world, run, &request->message);
             return true;
         }
         /* If `set` has removed the cache during a flight, all of its runs continue without a
@@ -239,8 +239,8 @@ static bool keyed_start(struct world *world, struct run *run, const struct route
     }
     request->flags |= CALL_HAS_KEY;
     request->key = key_of(run);
-    bool loads = run_line(world, run)->variable != 0;
-    return !loads || !options->single_flight || !flight_join(world, run);
+    bool is_load = run_line(world, run)->variable != 0;
+    return !is_load || !options->single_flight || !flight_join(world, run);
 }
 
 static void shorthand_start(struct world *world, struct run *run, const struct route_step *step)
@@ -267,7 +267,7 @@ static void shorthand_start(struct world *world, struct run *run, const struct r
         .caller = run->index,
         .flags = CALL_GENERATED | CALL_COUNTED | (target->settings.at_start ? 0 : CALL_MITIGATED),
         .number = run->number,
-        .since_ns = run->scratch[SCRATCH_SINCE],
+        .start_ns = run->scratch[SCRATCH_SINCE],
         .source = run->origin,
         .view = run->view,
         .message = {.bytes = (uint32_t)(run->scratch[SCRATCH_POST] >> 32)}};
@@ -276,10 +276,10 @@ static void shorthand_start(struct world *world, struct run *run, const struct r
     if (request_is_traced(world, run->origin.request))
         run_trace(world, run, (struct request_event){.kind = REQUEST_STEP_STARTED});
     if (shorthand_of(world, id)->options.handles_messages) {
-        request.flags |= CALL_TRACED_LAST | (target->settings.sql ? 0 : CALL_HAS_KEY);
+        request.flags |= CALL_TRACED_LAST | (target->settings.is_sql ? 0 : CALL_HAS_KEY);
         request.key = run->number;
     }
-    if ((step->flags & STEP_COLD) == 0 || keyed_start(world, run, step, &request))
+    if ((step->flags & STEP_COLD) == 0 || start_keyed_step(world, run, step, &request))
         run->scratch[SCRATCH_CALL] = call_start(world, id, &request);
 }
 
@@ -292,10 +292,10 @@ static void shorthand_result(struct world *world, struct run *run, const struct 
     }
     run->scratch[SCRATCH_CALL] = 0;
     if (result->write != 0)
-        run_wrote(world, run, result->write);
+        run_record_write(world, run, result->write);
     if (is_cache_step(step) && step->type == STEP_GET) {
         bool hit = result->why == 0 && result->response.type != RESP_NIL;
-        lookup_count(world, shorthand_of(world, run->process), hit);
+        count_lookup(world, shorthand_of(world, run->process), hit);
         if (hit)
             redis_check_cached_row(world, run->process, run->origin, run->line_started_ns,
                                    key_of(run), result);
@@ -307,7 +307,7 @@ static void shorthand_result(struct world *world, struct run *run, const struct 
              step->type == STEP_SELECT ? result->response.sql.key : 1);
 }
 
-static void shorthand_gone(struct world *world, uint32_t id)
+static void shorthand_on_exit(struct world *world, uint32_t id)
 {
     struct shorthand *shorthand = shorthand_of(world, id);
     memset(shorthand->direct_calls, 0, sizeof shorthand->direct_calls);
@@ -316,7 +316,7 @@ static void shorthand_gone(struct world *world, uint32_t id)
 const struct step_executor shorthand_executor = {.start = shorthand_start,
                                                  .result = shorthand_result,
 
-                                                 .gone = shorthand_gone};
+                                                 .on_exit = shorthand_on_exit};
 
 /* --- Calls without a run ---------------------------------------------------------------------- */
 
@@ -327,24 +327,25 @@ uint32_t shorthand_direct_start(struct world *world, uint32_t id, const struct r
     const struct route_line *lines = route_definition_at(world, shorthand->parts[0])->lines;
     uint16_t line = (uint16_t)(shorthand->stages[direct->stages].direct_line - 1);
     if (direct->stages == 0)
-        direct->run = request_run(world);
+        direct->run = request_new_run(world);
     struct call_request call = {.target = lines[line].step.slot,
                                 .caller = request->tag,
                                 .origin = CALL_FROM_OWNER,
                                 .flags = CALL_GENERATED | CALL_COUNTED | CALL_MITIGATED,
                                 .number = request->number,
-                                .since_ns = since_ns,
+                                .start_ns = since_ns,
                                 .view = request->view,
                                 .source = {.request = request->request,
                                            .run = direct->run,
                                            .line = (uint8_t)line,
                                            .iteration = shorthand->site}};
     direct->started_ns = world->now_ns;
-    direct->lookup = 0;
+    direct->lookup_key = 0;
     if (is_cache_step(&lines[line].step)) {
-        const struct call_target *loads = call_target_at(world, id, lines[line - 1].step.slot);
-        direct->lookup = (uint64_t)key_draw(world, id, &loads->settings).number + 1;
-        cache_request(world, id, direct->lookup - 1, &lines[line].step, &call);
+        const struct call_target *load_target =
+            call_target_at(world, id, lines[line - 1].step.slot);
+        direct->lookup_key = (uint64_t)key_draw(world, id, &load_target->settings).number + 1;
+        build_cache_request(world, id, direct->lookup_key - 1, &lines[line].step, &call);
     }
     shorthand->direct_calls[direct->stages++]++;
     return call_start(world, id, &call);
@@ -362,21 +363,22 @@ enum shorthand_end shorthand_direct_end(struct world *world, uint32_t id, uint32
     if (stage < shorthand->stage_count && shorthand->stages[stage].direct_line != 0) {
         struct route_line *line = &route_definition_at(world, shorthand->parts[0])
                                        ->lines[shorthand->stages[stage].direct_line - 1];
-        line->stats.passes++;
+        line->stats.executions++;
         line->stats.total_ns += world->now_ns - direct->started_ns;
-        optional = is_cache_step(&line->step) ? optional : line->catches == NAME_ERROR;
+        optional = is_cache_step(&line->step) ? optional : line->caught_error == NAME_ERROR;
     }
-    if (direct->lookup == 0)
+    if (direct->lookup_key == 0)
         return result->why == 0 ? DIRECT_SUCCEEDED : optional ? DIRECT_DEGRADED : DIRECT_FAILED;
     bool hit = result->why == 0 && result->response.type != RESP_NIL;
-    lookup_count(world, shorthand, hit);
+    count_lookup(world, shorthand, hit);
     if (hit && world->writes != 0) {
-        const struct origin at = {.request = request,
-                                  .line = (uint8_t)(shorthand->stages[stage].first_line + 1)};
-        redis_check_cached_row(world, id, at, direct->started_ns, direct->lookup - 1, result);
+        const struct origin origin = {.request = request,
+                                      .line = (uint8_t)(shorthand->stages[stage].first_line + 1)};
+        redis_check_cached_row(world, id, origin, direct->started_ns, direct->lookup_key - 1,
+                               result);
     }
     if (hit)
-        direct->lookup = 0;
+        direct->lookup_key = 0;
     return hit ? DIRECT_SUCCEEDED : DIRECT_MISSED;
 }
 
@@ -388,15 +390,15 @@ void shorthand_direct_resume(struct world *world, uint32_t id, uint32_t index,
     const struct shorthand *shorthand = shorthand_of(world, id);
     struct run *run = run_at(world, id, index);
     const struct route_definition *definition = route_definition_at(world, run->definition);
-    uint32_t stage = direct->stages - (direct->lookup != 0);
+    uint32_t stage = direct->stages - (direct->lookup_key != 0);
     if (stage >= shorthand->stage_count)
         return;
     uint16_t first = shorthand->stages[stage].first_line;
     run->origin.line = (uint8_t)first;
-    if (direct->lookup == 0 || definition->lines[first].step.type != STEP_ASSIGN ||
+    if (direct->lookup_key == 0 || definition->lines[first].step.type != STEP_ASSIGN ||
         shorthand->stages[stage].direct_line == 0)
         return;
-    run->variables[0] = sql_number((int64_t)(direct->lookup - 1));
+    run->variables[0] = sql_number((int64_t)(direct->lookup_key - 1));
     run->result_flags = SHORTHAND_KEYED;
     run->origin.line = (uint8_t)(first + 2);
 }

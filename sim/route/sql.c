@@ -31,39 +31,39 @@ static inline void trace_start(const struct world *world, const struct run *run,
 /* --- Writes ----------------------------------------------------------------------------------- */
 
 /* Ends the session's writes from index `first` on.  `commit` is NULL if they have failed. */
-static void writes_end(struct world *world, struct run *run, struct run_session *session,
-                       uint32_t first, unsigned why, const struct lease_news *commit)
+static void end_writes(struct world *world, struct run *run, struct run_session *session,
+                       uint32_t first, unsigned refusal, const struct lease_event *commit)
 {
     for (uint32_t i = first; i < session->writes.count; i++) {
         uint64_t *write = vector_at(&world->region, &session->writes, i);
         if (commit != NULL) {
-            ledger_ack(world, *write, commit->to, commit->answer.place);
+            ledger_ack(world, *write, commit->database, commit->result.log_position);
             trace(world, run->process, TRACE_WRITE_ACKED, *write,
                   world->now_ns - run->line_started_ns);
-            run_wrote(world, run, *write);
-        } else if (why == REFUSED_TIMED_OUT) {
+            run_record_write(world, run, *write);
+        } else if (refusal == REFUSED_TIMED_OUT) {
             ledger_end(world, *write, LEDGER_TIMED_OUT);
             trace(world, run->process, TRACE_WRITE_TIMED_OUT, *write, 0);
         } else {
             ledger_end(world, *write, LEDGER_REFUSED);
-            trace(world, run->process, TRACE_WRITE_REFUSED, *write, why);
+            trace(world, run->process, TRACE_WRITE_REFUSED, *write, refusal);
         }
         *write = 0;
     }
     session->writes.count = first;
 }
 
-void run_sessions_forget(struct world *world, struct run *run)
+void run_sessions_clear(struct world *world, struct run *run)
 {
     for (unsigned i = 0; i <= AUTOCOMMIT; i++) {
-        writes_end(world, run, &run->sessions[i], 0, REFUSED_TIMED_OUT, NULL);
+        end_writes(world, run, &run->sessions[i], 0, REFUSED_TIMED_OUT, NULL);
         vector_clear(&world->region, &run->sessions[i].writes);
     }
 }
 
 /* --- The start and end of a session ----------------------------------------------------------- */
 
-static void timeout_start(struct world *world, struct run *run, const struct route_step *step)
+static void start_timeout(struct world *world, struct run *run, const struct route_step *step)
 {
     uint64_t timeout_ns =
         step_option(step, OPTION_TIMEOUT, runs_of(world, run->process)->sql_timeout_ns);
@@ -99,8 +99,8 @@ static void session_release(struct world *world, struct run *run, struct run_ses
 
 static void session_reset(struct world *world, const struct run *run, struct run_session *session)
 {
-    if (session->cure != 0)
-        mitigation_attempt_ended(world, run->process, session->cure, 0);
+    if (session->mitigation_call != 0)
+        mitigation_attempt_ended(world, run->process, session->mitigation_call, 0);
     *session =
         (struct run_session){.writes = session->writes}; /* Keeps the vector's memory for reuse. */
 }
@@ -117,7 +117,7 @@ static void transaction_ended(struct world *world, struct run *run, bool is_comm
     struct run_session *session = &run->sessions[run->phase];
     const struct route_definition *definition = route_definition_at(world, run->definition);
     const unsigned next = run->origin.line + 1u;
-    if (is_committed && !run->closing && !run->in_listener && next < definition->line_count &&
+    if (is_committed && !run->in_cleanup && !run->in_listener && next < definition->line_count &&
         definition->lines[next].listener != LISTENER_NONE) {
         run->in_listener = 1;
         run->committed.lease = session->lease;
@@ -140,24 +140,24 @@ void run_listener_end(struct world *world, struct run *run)
 
 void run_session_break(struct world *world, struct run *run, struct run_session *session)
 {
-    writes_end(world, run, session, 0, REFUSED_BROKEN, NULL);
+    end_writes(world, run, session, 0, REFUSED_BROKEN, NULL);
     session_release(world, run, session);
     session->state = SESSION_BROKEN;
 }
 
 /* The step has failed, and its session has no usable connection any more. */
-COLD static void session_fail(struct world *world, struct run *run, unsigned why)
+COLD static void session_fail(struct world *world, struct run *run, unsigned refusal)
 {
     struct run_session *session = &run->sessions[run->phase];
     const struct route_step *step = run_step(world, run);
-    bool is_inside = run->phase != AUTOCOMMIT && step_is_sql(step);
+    bool in_transaction = run->phase != AUTOCOMMIT && step_is_sql(step);
     /* Without a COMMIT the database cannot have kept the writes, even after a timeout. */
-    writes_end(world, run, session, 0, is_inside ? REFUSED_BROKEN : why, NULL);
+    end_writes(world, run, session, 0, in_transaction ? REFUSED_BROKEN : refusal, NULL);
     session_release(world, run, session);
-    if (is_inside)
+    if (in_transaction)
         session->state = SESSION_BROKEN;
-    if (run->phase == AUTOCOMMIT && session->cure != 0) {
-        if (mitigation_attempt_ended(world, run->process, session->cure, why) ==
+    if (run->phase == AUTOCOMMIT && session->mitigation_call != 0) {
+        if (mitigation_attempt_ended(world, run->process, session->mitigation_call, refusal) ==
             MITIGATION_RETRIED) {
             run_count_retries(world, run, 1);
             run_timer_stop(world, run);
@@ -165,14 +165,14 @@ COLD static void session_fail(struct world *world, struct run *run, unsigned why
             run->wait = RUN_WAIT_RETRY;
             return;
         }
-        session->cure = 0;
+        session->mitigation_call = 0;
     }
     if (step->type == STEP_COMMIT && run->failed) { /* A ROLLBACK does not replace the error. */
         run_done(world, run, nil);
         return;
     }
     calls_of(world, run->process)->failed++;
-    run_fail(world, run, why, NAME_NONE);
+    run_fail(world, run, refusal, NAME_NONE);
 }
 
 static void statement_send(struct world *world, struct run *run, const struct route_step *step);
@@ -180,7 +180,7 @@ static void statement_send(struct world *world, struct run *run, const struct ro
 static void session_acquire(struct world *world, struct run *run, const struct route_step *step)
 {
     struct run_session *session = &run->sessions[run->phase];
-    bool reads =
+    bool is_read_only =
         step->type == STEP_SELECT && (step->flags & (STEP_FOR_UPDATE | STEP_FOR_SHARE)) == 0;
     if (!table_exists(world, session->table)) {
         session_fail(world, run, REFUSED_CONNECT);
@@ -198,7 +198,7 @@ static void session_acquire(struct world *world, struct run *run, const struct r
     bool is_outermost = !run->in_listener && run->depth == (step->type == STEP_BEGIN);
     session->state = SESSION_ACQUIRING;
     session->lease = pools_acquire(world, run->process, table_target(world, session->table),
-                                   run->index, reads, is_outermost ? run->view : 0);
+                                   run->index, is_read_only, is_outermost ? run->view : 0);
     run->wait = RUN_WAIT_POOL;
     if (request_is_traced(world, run->origin.request) &&
         pools_of(world, run->process)->pending > pools_of(world, run->process)->idle &&
@@ -212,28 +212,28 @@ static void session_open(struct world *world, struct run *run, const struct rout
     struct run_session *session = &run->sessions[run->phase];
     uint32_t id = run->process;
     session->table = route_step_target(world, step);
-    calls_of(world, id)->made += session->cure == 0;
-    if (session->cure == 0 && mitigations_are_on(world, id) &&
+    calls_of(world, id)->started += session->mitigation_call == 0;
+    if (session->mitigation_call == 0 && mitigations_are_on(world, id) &&
         table_exists(world, session->table) && (step->type == STEP_BEGIN || run->depth == 0)) {
         uint32_t gate = mitigation_gate(world, id, table_target(world, session->table));
-        session->cure = mitigation_call(world, id, gate, run->index, 0);
+        session->mitigation_call = mitigation_call(world, id, gate, run->index, 0);
     }
-    if (session->cure != 0) {
+    if (session->mitigation_call != 0) {
         session->state = SESSION_GATED;
         run->wait = RUN_WAIT_RETRY;
         return;
     }
     mitigations_of(world, id)->attempts++;
-    timeout_start(world, run, step);
+    start_timeout(world, run, step);
     session_acquire(world, run, step);
 }
 
 static void mitigation_turn(struct world *world, struct run *run, const struct route_step *step,
                             const struct call_result *result)
 {
-    switch (result->turn.step) {
+    switch (result->action.step) {
     case MITIGATION_TIMED:
-        timeout_start(world, run, step);
+        start_timeout(world, run, step);
         break;
     case MITIGATION_SEND:
         session_acquire(world, run, step);
@@ -243,8 +243,8 @@ static void mitigation_turn(struct world *world, struct run *run, const struct r
         run_timer_stop(world, run);
         break;
     case MITIGATION_FAILED:
-        run->sessions[run->phase].cure = 0;
-        session_fail(world, run, result->turn.why);
+        run->sessions[run->phase].mitigation_call = 0;
+        session_fail(world, run, result->action.why);
         break;
     }
 }
@@ -290,10 +290,10 @@ static void statement_start(struct world *world, struct run *run, const struct r
     /* PostgreSQL rejects the statement.  MySQL has ended the transaction, and because autocommit is
      * still off, the statement starts a new one, which COMMIT saves. */
     if (session->state == SESSION_ABORTED && session->dialect != SQL_POSTGRES) {
-        writes_end(world, run, session, 0, REFUSED_ERROR, NULL);
+        end_writes(world, run, session, 0, REFUSED_ERROR, NULL);
         session->state = SESSION_EMPTY;
     }
-    timeout_start(world, run, step);
+    start_timeout(world, run, step);
     statement_send(world, run, step);
 }
 
@@ -317,8 +317,8 @@ static void commit_start(struct world *world, struct run *run, const struct rout
         struct message message =
             sql_message((enum sql_dialect)session->dialect, rolls_back ? SQL_ROLLBACK : SQL_COMMIT);
         if (rolls_back)
-            writes_end(world, run, session, 0, REFUSED_ERROR, NULL);
-        timeout_start(world, run, step);
+            end_writes(world, run, session, 0, REFUSED_ERROR, NULL);
+        start_timeout(world, run, step);
         pools_send(world, run->process, session->lease, &message);
     }
 }
@@ -346,7 +346,7 @@ static void sql_timeout(struct world *world, struct run *run, const struct route
     component_log_often(world, run->process,
                         "java.util.concurrent.TimeoutException: the database did not answer "
                         "within the step's timeout");
-    if (session->cure == 0 && table_exists(world, session->table))
+    if (session->mitigation_call == 0 && table_exists(world, session->table))
         mitigations_count_failure(world, run->process, table_target(world, session->table),
                                   REFUSED_TIMED_OUT, false);
     session_fail(world, run, REFUSED_TIMED_OUT);
@@ -358,48 +358,49 @@ const struct step_executor sql_executor = {
 /* --- Responses -------------------------------------------------------------------------------- */
 
 static void handle_statement_response(struct world *world, struct run *run,
-                                      const struct route_step *step, const struct lease_news *news)
+                                      const struct route_step *step,
+                                      const struct lease_event *event)
 {
     struct run_session *session = &run->sessions[run->phase];
-    if (step->type != STEP_SELECT && (news->why != 0 || news->answer.rows == 0))
-        writes_end(world, run, session, session->writes.count - 1, REFUSED_ERROR, NULL);
-    if (news->why != 0) {
-        if (session->dialect == SQL_POSTGRES || (news->answer.flags & SQL_UNDONE) != 0)
+    if (step->type != STEP_SELECT && (event->refusal != 0 || event->result.rows == 0))
+        end_writes(world, run, session, session->writes.count - 1, REFUSED_ERROR, NULL);
+    if (event->refusal != 0) {
+        if (session->dialect == SQL_POSTGRES || (event->result.flags & SQL_ROLLED_BACK) != 0)
             session->state = SESSION_ABORTED;
         calls_of(world, run->process)->failed++;
-        run_fail(world, run, news->why, NAME_NONE);
+        run_fail(world, run, event->refusal, NAME_NONE);
         return;
     }
     if (run->phase == AUTOCOMMIT) {
-        writes_end(world, run, session, 0, 0, news);
+        end_writes(world, run, session, 0, 0, event);
         session_release(world, run, session);
         session_reset(world, run, session);
     }
-    run_done(world, run, run_statement_result(world, run, step, news));
+    run_done(world, run, run_statement_result(world, run, step, event));
 }
 
-void run_lease_news(struct world *world, uint32_t id, const struct lease_news *news)
+void run_on_lease_event(struct world *world, uint32_t id, const struct lease_event *event)
 {
-    struct run *run = run_at(world, id, news->caller);
+    struct run *run = run_at(world, id, event->caller);
     const struct route_step *step = run_step(world, run);
     struct run_session *session = &run->sessions[run->phase];
-    bool is_inside = run->phase != AUTOCOMMIT && step_is_sql(step);
+    bool in_transaction = run->phase != AUTOCOMMIT && step_is_sql(step);
     if ((step->flags & STEP_IN_DATABASE) != 0) {
-        database_lock_receive(world, run, step, news);
-    } else if (!news->has_connection || (news->why != 0 && !is_inside)) {
-        session_fail(world, run, news->why);
+        database_lock_receive(world, run, step, event);
+    } else if (!event->has_connection || (event->refusal != 0 && !in_transaction)) {
+        session_fail(world, run, event->refusal);
     } else if (session->state == SESSION_ACQUIRING) {
         session->state = SESSION_EMPTY;
-        session->dialect = (uint16_t)news->dialect;
+        session->dialect = (uint16_t)event->dialect;
         if (step->type == STEP_BEGIN)
             run_done(world, run, nil);
         else
             statement_send(world, run, step);
     } else if (step->type != STEP_COMMIT) {
-        handle_statement_response(world, run, step, news);
+        handle_statement_response(world, run, step, event);
     } else {
-        bool is_undone = (news->answer.flags & SQL_UNDONE) != 0;
-        writes_end(world, run, session, 0, REFUSED_ERROR, is_undone ? NULL : news);
-        transaction_ended(world, run, !is_undone && session->state != SESSION_ABORTED);
+        bool is_rolled_back = (event->result.flags & SQL_ROLLED_BACK) != 0;
+        end_writes(world, run, session, 0, REFUSED_ERROR, is_rolled_back ? NULL : event);
+        transaction_ended(world, run, !is_rolled_back && session->state != SESSION_ABORTED);
     }
 }

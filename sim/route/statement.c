@@ -85,8 +85,8 @@ static bool register_statement_write(struct world *world, struct run *run,
     if (write == NULL)
         return false;
     *write = ledger_write(world, run->process);
-    request_write(world, *write, run->origin,
-                  step->type != STEP_DELETE ? route_step_target(world, step) : 0);
+    request_register_write(world, *write, run->origin,
+                           step->type != STEP_DELETE ? route_step_target(world, step) : 0);
     trace(world, run->process, TRACE_WRITE_SENT, *write, message->sql.key);
     message->sql.write = (uint32_t)*write;
     message->sql.value_bytes = ROW_BYTES;
@@ -100,8 +100,8 @@ void run_statement_add_begin(const struct world *world, const struct run *run,
 {
     const struct route_step *begin =
         &route_definition_at(world, run->definition)->lines[session->line].step;
-    message->flags |= SQL_BEGINS;
-    if (step_has(begin, OPTION_ISOLATION))
+    message->flags |= SQL_WITH_BEGIN;
+    if (step_has_option(begin, OPTION_ISOLATION))
         query->isolation = (uint8_t)(begin->options[OPTION_ISOLATION] + 1);
 }
 
@@ -125,20 +125,20 @@ bool run_statement_build(struct world *world, struct run *run, const struct rout
     if (step->value.left.type != TERM_ABSENT)
         query->value = run_expression(world, run, &step->value);
     if (step->type == STEP_UPDATE) {
-        redis_trace_to_row(world, route_step_target(world, step), key, &query->value.left);
-        redis_trace_to_row(world, route_step_target(world, step), key, &query->value.right);
+        redis_link_to_row(world, route_step_target(world, step), key, &query->value.left);
+        redis_link_to_row(world, route_step_target(world, step), key, &query->value.right);
     }
     if (step->where.left.type != TERM_ABSENT)
         query->where = run_expression(world, run, &step->where);
     query->origin = run->origin;
-    query->has_cpu = step_has(step, OPTION_CPU);
+    query->has_cpu = step_has_option(step, OPTION_CPU);
     query->cpu_ns = step_option(step, OPTION_CPU, 0);
     query->offset = scope == SQL_FIRST && key > 0 ? (uint64_t)key : 0;
     query->count = scope == SQL_FIRST ? step->limit : keys;
     query->scope = (uint8_t)scope;
     query->locking = (uint8_t)locking_of(step);
-    query->skips_locked = (step->flags & STEP_SKIP_LOCKED) != 0;
-    query->counts = (step->flags & STEP_COUNT_ROWS) != 0;
+    query->skip_locked = (step->flags & STEP_SKIP_LOCKED) != 0;
+    query->is_count = (step->flags & STEP_COUNT_ROWS) != 0;
     if (keys != 0)
         memcpy(query->keys, arena_at(&world->region, (ref)run->variables[step->key.number].source),
                keys * sizeof(int64_t));
@@ -164,7 +164,7 @@ COLD static void check_staleness(struct world *world, struct run *run, uint32_t 
         return;
     const struct anomaly stale = {.kind = ANOMALY_STALE_READ,
                                   .b = change.request,
-                                  .at = run->origin,
+                                  .origin = run->origin,
                                   .table = table,
                                   .key = key,
                                   .age_ns = world->now_ns - change.time_ns};
@@ -172,10 +172,11 @@ COLD static void check_staleness(struct world *world, struct run *run, uint32_t 
 }
 
 struct sql_value run_statement_result(struct world *world, struct run *run,
-                                      const struct route_step *step, const struct lease_news *news)
+                                      const struct route_step *step,
+                                      const struct lease_event *event)
 {
-    const struct lease_answer *answer = &news->answer;
-    uint32_t table = news->is_standby ? route_step_target(world, step) : 0;
+    const struct lease_result *answer = &event->result;
+    uint32_t table = event->is_standby ? route_step_target(world, step) : 0;
     if (table != 0 && reads_one_value(run, step))
         check_staleness(world, run, table, answer->value);
     if (run->view != 0 && run->scratch[SCRATCH_SCOPE] == SQL_BY_KEY) {

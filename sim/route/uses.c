@@ -12,13 +12,13 @@ const struct error_code NOT_A_ROUTE[1] = {
     {.message = {{"`{0}` is of kind {1}, but one route is required",
                   "`{0}`의 종류는 {1}입니다. 라우트 하나를 지정하세요"}}}};
 
-uint32_t need_route(struct world *world, const struct command *command, uint16_t word,
+uint32_t need_route(struct world *world, const struct command *command, uint16_t argument,
                     struct error *error)
 {
-    uint32_t id = need_component(world, command, word, error);
+    uint32_t id = need_component(world, command, argument, error);
     if (id == 0 || component_at(world, id)->kind == KIND_ROUTE)
         return id;
-    return error_set(error, NOT_A_ROUTE, word, command_word(command, word),
+    return error_set(error, NOT_A_ROUTE, argument, command_word(command, argument),
                      component_kind(world, id)->name);
 }
 
@@ -65,8 +65,9 @@ static bool search_target(struct search *search, uint32_t id, unsigned depth)
     if (id != 0 && id == search->server)
         return true;
     if (kind == catalog[KIND_SERVER]) {
-        unsigned row = (unsigned)parameter_find(kind, "route");
-        return search_route(search, component_find(world, parameter_text(world, id, row)));
+        unsigned parameter_index = (unsigned)parameter_find(kind, "route");
+        return search_route(search,
+                            component_find(world, parameter_text(world, id, parameter_index)));
     }
     for (uint32_t i = 0; kind == catalog[KIND_BALANCER] && depth < BALANCER_HOPS_MAX &&
                          (backend = kind->leads_to(world, id, i)) != 0;
@@ -137,25 +138,25 @@ static bool route_uses(const struct world *world, uint32_t route, uint32_t id)
             if (definition_step(definition, i)->target == id ||
                 definition_step(definition, i)->route == id)
                 return true;
-        if (route == id && (definition->references > 1 || definition->older != 0))
+        if (route == id && (definition->references > 1 || definition->previous != 0))
             return true;
-        at = definition->older;
+        at = definition->previous;
     }
     return false;
 }
 
 /* The parameter may be a mix, such as browse:90%,buy:10%. The file's value counts too, because a
  * restart loads it. */
-static bool parameter_names(const struct world *world, uint32_t user, const char *parameter,
-                            const char *name)
+static bool parameter_refers_to(const struct world *world, uint32_t dependent,
+                                const char *parameter, const char *name)
 {
-    const struct component *component = component_at(world, user);
-    int row = parameter_find(component_kind(world, user), parameter);
+    const struct component *component = component_at(world, dependent);
+    int parameter_index = parameter_find(component_kind(world, dependent), parameter);
     char item[NAME_BYTES];
-    for (unsigned in_file = 0; row >= 0 && in_file < 2; in_file++) {
+    for (unsigned in_file = 0; parameter_index >= 0 && in_file < 2; in_file++) {
         const uint64_t *values =
             arena_at(&world->region, in_file ? component->file : component->running);
-        for (const char *list = string_at(world, (ref)values[row]);
+        for (const char *list = string_at(world, (ref)values[parameter_index]);
              text_list_next(&list, item, sizeof item);) {
             item[strcspn(item, ":")] = 0;
             if (strcmp(item, name) == 0)
@@ -170,13 +171,13 @@ uint32_t route_user(const struct world *world, uint32_t id)
     const struct component *used = component_at(world, id);
     if (used->kind != KIND_ROUTE && used->kind != KIND_TABLE)
         return 0;
-    for (uint32_t user = 0; (user = component_next(world, user, KIND_NONE)) != 0;)
-        if (component_at(world, user)->kind == KIND_ROUTE
-                ? route_uses(world, user, id)
-                : parameter_names(world, user, "route", used->name) ||
-                      parameter_names(world, user, "history", used->name) ||
-                      parameter_names(world, user, "history_route", used->name) ||
-                      parameter_names(world, user, "scheduled", used->name))
-            return user;
+    for (uint32_t dependent = 0; (dependent = component_next(world, dependent, KIND_NONE)) != 0;)
+        if (component_at(world, dependent)->kind == KIND_ROUTE
+                ? route_uses(world, dependent, id)
+                : parameter_refers_to(world, dependent, "route", used->name) ||
+                      parameter_refers_to(world, dependent, "history", used->name) ||
+                      parameter_refers_to(world, dependent, "history_route", used->name) ||
+                      parameter_refers_to(world, dependent, "scheduled", used->name))
+            return dependent;
     return 0;
 }

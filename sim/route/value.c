@@ -67,7 +67,7 @@ struct run_item run_item(struct world *world, struct run *run, const struct rout
                              .has_key = step->key.type != TERM_ABSENT};
 }
 
-void run_item_add(struct text *text, const struct world *world, struct run_item item)
+void run_item_append(struct text *text, const struct world *world, struct run_item item)
 {
     text_add(text, name_text(world, item.name));
     if (item.has_key) {

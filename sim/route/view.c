@@ -6,55 +6,57 @@
 
 /* Only the databases know which statements are blocked. A statement whose run has ended is
  * ignored. */
-static void count_row_locks(const struct world *world, const struct route_definition *code,
+static void count_row_locks(const struct world *world, const struct route_definition *compiled,
                             struct line_view *lines)
 {
-    for (uint32_t id = 0; code->route != 0 && (id = component_next(world, id, KIND_NONE)) != 0;) {
-        struct origin at;
+    for (uint32_t id = 0;
+         compiled->route != 0 && (id = component_next(world, id, KIND_NONE)) != 0;) {
+        struct origin origin;
         for (uint32_t session = 0; sql_is_database(component_at(world, id)->kind) &&
-                                   sql_next_lock_waiter(world, id, &session, &at);)
-            if (at.route == code->route && at.line < code->line_count &&
-                lines[at.line].waiting[RUN_WAIT_NONE] != 0) {
-                lines[at.line].waiting[RUN_WAIT_NONE]--;
-                lines[at.line].waiting[RUN_WAIT_ROW_LOCK]++;
+                                   sql_next_lock_waiter(world, id, &session, &origin);)
+            if (origin.route == compiled->route && origin.line < compiled->line_count &&
+                lines[origin.line].waiting[RUN_WAIT_NONE] != 0) {
+                lines[origin.line].waiting[RUN_WAIT_NONE]--;
+                lines[origin.line].waiting[RUN_WAIT_ROW_LOCK]++;
             }
     }
 }
 
 uint32_t route_view(const struct world *world, ref definition, struct line_view *lines)
 {
-    const struct route_definition *code = route_definition_at(world, definition);
-    for (uint32_t i = 0; i < code->line_count; i++) {
-        const struct route_line_stats *stats = &code->lines[i].stats;
-        lines[i] = (struct line_view){.passed = stats->passes};
-        if (stats->passes != 0) {
-            lines[i].mean_ns = stats->total_ns / stats->passes;
-            lines[i].iterations = (stats->iterations + stats->passes / 2) / stats->passes;
+    const struct route_definition *compiled = route_definition_at(world, definition);
+    for (uint32_t i = 0; i < compiled->line_count; i++) {
+        const struct route_line_stats *stats = &compiled->lines[i].stats;
+        lines[i] = (struct line_view){.executions = stats->executions};
+        if (stats->executions != 0) {
+            lines[i].mean_ns = stats->total_ns / stats->executions;
+            lines[i].iterations = (stats->iterations + stats->executions / 2) / stats->executions;
         }
     }
     for (uint32_t i = 0; world->runs != 0 && i < run_registry(world)->processes.count; i++) {
         uint32_t id = *(uint32_t *)vector_at(&world->region, &run_registry(world)->processes, i);
         const struct shorthand *shorthand = shorthand_of(world, id);
-        for (uint32_t at = 0; shorthand->parts[0] == definition && at < shorthand->stage_count;
-             at++) {
-            const struct shorthand_stage *stage = &shorthand->stages[at];
+        for (uint32_t stage_index = 0;
+             shorthand->parts[0] == definition && stage_index < shorthand->stage_count;
+             stage_index++) {
+            const struct shorthand_stage *stage = &shorthand->stages[stage_index];
             struct line_view *line =
                 &lines[stage->direct_line != 0 ? stage->direct_line - 1 : stage->first_line];
-            line->requests += shorthand->direct_calls[at];
-            line->waiting[RUN_WAIT_NONE] += shorthand->direct_calls[at];
+            line->requests += shorthand->direct_calls[stage_index];
+            line->waiting[RUN_WAIT_NONE] += shorthand->direct_calls[stage_index];
         }
         for (uint32_t index = 1; index <= runs_of(world, id)->runs.used; index++) {
             const struct run *run = run_at(world, id, index);
             if (run->definition != definition)
                 continue;
-            bool waits = run->state == RUN_IS_WAITING || run->state == RUN_IS_DELAYED;
+            bool is_waiting = run->state == RUN_IS_WAITING || run->state == RUN_IS_DELAYED;
             struct line_view *line = &lines[run->origin.line];
             line->requests++;
-            line->waiting[waits ? run->wait : RUN_WAIT_NONE]++;
+            line->waiting[is_waiting ? run->wait : RUN_WAIT_NONE]++;
         }
     }
-    count_row_locks(world, code, lines);
-    return code->line_count;
+    count_row_locks(world, compiled, lines);
+    return compiled->line_count;
 }
 
 static bool find_value_read(const struct world *world, const struct run *run, int64_t *value)
@@ -106,9 +108,9 @@ bool route_view_process(const struct world *world, uint32_t id, struct process_v
 const char *route_outcome_at(const struct world *world, uint32_t id, unsigned index, uint64_t *runs)
 {
     const struct route *route = route_of(world, id);
-    unsigned builtin = NAME_OK + index, own = builtin - NAME_ERROR;
-    if (builtin >= NAME_ERROR && own >= route->outcome_count)
+    unsigned builtin = NAME_OK + index, custom = builtin - NAME_ERROR;
+    if (builtin >= NAME_ERROR && custom >= route->outcome_count)
         return NULL;
-    *runs = builtin < NAME_ERROR ? route->builtin_outcomes[builtin] : route->outcomes[own];
-    return name_text(world, builtin < NAME_ERROR ? (name_id)builtin : route->outcome_names[own]);
+    *runs = builtin < NAME_ERROR ? route->builtin_outcomes[builtin] : route->outcomes[custom];
+    return name_text(world, builtin < NAME_ERROR ? (name_id)builtin : route->outcome_names[custom]);
 }

@@ -20,7 +20,7 @@ enum run_wait {
 struct line_view {
     uint32_t requests;                 /* Requests on the line now, in all processes. */
     uint32_t waiting[RUN_WAITS_COUNT]; /* The same requests, by what they are doing. */
-    uint64_t passed;                   /* How often the line has finished. */
+    uint64_t executions;               /* How often the line has finished. */
     uint64_t mean_ns;                  /* The mean time of those executions. */
     uint64_t iterations;               /* The mean number of iterations of `for`, rounded. */
 };

@@ -9,61 +9,62 @@
 #include "sim/redis/replication/repl.h"
 #include "sim/redis/store.h"
 
-void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool app)
+void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool is_app)
 {
-    if (app)
+    if (is_app)
         external_ports_ip_add(text, world, component);
     else
         text_add_ip(text, tcp_address(world, component_at(world, component)->machine));
 }
 
-uint32_t sentinel_port(const struct world *world, uint32_t component, bool app)
+uint32_t sentinel_port(const struct world *world, uint32_t component, bool is_app)
 {
-    uint16_t served = app ? external_ports_port(world, component) : 0;
-    return served != 0 ? served : store_port(world, component);
+    uint16_t external_port = is_app ? external_ports_port(world, component) : 0;
+    return external_port != 0 ? external_port : store_port(world, component);
 }
 
 /* --- Fields ----------------------------------------------------------------------------------- */
 
 /* A first pass only counts the fields, because the reply starts with their number. */
-struct fields {
+struct field_writer {
     struct sentinel_query *query;
     uint32_t count;
     bool is_counting;
 };
 
-static void field(struct fields *fields, const char *name, const char *words)
+static void add_field(struct field_writer *field_writer, const char *name, const char *value)
 {
-    struct text *told = fields->query->told;
-    fields->count++;
-    if (fields->is_counting)
+    struct text *output = field_writer->query->told;
+    field_writer->count++;
+    if (field_writer->is_counting)
         return;
-    if (told == NULL) {
-        reply_words(fields->query->reply, name);
-        reply_words(fields->query->reply, words);
+    if (output == NULL) {
+        reply_words(field_writer->query->reply, name);
+        reply_words(field_writer->query->reply, value);
         return;
     }
-    text_printf(told, "    %s %s\n", name, words);
+    text_printf(output, "    %s %s\n", name, value);
 }
 
-static void field_number(struct fields *fields, const char *name, int64_t number)
+static void add_number_field(struct field_writer *field_writer, const char *name, int64_t number)
 {
-    char words[24];
-    text_add_i64(&TEXT(words), number);
-    field(fields, name, words);
+    char digits[24];
+    text_add_i64(&TEXT(digits), number);
+    add_field(field_writer, name, digits);
 }
 
 /* Adds a field that applications get but `tell` omits. */
-static void app_field(struct fields *fields, const char *name, const char *words)
+static void add_app_field(struct field_writer *field_writer, const char *name, const char *value)
 {
-    if (fields->query->told == NULL)
-        field(fields, name, words);
+    if (field_writer->query->told == NULL)
+        add_field(field_writer, name, value);
 }
 
-static void app_field_number(struct fields *fields, const char *name, int64_t number)
+static void add_app_number_field(struct field_writer *field_writer, const char *name,
+                                 int64_t number)
 {
-    if (fields->query->told == NULL)
-        field_number(fields, name, number);
+    if (field_writer->query->told == NULL)
+        add_number_field(field_writer, name, number);
 }
 
 /* --- Instances -------------------------------------------------------------------------------- */
@@ -101,51 +102,52 @@ static void format_instance_flags(struct text *text, const struct instance *inst
 static void format_instance_name(const struct sentinel_query *query,
                                  const struct instance *instance, struct text *text)
 {
-    bool app = query->told == NULL;
+    bool is_app = query->told == NULL;
     text_clear(text);
     if ((instance->flags & SRI_MASTER) != 0) {
         text_add(text, parameter_text(query->world, query->id, SENTINEL_WATCH));
-    } else if (!app) {
+    } else if (!is_app) {
         text_add(text, component_at(query->world, instance->component)->name);
     } else if ((instance->flags & SRI_SENTINEL) != 0) {
         repl_id_add(text, instance->runid);
     } else {
-        sentinel_ip_add(text, query->world, instance->component, app);
-        text_printf(text, ":%u", sentinel_port(query->world, instance->component, app));
+        sentinel_ip_add(text, query->world, instance->component, is_app);
+        text_printf(text, ":%u", sentinel_port(query->world, instance->component, is_app));
     }
 }
 
-static void add_identity_fields(struct fields *fields, const struct instance *instance)
+static void add_identity_fields(struct field_writer *field_writer, const struct instance *instance)
 {
-    const struct sentinel_query *query = fields->query;
-    bool app = query->told == NULL;
-    char words[200];
-    struct text value = TEXT(words);
+    const struct sentinel_query *query = field_writer->query;
+    bool is_app = query->told == NULL;
+    char buffer[200];
+    struct text value = TEXT(buffer);
     format_instance_name(query, instance, &value);
-    field(fields, "name", words);
+    add_field(field_writer, "name", buffer);
     text_clear(&value);
-    sentinel_ip_add(&value, query->world, instance->component, app);
-    field(fields, "ip", words);
-    field_number(fields, "port", sentinel_port(query->world, instance->component, app));
-    app_field(fields, "runid", instance->runid == 0 ? "" : REPL_ID(instance->runid));
+    sentinel_ip_add(&value, query->world, instance->component, is_app);
+    add_field(field_writer, "ip", buffer);
+    add_number_field(field_writer, "port",
+                     sentinel_port(query->world, instance->component, is_app));
+    add_app_field(field_writer, "runid", instance->runid == 0 ? "" : REPL_ID(instance->runid));
     format_instance_flags(&value, instance);
-    field(fields, "flags", words);
+    add_field(field_writer, "flags", buffer);
 }
 
-static void add_replica_fields(struct fields *fields, const struct instance *instance)
+static void add_replica_fields(struct field_writer *field_writer, const struct instance *instance)
 {
-    const struct world *world = fields->query->world;
-    char words[40] = "?";
+    const struct world *world = field_writer->query->world;
+    char master_host[40] = "?";
     if (instance->of != 0)
-        sentinel_ip_add(&TEXT(words), world, instance->of, true);
-    app_field_number(fields, "master-link-down-time", instance->link_down_time);
-    field(fields, "master-link-status", instance->of_up != 0 ? "ok" : "err");
-    app_field(fields, "master-host", words);
-    app_field_number(fields, "master-port",
-                     instance->of == 0 ? 0 : sentinel_port(world, instance->of, true));
-    field_number(fields, "slave-priority", (int64_t)instance->priority);
-    field_number(fields, "slave-repl-offset", (int64_t)instance->offset);
-    app_field(fields, "replica-announced", "1");
+        sentinel_ip_add(&TEXT(master_host), world, instance->of, true);
+    add_app_number_field(field_writer, "master-link-down-time", instance->link_down_time);
+    add_field(field_writer, "master-link-status", instance->of_up != 0 ? "ok" : "err");
+    add_app_field(field_writer, "master-host", master_host);
+    add_app_number_field(field_writer, "master-port",
+                         instance->of == 0 ? 0 : sentinel_port(world, instance->of, true));
+    add_number_field(field_writer, "slave-priority", (int64_t)instance->priority);
+    add_number_field(field_writer, "slave-repl-offset", (int64_t)instance->offset);
+    add_app_field(field_writer, "replica-announced", "1");
 }
 
 static int64_t parameter_of(const struct sentinel_query *query, unsigned parameter)
@@ -153,49 +155,54 @@ static int64_t parameter_of(const struct sentinel_query *query, unsigned paramet
     return (int64_t)parameter_get(query->world, query->id, parameter);
 }
 
-static void add_instance_fields(struct fields *fields, const struct instance *instance)
+static void add_instance_fields(struct field_writer *field_writer, const struct instance *instance)
 {
-    int64_t now = (int64_t)mstime(fields->query->world);
+    int64_t now = (int64_t)mstime(field_writer->query->world);
     uint32_t flags = instance->flags;
-    add_identity_fields(fields, instance);
-    app_field_number(fields, "link-pending-commands", instance->pending);
-    app_field(fields, "link-refcount", "1");
-    app_field_number(fields, "last-ping-sent",
-                     instance->act_ping == 0 ? 0 : now - (int64_t)instance->act_ping);
-    field_number(fields, "last-ok-ping-reply", now - (int64_t)instance->last_avail);
-    field_number(fields, "last-ping-reply", now - (int64_t)instance->last_pong);
+    add_identity_fields(field_writer, instance);
+    add_app_number_field(field_writer, "link-pending-commands", instance->pending);
+    add_app_field(field_writer, "link-refcount", "1");
+    add_app_number_field(field_writer, "last-ping-sent",
+                         instance->act_ping == 0 ? 0 : now - (int64_t)instance->act_ping);
+    add_number_field(field_writer, "last-ok-ping-reply", now - (int64_t)instance->last_avail);
+    add_number_field(field_writer, "last-ping-reply", now - (int64_t)instance->last_pong);
     if ((flags & SRI_S_DOWN) != 0)
-        field_number(fields, "s-down-time", now - (int64_t)instance->s_down_since);
+        add_number_field(field_writer, "s-down-time", now - (int64_t)instance->s_down_since);
     if ((flags & SRI_O_DOWN) != 0)
-        field_number(fields, "o-down-time", now - (int64_t)instance->o_down_since);
-    app_field_number(fields, "down-after-milliseconds",
-                     parameter_of(fields->query, SENTINEL_DOWN_AFTER));
+        add_number_field(field_writer, "o-down-time", now - (int64_t)instance->o_down_since);
+    add_app_number_field(field_writer, "down-after-milliseconds",
+                         parameter_of(field_writer->query, SENTINEL_DOWN_AFTER));
     if ((flags & SRI_SENTINEL) == 0) {
-        app_field_number(fields, "info-refresh", now - (int64_t)instance->info_refresh);
-        app_field(fields, "role-reported", instance->role == SRI_MASTER ? "master" : "slave");
-        app_field_number(fields, "role-reported-time", now - (int64_t)instance->role_time);
+        add_app_number_field(field_writer, "info-refresh", now - (int64_t)instance->info_refresh);
+        add_app_field(field_writer, "role-reported",
+                      instance->role == SRI_MASTER ? "master" : "slave");
+        add_app_number_field(field_writer, "role-reported-time",
+                             now - (int64_t)instance->role_time);
     } else {
-        app_field_number(fields, "last-hello-message", now - (int64_t)instance->last_hello);
-        app_field(fields, "voted-leader", "?");
-        app_field_number(fields, "voted-leader-epoch", (int64_t)instance->leader_epoch);
+        add_app_number_field(field_writer, "last-hello-message",
+                             now - (int64_t)instance->last_hello);
+        add_app_field(field_writer, "voted-leader", "?");
+        add_app_number_field(field_writer, "voted-leader-epoch", (int64_t)instance->leader_epoch);
     }
     if ((flags & SRI_SLAVE) != 0)
-        add_replica_fields(fields, instance);
+        add_replica_fields(field_writer, instance);
 }
 
-static void add_master_fields(struct fields *fields)
+static void add_master_fields(struct field_writer *field_writer)
 {
-    const struct sentinel_query *query = fields->query;
+    const struct sentinel_query *query = field_writer->query;
     const struct sentinel *sentinel = sentinel_at(query->world, query->id);
-    add_instance_fields(fields, &sentinel->master);
-    field_number(fields, "config-epoch", (int64_t)sentinel->config_epoch);
-    field_number(fields, "num-slaves", sentinel->slaves.count);
-    field_number(fields, "num-other-sentinels", sentinel->sentinels.count);
-    field_number(fields, "quorum", parameter_of(query, SENTINEL_QUORUM));
+    add_instance_fields(field_writer, &sentinel->master);
+    add_number_field(field_writer, "config-epoch", (int64_t)sentinel->config_epoch);
+    add_number_field(field_writer, "num-slaves", sentinel->slaves.count);
+    add_number_field(field_writer, "num-other-sentinels", sentinel->sentinels.count);
+    add_number_field(field_writer, "quorum", parameter_of(query, SENTINEL_QUORUM));
     if (query->told != NULL)
-        field_number(fields, "down-after-milliseconds", parameter_of(query, SENTINEL_DOWN_AFTER));
-    field_number(fields, "failover-timeout", parameter_of(query, SENTINEL_FAILOVER_TIMEOUT));
-    field_number(fields, "parallel-syncs", parameter_of(query, SENTINEL_PARALLEL_SYNCS));
+        add_number_field(field_writer, "down-after-milliseconds",
+                         parameter_of(query, SENTINEL_DOWN_AFTER));
+    add_number_field(field_writer, "failover-timeout",
+                     parameter_of(query, SENTINEL_FAILOVER_TIMEOUT));
+    add_number_field(field_writer, "parallel-syncs", parameter_of(query, SENTINEL_PARALLEL_SYNCS));
 }
 
 /* --- Commands --------------------------------------------------------------------------------- */
@@ -203,15 +210,15 @@ static void add_master_fields(struct fields *fields)
 /* Adds the fields of one instance, or of the master if `instance` is NULL. */
 static void add_instance_reply(struct sentinel_query *query, const struct instance *instance)
 {
-    struct fields fields = {query, 0, true};
+    struct field_writer field_writer = {query, 0, true};
     for (int pass = 0; pass < 2; pass++) {
         if (instance != NULL)
-            add_instance_fields(&fields, instance);
+            add_instance_fields(&field_writer, instance);
         else
-            add_master_fields(&fields);
+            add_master_fields(&field_writer);
         if (pass == 0 && query->told == NULL)
-            reply_map(query->reply, fields.count);
-        fields.is_counting = false;
+            reply_map(query->reply, field_writer.count);
+        field_writer.is_counting = false;
     }
 }
 
@@ -230,20 +237,20 @@ static void add_list_index(struct sentinel_query *query, uint32_t position)
     text_printf(query->told, "%u)\n", position);
 }
 
-static void add_instance_list(struct sentinel_query *query, const struct vector *rows)
+static void add_instance_list(struct sentinel_query *query, const struct vector *instances)
 {
-    list_begin(query, rows->count);
-    for (uint32_t i = 0; i < rows->count; i++) {
+    list_begin(query, instances->count);
+    for (uint32_t i = 0; i < instances->count; i++) {
         add_list_index(query, i + 1);
-        add_instance_reply(query, instance_at(query->world, rows, i));
+        add_instance_reply(query, instance_at(query->world, instances, i));
     }
 }
 
 void fields_masters(struct sentinel_query *query)
 {
-    bool watches = sentinel_at(query->world, query->id)->master.component != 0;
-    list_begin(query, watches);
-    if (!watches)
+    bool is_monitoring = sentinel_at(query->world, query->id)->master.component != 0;
+    list_begin(query, is_monitoring);
+    if (!is_monitoring)
         return;
     add_list_index(query, 1);
     add_instance_reply(query, NULL);

@@ -16,12 +16,12 @@
 static void set_monitored_name(struct world *world, uint32_t id, const char *name)
 {
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
-    ref running = string_take(world, name), in_file = string_take(world, name);
-    if (running == 0 || in_file == 0)
+    ref in_memory = string_take(world, name), in_file = string_take(world, name);
+    if (in_memory == 0 || in_file == 0)
         return;
     string_give(world, (ref)file[SENTINEL_WATCH]);
     file[SENTINEL_WATCH] = in_file;
-    parameter_put(world, id, SENTINEL_WATCH, running);
+    parameter_put(world, id, SENTINEL_WATCH, in_memory);
 }
 
 void monitor_remove(struct sentinel_query *query)
@@ -42,11 +42,11 @@ void monitor_remove(struct sentinel_query *query)
 static uint32_t find_redis_by_address(const struct sentinel_query *query, int64_t port)
 {
     const char *host = sentinel_word(query, 3);
-    uint32_t served = external_ports_component(query->world, (uint16_t)port);
-    bool local = strcmp(host, "127.0.0.1") == 0 || strcmp(host, "localhost") == 0;
-    bool is_external_port = query->told == NULL && local && served != 0 &&
-                            component_at(query->world, served)->kind == KIND_STORE;
-    return is_external_port ? served : repl_named(query->world, host, port);
+    uint32_t component = external_ports_component(query->world, (uint16_t)port);
+    bool is_loopback = strcmp(host, "127.0.0.1") == 0 || strcmp(host, "localhost") == 0;
+    bool is_external_port = query->told == NULL && is_loopback && component != 0 &&
+                            component_at(query->world, component)->kind == KIND_STORE;
+    return is_external_port ? component : repl_named(query->world, host, port);
 }
 
 /* Parses the arguments of SENTINEL MONITOR. Returns the error reply, or NULL if they are valid. */
@@ -54,7 +54,7 @@ static const char *check_monitor_arguments(const struct sentinel_query *query, u
                                            int64_t *quorum)
 {
     int64_t port;
-    bool watches = sentinel_at(query->world, query->id)->master.component != 0;
+    bool is_monitoring = sentinel_at(query->world, query->id)->master.component != 0;
     const char *name = parameter_text(query->world, query->id, SENTINEL_WATCH);
     if (!string_number(query->words[5], quorum))
         return "ERR Invalid quorum";
@@ -65,7 +65,7 @@ static const char *check_monitor_arguments(const struct sentinel_query *query, u
     *master = find_redis_by_address(query, port);
     if (*master == 0)
         return "ERR Invalid IP address or hostname specified";
-    if (watches && strcmp(sentinel_word(query, 2), name) == 0)
+    if (is_monitoring && strcmp(sentinel_word(query, 2), name) == 0)
         return "ERR Duplicate master name.";
     return NULL;
 }
@@ -73,7 +73,7 @@ static const char *check_monitor_arguments(const struct sentinel_query *query, u
 static void reject_second_master(struct sentinel_query *query)
 {
     if (query->told != NULL)
-        answer_not_simulated(query->told, "SENTINEL MONITOR of a second master", "SENTINEL REMOVE");
+        append_not_simulated(query->told, "SENTINEL MONITOR of a second master", "SENTINEL REMOVE");
     else
         reply_error(query->reply, "ERR a second master is not simulated here: SENTINEL REMOVE the "
                                   "other one first");
@@ -86,9 +86,9 @@ void monitor_begin(struct sentinel_query *query)
     struct sentinel *sentinel = sentinel_at(world, id);
     char detail[40];
     int64_t quorum;
-    const char *why = check_monitor_arguments(query, &master, &quorum);
-    if (why != NULL) {
-        reply_error(query->reply, why);
+    const char *error = check_monitor_arguments(query, &master, &quorum);
+    if (error != NULL) {
+        reply_error(query->reply, error);
         return;
     }
     if (sentinel->master.component != 0) {

@@ -11,8 +11,8 @@
 
 void sentinel_reject_arity(struct sentinel_query *query, const char *subcommand)
 {
-    char words[100];
-    struct text text = TEXT(words);
+    char buffer[100];
+    struct text text = TEXT(buffer);
     text_add(&text, "ERR wrong number of arguments for '");
     text_add_lower(&text, sentinel_word(query, 0));
     if (subcommand != NULL) {
@@ -20,14 +20,14 @@ void sentinel_reject_arity(struct sentinel_query *query, const char *subcommand)
         text_add_lower(&text, subcommand);
     }
     text_add(&text, "' command");
-    reply_error(query->reply, words);
+    reply_error(query->reply, buffer);
 }
 
 /* --- Client connections ----------------------------------------------------------------------- */
 
 void caller_forget(struct world *world, struct caller *caller)
 {
-    listening_end(&world->region, &caller->listening);
+    subscription_set_clear(&world->region, &caller->subscriptions);
     if (caller->name_bytes != 0)
         arena_give(&world->region, caller->name, (uint64_t)caller->name_bytes + 1);
     caller->name_bytes = 0;
@@ -38,27 +38,28 @@ void caller_forget(struct world *world, struct caller *caller)
 static void caller_send_reply(struct world *world, uint32_t id, uint32_t connection,
                               struct reply *reply, uint16_t flags)
 {
-    struct message answer = {.bytes = reply->used, .type = RESP_ANSWER, .flags = flags};
-    void *to = reply->used == 0 ? NULL : payload_write(world, &answer, reply->used);
-    if (to != NULL) {
-        memcpy(to, reply_bytes(reply), reply->used);
-        tcp_send(world, connection, id, &answer);
+    struct message response = {.bytes = reply->used, .type = RESP_ANSWER, .flags = flags};
+    void *payload = reply->used == 0 ? NULL : payload_write(world, &response, reply->used);
+    if (payload != NULL) {
+        memcpy(payload, reply_bytes(reply), reply->used);
+        tcp_send(world, connection, id, &response);
     }
     reply_release(reply);
 }
 
 void callers_publish(struct world *world, uint32_t id, const char *channel,
-                     const struct text *words, uint16_t flags)
+                     const struct text *message, uint16_t flags)
 {
     const struct vector *callers = &sentinel_at(world, id)->callers;
     for (uint32_t i = 0; i < callers->count; i++) {
         const struct caller *caller = vector_at(&world->region, callers, i);
-        for (uint32_t by = 0;
-             listening_count(&caller->listening) != 0 && by <= caller->listening.patterns.count;
-             by++) {
+        for (uint32_t match_index = 0; subscription_set_count(&caller->subscriptions) != 0 &&
+                                       match_index <= caller->subscriptions.patterns.count;
+             match_index++) {
             struct reply reply = {.world = world, .protocol = caller->protocol};
-            if (listening_build_message(&reply, &caller->listening, by, string_of(channel),
-                                        (struct string){words->at, (uint32_t)words->used}))
+            if (subscription_build_message(&reply, &caller->subscriptions, match_index,
+                                           string_of(channel),
+                                           (struct string){message->at, (uint32_t)message->used}))
                 caller_send_reply(world, id, caller->connection, &reply, RESP_EVENT_PUSHED | flags);
         }
     }
@@ -68,7 +69,8 @@ void callers_publish(struct world *world, uint32_t id, const char *channel,
 
 static void run_ping(struct sentinel_query *query)
 {
-    if (listening_count(&query->caller->listening) != 0 && query->caller->protocol == 2) {
+    if (subscription_set_count(&query->caller->subscriptions) != 0 &&
+        query->caller->protocol == 2) {
         reply_array(query->reply, 2);
         reply_words(query->reply, "pong");
         reply_words(query->reply, sentinel_word(query, 1));
@@ -129,7 +131,7 @@ static void run_client(struct sentinel_query *query)
 }
 
 /* Parses the options after the protocol version: AUTH user password, and SETNAME name. */
-static bool hello_options(struct sentinel_query *query)
+static bool parse_hello_options(struct sentinel_query *query)
 {
     for (uint32_t i = 2; i < query->count; i++) {
         uint32_t remaining = query->count - 1 - i;
@@ -150,9 +152,9 @@ static void run_hello(struct sentinel_query *query)
 {
     struct reply *reply = query->reply;
     int64_t version = query->caller->protocol;
-    if (query->count > 1 && !reply_version(reply, query->words[1], &version))
+    if (query->count > 1 && !reply_parse_protocol_version(reply, query->words[1], &version))
         return;
-    if (!hello_options(query))
+    if (!parse_hello_options(query))
         return;
     if (query->told == NULL) /* `tell` always prints RESP2. */
         query->caller->protocol = reply->protocol = (uint32_t)version;
@@ -173,7 +175,8 @@ static void run_hello(struct sentinel_query *query)
 
 static void run_subscribe(struct sentinel_query *query)
 {
-    listening_change(query->reply, &query->caller->listening, query->words, query->count);
+    subscription_set_run_command(query->reply, &query->caller->subscriptions, query->words,
+                                 query->count);
 }
 
 /* Hellos from other Sentinels arrive as a separate message type (sentinel_link.c). */
@@ -200,9 +203,9 @@ static void run_info(struct sentinel_query *query)
     const struct world *world = query->world;
     const struct sentinel *sentinel = sentinel_at(world, query->id);
     uint32_t flags = sentinel->master.flags;
-    bool is_monitoring = sentinel->master.component != 0, app = query->told == NULL;
-    char words[500];
-    struct text text = TEXT(words);
+    bool is_monitoring = sentinel->master.component != 0, is_app = query->told == NULL;
+    char buffer[500];
+    struct text text = TEXT(buffer);
     text_printf(&text, "# Sentinel\r\nsentinel_masters:%d\r\nsentinel_tilt:%d", is_monitoring,
                 sentinel_tilted(world, query->id));
     if (is_monitoring) {
@@ -210,21 +213,21 @@ static void run_info(struct sentinel_query *query)
         text_add(&text, (flags & SRI_O_DOWN) != 0   ? ",status=odown,address="
                         : (flags & SRI_S_DOWN) != 0 ? ",status=sdown,address="
                                                     : ",status=ok,address=");
-        sentinel_ip_add(&text, world, sentinel->master.component, app);
+        sentinel_ip_add(&text, world, sentinel->master.component, is_app);
         text_printf(&text, ":%u,slaves=%u,sentinels=%u",
-                    sentinel_port(world, sentinel->master.component, app), sentinel->slaves.count,
-                    sentinel->sentinels.count + 1);
+                    sentinel_port(world, sentinel->master.component, is_app),
+                    sentinel->slaves.count, sentinel->sentinels.count + 1);
     }
-    text_add(&text, app ? "\r\n" : "");
-    reply_verbatim(query->reply, (struct string){words, (uint32_t)text.used});
+    text_add(&text, is_app ? "\r\n" : "");
+    reply_verbatim(query->reply, (struct string){buffer, (uint32_t)text.used});
 }
 
 /* --- Command table ---------------------------------------------------------------------------- */
 
-static const struct command_row {
+static const struct sentinel_command {
     const char *name;
     int arity;
-    bool listener; /* Allowed on a subscribed RESP2 connection. */
+    bool allowed_subscribed; /* Allowed on a subscribed RESP2 connection. */
     void (*run)(struct sentinel_query *query);
 } rows[] = {
     {"AUTH", -2, false, run_auth},          {"CLIENT", -2, false, run_client},
@@ -234,7 +237,7 @@ static const struct command_row {
     {"ROLE", 1, false, run_role},           {"SENTINEL", -2, false, sentinel_run_subcommand},
     {"SUBSCRIBE", -2, true, run_subscribe}, {"UNSUBSCRIBE", -1, true, run_subscribe}};
 
-static const struct command_row *row_find(struct string name)
+static const struct sentinel_command *find_command(struct string name)
 {
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++)
         if (string_is(name, rows[i].name))
@@ -244,8 +247,8 @@ static const struct command_row *row_find(struct string name)
 
 static void reject_in_subscribed_mode(struct sentinel_query *query)
 {
-    char words[200];
-    struct text text = TEXT(words);
+    char buffer[200];
+    struct text text = TEXT(buffer);
     text_add(&text, "ERR Can't execute '");
     text_add_lower(&text, sentinel_word(query, 0));
     if (query->count > 1 && string_is(query->words[0], "SENTINEL")) {
@@ -255,22 +258,22 @@ static void reject_in_subscribed_mode(struct sentinel_query *query)
     text_add(&text,
              "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in "
              "this context");
-    reply_error(query->reply, words);
+    reply_error(query->reply, buffer);
 }
 
 static void run(struct sentinel_query *query)
 {
-    const struct command_row *row = row_find(query->words[0]);
+    const struct sentinel_command *command = find_command(query->words[0]);
     int count = (int)query->count;
-    if (row == NULL)
-        reply_unknown(query->reply, query->words, query->count);
-    else if (row->arity < 0 ? count < -row->arity : count != row->arity)
+    if (command == NULL)
+        reply_unknown_command(query->reply, query->words, query->count);
+    else if (command->arity < 0 ? count < -command->arity : count != command->arity)
         sentinel_reject_arity(query, NULL);
-    else if (!row->listener && query->caller->protocol == 2 &&
-             listening_count(&query->caller->listening) != 0)
+    else if (!command->allowed_subscribed && query->caller->protocol == 2 &&
+             subscription_set_count(&query->caller->subscriptions) != 0)
         reject_in_subscribed_mode(query);
     else
-        row->run(query);
+        command->run(query);
 }
 
 void sentinel_handle_request(struct world *world, uint32_t id, struct caller *caller,
@@ -279,18 +282,14 @@ void sentinel_handle_request(struct world *world, uint32_t id, struct caller *ca
     struct message scratch = {0};
     const char *packed = payload_of(world, request);
     uint32_t count = packed == NULL ? 0 : strings_unpack(packed, request->payload_bytes, NULL, 0);
-    struct string *words =
-        count == 0 ? NULL : payload_write(world, &scratch, count * (uint32_t)sizeof *words);
-    if (words == NULL)
+    struct string *args =
+        count == 0 ? NULL : payload_write(world, &scratch, count * (uint32_t)sizeof *args);
+    if (args == NULL)
         return;
-    strings_unpack(packed, request->payload_bytes, words, count);
+    strings_unpack(packed, request->payload_bytes, args, count);
     struct reply reply = {.world = world, .protocol = caller->protocol};
-    struct sentinel_query query = {.world = world,
-                                   .id = id,
-                                   .count = count,
-                                   .words = words,
-                                   .caller = caller,
-                                   .reply = &reply};
+    struct sentinel_query query = {
+        .world = world, .id = id, .count = count, .words = args, .caller = caller, .reply = &reply};
     uint32_t connection = caller->connection;
     run(&query);
     caller_send_reply(world, id, connection, &reply, 0);
@@ -301,18 +300,18 @@ void sentinel_handle_request(struct world *world, uint32_t id, struct caller *ca
 
 /* Reports a command that Redis has but the simulator lacks as not simulated, instead of as
  * unknown. Returns false for any other command. */
-static bool not_simulated(const struct string *words, uint32_t count, struct text *answer)
+static bool report_unsimulated(const struct string *args, uint32_t count, struct text *output)
 {
-    static const char *const others[] = {"SHUTDOWN", "COMMAND", "ACL"};
-    for (unsigned i = 0; i < sizeof others / sizeof others[0]; i++)
-        if (string_is(words[0], others[i])) {
-            answer_not_simulated(answer, words[0].at, "PING SENTINEL INFO ROLE");
+    static const char *const unsimulated[] = {"SHUTDOWN", "COMMAND", "ACL"};
+    for (unsigned i = 0; i < sizeof unsimulated / sizeof unsimulated[0]; i++)
+        if (string_is(args[0], unsimulated[i])) {
+            append_not_simulated(output, args[0].at, "PING SENTINEL INFO ROLE");
             return true;
         }
-    if (!string_is(words[0], "SENTINEL") || count < 2 ||
-        !sentinel_is_unsimulated_subcommand(words[1].at))
+    if (!string_is(args[0], "SENTINEL") || count < 2 ||
+        !sentinel_is_unsimulated_subcommand(args[1].at))
         return false;
-    answer_not_simulated(answer, words[1].at, "SENTINEL HELP");
+    append_not_simulated(output, args[1].at, "SENTINEL HELP");
     return true;
 }
 
@@ -320,24 +319,24 @@ bool sentinel_tell(struct world *world, uint32_t id, const struct command *words
                    struct text *answer, struct error *error)
 {
     const struct component *component = component_at(world, id);
-    struct string list[COMMAND_WORDS];
+    struct string args[COMMAND_WORDS];
     struct caller caller = {.protocol = 2};
     struct reply reply = {.world = world, .protocol = 2};
     struct sentinel_query query = {.world = world,
                                    .id = id,
                                    .count = words->count,
-                                   .words = list,
+                                   .words = args,
                                    .caller = &caller,
                                    .reply = &reply,
                                    .told = answer};
     if (component->paused)
         return error_set(error, ERROR_IS_PAUSED, 0, component->name);
     for (uint32_t i = 0; i < words->count; i++)
-        list[i] = string_of(command_word(words, i));
-    if (!not_simulated(list, words->count, answer))
+        args[i] = string_of(command_word(words, i));
+    if (!report_unsimulated(args, words->count, answer))
         run(&query);
     if (reply.used != 0)
-        reply_show(answer, reply_bytes(&reply), reply.used, string_is(list[0], "INFO"));
+        reply_format(answer, reply_bytes(&reply), reply.used, string_is(args[0], "INFO"));
     reply_release(&reply);
     caller_forget(world, &caller);
     if (answer->used > 0 && answer->at[answer->used - 1] != '\n')

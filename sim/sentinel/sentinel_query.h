@@ -19,7 +19,7 @@ struct caller {
     uint32_t name_bytes;
     ref name; /* CLIENT SETNAME */
     uint32_t unused;
-    struct listening listening;
+    struct subscription_set subscriptions;
 };
 
 struct sentinel_query {
@@ -45,7 +45,7 @@ void sentinel_handle_request(struct world *world, uint32_t id, struct caller *ca
 void caller_forget(struct world *world, struct caller *caller);
 /* Publishes an event to the subscribers of `channel`. */
 void callers_publish(struct world *world, uint32_t id, const char *channel,
-                     const struct text *words, uint16_t flags);
+                     const struct text *message, uint16_t flags);
 /* Replies with an error such as "ERR wrong number of arguments for 'sentinel|master' command". */
 void sentinel_reject_arity(struct sentinel_query *query, const char *subcommand);
 
@@ -66,7 +66,7 @@ void fields_replicas(struct sentinel_query *query);
 void fields_sentinels(struct sentinel_query *query);
 /* These give the address at which the client reaches a component. A real application uses
  * 127.0.0.1 and the external port that is open for the component. */
-void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool app);
-uint32_t sentinel_port(const struct world *world, uint32_t component, bool app);
+void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool is_app);
+uint32_t sentinel_port(const struct world *world, uint32_t component, bool is_app);
 
 #endif

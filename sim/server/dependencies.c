@@ -8,12 +8,12 @@
 
 #define PUBLISHER_HOPS_MAX 3u
 
-static uint32_t calls_lead_to(const struct world *world, uint32_t id, uint32_t *i)
+static uint32_t nth_call_target(const struct world *world, uint32_t id, uint32_t *i)
 {
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
         for (uint32_t k = 0, to;
-             !call->settings.at_start && (to = call_target_leads_to(world, call, k)) != 0; k++)
+             !call->settings.at_start && (to = call_target_destination(world, call, k)) != 0; k++)
             if ((*i)-- == 0)
                 return to;
     }
@@ -24,7 +24,7 @@ static uint32_t next_downstream(const struct world *world, uint32_t from, uint32
 {
     const struct kind *kind = component_kind(world, from);
     if (component_at(world, from)->kind == KIND_SERVER)
-        return calls_lead_to(world, from, &i); /* Servers may call each other in a cycle. */
+        return nth_call_target(world, from, &i); /* Servers may call each other in a cycle. */
     return kind == NULL || kind->leads_to == NULL ? 0 : kind->leads_to(world, from, i);
 }
 
@@ -55,30 +55,31 @@ static const char *direct_subscription_names(const struct world *world, uint32_t
 
 /* The auxiliary dependencies are the bus, the subscription, the session store and the cache, in
  * this order. */
-enum { NEED_SUBSCRIPTION = 1, NEED_CACHE = 3, NEEDS };
+enum { AUXILIARY_SUBSCRIPTION = 1, AUXILIARY_CACHE = 3, AUXILIARY_COUNT };
 
-static const char *auxiliary_dependency(const struct world *world, uint32_t id, uint32_t need,
+static const char *auxiliary_dependency(const struct world *world, uint32_t id, uint32_t auxiliary,
                                         struct call_target *target)
 {
-    if (need != NEED_SUBSCRIPTION) {
-        *target = *server_target(world, id, need == 0 ? POOL_BUS : need - 1);
+    if (auxiliary != AUXILIARY_SUBSCRIPTION) {
+        *target = *server_target(world, id, auxiliary == 0 ? POOL_BUS : auxiliary - 1);
         return call_target_names(world, target);
     }
     const char *names = direct_subscription_names(world, id);
-    *target = (struct call_target){.discovery = server_of(world, id)->subscription.route};
-    target->settings.lookup = bus_via(world, names)[0] != 0 ? LOOKUP_SENTINELS : LOOKUP_DIRECT;
+    *target = (struct call_target){.discovery = server_of(world, id)->subscription.discovery};
+    target->settings.lookup =
+        bus_sentinel_names(world, names)[0] != 0 ? LOOKUP_SENTINELS : LOOKUP_DIRECT;
     return names;
 }
 
 uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {
     struct call_target target;
-    uint32_t to = calls_lead_to(world, id, &i);
-    if (to != 0 || (to = routes_lead_to(world, id, &i)) != 0)
+    uint32_t to = nth_call_target(world, id, &i);
+    if (to != 0 || (to = routes_destination(world, id, &i)) != 0)
         return to;
-    for (uint32_t need = 0; need < NEEDS; need++) {
-        const char *names = auxiliary_dependency(world, id, need, &target);
-        for (uint32_t k = 0; (to = call_names_lead_to(world, names, &target, k)) != 0; k++)
+    for (uint32_t auxiliary = 0; auxiliary < AUXILIARY_COUNT; auxiliary++) {
+        const char *names = auxiliary_dependency(world, id, auxiliary, &target);
+        for (uint32_t k = 0; (to = call_names_destination(world, names, &target, k)) != 0; k++)
             if (i-- == 0)
                 return to;
     }
@@ -87,22 +88,24 @@ uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i)
 
 /* Optional calls and startup calls are not hard dependencies, because a request is served
  * without the former and a running process no longer needs the latter. */
-void server_depends(const struct world *world, uint32_t id, struct dependencies *on)
+void server_depends(const struct world *world, uint32_t id, struct dependencies *dependencies)
 {
     struct call_target target;
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
-        call_names_depend(world, call_target_names(world, call), call,
-                          call->settings.optional || call->settings.at_start, on);
+        call_names_add_dependencies(world, call_target_names(world, call), call,
+                                    call->settings.optional || call->settings.at_start,
+                                    dependencies);
     }
-    routes_depend(world, id, on);
-    for (uint32_t need = 0; need < NEEDS; need++)
-        call_names_depend(world, auxiliary_dependency(world, id, need, &target), &target,
-                          need == NEED_CACHE, on);
+    routes_add_dependencies(world, id, dependencies);
+    for (uint32_t auxiliary = 0; auxiliary < AUXILIARY_COUNT; auxiliary++)
+        call_names_add_dependencies(world, auxiliary_dependency(world, id, auxiliary, &target),
+                                    &target, auxiliary == AUXILIARY_CACHE, dependencies);
     /* Selects go to the standbys in round robin, even to one that is unavailable. */
     for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
-        dependency_add(world, on,
-                       (struct dependency){.part = standby, .need = dependencies_next_need(on)});
+        dependency_add(
+            world, dependencies,
+            (struct dependency){.part = standby, .need = dependencies_next_group(dependencies)});
 }
 
 unsigned server_asks(const struct world *world, uint32_t id)
@@ -110,20 +113,21 @@ unsigned server_asks(const struct world *world, uint32_t id)
     struct route_targets targets;
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
-        uint32_t to = call_target_leads_to(world, call, 0);
+        uint32_t to = call_target_destination(world, call, 0);
         /* NULL if the target was removed. */
         const struct kind *kind = to != 0 ? component_kind(world, to) : NULL;
-        if (kind != NULL && (kind->keeps || call->settings.sql) && call_writes(&call->settings))
+        if (kind != NULL && (kind->keeps || call->settings.is_sql) &&
+            call_op_is_write(&call->settings))
             return ASKS_WRITES;
     }
     route_targets_of(world, id, &targets);
-    return targets.writes ? ASKS_WRITES : 0;
+    return targets.has_writes ? ASKS_WRITES : 0;
 }
 
 bool server_publishes_to(const struct world *world, uint32_t server, uint32_t store)
 {
     const struct call_target *bus = server_target(world, server, POOL_BUS);
-    for (uint32_t i = 0, to; (to = call_target_leads_to(world, bus, i)) != 0; i++)
+    for (uint32_t i = 0, to; (to = call_target_destination(world, bus, i)) != 0; i++)
         if (to == store)
             return true;
     return false;

@@ -24,14 +24,14 @@ static void lifetime_listen(struct world *world, uint32_t id)
     if (server_of(world, id)->topic_event == 0)
         bus_topic_begin(world, id);
     server_of(world, id)->ready = 1;
-    server_schedule(world, id);
+    server_update_scheduler(world, id);
 }
 
 void lifetime_listens_anew(struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
-    if (component_at(world, id)->up && v->life_event == 0 && v->starts_late == 0 &&
-        (v->starter == 0 || component_at(world, id)->life == 1))
+    const struct server *server = server_of(world, id);
+    if (component_at(world, id)->up && server->life_event == 0 && server->starts_late == 0 &&
+        (server->starter == 0 || component_at(world, id)->life == 1))
         lifetime_listen(world, id);
 }
 
@@ -46,11 +46,11 @@ static void lifetime_started(struct world *world, uint32_t id)
 /* A newly added server is ready at once. Only a restart takes the startup time. */
 void lifetime_begin(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
+    static const struct payload empty_payload;
     uint64_t startup_ns = parameter_get(world, id, SERVER_STARTUP);
     if (startup_ns != 0 && component_at(world, id)->life > 1)
         server_of(world, id)->life_event =
-            world_after(world, startup_ns, id, SERVER_EVENT_LIFE, &nothing);
+            world_after(world, startup_ns, id, SERVER_EVENT_LIFE, &empty_payload);
     else
         lifetime_started(world, id);
 }
@@ -75,18 +75,19 @@ bool lifetime_keeps(const struct world *world, uint32_t id)
 static void close_for_shutdown(struct world *world, uint32_t id, uint32_t channel)
 {
     static const struct message going_away = {.bytes = WS_CLOSE_BYTES, .type = WS_CLOSE};
-    const struct channel *s = channel_at(world, server_of(world, id), channel);
-    if ((s->flags & CHANNEL_WS) != 0)
+    const struct channel *connection = channel_at(world, server_of(world, id), channel);
+    if ((connection->flags & CHANNEL_WS) != 0)
         /* The frame is sent together with the FIN. */
-        tcp_send_more(world, s->socket, id, &going_away);
+        tcp_send_more(world, connection->socket, id, &going_away);
     channel_close(world, id, channel);
 }
 
 /* Closes an idle connection, unless it has not sent a request yet or the stack is Tomcat. */
 static void close_idle(struct world *world, uint32_t id, uint32_t channel)
 {
-    const struct channel *s = channel_at(world, server_of(world, id), channel);
-    if (s->socket != 0 && s->jobs == 0 && s->requests != 0 && !is_tomcat(world, id))
+    const struct channel *connection = channel_at(world, server_of(world, id), channel);
+    if (connection->socket != 0 && connection->jobs == 0 && connection->requests != 0 &&
+        !is_tomcat(world, id))
         close_for_shutdown(world, id, channel);
 }
 
@@ -103,22 +104,22 @@ bool lifetime_refuses(const struct world *world, uint32_t id, const struct chann
 
 static bool start_draining(struct world *world, uint32_t id)
 {
-    static const struct payload nothing;
-    struct server *v = server_of(world, id);
+    static const struct payload empty_payload;
+    struct server *server = server_of(world, id);
     const struct component *component = component_at(world, id);
-    if (!component->up || v->draining != 0 || server_stands(world, id) ||
+    if (!component->up || server->draining != 0 || server_stands(world, id) ||
         parameter_get(world, id, SERVER_SHUTDOWN) != SERVER_GRACEFUL)
         return false;
-    if (v->life_event != 0)
-        world_cancel(world, v->life_event);
-    v->draining = 1;
-    server_schedule(world, id);
-    v->life_event = world_after(world, parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT), id,
-                                SERVER_EVENT_LIFE, &nothing);
+    if (server->life_event != 0)
+        world_cancel(world, server->life_event);
+    server->draining = 1;
+    server_update_scheduler(world, id);
+    server->life_event = world_after(world, parameter_get(world, id, SERVER_SHUTDOWN_TIMEOUT), id,
+                                     SERVER_EVENT_LIFE, &empty_payload);
     tcp_unlisten(world, id);
     quic_listen(world, id, false);
-    for (uint32_t i = 1; i <= v->channels.used; i++)
-        if (channel_at(world, v, i)->state != CHANNEL_FREE)
+    for (uint32_t i = 1; i <= server->channels.used; i++)
+        if (channel_at(world, server, i)->state != CHANNEL_FREE)
             close_idle(world, id, i);
     return true;
 }
@@ -138,25 +139,26 @@ void lifetime_end(struct world *world, uint32_t id)
 
 void lifetime_settle(struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
-    if (v->draining == 0 || !work_idle(world, id) || v->runs.count != 0)
+    const struct server *server = server_of(world, id);
+    if (server->draining == 0 || !work_idle(world, id) || server->runs.count != 0)
         return;
-    for (uint32_t i = 1; is_tomcat(world, id) && i <= v->channels.used; i++)
-        if (channel_at(world, v, i)->state != CHANNEL_FREE && channel_at(world, v, i)->socket != 0)
+    for (uint32_t i = 1; is_tomcat(world, id) && i <= server->channels.used; i++)
+        if (channel_at(world, server, i)->state != CHANNEL_FREE &&
+            channel_at(world, server, i)->socket != 0)
             close_for_shutdown(world, id, i);
-    if (v->connections == 0)
+    if (server->connections == 0)
         exit_server_process(world, id, 0);
 }
 
 /* Exits the process after the current event. */
 static void schedule_server_exit(struct world *world, uint32_t id, uint64_t status)
 {
-    static const struct payload nothing;
-    struct server *v = server_of(world, id);
-    if (v->life_event != 0)
-        world_cancel(world, v->life_event);
-    v->aborts = status;
-    v->life_event = world_at(world, world->now_ns, id, SERVER_EVENT_LIFE, &nothing);
+    static const struct payload empty_payload;
+    struct server *server = server_of(world, id);
+    if (server->life_event != 0)
+        world_cancel(world, server->life_event);
+    server->aborts = status;
+    server->life_event = world_at(world, world->now_ns, id, SERVER_EVENT_LIFE, &empty_payload);
 }
 
 #define SIGABRT_STATUS 134u /* 128 + SIGABRT, as a shell shows it */
@@ -180,16 +182,16 @@ void lifetime_asked(struct world *world, uint32_t id, bool well)
 
 void lifetime_due(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    v->life_event = 0;
-    if (v->aborts != 0) {
-        exit_server_process(world, id, v->aborts);
+    struct server *server = server_of(world, id);
+    server->life_event = 0;
+    if (server->aborts != 0) {
+        exit_server_process(world, id, server->aborts);
     } else if (component_at(world, id)->paused) {
-        v->starts_late = 1;
-    } else if (v->draining != 0) {
+        server->starts_late = 1;
+    } else if (server->draining != 0) {
         exit_server_process(world, id, 0);
     } else {
-        v->starts_late = 0;
+        server->starts_late = 0;
         lifetime_started(world, id);
     }
 }
@@ -202,8 +204,8 @@ void lifetime_thaw(struct world *world, uint32_t id)
 
 void lifetime_forget(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    world_cancel_timer(world, &v->life_event);
-    v->starts_late = v->draining = v->ready = 0;
-    v->aborts = 0;
+    struct server *server = server_of(world, id);
+    world_cancel_timer(world, &server->life_event);
+    server->starts_late = server->draining = server->ready = 0;
+    server->aborts = 0;
 }

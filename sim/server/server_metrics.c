@@ -32,18 +32,18 @@ static bool read_unreachable(struct world *world, uint32_t id, struct value *val
     return metric_result(value, ledger_unreachable(world, id));
 }
 
-static bool read_live(struct world *world, uint32_t id, struct value *value)
+static bool read_heap_live(struct world *world, uint32_t id, struct value *value)
 {
     return metric_result(value, heap_live(&server_of(world, id)->heap));
 }
 
-static bool read_share(struct world *world, uint32_t id, struct value *value)
+static bool read_gc_share(struct world *world, uint32_t id, struct value *value)
 {
     value->number = component_at(world, id)->up ? (int64_t)heap_share(world, id) : 0;
     return true;
 }
 
-static bool read_used(struct world *world, uint32_t id, struct value *value)
+static bool read_heap_used(struct world *world, uint32_t id, struct value *value)
 {
     uint64_t used = server_of(world, id)->heap.used, size = parameter_get(world, id, SERVER_HEAP);
     return metric_result(value, used < size ? used : size);
@@ -131,7 +131,7 @@ static bool read_misses(struct world *world, uint32_t id, struct value *value)
 
 static bool read_limit(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = (int64_t)admit_limit(world, id);
+    value->number = (int64_t)admission_limit(world, id);
     return value->number != 0;
 }
 
@@ -154,21 +154,21 @@ bool server_keeps_quiet(const struct world *world, uint32_t id, const struct met
     return true;
 }
 
-#define COUNTED(member) METRIC_COUNTER, offsetof(struct server, member), NULL
-#define GAUGED(member)  METRIC_GAUGE, offsetof(struct server, member), NULL
+#define COUNTER_MEMBER(member) METRIC_COUNTER, offsetof(struct server, member), NULL
+#define GAUGE_MEMBER(member)   METRIC_GAUGE, offsetof(struct server, member), NULL
 
 const struct metric server_metrics[] = {
-    {"requests", UNIT_COUNT, COUNTED(requests), "Requests received", "받은 요청 수",
+    {"requests", UNIT_COUNT, COUNTER_MEMBER(requests), "Requests received", "받은 요청 수",
      .sense = SENSE_NEUTRAL},
-    {"responses", UNIT_COUNT, COUNTED(responses), "Responses sent, including errors",
+    {"responses", UNIT_COUNT, COUNTER_MEMBER(responses), "Responses sent, including errors",
      "보낸 응답 수(에러 포함)", .sense = SENSE_NEUTRAL, .flags = METRIC_PROGRESS},
-    {"errors", UNIT_COUNT, COUNTED(errors), "4xx and 5xx responses", "4xx, 5xx 응답 수",
+    {"errors", UNIT_COUNT, COUNTER_MEMBER(errors), "4xx and 5xx responses", "4xx, 5xx 응답 수",
      .sense = SENSE_HARM},
-    {"connections", UNIT_COUNT, GAUGED(connections), "Open accepted connections",
+    {"connections", UNIT_COUNT, GAUGE_MEMBER(connections), "Open accepted connections",
      "수락 후 열려 있는 커넥션 수", .sense = SENSE_BENEFIT},
-    {"accepted", UNIT_COUNT, COUNTED(accepted), "Total connections accepted", "누적 수락 커넥션 수",
-     .sense = SENSE_NEUTRAL},
-    {"refused", UNIT_COUNT, COUNTED(refused), "Requests rejected because the queue was full",
+    {"accepted", UNIT_COUNT, COUNTER_MEMBER(accepted), "Total connections accepted",
+     "누적 수락 커넥션 수", .sense = SENSE_NEUTRAL},
+    {"refused", UNIT_COUNT, COUNTER_MEMBER(refused), "Requests rejected because the queue was full",
      "큐가 가득 차 거절한 요청 수", .sense = SENSE_HARM},
     {"threads_busy", UNIT_COUNT, METRIC_GAUGE, 0, read_threads_busy,
      "Busy threads or event loops, including STOMP's inbound threads",
@@ -176,12 +176,13 @@ const struct metric server_metrics[] = {
     {"queued", UNIT_COUNT, METRIC_GAUGE, 0, read_queued,
      "Requests and messages waiting for a thread or event loop",
      "스레드나 이벤트 루프를 기다리는 요청과 메시지 수", .sense = SENSE_BACKLOG},
-    {"calls", UNIT_COUNT, COUNTED(calls.made), "Calls sent to the targets in calls= or via=",
-     "calls=나 via= 대상으로 보낸 호출 수", .sense = SENSE_NEUTRAL},
-    {"calls_failed", UNIT_COUNT, COUNTED(calls.failed),
+    {"calls", UNIT_COUNT, COUNTER_MEMBER(calls.started),
+     "Calls sent to the targets in calls= or via=", "calls=나 via= 대상으로 보낸 호출 수",
+     .sense = SENSE_NEUTRAL},
+    {"calls_failed", UNIT_COUNT, COUNTER_MEMBER(calls.failed),
      "Calls that ended in a connection failure, an error or a timeout",
      "연결 실패, 에러, 타임아웃으로 실패한 호출 수", .sense = SENSE_HARM},
-    {"served_without", UNIT_COUNT, COUNTED(served_without),
+    {"served_without", UNIT_COUNT, COUNTER_MEMBER(served_without),
      "Requests served despite a failed optional call (calls_optional=)",
      "calls_optional=의 호출이 실패했지만 정상 응답한 요청 수", .sense = SENSE_NEUTRAL},
     {"acked_lost", UNIT_COUNT, METRIC_GAUGE, 0, read_acked_lost,
@@ -195,41 +196,41 @@ const struct metric server_metrics[] = {
      "Acknowledged writes by this server whose store is currently unavailable",
      "이 서버가 성공 응답을 받은 쓰기 중 스토어 장애로 지금은 읽을 수 없는 건수",
      .sense = SENSE_BACKLOG},
-    {"messages_in", UNIT_COUNT, COUNTED(messages_in), "WebSocket messages received",
+    {"messages_in", UNIT_COUNT, COUNTER_MEMBER(messages_in), "WebSocket messages received",
      "받은 WebSocket 메시지 수", .sense = SENSE_NEUTRAL},
-    {"deliveries", UNIT_COUNT, COUNTED(deliveries), "Message frames written to sockets",
+    {"deliveries", UNIT_COUNT, COUNTER_MEMBER(deliveries), "Message frames written to sockets",
      "소켓에 쓴 메시지 프레임 수", .sense = SENSE_BENEFIT},
-    {"send_pending", UNIT_SIZE, GAUGED(kept_bytes),
+    {"send_pending", UNIT_SIZE, GAUGE_MEMBER(kept_bytes),
      "Frames buffered in the process for slow readers",
      "수신이 느린 클라이언트 때문에 버퍼에 쌓인 프레임 수", .sense = SENSE_BACKLOG},
-    {"closed_slow", UNIT_COUNT, COUNTED(closed_slow), "Connections closed as slow consumers",
+    {"closed_slow", UNIT_COUNT, COUNTER_MEMBER(closed_slow), "Connections closed as slow consumers",
      "클라이언트가 느려 닫은 커넥션 수", .sense = SENSE_HARM},
     {"bus_sent", UNIT_COUNT, METRIC_COUNTER, 0, bus_read_sent, "Messages published to the bus",
      "버스에 발행한 메시지 수", .sense = SENSE_NEUTRAL},
-    {"bus_received", UNIT_COUNT, COUNTED(bus_received), "Messages received from the bus",
+    {"bus_received", UNIT_COUNT, COUNTER_MEMBER(bus_received), "Messages received from the bus",
      "버스에서 받은 메시지 수", .sense = SENSE_BENEFIT},
     BUS_METRIC_ROWS,
-    {"sessions", UNIT_COUNT, GAUGED(sessions), "Sessions stored in this server's memory",
+    {"sessions", UNIT_COUNT, GAUGE_MEMBER(sessions), "Sessions stored in this server's memory",
      "이 서버의 메모리에 있는 세션 수", .sense = SENSE_NEUTRAL},
-    {"sessions_unknown", UNIT_COUNT, COUNTED(sessions_unknown),
+    {"sessions_unknown", UNIT_COUNT, COUNTER_MEMBER(sessions_unknown),
      "Requests that got 401 because their session was not found",
      "세션을 찾지 못해 401을 반환한 요청 수", .sense = SENSE_HARM},
-    {"heap_used", UNIT_SIZE, METRIC_GAUGE, 0, read_used, "Heap in use, including garbage",
+    {"heap_used", UNIT_SIZE, METRIC_GAUGE, 0, read_heap_used, "Heap in use, including garbage",
      "가비지를 포함한 힙 사용량", .sense = SENSE_NEUTRAL, .flags = METRIC_HEAP},
-    {"heap_live", UNIT_SIZE, METRIC_GAUGE, 0, read_live,
+    {"heap_live", UNIT_SIZE, METRIC_GAUGE, 0, read_heap_live,
      "Live heap: base_heap, connections and active requests",
      "GC 후에도 남는 힙(base_heap, 커넥션, 처리 중인 요청)", .sense = SENSE_NEUTRAL,
      .flags = METRIC_HEAP},
-    {"gc_count", UNIT_COUNT, COUNTED(heap.count), "Stop-the-world garbage collections",
+    {"gc_count", UNIT_COUNT, COUNTER_MEMBER(heap.count), "Stop-the-world garbage collections",
      "stop-the-world GC 횟수", .sense = SENSE_NEUTRAL},
-    {"gc_pause_total", UNIT_DURATION, COUNTED(heap.pause_total_ns), "Total GC pause time",
+    {"gc_pause_total", UNIT_DURATION, COUNTER_MEMBER(heap.pause_total_ns), "Total GC pause time",
      "GC 정지 시간의 합계", .sense = SENSE_NEUTRAL},
-    {"gc_pause_max", UNIT_DURATION, GAUGED(heap.pause_max_ns), "Longest GC pause",
+    {"gc_pause_max", UNIT_DURATION, GAUGE_MEMBER(heap.pause_max_ns), "Longest GC pause",
      "최대 GC 정지 시간", .sense = SENSE_NEUTRAL},
-    {"gc_share", UNIT_PERCENT, METRIC_GAUGE, 0, read_share,
+    {"gc_share", UNIT_PERCENT, METRIC_GAUGE, 0, read_gc_share,
      "Share of the last 10 s spent in GC pauses", "최근 10초 중 GC 정지 시간의 비율",
      .sense = SENSE_NEUTRAL},
-    {"oom", UNIT_COUNT, COUNTED(heap.oom),
+    {"oom", UNIT_COUNT, COUNTER_MEMBER(heap.oom),
      "OutOfMemoryErrors. A JVM then stops accepting connections and leaves open connections "
      "hanging, while Node exits",
      "OutOfMemoryError 횟수. 발생하면 JVM은 새 연결을 받지 않고 기존 커넥션에도 응답하지 않으며, "
@@ -251,10 +252,10 @@ const struct metric server_metrics[] = {
      "캐시 미스 수(캐시 무응답 포함)", .sense = SENSE_NEUTRAL},
     POOL_METRIC_ROWS(NULL, "calls:sql", "cache!", "route!"),
     FLEET_METRIC_ROWS,
-    {"useless", UNIT_COUNT, COUNTED(admission.useless),
+    {"useless", UNIT_COUNT, COUNTER_MEMBER(admission.useless),
      "Requests processed after the caller had already disconnected",
      "호출한 쪽이 연결을 끊은 뒤에도 처리한 요청 수", .sense = SENSE_HARM},
-    {"shed", UNIT_COUNT, COUNTED(admission.shed),
+    {"shed", UNIT_COUNT, COUNTER_MEMBER(admission.shed),
      "Requests shed with 503 by queue_timeout or concurrency_limit",
      "queue_timeout이나 concurrency_limit으로 차단한(503) 요청 수", .sense = SENSE_HARM},
     {"limit_now", UNIT_COUNT, METRIC_GAUGE, 0, read_limit, "Current value of concurrency_limit",
@@ -268,14 +269,14 @@ const struct metric server_metrics[] = {
     {"stale_age", UNIT_DURATION, METRIC_GAUGE, 0, shorthand_read_stale_age,
      "Longest time from replacing a value to a stale read of it",
      "값이 바뀐 뒤 이전 값을 읽기까지의 최대 시간", .sense = SENSE_HARM},
-    {"connections_max", UNIT_COUNT, GAUGED(connections_max),
+    {"connections_max", UNIT_COUNT, GAUGE_MEMBER(connections_max),
      "Most connections that were open at once", "동시에 열려 있던 커넥션 수의 최댓값",
      .sense = SENSE_BENEFIT},
-    {"rss", UNIT_SIZE, GAUGED(resident),
+    {"rss", UNIT_SIZE, GAUGE_MEMBER(resident),
      "Resident memory of the process, inside and outside the heap",
      "프로세스의 상주 메모리(힙과 힙 외 메모리의 합)", .sense = SENSE_NEUTRAL,
      .flags = METRIC_HEAP},
-    {"native_memory", UNIT_SIZE, GAUGED(native_bytes),
+    {"native_memory", UNIT_SIZE, GAUGE_MEMBER(native_bytes),
      "Memory outside the heap that permessage-deflate uses",
      "permessage-deflate가 사용하는 힙 외 메모리", .sense = SENSE_NEUTRAL, .flags = METRIC_HEAP},
     {"memory_per_connection", UNIT_SIZE, METRIC_GAUGE, 0, read_memory_per_connection,

@@ -1,12 +1,12 @@
 /* Formats numbers, sizes and dates for the columns of the shell tools. */
 #include "sim/shell_tools/internal.h"
 
-static void padded(struct text *text, const char *words, size_t width, char pad)
+static void append_padded(struct text *text, const char *value, size_t width, char pad)
 {
-    text_add(text, pad == '-' ? words : "");
-    for (size_t i = strlen(words); i < width; i++)
+    text_add(text, pad == '-' ? value : "");
+    for (size_t i = strlen(value); i < width; i++)
         text_add_char(text, pad == '0' ? '0' : ' ');
-    text_add(text, pad == '-' ? "" : words);
+    text_add(text, pad == '-' ? "" : value);
 }
 
 void shell_format(struct text *text, const char *format, const struct shell_cell *cells)
@@ -27,33 +27,34 @@ void shell_format(struct text *text, const char *format, const struct shell_cell
             text_add_fixed(&number, (int64_t)cells->number, (unsigned)(format[1] - '0'));
         else
             text_add_u64(&number, cells->number);
-        padded(text, cells->words ? cells->words : digits, width, pad);
+        append_padded(text, cells->words ? cells->words : digits, width, pad);
         format += strcspn(format, "}");
         cells++;
     }
 }
 
-void shell_size(struct text *text, unsigned width, uint64_t bytes, bool up, const char *end)
+void shell_append_size(struct text *text, unsigned width, uint64_t bytes, bool round_up,
+                       const char *suffix)
 {
-    char words[24];
-    struct text cell = TEXT(words);
+    char buffer[24];
+    struct text cell = TEXT(buffer);
     uint64_t unit = 1;
     unsigned power = 0;
     while (power < 5 && bytes / unit >= 1024) {
         unit *= 1024;
         power++;
     }
-    uint64_t tenths = (bytes / unit * 10) + (bytes % unit * 10 + (up ? unit - 1 : 0)) / unit;
-    text_add_u64(&cell, up && tenths > 100 ? (tenths + 9) / 10 : tenths / 10);
+    uint64_t tenths = (bytes / unit * 10) + (bytes % unit * 10 + (round_up ? unit - 1 : 0)) / unit;
+    text_add_u64(&cell, round_up && tenths > 100 ? (tenths + 9) / 10 : tenths / 10);
     if (power != 0 && tenths < 100)
         SAY(&cell, ".{}", N(tenths % 10));
     if (power != 0)
         text_add_char(&cell, "KMGTP"[power - 1]);
-    text_add(&cell, power != 0 ? end : *end != 0 ? "B" : "");
-    padded(text, words, width, ' ');
+    text_add(&cell, power != 0 ? suffix : *suffix != 0 ? "B" : "");
+    append_padded(text, buffer, width, ' ');
 }
 
-void shell_date(struct text *text, const char *format, uint64_t time_ns)
+void shell_append_date(struct text *text, const char *format, uint64_t time_ns)
 {
     static const uint8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
     static const char fields[] = "demHMSY";

@@ -6,8 +6,8 @@
 #define PING_COUNT_DEFAULT 4u /* The default count. The real ping runs until Ctrl-C. */
 #define PING_COUNT_MAX     1000u
 
-struct pings {
-    uint64_t sent, received, errors, min_us, max_us, sum_us, squares;
+struct ping_stats {
+    uint64_t sent, received, errors, min_us, max_us, sum_us, sum_of_squares;
 };
 
 static uint64_t integer_square_root(uint64_t square)
@@ -18,34 +18,36 @@ static uint64_t integer_square_root(uint64_t square)
     return root;
 }
 
-static void append_ping_statistics(struct text *text, const char *name, const struct pings *p,
-                                   uint64_t interval_ns)
+static void append_ping_statistics(struct text *text, const char *name,
+                                   const struct ping_stats *stats, uint64_t interval_ns)
 {
-    uint64_t lost = (p->sent - p->received) * 1000000 / p->sent;
-    lost += (p->sent - p->received) * 1000000 % p->sent * 2 >= p->sent;
+    uint64_t lost = (stats->sent - stats->received) * 1000000 / stats->sent;
+    lost += (stats->sent - stats->received) * 1000000 % stats->sent * 2 >= stats->sent;
     SAY(text, "\n--- {} ping statistics ---\n{} packets transmitted, {} received, ", W(name),
-        N(p->sent), N(p->received));
-    if (p->errors != 0)
-        SAY(text, "+{} errors, ", N(p->errors));
+        N(stats->sent), N(stats->received));
+    if (stats->errors != 0)
+        SAY(text, "+{} errors, ", N(stats->errors));
     text_add_decimal(text, (int64_t)lost, 4);
-    SAY(text, "% packet loss, time {}ms\n", N((p->sent - 1) * interval_ns / MS_NS));
-    if (p->received != 0) {
-        uint64_t mean_us = p->sum_us / p->received;
-        SAY(text, "rtt min/avg/max/mdev = {.3}/{.3}/{.3}/{.3} ms\n", N(p->min_us), N(mean_us),
-            N(p->max_us), N(integer_square_root(p->squares / p->received - mean_us * mean_us)));
-    } else if (p->errors > 1) {
-        SAY(text, "pipe {}\n", N(p->errors < 3 ? p->errors : 3));
+    SAY(text, "% packet loss, time {}ms\n", N((stats->sent - 1) * interval_ns / MS_NS));
+    if (stats->received != 0) {
+        uint64_t mean_us = stats->sum_us / stats->received;
+        SAY(text, "rtt min/avg/max/mdev = {.3}/{.3}/{.3}/{.3} ms\n", N(stats->min_us), N(mean_us),
+            N(stats->max_us),
+            N(integer_square_root(stats->sum_of_squares / stats->received - mean_us * mean_us)));
+    } else if (stats->errors > 1) {
+        SAY(text, "pipe {}\n", N(stats->errors < 3 ? stats->errors : 3));
     }
 }
 
 /* Records a reply and prints its time with three significant digits, as ping does. */
-static void append_ping_reply(struct text *text, struct pings *p, const char *from, uint64_t us)
+static void append_ping_reply(struct text *text, struct ping_stats *stats, const char *from,
+                              uint64_t us)
 {
-    p->min_us = p->received++ == 0 || us < p->min_us ? us : p->min_us;
-    p->max_us = us > p->max_us ? us : p->max_us;
-    p->sum_us += us;
-    p->squares += us * us;
-    SAY(text, "64 bytes from {}: icmp_seq={} ttl=64 time=", W(from), N(p->sent));
+    stats->min_us = stats->received++ == 0 || us < stats->min_us ? us : stats->min_us;
+    stats->max_us = us > stats->max_us ? us : stats->max_us;
+    stats->sum_us += us;
+    stats->sum_of_squares += us * us;
+    SAY(text, "64 bytes from {}: icmp_seq={} ttl=64 time=", W(from), N(stats->sent));
     if (us >= 99950)
         SAY(text, "{} ms\n", N((us + 500) / 1000));
     else if (us >= 9995)
@@ -59,42 +61,43 @@ bool shell_ping(const struct shell_run *run)
     struct shell_options options;
     struct shell_host host;
     struct probe probe = probe_begin(run);
-    struct pings p = {0};
-    uint64_t count = PING_COUNT_DEFAULT, interval_ns = SECOND_NS, round_ns;
-    char from[2 * NAME_BYTES], nothing[1];
-    if (!shell_options_read(run->words, "c:i:W:w:nq4", "", &options) || options.count != 1 ||
-        !shell_number(options.of['c'], PING_COUNT_MAX, &count) || count == 0 ||
-        !shell_seconds(options.of['i'], &interval_ns))
+    struct ping_stats stats = {0};
+    uint64_t count = PING_COUNT_DEFAULT, interval_ns = SECOND_NS, rtt_ns;
+    char from[2 * NAME_BYTES], discarded[1];
+    if (!shell_parse_options(run->words, "c:i:W:w:nq4", "", &options) ||
+        options.operand_count != 1 ||
+        !shell_parse_number(options.values['c'], PING_COUNT_MAX, &count) || count == 0 ||
+        !shell_parse_seconds(options.values['i'], &interval_ns))
         return false;
-    const char *name = options.rest[0];
+    const char *name = options.operands[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
         SAY(run->text, "ping: {}: Name or service not known\n", W(name));
         return true;
     }
-    bool numeric = options.of['n'] || name[strspn(name, "0123456789.")] == 0;
-    struct text *lines = options.of['q'] ? &TEXT(nothing) : run->text;
+    bool numeric = options.values['n'] || name[strspn(name, "0123456789.")] == 0;
+    struct text *lines = options.values['q'] ? &TEXT(discarded) : run->text;
     SAY(&TEXT(from), numeric ? "{a}" : "{} ({a})", {numeric ? NULL : name, host.address},
         N(host.address));
     SAY(run->text, "PING {} ({a}) 56(84) bytes of data.\n", W(name), N(host.address));
-    while (p.sent < count) {
-        enum probe_end end = probe_echo(&probe, run->machine, host.machine, &round_ns);
-        uint32_t own = tcp_address(run->world, run->machine);
-        p.sent++;
-        p.errors += end == PROBE_NO_ROUTE;
-        if (end == PROBE_OPEN)
-            append_ping_reply(lines, &p, from, round_ns / US_NS);
-        if (end != PROBE_NO_ROUTE)
+    while (stats.sent < count) {
+        enum probe_result result = probe_echo(&probe, run->machine, host.machine, &rtt_ns);
+        uint32_t own_address = tcp_address(run->world, run->machine);
+        stats.sent++;
+        stats.errors += result == PROBE_NO_ROUTE;
+        if (result == PROBE_OPEN)
+            append_ping_reply(lines, &stats, from, rtt_ns / US_NS);
+        if (result != PROBE_NO_ROUTE)
             continue;
-        SAY(lines, numeric ? "From {a}" : "From {a} ({a})", N(own), N(own));
-        SAY(lines, " icmp_seq={} Destination Host Unreachable\n", N(p.sent));
+        SAY(lines, numeric ? "From {a}" : "From {a} ({a})", N(own_address), N(own_address));
+        SAY(lines, " icmp_seq={} Destination Host Unreachable\n", N(stats.sent));
     }
-    text_add(run->text, options.of['c'] ? "" : "^C");
-    append_ping_statistics(run->text, name, &p, interval_ns);
+    text_add(run->text, options.values['c'] ? "" : "^C");
+    append_ping_statistics(run->text, name, &stats, interval_ns);
     return true;
 }
 
 /* Returns a port's name in /etc/services. */
-static const char *service_of(uint64_t port)
+static const char *service_name(uint64_t port)
 {
     static const struct {
         uint16_t port;
@@ -116,44 +119,44 @@ bool shell_nc(const struct shell_run *run)
     uint64_t port = 0, max_wait_ns = TIME_NEVER;
     uint32_t id;
     char host_label[2 * NAME_BYTES];
-    if (!shell_options_read(run->words, "zvn4w:", "", &options) || options.count != 2 ||
-        !shell_number(options.rest[1], 65535, &port) ||
-        !shell_seconds(options.of['w'], &max_wait_ns))
+    if (!shell_parse_options(run->words, "zvn4w:", "", &options) || options.operand_count != 2 ||
+        !shell_parse_number(options.operands[1], 65535, &port) ||
+        !shell_parse_seconds(options.values['w'], &max_wait_ns))
         return false;
-    const char *name = options.rest[0];
+    const char *name = options.operands[0];
     if (!probe_resolve(run->world, run->machine, name, &host)) {
         SAY(run->text, "nc: getaddrinfo for host \"{}\" port {}: Name or service not known\n",
             W(name), N(port));
         return true;
     }
-    enum probe_end end = probe_connect(&probe, run->machine, &host, port, max_wait_ns, &id);
+    enum probe_result result = probe_connect(&probe, run->machine, &host, port, max_wait_ns, &id);
     SAY(&TEXT(host_label), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
         N(host.address));
-    if (end == PROBE_OPEN)
+    if (result == PROBE_OPEN)
         SAY(run->text, "Connection to {} {} port [tcp/{}] succeeded!\n", W(host_label), N(port),
-            W(service_of(port)));
-    else if (probe.took_ns >= max_wait_ns)
+            W(service_name(port)));
+    else if (probe.elapsed_ns >= max_wait_ns)
         SAY(run->text, "nc: connect to {} port {} (tcp) timed out: Operation now in progress\n",
             W(host_label), N(port));
     else
         SAY(run->text, "nc: connect to {} port {} (tcp) failed: {}\n", W(host_label), N(port),
-            W(probe_reason(end)));
+            W(probe_strerror(result)));
     return true;
 }
 
 bool shell_dig(const struct shell_run *run)
 {
     const char *name = NULL;
-    bool brief = false;
+    bool is_short = false;
     struct shell_host host;
     struct probe probe = probe_begin(run);
     for (unsigned i = 1; i < run->words->count; i++) {
         const char *word = command_word(run->words, i);
-        if (is_word(word, "+short"))
-            brief = true;
+        if (str_equals(word, "+short"))
+            is_short = true;
         else if (name == NULL && strchr("+-@", *word) == NULL)
             name = word;
-        else if (!shell_among(word, "A"))
+        else if (!shell_is_one_of(word, "A"))
             return false;
     }
     if (name == NULL)
@@ -161,7 +164,7 @@ bool shell_dig(const struct shell_run *run)
     bool known = probe_resolve(run->world, run->machine, name, &host) &&
                  name[strspn(name, "0123456789.")] != 0;
     const char *tabs = &"\t\t\t"[strlen(name) < 7 ? 0 : strlen(name) < 15 ? 1 : 2];
-    if (brief) {
+    if (is_short) {
         SAY(run->text, known ? "{a}\n" : "", N(host.address));
         return true;
     }
@@ -171,13 +174,13 @@ bool shell_dig(const struct shell_run *run)
         ";; flags: qr {}rd ra; QUERY: 1, ANSWER: {}, AUTHORITY: 0, ADDITIONAL: 1\n\n"
         ";; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 1232\n"
         ";; QUESTION SECTION:\n;{}.{}\tIN\tA\n\n",
-        W(name), W(known ? "NOERROR" : "NXDOMAIN"), N(stream_below(&probe.draws, 65536)),
+        W(name), W(known ? "NOERROR" : "NXDOMAIN"), N(stream_below(&probe.random, 65536)),
         W(known ? "aa " : ""), N(known), W(name), W(tabs));
     if (known)
         SAY(run->text, ";; ANSWER SECTION:\n{}.{}0\tIN\tA\t{a}\n\n", W(name), W(tabs),
             N(host.address));
     text_add(run->text, ";; Query time: 0 msec\n;; SERVER: 127.0.0.1#53(127.0.0.1) (UDP)\n");
-    shell_date(run->text, ";; WHEN: %a %b %d %H:%M:%S UTC %Y\n", run->world->now_ns);
+    shell_append_date(run->text, ";; WHEN: %a %b %d %H:%M:%S UTC %Y\n", run->world->now_ns);
     SAY(run->text, ";; MSG SIZE  rcvd: {}\n", N(strlen(name) + (known ? 45 : 29)));
     return true;
 }
@@ -187,11 +190,11 @@ bool shell_ssh(const struct shell_run *run)
 {
     struct shell_host host;
     struct probe probe = probe_begin(run);
-    struct command words;
+    struct command command;
     uint32_t id;
     unsigned at = 1;
     while (*command_word(run->words, at) == '-')
-        at += shell_among(command_word(run->words, at), "-o -i -l") ? 2 : 1;
+        at += shell_is_one_of(command_word(run->words, at), "-o -i -l") ? 2 : 1;
     if (at >= run->words->count)
         return false;
     const char *name = command_word(run->words, at);
@@ -200,18 +203,18 @@ bool shell_ssh(const struct shell_run *run)
         SAY(run->text, "ssh: Could not resolve hostname {}: Name or service not known\n", W(name));
         return true;
     }
-    enum probe_end end = probe_connect(&probe, run->machine, &host, 22, TIME_NEVER, &id);
-    if (end != PROBE_OPEN) {
-        SAY(run->text, "ssh: connect to host {} port 22: {}\n", W(name), W(probe_reason(end)));
+    enum probe_result result = probe_connect(&probe, run->machine, &host, 22, TIME_NEVER, &id);
+    if (result != PROBE_OPEN) {
+        SAY(run->text, "ssh: connect to host {} port 22: {}\n", W(name), W(probe_strerror(result)));
         return true;
     }
     if (at + 1 == run->words->count)
-        command_of(&words, "uptime", NULL);
+        command_of(&command, "uptime", NULL);
     else
-        command_tail(&words, run->words, at + 1);
-    if (is_word(command_word(&words, 0), "ssh"))
+        command_tail(&command, run->words, at + 1);
+    if (str_equals(command_word(&command, 0), "ssh"))
         return false; /* Only one hop is supported. */
-    if (tools_tell(run->world, host.machine, &words, run->text, run->error))
+    if (tools_tell(run->world, host.machine, &command, run->text, run->error))
         return true;
     run->error->word = (uint16_t)(run->error->word + at + 1);
     return false;

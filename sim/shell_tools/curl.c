@@ -4,91 +4,95 @@
 #include "sim/net/http.h"
 #include "sim/server/server.h"
 
-#define CONNECT_NS (300 * SECOND_NS)
+#define CONNECT_TIMEOUT_NS (300 * SECOND_NS)
 
 struct transfer {
     struct shell_options options;
-    char name[NAME_BYTES], authority[NAME_BYTES + 8];
+    char host[NAME_BYTES], authority[NAME_BYTES + 8];
     const char *path;
-    uint64_t port, max_time_ns, connect_ns, connected_ns;
+    uint64_t port, max_time_ns, connect_timeout_ns, connected_ns;
     bool secure;
     struct probe probe;
     uint32_t status;
     name_id outcome;
 };
 
-static bool url_read(const char *url, struct transfer *t)
+static bool parse_url(const char *url, struct transfer *transfer)
 {
-    struct text name = TEXT(t->name), authority = TEXT(t->authority);
-    t->secure = strncmp(url, "https://", 8) == 0;
-    url += t->secure ? 8 : strncmp(url, "http://", 7) == 0 ? 7 : 0;
+    struct text host = TEXT(transfer->host), authority = TEXT(transfer->authority);
+    transfer->secure = strncmp(url, "https://", 8) == 0;
+    url += transfer->secure ? 8 : strncmp(url, "http://", 7) == 0 ? 7 : 0;
     text_add_bytes(&authority, url, strcspn(url, "/?"));
-    text_add_bytes(&name, url, strcspn(url, ":/?"));
-    t->path = url[authority.used] == '/' ? url + authority.used : "/";
-    t->port = t->secure ? 443 : 80;
-    return name.used != 0 && !name.cut && !authority.cut &&
-           (name.used == authority.used ||
-            shell_number(t->authority + name.used + 1, 65535, &t->port));
+    text_add_bytes(&host, url, strcspn(url, ":/?"));
+    transfer->path = url[authority.used] == '/' ? url + authority.used : "/";
+    transfer->port = transfer->secure ? 443 : 80;
+    return host.used != 0 && !host.cut && !authority.cut &&
+           (host.used == authority.used ||
+            shell_parse_number(transfer->authority + host.used + 1, 65535, &transfer->port));
 }
 
-static bool curl_has_option(const struct transfer *t, unsigned char letter)
+static bool curl_has_option(const struct transfer *transfer, unsigned char letter)
 {
-    return t->options.of[letter] != NULL;
+    return transfer->options.values[letter] != NULL;
 }
 
-static void curl_print_error(const struct shell_run *run, const struct transfer *t, unsigned code,
-                             const char *words)
+static void curl_print_error(const struct shell_run *run, const struct transfer *transfer,
+                             unsigned code, const char *message)
 {
-    if (curl_has_option(t, 'v'))
-        SAY(run->text, "* {}\n* Closing connection 0\n", W(words));
-    if (!curl_has_option(t, 's') || curl_has_option(t, 'S'))
-        SAY(run->text, "curl: ({}) {}\n", N(code), W(words));
+    if (curl_has_option(transfer, 'v'))
+        SAY(run->text, "* {}\n* Closing connection 0\n", W(message));
+    if (!curl_has_option(transfer, 's') || curl_has_option(transfer, 'S'))
+        SAY(run->text, "curl: ({}) {}\n", N(code), W(message));
 }
 
 /* Connects and returns the listening component, or 0. A connection failure is printed.
  * *simulated is false if the listener is not a component, such as sshd. */
-static uint32_t curl_connect(const struct shell_run *run, struct transfer *t, bool *simulated)
+static uint32_t curl_connect(const struct shell_run *run, struct transfer *transfer,
+                             bool *simulated)
 {
-    char words[200];
-    struct text why = TEXT(words);
+    char buffer[200];
+    struct text message = TEXT(buffer);
     struct shell_host host;
     uint32_t id;
-    if (!probe_resolve(run->world, run->machine, t->name, &host)) {
-        SAY(&why, "Could not resolve host: {}", W(t->name));
-        curl_print_error(run, t, 6, words);
+    if (!probe_resolve(run->world, run->machine, transfer->host, &host)) {
+        SAY(&message, "Could not resolve host: {}", W(transfer->host));
+        curl_print_error(run, transfer, 6, buffer);
         return 0;
     }
     /* In the simulator, TLS and plain HTTP share one port. */
-    enum probe_end end = probe_connect(&t->probe, run->machine, &host,
-                                       t->port == 443 ? 80 : t->port, t->connect_ns, &id);
-    if (end == PROBE_OPEN && id != 0 && t->port == 443 &&
+    enum probe_result result = probe_connect(&transfer->probe, run->machine, &host,
+                                             transfer->port == 443 ? 80 : transfer->port,
+                                             transfer->connect_timeout_ns, &id);
+    if (result == PROBE_OPEN && id != 0 && transfer->port == 443 &&
         component_at(run->world, id)->kind == KIND_SERVER &&
         parameter_get(run->world, id, SERVER_TLS) == 0)
-        end = PROBE_REFUSED;
-    *simulated = end != PROBE_OPEN || id != 0;
-    if (curl_has_option(t, 'v') && *simulated)
+        result = PROBE_REFUSED;
+    *simulated = result != PROBE_OPEN || id != 0;
+    if (curl_has_option(transfer, 'v') && *simulated)
         SAY(run->text,
-            end == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#0)\n"
-                              : "*   Trying {a}:{}...\n",
-            N(host.address), N(t->port), W(t->name), N(host.address), N(t->port));
-    if (end == PROBE_OPEN)
+            result == PROBE_OPEN ? "*   Trying {a}:{}...\n* Connected to {} ({a}) port {} (#0)\n"
+                                 : "*   Trying {a}:{}...\n",
+            N(host.address), N(transfer->port), W(transfer->host), N(host.address),
+            N(transfer->port));
+    if (result == PROBE_OPEN)
         return id;
-    if (t->probe.took_ns >= t->connect_ns) {
-        SAY(&why, "Connection timed out after {} milliseconds", N(t->probe.took_ns / MS_NS));
+    if (transfer->probe.elapsed_ns >= transfer->connect_timeout_ns) {
+        SAY(&message, "Connection timed out after {} milliseconds",
+            N(transfer->probe.elapsed_ns / MS_NS));
     } else {
-        if (curl_has_option(t, 'v'))
-            SAY(run->text, "* connect to {a} port {} failed: {}\n", N(host.address), N(t->port),
-                W(probe_reason(end)));
-        SAY(&why, "Failed to connect to {} port {} after {} ms: Couldn't connect to server",
-            W(t->name), N(t->port), N(t->probe.took_ns / MS_NS));
+        if (curl_has_option(transfer, 'v'))
+            SAY(run->text, "* connect to {a} port {} failed: {}\n", N(host.address),
+                N(transfer->port), W(probe_strerror(result)));
+        SAY(&message, "Failed to connect to {} port {} after {} ms: Couldn't connect to server",
+            W(transfer->host), N(transfer->port), N(transfer->probe.elapsed_ns / MS_NS));
     }
-    curl_print_error(run, t, end == PROBE_TIMED_OUT ? 28 : 7, words);
+    curl_print_error(run, transfer, result == PROBE_TIMED_OUT ? 28 : 7, buffer);
     return 0;
 }
 
 /* Prints the response. Simulated responses have no content, so the body shows the status.
  * `from_balancer` selects HAProxy's error page. */
-static void curl_print_response(const struct shell_run *run, const struct transfer *t,
+static void curl_print_response(const struct shell_run *run, const struct transfer *transfer,
                                 bool from_balancer)
 {
     static const struct page {
@@ -104,43 +108,45 @@ static void curl_print_response(const struct shell_run *run, const struct transf
                  {504, "Gateway Time-out", "The server didn't respond in time."},
                  {0, "", ""}};
     const struct page *page = pages;
-    char words[200];
-    struct text body = TEXT(words);
-    while (page->status != 0 && page->status != t->status)
+    char buffer[200];
+    struct text body = TEXT(buffer);
+    while (page->status != 0 && page->status != transfer->status)
         page++;
-    bool json = !from_balancer && strstr(t->path, "/actuator/health") != NULL &&
-                (t->status == 200 || t->status == 503);
+    bool json = !from_balancer && strstr(transfer->path, "/actuator/health") != NULL &&
+                (transfer->status == 200 || transfer->status == 503);
     if (json)
-        text_add(&body, t->status == 200 ? "{\"status\":\"UP\"}\n" : "{\"status\":\"DOWN\"}\n");
+        text_add(&body,
+                 transfer->status == 200 ? "{\"status\":\"UP\"}\n" : "{\"status\":\"DOWN\"}\n");
     else
         SAY(&body, from_balancer ? "<html><body><h1>{} {}</h1>\n{}\n</body></html>\n" : "{3} {}\n",
-            N(t->status), W(page->reason), W(page->sentence));
-    if (t->outcome > NAME_OK)
-        text_printf(&body, "%s\n", name_text(run->world, t->outcome));
-    for (unsigned i = !curl_has_option(t, 'v'); i < 2; i++) {
-        const char *mark = i == 0 ? "< " : "";
-        if (i == 1 &&
-            ((!curl_has_option(t, 'i') && !curl_has_option(t, 'I')) || curl_has_option(t, 'o')))
+            N(transfer->status), W(page->reason), W(page->sentence));
+    if (transfer->outcome > NAME_OK)
+        text_printf(&body, "%s\n", name_text(run->world, transfer->outcome));
+    for (unsigned i = !curl_has_option(transfer, 'v'); i < 2; i++) {
+        const char *prefix = i == 0 ? "< " : "";
+        if (i == 1 && ((!curl_has_option(transfer, 'i') && !curl_has_option(transfer, 'I')) ||
+                       curl_has_option(transfer, 'o')))
             break;
-        SAY(run->text, "{}HTTP/1.1 {} {}\n{}content-length: {}\n", W(mark), N(t->status),
-            W(page->reason), W(mark), N(body.used));
+        SAY(run->text, "{}HTTP/1.1 {} {}\n{}content-length: {}\n", W(prefix), N(transfer->status),
+            W(page->reason), W(prefix), N(body.used));
         if (from_balancer)
-            SAY(run->text, "{}cache-control: no-cache\n", W(mark));
-        SAY(run->text, "{}content-type: {}\n{}\n", W(mark),
+            SAY(run->text, "{}cache-control: no-cache\n", W(prefix));
+        SAY(run->text, "{}content-type: {}\n{}\n", W(prefix),
             W(from_balancer ? "text/html"
               : json        ? "application/vnd.spring-boot.actuator.v3+json"
                             : "text/plain"),
-            W(mark));
+            W(prefix));
     }
-    if (curl_has_option(t, 'f') && t->status >= 400) {
+    if (curl_has_option(transfer, 'f') && transfer->status >= 400) {
         text_clear(&body);
-        SAY(&body, "The requested URL returned error: {}", N(t->status));
-        curl_print_error(run, t, 22, words);
+        SAY(&body, "The requested URL returned error: {}", N(transfer->status));
+        curl_print_error(run, transfer, 22, buffer);
         return;
     }
-    text_add(run->text, curl_has_option(t, 'I') || curl_has_option(t, 'o') ? "" : words);
-    if (curl_has_option(t, 'v'))
-        SAY(run->text, "* Connection #0 to host {} left intact\n", W(t->name));
+    text_add(run->text,
+             curl_has_option(transfer, 'I') || curl_has_option(transfer, 'o') ? "" : buffer);
+    if (curl_has_option(transfer, 'v'))
+        SAY(run->text, "* Connection #0 to host {} left intact\n", W(transfer->host));
 }
 
 /* The path /issue requests the route `issue`. Any other path gets the server's own route. */
@@ -152,74 +158,80 @@ static uint32_t route_of_path(const struct world *world, const char *path)
     return id != 0 && component_at(world, id)->kind == KIND_ROUTE ? id : 0;
 }
 
-static void curl_send_request(const struct shell_run *run, struct transfer *t, uint32_t id)
+static void curl_send_request(const struct shell_run *run, struct transfer *transfer, uint32_t id)
 {
-    char words[200];
-    struct text why = TEXT(words);
-    t->connected_ns = t->probe.took_ns;
-    if (curl_has_option(t, 'v'))
+    char buffer[200];
+    struct text message = TEXT(buffer);
+    transfer->connected_ns = transfer->probe.elapsed_ns;
+    if (curl_has_option(transfer, 'v'))
         SAY(run->text,
             "> {} {} HTTP/1.1\n> Host: {}\n> User-Agent: curl/7.88.1\n> Accept: */*\n> \n",
-            W(curl_has_option(t, 'I') ? "HEAD" : "GET"), W(t->path), W(t->authority));
-    struct probe_request request = {.probe = &t->probe,
-                                    .route = route_of_path(run->world, t->path)};
-    if (request.route == 0 && strstr(t->path, "health") != NULL)
-        request.flags = http_path_flags(t->path);
+            W(curl_has_option(transfer, 'I') ? "HEAD" : "GET"), W(transfer->path),
+            W(transfer->authority));
+    struct probe_request request = {.probe = &transfer->probe,
+                                    .route = route_of_path(run->world, transfer->path)};
+    if (request.route == 0 && strstr(transfer->path, "health") != NULL)
+        request.flags = http_path_flags(transfer->path);
     else
-        request.is_unknown_path = request.route == 0 && strcspn(t->path + 1, "?") != 0;
-    struct shell_answer answer = probe_http_request(&request, run->machine, id);
-    if (answer.status == STATUS_SILENT && t->max_time_ns == TIME_NEVER) {
+        request.is_unknown_path = request.route == 0 && strcspn(transfer->path + 1, "?") != 0;
+    struct probe_response response = probe_http_request(&request, run->machine, id);
+    if (response.status == STATUS_SILENT && transfer->max_time_ns == TIME_NEVER) {
         text_add(run->text, "^C\n"); /* The real curl would wait forever. */
-        t->options.of['w'] = NULL;
-    } else if (answer.status == STATUS_SILENT || t->probe.took_ns >= t->max_time_ns) {
-        t->probe.took_ns = t->max_time_ns;
-        SAY(&why, "Operation timed out after {} milliseconds with 0 bytes received",
-            N(t->max_time_ns / MS_NS));
-        curl_print_error(run, t, 28, words);
-    } else if (answer.status == STATUS_CLOSED) {
-        curl_print_error(run, t, 52, "Empty reply from server");
+        transfer->options.values['w'] = NULL;
+    } else if (response.status == STATUS_SILENT ||
+               transfer->probe.elapsed_ns >= transfer->max_time_ns) {
+        transfer->probe.elapsed_ns = transfer->max_time_ns;
+        SAY(&message, "Operation timed out after {} milliseconds with 0 bytes received",
+            N(transfer->max_time_ns / MS_NS));
+        curl_print_error(run, transfer, 28, buffer);
+    } else if (response.status == STATUS_CLOSED) {
+        curl_print_error(run, transfer, 52, "Empty reply from server");
     } else {
-        t->status = answer.status;
-        t->outcome = answer.outcome;
-        curl_print_response(run, t, component_at(run->world, answer.by)->kind == KIND_BALANCER);
+        transfer->status = response.status;
+        transfer->outcome = response.outcome;
+        curl_print_response(run, transfer,
+                            component_at(run->world, response.responder)->kind == KIND_BALANCER);
     }
 }
 
 /* Serves the Prometheus pages that contain no metrics. Metrics are read with `print`. Returns
  * false for any other path. */
-static bool curl_request_prometheus(const struct shell_run *run, struct transfer *t, uint32_t id)
+static bool curl_request_prometheus(const struct shell_run *run, struct transfer *transfer,
+                                    uint32_t id)
 {
-    bool home = is_word(t->path, "/"), healthy = is_word(t->path, "/-/healthy");
+    bool home = str_equals(transfer->path, "/"), healthy = str_equals(transfer->path, "/-/healthy");
     const char *body = home      ? "<a href=\"/graph\">Found</a>.\n\n"
                        : healthy ? "Prometheus Server is Healthy.\n"
                                  : "Prometheus Server is Ready.\n";
-    if (!home && !healthy && !is_word(t->path, "/-/ready"))
+    if (!home && !healthy && !str_equals(transfer->path, "/-/ready"))
         return false;
-    t->connected_ns = t->probe.took_ns;
+    transfer->connected_ns = transfer->probe.elapsed_ns;
     if (component_at(run->world, id)->paused) {
         text_add(run->text, "^C\n");
         return true;
     }
-    t->status = home ? 302 : 200;
-    if (curl_has_option(t, 'i') || curl_has_option(t, 'I'))
+    transfer->status = home ? 302 : 200;
+    if (curl_has_option(transfer, 'i') || curl_has_option(transfer, 'I'))
         SAY(run->text, "HTTP/1.1 {}\nContent-Length: {}\n\n",
             W(home ? "302 Found\nLocation: /graph" : "200 OK"), N(strlen(body)));
-    text_add(run->text, curl_has_option(t, 'I') || curl_has_option(t, 'o') ? "" : body);
+    text_add(run->text,
+             curl_has_option(transfer, 'I') || curl_has_option(transfer, 'o') ? "" : body);
     return true;
 }
 
 /* Prints the format of -w (--write-out). */
-static void write_out(struct text *text, const struct transfer *t, const char *format)
+static void append_write_out(struct text *text, const struct transfer *transfer, const char *format)
 {
     static const char *const names[] = {"%{http_code}", "%{time_total}", "%{time_connect}", "\\n"};
-    static const char *const forms[] = {"{03}", "{.6}", "{.6}", "\n"};
-    const uint64_t values[] = {t->status, t->probe.took_ns / US_NS, t->connected_ns / US_NS, 0};
+    static const char *const formats[] = {"{03}", "{.6}", "{.6}", "\n"};
+    const uint64_t values[] = {transfer->status, transfer->probe.elapsed_ns / US_NS,
+                               transfer->connected_ns / US_NS, 0};
     while (*format != 0) {
         size_t i = 0;
         while (i < 4 && strncmp(format, names[i], strlen(names[i])) != 0)
             i++;
         if (i < 4)
-            SAY(text, forms[i], N(values[i]));
+            SAY(text, formats[i], N(values[i]));
         else
             text_add_char(text, *format);
         format += i < 4 ? strlen(names[i]) : 1;
@@ -230,24 +242,29 @@ static void write_out(struct text *text, const struct transfer *t, const char *f
 
 bool shell_curl(const struct shell_run *run)
 {
-    struct transfer t = {
-        .max_time_ns = TIME_NEVER, .connect_ns = CONNECT_NS, .probe = probe_begin(run)};
+    struct transfer transfer = {.max_time_ns = TIME_NEVER,
+                                .connect_timeout_ns = CONNECT_TIMEOUT_NS,
+                                .probe = probe_begin(run)};
     bool simulated = true;
-    if (!shell_options_read(run->words, "viIsSfkL4m:w:o:H:T:",
-                            "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
-                            "location=L max-time=m write-out=w output=o header=H connect-timeout=T",
-                            &t.options) ||
-        t.options.count != 1 || !url_read(t.options.rest[0], &t) ||
-        !shell_seconds(t.options.of['m'], &t.max_time_ns) ||
-        !shell_seconds(t.options.of['T'], &t.connect_ns))
+    if (!shell_parse_options(
+            run->words, "viIsSfkL4m:w:o:H:T:",
+            "verbose=v include=i head=I silent=s show-error=S fail=f insecure=k "
+            "location=L max-time=m write-out=w output=o header=H connect-timeout=T",
+            &transfer.options) ||
+        transfer.options.operand_count != 1 ||
+        !parse_url(transfer.options.operands[0], &transfer) ||
+        !shell_parse_seconds(transfer.options.values['m'], &transfer.max_time_ns) ||
+        !shell_parse_seconds(transfer.options.values['T'], &transfer.connect_timeout_ns))
         return false;
-    t.connect_ns = t.max_time_ns < t.connect_ns ? t.max_time_ns : t.connect_ns;
-    uint32_t id = curl_connect(run, &t, &simulated);
+    transfer.connect_timeout_ns = transfer.max_time_ns < transfer.connect_timeout_ns
+                                      ? transfer.max_time_ns
+                                      : transfer.connect_timeout_ns;
+    uint32_t id = curl_connect(run, &transfer, &simulated);
     if (id != 0 && component_at(run->world, id)->kind == KIND_MONITOR)
-        simulated = curl_request_prometheus(run, &t, id);
+        simulated = curl_request_prometheus(run, &transfer, id);
     else if (id != 0)
-        curl_send_request(run, &t, id);
-    if (curl_has_option(&t, 'w') && simulated)
-        write_out(run->text, &t, t.options.of['w']);
+        curl_send_request(run, &transfer, id);
+    if (curl_has_option(&transfer, 'w') && simulated)
+        append_write_out(run->text, &transfer, transfer.options.values['w']);
     return simulated;
 }

@@ -6,27 +6,27 @@
 #include "sim/redis/store.h"
 
 /* Appends a size and returns its width without padding. */
-static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool human)
+static unsigned append_size(struct text *text, unsigned width, uint64_t bytes, bool human)
 {
-    char words[24];
-    struct text size = TEXT(words);
+    char buffer[24];
+    struct text size = TEXT(buffer);
     if (human)
-        shell_size(&size, 0, bytes, true, "");
+        shell_append_size(&size, 0, bytes, true, "");
     else
         text_add_u64(&size, bytes);
-    text_printf(text, "%*s", (int)width, words);
+    text_printf(text, "%*s", (int)width, buffer);
     return (unsigned)size.used;
 }
 
-enum content { NO_FILES, DATA_FILES, LOGS, REDIS_LOG, REDIS_CONF };
+enum directory_content { NO_FILES, DATA_FILES, LOGS, REDIS_LOG, REDIS_CONF };
 struct directory {
-    enum content content;
-    const char *folders; /* Entries that always exist, separated by spaces. */
-    bool dots;           /* Whether to list . and .. */
+    enum directory_content directory_content;
+    const char *fixed_names; /* Entries that always exist, separated by spaces. */
+    bool show_dots;          /* Whether to list . and .. */
 };
 
 /* A directory entry. */
-struct listed {
+struct directory_entry {
     uint32_t position; /* Position from 1, or 0 for no entry. */
     uint32_t source;   /* The component or file, or 0 for a name from `fixed_names`. */
     char name[NAME_BYTES + 48];
@@ -49,17 +49,17 @@ static const struct debian_log {
 static const struct debian_log *debian_log_find(const char *name)
 {
     for (size_t i = 0; i < sizeof debian_logs / sizeof *debian_logs; i++)
-        if (is_word(debian_logs[i].name, name))
+        if (str_equals(debian_logs[i].name, name))
             return &debian_logs[i];
     return NULL;
 }
 
-static bool folder_next(const struct shell_run *run, const struct directory *directory,
-                        struct listed *file)
+static bool next_fixed_entry(const struct shell_run *run, const struct directory *directory,
+                             struct directory_entry *file)
 {
-    char all[160];
-    const char *list = all;
-    SAY(&TEXT(all), "{}{}", W(directory->dots ? ". .. " : ""), W(directory->folders));
+    char names[160];
+    const char *list = names;
+    SAY(&TEXT(names), "{}{}", W(directory->show_dots ? ". .. " : ""), W(directory->fixed_names));
     for (uint32_t i = 0; i < file->position; i++)
         if (!text_list_next(&list, file->name, sizeof file->name))
             return false;
@@ -70,13 +70,15 @@ static bool folder_next(const struct shell_run *run, const struct directory *dir
     return true;
 }
 
-static bool redis_file_next(const struct shell_run *run, enum content content, struct listed *file)
+static bool next_redis_file(const struct shell_run *run, enum directory_content directory_content,
+                            struct directory_entry *file)
 {
-    if (file->source != 0 || (file->source = shell_service(run->world, run->machine, "redis")) == 0)
+    if (file->source != 0 ||
+        (file->source = shell_find_service(run->world, run->machine, "redis")) == 0)
         return false;
-    if (content == REDIS_LOG) {
+    if (directory_content == REDIS_LOG) {
         text_add(&TEXT(file->name), "redis-server.log");
-        file->bytes = shell_log_add(run->world, file->source, NULL, &file->modified_ns);
+        file->bytes = shell_append_log(run->world, file->source, NULL, &file->modified_ns);
         return true;
     }
     const char *path = parameter_text(run->world, file->source, STORE_CONFIG_FILE);
@@ -94,16 +96,16 @@ static bool redis_file_next(const struct shell_run *run, enum content content, s
 }
 
 static bool directory_next_entry(const struct shell_run *run, const struct directory *directory,
-                                 struct listed *file)
+                                 struct directory_entry *file)
 {
     const struct world *world = run->world;
     file->position++;
     file->mode = NULL;
-    if (file->source == 0 && folder_next(run, directory, file))
+    if (file->source == 0 && next_fixed_entry(run, directory, file))
         return true;
-    if (directory->content == REDIS_LOG || directory->content == REDIS_CONF)
-        return redis_file_next(run, directory->content, file);
-    if (directory->content == DATA_FILES) {
+    if (directory->directory_content == REDIS_LOG || directory->directory_content == REDIS_CONF)
+        return next_redis_file(run, directory->directory_content, file);
+    if (directory->directory_content == DATA_FILES) {
         if ((file->source = file_next(world, run->machine, file->source)) == 0)
             return false;
         text_add(&TEXT(file->name), file_at(world, file->source)->name);
@@ -111,28 +113,29 @@ static bool directory_next_entry(const struct shell_run *run, const struct direc
         file->modified_ns = file_at(world, file->source)->modified_ns;
         return true;
     }
-    while (directory->content == LOGS &&
+    while (directory->directory_content == LOGS &&
            (file->source = component_next(world, file->source, KIND_NONE)) != 0)
         /* The log of this Redis is in the subdirectory redis. */
         if (is_process_on_machine(world, file->source, run->machine) &&
-            file->source != shell_service(world, run->machine, "redis")) {
+            file->source != shell_find_service(world, run->machine, "redis")) {
             SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
-            file->bytes = shell_log_add(world, file->source, NULL, &file->modified_ns);
+            file->bytes = shell_append_log(world, file->source, NULL, &file->modified_ns);
             return true;
         }
     return false;
 }
 
-static bool directory_entry_precedes(const struct listed *a, const struct listed *b,
+static bool directory_entry_precedes(const struct directory_entry *a,
+                                     const struct directory_entry *b,
                                      const struct shell_options *options)
 {
-    int names = strcmp(a->name, b->name);
-    bool before = options->of['S'] && a->bytes != b->bytes ? a->bytes > b->bytes
-                  : options->of['t'] && a->modified_ns != b->modified_ns
+    int name_order = strcmp(a->name, b->name);
+    bool before = options->values['S'] && a->bytes != b->bytes ? a->bytes > b->bytes
+                  : options->values['t'] && a->modified_ns != b->modified_ns
                       ? a->modified_ns > b->modified_ns
-                  : names != 0 ? names < 0
-                               : a->position < b->position;
-    return a->position != b->position && before != (options->of['r'] != NULL);
+                  : name_order != 0 ? name_order < 0
+                                    : a->position < b->position;
+    return a->position != b->position && before != (options->values['r'] != NULL);
 }
 
 /* Returns the directory's size in bytes, with each file rounded up to 4 KiB blocks. *width grows
@@ -141,9 +144,9 @@ static uint64_t directory_disk_usage(const struct shell_run *run, const struct d
                                      bool human, unsigned *width)
 {
     uint64_t total = 0;
-    for (struct listed file = {0}; directory_next_entry(run, directory, &file);) {
-        char nothing[1];
-        unsigned columns = size_add(&TEXT(nothing), 0, file.bytes, human);
+    for (struct directory_entry file = {0}; directory_next_entry(run, directory, &file);) {
+        char discarded[1];
+        unsigned columns = append_size(&TEXT(discarded), 0, file.bytes, human);
         *width = columns > *width ? columns : *width;
         total += (file.bytes + 4095) / 4096 * 4096;
     }
@@ -153,79 +156,82 @@ static uint64_t directory_disk_usage(const struct shell_run *run, const struct d
 static void directory_add(const struct shell_run *run, const struct directory *directory,
                           const struct shell_options *options)
 {
-    bool human = options->of['h'] != NULL;
+    bool human = options->values['h'] != NULL;
     unsigned width = 1;
     uint64_t total = directory_disk_usage(run, directory, human, &width);
-    if (options->of['l']) {
+    if (options->values['l']) {
         text_add(run->text, "total ");
-        size_add(run->text, 0, human ? total : total / 1024, human);
+        append_size(run->text, 0, human ? total : total / 1024, human);
         text_add_char(run->text, '\n');
     }
-    for (struct listed last = {0}; !run->text->cut;) {
-        struct listed best = {0};
-        for (struct listed file = {0}; directory_next_entry(run, directory, &file);)
+    for (struct directory_entry last = {0}; !run->text->cut;) {
+        struct directory_entry next = {0};
+        for (struct directory_entry file = {0}; directory_next_entry(run, directory, &file);)
             if ((last.position == 0 || directory_entry_precedes(&last, &file, options)) &&
-                (best.position == 0 || directory_entry_precedes(&file, &best, options)))
-                best = file;
-        if (best.position == 0)
+                (next.position == 0 || directory_entry_precedes(&file, &next, options)))
+                next = file;
+        if (next.position == 0)
             return;
-        if (options->of['l']) {
-            text_add(run->text, best.mode != NULL  ? best.mode
-                                : best.source != 0 ? "-rw-r--r-- 1 root root "
+        if (options->values['l']) {
+            text_add(run->text, next.mode != NULL  ? next.mode
+                                : next.source != 0 ? "-rw-r--r-- 1 root root "
                                                    : "drwxr-xr-x 2 root root ");
-            size_add(run->text, width, best.bytes, human);
-            shell_date(run->text, " %b %e %H:%M ", best.modified_ns);
+            append_size(run->text, width, next.bytes, human);
+            shell_append_date(run->text, " %b %e %H:%M ", next.modified_ns);
         }
-        SAY(run->text, "{}\n", W(best.name));
-        last = best;
+        SAY(run->text, "{}\n", W(next.name));
+        last = next;
     }
 }
 
 bool shell_du(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_options_read(run->words, "sh", "", &options) || options.count != 1 ||
-        strchr(options.rest[0], '*'))
+    if (!shell_parse_options(run->words, "sh", "", &options) || options.operand_count != 1 ||
+        strchr(options.operands[0], '*'))
         return false;
-    bool logs = strncmp(options.rest[0], "/var/log", 8) == 0, human = options.of['h'] != NULL;
-    if (!logs && strncmp(options.rest[0], "/var/lib", 8) != 0)
+    bool is_logs = strncmp(options.operands[0], "/var/log", 8) == 0,
+         human = options.values['h'] != NULL;
+    if (!is_logs && strncmp(options.operands[0], "/var/lib", 8) != 0)
         return false;
     unsigned width = 0;
     uint64_t bytes =
         4096 +
-        (logs ? directory_disk_usage(run, &(struct directory){LOGS, "", false}, human, &width) +
-                    directory_disk_usage(run, &(struct directory){REDIS_LOG, "", false}, human,
-                                         &width)
-              : state_of(run->world, run->machine)->disk_used);
-    size_add(run->text, 0, human ? bytes : bytes / 1024, human);
-    SAY(run->text, "\t{}\n", W(options.rest[0]));
+        (is_logs ? directory_disk_usage(run, &(struct directory){LOGS, "", false}, human, &width) +
+                       directory_disk_usage(run, &(struct directory){REDIS_LOG, "", false}, human,
+                                            &width)
+                 : machine_state_of(run->world, run->machine)->disk_used);
+    append_size(run->text, 0, human ? bytes : bytes / 1024, human);
+    SAY(run->text, "\t{}\n", W(options.operands[0]));
     return true;
 }
 
 bool shell_ls(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_options_read(run->words, "lhaAtrS1", "reverse=r human-readable=h all=a", &options) ||
-        options.count > 1)
+    if (!shell_parse_options(run->words, "lhaAtrS1", "reverse=r human-readable=h all=a",
+                             &options) ||
+        options.operand_count > 1)
         return false;
-    const char *requested = options.count == 1 ? options.rest[0] : "/var/lib";
+    const char *requested = options.operand_count == 1 ? options.operands[0] : "/var/lib";
     size_t bytes = strlen(requested);
-    bool redis = shell_service(run->world, run->machine, "redis") != 0;
-    struct directory directory = {NO_FILES, "", options.of['a'] != NULL};
+    bool has_redis = shell_find_service(run->world, run->machine, "redis") != 0;
+    struct directory directory = {NO_FILES, "", options.values['a'] != NULL};
     char path[COMMAND_BYTES];
     text_add_bytes(&TEXT(path), requested, bytes - (bytes > 1 && requested[bytes - 1] == '/'));
-    if (is_word(path, "/")) {
-        directory.folders =
+    if (str_equals(path, "/")) {
+        directory.fixed_names =
             "bin boot dev etc home lib media mnt opt proc root run sbin srv sys tmp usr var";
-    } else if (is_word(path, "/var")) {
-        directory.folders = "backups cache lib local log mail opt spool tmp";
-    } else if (is_word(path, "/var/log")) {
-        directory.content = LOGS;
-        directory.folders = redis ? DEBIAN_LOGS " redis" : DEBIAN_LOGS;
-    } else if (redis && (is_word(path, "/var/log/redis") || is_word(path, "/etc/redis"))) {
-        directory.content = path[1] == 'v' ? REDIS_LOG : REDIS_CONF;
+    } else if (str_equals(path, "/var")) {
+        directory.fixed_names = "backups cache lib local log mail opt spool tmp";
+    } else if (str_equals(path, "/var/log")) {
+        directory.directory_content = LOGS;
+        directory.fixed_names = has_redis ? DEBIAN_LOGS " redis" : DEBIAN_LOGS;
+    } else if (has_redis &&
+               (str_equals(path, "/var/log/redis") || str_equals(path, "/etc/redis"))) {
+        directory.directory_content = path[1] == 'v' ? REDIS_LOG : REDIS_CONF;
     } else if (strncmp(path, "/var/lib", 8) == 0) {
-        directory.content = DATA_FILES;
+        directory.directory_content = DATA_FILES;
     } else {
         return false;
     }
@@ -241,7 +247,7 @@ static const char *const packages[KIND_COUNT] = {
     [KIND_POSTGRES] = "postgres", [KIND_MYSQL] = "mysql",
     [KIND_MARIADB] = "mariadb",   [KIND_PGBOUNCER] = "pgbouncer"};
 
-uint32_t shell_service(const struct world *world, uint32_t machine, const char *name)
+uint32_t shell_find_service(const struct world *world, uint32_t machine, const char *name)
 {
     char bare[NAME_BYTES];
     text_add_bytes(&TEXT(bare), name, strcspn(name, "."));
@@ -259,62 +265,63 @@ uint32_t shell_service(const struct world *world, uint32_t machine, const char *
 }
 
 /* Appends the contents of a file. Nothing is appended unless the result is FILE_FOUND. */
-static enum found content_add(const struct shell_run *run, const char *path)
+static enum file_lookup append_file(const struct shell_run *run, const char *path)
 {
     const char *base = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
-    uint32_t id = strstr(base, ".log") ? shell_service(run->world, run->machine, base) : 0;
+    uint32_t id = strstr(base, ".log") ? shell_find_service(run->world, run->machine, base) : 0;
     size_t from = run->text->used;
     struct command cat;
     if (id != 0) {
         uint64_t modified_ns;
-        shell_log_add(run->world, id, run->text, &modified_ns);
-        return FILE_ADDED;
+        shell_append_log(run->world, id, run->text, &modified_ns);
+        return FILE_FOUND;
     }
-    const char *below = strncmp(path, "/var/log/", 9) == 0 ? path + 9 : path;
-    const struct debian_log *log = debian_log_find(below);
+    const char *relative = strncmp(path, "/var/log/", 9) == 0 ? path + 9 : path;
+    const struct debian_log *log = debian_log_find(relative);
     if (log != NULL)
-        return log->bytes == 0 ? FILE_ADDED : FILE_NOT_SIMULATED;
-    if (shell_among(below, "apt journal") || strncmp(below, "apt/", 4) == 0 ||
-        strncmp(below, "journal/", 8) == 0)
+        return log->bytes == 0 ? FILE_FOUND : FILE_NOT_SIMULATED;
+    if (shell_is_one_of(relative, "apt journal") || strncmp(relative, "apt/", 4) == 0 ||
+        strncmp(relative, "journal/", 8) == 0)
         return FILE_NOT_SIMULATED;
     command_of(&cat, "cat", path, NULL);
     store_tell_machine(run->world, run->machine, &cat, run->text);
     if (strncmp(run->text->at + from, "cat: ", 5) != 0)
-        return FILE_ADDED;
+        return FILE_FOUND;
     run->text->at[run->text->used = from] = 0;
-    return shell_system_file(run, path);
+    return shell_append_system_file(run, path);
 }
 
 bool shell_cat(const struct shell_run *run)
 {
     const char *path = command_word(run->words, 1);
-    enum found found = run->words->count == 2 ? content_add(run, path) : FILE_NOT_SIMULATED;
-    if (found == FILE_MISSING)
+    enum file_lookup result = run->words->count == 2 ? append_file(run, path) : FILE_NOT_SIMULATED;
+    if (result == FILE_MISSING)
         SAY(run->text, "cat: {}: No such file or directory\n", W(path));
-    return found != FILE_NOT_SIMULATED;
+    return result != FILE_NOT_SIMULATED;
 }
 
 bool shell_grep(const struct shell_run *run)
 {
     struct text *text = run->text;
     const char *pattern = command_word(run->words, 1), *path = command_word(run->words, 2);
-    size_t kept = text->used;
+    size_t output_end = text->used;
     if (run->words->count != 3)
         return false;
-    enum found found = content_add(run, path);
-    if (found == FILE_MISSING)
+    enum file_lookup result = append_file(run, path);
+    if (result == FILE_MISSING)
         SAY(text, "grep: {}: No such file or directory\n", W(path));
-    if (found != FILE_ADDED)
-        return found == FILE_MISSING;
-    for (char *line = text->at + kept, *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
+    if (result != FILE_FOUND)
+        return result == FILE_MISSING;
+    for (char *line = text->at + output_end, *end; (end = strchr(line, '\n')) != NULL;
+         line = end + 1) {
         *end = 0;
         if (strstr(line, pattern) == NULL)
             continue;
         *end = '\n';
-        memmove(text->at + kept, line, (size_t)(end + 1 - line));
-        kept += (size_t)(end + 1 - line);
+        memmove(text->at + output_end, line, (size_t)(end + 1 - line));
+        output_end += (size_t)(end + 1 - line);
     }
-    text->at[text->used = kept] = 0;
+    text->at[text->used = output_end] = 0;
     return true;
 }
 
@@ -326,19 +333,19 @@ bool shell_tail(const struct shell_run *run)
     const char *first = command_word(run->words, 1);
     uint64_t lines = 10;
     size_t from = text->used;
-    if (!shell_options_read(run->words, "fFn:0123456789", "follow=f lines=n", &options) ||
-        options.count != 1 || !shell_number(options.of['n'], UINT32_MAX, &lines))
+    if (!shell_parse_options(run->words, "fFn:0123456789", "follow=f lines=n", &options) ||
+        options.operand_count != 1 || !shell_parse_number(options.values['n'], UINT32_MAX, &lines))
         return false;
     /* The short form, as in tail -20f. */
     if (first[0] == '-' && first[1] >= '0' && first[1] <= '9')
         for (lines = 0; *++first >= '0' && *first <= '9' && lines < UINT32_MAX;)
             lines = lines * 10 + (uint64_t)(*first - '0');
-    enum found found = content_add(run, options.rest[0]);
-    if (found == FILE_MISSING)
+    enum file_lookup result = append_file(run, options.operands[0]);
+    if (result == FILE_MISSING)
         SAY(text, "tail: cannot open '{}' for reading: No such file or directory\n",
-            W(options.rest[0]));
-    if (found != FILE_ADDED)
-        return found == FILE_MISSING;
+            W(options.operands[0]));
+    if (result != FILE_FOUND)
+        return result == FILE_MISSING;
     size_t at = text->used;
     while (at > from && (text->at[at - 1] != '\n' || lines-- > 0))
         at--;

@@ -27,19 +27,20 @@ struct shell_run {
 #include "sim/machine/tools.def"
 #undef TOOL
 
-static inline bool is_word(const char *a, const char *b)
+static inline bool str_equals(const char *a, const char *b)
 {
     return strcmp(a, b) == 0;
 }
 
-static inline const struct machine_state *state_of(const struct world *world, uint32_t machine)
+static inline const struct machine_state *machine_state_of(const struct world *world,
+                                                           uint32_t machine)
 {
     return component_state(world, machine);
 }
 
 static inline uint64_t booted_ns(const struct world *world, uint32_t machine)
 {
-    return state_of(world, machine)->cpu.meter.start_ns;
+    return machine_state_of(world, machine)->cpu.meter.start_ns;
 }
 
 /* Returns whether the component is a process on this machine, running or not. */
@@ -52,22 +53,22 @@ static inline bool is_process_on_machine(const struct world *world, uint32_t id,
 /* --- options.c -------------------------------------------------------------------------------- */
 
 struct shell_options {
-    const char *of[128]; /* Indexed by letter: the value, "" for a flag, or NULL if absent. */
-    const char *rest[COMMAND_WORDS];
-    unsigned count;
+    const char *values[128]; /* Indexed by letter: the value, "" for a flag, or NULL if absent. */
+    const char *operands[COMMAND_WORDS];
+    unsigned operand_count;
 };
 
 /* Parses options like getopt_long(3). `letters` looks like "vm:", and `long_options` like
  * "verbose=v max-time=m". Returns false for an unknown option or a missing value. */
-bool shell_options_read(const struct command *words, const char *letters, const char *longs,
-                        struct shell_options *options);
+bool shell_parse_options(const struct command *args, const char *letters, const char *long_options,
+                         struct shell_options *options);
 /* Parses a decimal number of at most `max_value`. A NULL word succeeds and leaves *number
  * unchanged. */
-bool shell_number(const char *word, uint64_t max_value, uint64_t *number);
+bool shell_parse_number(const char *word, uint64_t max_value, uint64_t *number);
 /* Parses seconds such as 2 or 0.5. NULL and 0, which means no limit, leave *time_ns unchanged. */
-bool shell_seconds(const char *word, uint64_t *time_ns);
+bool shell_parse_seconds(const char *word, uint64_t *time_ns);
 /* Returns whether the word is in a space-separated list, ignoring case. */
-bool shell_among(const char *word, const char *list);
+bool shell_is_one_of(const char *word, const char *list);
 
 /* --- columns.c -------------------------------------------------------------------------------- */
 
@@ -87,23 +88,24 @@ void shell_format(struct text *text, const char *format, const struct shell_cell
 
 /* Appends a size in the largest fitting power of 1024, with one decimal if the number is below
  * 10. df rounds up, and free rounds down. */
-void shell_size(struct text *text, unsigned width, uint64_t bytes, bool up, const char *end);
+void shell_append_size(struct text *text, unsigned width, uint64_t bytes, bool round_up,
+                       const char *suffix);
 /* Formats a time with these fields of strftime(3): %a %b %d %e %m %H %M %S %Y. The simulation
  * starts at midnight on January 1. */
-void shell_date(struct text *text, const char *format, uint64_t time_ns);
+void shell_append_date(struct text *text, const char *format, uint64_t time_ns);
 
 /* --- resource_usage.c ------------------------------------------------------------------------- */
 
 struct ram {
     uint64_t total, used, cache, free;
 };
-struct ram shell_ram(const struct world *world, uint32_t machine);
+struct ram shell_ram_usage(const struct world *world, uint32_t machine);
 
 /* Usage of all cores over the last second, in tenths of a percent. */
 struct cpu_shares {
     uint64_t user, stolen, idle;
 };
-struct cpu_shares shell_cpu(const struct world *world, uint32_t machine);
+struct cpu_shares shell_cpu_usage(const struct world *world, uint32_t machine);
 
 /* --- process_table.c -------------------------------------------------------------------------- */
 
@@ -113,17 +115,17 @@ struct cpu_shares shell_cpu(const struct world *world, uint32_t machine);
 struct process {
     uint32_t pid, parent;
     const char *user, *state, *name;
-    char line[96]; /* The command line. */
-    uint64_t virtual_kib, kib;
+    char command_line[96]; /* The command line. */
+    uint64_t virtual_kib, resident_kib;
     uint64_t started_ns, cpu_ns;
     /* CPU usage over the last second, in tenths of a percent of one core, as top shows it. */
-    uint64_t tenths;
-    uint64_t life_tenths; /* The same over the process's lifetime, as ps shows it. */
-    bool terminal;
+    uint64_t cpu_tenths;
+    uint64_t lifetime_cpu_tenths; /* The same over the process's lifetime, as ps shows it. */
+    bool has_terminal;
 };
 struct process_order {
-    enum { BY_PID, BY_CPU, BY_LIFE_CPU, BY_MEMORY, BY_TIME, BY_START } by;
-    bool falling;
+    enum { BY_PID, BY_CPU, BY_LIFETIME_CPU, BY_MEMORY, BY_TIME, BY_START } key;
+    bool descending;
 };
 
 /* Iterates over the machine's processes in no particular order. *cursor starts at 0. */
@@ -134,46 +136,51 @@ bool shell_process_after(const struct shell_run *run, struct process_order order
 void shell_component_process(const struct world *world, uint32_t id, struct process *process);
 /* Returns the pid of the user's sshd. */
 uint32_t shell_login_pid(const struct world *world, uint32_t machine);
-uint64_t shell_resident(const struct world *world, uint32_t id);
+uint64_t shell_resident_bytes(const struct world *world, uint32_t id);
 /* Returns the memory that the processes show in addition to their simulated memory. */
 uint64_t shell_fixed_memory(const struct world *world, uint32_t machine);
 
 static inline uint64_t shell_memory_tenths(const struct shell_run *run,
                                            const struct process *process)
 {
-    return process->kib * 1000 / (parameter_get(run->world, run->machine, MACHINE_RAM) / 1024);
+    return process->resident_kib * 1000 /
+           (parameter_get(run->world, run->machine, MACHINE_RAM) / 1024);
 }
 
 /* --- logs.c, kernel.c ------------------------------------------------------------------------- */
 
 /* Appends a component's whole log file and returns its size. `text` may be NULL. */
-uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
-                       uint64_t *modified_ns);
+uint64_t shell_append_log(const struct world *world, uint32_t id, struct text *text,
+                          uint64_t *modified_ns);
 uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns);
 /* Returns whether `text` contains any of the alternatives in `list`, such as "a|b c". */
-bool shell_has_any(const char *words, const char *list);
-void shell_boot_journal(const struct shell_run *run, uint64_t since_ns);
+bool shell_contains_any(const char *words, const char *list);
+void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns);
 
 /* --- system_files.c --------------------------------------------------------------------------- */
 
-enum found { FILE_ADDED, FILE_MISSING, FILE_NOT_SIMULATED /* A real machine may have the file. */ };
-enum found shell_system_file(const struct shell_run *run, const char *path);
+enum file_lookup {
+    FILE_FOUND,
+    FILE_MISSING,
+    FILE_NOT_SIMULATED /* A real machine may have the file. */
+};
+enum file_lookup shell_append_system_file(const struct shell_run *run, const char *path);
 
 /* --- processes.c ------------------------------------------------------------------------------ */
 
-void shell_loadavg(const struct shell_run *run); /* /proc/loadavg */
+void shell_append_loadavg(const struct shell_run *run); /* /proc/loadavg */
 
 /* --- files.c ---------------------------------------------------------------------------------- */
 
 /* Returns the component on this machine that a name such as `api-1`, `redis` or
  * `haproxy.service` refers to, or 0. */
-uint32_t shell_service(const struct world *world, uint32_t machine, const char *name);
+uint32_t shell_find_service(const struct world *world, uint32_t machine, const char *name);
 
 /* --- probe.c ---------------------------------------------------------------------------------- */
 
 struct shell_host {
-    uint32_t machine; /* 0 if no machine has the address. */
-    uint32_t part;    /* The component that the name referred to, or 0. */
+    uint32_t machine;   /* 0 if no machine has the address. */
+    uint32_t component; /* The component that the name referred to, or 0. */
     uint32_t address;
 };
 /* Resolves a machine name, a component name, localhost or an IP address. Returns false if the
@@ -184,33 +191,33 @@ bool probe_resolve(const struct world *world, uint32_t from, const char *name,
 #define MONITOR_PORT 9090
 bool probe_listens(const struct world *world, uint32_t id, uint64_t port);
 
-enum probe_end { PROBE_OPEN, PROBE_REFUSED, PROBE_NO_ROUTE, PROBE_TIMED_OUT };
+enum probe_result { PROBE_OPEN, PROBE_REFUSED, PROBE_NO_ROUTE, PROBE_TIMED_OUT };
 
 /* A probe predicts what would happen to a packet now, without sending it. It has its own random
  * stream, so it does not affect any component. */
 struct probe {
     struct world *world;
-    struct stream draws;
-    uint64_t took_ns; /* Total time of the probe's operations so far. */
+    struct stream random;
+    uint64_t elapsed_ns; /* Total time of the probe's operations so far. */
 };
 struct probe probe_begin(const struct shell_run *run);
 /* Simulates a round trip. Returns PROBE_OPEN and sets *rtt_ns, or returns why there is no reply. */
-enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *round_ns);
+enum probe_result probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *rtt_ns);
 /* Simulates connect(2) with a timeout of `max_wait_ns`. *listener is 0 for sshd and the
  * exporter. */
-enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
-                             uint64_t port, uint64_t max_wait_ns, uint32_t *listener);
-const char *probe_reason(enum probe_end end); /* Returns the text that strerror(3) would. */
+enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
+                                uint64_t port, uint64_t max_wait_ns, uint32_t *listener);
+const char *probe_strerror(enum probe_result result); /* Returns the text that strerror(3) would. */
 
 /* --- request.c -------------------------------------------------------------------------------- */
 
 /* Statuses for a request that never gets a response, and for one whose connection is closed
  * without a response. */
 enum { STATUS_SILENT, STATUS_CLOSED };
-struct shell_answer {
+struct probe_response {
     uint32_t status;
-    uint32_t by;     /* The component that produced the response. */
-    name_id outcome; /* How the route ended, or NAME_NONE. */
+    uint32_t responder; /* The component that produced the response. */
+    name_id outcome;    /* How the route ended, or NAME_NONE. */
 };
 struct probe_request {
     struct probe *probe;
@@ -220,15 +227,16 @@ struct probe_request {
     bool is_unknown_path;
 };
 /* Returns the response to a request on a connection from a machine to a component. */
-struct shell_answer probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
+struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id);
 /* Connects to a component by its name, and replaces *to with the component that listens there. */
-enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
-                                          uint64_t max_wait_ns);
+enum probe_result probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
+                                             uint64_t max_wait_ns);
 /* Returns true if a wait that started at `start_ns` times out, and then sets the probe's time to
  * the deadline. */
-bool probe_times_out(struct probe *probe, bool silent, uint64_t began_ns, uint64_t max_wait_ns);
-uint64_t probe_limit_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
+bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns,
+                     uint64_t max_wait_ns);
+uint64_t probe_timeout_ns(uint64_t setting_ns); /* Returns TIME_NEVER for a setting of 0. */
 /* Returns the response of a route on this server (route.c). */
-struct shell_answer probe_route(struct probe_request *request, uint32_t server, uint32_t route);
+struct probe_response probe_route(struct probe_request *request, uint32_t server, uint32_t route);
 
 #endif

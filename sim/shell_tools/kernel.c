@@ -6,8 +6,8 @@ static const char *const level_names[LEVELS] = {"emerg", "alert",  "crit", "err"
                                                 "warn",  "notice", "info", "debug"};
 
 /* Gets line `i` of the boot log. Returns false if there are no more lines. */
-static bool boot_line(const struct shell_run *run, unsigned i, uint64_t *after_us,
-                      enum level *level, struct text *words)
+static bool get_boot_line(const struct shell_run *run, unsigned i, uint64_t *after_us,
+                          enum level *level, struct text *message)
 {
     const struct world *world = run->world;
     uint64_t kib = parameter_get(world, run->machine, MACHINE_RAM) >> 10;
@@ -48,25 +48,25 @@ static bool boot_line(const struct shell_run *run, unsigned i, uint64_t *after_u
         return false;
     *after_us = lines[i].after_us;
     *level = lines[i].level;
-    shell_format(words, lines[i].format, lines[i].cells);
+    shell_format(message, lines[i].format, lines[i].cells);
     return true;
 }
 
-void shell_boot_journal(const struct shell_run *run, uint64_t since_ns)
+void shell_append_boot_journal(const struct shell_run *run, uint64_t since_ns)
 {
     uint64_t boot_ns = booted_ns(run->world, run->machine), after_us;
     enum level level;
-    char words[160];
-    for (unsigned i = 0; boot_ns >= since_ns && boot_line(run, i, &after_us, &level, &TEXT(words));
-         i++) {
-        shell_date(run->text, "%b %d %H:%M:%S ", boot_ns + after_us * US_NS);
+    char message[160];
+    for (unsigned i = 0;
+         boot_ns >= since_ns && get_boot_line(run, i, &after_us, &level, &TEXT(message)); i++) {
+        shell_append_date(run->text, "%b %d %H:%M:%S ", boot_ns + after_us * US_NS);
         SAY(run->text, "{} {}{}\n", W(component_at(run->world, run->machine)->name),
-            W(strstr(words, "systemd[") ? "" : "kernel: "), W(words));
+            W(strstr(message, "systemd[") ? "" : "kernel: "), W(message));
     }
 }
 
 /* Parses a list such as "err,warn" into bits. Returns 0 if a name is unknown. */
-static unsigned levels_read(const char *list)
+static unsigned parse_levels(const char *list)
 {
     unsigned bits = 0;
     while (*list != 0) {
@@ -83,19 +83,19 @@ static unsigned levels_read(const char *list)
     return bits;
 }
 
-static void line_add(const struct shell_run *run, const struct shell_options *options,
-                     uint64_t at_ns, enum level level, const char *words)
+static void append_dmesg_line(const struct shell_run *run, const struct shell_options *options,
+                              uint64_t at_ns, enum level level, const char *message)
 {
     if (at_ns > run->world->now_ns ||
-        (options->of['l'] && !(levels_read(options->of['l']) >> level & 1)))
+        (options->values['l'] && !(parse_levels(options->values['l']) >> level & 1)))
         return;
-    if (options->of['x'])
+    if (options->values['x'])
         SAY(run->text, "kern  :{-6}: ", W(level_names[level]));
-    if (options->of['T'])
-        shell_date(run->text, "[%a %b %e %H:%M:%S %Y] ", at_ns);
-    else if (!options->of['t'])
+    if (options->values['T'])
+        shell_append_date(run->text, "[%a %b %e %H:%M:%S %Y] ", at_ns);
+    else if (!options->values['t'])
         SAY(run->text, "[{12.6}] ", N((at_ns - booted_ns(run->world, run->machine)) / US_NS));
-    SAY(run->text, "{}\n", W(words));
+    SAY(run->text, "{}\n", W(message));
 }
 
 /* The kernel's ring buffer only has messages since the last boot. */
@@ -105,28 +105,28 @@ bool shell_dmesg(const struct shell_run *run)
     struct shell_options options;
     struct log_line line;
     enum level level;
-    char words[160];
-    if (!shell_options_read(
+    char message[160];
+    if (!shell_parse_options(
             run->words, "TtwxkPl:", "ctime=T notime=t follow=w decode=x kernel=k nopager=P level=l",
             &options) ||
-        options.count != 0)
+        options.operand_count != 0)
         return false;
-    if (options.of['l'] && levels_read(options.of['l']) == 0) {
-        SAY(run->text, "dmesg: unknown level '{}'\n", W(options.of['l']));
+    if (options.values['l'] && parse_levels(options.values['l']) == 0) {
+        SAY(run->text, "dmesg: unknown level '{}'\n", W(options.values['l']));
         return true;
     }
-    for (unsigned i = 0; boot_line(run, i, &after_us, &level, &TEXT(words)); i++)
-        line_add(run, &options, boot_ns + after_us * US_NS, level, words);
+    for (unsigned i = 0; get_boot_line(run, i, &after_us, &level, &TEXT(message)); i++)
+        append_dmesg_line(run, &options, boot_ns + after_us * US_NS, level, message);
     for (uint32_t i = 0; component_log_line(run->world, run->machine, i, &line); i++) {
         if (line.time_ns < boot_ns)
             continue;
-        level = shell_has_any(line.words, "Out of memory|error|blocked for more")   ? ERR
-                : shell_has_any(line.words, "SYN flooding|oom-kill:|out of memory") ? INFO
-                                                                                    : WARN;
-        line_add(run, &options, line.time_ns, level, line.words);
-        SAY(&TEXT(words), "{} callbacks suppressed", N(line.again));
+        level = shell_contains_any(line.words, "Out of memory|error|blocked for more")   ? ERR
+                : shell_contains_any(line.words, "SYN flooding|oom-kill:|out of memory") ? INFO
+                                                                                         : WARN;
+        append_dmesg_line(run, &options, line.time_ns, level, line.words);
+        SAY(&TEXT(message), "{} callbacks suppressed", N(line.again));
         if (line.again != 0)
-            line_add(run, &options, line.last_ns, WARN, words);
+            append_dmesg_line(run, &options, line.last_ns, WARN, message);
     }
     return true;
 }

@@ -12,20 +12,20 @@
 #define ARP_NS   (3 * SECOND_NS)
 #define LOOPBACK (127u << 24 | 1u)
 
-static bool address_read(const char *name, uint32_t *address)
+static bool parse_address(const char *name, uint32_t *address)
 {
     *address = 0;
     for (unsigned i = 0; i < 4; i++) {
         size_t digits = strspn(name, "0123456789");
-        uint32_t part = 0;
+        uint32_t octet = 0;
         if (digits == 0 || digits > 3 || name[digits] != (i < 3 ? '.' : 0))
             return false;
         while (digits-- > 0)
-            part = part * 10 + (uint32_t)(*name++ - '0');
-        if (part > 255)
+            octet = octet * 10 + (uint32_t)(*name++ - '0');
+        if (octet > 255)
             return false;
         name += i < 3;
-        *address = *address << 8 | part;
+        *address = *address << 8 | octet;
     }
     return true;
 }
@@ -40,10 +40,11 @@ static bool is_cut(const struct world *world, uint32_t a, uint32_t b)
  * that it has taken over. */
 static uint32_t address_responder(const struct world *world, uint32_t from, uint32_t id)
 {
-    const struct component *part = component_at(world, id);
+    const struct component *component = component_at(world, id);
     uint32_t holder = tcp_address_holder(world, id);
-    bool reached = part->up && !part->paused && !is_cut(world, from, part->machine);
-    return holder != 0 && !reached ? holder : id;
+    bool is_reachable =
+        component->up && !component->paused && !is_cut(world, from, component->machine);
+    return holder != 0 && !is_reachable ? holder : id;
 }
 
 bool probe_resolve(const struct world *world, uint32_t from, const char *name,
@@ -54,14 +55,14 @@ bool probe_resolve(const struct world *world, uint32_t from, const char *name,
         id = dns_target(world, id);
     *host = (struct shell_host){from, 0, LOOPBACK};
     if (id != 0 && component_at(world, id)->machine != 0) {
-        host->part = address_responder(world, from, id);
-        host->machine = component_at(world, host->part)->machine;
+        host->component = address_responder(world, from, id);
+        host->machine = component_at(world, host->component)->machine;
         host->address = tcp_address(world, component_at(world, id)->machine);
         return true;
     }
-    if (is_word(name, "localhost"))
+    if (str_equals(name, "localhost"))
         return true;
-    if (!address_read(name, &host->address))
+    if (!parse_address(name, &host->address))
         return false;
     if (host->address >> 24 == 127 || host->address == 0)
         return true;
@@ -85,28 +86,28 @@ static bool probe_send_one_way(struct probe *probe, uint32_t from, uint32_t to, 
 {
     const struct world *world = probe->world;
     uint32_t index = way_find(world, from, to);
-    const struct way *way = index != 0 ? way_at(world, index) : NULL;
+    const struct way *path = index != 0 ? way_at(world, index) : NULL;
     uint64_t values[LINK_PARAMETERS];
-    if (from == to && way == NULL) {
+    if (from == to && path == NULL) {
         *time_ns += LOOPBACK_LATENCY_NS;
         return true;
     }
     for (unsigned i = 0; i < LINK_PARAMETERS; i++)
-        values[i] = way ? way->values[i] : parameter_get(world, world->network, i);
+        values[i] = path ? path->values[i] : parameter_get(world, world->network, i);
     *time_ns += values[LINK_LATENCY];
     if (from == to)
         return true;
-    uint64_t wire_ns = way && way->free_ns > world->now_ns ? way->free_ns - world->now_ns : 0;
+    uint64_t wire_ns = path && path->free_ns > world->now_ns ? path->free_ns - world->now_ns : 0;
     uint64_t card_ns = network_card_wait_ns(world, from, NETWORK_CARD_OUT);
     *time_ns += (wire_ns > card_ns ? wire_ns : card_ns) +
                 network_card_wait_ns(world, to, NETWORK_CARD_IN) +
-                stream_below(&probe->draws, values[LINK_JITTER] + 1);
-    return !stream_chance(&probe->draws, values[LINK_LOSS], 100 * PERCENT_ONE);
+                stream_below(&probe->random, values[LINK_JITTER] + 1);
+    return !stream_chance(&probe->random, values[LINK_LOSS], 100 * PERCENT_ONE);
 }
 
-enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *round_ns)
+enum probe_result probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *rtt_ns)
 {
-    *round_ns = 0;
+    *rtt_ns = 0;
     if (to == 0)
         return PROBE_NO_ROUTE;
     bool cut = is_cut(probe->world, from, to);
@@ -114,18 +115,18 @@ enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint6
         return PROBE_NO_ROUTE;
     if (cut || !component_at(probe->world, to)->up)
         return PROBE_TIMED_OUT;
-    return probe_send_one_way(probe, from, to, round_ns) &&
-                   probe_send_one_way(probe, to, from, round_ns)
+    return probe_send_one_way(probe, from, to, rtt_ns) &&
+                   probe_send_one_way(probe, to, from, rtt_ns)
                ? PROBE_OPEN
                : PROBE_TIMED_OUT;
 }
 
 bool probe_listens(const struct world *world, uint32_t id, uint64_t port)
 {
-    const struct component *part = component_at(world, id);
-    if (part->kind == KIND_MONITOR)
-        return part->up && port == MONITOR_PORT;
-    if (part->kind == KIND_STORE && port != component_port(world, id) &&
+    const struct component *component = component_at(world, id);
+    if (component->kind == KIND_MONITOR)
+        return component->up && port == MONITOR_PORT;
+    if (component->kind == KIND_STORE && port != component_port(world, id) &&
         store_at(world, id)->cluster == 0)
         return false; /* The cluster bus port is open only in cluster mode. */
     return tcp_listens_at(world, id, port);
@@ -133,49 +134,49 @@ bool probe_listens(const struct world *world, uint32_t id, uint64_t port)
 
 static uint32_t listener_at(const struct world *world, const struct shell_host *host, uint64_t port)
 {
-    if (host->part != 0 && probe_listens(world, host->part, port))
-        return host->part;
+    if (host->component != 0 && probe_listens(world, host->component, port))
+        return host->component;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (is_process_on_machine(world, id, host->machine) && probe_listens(world, id, port)) {
             /* Two components of one kind on a machine both have the port, and a name refers only
              * to its own component. */
             bool is_sibling =
-                host->part != 0 &&
-                component_at(world, id)->kind == component_at(world, host->part)->kind &&
-                component_port(world, host->part) == port;
+                host->component != 0 &&
+                component_at(world, id)->kind == component_at(world, host->component)->kind &&
+                component_port(world, host->component) == port;
             return is_sibling ? 0 : id;
         }
     return 0;
 }
 
-enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
-                             uint64_t port, uint64_t max_wait_ns, uint32_t *listener)
+enum probe_result probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
+                                uint64_t port, uint64_t max_wait_ns, uint32_t *listener)
 {
     const struct world *world = probe->world;
     uint64_t retries = parameter_get(world, from, MACHINE_TCP_SYN_RETRIES), waited_ns = 0;
     uint64_t linear = parameter_get(world, from, MACHINE_TCP_SYN_LINEAR_TIMEOUTS);
-    enum probe_end end = PROBE_TIMED_OUT;
+    enum probe_result result = PROBE_TIMED_OUT;
     *listener = host->machine != 0 ? listener_at(world, host, port) : 0;
-    for (uint64_t i = 0; i <= retries + linear && end == PROBE_TIMED_OUT; i++) {
-        uint64_t round_ns, doubled = i > linear ? i - linear : 0;
-        end = probe_echo(probe, from, host->machine, &round_ns);
-        if (end == PROBE_OPEN && *listener != 0 && tcp_listens_at(world, *listener, port) &&
+    for (uint64_t i = 0; i <= retries + linear && result == PROBE_TIMED_OUT; i++) {
+        uint64_t rtt_ns, doublings = i > linear ? i - linear : 0;
+        result = probe_echo(probe, from, host->machine, &rtt_ns);
+        if (result == PROBE_OPEN && *listener != 0 && tcp_listens_at(world, *listener, port) &&
             tcp_accept_queue_is_full(world, *listener))
-            end = PROBE_TIMED_OUT;
-        else if (end == PROBE_OPEN && *listener == 0 && port != 22 && port != TCP_EXPORTER_PORT)
-            end = PROBE_REFUSED;
-        waited_ns += end == PROBE_NO_ROUTE    ? ARP_NS
-                     : end != PROBE_TIMED_OUT ? round_ns
-                     : doubled < 7            ? SECOND_NS << doubled
-                                              : 120 * SECOND_NS;
+            result = PROBE_TIMED_OUT;
+        else if (result == PROBE_OPEN && *listener == 0 && port != 22 && port != TCP_EXPORTER_PORT)
+            result = PROBE_REFUSED;
+        waited_ns += result == PROBE_NO_ROUTE    ? ARP_NS
+                     : result != PROBE_TIMED_OUT ? rtt_ns
+                     : doublings < 7             ? SECOND_NS << doublings
+                                                 : 120 * SECOND_NS;
     }
-    probe->took_ns += waited_ns < max_wait_ns ? waited_ns : max_wait_ns;
-    return waited_ns < max_wait_ns ? end : PROBE_TIMED_OUT;
+    probe->elapsed_ns += waited_ns < max_wait_ns ? waited_ns : max_wait_ns;
+    return waited_ns < max_wait_ns ? result : PROBE_TIMED_OUT;
 }
 
-const char *probe_reason(enum probe_end end)
+const char *probe_strerror(enum probe_result result)
 {
-    return end == PROBE_REFUSED    ? "Connection refused"
-           : end == PROBE_NO_ROUTE ? "No route to host"
-                                   : "Connection timed out";
+    return result == PROBE_REFUSED    ? "Connection refused"
+           : result == PROBE_NO_ROUTE ? "No route to host"
+                                      : "Connection timed out";
 }

@@ -5,48 +5,49 @@
 #include "sim/redis/store_state.h"
 #include "sim/shell_tools/internal.h"
 
-bool redis_refuses(const struct world *world, uint32_t id, bool writes)
+bool redis_refuses(const struct world *world, uint32_t id, bool is_write)
 {
-    enum resp_type why;
+    enum resp_type error;
     if (component_at(world, id)->kind != KIND_STORE)
         return false;
     return store_at(world, id)->loading != LOADING_NO || repl_refuses_read(world, id) ||
-           (writes && (store_denies(world, id) != RESP_OK || repl_refuses_write(world, id, &why)));
+           (is_write &&
+            (store_denies(world, id) != RESP_OK || repl_refuses_write(world, id, &error)));
 }
 
-static bool is_read_only_redis_command(const struct command *words)
+static bool is_read_only_redis_command(const struct command *args)
 {
-    const char *first = command_word(words, 0);
-    if (shell_among(first, "config slowlog client cluster sentinel memory latency pubsub"))
-        return shell_among(command_word(words, 1),
-                           "get len list info nodes slots shards masters master replicas slaves "
-                           "sentinels ckquorum get-master-addr-by-name doctor stats usage latest "
-                           "channels numsub keyslot myid");
-    return shell_among(first, "ping info role dbsize get mget exists ttl pttl type strlen keys "
-                              "scan lastsave time echo llen");
+    const char *first = command_word(args, 0);
+    if (shell_is_one_of(first, "config slowlog client cluster sentinel memory latency pubsub"))
+        return shell_is_one_of(
+            command_word(args, 1),
+            "get len list info nodes slots shards masters master replicas slaves "
+            "sentinels ckquorum get-master-addr-by-name doctor stats usage latest "
+            "channels numsub keyslot myid");
+    return shell_is_one_of(first, "ping info role dbsize get mget exists ttl pttl type strlen keys "
+                                  "scan lastsave time echo llen");
 }
 
-static bool reject_redis_write(const struct shell_run *run, uint32_t id,
-                               const struct command *words)
+static bool reject_redis_write(const struct shell_run *run, uint32_t id, const struct command *args)
 {
     char line[sizeof run->error->arguments[0]];
     SAY(&TEXT(line), "tell {} {} ...", W(component_at(run->world, id)->name),
-        W(command_word(words, 0)));
+        W(command_word(args, 0)));
     return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
 }
 
-static bool command_send(const struct shell_run *run, uint32_t id, unsigned at)
+static bool send_redis_command(const struct shell_run *run, uint32_t id, unsigned at)
 {
     const struct component *target = component_at(run->world, id);
-    struct command words;
-    command_tail(&words, run->words, at);
-    if (!is_read_only_redis_command(&words))
-        return reject_redis_write(run, id, &words);
+    struct command args;
+    command_tail(&args, run->words, at);
+    if (!is_read_only_redis_command(&args))
+        return reject_redis_write(run, id, &args);
     if (target->paused) { /* The real redis-cli would wait forever. */
         text_add(run->text, "^C\n");
         return true;
     }
-    if (component_kind(run->world, id)->tell(run->world, id, &words, run->text, run->error))
+    if (component_kind(run->world, id)->tell(run->world, id, &args, run->text, run->error))
         return true;
     run->error->word = (uint16_t)(run->error->word + at);
     return false;
@@ -59,30 +60,30 @@ bool shell_redis_cli(const struct shell_run *run)
     unsigned at = 1;
     bool raw = false;
     for (; *(word = command_word(run->words, at)) == '-';
-         at += shell_among(word, "-c --raw") || word == mode ? 1 : 2)
-        if (shell_among(word, "--latency --scan --bigkeys"))
+         at += shell_is_one_of(word, "-c --raw") || word == mode ? 1 : 2)
+        if (shell_is_one_of(word, "--latency --scan --bigkeys"))
             mode = word;
-        else if (is_word(word, "--raw"))
+        else if (str_equals(word, "--raw"))
             raw = true;
-        else if (is_word(word, "--pattern"))
+        else if (str_equals(word, "--pattern"))
             pattern = command_word(run->words, at + 1);
-        else if (is_word(word, "-n"))
+        else if (str_equals(word, "-n"))
             database = command_word(run->words, at + 1);
-        else if (is_word(word, "-h"))
+        else if (str_equals(word, "-h"))
             name = command_word(run->words, at + 1);
-        else if (!is_word(word, "-c") &&
-                 !(is_word(word, "-p") &&
-                   shell_number(command_word(run->words, at + 1), 65535, &port)))
+        else if (!str_equals(word, "-c") &&
+                 !(str_equals(word, "-p") &&
+                   shell_parse_number(command_word(run->words, at + 1), 65535, &port)))
             return false;
     struct probe probe = probe_begin(run);
     struct shell_host host;
     uint32_t id = 0;
     bool known = probe_resolve(run->world, run->machine, name, &host);
-    enum probe_end end =
+    enum probe_result result =
         known ? probe_connect(&probe, run->machine, &host, port, TIME_NEVER, &id) : PROBE_REFUSED;
-    if (end != PROBE_OPEN) {
+    if (result != PROBE_OPEN) {
         SAY(run->text, "Could not connect to Redis at {}:{}: {}\n", W(name), N(port),
-            W(known ? probe_reason(end) : "Name or service not known"));
+            W(known ? probe_strerror(result) : "Name or service not known"));
         return true;
     }
     const struct component *target = component_at(run->world, id);
@@ -90,7 +91,7 @@ bool shell_redis_cli(const struct shell_run *run)
         (target->kind != KIND_STORE && target->kind != KIND_SENTINEL))
         return false;
     if (!mode) /* A command in another database needs `tell NAME -n`. */
-        return !raw && is_word(database, "0") && command_send(run, id, at);
-    redis_mode_run(run, id, mode, pattern, raw, database);
+        return !raw && str_equals(database, "0") && send_redis_command(run, id, at);
+    redis_cli_run_mode(run, id, mode, pattern, raw, database);
     return true;
 }

@@ -6,11 +6,11 @@
 
 /* Returns whether the component is a Redis server that would now reject a read, or a write if
  * `is_write` is set. */
-bool redis_refuses(const struct world *world, uint32_t id, bool writes);
+bool redis_refuses(const struct world *world, uint32_t id, bool is_write);
 
 struct shell_run;
 /* Runs --latency, --scan or --bigkeys after redis-cli has connected. */
-void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern,
-                    bool raw, const char *database);
+void redis_cli_run_mode(const struct shell_run *run, uint32_t id, const char *mode,
+                        const char *pattern, bool raw, const char *database);
 
 #endif

@@ -17,13 +17,13 @@
 /* Components that one request may visit. They may call each other in a cycle. */
 #define PROBE_HOPS_MAX 64u
 
-uint64_t probe_limit_ns(uint64_t setting_ns)
+uint64_t probe_timeout_ns(uint64_t setting_ns)
 {
     return setting_ns != 0 ? setting_ns : TIME_NEVER;
 }
 
-enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
-                                          uint64_t max_wait_ns)
+enum probe_result probe_connect_to_component(struct probe *probe, uint32_t from, uint32_t *to,
+                                             uint64_t max_wait_ns)
 {
     struct shell_host host;
     if (*to == 0 ||
@@ -32,11 +32,11 @@ enum probe_end probe_connect_to_component(struct probe *probe, uint32_t from, ui
     return probe_connect(probe, from, &host, component_port(probe->world, *to), max_wait_ns, to);
 }
 
-bool probe_times_out(struct probe *probe, bool silent, uint64_t began_ns, uint64_t max_wait_ns)
+bool probe_times_out(struct probe *probe, bool no_response, uint64_t start_ns, uint64_t max_wait_ns)
 {
-    if (max_wait_ns == TIME_NEVER || (!silent && probe->took_ns - began_ns < max_wait_ns))
+    if (max_wait_ns == TIME_NEVER || (!no_response && probe->elapsed_ns - start_ns < max_wait_ns))
         return false;
-    probe->took_ns = began_ns + max_wait_ns;
+    probe->elapsed_ns = start_ns + max_wait_ns;
     return true;
 }
 
@@ -45,20 +45,22 @@ static uint32_t call_status(struct probe_request *request, uint32_t id,
 {
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
-    uint32_t machine = component_at(world, id)->machine, to = call_target_leads_to(world, call, 0);
-    uint64_t began_ns = probe->took_ns, max_wait_ns = probe_limit_ns(call->settings.timeout_ns);
-    enum probe_end end = probe_connect_to_component(probe, machine, &to, max_wait_ns);
-    uint32_t status = end == PROBE_TIMED_OUT ? 504 : 502;
+    uint32_t machine = component_at(world, id)->machine,
+             to = call_target_destination(world, call, 0);
+    uint64_t start_ns = probe->elapsed_ns,
+             max_wait_ns = probe_timeout_ns(call->settings.timeout_ns);
+    enum probe_result result = probe_connect_to_component(probe, machine, &to, max_wait_ns);
+    uint32_t status = result == PROBE_TIMED_OUT ? 504 : 502;
     request->route = 0;
-    if (end == PROBE_OPEN && to != 0 && call->settings.op == CALL_OP_HTTP)
+    if (result == PROBE_OPEN && to != 0 && call->settings.op == CALL_OP_HTTP)
         status = probe_http_request(request, machine, to).status;
-    else if (end == PROBE_OPEN && to != 0)
-        status = component_at(world, to)->paused                          ? STATUS_SILENT
-                 : redis_refuses(world, to, call_writes(&call->settings)) ? 502
-                                                                          : 200;
-    if (probe_times_out(probe, status == STATUS_SILENT, began_ns, max_wait_ns))
+    else if (result == PROBE_OPEN && to != 0)
+        status = component_at(world, to)->paused                               ? STATUS_SILENT
+                 : redis_refuses(world, to, call_op_is_write(&call->settings)) ? 502
+                                                                               : 200;
+    if (probe_times_out(probe, status == STATUS_SILENT, start_ns, max_wait_ns))
         return 504;
-    return status == 200 || status == STATUS_SILENT || end != PROBE_OPEN ? status : 502;
+    return status == 200 || status == STATUS_SILENT || result != PROBE_OPEN ? status : 502;
 }
 
 /* Evaluates one health indicator of /actuator/health (sim/server/http/actuator.c). */
@@ -67,132 +69,134 @@ static uint32_t indicator_status(struct probe *probe, uint32_t id, uint32_t pool
     const struct world *world = probe->world;
     const struct call_target *call = server_target(world, id, pool);
     uint32_t to = actuator_target(world, id, pool);
-    uint64_t began_ns = probe->took_ns, timeout_ns = call->settings.timeout_ns, wait_ns = 0;
-    if (call->settings.sql)
+    uint64_t start_ns = probe->elapsed_ns, timeout_ns = call->settings.timeout_ns, wait_ns = 0;
+    if (call->settings.is_sql)
         wait_ns = pool_expected_wait(world, id, call->settings.name, &timeout_ns);
-    enum probe_end end = probe_connect_to_component(probe, component_at(world, id)->machine, &to,
-                                                    probe_limit_ns(timeout_ns));
-    bool open = end == PROBE_OPEN && to != 0;
+    enum probe_result result = probe_connect_to_component(probe, component_at(world, id)->machine,
+                                                          &to, probe_timeout_ns(timeout_ns));
+    bool open = result == PROBE_OPEN && to != 0;
     /* HikariCP keeps reconnecting until connectionTimeout, even if the database refuses. */
     bool retries =
-        call->settings.sql && parameter_get(world, id, SERVER_POOL + POOL_RULES) == POOL_HIKARI;
-    if (open ? cluster_has(world, to) && !cluster_state_is_ok(world, to) : !retries)
+        call->settings.is_sql && parameter_get(world, id, SERVER_POOL + POOL_RULES) == POOL_HIKARI;
+    if (open ? is_cluster_node(world, to) && !cluster_state_is_ok(world, to) : !retries)
         return 503;
-    bool silent = !open || component_at(world, to)->paused || wait_ns == TIME_NEVER;
-    probe->took_ns += silent ? 0 : wait_ns;
-    if (probe_times_out(probe, silent, began_ns, probe_limit_ns(timeout_ns)))
+    bool no_response = !open || component_at(world, to)->paused || wait_ns == TIME_NEVER;
+    probe->elapsed_ns += no_response ? 0 : wait_ns;
+    if (probe_times_out(probe, no_response, start_ns, probe_timeout_ns(timeout_ns)))
         return 503;
-    return silent ? STATUS_SILENT : 200;
+    return no_response ? STATUS_SILENT : 200;
 }
 
 static uint32_t actuator_status(struct probe *probe, uint32_t id)
 {
     uint32_t status = actuator_bus_is_down(probe->world, id) ? 503 : 200;
     for (uint32_t pool = 0; pool < server_of(probe->world, id)->calls_end; pool++) {
-        uint32_t own =
-            actuator_checks(probe->world, id, pool) ? indicator_status(probe, id, pool) : 200;
-        if (own == STATUS_SILENT)
-            return own;
-        status = own != 200 ? own : status;
+        uint32_t indicator = actuator_has_indicator(probe->world, id, pool)
+                                 ? indicator_status(probe, id, pool)
+                                 : 200;
+        if (indicator == STATUS_SILENT)
+            return indicator;
+        status = indicator != 200 ? indicator : status;
     }
     return status;
 }
 
 /* Returns 200 if the server would accept a request. */
-static uint32_t server_refusal(const struct world *world, uint32_t id)
+static uint32_t admission_status(const struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
-    if (v->heap.out || v->files_full ||
-        v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
+    const struct server *server = server_of(world, id);
+    if (server->heap.out || server->files_full ||
+        server->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS))
         return STATUS_SILENT;
-    if (v->queued > 0 && v->queued >= parameter_get(world, id, SERVER_QUEUE))
+    if (server->queued > 0 && server->queued >= parameter_get(world, id, SERVER_QUEUE))
         return 503;
     return 200;
 }
 
 /* While requests queue for a thread, the last response is a better predictor than the route's
  * code. */
-static struct shell_answer route_answer(struct probe_request *request, uint32_t id, uint32_t route)
+static struct probe_response route_response(struct probe_request *request, uint32_t id,
+                                            uint32_t route)
 {
     struct probe *probe = request->probe;
-    const struct server *v = server_of(probe->world, id);
-    const struct last_answer *last = &v->last_answer;
-    const bool recent = last->status != 0 && probe->world->now_ns - last->at_ns < RECENT_NS;
-    const uint64_t began_ns = probe->took_ns;
-    if (v->queued > 0 && !recent)
-        return (struct shell_answer){STATUS_SILENT, id, NAME_NONE};
-    probe->took_ns +=
+    const struct server *server = server_of(probe->world, id);
+    const struct last_answer *last = &server->last_answer;
+    const bool is_recent = last->status != 0 && probe->world->now_ns - last->at_ns < RECENT_NS;
+    const uint64_t start_ns = probe->elapsed_ns;
+    if (server->queued > 0 && !is_recent)
+        return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
+    probe->elapsed_ns +=
         cpu_time_ns(probe->world, id, parameter_get(probe->world, id, SERVER_SERVICE)) +
         parameter_get(probe->world, id, SERVER_EXTERNAL);
-    struct shell_answer answer = probe_route(request, id, route);
-    if (v->queued > 0 && probe->took_ns < began_ns + last->took_ns)
-        probe->took_ns = began_ns + last->took_ns;
-    if (v->queued > 0 && answer.status == 200 && last->status == 504)
-        return (struct shell_answer){504, id, NAME_TIMEOUT};
-    return answer;
+    struct probe_response response = probe_route(request, id, route);
+    if (server->queued > 0 && probe->elapsed_ns < start_ns + last->took_ns)
+        probe->elapsed_ns = start_ns + last->took_ns;
+    if (server->queued > 0 && response.status == 200 && last->status == 504)
+        return (struct probe_response){504, id, NAME_TIMEOUT};
+    return response;
 }
 
 static uint32_t server_status(struct probe_request *request, uint32_t id)
 {
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
-    const struct server *v = server_of(world, id);
-    const struct last_answer *last = &v->last_answer;
-    bool recent = last->status != 0 && world->now_ns - last->at_ns < RECENT_NS;
-    uint64_t began_ns = probe->took_ns;
-    if (server_refusal(world, id) != 200)
-        return server_refusal(world, id);
-    if (request->flags != 0 && v->queued > 0 && !recent)
+    const struct server *server = server_of(world, id);
+    const struct last_answer *last = &server->last_answer;
+    bool is_recent = last->status != 0 && world->now_ns - last->at_ns < RECENT_NS;
+    uint64_t start_ns = probe->elapsed_ns;
+    if (admission_status(world, id) != 200)
+        return admission_status(world, id);
+    if (request->flags != 0 && server->queued > 0 && !is_recent)
         return STATUS_SILENT;
     if (request->flags != 0)
         return (request->flags & HTTP_FLAG_ACTUATOR) != 0 ? actuator_status(probe, id) : 200;
-    for (uint32_t pool = POOL_CALLS; pool < v->calls_end; pool++) {
+    for (uint32_t pool = POOL_CALLS; pool < server->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
-        if (call->settings.at_start || (call->settings.cached && recent))
+        if (call->settings.at_start || (call->settings.cached && is_recent))
             continue; /* The last request reflects whether the cache hits. */
         uint32_t status = call_status(request, id, call);
         if (status != 200 && (!call->settings.optional || status == STATUS_SILENT))
             return status;
     }
-    if (recent) {
-        probe->took_ns = began_ns + last->took_ns;
+    if (is_recent) {
+        probe->elapsed_ns = start_ns + last->took_ns;
         return (uint32_t)last->status;
     }
-    probe->took_ns += cpu_time_ns(world, id, parameter_get(world, id, SERVER_SERVICE)) +
-                      parameter_get(world, id, SERVER_EXTERNAL);
-    return v->queued > 0 ? STATUS_SILENT : 200;
+    probe->elapsed_ns += cpu_time_ns(world, id, parameter_get(world, id, SERVER_SERVICE)) +
+                         parameter_get(world, id, SERVER_EXTERNAL);
+    return server->queued > 0 ? STATUS_SILENT : 200;
 }
 
-static struct shell_answer balancer_answer(struct probe_request *request, uint32_t from,
-                                           uint32_t id)
+static struct probe_response balancer_response(struct probe_request *request, uint32_t from,
+                                               uint32_t id)
 {
     struct probe *probe = request->probe;
     const struct world *world = probe->world;
     uint32_t machine = component_at(world, id)->machine, backend_number = 0, to = 0;
-    struct front front = {.address = tcp_address(world, from)};
+    struct front client_connection = {.address = tcp_address(world, from)};
     bool tcp = balancer_is_tcp(world, id), open = false;
     for (uint64_t i = 0; !open && i <= parameter_get(world, id, BALANCER_RETRIES); i++) {
         if (i == 0 || parameter_get(world, id, BALANCER_REDISPATCH))
-            backend_number = backend_pick(world, id, &front, backend_number);
+            backend_number = backend_pick(world, id, &client_connection, backend_number);
         if (backend_number == 0)
             break;
         to = balancer_of(world, id)->backends[backend_number - 1].component;
         open =
             probe_connect_to_component(
                 probe, machine, &to,
-                probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) == PROBE_OPEN;
+                probe_timeout_ns(parameter_get(world, id, BALANCER_TIMEOUT_CONNECT))) == PROBE_OPEN;
     }
     if (!open || to == 0) {
         bool nginx = parameter_get(world, id, BALANCER_MAX_FAILS) != 0;
-        return (struct shell_answer){tcp ? STATUS_CLOSED : nginx ? 502 : 503, id, NAME_NONE};
+        return (struct probe_response){tcp ? STATUS_CLOSED : nginx ? 502 : 503, id, NAME_NONE};
     }
-    uint64_t began_ns = probe->took_ns;
-    struct shell_answer answer = probe_http_request(request, machine, to);
-    if (probe_times_out(probe, answer.status == STATUS_SILENT, began_ns,
-                        probe_limit_ns(parameter_get(world, id, BALANCER_TIMEOUT_SERVER))))
-        return (struct shell_answer){tcp ? STATUS_CLOSED : 504, id, NAME_NONE};
-    return answer.status == STATUS_CLOSED && !tcp ? (struct shell_answer){502, id, NAME_NONE}
-                                                  : answer;
+    uint64_t start_ns = probe->elapsed_ns;
+    struct probe_response response = probe_http_request(request, machine, to);
+    if (probe_times_out(probe, response.status == STATUS_SILENT, start_ns,
+                        probe_timeout_ns(parameter_get(world, id, BALANCER_TIMEOUT_SERVER))))
+        return (struct probe_response){tcp ? STATUS_CLOSED : 504, id, NAME_NONE};
+    return response.status == STATUS_CLOSED && !tcp ? (struct probe_response){502, id, NAME_NONE}
+                                                    : response;
 }
 
 /* A server without routes, or with `calls=`, responds to every path. */
@@ -203,28 +207,28 @@ static bool has_only_routes(const struct world *world, uint32_t id)
     return routes_served(world, id, routes) != 0 && parameter_text(world, id, calls)[0] == 0;
 }
 
-struct shell_answer probe_http_request(struct probe_request *request, uint32_t from, uint32_t id)
+struct probe_response probe_http_request(struct probe_request *request, uint32_t from, uint32_t id)
 {
     const struct component *target = component_at(request->probe->world, id);
-    uint64_t round_ns;
-    while (probe_echo(request->probe, from, target->machine, &round_ns) != PROBE_OPEN &&
+    uint64_t rtt_ns;
+    while (probe_echo(request->probe, from, target->machine, &rtt_ns) != PROBE_OPEN &&
            request->hops++ < PROBE_HOPS_MAX)
-        request->probe->took_ns += 200 * MS_NS; /* TCP_RTO_MIN */
-    request->probe->took_ns += round_ns;
+        request->probe->elapsed_ns += 200 * MS_NS; /* TCP_RTO_MIN */
+    request->probe->elapsed_ns += rtt_ns;
     if (target->paused || request->hops++ >= PROBE_HOPS_MAX)
-        return (struct shell_answer){STATUS_SILENT, id, NAME_NONE};
+        return (struct probe_response){STATUS_SILENT, id, NAME_NONE};
     if (target->kind == KIND_BALANCER)
-        return balancer_answer(request, from, id);
+        return balancer_response(request, from, id);
     if (target->kind == KIND_SERVER && request->flags == 0 &&
-        server_refusal(request->probe->world, id) == 200) {
+        admission_status(request->probe->world, id) == 200) {
         if (request->is_unknown_path && has_only_routes(request->probe->world, id))
-            return (struct shell_answer){404, id, NAME_NONE};
+            return (struct probe_response){404, id, NAME_NONE};
         request->is_unknown_path = false; /* The server's own calls do not pass the path on. */
         uint32_t route = request->route != 0 ? request->route
                                              : route_mix_of(request->probe->world, id).routes[0];
         if (route != 0)
-            return route_answer(request, id, route);
+            return route_response(request, id, route);
     }
-    return (struct shell_answer){
+    return (struct probe_response){
         target->kind == KIND_SERVER ? server_status(request, id) : STATUS_CLOSED, id, NAME_NONE};
 }

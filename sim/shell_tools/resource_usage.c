@@ -8,7 +8,7 @@
 
 /* The page cache holds the data that was read or written, up to the memory that processes leave
  * free. */
-struct ram shell_ram(const struct world *world, uint32_t machine)
+struct ram shell_ram_usage(const struct world *world, uint32_t machine)
 {
     struct ram ram = {.total = parameter_get(world, machine, MACHINE_RAM),
                       .used = memory_used(world, machine)};
@@ -26,33 +26,34 @@ struct ram shell_ram(const struct world *world, uint32_t machine)
 }
 
 /* The processes' CPU time is user time. Other load on the host is steal time. */
-struct cpu_shares shell_cpu(const struct world *world, uint32_t machine)
+struct cpu_shares shell_cpu_usage(const struct world *world, uint32_t machine)
 {
     uint64_t cores = parameter_get(world, machine, MACHINE_CORES);
-    uint64_t all = machine_cpu(world, machine) * 10 / PERCENT_ONE, user = 0;
+    uint64_t total = machine_cpu(world, machine) * 10 / PERCENT_ONE, user = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (is_process_on_machine(world, id, machine) && component_at(world, id)->up)
             user += process_cpu(world, id) / (PERCENT_ONE / 10);
-    user = state_of(world, machine)->cpu.burnt != 0 && user / cores < all ? user / cores : all;
-    return (struct cpu_shares){user, all - user, 1000 - all};
+    user = machine_state_of(world, machine)->cpu.burnt != 0 && user / cores < total ? user / cores
+                                                                                    : total;
+    return (struct cpu_shares){user, total - user, 1000 - total};
 }
 
 bool shell_free(const struct shell_run *run)
 {
-    const struct ram ram = shell_ram(run->world, run->machine);
+    const struct ram ram = shell_ram_usage(run->world, run->machine);
     const uint64_t cells[2][6] = {
         {ram.total, ram.used, ram.free, 0, ram.cache, ram.total - ram.used}, {0, 0, 0}};
     struct shell_options options;
-    if (!shell_options_read(run->words, "kmgh", "human=h", &options) || options.count != 0)
+    if (!shell_parse_options(run->words, "kmgh", "human=h", &options) || options.operand_count != 0)
         return false;
-    unsigned shift = options.of['g'] ? 30 : options.of['m'] ? 20 : 10;
+    unsigned shift = options.values['g'] ? 30 : options.values['m'] ? 20 : 10;
     text_add(run->text, "               total        used        free      shared  buff/cache   "
                         "available\n");
     for (unsigned row = 0; row < 2; row++) {
         text_add(run->text, row == 0 ? "Mem:    " : "Swap:   ");
         for (unsigned i = 0; i < (row == 0 ? 6u : 3u); i++)
-            if (options.of['h'])
-                shell_size(run->text, 12, cells[row][i], false, "i");
+            if (options.values['h'])
+                shell_append_size(run->text, 12, cells[row][i], false, "i");
             else
                 SAY(run->text, "{12}", N(cells[row][i] >> shift));
         text_add_char(run->text, '\n');
@@ -63,36 +64,36 @@ bool shell_free(const struct shell_run *run)
 bool shell_df(const struct shell_run *run)
 {
     uint64_t size = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE);
-    uint64_t used = state_of(run->world, run->machine)->disk_used;
-    uint64_t left = size > used ? size - used : 0;
+    uint64_t used = machine_state_of(run->world, run->machine)->disk_used;
+    uint64_t available = size > used ? size - used : 0;
     struct shell_options options;
-    if (!shell_options_read(run->words, "hk", "", &options))
+    if (!shell_parse_options(run->words, "hk", "", &options))
         return false;
-    if (options.of['h']) {
+    if (options.values['h']) {
         text_add(run->text, "Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda1     ");
-        shell_size(run->text, 6, size, true, "");
-        shell_size(run->text, 6, used, true, "");
-        shell_size(run->text, 6, left, true, "");
+        shell_append_size(run->text, 6, size, true, "");
+        shell_append_size(run->text, 6, used, true, "");
+        shell_append_size(run->text, 6, available, true, "");
     } else {
         SAY(run->text,
             "Filesystem      1K-blocks       Used  Available Use% Mounted on\n/dev/vda1      {10} "
             "{10} {10}",
-            N(size >> 10), N((used + 1023) >> 10), N(left >> 10));
+            N(size >> 10), N((used + 1023) >> 10), N(available >> 10));
     }
     SAY(run->text, "{4}% /\n",
-        N(used + left == 0 ? 0
-                           : (used / 1024 * 100 + (used + left) / 1024 - 1) /
-                                 ((used + left) / 1024 + (used + left < 1024))));
+        N(used + available == 0 ? 0
+                                : (used / 1024 * 100 + (used + available) / 1024 - 1) /
+                                      ((used + available) / 1024 + (used + available < 1024))));
     return true;
 }
 
 /* Checks [INTERVAL [COUNT]]. The simulator responds at a single instant, so there is only one
  * report, which covers the last second. */
-static bool are_intervals(const struct shell_options *options)
+static bool has_valid_interval(const struct shell_options *options)
 {
     uint64_t number;
-    for (unsigned i = 0; i < options->count; i++)
-        if (i > 1 || !shell_number(options->rest[i], UINT32_MAX, &number))
+    for (unsigned i = 0; i < options->operand_count; i++)
+        if (i > 1 || !shell_parse_number(options->operands[i], UINT32_MAX, &number))
             return false;
     return true;
 }
@@ -100,12 +101,12 @@ static bool are_intervals(const struct shell_options *options)
 /* Interrupts and context switches are not simulated. */
 bool shell_vmstat(const struct shell_run *run)
 {
-    const struct machine_state *state = state_of(run->world, run->machine);
-    const struct ram ram = shell_ram(run->world, run->machine);
-    const struct cpu_shares cpu = shell_cpu(run->world, run->machine);
+    const struct machine_state *state = machine_state_of(run->world, run->machine);
+    const struct ram ram = shell_ram_usage(run->world, run->machine);
+    const struct cpu_shares cpu = shell_cpu_usage(run->world, run->machine);
     const struct disk_tally disk = disk_last_second(run->world, run->machine);
     struct shell_options options;
-    if (!shell_options_read(run->words, "w", "", &options) || !are_intervals(&options))
+    if (!shell_parse_options(run->words, "w", "", &options) || !has_valid_interval(&options))
         return false;
     SAY(run->text,
         "procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----\n"
@@ -118,18 +119,18 @@ bool shell_vmstat(const struct shell_run *run)
     return true;
 }
 
-static void append_iostat_columns(struct text *text, const struct disk_moves *moves)
+static void append_iostat_columns(struct text *text, const struct disk_moves *totals)
 {
-    uint64_t each = moves->operations != 0 ? moves->operations : 1;
-    SAY(text, " {7.2} {9.2}     0.00   0.00 {7.2} {8.2}", N(moves->operations * 100),
-        N(moves->bytes * 100 / 1024), N(moves->time_ns / each / (10 * US_NS)),
-        N(moves->bytes * 100 / 1024 / each));
+    uint64_t divisor = totals->operations != 0 ? totals->operations : 1;
+    SAY(text, " {7.2} {9.2}     0.00   0.00 {7.2} {8.2}", N(totals->operations * 100),
+        N(totals->bytes * 100 / 1024), N(totals->time_ns / divisor / (10 * US_NS)),
+        N(totals->bytes * 100 / 1024 / divisor));
 }
 
 static void append_extended_iostat(const struct world *world, uint32_t machine, struct text *text)
 {
     const struct disk_tally last = disk_last_second(world, machine);
-    uint64_t busy = meter_last_second(&state_of(world, machine)->disk.meter, world->now_ns);
+    uint64_t busy = meter_last_second(&machine_state_of(world, machine)->disk.meter, world->now_ns);
     uint64_t flush_ns = parameter_get(world, machine, MACHINE_FSYNC) *
                         parameter_get(world, machine, MACHINE_FLUSH) /
                         parameter_get(world, machine, MACHINE_DISK_SPEED);
@@ -147,20 +148,20 @@ static void append_extended_iostat(const struct world *world, uint32_t machine, 
 bool shell_iostat(const struct shell_run *run)
 {
     const struct world *world = run->world;
-    const struct cpu_shares cpu = shell_cpu(world, run->machine);
+    const struct cpu_shares cpu = shell_cpu_usage(world, run->machine);
     const struct disk_tally last = disk_last_second(world, run->machine);
     struct shell_options options;
-    if (!shell_options_read(run->words, "xdkyz", "", &options) || !are_intervals(&options))
+    if (!shell_parse_options(run->words, "xdkyz", "", &options) || !has_valid_interval(&options))
         return false;
     SAY(run->text, "Linux 6.1.0 ({}) ", W(component_at(world, run->machine)->name));
-    shell_date(run->text, "\t%m/%d/%Y \t_x86_64_\t", world->now_ns);
+    shell_append_date(run->text, "\t%m/%d/%Y \t_x86_64_\t", world->now_ns);
     SAY(run->text, "({} CPU)\n\n", N(parameter_get(world, run->machine, MACHINE_CORES)));
-    if (!options.of['d'])
+    if (!options.values['d'])
         SAY(run->text,
             "avg-cpu:  %user   %nice %system %iowait  %steal   %idle\n"
             "       {8.2}    0.00    0.00    0.00{8.2}{8.2}\n\n",
             N(cpu.user * 10), N(cpu.stolen * 10), N(cpu.idle * 10));
-    if (options.of['x'])
+    if (options.values['x'])
         append_extended_iostat(world, run->machine, run->text);
     else
         SAY(run->text,

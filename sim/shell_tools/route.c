@@ -16,7 +16,8 @@
 #include "sim/shell_tools/redis.h"
 
 #define NO_RESPONSE                                                                                \
-    NAME_ERROR /* No step fails with this name, so it stands for an endless wait. */
+    NAME_ERROR /* No step fails with this name, so it stands for an endless wait.                  \
+                */
 
 struct dry_run {
     struct probe_request *request;
@@ -43,10 +44,10 @@ static struct sql_value term_value(struct dry_run *run, const struct route_term 
         return sql_number(1);
     case TERM_NOW:
         return sql_number(machine_clock_ms(run->world, run->server,
-                                           run->world->now_ns + run->request->probe->took_ns));
+                                           run->world->now_ns + run->request->probe->elapsed_ns));
     case TERM_RANDOM:
         return sql_number(
-            1 + (int64_t)stream_below(&run->request->probe->draws, (uint64_t)term->number));
+            1 + (int64_t)stream_below(&run->request->probe->random, (uint64_t)term->number));
     default:
         return (struct sql_value){.type = term->type == TERM_VALUE ? SQL_COLUMN : 0};
     }
@@ -59,14 +60,15 @@ static struct sql_expression expression_of(struct dry_run *run, const struct rou
     return (struct sql_expression){left, term_value(run, &e->right), e->op};
 }
 
-static bool holds(struct dry_run *run, const struct route_expression *condition, int64_t row)
+static bool condition_is_true(struct dry_run *run, const struct route_expression *condition,
+                              int64_t row)
 {
     const struct sql_expression expression = expression_of(run, condition);
     const struct sql_value value = sql_number(row);
     return sql_is_true(&expression, &value);
 }
 
-static name_id statement(struct dry_run *run, const struct route_step *step)
+static name_id run_statement(struct dry_run *run, const struct route_step *step)
 {
     const uint32_t table = route_step_target(run->world, step);
     const bool has_key = step->key.type != TERM_ABSENT && step->limit == 0;
@@ -93,27 +95,28 @@ static name_id statement(struct dry_run *run, const struct route_step *step)
     else if (!has_key || step->key.is_list)
         run->result = sql_number(has_key ? key : rows.number);
     else if (step->type != STEP_SELECT || (step->flags & STEP_COUNT_ROWS))
-        run->result = sql_number(holds(run, &step->where, row.value) ? row.count : 0);
+        run->result = sql_number(condition_is_true(run, &step->where, row.value) ? row.count : 0);
     else if (row.count != 0)
         run->result = sql_number(row.value);
     return NAME_NONE;
 }
 
-static name_id command(struct dry_run *run, const struct route_step *step, uint32_t store)
+static name_id run_redis_command(struct dry_run *run, const struct route_step *step, uint32_t redis)
 {
     char name[NAME_BYTES + 24];
     int64_t number = 0;
     text_printf(&TEXT(name), step->key.type != TERM_ABSENT ? "%s:%" PRId64 : "%s",
                 name_text(run->world, step->name), term_value(run, &step->key).number);
-    if (redis_refuses(run->world, store, step->type != STEP_GET))
+    if (redis_refuses(run->world, redis, step->type != STEP_GET))
         return NAME_REFUSED;
-    const bool exists = store_peek_number(run->world, store, name, &number);
-    const int64_t by = step_has(step, OPTION_BY) ? term_value(run, &step->value.left).number : 1;
+    const bool exists = store_peek_number(run->world, redis, name, &number);
+    const int64_t increment =
+        step_has_option(step, OPTION_BY) ? term_value(run, &step->value.left).number : 1;
     if (step->type == STEP_INCR)
-        run->result = sql_number((int64_t)((uint64_t)number + (uint64_t)by));
+        run->result = sql_number((int64_t)((uint64_t)number + (uint64_t)increment));
     else if (step->type == STEP_EXPIRE)
         run->result =
-            sql_number(store_peek_expirable(run->world, store, name, step->flags & STEP_NX));
+            sql_number(redis_peek_expirable(run->world, redis, name, step->flags & STEP_NX));
     else if (step->type != STEP_GET)
         run->result =
             sql_number(step->type == STEP_DEL ? exists : !exists || !(step->flags & STEP_NX));
@@ -123,7 +126,7 @@ static name_id command(struct dry_run *run, const struct route_step *step, uint3
 }
 
 /* Returns the error of a step that leaves the process, or NAME_NONE. */
-static name_id remote_step(struct dry_run *run, const struct route_step *step)
+static name_id run_remote_step(struct dry_run *run, const struct route_step *step)
 {
     struct probe *probe = run->request->probe;
     const struct world *world = run->world;
@@ -131,37 +134,38 @@ static name_id remote_step(struct dry_run *run, const struct route_step *step)
     const bool is_named_lock = (step->flags & STEP_IN_DATABASE) != 0;
     const uint32_t machine = component_at(world, run->server)->machine,
                    target = route_step_target(world, step);
-    const uint64_t began_ns = probe->took_ns;
+    const uint64_t start_ns = probe->elapsed_ns;
     const char *names = name_text(world, step->targets);
     uint64_t default_ns = is_sql || is_named_lock ? run->sql_timeout_ns : run->timeout_ns;
     if (!is_sql && call_names_are_redis(world, names, call_lookup_of(world, names, LOOKUP_DIRECT)))
         default_ns = calls_redis_timeout(world, run->server, default_ns);
-    const uint64_t timeout_ns = probe_limit_ns(step_option(step, OPTION_TIMEOUT, default_ns));
+    const uint64_t timeout_ns = probe_timeout_ns(step_option(step, OPTION_TIMEOUT, default_ns));
     if (target == 0)
         return NAME_REFUSED;
     if (component_at(world, target)->kind == KIND_KAFKA && !step_option(step, OPTION_CONFIRMS, 0))
         return NAME_NONE; /* The producer only buffers the record. */
-    uint32_t to = call_names_lead_to(world, is_sql ? table_target(world, target) : names, NULL, 0);
-    const enum probe_end end = probe_connect_to_component(probe, machine, &to, timeout_ns);
-    if (end != PROBE_OPEN || to == 0)
-        return end == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;
-    struct shell_answer answer = {component_at(world, to)->paused ? STATUS_SILENT : 200, to, 0};
+    uint32_t to =
+        call_names_destination(world, is_sql ? table_target(world, target) : names, NULL, 0);
+    const enum probe_result result = probe_connect_to_component(probe, machine, &to, timeout_ns);
+    if (result != PROBE_OPEN || to == 0)
+        return result == PROBE_TIMED_OUT ? NAME_TIMEOUT : NAME_REFUSED;
+    struct probe_response response = {component_at(world, to)->paused ? STATUS_SILENT : 200, to, 0};
     if (step->type == STEP_CALL) {
         run->request->route = step->route;
-        answer = probe_http_request(run->request, machine, to);
+        response = probe_http_request(run->request, machine, to);
         run->result = sql_number(1);
     }
-    probe->took_ns += step_option(step, OPTION_TIME, 0) + step_option(step, OPTION_CPU, 0);
-    if (probe_times_out(probe, answer.status == STATUS_SILENT, began_ns, timeout_ns))
+    probe->elapsed_ns += step_option(step, OPTION_TIME, 0) + step_option(step, OPTION_CPU, 0);
+    if (probe_times_out(probe, response.status == STATUS_SILENT, start_ns, timeout_ns))
         return NAME_TIMEOUT;
-    if (answer.status != 200)
-        return answer.status == STATUS_SILENT ? NO_RESPONSE
-               : answer.outcome               ? answer.outcome
-                                              : NAME_REFUSED;
+    if (response.status != 200)
+        return response.status == STATUS_SILENT ? NO_RESPONSE
+               : response.outcome               ? response.outcome
+                                                : NAME_REFUSED;
     const enum step_class step_class = step_class_of(step->type);
     if (step_class == STEP_CLASS_REDIS || (step_class == STEP_CLASS_LOCK && !is_named_lock))
-        return command(run, step, to);
-    return is_sql ? statement(run, step) : NAME_NONE;
+        return run_redis_command(run, step, to);
+    return is_sql ? run_statement(run, step) : NAME_NONE;
 }
 
 static name_id step_run(struct dry_run *run, const struct route_step *step)
@@ -178,10 +182,10 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
         run->outcome = step->name;
         return step->type == STEP_THROW ? step->name : NAME_NONE;
     case STEP_CPU:
-        run->request->probe->took_ns += cpu_time_ns(run->world, run->server, time_ns);
+        run->request->probe->elapsed_ns += cpu_time_ns(run->world, run->server, time_ns);
         break;
     case STEP_SLEEP:
-        run->request->probe->took_ns += time_ns;
+        run->request->probe->elapsed_ns += time_ns;
         break;
     case STEP_SELECT:
     case STEP_INSERT:
@@ -195,7 +199,7 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
     case STEP_LOCK:
     case STEP_PUBLISH:
     case STEP_CALL:
-        return step->target != 0 ? remote_step(run, step) : NAME_NONE;
+        return step->target != 0 ? run_remote_step(run, step) : NAME_NONE;
     case STEP_BEGIN: /* A dry run holds no transaction and no lock. */
     case STEP_COMMIT:
     case STEP_UNLOCK:
@@ -210,15 +214,15 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
 static name_id line_run(struct dry_run *run, const struct route_line *line)
 {
     struct probe *probe = run->request->probe;
-    const uint64_t began_ns = probe->took_ns;
+    const uint64_t start_ns = probe->elapsed_ns;
     const int64_t iterations = line->iterator != 0 ? term_value(run, &line->list).number : 1;
-    if (iterations == 0 || !holds(run, &line->condition, 0))
+    if (iterations == 0 || !condition_is_true(run, &line->condition, 0))
         return NAME_NONE;
     if (line->iterator != 0)
         run->variables[line->iterator - 1] = sql_number(1);
     name_id error = step_run(run, &line->step);
     if (error != NAME_NONE && error != NO_RESPONSE &&
-        (line->catches == error || line->catches == NAME_ERROR)) {
+        (line->caught_error == error || line->caught_error == NAME_ERROR)) {
         run->outcome = NAME_NONE;
         error = step_run(run, &line->handler);
         run->result = (struct sql_value){0};
@@ -226,11 +230,11 @@ static name_id line_run(struct dry_run *run, const struct route_line *line)
     if (line->variable != 0)
         run->variables[line->variable - 1] = run->result;
     if (error == NAME_NONE && run->outcome == NAME_NONE && !step_is_pipelined(&line->step))
-        probe->took_ns += (probe->took_ns - began_ns) * (uint64_t)(iterations - 1);
+        probe->elapsed_ns += (probe->elapsed_ns - start_ns) * (uint64_t)(iterations - 1);
     return error;
 }
 
-struct shell_answer probe_route(struct probe_request *request, uint32_t server, uint32_t route)
+struct probe_response probe_route(struct probe_request *request, uint32_t server, uint32_t route)
 {
     struct world *world = request->probe->world;
     const struct runs *runs = runs_of(world, server);
@@ -244,13 +248,13 @@ struct shell_answer probe_route(struct probe_request *request, uint32_t server, 
     for (uint32_t i = 0; i < definition->line_count && run.outcome == NAME_NONE; i++) {
         const name_id error = line_run(&run, &definition->lines[i]);
         if (error == NO_RESPONSE)
-            return (struct shell_answer){STATUS_SILENT, server, NAME_NONE};
+            return (struct probe_response){STATUS_SILENT, server, NAME_NONE};
         if (error != NAME_NONE)
-            return (struct shell_answer){run.outcome != NAME_NONE || error >= NAME_FIRST_CUSTOM
-                                             ? 500
-                                         : error == NAME_TIMEOUT ? 504
-                                                                 : 502,
-                                         server, error};
+            return (struct probe_response){run.outcome != NAME_NONE || error >= NAME_FIRST_CUSTOM
+                                               ? 500
+                                           : error == NAME_TIMEOUT ? 504
+                                                                   : 502,
+                                           server, error};
     }
-    return (struct shell_answer){200, server, run.outcome};
+    return (struct probe_response){200, server, run.outcome};
 }

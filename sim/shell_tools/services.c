@@ -11,7 +11,7 @@ static const char *unit_of(const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
     return service->kind == KIND_STORE &&
-                   shell_service(world, service->machine, "redis-server") == id
+                   shell_find_service(world, service->machine, "redis-server") == id
                ? "redis-server"
                : service->name;
 }
@@ -19,18 +19,18 @@ static const char *unit_of(const struct world *world, uint32_t id)
 static bool is_packaged(const struct world *world, uint32_t id)
 {
     return component_at(world, id)->kind == KIND_STORE &&
-           is_word(unit_of(world, id), "redis-server");
+           str_equals(unit_of(world, id), "redis-server");
 }
 
 #define REDIS_DESCRIPTION "Advanced key-value store"
 
 /* Returns the description suffix that systemd prints after a unit's name. */
-static const char *title_of(const struct world *world, uint32_t id)
+static const char *description_suffix(const struct world *world, uint32_t id)
 {
     return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
 }
 
-static void start_line_add(struct text *text, const struct world *world, uint32_t id)
+static void append_exec_start(struct text *text, const struct world *world, uint32_t id)
 {
     const char *file = component_at(world, id)->kind == KIND_STORE
                            ? parameter_text(world, id, STORE_CONFIG_FILE)
@@ -48,7 +48,7 @@ enum { LINE_STARTED = COMPONENT_LOG_LINES, LINE_EXITED, LINE_RESULT };
 struct entry {
     uint64_t time_ns;
     uint32_t id, line;
-    bool repeats; /* The entry represents the line's repeats, at the time of the last one. */
+    bool is_repeat; /* The entry represents the line's repeats, at the time of the last one. */
 };
 
 static bool is_before(struct entry a, struct entry b)
@@ -56,12 +56,12 @@ static bool is_before(struct entry a, struct entry b)
     return a.time_ns != b.time_ns ? a.time_ns < b.time_ns
            : a.id != b.id         ? a.id < b.id
            : a.line != b.line     ? a.line < b.line
-                                  : b.repeats;
+                                  : b.is_repeat;
 }
 
 static bool has_failed(const struct component *service)
 {
-    return !service->restart.by_hand && service->restart.exited != 1;
+    return !service->restart.manual_action && service->restart.exited != 1;
 }
 
 static void append_systemd_message(struct text *text, const struct world *world, uint32_t id,
@@ -71,7 +71,7 @@ static void append_systemd_message(struct text *text, const struct world *world,
     unsigned exited = service->restart.exited;
     if (line == LINE_STARTED)
         SAY(text, "systemd[1]: Started {}.service{}.\n", W(unit_of(world, id)),
-            W(title_of(world, id)));
+            W(description_suffix(world, id)));
     else if (!has_failed(service))
         SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(unit_of(world, id)));
     else if (line == LINE_RESULT)
@@ -86,11 +86,11 @@ static void append_systemd_message(struct text *text, const struct world *world,
                             : "n/a"));
 }
 
-static void entry_add(const struct shell_run *run, struct entry entry)
+static void append_journal_entry(const struct shell_run *run, struct entry entry)
 {
     const struct world *world = run->world;
     struct log_line line;
-    shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
+    shell_append_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
     SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
     if (!component_log_line(world, entry.id, entry.line, &line)) {
         append_systemd_message(run->text, world, entry.id, entry.line);
@@ -106,7 +106,7 @@ static void entry_add(const struct shell_run *run, struct entry entry)
     else if (strncmp(line.words, "systemd[1]: ", 12) != 0)
         SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)),
             N(shell_pid_at(world, entry.id, entry.time_ns)));
-    if (entry.repeats && line.again > 1)
+    if (entry.is_repeat && line.again > 1)
         SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
     else
         SAY(run->text, "{}\n", W(line.words));
@@ -114,126 +114,132 @@ static void entry_add(const struct shell_run *run, struct entry entry)
 
 struct journal_filter {
     uint64_t since_ns;
-    bool urgent; /* -p warning or higher. Everything that a service prints has priority info. */
+    bool warnings_only; /* -p warning or higher. Everything that a service prints has priority info.
+                         */
 };
 
 /* Inserts an entry into `newest`, which is sorted newest first and has room for max_lines + 1
  * entries. Returns the new count. */
-static size_t entry_keep(struct entry *last, size_t count, uint64_t max_lines, struct entry entry)
+static size_t insert_journal_entry(struct entry *newest, size_t count, uint64_t max_lines,
+                                   struct entry entry)
 {
     size_t at = count;
-    for (; at > 0 && is_before(last[at - 1], entry); at--)
-        last[at] = last[at - 1];
-    last[at] = entry;
+    for (; at > 0 && is_before(newest[at - 1], entry); at--)
+        newest[at] = newest[at - 1];
+    newest[at] = entry;
     return count + (count < max_lines);
 }
 
 /* Appends the last lines of one component, or of all components on the machine if `unit` is 0.
  * Returns their number. */
-static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t max_lines,
-                          struct journal_filter journal_filter)
+static size_t append_journal(const struct shell_run *run, uint32_t unit, uint64_t max_lines,
+                             struct journal_filter journal_filter)
 {
-    struct entry last[JOURNAL_LINES + 1]; /* Newest first. */
+    struct entry newest[JOURNAL_LINES + 1]; /* Newest first. */
     struct log_line line;
     size_t count = 0;
     max_lines = max_lines < JOURNAL_LINES ? max_lines : JOURNAL_LINES;
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
-        if (only != 0 ? id != only : component_at(run->world, id)->machine != run->machine)
+        if (unit != 0 ? id != unit : component_at(run->world, id)->machine != run->machine)
             continue;
         for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
             const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
-            if ((entry.repeats && line.again == 0) || entry.time_ns < journal_filter.since_ns ||
-                (journal_filter.urgent && id != run->machine &&
+            if ((entry.is_repeat && line.again == 0) || entry.time_ns < journal_filter.since_ns ||
+                (journal_filter.warnings_only && id != run->machine &&
                  !strstr(line.words, ".service: Start request")))
                 continue;
-            count = entry_keep(last, count, max_lines, entry);
+            count = insert_journal_entry(newest, count, max_lines, entry);
         }
         const struct component *service = component_at(run->world, id);
-        if (journal_filter.urgent || service->life == 0 ||
+        if (journal_filter.warnings_only || service->life == 0 ||
             !is_process_on_machine(run->world, id, run->machine))
             continue;
         uint32_t end = service->up ? LINE_STARTED : has_failed(service) ? LINE_RESULT : LINE_EXITED;
         for (uint32_t i = LINE_STARTED; i <= end; i++) {
             uint64_t at_ns = i == LINE_STARTED ? service->restart.started_ns : service->stopped_ns;
             if (at_ns >= journal_filter.since_ns)
-                count = entry_keep(last, count, max_lines, (struct entry){at_ns, id, i, false});
+                count = insert_journal_entry(newest, count, max_lines,
+                                             (struct entry){at_ns, id, i, false});
         }
     }
     for (size_t i = count; i > 0; i--)
-        entry_add(run, last[i - 1]);
+        append_journal_entry(run, newest[i - 1]);
     return count;
 }
 
 /* Parses a time as in systemd.time(7): "10 min ago", "-1h", "today", "00:04" or "2026-01-01
  * 00:04:30". */
-static bool since_read(const char *words, uint64_t now_ns, uint64_t *since_ns)
+static bool parse_since(const char *value, uint64_t now_ns, uint64_t *since_ns)
 {
     const uint64_t day_ns = 86400 * SECOND_NS;
-    const char *clock = strchr(words, ':') && strchr(words, ' ') ? strchr(words, ' ') + 1 : words;
+    const char *clock = strchr(value, ':') && strchr(value, ' ') ? strchr(value, ' ') + 1 : value;
     char word[24];
     uint64_t number;
-    *since_ns = is_word(words, "yesterday") ? 0 : now_ns / day_ns * day_ns;
-    if (shell_among(words, "today yesterday"))
+    *since_ns = str_equals(value, "yesterday") ? 0 : now_ns / day_ns * day_ns;
+    if (shell_is_one_of(value, "today yesterday"))
         return true;
-    for (uint64_t unit_s = 3600; strchr(words, ':') && unit_s != 0; unit_s /= 60) {
+    for (uint64_t unit_s = 3600; strchr(value, ':') && unit_s != 0; unit_s /= 60) {
         text_add_bytes(&TEXT(word), clock, strcspn(clock, ":"));
-        if (!shell_number(word, 59, &number))
+        if (!shell_parse_number(word, 59, &number))
             return false;
         *since_ns += number * unit_s * SECOND_NS;
         if (*(clock += strcspn(clock, ":")) == 0)
             return true;
         clock++;
     }
-    const char *at = words + (*words == '-');
+    const char *at = value + (*value == '-');
     size_t digits = strspn(at, "0123456789");
     text_add_bytes(&TEXT(word), at, digits);
-    if (!shell_number(word, 100000, &number))
+    if (!shell_parse_number(word, 100000, &number))
         return false;
     at += digits + (at[digits] == ' ');
     text_add_bytes(&TEXT(word), at, strcspn(at, " "));
-    uint64_t unit_s = shell_among(word, "s sec second seconds")   ? 1
-                      : shell_among(word, "m min minute minutes") ? 60
-                      : shell_among(word, "h hr hour hours")      ? 3600
-                      : shell_among(word, "d day days")           ? 86400
-                                                                  : 0;
-    uint64_t back_ns = number * unit_s * SECOND_NS;
-    *since_ns = back_ns < now_ns ? now_ns - back_ns : 0;
-    return unit_s != 0 && is_word(at + strcspn(at, " "), *words == '-' ? "" : " ago");
+    uint64_t unit_s = shell_is_one_of(word, "s sec second seconds")   ? 1
+                      : shell_is_one_of(word, "m min minute minutes") ? 60
+                      : shell_is_one_of(word, "h hr hour hours")      ? 3600
+                      : shell_is_one_of(word, "d day days")           ? 86400
+                                                                      : 0;
+    uint64_t age_ns = number * unit_s * SECOND_NS;
+    *since_ns = age_ns < now_ns ? now_ns - age_ns : 0;
+    return unit_s != 0 && str_equals(at + strcspn(at, " "), *value == '-' ? "" : " ago");
 }
 
 bool shell_journalctl(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_options_read(run->words, "u:n:S:p:fexkblP",
-                            "since=S priority=p unit=u lines=n follow=f no-pager=P dmesg=k",
-                            &options) ||
-        options.count != 0)
+    if (!shell_parse_options(run->words, "u:n:S:p:fexkblP",
+                             "since=S priority=p unit=u lines=n follow=f no-pager=P dmesg=k",
+                             &options) ||
+        options.operand_count != 0)
         return false;
-    uint64_t lines = options.of['f'] ? 10 : JOURNAL_LINES;
-    uint32_t only = options.of['u']   ? shell_service(run->world, run->machine, options.of['u'])
-                    : options.of['k'] ? run->machine
-                                      : 0;
-    if (!shell_number(options.of['n'], UINT32_MAX, &lines))
+    uint64_t lines = options.values['f'] ? 10 : JOURNAL_LINES;
+    uint32_t unit = options.values['u']
+                        ? shell_find_service(run->world, run->machine, options.values['u'])
+                    : options.values['k'] ? run->machine
+                                          : 0;
+    if (!shell_parse_number(options.values['n'], UINT32_MAX, &lines))
         return false;
-    struct journal_filter journal_filter = {0, options.of['p'] &&
-                                                   !shell_among(options.of['p'], "info debug 6 7")};
-    if (options.of['S'] &&
-        !since_read(options.of['S'], run->world->now_ns, &journal_filter.since_ns))
-        SAY(run->text, "Failed to parse timestamp: {}\n", W(options.of['S']));
-    else if (only == run->machine && !journal_filter.urgent && !options.of['n'] &&
-             journal_filter.since_ns <= booted_ns(run->world, only)) {
-        shell_boot_journal(run, journal_filter.since_ns);
-        journal_add(run, only, lines, (struct journal_filter){booted_ns(run->world, only), false});
-    } else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, journal_filter) == 0)
+    struct journal_filter journal_filter = {
+        0, options.values['p'] && !shell_is_one_of(options.values['p'], "info debug 6 7")};
+    if (options.values['S'] &&
+        !parse_since(options.values['S'], run->world->now_ns, &journal_filter.since_ns))
+        SAY(run->text, "Failed to parse timestamp: {}\n", W(options.values['S']));
+    else if (unit == run->machine && !journal_filter.warnings_only && !options.values['n'] &&
+             journal_filter.since_ns <= booted_ns(run->world, unit)) {
+        shell_append_boot_journal(run, journal_filter.since_ns);
+        append_journal(run, unit, lines,
+                       (struct journal_filter){booted_ns(run->world, unit), false});
+    } else if ((options.values['u'] && unit == 0) ||
+               append_journal(run, unit, lines, journal_filter) == 0)
         text_add(run->text, "-- No entries --\n");
     return true;
 }
 
 /* --- systemctl -------------------------------------------------------------------------------- */
 
-enum unit_state { SERVICE_RUNS, SERVICE_WAITS, SERVICE_FAILED, SERVICE_DEAD };
+enum unit_state { SERVICE_RUNNING, SERVICE_RESTARTING, SERVICE_FAILED, SERVICE_DEAD };
 static const struct {
-    const char *sign, *active, *detail;
+    const char *symbol, *active, *detail;
 } states[] = {{"●", "active", " (running)"},
               {"●", "activating", " (auto-restart)"},
               {"×", "failed", ""},
@@ -242,18 +248,18 @@ static const struct {
 static enum unit_state unit_state(const struct world *world, uint32_t id)
 {
     const struct component *service = component_at(world, id);
-    return service->up                                                ? SERVICE_RUNS
-           : restart_is_waiting(world, id)                            ? SERVICE_WAITS
-           : service->restart.by_hand || service->restart.exited == 1 ? SERVICE_DEAD
-           : service->life == 0                                       ? SERVICE_DEAD
-                                                                      : SERVICE_FAILED;
+    return service->up                                                      ? SERVICE_RUNNING
+           : restart_is_waiting(world, id)                                  ? SERVICE_RESTARTING
+           : service->restart.manual_action || service->restart.exited == 1 ? SERVICE_DEAD
+           : service->life == 0                                             ? SERVICE_DEAD
+                                                                            : SERVICE_FAILED;
 }
 
-static void since_add(struct text *text, const char *label, uint64_t since_ns, uint64_t now_ns)
+static void append_since(struct text *text, const char *label, uint64_t since_ns, uint64_t now_ns)
 {
     uint64_t ms = (now_ns - since_ns) / MS_NS, seconds = ms / 1000;
     text_add(text, label);
-    shell_date(text, " %a %Y-%m-%d %H:%M:%S UTC; ", since_ns);
+    shell_append_date(text, " %a %Y-%m-%d %H:%M:%S UTC; ", since_ns);
     if (seconds >= 3600)
         SAY(text, seconds >= 6 * 3600ull ? "{}h" : "{}h {}min", N(seconds / 3600),
             N(seconds / 60 % 60));
@@ -266,7 +272,7 @@ static void since_add(struct text *text, const char *label, uint64_t since_ns, u
 
 /* Appends a duration to the millisecond, like format_timespan: 12ms, 1.500s, 2min 3.004s, 1h
  * 2min 3s. */
-static void span_add(struct text *text, const char *label, uint64_t ns)
+static void append_timespan(struct text *text, const char *label, uint64_t ns)
 {
     uint64_t ms = ns / MS_NS, rest_ms = ms % 60000;
     text_add(text, label);
@@ -294,31 +300,31 @@ static void append_exit_status(struct text *text, unsigned exited, enum unit_sta
 
 /* Redis 7.0 has five threads; the other units have no TasksAccounting.  The limit is 15% of
  * kernel.threads-max, which allows one thread for each 128 KiB of memory. */
-static void running_add(const struct shell_run *run, uint32_t id)
+static void append_running_status(const struct shell_run *run, uint32_t id)
 {
     struct process process;
     shell_component_process(run->world, id, &process);
-    unsigned power = process.kib >= MIB ? 2 : process.kib >= 1024 ? 1 : 0;
+    unsigned power = process.resident_kib >= MIB ? 2 : process.resident_kib >= 1024 ? 1 : 0;
     SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
     if (is_packaged(run->world, id))
         SAY(run->text, "     Status: \"{}\"\n      Tasks: 5 (limit: {})\n",
             W(store_at(run->world, id)->loading != LOADING_NO ? "Redis is loading..."
                                                               : "Ready to accept connections"),
             N((parameter_get(run->world, run->machine, MACHINE_RAM) >> 17) * 15 / 100));
-    SAY(run->text, "     Memory: {.1}{}\n", N(process.kib * 10 >> 10 * power),
+    SAY(run->text, "     Memory: {.1}{}\n", N(process.resident_kib * 10 >> 10 * power),
         W(power == 2   ? "G"
           : power == 1 ? "M"
                        : "K"));
-    span_add(run->text, "        CPU:", process.cpu_ns);
+    append_timespan(run->text, "        CPU:", process.cpu_ns);
     SAY(run->text,
-        strchr(process.line, ' ')
+        strchr(process.command_line, ' ')
             ? "     CGroup: /system.slice/{}.service\n             └─{} \"{}\"\n"
             : "     CGroup: /system.slice/{}.service\n             └─{} {}\n",
-        W(unit_of(run->world, id)), N(process.pid), W(process.line));
+        W(unit_of(run->world, id)), N(process.pid), W(process.command_line));
 }
 
 /* Follows print_status_info of systemctl-show.c. */
-static void status_add(const struct shell_run *run, uint32_t id)
+static void append_unit_status(const struct shell_run *run, uint32_t id)
 {
     const struct world *world = run->world;
     const struct component *service = component_at(world, id);
@@ -328,39 +334,40 @@ static void status_add(const struct shell_run *run, uint32_t id)
         "{} {}.service{}\n"
         "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
         "     Active: {}{}",
-        W(states[state].sign), W(unit_of(world, id)), W(title_of(world, id)),
+        W(states[state].symbol), W(unit_of(world, id)), W(description_suffix(world, id)),
         W(is_packaged(world, id) ? "lib" : "etc"), W(unit_of(world, id)), W(states[state].active),
         W(states[state].detail));
     if (service->life == 0) { /* The service has never run. */
         text_add_char(run->text, '\n');
         return;
     }
-    if ((state == SERVICE_WAITS || state == SERVICE_FAILED) && exited != 1)
+    if ((state == SERVICE_RESTARTING || state == SERVICE_FAILED) && exited != 1)
         SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
-    since_add(run->text, " since", service->up ? service->restart.started_ns : service->stopped_ns,
-              world->now_ns);
+    append_since(run->text, " since",
+                 service->up ? service->restart.started_ns : service->stopped_ns, world->now_ns);
     if (is_packaged(world, id))
         text_add(run->text, "       Docs: http://redis.io/documentation,\n"
                             "             man:redis-server(1)\n");
     if (service->up) {
-        running_add(run, id);
+        append_running_status(run, id);
     } else {
-        if (state != SERVICE_WAITS && service->stopped_ns >= service->restart.started_ns)
-            span_add(run->text, "   Duration:", service->stopped_ns - service->restart.started_ns);
+        if (state != SERVICE_RESTARTING && service->stopped_ns >= service->restart.started_ns)
+            append_timespan(run->text,
+                            "   Duration:", service->stopped_ns - service->restart.started_ns);
         SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
-        start_line_add(run->text, world, id);
+        append_exec_start(run->text, world, id);
         text_add_char(run->text, ' ');
         append_exit_status(run->text, exited, state);
         SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
         append_exit_status(run->text, exited, state);
-        span_add(run->text, "        CPU:", service->cpu_ns);
+        append_timespan(run->text, "        CPU:", service->cpu_ns);
     }
     text_add_char(run->text, '\n');
-    journal_add(run, id, 10, (struct journal_filter){0});
+    append_journal(run, id, 10, (struct journal_filter){0});
 }
 
 /* Prints the unit file, with the current restart settings. */
-static void unit_file_add(const struct shell_run *run, uint32_t id)
+static void append_unit_file(const struct shell_run *run, uint32_t id)
 {
     static const char *const keys[] = {[RESTART_WHEN] = "Restart=", [RESTART_SEC] = "RestartSec="};
     const struct world *world = run->world;
@@ -374,7 +381,7 @@ static void unit_file_add(const struct shell_run *run, uint32_t id)
                             "[Service]\nType=notify\n");
     else
         SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
-    start_line_add(run->text, world, id);
+    append_exec_start(run->text, world, id);
     text_add_char(run->text, '\n');
     for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
         if (keys[i] == NULL)
@@ -391,22 +398,22 @@ static void unit_file_add(const struct shell_run *run, uint32_t id)
     text_add(run->text, packaged ? "Alias=redis.service\n" : "");
 }
 
-static void machine_status_add(const struct shell_run *run)
+static void append_machine_status(const struct shell_run *run)
 {
     const struct world *world = run->world;
-    uint64_t all = 0, failed = 0, running = 0;
+    uint64_t total = 0, failed = 0, running = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (is_process_on_machine(world, id, run->machine)) {
-            all++;
+            total++;
             failed += unit_state(world, id) == SERVICE_FAILED;
             running += component_at(world, id)->up;
         }
     SAY(run->text,
         "● {}\n    State: {}\n    Units: {} loaded (incl. loaded aliases)\n     Jobs: 0 queued\n   "
         "Failed: {} units\n",
-        W(component_at(world, run->machine)->name), W(failed ? "degraded" : "running"), N(all),
+        W(component_at(world, run->machine)->name), W(failed ? "degraded" : "running"), N(total),
         N(failed));
-    since_add(run->text, "    Since:", booted_ns(world, run->machine), world->now_ns);
+    append_since(run->text, "    Since:", booted_ns(world, run->machine), world->now_ns);
     text_add(run->text, "  systemd: 252\n   CGroup: /\n           └─system.slice\n");
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (is_process_on_machine(world, id, run->machine) && component_at(world, id)->up) {
@@ -418,9 +425,9 @@ static void machine_status_add(const struct shell_run *run)
 }
 
 /* `state_filter` is the state to list, or NULL for no filter. */
-static void units_add(const struct shell_run *run, const char *only, bool all)
+static void append_unit_list(const struct shell_run *run, const char *state_filter, bool all)
 {
-    static const char *const subs[] = {"running", "auto-restart", "failed", "dead"};
+    static const char *const sub_states[] = {"running", "auto-restart", "failed", "dead"};
     uint64_t count = 0;
     SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
     for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
@@ -428,12 +435,13 @@ static void units_add(const struct shell_run *run, const char *only, bool all)
         if (!is_process_on_machine(run->world, id, run->machine))
             continue;
         enum unit_state state = unit_state(run->world, id);
-        if (only ? !is_word(only, subs[state]) && !is_word(only, states[state].active)
-                 : state == SERVICE_DEAD && !all)
+        if (state_filter ? !str_equals(state_filter, sub_states[state]) &&
+                               !str_equals(state_filter, states[state].active)
+                         : state == SERVICE_DEAD && !all)
             continue;
         SAY(&TEXT(unit), "{}.service", W(unit_of(run->world, id)));
         SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
-            W(unit), W(states[state].active), W(subs[state]),
+            W(unit), W(states[state].active), W(sub_states[state]),
             W(is_packaged(run->world, id) ? REDIS_DESCRIPTION : unit));
         count++;
     }
@@ -444,42 +452,43 @@ bool shell_systemctl(const struct shell_run *run)
 {
     struct shell_options options;
     char line[sizeof run->error->arguments[0]];
-    if (!shell_options_read(
+    if (!shell_parse_options(
             run->words, "lPFat:S:", "full=l no-pager=P failed=F all=a type=t state=S", &options))
         return false;
-    if (options.count == 0 || is_word(options.rest[0], "list-units")) {
-        units_add(run, options.of['F'] ? "failed" : options.of['S'], options.of['a'] != NULL);
+    if (options.operand_count == 0 || str_equals(options.operands[0], "list-units")) {
+        append_unit_list(run, options.values['F'] ? "failed" : options.values['S'],
+                         options.values['a'] != NULL);
         return true;
     }
-    if (options.count == 1) {
-        if (is_word(options.rest[0], "status"))
-            machine_status_add(run);
-        return is_word(options.rest[0], "status");
+    if (options.operand_count == 1) {
+        if (str_equals(options.operands[0], "status"))
+            append_machine_status(run);
+        return str_equals(options.operands[0], "status");
     }
-    const char *verb = options.rest[0];
-    if (shell_among(verb, "start stop restart kill")) {
-        uint32_t id = shell_service(run->world, run->machine, options.rest[1]);
+    const char *verb = options.operands[0];
+    if (shell_is_one_of(verb, "start stop restart kill")) {
+        uint32_t id = shell_find_service(run->world, run->machine, options.operands[1]);
         SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
         return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
     }
-    if (!shell_among(verb, "status cat is-active is-failed"))
+    if (!shell_is_one_of(verb, "status cat is-active is-failed"))
         return false;
-    for (unsigned i = 1; i < options.count; i++) {
-        const char *name = options.rest[i];
-        uint32_t id = shell_service(run->world, run->machine, name);
-        if (is_word(verb, "cat") && id != 0)
-            unit_file_add(run, id);
-        else if (is_word(verb, "cat"))
+    for (unsigned i = 1; i < options.operand_count; i++) {
+        const char *name = options.operands[i];
+        uint32_t id = shell_find_service(run->world, run->machine, name);
+        if (str_equals(verb, "cat") && id != 0)
+            append_unit_file(run, id);
+        else if (str_equals(verb, "cat"))
             SAY(run->text, "No files found for {}{}.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));
-        else if (!is_word(verb, "status"))
+        else if (!str_equals(verb, "status"))
             SAY(run->text, "{}\n",
                 W(states[id ? unit_state(run->world, id) : SERVICE_DEAD].active));
         else if (id == 0)
             SAY(run->text, "Unit {}{} could not be found.\n", W(name),
                 W(strstr(name, ".service") ? "" : ".service"));
         else
-            status_add(run, id);
+            append_unit_status(run, id);
     }
     return true;
 }

@@ -7,71 +7,73 @@
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/way.h"
 
-struct sockets {
+struct socket_visitor {
     const struct world *world;
     ss_row_callback *visit;
     void *user;
 };
 
-static void socket_pass(void *user, const struct ss_row *row)
+static void filter_socket(void *user, const struct ss_row *row)
 {
-    const struct sockets *sockets = user;
+    const struct socket_visitor *visitor = user;
     uint64_t port = 0;
-    shell_number(row->words[SS_LOCAL_PORT], 65535, &port);
-    if (port == 9100 && component_at(sockets->world, row->owner)->kind != KIND_MACHINE &&
-        component_port(sockets->world, row->owner) != 9100) {
+    shell_parse_number(row->words[SS_LOCAL_PORT], 65535, &port);
+    if (port == 9100 && component_at(visitor->world, row->owner)->kind != KIND_MACHINE &&
+        component_port(visitor->world, row->owner) != 9100) {
         /* The simulator numbers a monitor's ports per component, but here all connections go to
          * one exporter. */
-        struct ss_row own = *row;
-        if (is_word(row->words[SS_STATE], "LISTEN"))
+        struct ss_row adjusted = *row;
+        if (str_equals(row->words[SS_STATE], "LISTEN"))
             return;
-        shell_number(row->words[SS_PEER_PORT], 65535, &port);
-        SAY(&TEXT(own.words[SS_PEER_PORT]), "{}", N(32769 + (port + 2ull * row->owner) % 28000));
-        sockets->visit(sockets->user, &own);
+        shell_parse_number(row->words[SS_PEER_PORT], 65535, &port);
+        SAY(&TEXT(adjusted.words[SS_PEER_PORT]), "{}",
+            N(32769 + (port + 2ull * row->owner) % 28000));
+        visitor->visit(visitor->user, &adjusted);
         return;
     }
-    if (!is_word(row->words[SS_STATE], "LISTEN") || probe_listens(sockets->world, row->owner, port))
-        sockets->visit(sockets->user, row);
+    if (!str_equals(row->words[SS_STATE], "LISTEN") ||
+        probe_listens(visitor->world, row->owner, port))
+        visitor->visit(visitor->user, row);
 }
 
 /* Visits the machine's sockets, adding those that no component connects to: sshd, the user's
  * login and a monitor's web port. */
-static void sockets_each(const struct shell_run *run, const char *filter, ss_row_callback *visit,
-                         void *user)
+static void for_each_socket(const struct shell_run *run, const char *filter, ss_row_callback *visit,
+                            void *user)
 {
     struct ss_row row = {{"LISTEN", "0", "4096", "0.0.0.0:", "9090", "0.0.0.0:", "*"}, 0};
     while ((row.owner = component_next(run->world, row.owner, KIND_MONITOR)) != 0)
         if (is_process_on_machine(run->world, row.owner, run->machine) &&
             component_at(run->world, row.owner)->up &&
-            (!filter || shell_among(filter, "listening")))
+            (!filter || shell_is_one_of(filter, "listening")))
             visit(user, &row);
-    tcp_each_socket(run->world, run->machine, filter, socket_pass,
-                    &(struct sockets){run->world, visit, user});
+    tcp_each_socket(run->world, run->machine, filter, filter_socket,
+                    &(struct socket_visitor){run->world, visit, user});
     row = (struct ss_row){{"LISTEN", "0", "128", "0.0.0.0:", "22", "0.0.0.0:", "*"}, run->machine};
-    if (!filter || shell_among(filter, "listening"))
+    if (!filter || shell_is_one_of(filter, "listening"))
         visit(user, &row);
     row = (struct ss_row){{"ESTAB", "0", "0", "", "22", "10.0.0.254:", "51234"}, run->machine};
     SAY(&TEXT(row.words[SS_LOCAL]), "{a}:", N(tcp_address(run->world, run->machine)));
-    if (!filter || shell_among(filter, "established"))
+    if (!filter || shell_is_one_of(filter, "established"))
         visit(user, &row);
 }
 
 static bool is_sshd_socket(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE &&
-           is_word(row->words[SS_LOCAL_PORT], "22");
+           str_equals(row->words[SS_LOCAL_PORT], "22");
 }
 
 static bool is_login(const struct world *world, const struct ss_row *row)
 {
-    return is_sshd_socket(world, row) && is_word(row->words[SS_STATE], "ESTAB");
+    return is_sshd_socket(world, row) && str_equals(row->words[SS_STATE], "ESTAB");
 }
 
 /* The exporter serves all scrapes, whichever component they are about. */
 static bool is_exporter_socket(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE ||
-           (is_word(row->words[SS_LOCAL_PORT], "9100") &&
+           (str_equals(row->words[SS_LOCAL_PORT], "9100") &&
             component_port(world, row->owner) != 9100);
 }
 
@@ -95,59 +97,61 @@ struct netstat {
     struct shell_options options;
 };
 
-static void netstat_row(void *user, const struct ss_row *row)
+static void append_netstat_row(void *user, const struct ss_row *row)
 {
     const struct netstat *netstat = user;
     const struct world *world = netstat->run->world;
     const char *state = row->words[SS_STATE];
-    bool listens = is_word(state, "LISTEN");
+    bool is_listening = str_equals(state, "LISTEN");
     char local[48], peer[48], name[24], program[20];
-    if (!netstat->options.of['a'] && listens != (netstat->options.of['l'] != NULL))
+    if (!netstat->options.values['a'] && is_listening != (netstat->options.values['l'] != NULL))
         return;
     SAY(&TEXT(local), "{}{}", W(row->words[SS_LOCAL]), W(row->words[SS_LOCAL_PORT]));
     SAY(&TEXT(peer), "{}{}", W(row->words[SS_PEER]), W(row->words[SS_PEER_PORT]));
     struct text text = TEXT(name);
-    for (state = is_word(state, "ESTAB") ? "ESTABLISHED" : state; *state != 0; state++)
+    for (state = str_equals(state, "ESTAB") ? "ESTABLISHED" : state; *state != 0; state++)
         if (*state != '-' || state[1] > '9') /* FIN-WAIT-1 becomes FIN_WAIT1. */
             text_add_char(&text, (char)(*state == '-' ? '_' : *state));
     SAY(netstat->run->text, "tcp   {6} {6} {-23} {-23} {-11}", W(row->words[SS_RECV]),
-        W(listens ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
-    bool owned = component_at(world, row->owner)->up && !is_word(name, "TIME_WAIT");
-    if (owned)
+        W(is_listening ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
+    bool has_owner = component_at(world, row->owner)->up && !str_equals(name, "TIME_WAIT");
+    if (has_owner)
         SAY(&TEXT(program), "{}/{}", N(owner_pid(world, row)),
             W(is_login(world, row) ? "sshd: root@pts/0" : owner_name(world, row)));
-    SAY(netstat->run->text, netstat->options.of['p'] ? " {-20}\n" : "\n", W(owned ? program : "-"));
+    SAY(netstat->run->text, netstat->options.values['p'] ? " {-20}\n" : "\n",
+        W(has_owner ? program : "-"));
 }
 
 bool shell_netstat(const struct shell_run *run)
 {
     struct netstat netstat = {.run = run};
-    const char *const *of = netstat.options.of;
-    if (!shell_options_read(run->words, "antulp4", "", &netstat.options) || netstat.options.count)
+    const char *const *flags = netstat.options.values;
+    if (!shell_parse_options(run->words, "antulp4", "", &netstat.options) ||
+        netstat.options.operand_count)
         return false;
     SAY(run->text,
         "Active Internet connections ({})\n"
         "Proto Recv-Q Send-Q Local Address           Foreign Address         State      {}\n",
-        W(of['a']   ? "servers and established"
-          : of['l'] ? "only servers"
-                    : "w/o servers"),
-        W(of['p'] ? " PID/Program name    " : ""));
-    sockets_each(run, NULL, netstat_row, &netstat);
+        W(flags['a']   ? "servers and established"
+          : flags['l'] ? "only servers"
+                       : "w/o servers"),
+        W(flags['p'] ? " PID/Program name    " : ""));
+    for_each_socket(run, NULL, append_netstat_row, &netstat);
     return true;
 }
 
-static const struct ss_row ss_head = {
+static const struct ss_row ss_header = {
     {"State", "Recv-Q", "Send-Q", "Local Address:", "Port", "Peer Address:", "Port"}, 0};
 
 struct ss_table {
     const struct world *world;
     struct text *text;
-    bool processes;
+    bool show_processes;
     size_t width[SS_COLUMNS];
     /* The simulator has no descriptors, so they are numbered in listing order. */
-    unsigned descriptor;
-    unsigned exporters; /* The same for node_exporter. */
-    unsigned first;     /* First column. A filter for one state omits the State column. */
+    unsigned next_fd;
+    unsigned next_exporter_fd; /* The same for node_exporter. */
+    unsigned first_column;     /* First column. A filter for one state omits the State column. */
 };
 
 static void ss_measure_row(void *user, const struct ss_row *row)
@@ -161,26 +165,26 @@ static void ss_measure_row(void *user, const struct ss_row *row)
 static void ss_print_row(void *user, const struct ss_row *row)
 {
     struct ss_table *table = user;
-    for (unsigned c = table->first; c < SS_COLUMNS; c++) {
-        size_t missing = table->width[c] - strlen(row->words[c]);
-        bool right = c == SS_LOCAL || c == SS_PEER;
-        if (c > table->first && c != SS_LOCAL_PORT && c != SS_PEER_PORT)
+    for (unsigned c = table->first_column; c < SS_COLUMNS; c++) {
+        size_t padding = table->width[c] - strlen(row->words[c]);
+        bool align_right = c == SS_LOCAL || c == SS_PEER;
+        if (c > table->first_column && c != SS_LOCAL_PORT && c != SS_PEER_PORT)
             text_add_char(table->text, ' ');
-        text_add_repeated(table->text, ' ', right ? missing : 0);
+        text_add_repeated(table->text, ' ', align_right ? padding : 0);
         text_add(table->text, row->words[c]);
-        if (!right && (c + 1 < SS_COLUMNS || table->processes))
-            text_add_repeated(table->text, ' ', missing);
+        if (!align_right && (c + 1 < SS_COLUMNS || table->show_processes))
+            text_add_repeated(table->text, ' ', padding);
     }
-    if (table->processes && row == &ss_head)
+    if (table->show_processes && row == &ss_header)
         text_add(table->text, "Process");
-    else if (table->processes && component_at(table->world, row->owner)->up &&
-             !is_word(row->words[SS_STATE], "TIME-WAIT"))
+    else if (table->show_processes && component_at(table->world, row->owner)->up &&
+             !str_equals(row->words[SS_STATE], "TIME-WAIT"))
         SAY(table->text, " users:((\"{}\",pid={},fd={}))", W(owner_name(table->world, row)),
             N(owner_pid(table->world, row)),
             N(is_login(table->world, row)             ? 4
               : is_sshd_socket(table->world, row)     ? 3
-              : is_exporter_socket(table->world, row) ? table->exporters++
-                                                      : table->descriptor++));
+              : is_exporter_socket(table->world, row) ? table->next_exporter_fd++
+                                                      : table->next_fd++));
     text_add_char(table->text, '\n');
 }
 
@@ -193,31 +197,31 @@ static void ss_count_row(void *user, const struct ss_row *row)
 bool shell_ss(const struct shell_run *run)
 {
     struct shell_options options;
-    if (!shell_options_read(run->words, "santulp4", "", &options))
+    if (!shell_parse_options(run->words, "santulp4", "", &options))
         return false;
-    bool has_state_filter = options.count == 2 && is_word(options.rest[0], "state");
-    if (!has_state_filter && options.count != 0)
+    bool has_state_filter = options.operand_count == 2 && str_equals(options.operands[0], "state");
+    if (!has_state_filter && options.operand_count != 0)
         return false;
-    if (!has_state_filter && options.of['s']) {
+    if (!has_state_filter && options.values['s']) {
         uint64_t listeners = 0;
-        sockets_each(run, "listening", ss_count_row, &listeners);
+        for_each_socket(run, "listening", ss_count_row, &listeners);
         tcp_ss_summary_add(run->world, run->machine, listeners, run->text);
         return true;
     }
-    const char *filter = has_state_filter  ? options.rest[1]
-                         : options.of['a'] ? NULL
-                         : options.of['l'] ? "listening"
-                                           : "established";
+    const char *filter = has_state_filter      ? options.operands[1]
+                         : options.values['a'] ? NULL
+                         : options.values['l'] ? "listening"
+                                               : "established";
     struct ss_table table = {.world = run->world,
                              .text = run->text,
-                             .processes = options.of['p'] != NULL,
-                             .descriptor = options.of['l'] ? 6 : 8,
-                             .exporters = 3,
-                             .first = has_state_filter ? SS_RECV : SS_STATE};
-    ss_measure_row(&table, &ss_head);
-    sockets_each(run, filter, ss_measure_row, &table);
-    ss_print_row(&table, &ss_head);
-    sockets_each(run, filter, ss_print_row, &table);
+                             .show_processes = options.values['p'] != NULL,
+                             .next_fd = options.values['l'] ? 6 : 8,
+                             .next_exporter_fd = 3,
+                             .first_column = has_state_filter ? SS_RECV : SS_STATE};
+    ss_measure_row(&table, &ss_header);
+    for_each_socket(run, filter, ss_measure_row, &table);
+    ss_print_row(&table, &ss_header);
+    for_each_socket(run, filter, ss_print_row, &table);
     return true;
 }
 
@@ -228,62 +232,66 @@ bool shell_nstat(const struct shell_run *run)
     return run->words->count == 1;
 }
 
-static void traffic_row(struct text *text, const struct network_card_traffic *traffic)
+static void append_traffic_row(struct text *text, const struct network_card_traffic *traffic)
 {
     SAY(text, "    {10}{8}      0{8}       0       0 \n", N(traffic->bytes), N(traffic->packets),
         N(traffic->dropped));
 }
 
-static void traffic_rows(struct text *text, const struct network_card_traffic *in,
-                         const struct network_card_traffic *out)
+static void append_traffic_rows(struct text *text, const struct network_card_traffic *in,
+                                const struct network_card_traffic *out)
 {
     text_add(text, "    RX:  bytes packets errors dropped  missed   mcast           \n");
-    traffic_row(text, in);
+    append_traffic_row(text, in);
     text_add(text, "    TX:  bytes packets errors dropped carrier collsns           \n");
-    traffic_row(text, out);
+    append_traffic_row(text, out);
 }
 
-static void link_add(const struct shell_run *run, bool card, bool addresses, bool traffic)
+static void append_interface(const struct shell_run *run, bool is_ethernet, bool show_addresses,
+                             bool show_traffic)
 {
     const struct world *world = run->world;
-    const struct network_card_traffic *both = state_of(world, run->machine)->card.traffic;
+    const struct network_card_traffic *counters =
+        machine_state_of(world, run->machine)->card.traffic;
     struct network_card_traffic loopback = {0};
-    uint32_t own = way_find(world, run->machine, run->machine);
+    uint32_t loopback_path = way_find(world, run->machine, run->machine);
     uint32_t address = tcp_address(world, run->machine);
-    if (own != 0)
-        loopback = (struct network_card_traffic){way_at(world, own)->packets,
-                                                 way_at(world, own)->bytes, 0};
+    if (loopback_path != 0)
+        loopback = (struct network_card_traffic){way_at(world, loopback_path)->packets,
+                                                 way_at(world, loopback_path)->bytes, 0};
     SAY(run->text, "{} {}group default qlen 1000\n    link/{}",
-        W(card ? "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP"
-               : "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN"),
-        W(addresses ? "" : "mode DEFAULT "),
-        W(card ? "ether 02:00:0a:00:00:" : "loopback 00:00:00:00:00:"));
-    text_add_hex(run->text, card ? address & 255 : 0, 2);
-    text_add(run->text, card ? " brd ff:ff:ff:ff:ff:ff\n" : " brd 00:00:00:00:00:00\n");
-    if (addresses)
+        W(is_ethernet
+              ? "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP"
+              : "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN"),
+        W(show_addresses ? "" : "mode DEFAULT "),
+        W(is_ethernet ? "ether 02:00:0a:00:00:" : "loopback 00:00:00:00:00:"));
+    text_add_hex(run->text, is_ethernet ? address & 255 : 0, 2);
+    text_add(run->text, is_ethernet ? " brd ff:ff:ff:ff:ff:ff\n" : " brd 00:00:00:00:00:00\n");
+    if (show_addresses)
         SAY(run->text, "    inet {a}/8 scope {}\n       valid_lft forever preferred_lft forever\n",
-            N(card ? address : 0x7f000001), W(card ? "global eth0" : "host lo"));
-    if (traffic)
-        traffic_rows(run->text, card ? &both[NETWORK_CARD_IN] : &loopback,
-                     card ? &both[NETWORK_CARD_OUT] : &loopback);
+            N(is_ethernet ? address : 0x7f000001), W(is_ethernet ? "global eth0" : "host lo"));
+    if (show_traffic)
+        append_traffic_rows(run->text, is_ethernet ? &counters[NETWORK_CARD_IN] : &loopback,
+                            is_ethernet ? &counters[NETWORK_CARD_OUT] : &loopback);
 }
 
 bool shell_ip(const struct shell_run *run)
 {
     struct shell_options options;
     unsigned at = 1;
-    if (!shell_options_read(run->words, "s4", "", &options) || options.count == 0)
+    if (!shell_parse_options(run->words, "s4", "", &options) || options.operand_count == 0)
         return false;
-    bool addresses = shell_among(options.rest[0], "a addr address");
-    while (at < options.count && shell_among(options.rest[at], "show s list dev"))
+    bool show_addresses = shell_is_one_of(options.operands[0], "a addr address");
+    while (at < options.operand_count && shell_is_one_of(options.operands[at], "show s list dev"))
         at++;
-    if (at + 1 < options.count || (!addresses && !shell_among(options.rest[0], "l link")))
+    if (at + 1 < options.operand_count ||
+        (!show_addresses && !shell_is_one_of(options.operands[0], "l link")))
         return false;
-    const char *only = at < options.count ? options.rest[at] : NULL;
-    if (only && !shell_among(only, "lo eth0"))
-        SAY(run->text, "Device \"{}\" does not exist.\n", W(only));
+    const char *device = at < options.operand_count ? options.operands[at] : NULL;
+    if (device && !shell_is_one_of(device, "lo eth0"))
+        SAY(run->text, "Device \"{}\" does not exist.\n", W(device));
     for (unsigned card = 0; card < 2; card++)
-        if (!only || is_word(only, card ? "eth0" : "lo"))
-            link_add(run, card, addresses, options.of['s'] != NULL);
+        if (!device || str_equals(device, card ? "eth0" : "lo"))
+            append_interface(run, card, show_addresses, options.values['s'] != NULL);
     return true;
 }

@@ -3,7 +3,7 @@
 
 #include "sim/net/way.h"
 
-static void hosts_add(const struct shell_run *run)
+static void append_hosts(const struct shell_run *run)
 {
     SAY(run->text,
         "127.0.0.1\tlocalhost\n{a}\t{}\n\n::1\tlocalhost ip6-localhost ip6-loopback\n"
@@ -11,12 +11,12 @@ static void hosts_add(const struct shell_run *run)
         N(tcp_address(run->world, run->machine)), W(component_at(run->world, run->machine)->name));
 }
 
-static void hostname_add(const struct shell_run *run)
+static void append_hostname(const struct shell_run *run)
 {
     SAY(run->text, "{}\n", W(component_at(run->world, run->machine)->name));
 }
 
-static void release_add(const struct shell_run *run)
+static void append_os_release(const struct shell_run *run)
 {
     text_add(
         run->text,
@@ -24,9 +24,9 @@ static void release_add(const struct shell_run *run)
         "VERSION_ID=\"12\"\nVERSION=\"12 (bookworm)\"\nVERSION_CODENAME=bookworm\nID=debian\n");
 }
 
-static void meminfo_add(const struct shell_run *run)
+static void append_meminfo(const struct shell_run *run)
 {
-    const struct ram ram = shell_ram(run->world, run->machine);
+    const struct ram ram = shell_ram_usage(run->world, run->machine);
     SAY(run->text,
         "MemTotal:       {8} kB\nMemFree:        {8} kB\nMemAvailable:   {8} kB\n"
         "Buffers:               0 kB\nCached:         {8} kB\nSwapCached:            0 kB\n"
@@ -34,8 +34,9 @@ static void meminfo_add(const struct shell_run *run)
         N(ram.total >> 10), N(ram.free >> 10), N((ram.total - ram.used) >> 10), N(ram.cache >> 10));
 }
 
-static void device_add(struct text *text, const char *name, const struct network_card_traffic *in,
-                       const struct network_card_traffic *out)
+static void append_net_device(struct text *text, const char *name,
+                              const struct network_card_traffic *in,
+                              const struct network_card_traffic *out)
 {
     SAY(text, "{6}: {7} {7}    0 {4}    0     0          0         0 ", W(name), N(in->bytes),
         N(in->packets), N(in->dropped));
@@ -43,76 +44,78 @@ static void device_add(struct text *text, const char *name, const struct network
         N(out->dropped));
 }
 
-static void devices_add(const struct shell_run *run)
+static void append_net_devices(const struct shell_run *run)
 {
-    const struct network_card_traffic *both = state_of(run->world, run->machine)->card.traffic;
-    uint32_t own = way_find(run->world, run->machine, run->machine);
+    const struct network_card_traffic *counters =
+        machine_state_of(run->world, run->machine)->card.traffic;
+    uint32_t loopback_path = way_find(run->world, run->machine, run->machine);
     struct network_card_traffic loopback = {0};
-    if (own != 0)
-        loopback = (struct network_card_traffic){way_at(run->world, own)->packets,
-                                                 way_at(run->world, own)->bytes, 0};
+    if (loopback_path != 0)
+        loopback = (struct network_card_traffic){way_at(run->world, loopback_path)->packets,
+                                                 way_at(run->world, loopback_path)->bytes, 0};
     text_add(
         run->text,
         "Inter-|   Receive                                                |  Transmit\n"
         " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs "
         "drop fifo colls carrier compressed\n");
-    device_add(run->text, "lo", &loopback, &loopback);
-    device_add(run->text, "eth0", &both[NETWORK_CARD_IN], &both[NETWORK_CARD_OUT]);
+    append_net_device(run->text, "lo", &loopback, &loopback);
+    append_net_device(run->text, "eth0", &counters[NETWORK_CARD_IN], &counters[NETWORK_CARD_OUT]);
 }
 
-static void status_add(struct text *text, const struct process *p)
+static void append_process_status(struct text *text, const struct process *process)
 {
-    SAY(text, "Name:\t{}\nState:\t{}\nTgid:\t{}\nPid:\t{}\nPPid:\t{}\n", W(p->name),
-        W(*p->state == 'T'   ? "T (stopped)"
-          : *p->state == 'R' ? "R (running)"
-          : *p->state == 'I' ? "I (idle)"
-                             : "S (sleeping)"),
-        N(p->pid), N(p->pid), N(p->parent));
-    if (p->kib != 0)
-        SAY(text, "VmSize:\t{8} kB\nVmRSS:\t{8} kB\nVmSwap:\t       0 kB\n", N(p->virtual_kib),
-            N(p->kib));
+    SAY(text, "Name:\t{}\nState:\t{}\nTgid:\t{}\nPid:\t{}\nPPid:\t{}\n", W(process->name),
+        W(*process->state == 'T'   ? "T (stopped)"
+          : *process->state == 'R' ? "R (running)"
+          : *process->state == 'I' ? "I (idle)"
+                                   : "S (sleeping)"),
+        N(process->pid), N(process->pid), N(process->parent));
+    if (process->resident_kib != 0)
+        SAY(text, "VmSize:\t{8} kB\nVmRSS:\t{8} kB\nVmSwap:\t       0 kB\n",
+            N(process->virtual_kib), N(process->resident_kib));
 }
 
 /* `path` is the part after /proc/, and begins with a digit. */
-static enum found process_file_add(const struct shell_run *run, const char *path)
+static enum file_lookup append_process_file(const struct shell_run *run, const char *path)
 {
     size_t digits = strspn(path, "0123456789");
     struct process process;
     uint64_t pid = 0;
     char word[24];
     text_add_bytes(&TEXT(word), path, digits);
-    shell_number(word, UINT32_MAX, &pid);
+    shell_parse_number(word, UINT32_MAX, &pid);
     for (uint32_t cursor = 0; shell_process_next(run, &cursor, &process);) {
         if (process.pid != pid)
             continue;
-        if (!is_word(path + digits, "/status"))
+        if (!str_equals(path + digits, "/status"))
             return FILE_NOT_SIMULATED;
-        status_add(run->text, &process);
-        return FILE_ADDED;
+        append_process_status(run->text, &process);
+        return FILE_FOUND;
     }
     return FILE_MISSING;
 }
 
-enum found shell_system_file(const struct shell_run *run, const char *path)
+enum file_lookup shell_append_system_file(const struct shell_run *run, const char *path)
 {
     static const struct {
         const char *path;
-        void (*add)(const struct shell_run *run);
-    } files[] = {{"/etc/hosts", hosts_add},        {"/etc/hostname", hostname_add},
-                 {"/etc/os-release", release_add}, {"/proc/loadavg", shell_loadavg},
-                 {"/proc/meminfo", meminfo_add},   {"/proc/net/dev", devices_add}};
-    static const char debian[] = /* Prefixes of names that exist in Debian's /etc. */
+        void (*append)(const struct shell_run *run);
+    } files[] = {{"/etc/hosts", append_hosts},           {"/etc/hostname", append_hostname},
+                 {"/etc/os-release", append_os_release}, {"/proc/loadavg", shell_append_loadavg},
+                 {"/proc/meminfo", append_meminfo},      {"/proc/net/dev", append_net_devices}};
+    static const char debian_etc_prefixes[] = /* Prefixes of names that exist in Debian's /etc. */
         "/passwd|/group|/shadow|/resolv.conf|/nsswitch|/fstab|/sysctl|/security/|/systemd/|/ssh/|"
         "/cron|/default/|/network|/apt/|/issue|/debian_version|/timezone|/services|/profile|"
         "/environment|/logrotate|/haproxy/|/nginx/|/prometheus/|/postgresql/|/mysql/|/rabbitmq/";
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
-        if (is_word(path, files[i].path)) {
-            files[i].add(run);
-            return FILE_ADDED;
+        if (str_equals(path, files[i].path)) {
+            files[i].append(run);
+            return FILE_FOUND;
         }
     if (strncmp(path, "/proc/", 6) == 0 && path[6] >= '0' && path[6] <= '9')
-        return process_file_add(run, path + 6);
-    bool system = strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
-                  (strncmp(path, "/etc/", 5) == 0 && shell_has_any(path + 4, debian));
-    return system ? FILE_NOT_SIMULATED : FILE_MISSING;
+        return append_process_file(run, path + 6);
+    bool is_system_path =
+        strncmp(path, "/proc/", 6) == 0 || strncmp(path, "/sys/", 5) == 0 ||
+        (strncmp(path, "/etc/", 5) == 0 && shell_contains_any(path + 4, debian_etc_prefixes));
+    return is_system_path ? FILE_NOT_SIMULATED : FILE_MISSING;
 }

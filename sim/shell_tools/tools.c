@@ -12,13 +12,13 @@ static const struct {
 #undef TOOL
 };
 
-bool tools_tell(struct world *world, uint32_t machine, const struct command *words,
-                struct text *answer, struct error *error)
+bool tools_tell(struct world *world, uint32_t machine, const struct command *args,
+                struct text *output, struct error *error)
 {
-    const struct shell_run run = {world, machine, words, answer, error};
-    const char *name = command_word(words, 0);
+    const struct shell_run run = {world, machine, args, output, error};
+    const char *name = command_word(args, 0);
     for (size_t i = 0; i < sizeof tools / sizeof *tools; i++) {
-        if (!is_word(name, tools[i].name))
+        if (!str_equals(name, tools[i].name))
             continue;
         error->id = ERROR_NONE;
         if (tools[i].run(&run))

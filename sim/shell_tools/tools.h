@@ -6,7 +6,7 @@
 
 #include "sim/engine/world.h"
 
-bool tools_tell(struct world *world, uint32_t machine, const struct command *words,
-                struct text *answer, struct error *error);
+bool tools_tell(struct world *world, uint32_t machine, const struct command *args,
+                struct text *output, struct error *error);
 
 #endif

@@ -6,7 +6,7 @@
 static uint64_t counter_of(const struct world *world, uint32_t id, const struct table_data *table)
 {
     const uint64_t last = (uint64_t)table->last_key, step = table->generated_increment;
-    if (step <= 1 || table->generated_life != component_at(world, id)->life)
+    if (step <= 1 || table->generated_generation != component_at(world, id)->life)
         return last + 1;
     return last + step - (last - (uint64_t)table->generated_key) % step;
 }
@@ -27,6 +27,6 @@ int64_t auto_increment_next(const struct world *world, uint32_t id, struct table
 {
     table->last_key = table->generated_key = auto_increment_peek(world, id, table, settings);
     table->generated_increment = settings.increment;
-    table->generated_life = component_at(world, id)->life;
+    table->generated_generation = component_at(world, id)->life;
     return table->last_key;
 }

@@ -10,11 +10,11 @@
 #include "sim/net/way.h"
 
 #define DUMP_SPEED          100000000ull  /* Bytes of rows per second of CPU. */
-#define PLAIN_SPEED         1000000000ull /* The same for files that are only copied. */
+#define FILE_COPY_SPEED     1000000000ull /* The same for files that are only copied. */
 #define BACKUP_STARTUP_NS   (100 * MS_NS) /* Time for the tool to start and read the catalog. */
 #define BACKUP_POLL_NS      (10 * MS_NS)
 #define TRANSFER_TIMEOUT_NS (900 * SECOND_NS) /* How long TCP waits for an unresponsive peer. */
-#define BACKUPS_KEPT        30u               /* Per database, backup kind and machine. */
+#define BACKUPS_RETAINED    30u               /* Per database, backup kind and machine. */
 
 _Static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
 
@@ -31,23 +31,23 @@ uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
     return 0;
 }
 
-void backup_label_put(struct world *world, uint32_t file, const struct backup_label *label)
+void backup_label_write(struct world *world, uint32_t file, const struct backup_label *label)
 {
     memcpy(file_at(world, file)->mark, label, sizeof *label);
 }
 
-static void rotate_backups(struct world *world, uint32_t machine, const struct backup_label *like)
+static void rotate_backups(struct world *world, uint32_t machine, const struct backup_label *newest)
 {
     struct backup_label label;
     uint32_t oldest = 0, count = 0;
     for (uint32_t file = 0; (file = backup_next(world, machine, file, &label)) != 0;)
-        if (label.kind == like->kind && label.member == like->member && count++ == 0)
+        if (label.kind == newest->kind && label.member == newest->member && count++ == 0)
             oldest = file;
-    if (count > BACKUPS_KEPT)
+    if (count > BACKUPS_RETAINED)
         file_remove(world, oldest);
 }
 
-uint32_t backup_file(struct world *world, uint32_t id, const struct job *job)
+uint32_t backup_create_file(struct world *world, uint32_t id, const struct job *job)
 {
     const struct sql *db = sql_of(world, id);
     const struct backup_label label = {.kind = (uint16_t)job->kind,
@@ -56,11 +56,12 @@ uint32_t backup_file(struct world *world, uint32_t id, const struct job *job)
                                        .tip = job->kind == JOB_ARCHIVE ? (struct tip){0} : job->tip,
                                        .first_lsn = replication_state_of(world, id)->archiver.lsn,
                                        .bytes = job->kind == JOB_ARCHIVE ? 0 : job->bytes,
-                                       .began_ns = world->now_ns,
-                                       .system = replication_state_of(world, id)->lineage.system};
+                                       .start_ns = world->now_ns,
+                                       .system_id =
+                                           replication_state_of(world, id)->lineage.system_id};
     uint32_t file = file_create(world, job->machine, job->name);
     if (file != 0) {
-        backup_label_put(world, file, &label);
+        backup_label_write(world, file, &label);
         rotate_backups(world, job->machine, &label);
     }
     return file;
@@ -72,7 +73,7 @@ uint32_t backup_visible_position(const struct world *world, uint32_t id)
     uint32_t position = db->log.records.count;
     if (db->replication.standby && replication_state_of(world, id)->running)
         return db->log.replayed;
-    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_SHOWN) == 0)
+    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_VISIBLE) == 0)
         position--;
     return position;
 }
@@ -88,24 +89,25 @@ static struct job *job_at(const struct world *world, uint32_t id, uint32_t i)
 static void job_begin(struct world *world, uint32_t id, uint32_t i)
 {
     struct job *job = job_at(world, id, i);
-    job->begun = 1;
-    job->moved_ns = world->now_ns;
-    copy_after(world, id, job->kind == JOB_ARCHIVE ? 0 : BACKUP_STARTUP_NS, COPY_EVENT_JOB, i);
+    job->started = 1;
+    job->progress_ns = world->now_ns;
+    replication_schedule(world, id, job->kind == JOB_ARCHIVE ? 0 : BACKUP_STARTUP_NS,
+                         REPL_EVENT_JOB, i);
     if (job->kind == JOB_RESTORE)
         restore_begin(world, id, job);
 }
 
 void job_add(struct world *world, uint32_t id, const struct job *job)
 {
-    struct replication_state *c = replication_state_of(world, id);
+    struct replication_state *state = replication_state_of(world, id);
     uint32_t i = 0;
-    while (i < c->jobs.count && job_at(world, id, i)->kind != JOB_FREE)
+    while (i < state->jobs.count && job_at(world, id, i)->kind != JOB_FREE)
         i++;
-    if (i == c->jobs.count && vector_push(&world->region, &c->jobs, sizeof *job) == NULL)
+    if (i == state->jobs.count && vector_push(&world->region, &state->jobs, sizeof *job) == NULL)
         return;
     *job_at(world, id, i) = *job;
-    job_at(world, id, i)->order = component_at(world, job->machine)->order;
-    if (c->running && sql_of(world, id)->phase == SQL_UP)
+    job_at(world, id, i)->machine_order = component_at(world, job->machine)->order;
+    if (state->running && sql_of(world, id)->phase == SQL_UP)
         job_begin(world, id, i);
 }
 
@@ -132,8 +134,9 @@ static void backup_ended(struct world *world, uint32_t id, const struct job *job
         return;
     }
     trace(world, id, TRACE_SQL_BACKUP_FAILED, job->machine, 0);
-    copy_log(world, id, job->kind == JOB_DUMP ? "pg_dump: error: {0}" : "pg_basebackup: error: {0}",
-             "mysqldump: Error: {0}", failure);
+    replication_log(world, id,
+                    job->kind == JOB_DUMP ? "pg_dump: error: {0}" : "pg_basebackup: error: {0}",
+                    "mysqldump: Error: {0}", failure);
 }
 
 static void job_end(struct world *world, uint32_t id, uint32_t i, const char *failure)
@@ -149,10 +152,10 @@ static void job_end(struct world *world, uint32_t id, uint32_t i, const char *fa
         backup_ended(world, id, &job, failure);
 }
 
-void jobs_gone(struct world *world, uint32_t id)
+void jobs_abort(struct world *world, uint32_t id)
 {
     for (uint32_t i = 0; i < replication_state_of(world, id)->jobs.count; i++)
-        if (job_at(world, id, i)->begun)
+        if (job_at(world, id, i)->started)
             job_end(world, id, i, "server closed the connection unexpectedly");
 }
 
@@ -160,35 +163,36 @@ void jobs_gone(struct world *world, uint32_t id)
 static uint32_t find_remote_backup_file(const struct world *world, const struct job *job)
 {
     const struct component *machine = component_at(world, job->machine);
-    if (machine->kind != KIND_MACHINE || machine->order != job->order || !machine->up)
+    if (machine->kind != KIND_MACHINE || machine->order != job->machine_order || !machine->up)
         return 0;
     return file_find(world, job->machine, job->name);
 }
 
 /* Writes the chunk that has arrived to its file. Returns an error message, or NULL on success. */
-static const char *piece_write(struct world *world, struct job *job, uint32_t file)
+static const char *write_chunk(struct world *world, struct job *job, uint32_t file)
 {
     uint64_t written;
-    if (file == 0 || file_at(world, file)->length != job->offset + job->moved)
+    if (file == 0 || file_at(world, file)->length != job->offset + job->transferred)
         return "could not transfer the file: Connection reset by peer";
-    enum file_error error = file_append(world, file, job->piece, &written);
+    enum file_error error = file_append(world, file, job->chunk_bytes, &written);
     if (error != FILE_OK)
         return error == FILE_FULL ? "could not write to file: No space left on device"
                                   : "could not write to file: Input/output error";
-    job->moved += job->piece;
-    if (job->piece != 0 && job->moved == job->bytes)
+    job->transferred += job->chunk_bytes;
+    if (job->chunk_bytes != 0 && job->transferred == job->bytes)
         file_fsync(world, 0, file, 0, 0);
-    job->piece = 0;
+    job->chunk_bytes = 0;
     return NULL;
 }
 
-static uint64_t piece_cost_ns(const struct world *world, uint32_t id, struct job *job)
+static uint64_t next_chunk_cost_ns(const struct world *world, uint32_t id, struct job *job)
 {
-    bool plain = job->moved < job->plain_bytes;
-    uint64_t left = (plain ? job->plain_bytes : job->bytes) - job->moved;
-    uint64_t speed = job->kind == JOB_RESTORE ? sql_of(world, id)->set.recovery_speed : DUMP_SPEED;
-    job->piece = left < COPY_PIECE_BYTES ? left : COPY_PIECE_BYTES;
-    return job->piece * SECOND_NS / (plain ? PLAIN_SPEED : speed);
+    bool plain = job->transferred < job->plain_bytes;
+    uint64_t remaining = (plain ? job->plain_bytes : job->bytes) - job->transferred;
+    uint64_t speed =
+        job->kind == JOB_RESTORE ? sql_of(world, id)->settings.recovery_speed : DUMP_SPEED;
+    job->chunk_bytes = remaining < BACKUP_CHUNK_BYTES ? remaining : BACKUP_CHUNK_BYTES;
+    return job->chunk_bytes * SECOND_NS / (plain ? FILE_COPY_SPEED : speed);
 }
 
 /* Returns false if the dump has failed or has to wait for a table lock. */
@@ -197,16 +201,17 @@ static bool dump_acquire_table_locks(struct world *world, uint32_t id, uint32_t 
     struct job *job = job_at(world, id, i);
     char line[200];
     struct text text = TEXT(line);
-    bool waits;
-    const enum sql_error error = dump_locks_advance(
-        world, id, &job->locks, (job->moved + job->piece) * 100 / job->bytes, &waits);
-    if (error != SQL_FINE) {
-        sql_error_add(&text, world, sql_dialect_of(world, id), error, 0);
+    bool must_wait;
+    const enum sql_error error =
+        dump_locks_advance(world, id, &job->locks,
+                           (job->transferred + job->chunk_bytes) * 100 / job->bytes, &must_wait);
+    if (error != SQL_NO_ERROR) {
+        sql_append_error(&text, world, sql_dialect_of(world, id), error, 0);
         job_end(world, id, i, line);
-    } else if (waits) {
-        copy_after(world, id, BACKUP_POLL_NS, COPY_EVENT_JOB, i);
+    } else if (must_wait) {
+        replication_schedule(world, id, BACKUP_POLL_NS, REPL_EVENT_JOB, i);
     }
-    return error == SQL_FINE && !waits;
+    return error == SQL_NO_ERROR && !must_wait;
 }
 
 void job_step(struct world *world, uint32_t id, uint32_t i)
@@ -215,14 +220,15 @@ void job_step(struct world *world, uint32_t id, uint32_t i)
     if (job->kind == JOB_DUMP && !dump_acquire_table_locks(world, id, i))
         return;
     uint32_t file = find_remote_backup_file(world, job);
-    if (job->kind == JOB_RESTORE && (file != 0 || job->moved == job->bytes))
-        file = file_find(world, id, COPY_INCOMING);
-    const char *failure = piece_write(world, job, file);
-    if (failure == NULL && job->moved < job->bytes) {
-        job->moved_ns = world->now_ns;
-        copy_work(world, id, piece_cost_ns(world, id, job), COPY_EVENT_JOB_WORKED, i);
+    if (job->kind == JOB_RESTORE && (file != 0 || job->transferred == job->bytes))
+        file = file_find(world, id, INCOMING_BACKUP_FILE);
+    const char *failure = write_chunk(world, job, file);
+    if (failure == NULL && job->transferred < job->bytes) {
+        job->progress_ns = world->now_ns;
+        replication_run_on_cpu(world, id, next_chunk_cost_ns(world, id, job),
+                               REPL_EVENT_JOB_CPU_DONE, i);
     } else if (failure == NULL && file_at(world, file)->durable < file_at(world, file)->length) {
-        copy_after(world, id, BACKUP_POLL_NS, COPY_EVENT_JOB, i);
+        replication_schedule(world, id, BACKUP_POLL_NS, REPL_EVENT_JOB, i);
     } else {
         job_end(world, id, i, failure);
     }
@@ -241,29 +247,32 @@ static uint64_t link_transfer_ns(struct world *world, uint32_t from, uint32_t to
 }
 
 /* Returns the time that a restore needs to read a chunk that is not in the page cache. */
-static uint64_t read_ns(const struct world *world, const struct job *job, uint32_t file)
+static uint64_t chunk_read_ns(const struct world *world, const struct job *job, uint32_t file)
 {
-    if (job->kind != JOB_RESTORE || file_cold(world, file) <= job->moved)
+    if (job->kind != JOB_RESTORE || file_cold(world, file) <= job->transferred)
         return 0;
-    return job->piece * SECOND_NS / parameter_get(world, job->machine, MACHINE_DISK_BANDWIDTH) *
-           (100 * PERCENT_ONE) / parameter_get(world, job->machine, MACHINE_DISK_SPEED);
+    return job->chunk_bytes * SECOND_NS /
+           parameter_get(world, job->machine, MACHINE_DISK_BANDWIDTH) * (100 * PERCENT_ONE) /
+           parameter_get(world, job->machine, MACHINE_DISK_SPEED);
 }
 
-void job_worked(struct world *world, uint32_t id, uint32_t i)
+void job_on_cpu_done(struct world *world, uint32_t id, uint32_t i)
 {
     const struct job *job = job_at(world, id, i);
-    uint32_t own = component_at(world, id)->machine, file = find_remote_backup_file(world, job);
+    uint32_t local_machine = component_at(world, id)->machine,
+             file = find_remote_backup_file(world, job);
     if (file == 0) {
         job_end(world, id, i, "could not transfer the file: No route to host");
         return;
     }
     uint64_t time_ns = job->kind == JOB_RESTORE
-                           ? link_transfer_ns(world, job->machine, own, job->piece)
-                           : link_transfer_ns(world, own, job->machine, job->piece);
+                           ? link_transfer_ns(world, job->machine, local_machine, job->chunk_bytes)
+                           : link_transfer_ns(world, local_machine, job->machine, job->chunk_bytes);
     if (time_ns != TIME_NEVER)
-        copy_after(world, id, time_ns + read_ns(world, job, file), COPY_EVENT_JOB, i);
-    else if (world->now_ns - job->moved_ns < TRANSFER_TIMEOUT_NS)
-        copy_after(world, id, SECOND_NS, COPY_EVENT_JOB_WORKED, i);
+        replication_schedule(world, id, time_ns + chunk_read_ns(world, job, file), REPL_EVENT_JOB,
+                             i);
+    else if (world->now_ns - job->progress_ns < TRANSFER_TIMEOUT_NS)
+        replication_schedule(world, id, SECOND_NS, REPL_EVENT_JOB_CPU_DONE, i);
     else
         job_end(world, id, i, "could not transfer the file: Connection timed out");
 }
@@ -276,7 +285,7 @@ void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint3
     const struct sql *db = sql_of(world, id);
     struct job job = {.kind = kind,
                       .machine = machine,
-                      .bytes = db->tables.bytes + COPY_HEADER_BYTES,
+                      .bytes = db->tables.bytes + BACKUP_HEADER_BYTES,
                       .locks.mode = lock};
     struct text name = TEXT(job.name);
     text_printf(&name, "%s-", component_at(world, id)->name);
@@ -291,10 +300,10 @@ void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint3
     bool is_up = db->phase == SQL_UP;
     job.plain_bytes = kind == BACKUP_BASE ? job.bytes : 0;
     if (is_up)
-        job.tip = vault_keep(world, id, backup_visible_position(world, id));
+        job.tip = vault_store(world, id, backup_visible_position(world, id));
     /* The shell creates the file before the tool connects. */
-    if (backup_file(world, id, &job) != 0 && is_up &&
-        dump_locks_open(world, id, &job.locks) == SQL_FINE)
+    if (backup_create_file(world, id, &job) != 0 && is_up &&
+        dump_locks_open(world, id, &job.locks) == SQL_NO_ERROR)
         job_add(world, id, &job);
     else
         backup_ended(world, id, &job, "connection to server failed");

@@ -22,10 +22,10 @@ struct dump_locks {
     uint32_t next_table;        /* The first table that it has not requested yet. */
     uint64_t rows, rows_locked; /* Rows in all tables, and in those that it has requested. */
 };
-/* These return the reason why the dump fails, or SQL_FINE. */
+/* These return the reason why the dump fails, or SQL_NO_ERROR. */
 enum sql_error dump_locks_open(struct world *world, uint32_t id, struct dump_locks *locks);
 enum sql_error dump_locks_advance(struct world *world, uint32_t id, struct dump_locks *locks,
-                                  uint64_t percent_done, bool *waits);
+                                  uint64_t percent_done, bool *must_wait);
 void dump_locks_close(struct world *world, uint32_t id, const struct dump_locks *locks);
 
 /* Returns the machine that archive_to names, or else the database's own. */
@@ -39,7 +39,7 @@ struct restore_options {
 /* Starts a restore, now or once the database has started. `output` receives the file and the
  * point in time that will be restored. Returns false if there is no complete backup. */
 bool backup_restore(struct world *world, uint32_t id, const struct restore_options *options,
-                    struct text *answer);
+                    struct text *output);
 bool backup_is_restoring(const struct world *world, uint32_t id);
 /* Makes a standby take a new full copy of its primary. It drops its old data when the copy is
  * complete. */
@@ -50,10 +50,10 @@ uint64_t backup_count_restorable_writes(const struct world *world, uint32_t memb
                                         struct loss_scan *scan);
 
 /* pg_stat_archiver */
-struct archiver_row {
+struct archiver_stats {
     uint64_t archived, failed;
     uint64_t archived_ns, failed_ns; /* Time of the last success and failure, or 0. */
 };
-struct archiver_row backup_archiver(const struct world *world, uint32_t id);
+struct archiver_stats backup_archiver_stats(const struct world *world, uint32_t id);
 
 #endif

@@ -17,7 +17,7 @@ uint32_t backup_archive_machine(const struct world *world, uint32_t id)
     return named == 0 ? 0 : component_at(world, named)->machine;
 }
 
-struct archiver_row backup_archiver(const struct world *world, uint32_t id)
+struct archiver_stats backup_archiver_stats(const struct world *world, uint32_t id)
 {
     return replication_state_of(world, id)->archiver.counts;
 }
@@ -41,7 +41,7 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
     memcpy(&label, file_at(world, file)->mark, sizeof label);
     label.tip = job->tip;
     label.bytes = job->offset + job->bytes;
-    backup_label_put(world, file, &label);
+    backup_label_write(world, file, &label);
     archiver->lsn = vault_record(world, job->tip, job->tip.count)->end;
     archiver->tries = 0;
     archiver->counts.archived++;
@@ -71,25 +71,26 @@ static bool choose_archive_file(struct world *world, uint32_t id, struct job *jo
     text_printf(&name, "%s-", component_at(world, id)->name);
     text_add_decimal(&name, (int64_t)(world->now_ns / MS_NS), 3);
     text_add(&name, "s.wal");
-    return backup_file(world, id, job) != 0;
+    return backup_create_file(world, id, job) != 0;
 }
 
 /* Returns the last log position of the segment that is due for archiving, or 0 if none is due. */
-static uint32_t segment_due(const struct world *world, uint32_t id)
+static uint32_t due_segment_end(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     const struct archiver *archiver = &replication_state_of(world, id)->archiver;
     uint32_t end = sql_log_shippable(world, id);
-    uint64_t lsn = sql_lsn(world, db, end), timeout_ns = db->set.archive_timeout_ns;
+    uint64_t lsn = sql_lsn(world, db, end), timeout_ns = db->settings.archive_timeout_ns;
     if (lsn <= archiver->lsn)
         return 0;
     if (lsn - archiver->lsn < SEGMENT_BYTES) {
-        bool late = timeout_ns != 0 && world->now_ns - archiver->switched_ns >= timeout_ns;
-        return late || archiver->tries != 0 ? end : 0;
+        bool timed_out = timeout_ns != 0 && world->now_ns - archiver->switched_ns >= timeout_ns;
+        return timed_out || archiver->tries != 0 ? end : 0;
     }
     uint32_t position = sql_log_position_at(world, db, archiver->lsn + SEGMENT_BYTES);
-    while (position < end && (sql_lsn(world, db, position) <= archiver->lsn ||
-                              (sql_record(world, db, position)->flags & RECORD_COMMITS) == 0))
+    while (position < end &&
+           (sql_lsn(world, db, position) <= archiver->lsn ||
+            (sql_record(world, db, position)->flags & RECORD_ENDS_TRANSACTION) == 0))
         position++;
     return position;
 }
@@ -98,20 +99,20 @@ void archive_poll(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     struct archiver *archiver = &replication_state_of(world, id)->archiver;
-    if (!db->set.archive_mode || db->replication.standby || db->phase != SQL_UP || archiver->busy ||
-        world->now_ns < archiver->retry_ns)
+    if (!db->settings.archive_mode || db->replication.standby || db->phase != SQL_UP ||
+        archiver->busy || world->now_ns < archiver->retry_ns)
         return;
     /* If archiving was enabled late, WAL that has already been removed is skipped. */
     uint64_t oldest_lsn = sql_lsn(world, db, sql_log_oldest(world, id) - 1);
     if (archiver->lsn < oldest_lsn)
         archiver->lsn = oldest_lsn;
-    uint32_t position = segment_due(world, id);
+    uint32_t position = due_segment_end(world, id);
     if (position == 0)
         return;
     /* A segment that is switched early still takes 16 MB. */
     struct job job = {.kind = JOB_ARCHIVE,
                       .machine = backup_archive_machine(world, id),
-                      .tip = vault_keep(world, id, position),
+                      .tip = vault_store(world, id, position),
                       .bytes = SEGMENT_BYTES,
                       .plain_bytes = SEGMENT_BYTES};
     archiver->busy = 1;

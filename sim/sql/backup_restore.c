@@ -6,11 +6,11 @@
 
 #include "sim/machine/machine.h"
 
-struct choice {
+struct backup_choice {
     struct backup_label label;
     uint32_t file;
     uint32_t rank;
-    uint32_t broken; /* The newest incomplete backup. */
+    uint32_t incomplete_file; /* The newest incomplete backup. */
 };
 
 static bool can_be_read(const struct world *world, uint32_t machine)
@@ -35,21 +35,21 @@ static uint64_t time_of(const struct world *world, struct tip tip)
  * database. */
 static void choose_backup_on_machine(const struct world *world, uint32_t id,
                                      const struct restore_options *options, uint32_t machine,
-                                     struct choice *backup_choice)
+                                     struct backup_choice *backup_choice)
 {
     unsigned kind = options->with_log && is_postgres(world, id) ? BACKUP_BASE : BACKUP_DUMP;
     struct backup_label label;
     for (uint32_t file = 0; (file = backup_next(world, machine, file, &label)) != 0;) {
         uint32_t rank = 1u + ledger_are_kin(world, sql_of(world, id)->member, label.member);
-        if (label.kind != kind || label.began_ns > options->until_ns ||
+        if (label.kind != kind || label.start_ns > options->until_ns ||
             (label.database_kind == KIND_POSTGRES) != is_postgres(world, id) ||
             rank < backup_choice->rank ||
-            (rank == backup_choice->rank && label.began_ns < backup_choice->label.began_ns))
+            (rank == backup_choice->rank && label.start_ns < backup_choice->label.start_ns))
             continue;
         if (file_at(world, file)->length < label.bytes)
-            backup_choice->broken = file;
+            backup_choice->incomplete_file = file;
         else
-            *backup_choice = (struct choice){.label = label, .file = file, .rank = rank};
+            *backup_choice = (struct backup_choice){.label = label, .file = file, .rank = rank};
     }
 }
 
@@ -70,16 +70,16 @@ static void log_range_add(struct world *world, struct vector *log_ranges, struct
 }
 
 /* Adds the binary log or, for PostgreSQL, the WAL in pg_wal that may not have been archived yet. */
-static void own_log_add(struct world *world, uint32_t id, struct vector *log_ranges)
+static void add_database_log_range(struct world *world, uint32_t id, struct vector *log_ranges)
 {
     const struct sql *db = sql_of(world, id);
     uint32_t end = sql_log_shippable(world, id);
     if (!can_be_read(world, component_at(world, id)->machine) ||
-        !(is_postgres(world, id) ? db->set.archive_mode : db->set.log_bin))
+        !(is_postgres(world, id) ? db->settings.archive_mode : db->settings.log_bin))
         return;
     if (db->phase == SQL_UP && backup_visible_position(world, id) > end)
         end = backup_visible_position(world, id);
-    log_range_add(world, log_ranges, vault_keep(world, id, end),
+    log_range_add(world, log_ranges, vault_store(world, id, end),
                   sql_lsn(world, db, sql_log_oldest(world, id) - 1));
 }
 
@@ -87,15 +87,16 @@ static void find_log_ranges(struct world *world, uint32_t id, const struct backu
                             struct vector *log_ranges)
 {
     struct backup_label label;
-    for (uint32_t at = 0; (at = component_next(world, at, KIND_NONE)) != 0;) {
-        unsigned kind = component_at(world, at)->kind;
-        if (sql_is_database(kind) && (at == id || sql_of(world, at)->member == base->member) &&
-            ledger_are_kin(world, sql_of(world, at)->member, base->member))
-            own_log_add(world, at, log_ranges);
-        if (kind != KIND_MACHINE || !can_be_read(world, at))
+    for (uint32_t component = 0; (component = component_next(world, component, KIND_NONE)) != 0;) {
+        unsigned kind = component_at(world, component)->kind;
+        if (sql_is_database(kind) &&
+            (component == id || sql_of(world, component)->member == base->member) &&
+            ledger_are_kin(world, sql_of(world, component)->member, base->member))
+            add_database_log_range(world, component, log_ranges);
+        if (kind != KIND_MACHINE || !can_be_read(world, component))
             continue;
-        for (uint32_t file = 0; (file = backup_next(world, at, file, &label)) != 0;)
-            if (label.kind == BACKUP_ARCHIVE && label.system == base->system)
+        for (uint32_t file = 0; (file = backup_next(world, component, file, &label)) != 0;)
+            if (label.kind == BACKUP_ARCHIVE && label.system_id == base->system_id)
                 log_range_add(world, log_ranges, label.tip, label.first_lsn);
     }
 }
@@ -105,17 +106,17 @@ static struct tip extend_through_log_ranges(const struct world *world,
                                             const struct vector *log_ranges, struct tip from,
                                             struct tip to)
 {
-    if (vault_common(world, from, to) != from.count)
+    if (vault_common_prefix(world, from, to) != from.count)
         return from;
-    for (bool further = true; further;) {
-        further = false;
+    for (bool extended = true; extended;) {
+        extended = false;
         for (uint32_t i = 0; i < log_ranges->count; i++) {
             const struct log_range *log_range = vector_at(&world->region, log_ranges, i);
-            uint32_t count = vault_common(world, log_range->tip, to);
+            uint32_t count = vault_common_prefix(world, log_range->tip, to);
             if (count <= from.count || log_range->first_lsn > lsn_of(world, from))
                 continue;
-            from = (struct tip){to.line, count};
-            further = true;
+            from = (struct tip){to.branch, count};
+            extended = true;
         }
     }
     return from;
@@ -132,7 +133,7 @@ static struct tip find_recovery_target(struct world *world, uint32_t id,
     for (uint32_t i = 0; i < log_ranges.count; i++) {
         const struct log_range *log_range = vector_at(&world->region, &log_ranges, i);
         const struct tip tip = extend_through_log_ranges(
-            world, &log_ranges, base->tip, vault_until(world, log_range->tip, until_ns));
+            world, &log_ranges, base->tip, vault_tip_at_time(world, log_range->tip, until_ns));
         if (time_of(world, tip) > time_of(world, best))
             best = tip;
     }
@@ -148,25 +149,25 @@ static void append_backup_path(struct text *text, const struct world *world, uin
                 file_at(world, file)->name);
 }
 
-static void append_restore_summary(struct text *answer, const struct world *world,
-                                   const struct choice *backup_choice, struct tip tip)
+static void append_restore_summary(struct text *output, const struct world *world,
+                                   const struct backup_choice *backup_choice, struct tip tip)
 {
     uint64_t time_ns = time_of(world, tip);
-    if (backup_choice->broken != 0) {
-        append_backup_path(answer, world, backup_choice->broken);
-        text_add(answer, ": unexpected end of file\n");
+    if (backup_choice->incomplete_file != 0) {
+        append_backup_path(output, world, backup_choice->incomplete_file);
+        text_add(output, ": unexpected end of file\n");
     }
-    append_backup_path(answer, world, backup_choice->file);
-    text_add(answer, " -> ");
-    clock_add(answer,
-              time_ns > backup_choice->label.began_ns ? time_ns : backup_choice->label.began_ns, 3);
-    text_add_char(answer, '\n');
+    append_backup_path(output, world, backup_choice->file);
+    text_add(output, " -> ");
+    clock_add(output,
+              time_ns > backup_choice->label.start_ns ? time_ns : backup_choice->label.start_ns, 3);
+    text_add_char(output, '\n');
 }
 
 bool backup_restore(struct world *world, uint32_t id, const struct restore_options *options,
-                    struct text *answer)
+                    struct text *output)
 {
-    struct choice backup_choice = {0};
+    struct backup_choice backup_choice = {0};
     for (uint32_t machine = 0; (machine = component_next(world, machine, KIND_MACHINE)) != 0;)
         if ((options->machine == 0 || options->machine == machine) && can_be_read(world, machine))
             choose_backup_on_machine(world, id, options, machine, &backup_choice);
@@ -180,11 +181,11 @@ bool backup_restore(struct world *world, uint32_t id, const struct restore_optio
                                  : label->tip,
                       .base = label->tip.count,
                       .member = label->member,
-                      .system = label->system,
+                      .system_id = label->system_id,
                       .plain_bytes = label->kind == BACKUP_BASE ? label->bytes : 0};
     job.bytes = label->bytes + lsn_of(world, job.tip) - lsn_of(world, label->tip);
     memcpy(job.name, file_at(world, backup_choice.file)->name, sizeof job.name);
-    append_restore_summary(answer, world, &backup_choice, job.tip);
+    append_restore_summary(output, world, &backup_choice, job.tip);
     job_add(world, id, &job);
     return true;
 }
@@ -192,9 +193,9 @@ bool backup_restore(struct world *world, uint32_t id, const struct restore_optio
 void restore_begin(struct world *world, uint32_t id, const struct job *job)
 {
     trace(world, id, TRACE_SQL_RESTORES, job->machine, 0);
-    file_create(world, id, COPY_INCOMING);
+    file_create(world, id, INCOMING_BACKUP_FILE);
     senders_close(world, id);
-    sql_shut(world, id);
+    sql_refuse_sessions(world, id);
 }
 
 /* A base backup brings its system identifier and starts a new timeline. A dump is only
@@ -206,7 +207,7 @@ static void update_lineage_after_restore(struct world *world, uint32_t id, const
         lineage->loaded_ns = world->now_ns;
         return;
     }
-    lineage->system = job->system;
+    lineage->system_id = job->system_id;
     lineage->timeline++;
     component_log(world, id, "LOG:  archive recovery complete");
 }
@@ -214,21 +215,21 @@ static void update_lineage_after_restore(struct world *world, uint32_t id, const
 void restore_ended(struct world *world, uint32_t id, const struct job *job, const char *failure)
 {
     const struct sql *db = sql_of(world, id);
-    bool opens = replication_state_of(world, id)->running && db->phase == SQL_SHUT;
-    if (failure == NULL && !opens)
+    bool must_reopen = replication_state_of(world, id)->running && db->phase == SQL_REFUSING;
+    if (failure == NULL && !must_reopen)
         failure = "server closed the connection unexpectedly";
     if (failure != NULL) {
-        incoming_remove(world, id);
+        remove_incoming_file(world, id);
         trace(world, id, TRACE_SQL_RESTORE_FAILED, 0, 0);
-        copy_log(world, id, "pg_restore: error: {0}", "mysql: ERROR: {0}", failure);
+        replication_log(world, id, "pg_restore: error: {0}", "mysql: ERROR: {0}", failure);
     } else {
         ledger_join_members(world, db->member, job->member);
         update_lineage_after_restore(world, id, job);
-        copy_install(world, id, job->tip, job->base, LOST_RESTORE);
+        replication_install_log(world, id, job->tip, job->base, LOST_RESTORE);
         trace(world, id, TRACE_SQL_RESTORED, job->tip.count, 0);
     }
-    if (!opens)
+    if (!must_reopen)
         return;
-    sql_open(world, id);
-    copy_follow(world, id);
+    sql_accept_sessions(world, id);
+    replication_follow_source(world, id);
 }

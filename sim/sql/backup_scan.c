@@ -38,9 +38,9 @@ static struct tip extend_backup_with_archived_logs(const struct world *world,
         for (struct backup_cursor cursor = {0}; find_next_backup(world, &cursor);) {
             const struct backup_label *archive = &cursor.label;
             uint64_t lsn = tip.count == 0 ? 0 : vault_record(world, tip, tip.count)->end;
-            if (archive->kind != BACKUP_ARCHIVE || archive->system != base->system ||
+            if (archive->kind != BACKUP_ARCHIVE || archive->system_id != base->system_id ||
                 archive->tip.count <= tip.count || archive->first_lsn > lsn ||
-                vault_common(world, tip, archive->tip) != tip.count)
+                vault_common_prefix(world, tip, archive->tip) != tip.count)
                 continue;
             tip = archive->tip;
             extended = true;
@@ -51,25 +51,26 @@ static struct tip extend_backup_with_archived_logs(const struct world *world,
 
 /* The first `base_count` records are the backup's own, and the others come from the archive. */
 static uint64_t count_restored_writes(const struct world *world, uint32_t member, struct tip tip,
-                                      uint32_t base, struct loss_scan *scan)
+                                      uint32_t base_count, struct loss_scan *scan)
 {
     struct write_counter counter;
     uint64_t count = 0;
     write_counter_init(&counter);
     do {
-        for (uint32_t place = 1; place <= tip.count; place++) {
-            const struct sql_record *record = vault_record(world, tip, place);
-            if ((record->flags & (place > base ? RECORD_NO_BINLOG : RECORD_BINLOG_ONLY)) != 0)
+        for (uint32_t position = 1; position <= tip.count; position++) {
+            const struct sql_record *record = vault_record(world, tip, position);
+            if ((record->flags & (position > base_count ? RECORD_NO_BINLOG : RECORD_BINLOG_ONLY)) !=
+                0)
                 continue;
-            const struct ledger_fate fate = sql_keeper.fate(world, member, record->write);
-            if (fate.state != WRITE_GONE || !ledger_cause_is_crash(fate.cause) ||
+            const struct ledger_fate status = sql_keeper.fate(world, member, record->write);
+            if (status.state != WRITE_GONE || !ledger_cause_is_crash(status.cause) ||
                 !loss_scan_includes_write(scan, record->write))
                 continue;
             /* A write that its client has retried may be in the log twice. */
             bool is_unique = ledger_times(world, record->write) <= 1;
-            count += write_counter_count_copy_of_write(&counter, record->write, is_unique) == 1;
+            count += write_counter_add(&counter, record->write, is_unique) == 1;
         }
-    } while (write_counter_start_next_pass(&counter));
+    } while (write_counter_next_pass(&counter));
     return count;
 }
 
@@ -77,7 +78,7 @@ uint64_t backup_count_restorable_writes(const struct world *world, uint32_t memb
                                         struct loss_scan *scan)
 {
     struct tip best = {0};
-    uint32_t base = 0;
+    uint32_t base_count = 0;
     uint64_t best_ns = 0;
     for (struct backup_cursor cursor = {0}; find_next_backup(world, &cursor);) {
         if (cursor.label.kind == BACKUP_ARCHIVE ||
@@ -87,12 +88,12 @@ uint64_t backup_count_restorable_writes(const struct world *world, uint32_t memb
         if (tip.count == 0 || vault_record(world, tip, tip.count)->time_ns < best_ns)
             continue;
         best = tip;
-        base = cursor.label.tip.count;
+        base_count = cursor.label.tip.count;
         best_ns = vault_record(world, tip, tip.count)->time_ns;
     }
     /* After most crashes, the database's own log still reaches further than any backup. */
-    const uint32_t id = books_component(world, member);
+    const uint32_t id = sql_ledger_component(world, member);
     if (id != 0 && vault_common_with_log(world, best, id) == best.count)
         return 0;
-    return count_restored_writes(world, member, best, base, scan);
+    return count_restored_writes(world, member, best, base_count, scan);
 }

@@ -10,17 +10,17 @@ struct line {
     struct vector records;
 };
 
-static struct line *vault_branch_at(const struct world *world, uint32_t line)
+static struct line *vault_branch_at(const struct world *world, uint32_t branch)
 {
-    return vector_at_sized(&world->region, &world->vault, line - 1, sizeof(struct line));
+    return vector_at_sized(&world->region, &world->vault, branch - 1, sizeof(struct line));
 }
 
 const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t position)
 {
-    const struct line *line = vault_branch_at(world, tip.line);
-    while (position <= line->from.count)
-        line = vault_branch_at(world, line->from.line);
-    return vector_at_sized(&world->region, &line->records, position - line->from.count - 1,
+    const struct line *branch = vault_branch_at(world, tip.branch);
+    while (position <= branch->from.count)
+        branch = vault_branch_at(world, branch->from.branch);
+    return vector_at_sized(&world->region, &branch->records, position - branch->from.count - 1,
                            sizeof(struct sql_record));
 }
 
@@ -42,7 +42,7 @@ static uint32_t common_prefix_length(const struct world *world, struct tip tip, 
     return low;
 }
 
-uint32_t vault_common(const struct world *world, struct tip a, struct tip b)
+uint32_t vault_common_prefix(const struct world *world, struct tip a, struct tip b)
 {
     return common_prefix_length(world, a, b, NULL);
 }
@@ -53,7 +53,7 @@ uint32_t vault_common_with_log(const struct world *world, struct tip tip, uint32
     return common_prefix_length(world, tip, (struct tip){.count = db->log.records.count}, db);
 }
 
-struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_ns)
+struct tip vault_tip_at_time(const struct world *world, struct tip tip, uint64_t time_ns)
 {
     uint32_t low = 0, high = tip.count;
     while (low < high) {
@@ -63,36 +63,36 @@ struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_
         else
             high = middle - 1;
     }
-    return (struct tip){tip.line, low};
+    return (struct tip){tip.branch, low};
 }
 
 /* Returns a branch that ends at the tip, creating one if needed, or 0 if the region is full. */
 static uint32_t vault_branch_ending_at(struct world *world, struct tip tip)
 {
-    const struct line *old = tip.line == 0 ? NULL : vault_branch_at(world, tip.line);
-    if (old != NULL && old->from.count + old->records.count == tip.count)
-        return tip.line;
-    struct line *line = vector_push(&world->region, &world->vault, sizeof *line);
-    if (line == NULL)
+    const struct line *existing = tip.branch == 0 ? NULL : vault_branch_at(world, tip.branch);
+    if (existing != NULL && existing->from.count + existing->records.count == tip.count)
+        return tip.branch;
+    struct line *branch = vector_push(&world->region, &world->vault, sizeof *branch);
+    if (branch == NULL)
         return 0;
-    line->from = tip;
+    branch->from = tip;
     return world->vault.count;
 }
 
-struct tip vault_keep(struct world *world, uint32_t id, uint32_t count)
+struct tip vault_store(struct world *world, uint32_t id, uint32_t count)
 {
-    struct tip *kept = &replication_state_of(world, id)->kept;
-    kept->count = vault_common_with_log(world, *kept, id);
-    if (count <= kept->count)
-        return (struct tip){kept->line, count};
-    uint32_t line = vault_branch_ending_at(world, *kept);
-    while (line != 0 && kept->count < count) {
+    struct tip *stored = &replication_state_of(world, id)->vault_tip;
+    stored->count = vault_common_with_log(world, *stored, id);
+    if (count <= stored->count)
+        return (struct tip){stored->branch, count};
+    uint32_t branch = vault_branch_ending_at(world, *stored);
+    while (branch != 0 && stored->count < count) {
         struct sql_record *record =
-            vector_push(&world->region, &vault_branch_at(world, line)->records, sizeof *record);
+            vector_push(&world->region, &vault_branch_at(world, branch)->records, sizeof *record);
         if (record == NULL)
             break;
-        kept->line = line;
-        *record = *sql_record(world, sql_of(world, id), ++kept->count);
+        stored->branch = branch;
+        *record = *sql_record(world, sql_of(world, id), ++stored->count);
     }
-    return *kept;
+    return *stored;
 }

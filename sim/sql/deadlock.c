@@ -8,26 +8,27 @@
 static bool is_queued_behind(const struct lock_set *set, const struct locker *locker,
                              const struct locker *ahead)
 {
-    const struct claim *claim = claim_at(set, ahead->wanted);
+    const struct claim *claim = claim_at(set, ahead->waiting_claim);
     return dialect_of(set) == SQL_POSTGRES && lock_is_for_writing(claim->mode) &&
-           claim->step != ROW_FOLLOWS && locker->wanted != 0 && locker->turn > ahead->turn &&
-           !claim_at(set, locker->wanted)->passes &&
-           claim_at(set, locker->wanted)->thing == claim->thing;
+           claim->step != ROW_FOLLOWED_UPDATE && locker->waiting_claim != 0 &&
+           locker->wait_id > ahead->wait_id && !claim_at(set, locker->waiting_claim)->skips_queue &&
+           claim_at(set, locker->waiting_claim)->object == claim->object;
 }
 
 /* Appends a session to the search if it waits too, and returns the search's last session. */
-static struct locker *search_add(const struct lock_set *set, struct locker *last, uint32_t from,
-                                 uint32_t session)
+static struct locker *enqueue_waiter(const struct lock_set *set, struct locker *last, uint32_t from,
+                                     uint32_t session)
 {
     struct locker *found = locker_at(set, session);
-    if (found->wanted == 0 || found->search == set->locks->search)
+    if (found->waiting_claim == 0 || found->search == set->locks->search_count)
         return last;
     /* MySQL's detector for named locks and InnoDB's for rows do not see each other's waits. */
     if (dialect_of(set) != SQL_POSTGRES &&
-        claim_is_named(set, found->wanted) != claim_is_named(set, locker_at(set, from)->wanted))
+        claim_is_named(set, found->waiting_claim) !=
+            claim_is_named(set, locker_at(set, from)->waiting_claim))
         return last;
-    found->search = set->locks->search;
-    found->from = from;
+    found->search = set->locks->search_count;
+    found->predecessor = from;
     found->next_found = 0;
     last->next_found = session;
     return found;
@@ -39,33 +40,33 @@ static struct locker *search_add(const struct lock_set *set, struct locker *last
 uint32_t deadlock_find_cycle(const struct lock_set *set, uint32_t start)
 {
     struct locker *last = locker_at(set, start);
-    if (last->wanted == 0 || (last->tables == 0 && last->rows == 0))
+    if (last->waiting_claim == 0 || (last->tables == 0 && last->rows == 0))
         return 0;
-    uint32_t search = ++set->locks->search;
-    last->from = last->next_found = 0;
+    uint32_t search = ++set->locks->search_count;
+    last->predecessor = last->next_found = 0;
     for (uint32_t session = start; session != 0; session = locker_at(set, session)->next_found) {
-        const struct claim *wanted = claim_at(set, locker_at(set, session)->wanted);
-        struct lock_object *thing = lock_object_at(set, wanted->thing);
+        const struct claim *request = claim_at(set, locker_at(set, session)->waiting_claim);
+        struct lock_object *object = lock_object_at(set, request->object);
         const uint32_t blocker =
-            thing->row != 0 && dialect_of(set) != SQL_POSTGRES ? innodb_blocker(set, wanted) : 0;
+            object->row != 0 && dialect_of(set) != SQL_POSTGRES ? innodb_blocker(set, request) : 0;
         if (blocker == start)
             return session;
         if (blocker != 0)
-            last = search_add(set, last, session, blocker);
-        if (blocker != 0 || thing->search == search)
+            last = enqueue_waiter(set, last, session, blocker);
+        if (blocker != 0 || object->search == search)
             continue;
-        const uint32_t modes = modes_awaited(set, wanted);
+        const uint32_t modes = modes_awaited(set, request);
         /* `start` may hold this lock itself, and other waiters may wait for other holders. */
-        if (session != start && (thing->holders.modes & ~modes) == 0 && thing->row != LOCK_GAPS)
-            thing->search = search;
-        for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {
+        if (session != start && (object->holders.modes & ~modes) == 0 && object->row != LOCK_GAPS)
+            object->search = search;
+        for (uint32_t c = object->holders.first; c != 0; c = claim_at(set, c)->next) {
             uint32_t holder = claim_at(set, c)->session;
             struct locker *found = locker_at(set, holder);
-            if (!claim_blocks(claim_at(set, c), wanted, modes))
+            if (!claim_blocks(claim_at(set, c), request, modes))
                 continue;
             if (holder == start || is_queued_behind(set, found, locker_at(set, start)))
                 return session;
-            last = search_add(set, last, session, holder);
+            last = enqueue_waiter(set, last, session, holder);
         }
     }
     return 0;
@@ -75,12 +76,14 @@ uint32_t deadlock_find_cycle(const struct lock_set *set, uint32_t start)
 uint32_t deadlock_choose_victim(const struct lock_set *set, uint32_t start, uint32_t end)
 {
     uint32_t victim = start;
-    if (claim_is_named(set, locker_at(set, start)->wanted))
+    if (claim_is_named(set, locker_at(set, start)->waiting_claim))
         return start; /* All waits for named locks have the same weight. */
-    for (uint32_t session = end; session != 0; session = locker_at(set, session)->from) {
-        const uint64_t weight = locker_weight(set, session), min = locker_weight(set, victim);
-        if (weight < min || (weight == min && locker_at(set, session)->structures != 0 &&
-                             locker_at(set, session)->turn > locker_at(set, victim)->turn))
+    for (uint32_t session = end; session != 0; session = locker_at(set, session)->predecessor) {
+        const uint64_t weight = locker_weight(set, session),
+                       min_weight = locker_weight(set, victim);
+        if (weight < min_weight ||
+            (weight == min_weight && locker_at(set, session)->structures != 0 &&
+             locker_at(set, session)->wait_id > locker_at(set, victim)->wait_id))
             victim = session;
     }
     return victim;

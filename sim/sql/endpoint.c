@@ -17,9 +17,9 @@
 static const struct error_code
     bad_target = {.message = {{"an endpoint needs a database as its target; e.g. to=db-1",
         "엔드포인트의 대상은 데이터베이스여야 합니다. 예: to=db-1"}}},
-    other_kind = {.message = {{"the callers of this endpoint use a {0} driver; specify another {0} server",
+    kind_mismatch = {.message = {{"the callers of this endpoint use a {0} driver; specify another {0} server",
         "이 엔드포인트의 호출자는 {0} 드라이버를 사용합니다. 다른 {0} 서버를 지정하세요"}}},
-    busy = {.message = {{"a promotion is in progress; wait until `tell {0} list` shows no candidate",
+    promotion_in_progress = {.message = {{"a promotion is in progress; wait until `tell {0} list` shows no candidate",
         "승격이 진행 중입니다. `tell {0} list`에서 candidate가 사라질 때까지 기다리세요"}}},
     bad_command = {.message = {{"unsupported endpoint command; use list, switchover [REPLICA] or failover [REPLICA]",
         "엔드포인트가 지원하지 않는 명령입니다. list, switchover [REPLICA], failover [REPLICA]를 사용하세요"}}},
@@ -53,13 +53,13 @@ static void node_add(struct endpoint *endpoint, const char *name)
         text_add(&TEXT(slot->name), name);
 }
 
-static void discover(struct world *world, uint32_t id)
+static void discover_nodes(struct world *world, uint32_t id)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES && endpoint->phase == ENDPOINT_WATCHING; i++) {
         struct endpoint_node *node = &endpoint->nodes[i];
         const uint32_t database = endpoint_database(world, node);
-        if ((database != 0 && (node->repoint || failover_covers(world, id, database))) ||
+        if ((database != 0 && (node->needs_repoint || failover_covers(world, id, database))) ||
             strcmp(node->name, dns_target_name(world, id)) == 0)
             continue;
         disconnect(world, id, node);
@@ -71,7 +71,7 @@ static void discover(struct world *world, uint32_t id)
             node_add(endpoint, component_at(world, other)->name);
 }
 
-static void check(struct world *world, uint32_t id, struct endpoint_node *node)
+static void start_health_check(struct world *world, uint32_t id, struct endpoint_node *node)
 {
     const uint32_t database = endpoint_database(world, node);
     if (node->checking &&
@@ -79,9 +79,9 @@ static void check(struct world *world, uint32_t id, struct endpoint_node *node)
         return;
     if (node->checking)
         disconnect(world, id, node);
-    if (!node->silent)
-        node->silent_ns = world->now_ns;
-    node->silent = node->checking = 1;
+    if (!node->unanswered)
+        node->unanswered_since_ns = world->now_ns;
+    node->unanswered = node->checking = 1;
     node->check_ns = world->now_ns;
     if (node->socket == 0) {
         node->socket = connector_connect(world, id, database);
@@ -102,22 +102,22 @@ static void tick(struct world *world, uint32_t id, const struct event *event)
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++) {
         struct endpoint_node *node = &endpoint->nodes[i];
         char line[NAME_BYTES + 32];
-        if (!node->silent || !node->healthy)
+        if (!node->unanswered || !node->healthy)
             continue;
         node->healthy = 0;
         text_printf(&TEXT(line), "%s failed its health check", node->name);
         component_log_often(world, id, line);
     }
-    discover(world, id);
+    discover_nodes(world, id);
     failover_tick(world, id);
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++)
         if (endpoint->nodes[i].name[0] != 0)
-            check(world, id, &endpoint->nodes[i]);
+            start_health_check(world, id, &endpoint->nodes[i]);
 }
 
 /* A database that has run out of connections is alive, as it is for pg_isready. */
-static void receive(struct world *world, uint32_t id, struct endpoint_node *node,
-                    const struct message *reply)
+static void handle_check_reply(struct world *world, uint32_t id, struct endpoint_node *node,
+                               const struct message *reply)
 {
     if (!node->logged_in && sql_login_step(world, node->socket, id, reply) == SQL_LOGIN_IN_PROGRESS)
         return;
@@ -125,18 +125,18 @@ static void receive(struct world *world, uint32_t id, struct endpoint_node *node
     node->checking = 0;
     if (reply->type == SQL_ERROR) {
         disconnect(world, id, node);
-        if (reply->sql.error != SQL_TOO_MANY && reply->sql.error != SQL_RESERVED_SLOTS)
+        if (reply->sql.error != SQL_TOO_MANY_CLIENTS && reply->sql.error != SQL_RESERVED_SLOTS)
             return;
     }
     if (failover_is_wiped(world, id, node))
         return;
-    node->silent = 0;
+    node->unanswered = 0;
     node->healthy = 1;
-    failover_responded(world, id, node);
+    failover_on_response(world, id, node);
 }
 
-static void endpoint_socket(struct world *world, uint32_t id, uint32_t socket,
-                            enum socket_event what)
+static void endpoint_on_socket(struct world *world, uint32_t id, uint32_t socket,
+                               enum socket_event event)
 {
     struct endpoint_node *node = endpoint_of(world, id)->nodes, *end = node + ENDPOINT_MAX_NODES;
     struct message reply;
@@ -144,14 +144,14 @@ static void endpoint_socket(struct world *world, uint32_t id, uint32_t socket,
         node++;
     if (socket == 0 || node == end)
         return;
-    if (what == SOCKET_CONNECTED)
+    if (event == SOCKET_CONNECTED)
         sql_login_begin(world, socket, id);
-    while ((what == SOCKET_READABLE || what == SOCKET_CLOSED) && node->socket == socket &&
+    while ((event == SOCKET_READABLE || event == SOCKET_CLOSED) && node->socket == socket &&
            tcp_receive(world, socket, id, &reply))
-        receive(world, id, node, &reply);
-    if (what == SOCKET_FAILED || what == SOCKET_RESET)
+        handle_check_reply(world, id, node, &reply);
+    if (event == SOCKET_FAILED || event == SOCKET_RESET)
         node->socket = 0;
-    if (what == SOCKET_CLOSED || node->socket == 0)
+    if (event == SOCKET_CLOSED || node->socket == 0)
         disconnect(world, id, node);
 }
 
@@ -162,19 +162,19 @@ static void endpoint_start(struct world *world, uint32_t id)
     endpoint_of(world, id)->timer = world_after(world, 0, id, 0, NULL);
 }
 
-static void endpoint_gone(struct world *world, uint32_t id)
+static void endpoint_on_exit(struct world *world, uint32_t id)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
     world_cancel_timer(world, &endpoint->timer);
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++) {
         struct endpoint_node *node = &endpoint->nodes[i];
-        node->socket = node->logged_in = node->checking = node->silent = node->healthy = 0;
+        node->socket = node->logged_in = node->checking = node->unanswered = node->healthy = 0;
     }
 }
 
 static void endpoint_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = endpoint_start, .gone = endpoint_gone};
+    static const struct process process = {.start = endpoint_start, .gone = endpoint_on_exit};
     process_signal(world, id, signal, &process);
 }
 
@@ -196,9 +196,9 @@ static bool endpoint_check(struct world *world, uint32_t id, const uint64_t *val
     if (to == 0 || !sql_is_database(component_at(world, to)->kind))
         return error_set(error, &bad_target, DNS_TO, NULL);
     if (old != 0 && component_at(world, old)->kind != component_at(world, to)->kind)
-        return error_set(error, &other_kind, DNS_TO, component_kind(world, old)->name);
+        return error_set(error, &kind_mismatch, DNS_TO, component_kind(world, old)->name);
     return endpoint_of(world, id)->phase == ENDPOINT_WATCHING ||
-           error_set(error, &busy, DNS_TO, component_at(world, id)->name);
+           error_set(error, &promotion_in_progress, DNS_TO, component_at(world, id)->name);
 }
 
 /* --- Admin commands and metrics --------------------------------------------------------------- */
@@ -209,17 +209,18 @@ static uint64_t connections_to(const struct world *world, uint32_t id, uint32_t 
     const struct sql *db = sql_of(world, database);
     uint64_t count = 0;
     for (uint32_t i = 1; i <= db->sessions.used; i++) {
-        const struct sql_session *s = sql_session(world, db, i);
-        count += s->counted && s->socket != 0 && tcp_cookie(world, s->socket, s->peer) != 0 &&
-                 dns_was_used(world, id, s->peer, s->socket);
+        const struct sql_session *session = sql_session(world, db, i);
+        count += session->counted && session->socket != 0 &&
+                 tcp_cookie(world, session->socket, session->peer) != 0 &&
+                 dns_was_used(world, id, session->peer, session->socket);
     }
     return count;
 }
 
-static void list(const struct world *world, uint32_t id, struct text *answer)
+static void append_member_list(const struct world *world, uint32_t id, struct text *output)
 {
     const struct endpoint *endpoint = endpoint_of(world, id);
-    text_printf(answer, "%-16s %-10s %-12s %s\n", "Member", "Role", "State", "Connections");
+    text_printf(output, "%-16s %-10s %-12s %s\n", "Member", "Role", "State", "Connections");
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++) {
         const struct endpoint_node *node = &endpoint->nodes[i];
         const uint32_t database = endpoint_database(world, node);
@@ -233,35 +234,35 @@ static void list(const struct world *world, uint32_t id, struct text *answer)
         const char *state = !node->healthy    ? "unreachable"
                             : node->rejoining ? "rejoining"
                                               : "running";
-        text_printf(answer, "%-16s %-10s %-12s %u\n", node->name, role, state,
+        text_printf(output, "%-16s %-10s %-12s %u\n", node->name, role, state,
                     (unsigned)connections_to(world, id, database));
     }
 }
 
-static bool endpoint_tell(struct world *world, uint32_t id, const struct command *words,
-                          struct text *answer, struct error *error)
+static bool endpoint_tell(struct world *world, uint32_t id, const struct command *args,
+                          struct text *output, struct error *error)
 {
-    const char *verb = command_word(words, 0), *own = component_at(world, id)->name;
+    const char *verb = command_word(args, 0), *endpoint_name = component_at(world, id)->name;
     const bool planned = text_same_key(verb, "switchover");
     if (component_at(world, id)->paused)
-        return error_set(error, ERROR_NOT_UP, 0, own);
-    if (text_same_key(verb, "list") && words->count == 1) {
-        list(world, id, answer);
+        return error_set(error, ERROR_NOT_UP, 0, endpoint_name);
+    if (text_same_key(verb, "list") && args->count == 1) {
+        append_member_list(world, id, output);
         return true;
     }
-    if ((!planned && !text_same_key(verb, "failover")) || words->count > 2)
+    if ((!planned && !text_same_key(verb, "failover")) || args->count > 2)
         return error_set(error, &bad_command, 0, NULL);
     if (endpoint_of(world, id)->phase != ENDPOINT_WATCHING)
-        return error_set(error, &busy, 0, own);
+        return error_set(error, &promotion_in_progress, 0, endpoint_name);
     const char *target = dns_target_name(world, id);
     const struct endpoint_node *primary = node_named(endpoint_of(world, id), target);
     struct endpoint_node *candidate =
-        failover_candidate(world, id, words->count == 2 ? command_word(words, 1) : "");
+        failover_candidate(world, id, args->count == 2 ? command_word(args, 1) : "");
     if (candidate == NULL)
-        return error_set(error, &no_candidate, (uint16_t)(words->count - 1), own, target);
+        return error_set(error, &no_candidate, (uint16_t)(args->count - 1), endpoint_name, target);
     if (planned && (primary == NULL || !primary->healthy || dns_target(world, id) == 0))
-        return error_set(error, &no_primary, 0, own);
-    text_printf(answer, "promoting %s\n", candidate->name);
+        return error_set(error, &no_primary, 0, endpoint_name);
+    text_printf(output, "promoting %s\n", candidate->name);
     failover_begin(world, id, candidate, planned);
     return true;
 }
@@ -287,11 +288,12 @@ static uint32_t endpoint_leads_to(const struct world *world, uint32_t id, uint32
     return i == 0 ? dns_target(world, id) : 0;
 }
 
-static void endpoint_depends(const struct world *world, uint32_t id, struct dependencies *on)
+static void endpoint_depends(const struct world *world, uint32_t id,
+                             struct dependencies *dependencies)
 {
     const bool automatic = parameter_get(world, id, ENDPOINT_FAILOVER_AFTER) != UINT64_MAX;
-    (automatic ? dependency_add_replicas
-               : dependency_add)(world, on, (struct dependency){.part = dns_target(world, id)});
+    (automatic ? dependency_add_replicas : dependency_add)(
+        world, dependencies, (struct dependency){.part = dns_target(world, id)});
 }
 
 /* clang-format off */
@@ -350,7 +352,7 @@ const struct kind endpoint_kind = {
     .check = endpoint_check,
     .signal = endpoint_signal,
     .event = tick,
-    .socket = endpoint_socket,
+    .socket = endpoint_on_socket,
     .tell = endpoint_tell,
     .tells = "list|switchover|failover",
     .removed = endpoint_removed,

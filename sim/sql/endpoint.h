@@ -29,14 +29,14 @@ enum endpoint_phase {
 
 /* The primary or one of its replicas. It is identified by name, because it may be removed. */
 struct endpoint_node {
-    char name[NAME_BYTES]; /* An empty name marks a free slot. */
-    uint64_t check_ns;     /* The start of the check in flight. */
-    uint64_t silent_ns;    /* The start of the first check since its last response. */
-    uint64_t system;       /* The system identifier of its data when it last was healthy. */
+    char name[NAME_BYTES];        /* An empty name marks a free slot. */
+    uint64_t check_ns;            /* The start of the check in flight. */
+    uint64_t unanswered_since_ns; /* The start of the first check since its last response. */
+    uint64_t system_id;           /* The system identifier of its data when it last was healthy. */
     uint32_t socket;
-    uint8_t logged_in, checking, silent;
-    uint8_t healthy;   /* The node responded to the last check that has had a full interval. */
-    uint8_t repoint;   /* The node has yet to be pointed at the new primary. */
+    uint8_t logged_in, checking, unanswered;
+    uint8_t healthy;       /* The node responded to the last check that has had a full interval. */
+    uint8_t needs_repoint; /* The node has yet to be pointed at the new primary. */
     uint8_t rejoining; /* The node was repointed, but has not streamed from the new primary yet. */
 };
 
@@ -45,7 +45,7 @@ struct endpoint {
     struct endpoint_node nodes[ENDPOINT_MAX_NODES];
     uint32_t phase;     /* enum endpoint_phase */
     uint32_t candidate; /* An index into `nodes`, unless the phase is ENDPOINT_WATCHING. */
-    uint64_t phase_ns;
+    uint64_t phase_start_ns;
     uint64_t fenced; /* 1 while this promotion keeps the old primary read-only. */
     uint64_t failovers;
     event_id timer;
@@ -76,6 +76,6 @@ void failover_begin(struct world *world, uint32_t id, struct endpoint_node *cand
 void failover_tick(struct world *world, uint32_t id);
 /* Returns whether the primary came back with an empty disk while a replica still has its data. */
 bool failover_is_wiped(const struct world *world, uint32_t id, const struct endpoint_node *node);
-void failover_responded(struct world *world, uint32_t id, struct endpoint_node *node);
+void failover_on_response(struct world *world, uint32_t id, struct endpoint_node *node);
 
 #endif

@@ -3,7 +3,8 @@
 #include "sim/sql/endpoint.h"
 #include "sim/sql/replica_state.h"
 
-static void log_about(struct world *world, uint32_t id, const char *template, const char *name)
+static void log_failover_message(struct world *world, uint32_t id, const char *template,
+                                 const char *name)
 {
     char line[200];
     TEXT_TEMPLATE(&TEXT(line), template, name, dns_target_name(world, id));
@@ -11,11 +12,12 @@ static void log_about(struct world *world, uint32_t id, const char *template, co
 }
 
 /* Sets a text parameter now and for later starts. */
-static void text_parameter_set(struct world *world, uint32_t id, unsigned row, const char *text)
+static void set_text_parameter(struct world *world, uint32_t id, unsigned parameter,
+                               const char *text)
 {
     const ref blocks[] = {component_at(world, id)->running, component_at(world, id)->file};
     for (unsigned i = 0; i < 2; i++) {
-        uint64_t *value = (uint64_t *)arena_at(&world->region, blocks[i]) + row;
+        uint64_t *value = (uint64_t *)arena_at(&world->region, blocks[i]) + parameter;
         string_give(world, (ref)*value);
         *value = string_take(world, text);
     }
@@ -48,8 +50,8 @@ struct endpoint_node *failover_candidate(const struct world *world, uint32_t id,
         if (database == 0 || !node->healthy || node->rejoining ||
             is_target(world, id, node->name) || (name[0] != 0 && strcmp(name, node->name) != 0) ||
             !failover_covers(world, id, database) ||
-            replication_state_of(world, database)->receiver.bare ||
-            !replication_receiver(world, database, &row))
+            replication_state_of(world, database)->receiver.is_empty ||
+            !replication_receiver_row(world, database, &row))
             continue;
         if (best == NULL || row.received_lsn > max_lsn) {
             best = node;
@@ -63,11 +65,11 @@ bool failover_is_wiped(const struct world *world, uint32_t id, const struct endp
 {
     const uint32_t database = endpoint_database(world, node);
     if (database == 0 || !is_target(world, id, node->name) ||
-        node->system == replication_state_of(world, database)->lineage.system ||
+        node->system_id == replication_state_of(world, database)->lineage.system_id ||
         parameter_get(world, id, ENDPOINT_FAILOVER_AFTER) == UINT64_MAX)
         return false;
-    const struct endpoint_node *heir = failover_candidate(world, id, "");
-    return node->system != 0 && heir != NULL && heir->system == node->system;
+    const struct endpoint_node *candidate = failover_candidate(world, id, "");
+    return node->system_id != 0 && candidate != NULL && candidate->system_id == node->system_id;
 }
 
 /* --- The old primary and the other replicas --------------------------------------------------- */
@@ -77,24 +79,24 @@ static void fence(struct world *world, uint32_t id, uint32_t primary)
 {
     const struct sql *db = sql_of(world, primary);
     endpoint_of(world, id)->fenced = 1;
-    sql_read_only_set(world, primary, true);
+    sql_set_read_only(world, primary, true);
     for (uint32_t i = 1; is_postgres(world, primary) && i <= db->sessions.used; i++)
         if (sql_session(world, db, i)->peer != id)
             sql_session_end(world, primary, i, SQL_TERMINATED);
-    log_about(world, id, "set {1} read-only", "");
+    log_failover_message(world, id, "set {1} read-only", "");
 }
 
 static bool has_caught_up(const struct world *world, uint32_t id, uint32_t candidate)
 {
     const uint32_t primary = dns_target(world, id);
     struct receiver_row row;
-    if (primary == 0 || !replication_receiver(world, candidate, &row))
+    if (primary == 0 || !replication_receiver_row(world, candidate, &row))
         return false;
     const struct sql *db = sql_of(world, primary);
     for (uint32_t i = 1; i <= db->sessions.used; i++) {
-        const struct sql_session *s = sql_session(world, db, i);
-        if (s->state > SESSION_IDLE && s->statement.type != SQL_SELECT &&
-            s->statement_ns <= endpoint_of(world, id)->phase_ns)
+        const struct sql_session *session = sql_session(world, db, i);
+        if (session->state > SESSION_IDLE && session->statement.type != SQL_SELECT &&
+            session->statement_ns <= endpoint_of(world, id)->phase_start_ns)
             return false; /* This write began before the fence, so it may still commit. */
     }
     return row.received_lsn >= db->log.end;
@@ -102,48 +104,51 @@ static bool has_caught_up(const struct world *world, uint32_t id, uint32_t candi
 
 static void repoint(struct world *world, uint32_t id, struct endpoint_node *node, uint32_t database)
 {
-    node->repoint = 0;
+    node->needs_repoint = 0;
     if (is_target(world, id, node->name))
         return;
     node->rejoining = 1;
     /* A PostgreSQL standby rejects writes without the setting. */
-    sql_read_only_set(world, database, !is_postgres(world, database));
-    text_parameter_set(world, database, sql_text_row(SQL_REPLICAOF), dns_target_name(world, id));
+    sql_set_read_only(world, database, !is_postgres(world, database));
+    set_text_parameter(world, database, sql_text_parameter_index(SQL_REPLICAOF),
+                       dns_target_name(world, id));
     component_kind(world, database)->settled(world, database);
-    log_about(world, id, "{0} is now a read-only replica of {1}", node->name);
+    log_failover_message(world, id, "{0} is now a read-only replica of {1}", node->name);
 }
 
 static void rejoin(struct world *world, uint32_t id, struct endpoint_node *node, uint32_t database)
 {
     const struct receiver *receiver = &replication_state_of(world, database)->receiver;
-    if (receiver->streams) {
+    if (receiver->is_streaming) {
         node->rejoining = 0;
-    } else if (!receiver->anew && receiver->refusal != COPY_FINE &&
-               receiver->refusal != COPY_NO_BINLOG &&
-               node->system == replication_state_of(world, dns_target(world, id))->lineage.system) {
-        log_about(world, id, "{0} cannot follow {1}; reinitializing it from a full copy",
-                  node->name);
+    } else if (!receiver->wants_full_copy && receiver->refusal != REPL_NOT_REFUSED &&
+               receiver->refusal != REPL_REFUSED_NO_BINLOG &&
+               node->system_id ==
+                   replication_state_of(world, dns_target(world, id))->lineage.system_id) {
+        log_failover_message(world, id, "{0} cannot follow {1}; reinitializing it from a full copy",
+                             node->name);
         backup_reinitialize_standby(world, database);
     }
 }
 
 /* --- Promotion -------------------------------------------------------------------------------- */
 
-static void enter(struct world *world, uint32_t id, enum endpoint_phase phase)
+static void enter_phase(struct world *world, uint32_t id, enum endpoint_phase phase)
 {
     endpoint_of(world, id)->phase = phase;
-    endpoint_of(world, id)->phase_ns = world->now_ns;
+    endpoint_of(world, id)->phase_start_ns = world->now_ns;
 }
 
 void failover_begin(struct world *world, uint32_t id, struct endpoint_node *candidate, bool planned)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
     endpoint->candidate = (uint32_t)(candidate - endpoint->nodes);
-    enter(world, id, planned ? ENDPOINT_CATCHING_UP : ENDPOINT_PROMOTING);
+    enter_phase(world, id, planned ? ENDPOINT_CATCHING_UP : ENDPOINT_PROMOTING);
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++)
-        endpoint->nodes[i].repoint = endpoint->nodes[i].name[0] != 0;
-    log_about(world, id, planned ? "switchover from {1} to {0}" : "failover from {1} to {0}",
-              candidate->name);
+        endpoint->nodes[i].needs_repoint = endpoint->nodes[i].name[0] != 0;
+    log_failover_message(world, id,
+                         planned ? "switchover from {1} to {0}" : "failover from {1} to {0}",
+                         candidate->name);
     if (planned)
         fence(world, id, dns_target(world, id));
 }
@@ -154,46 +159,47 @@ static void promote(struct world *world, uint32_t id, struct endpoint_node *node
     replication_promote(world, database);
     if (sql_of(world, database)->replication.standby)
         return;
-    sql_read_only_set(world, database, false);
-    log_about(world, id, "promoted {0}; the DNS record moves from {1} to {0}", node->name);
-    text_parameter_set(world, id, DNS_TO, node->name);
+    sql_set_read_only(world, database, false);
+    log_failover_message(world, id, "promoted {0}; the DNS record moves from {1} to {0}",
+                         node->name);
+    set_text_parameter(world, id, DNS_TO, node->name);
     trace(world, id, TRACE_ENDPOINT_MOVED, database, 0);
-    node->repoint = 0;
+    node->needs_repoint = 0;
     endpoint->fenced = 0;
     endpoint->failovers++;
-    enter(world, id, ENDPOINT_WATCHING);
+    enter_phase(world, id, ENDPOINT_WATCHING);
 }
 
-static void cancel(struct world *world, uint32_t id)
+static void cancel_promotion(struct world *world, uint32_t id)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
-    log_about(world, id, "timed out waiting for {0}; {1} remains the primary",
-              endpoint->nodes[endpoint->candidate].name);
+    log_failover_message(world, id, "timed out waiting for {0}; {1} remains the primary",
+                         endpoint->nodes[endpoint->candidate].name);
     if (endpoint->fenced && dns_target(world, id) != 0)
-        sql_read_only_set(world, dns_target(world, id), false);
+        sql_set_read_only(world, dns_target(world, id), false);
     endpoint->fenced = 0;
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES; i++)
         if (failover_covers(world, id, endpoint_database(world, &endpoint->nodes[i])))
-            endpoint->nodes[i].repoint = 0;
-    enter(world, id, ENDPOINT_WATCHING);
+            endpoint->nodes[i].needs_repoint = 0;
+    enter_phase(world, id, ENDPOINT_WATCHING);
 }
 
-void failover_responded(struct world *world, uint32_t id, struct endpoint_node *node)
+void failover_on_response(struct world *world, uint32_t id, struct endpoint_node *node)
 {
     struct endpoint *endpoint = endpoint_of(world, id);
     const uint32_t database = endpoint_database(world, node);
     if (database == 0)
         return;
-    if (node->system == 0 || replication_state_of(world, database)->receiver.streams)
-        node->system = replication_state_of(world, database)->lineage.system;
+    if (node->system_id == 0 || replication_state_of(world, database)->receiver.is_streaming)
+        node->system_id = replication_state_of(world, database)->lineage.system_id;
     if (endpoint->phase == ENDPOINT_WATCHING) {
-        if (node->repoint)
+        if (node->needs_repoint)
             repoint(world, id, node, database);
         else if (node->rejoining && dns_target(world, id) != 0)
             rejoin(world, id, node, database);
     } else if (node == &endpoint->nodes[endpoint->candidate]) {
         if (endpoint->phase == ENDPOINT_CATCHING_UP && has_caught_up(world, id, database))
-            enter(world, id, ENDPOINT_PROMOTING);
+            enter_phase(world, id, ENDPOINT_PROMOTING);
         if (endpoint->phase == ENDPOINT_PROMOTING)
             promote(world, id, node, database);
     } else if (is_target(world, id, node->name) && !endpoint->fenced) {
@@ -201,21 +207,22 @@ void failover_responded(struct world *world, uint32_t id, struct endpoint_node *
     }
 }
 
-static void watch(struct world *world, uint32_t id, struct endpoint_node *node)
+static void watch_node(struct world *world, uint32_t id, struct endpoint_node *node)
 {
     const uint64_t delay_ns = parameter_get(world, id, ENDPOINT_FAILOVER_AFTER);
     const uint32_t database = endpoint_database(world, node);
     /* As under Patroni, a stopped database learns its role before it starts again. */
-    if (node->repoint && database != 0 && !component_at(world, database)->up)
+    if (node->needs_repoint && database != 0 && !component_at(world, database)->up)
         repoint(world, id, node, database);
-    if (!is_target(world, id, node->name) || !node->silent || delay_ns == UINT64_MAX ||
-        world->now_ns - node->silent_ns < delay_ns)
+    if (!is_target(world, id, node->name) || !node->unanswered || delay_ns == UINT64_MAX ||
+        world->now_ns - node->unanswered_since_ns < delay_ns)
         return;
     struct endpoint_node *candidate = failover_candidate(world, id, "");
     if (candidate != NULL)
         failover_begin(world, id, candidate, false);
     else
-        log_about(world, id, "{1} is down, but there is no healthy replica to promote", "");
+        log_failover_message(world, id, "{1} is down, but there is no healthy replica to promote",
+                             "");
 }
 
 void failover_tick(struct world *world, uint32_t id)
@@ -225,10 +232,10 @@ void failover_tick(struct world *world, uint32_t id)
     const uint64_t timeout_ns = parameter_get(world, id, ENDPOINT_PROMOTE_TIMEOUT);
     /* Replaying may take any time, as long as the candidate responds. */
     if (endpoint->phase == ENDPOINT_CATCHING_UP
-            ? world->now_ns - endpoint->phase_ns >= timeout_ns
-            : endpoint->phase == ENDPOINT_PROMOTING && candidate->silent &&
-                  world->now_ns - candidate->silent_ns >= timeout_ns)
-        cancel(world, id);
+            ? world->now_ns - endpoint->phase_start_ns >= timeout_ns
+            : endpoint->phase == ENDPOINT_PROMOTING && candidate->unanswered &&
+                  world->now_ns - candidate->unanswered_since_ns >= timeout_ns)
+        cancel_promotion(world, id);
     for (unsigned i = 0; i < ENDPOINT_MAX_NODES && endpoint->phase == ENDPOINT_WATCHING; i++)
-        watch(world, id, &endpoint->nodes[i]);
+        watch_node(world, id, &endpoint->nodes[i]);
 }

@@ -11,7 +11,7 @@ uint32_t history_table(const struct world *world)
     return world->history != 0 ? history_of(world)->table : 0;
 }
 
-static void scan_restart(struct history *history)
+static void restart_scan(struct history *history)
 {
     history->scan++;
     history->cursor = 0;
@@ -26,7 +26,7 @@ void history_set_table(struct world *world, uint32_t table)
     if (world->history == 0)
         return;
     history_of(world)->table = table;
-    scan_restart(history_of(world));
+    restart_scan(history_of(world));
 }
 
 /* --- Rooms and messages ----------------------------------------------------------------------- */
@@ -41,10 +41,10 @@ struct history_host *history_host_find(const struct world *world, uint32_t key)
     return NULL;
 }
 
-uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t seat)
+uint32_t history_user_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t user)
 {
     struct history *history = history_of(world);
-    const uint32_t key = ws_client_key(world, host), index = (seat - 1) / room_size;
+    const uint32_t key = ws_client_key(world, host), index = (user - 1) / room_size;
     struct history_host *entry = history_host_find(world, key);
     if (entry == NULL)
         entry = vector_push(&world->region, &history->hosts, sizeof *entry);
@@ -61,7 +61,7 @@ uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_siz
         *slot == 0 ? vector_push(&world->region, &history->rooms, sizeof *room) : NULL;
     if (room != NULL) {
         *room = (struct history_room){
-            .host_key = key, .number = index + 1, .first_seat = index * room_size + 1};
+            .host_key = key, .number = index + 1, .first_user = index * room_size + 1};
         *slot = history->rooms.count;
     }
     return *slot;
@@ -78,7 +78,7 @@ struct history_transmission *history_transmission_find(const struct world *world
     return transmission->message != 0 ? transmission : NULL;
 }
 
-static void transmission_add(struct world *world, uint32_t host, uint64_t number, uint32_t message)
+static void add_transmission(struct world *world, uint32_t host, uint64_t number, uint32_t message)
 {
     struct history_host *entry = history_host_find(world, ws_client_key(world, host));
     if (entry->transmissions.count == 0)
@@ -90,13 +90,13 @@ static void transmission_add(struct world *world, uint32_t host, uint64_t number
             added;
 }
 
-uint32_t history_new_request(struct world *world, uint32_t room, uint32_t seat)
+uint32_t history_new_request(struct world *world, uint32_t room, uint32_t user)
 {
     /* The request has no client, because a chat client's `duplicated` does not count writes. */
-    return request_new(world, 0, history_room_at(world, room)->number, seat);
+    return request_new(world, 0, history_room_at(world, room)->number, user);
 }
 
-uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t seat,
+uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t user,
                       const struct message *text)
 {
     struct vector *messages = &history_of(world)->messages;
@@ -107,14 +107,14 @@ uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_
         return 0;
     *message = (struct history_message){.number = text->ws.number,
                                         .sent_ns = text->ws.sent_ns,
-                                        .request = history_new_request(world, room, seat),
+                                        .request = history_new_request(world, room, user),
                                         .sender_key = text->ws.who.client,
                                         .room = room,
                                         .recipients = text->ws.room.count,
                                         .frame_bytes = text->bytes,
-                                        .unsettled = text->ws.room.count,
+                                        .undelivered = text->ws.room.count,
                                         .receipts = receipts};
-    transmission_add(world, host, text->ws.number, messages->count);
+    add_transmission(world, host, text->ws.number, messages->count);
     return messages->count;
 }
 
@@ -129,9 +129,9 @@ uint64_t history_resend(struct world *world, uint32_t host, uint32_t message, ui
         .bytes = sent->frame_bytes,
         .type = WS_TEXT,
         .ws = {.number = number,
-               .room = {history_room_at(world, sent->room)->first_seat, sent->recipients},
+               .room = {history_room_at(world, sent->room)->first_user, sent->recipients},
                .sent_ns = sent->sent_ns}};
-    transmission_add(world, host, number, message);
+    add_transmission(world, host, number, message);
     return sent->number;
 }
 
@@ -146,7 +146,7 @@ uint32_t history_message(const struct world *world, uint32_t host_key, uint64_t 
     return found != NULL ? found->message : 0;
 }
 
-uint32_t history_request(const struct world *world, uint32_t message)
+uint32_t history_request_id(const struct world *world, uint32_t message)
 {
     return history_message_at(world, message)->request;
 }
@@ -170,15 +170,15 @@ uint32_t history_message_with_id(const struct world *world, int64_t key)
 }
 
 /* A row that an earlier scan found keeps its ID, and any other row gets the room's next ID. */
-static void insert_note(struct world *world, uint32_t index, const struct table_insert *insert)
+static void record_insert(struct world *world, uint32_t index, const struct table_insert *insert)
 {
     struct history_message *message = history_message_at(world, index);
     const uint32_t scan = history_of(world)->scan;
     const uint64_t identity = insert->write != 0 ? insert->write : ~insert->time_ns;
     if (message->scan != scan)
-        message->found = 0;
+        message->found_count = 0;
     message->scan = scan;
-    uint32_t id = message->found < message->rows ? message->last_id : 0;
+    uint32_t id = message->found_count < message->row_count ? message->last_id : 0;
     struct history_row *row = NULL;
     for (; id != 0; id = row->previous) {
         row = history_row_at(world, message->room, id);
@@ -192,11 +192,11 @@ static void insert_note(struct world *world, uint32_t index, const struct table_
             return;
         *row = (struct history_row){identity, index, .previous = message->last_id};
         id = message->last_id = rows->count;
-        message->rows++;
+        message->row_count++;
     }
     row->scan = scan;
-    row->ordinal = ++message->found;
-    message->last_found = id;
+    row->ordinal = ++message->found_count;
+    message->last_found_id = id;
 }
 
 /* While the table's target leads to no database, the rows are as they were last read. */
@@ -206,20 +206,20 @@ static bool table_is_reachable(const struct world *world)
 }
 
 /* After a failover or a loss of commits, the whole table is read again. */
-static void inserts_read(struct world *world)
+static void read_new_inserts(struct world *world)
 {
     struct history *history = history_of(world);
     if (!table_is_reachable(world))
         return;
     const uint64_t epoch = table_epoch(world, history->table);
     if (history->table_epoch != epoch)
-        scan_restart(history);
+        restart_scan(history);
     history->table_epoch = epoch;
     struct table_insert insert = {.next = history->cursor};
     while (table_next_insert(world, history->table, &insert)) {
         const uint32_t message = history_message_with_id(world, insert.key);
         if (message != 0 && history_message_at(world, message)->sent_ns <= insert.time_ns)
-            insert_note(world, message, &insert);
+            record_insert(world, message, &insert);
     }
     history->cursor = insert.next;
 }
@@ -231,31 +231,32 @@ static bool row_exists(const struct world *world, const struct history_row *row)
     const struct history_message *message = history_message_at(world, row->message);
     if (row->scan != history->scan || !table_is_reachable(world))
         return row->scan == history->scan;
-    return message->found - row->ordinal < table_row(world, history->table, message->request).count;
+    return message->found_count - row->ordinal <
+           table_row(world, history->table, message->request).count;
 }
 
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number)
 {
-    inserts_read(world);
+    read_new_inserts(world);
     struct history_transmission *transmission = history_transmission_find(world, host_key, number);
     const struct history_message *message = history_message_at(world, transmission->message);
-    const uint32_t id = message->last_found;
+    const uint32_t id = message->last_found_id;
     if (id != 0 && row_exists(world, history_row_at(world, message->room, id)))
         transmission->id = id;
 }
 
-void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max,
+void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max_messages,
                        struct history_page *page)
 {
-    inserts_read(world);
-    *page = (struct history_page){.until = history_room_at(world, room)->rows.count};
-    for (uint32_t id = after + 1; id <= page->until && page->count < max; id++) {
+    read_new_inserts(world);
+    *page = (struct history_page){.last_id = history_room_at(world, room)->rows.count};
+    for (uint32_t id = after + 1; id <= page->last_id && page->count < max_messages; id++) {
         const struct history_row *row = history_row_at(world, room, id);
         if (!row_exists(world, row))
             continue;
         page->bytes += ws_data_bytes(history_message_at(world, row->message)->frame_bytes, true);
         page->ids[page->count++] = id;
-        if (page->count == max)
-            page->until = id;
+        if (page->count == max_messages)
+            page->last_id = id;
     }
 }

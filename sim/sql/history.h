@@ -28,7 +28,7 @@ enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP };
 /* What one recipient has been shown of one message.  The times, `recovered_by` and `duplicates`
  * cover the last 65,536 recoveries and duplicates of the world, and are 0 for older ones. */
 struct history_receipt {
-    bool shown;
+    bool is_displayed;
     bool recovered; /* Becomes false again if the original live copy arrives later. */
     enum history_source recovered_by;
     uint64_t recovered_ns;
@@ -39,21 +39,21 @@ struct history_receipt {
 };
 /* `number` is that of TRACE_MESSAGE_SENT.  The result is all zeros for an unknown message. */
 struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
-                                          uint32_t seat);
+                                          uint32_t user);
 
 struct history_gap {
-    uint32_t highest; /* The highest ID that the member has received. */
-    uint32_t open;    /* IDs below it that the member lacks and that no catch-up has closed. */
-    uint32_t behind;  /* IDs of the room above it, which the member cannot know about. */
+    uint32_t highest;      /* The highest ID that the member has received. */
+    uint32_t missing;      /* IDs below it that the member lacks and that no catch-up has closed. */
+    uint32_t unseen_newer; /* IDs of the room above it, which the member cannot know about. */
 };
-struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t seat);
+struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t user);
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
 /* Returns the room of a user. A change of `room_size` starts new rooms with empty histories. */
-uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t seat);
+uint32_t history_user_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t user);
 /* Records the first transmission, a WS_TEXT, and gives the message its `id`. */
-uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t seat,
+uint32_t history_send(struct world *world, uint32_t host, uint32_t room, uint32_t user,
                       const struct message *text);
 /* Fills in another transmission of a message, under a new number.  Returns the first number. */
 uint64_t history_resend(struct world *world, uint32_t host, uint32_t message, uint64_t number,
@@ -64,42 +64,42 @@ uint32_t history_room_of(const struct world *world, uint32_t message);
 
 uint32_t history_message(const struct world *world, uint32_t host_key, uint64_t number);
 /* Returns the message's `id` for routes (sim/ledger/requests.h). */
-uint32_t history_request(const struct world *world, uint32_t message);
+uint32_t history_request_id(const struct world *world, uint32_t message);
 /* Returns a new `id` for routes, with the room's number as `key` and the user's number as
  * `user`. */
-uint32_t history_new_request(struct world *world, uint32_t room, uint32_t seat);
+uint32_t history_new_request(struct world *world, uint32_t room, uint32_t user);
 /* From now on, this transmission is delivered under the ID of its message's newest row. */
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number);
 
 struct history_page {
-    uint64_t bytes; /* Total size of the message bodies. */
-    uint32_t until; /* The last ID of a full page, and otherwise the room's newest ID. */
+    uint64_t bytes;   /* Total size of the message bodies. */
+    uint32_t last_id; /* The last ID of a full page, and otherwise the room's newest ID. */
     uint32_t count;
     uint32_t ids[HISTORY_PAGE_MAX];
 };
 /* Lists up to `max_messages` stored messages above the ID `after`, without deleted and lost
  * rows. */
-void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max,
+void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max_messages,
                        struct history_page *page);
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Counts a WS_DELIVERY.  Returns false if the recipient had already been shown the message. */
-bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
+bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
                           const struct message *delivery);
 /* Counts one message of a page.  Returns true, with the time when the message was sent, if it was
  * addressed to the recipient and had not been shown yet. */
-bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,
+bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
                             uint64_t *sent_ns);
 /* Records that a page has covered the IDs above `after`, up to and including `last_id`. */
-void history_close_gap(struct world *world, uint32_t room, uint32_t seat, uint32_t after,
-                       uint32_t until);
+void history_close_gap(struct world *world, uint32_t room, uint32_t user, uint32_t after,
+                       uint32_t last_id);
 
 struct history_position {
     uint32_t contiguous; /* Every ID up to this one was received, or skipped by a page. */
     uint32_t highest;
 };
 struct history_position history_position_of(const struct world *world, uint32_t room,
-                                            uint32_t seat);
+                                            uint32_t user);
 
 #endif

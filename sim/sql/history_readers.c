@@ -15,25 +15,25 @@ struct history_reader {
 struct history_event {
     uint64_t time_ns;
     uint32_t previous; /* The message's previous event. */
-    uint32_t seat : 29, source : 2, is_duplicate : 1;
+    uint32_t user : 29, source : 2, is_duplicate : 1;
 };
 
 /* --- IDs -------------------------------------------------------------------------------------- */
 
-static struct history_reader *reader_find(const struct world *world, uint32_t room, uint32_t seat)
+static struct history_reader *reader_find(const struct world *world, uint32_t room, uint32_t user)
 {
     const struct history_room *entry = history_room_at(world, room);
-    const uint32_t index = seat - entry->first_seat;
+    const uint32_t index = user - entry->first_user;
     return index < entry->readers.count ? vector_at(&world->region, &entry->readers, index) : NULL;
 }
 
-static struct history_reader *reader_need(struct world *world, uint32_t room, uint32_t seat)
+static struct history_reader *reader_ensure(struct world *world, uint32_t room, uint32_t user)
 {
     struct history_room *entry = history_room_at(world, room);
-    assert(seat >= entry->first_seat);
-    vector_reach(&world->region, &entry->readers, seat - entry->first_seat,
+    assert(user >= entry->first_user);
+    vector_reach(&world->region, &entry->readers, user - entry->first_user,
                  sizeof(struct history_reader));
-    return reader_find(world, room, seat);
+    return reader_find(world, room, user);
 }
 
 static uint64_t *id_word(const struct world *world, const struct history_reader *reader,
@@ -47,9 +47,9 @@ static bool reader_has(const struct world *world, const struct history_reader *r
     return id / 64 < reader->ids.count && (*id_word(world, reader, id) >> id % 64 & 1) != 0;
 }
 
-bool history_has_id(const struct world *world, uint32_t room, uint32_t seat, uint32_t id)
+bool history_has_id(const struct world *world, uint32_t room, uint32_t user, uint32_t id)
 {
-    const struct history_reader *reader = reader_find(world, room, seat);
+    const struct history_reader *reader = reader_find(world, room, user);
     return reader != NULL && reader_has(world, reader, id);
 }
 
@@ -72,20 +72,20 @@ static bool reader_add(struct world *world, struct history_reader *reader, uint3
     return true;
 }
 
-void history_close_gap(struct world *world, uint32_t room, uint32_t seat, uint32_t after,
-                       uint32_t until)
+void history_close_gap(struct world *world, uint32_t room, uint32_t user, uint32_t after,
+                       uint32_t last_id)
 {
-    struct history_reader *reader = reader_need(world, room, seat);
+    struct history_reader *reader = reader_ensure(world, room, user);
     if (reader == NULL || after > reader->position.contiguous ||
-        until <= reader->position.contiguous)
+        last_id <= reader->position.contiguous)
         return;
-    reader->position.contiguous = until;
+    reader->position.contiguous = last_id;
     reader_advance(world, reader);
 }
 
-struct history_position history_position_of(const struct world *world, uint32_t room, uint32_t seat)
+struct history_position history_position_of(const struct world *world, uint32_t room, uint32_t user)
 {
-    const struct history_reader *reader = reader_find(world, room, seat);
+    const struct history_reader *reader = reader_find(world, room, user);
     return reader != NULL ? reader->position : (struct history_position){0};
 }
 
@@ -106,7 +106,7 @@ static void receipt_set(struct world *world, struct history_message *message, ui
     uint8_t *byte = (uint8_t *)arena_at(&world->region, message->receipts) + index / 4;
     const uint32_t shift = index % 4 * 2;
     *byte = (uint8_t)((*byte & ~(3u << shift)) | (unsigned)receipt << shift);
-    if (receipt != RECEIPT_DELIVERED || --message->unsettled != 0)
+    if (receipt != RECEIPT_DELIVERED || --message->undelivered != 0)
         return;
     arena_give(&world->region, message->receipts, receipts_bytes(message->recipients));
     message->receipts = 0;
@@ -117,30 +117,31 @@ static struct history_event *event_at(const struct world *world, uint32_t event)
     return vector_at(&world->region, &history_of(world)->events, (event - 1) % EVENTS_MAX);
 }
 
-static void event_add(struct world *world, struct history_message *message, uint32_t seat,
-                      enum history_source source, bool is_duplicate)
+static void record_event(struct world *world, struct history_message *message, uint32_t user,
+                         enum history_source source, bool is_duplicate)
 {
     struct history *history = history_of(world);
     const uint32_t host = ws_client_of(world, history_room_at(world, message->room)->host_key);
     if (host != 0)
         trace(world, host, is_duplicate ? TRACE_MESSAGE_DUPLICATED : TRACE_MESSAGE_RECOVERED,
-              message->number, seat);
+              message->number, user);
     if (!vector_reach(&world->region, &history->events, history->last_event % EVENTS_MAX,
                       sizeof(struct history_event)))
         return;
     *event_at(world, ++history->last_event) = (struct history_event){
-        world->now_ns, message->last_event, seat & 0x1fffffff, source & 3, is_duplicate};
+        world->now_ns, message->last_event, user & 0x1fffffff, source & 3, is_duplicate};
     message->last_event = history->last_event;
 }
 
 /* Returns true if an intended recipient is shown the message for the first time. */
-static bool receive(struct world *world, struct history_transmission copy, uint32_t seat,
-                    enum history_source source)
+static bool receive_transmission(struct world *world, struct history_transmission transmission,
+                                 uint32_t user, enum history_source source)
 {
-    struct history_message *message = history_message_at(world, copy.message);
-    struct history_reader *reader = reader_need(world, message->room, seat);
-    const uint32_t index = seat - history_room_at(world, message->room)->first_seat;
-    const bool is_shown = reader != NULL && (copy.id == 0 || reader_add(world, reader, copy.id));
+    struct history_message *message = history_message_at(world, transmission.message);
+    struct history_reader *reader = reader_ensure(world, message->room, user);
+    const uint32_t index = user - history_room_at(world, message->room)->first_user;
+    const bool is_displayed =
+        reader != NULL && (transmission.id == 0 || reader_add(world, reader, transmission.id));
     if (index >= message->recipients) /* The member joined the room after the message was sent. */
         return false;
     const enum receipt before = receipt_get(world, message, index);
@@ -151,55 +152,56 @@ static bool receive(struct world *world, struct history_transmission copy, uint3
         sums->recoveries_undone += before == RECEIPT_RECOVERED;
         receipt_set(world, message, index, RECEIPT_DELIVERED);
     }
-    if (!is_shown)
+    if (!is_displayed)
         return false;
-    sums->out_of_order += copy.id != 0 && copy.id < reader->position.highest;
+    sums->out_of_order += transmission.id != 0 && transmission.id < reader->position.highest;
     if (before != RECEIPT_NONE) {
         sums->duplicated++;
-        event_add(world, message, seat, source, true);
+        record_event(world, message, user, source, true);
     } else if (source != HISTORY_LIVE) {
         sums->recovered++;
         receipt_set(world, message, index, RECEIPT_RECOVERED);
-        event_add(world, message, seat, source, false);
+        record_event(world, message, user, source, false);
     }
     return before == RECEIPT_NONE;
 }
 
-bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,
+bool history_receive_live(struct world *world, uint32_t host, uint32_t user,
                           const struct message *delivery)
 {
-    const struct history_transmission *copy =
+    const struct history_transmission *transmission =
         history_transmission_find(world, ws_client_key(world, host), delivery->ws.number);
     /* After `join=` has changed, a late delivery can bear the number of another room's message. */
-    if (copy == NULL ||
-        seat < history_room_at(world, history_room_of(world, copy->message))->first_seat)
+    if (transmission == NULL ||
+        user < history_room_at(world, history_room_of(world, transmission->message))->first_user)
         return true;
     /* A copy that a bus repeats has no client either, so it is treated like a resend. */
-    return receive(world, *copy, seat,
-                   delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
+    return receive_transmission(world, *transmission, user,
+                                delivery->ws.who.client != 0 ? HISTORY_LIVE : HISTORY_RESEND);
 }
 
-bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, uint32_t id,
+bool history_receive_stored(struct world *world, uint32_t room, uint32_t user, uint32_t id,
                             uint64_t *sent_ns)
 {
     const uint32_t message = history_row_at(world, room, id)->message;
     *sent_ns = history_message_at(world, message)->sent_ns;
-    return receive(world, (struct history_transmission){message, id}, seat, HISTORY_CATCH_UP);
+    return receive_transmission(world, (struct history_transmission){message, id}, user,
+                                HISTORY_CATCH_UP);
 }
 
 /* --- Queries for screens ---------------------------------------------------------------------- */
 
 struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
-                                          uint32_t seat)
+                                          uint32_t user)
 {
     const uint32_t found = history_message(world, ws_client_key(world, host), number);
     if (found == 0)
         return (struct history_receipt){0};
     const struct history_message *message = history_message_at(world, found);
-    const uint32_t index = seat - history_room_at(world, message->room)->first_seat;
+    const uint32_t index = user - history_room_at(world, message->room)->first_user;
     const enum receipt state =
         index < message->recipients ? receipt_get(world, message, index) : RECEIPT_NONE;
-    struct history_receipt receipt = {.shown = state != RECEIPT_NONE,
+    struct history_receipt receipt = {.is_displayed = state != RECEIPT_NONE,
                                       .recovered = state == RECEIPT_RECOVERED,
                                       .id = message->last_id,
                                       .resends = message->resends};
@@ -207,7 +209,7 @@ struct history_receipt history_receipt_of(const struct world *world, uint32_t ho
          at != 0 && history_of(world)->last_event - at < EVENTS_MAX;
          at = event_at(world, at)->previous) {
         const struct history_event *event = event_at(world, at);
-        if (event->seat != seat)
+        if (event->user != user)
             continue;
         if (event->is_duplicate && receipt.duplicates++ == 0)
             receipt.duplicated_ns = event->time_ns;
@@ -219,21 +221,22 @@ struct history_receipt history_receipt_of(const struct world *world, uint32_t ho
     return receipt;
 }
 
-struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t seat)
+struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t user)
 {
     const struct history_host *entry = history_host_find(world, ws_client_key(world, host));
-    const uint32_t index = entry != NULL ? (seat - 1) / entry->room_size : 0;
+    const uint32_t index = entry != NULL ? (user - 1) / entry->room_size : 0;
     const uint32_t room = entry != NULL && index < entry->rooms.count
                               ? *(uint32_t *)vector_at(&world->region, &entry->rooms, index)
                               : 0;
     if (room == 0)
         return (struct history_gap){0};
-    const struct history_position at = history_position_of(world, room, seat);
-    const uint32_t known = at.highest > at.contiguous ? at.highest : at.contiguous;
-    struct history_gap gap = {.highest = at.highest,
-                              .behind = history_room_at(world, room)->rows.count - known};
-    const struct history_reader *reader = reader_find(world, room, seat);
-    for (uint32_t id = at.contiguous + 1; id < at.highest; id++)
-        gap.open += !reader_has(world, reader, id);
+    const struct history_position position = history_position_of(world, room, user);
+    const uint32_t known =
+        position.highest > position.contiguous ? position.highest : position.contiguous;
+    struct history_gap gap = {.highest = position.highest,
+                              .unseen_newer = history_room_at(world, room)->rows.count - known};
+    const struct history_reader *reader = reader_find(world, room, user);
+    for (uint32_t id = position.contiguous + 1; id < position.highest; id++)
+        gap.missing += !reader_has(world, reader, id);
     return gap;
 }

@@ -26,7 +26,7 @@ struct history_transmission {
 };
 
 struct history_room {
-    uint32_t host_key, number, first_seat, unused;
+    uint32_t host_key, number, first_user, unused;
     struct vector rows;    /* By ID minus 1. */
     struct vector readers; /* Indexed by user minus first_user. */
 };
@@ -44,10 +44,11 @@ struct history_message {
     uint64_t number, sent_ns; /* These describe the first transmission. */
     uint32_t request;         /* Its `id`.  The messages are sorted by it. */
     uint32_t sender_key, room, recipients, frame_bytes, resends;
-    uint32_t last_id, rows;           /* Its newest row, and how many it has ever had. */
-    uint32_t scan, found, last_found; /* The rows that this scan has found, and the last ID. */
-    uint32_t unsettled;               /* Recipients that are not RECEIPT_DELIVERED. */
-    ref receipts;                     /* Two bits per recipient; freed when `undelivered` reaches 0. */
+    uint32_t last_id, row_count; /* Its newest row, and how many it has ever had. */
+    uint32_t scan, found_count,
+        last_found_id;    /* The rows that this scan has found, and the last ID. */
+    uint32_t undelivered; /* Recipients that are not RECEIPT_DELIVERED. */
+    ref receipts;         /* Two bits per recipient; freed when `undelivered` reaches 0. */
     uint32_t last_event;
 };
 
@@ -83,6 +84,6 @@ struct history_transmission *history_transmission_find(const struct world *world
                                                        uint64_t number);
 /* Returns the message whose `id` is this key of the table, or 0. */
 uint32_t history_message_with_id(const struct world *world, int64_t key);
-bool history_has_id(const struct world *world, uint32_t room, uint32_t seat, uint32_t id);
+bool history_has_id(const struct world *world, uint32_t room, uint32_t user, uint32_t id);
 
 #endif

@@ -5,7 +5,7 @@
 #include "sim/engine/world.h"
 
 #define HISTORY_VIEW_ENTRIES 24u
-#define HISTORY_VIEW_SEATS   64u
+#define HISTORY_VIEW_USERS   64u
 
 enum history_mark {
     HISTORY_DELIVERED,
@@ -22,14 +22,14 @@ struct history_entry {
     bool is_stored; /* False also if the row was deleted or lost. */
     /* A bit for each user. A user has no mark if they joined later, or if they were shown the
      * message only under another ID. */
-    uint64_t seats[HISTORY_MARKS];
+    uint64_t users[HISTORY_MARKS];
 };
 
 struct history_view {
     uint32_t database; /* The database with the history table, or 0 if there is no history. */
     uint32_t count;
     struct history_entry entries[HISTORY_VIEW_ENTRIES]; /* In the order of their IDs. */
-    uint32_t highest[HISTORY_VIEW_SEATS];               /* The highest ID that each user has received. */
+    uint32_t highest[HISTORY_VIEW_USERS]; /* The highest ID that each user has received. */
 };
 
 /* `host` is the client that numbers the users, or 0. */

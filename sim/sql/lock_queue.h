@@ -31,44 +31,45 @@ struct lock_object {
 
 /* PostgreSQL waits for a row in two steps, and each wait has its own timers. */
 enum row_wait {
-    ROW_QUEUED,     /* Waiting for the tuple lock. All other waits also have this value. */
-    ROW_TUPLE_LOCK, /* Holds the tuple lock and waits for the transaction that has the row. */
-    ROW_FOLLOWS     /* Followed an update to a new row version, and needs no tuple lock. */
+    ROW_QUEUED,         /* Waiting for the tuple lock. All other waits also have this value. */
+    ROW_TUPLE_LOCK,     /* Holds the tuple lock and waits for the transaction that has the row. */
+    ROW_FOLLOWED_UPDATE /* Followed an update to a new row version, and needs no tuple lock. */
 };
 
 enum locked_index { LOCKED_PRIMARY = 1, LOCKED_UNIQUE = 2 };
 
 struct claim {
-    uint32_t before, next; /* Links among the holders or the waiters. */
-    uint32_t next_held;    /* The session's next claim. */
-    uint32_t thing, session;
-    uint8_t mode;     /* enum lock_mode */
-    uint8_t kind;     /* enum lock_kind */
-    uint8_t step;     /* enum row_wait */
-    uint8_t passes;   /* The claim does not wait for the claims ahead of it. */
-    uint64_t indexes; /* With a secondary UNIQUE key, the bits of enum locked_index. */
+    uint32_t prev, next; /* Links among the holders or the waiters. */
+    uint32_t next_held;  /* The session's next claim. */
+    uint32_t object, session;
+    uint8_t mode;        /* enum lock_mode */
+    uint8_t kind;        /* enum lock_kind */
+    uint8_t step;        /* enum row_wait */
+    uint8_t skips_queue; /* The claim does not wait for the claims ahead of it. */
+    uint64_t indexes;    /* With a secondary UNIQUE key, the bits of enum locked_index. */
     uint64_t since_ns;
     int64_t key, last; /* As in struct lock_target. */
-    int64_t shown_key; /* For reports: the key of the row, or of the insert that waits for a gap. */
+    int64_t
+        reported_key; /* For reports: the key of the row, or of the insert that waits for a gap. */
 };
 
 /* The lock state of a session. */
 struct locker {
     uint32_t tables, rows; /* Lists of the claims that the session holds. */
     uint32_t row_count;
-    uint32_t structures; /* InnoDB's lock structures, for declared tables. */
-    uint64_t kinds[2];   /* Which of them exist: 16 bits for each table, modulo 8. */
-    uint32_t wanted;     /* The claim that is waiting. */
+    uint32_t structures;    /* InnoDB's lock structures, for declared tables. */
+    uint64_t kinds[2];      /* Which of them exist: 16 bits for each table, modulo 8. */
+    uint32_t waiting_claim; /* The claim that is waiting. */
     /* The last deadlock search that found the session, and its predecessor in that search. */
-    uint32_t search, from;
+    uint32_t search, predecessor;
     uint32_t next_found;
     uint16_t committed;
-    uint16_t has_named; /* `tables` may contain named locks. */
-    uint64_t row_wait;  /* The value of row_waits when its wait for a row began. */
-    uint64_t timers_ns; /* When the timers of its wait last started. */
-    uint64_t turn;      /* Distinguishes the events of this wait from those of earlier ones. */
+    uint16_t has_named;          /* `tables` may contain named locks. */
+    uint64_t row_waits_at_start; /* The value of row_waits when its wait for a row began. */
+    uint64_t timers_start_ns;    /* When the timers of its wait last started. */
+    uint64_t wait_id; /* Distinguishes the events of this wait from those of earlier ones. */
     uint64_t timeout_ns;
-    event_id end, look;
+    event_id end_event, deadlock_check;
 };
 
 /* A handle to the locks of one database, valid during one call. */
@@ -90,9 +91,9 @@ static inline unsigned dialect_of(const struct lock_set *set)
     return sql_of(set->world, set->id)->dialect;
 }
 
-static inline struct lock_object *lock_object_at(const struct lock_set *set, uint32_t thing)
+static inline struct lock_object *lock_object_at(const struct lock_set *set, uint32_t object)
 {
-    return rows_at(set->region, &set->locks->things, sizeof(struct lock_object), thing);
+    return rows_at(set->region, &set->locks->objects, sizeof(struct lock_object), object);
 }
 static inline struct claim *claim_at(const struct lock_set *set, uint32_t claim)
 {
@@ -100,7 +101,7 @@ static inline struct claim *claim_at(const struct lock_set *set, uint32_t claim)
 }
 static inline bool claim_is_named(const struct lock_set *set, uint32_t claim)
 {
-    return (lock_object_at(set, claim_at(set, claim)->thing)->table & LOCK_NAMED) != 0;
+    return (lock_object_at(set, claim_at(set, claim)->object)->table & LOCK_NAMED) != 0;
 }
 /* Returns NULL if the session has never requested a lock. */
 static inline struct locker *locker_at(const struct lock_set *set, uint32_t session)
@@ -124,34 +125,34 @@ extern const uint16_t lock_conflicts[LOCK_MODES];
 uint32_t lock_object_find(const struct lock_set *set, uint32_t table, uint64_t key,
                           uint32_t row); /* Returns 0 if it is not locked. */
 /* These find or create the entry, and return NULL or 0 if the region is full. */
-struct locker *locker_need(const struct lock_set *set, uint32_t session);
-uint32_t lock_object_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row);
-void lock_object_drop(const struct lock_set *set, uint32_t thing);
+struct locker *locker_ensure(const struct lock_set *set, uint32_t session);
+uint32_t lock_object_ensure(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row);
+void lock_object_drop(const struct lock_set *set, uint32_t object);
 void lock_objects_clear(const struct lock_set *set);
 
 /* Returns the modes in which a session holds a table, or an object in a declared table. */
-uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing);
+uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t object);
 /* Returns whether the claim is compatible with the current holders, ignoring the queue. */
-bool claim_fits(const struct lock_set *set, const struct claim *entry);
+bool claim_is_compatible(const struct lock_set *set, const struct claim *entry);
 /* Returns whether a holder blocks a claim that waits for these modes. */
-static inline bool claim_blocks(const struct claim *holder, const struct claim *wanted,
+static inline bool claim_blocks(const struct claim *holder, const struct claim *request,
                                 uint32_t modes)
 {
-    return holder->session != wanted->session && (modes & MODE_BIT(holder->mode)) != 0 &&
-           holder->key <= wanted->last && wanted->key <= holder->last;
+    return holder->session != request->session && (modes & MODE_BIT(holder->mode)) != 0 &&
+           holder->key <= request->last && request->key <= holder->last;
 }
 /* Returns the modes that a waiting claim waits for, either itself or through the claims ahead of
  * it. */
-uint32_t modes_awaited(const struct lock_set *set, const struct claim *wanted);
+uint32_t modes_awaited(const struct lock_set *set, const struct claim *request);
 
-enum claim_state { CLAIM_HELD, CLAIM_FITS, CLAIM_BLOCKED };
+enum claim_state { CLAIM_HELD, CLAIM_GRANTABLE, CLAIM_BLOCKED };
 /* Fills in the claim for a lock in a declared table. Its `object` is 0 if nothing is locked. */
 enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
                                const struct lock_target *target, enum lock_mode mode,
                                struct claim *claim);
 void claim_hold(const struct lock_set *set, uint32_t claim);
 /* Returns the next locked row of a declared table after this object, or 0 if there is none. */
-uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t thing);
+uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t object);
 /* Inserts the claim ahead of the claim `before`, or at the end if that is 0. */
 void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t claim,
                   uint32_t before);
@@ -161,7 +162,7 @@ void claim_remove(const struct lock_set *set, struct claim_list *list, uint32_t 
  * earlier waiters whose modes conflict. Stores at most `capacity` sessions and returns their
  * number. */
 uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *sessions,
-                       uint32_t room);
+                       uint32_t capacity);
 
 /* --- deadlock.c ------------------------------------------------------------------------------- */
 
@@ -171,18 +172,18 @@ uint32_t deadlock_choose_victim(const struct lock_set *set, uint32_t start, uint
 /* --- lock_innodb.c ---------------------------------------------------------------------------- */
 
 /* Gives the sessions whose full scans have passed a row their locks on that row. */
-void scans_convert(const struct lock_set *set, const struct lock_target *target);
+void convert_scan_locks(const struct lock_set *set, const struct lock_target *target);
 /* Counts the structures for a lock that the session is about to hold or to wait for. */
-void structures_count(const struct lock_set *set, const struct lock_target *target,
-                      const struct claim *claim, enum claim_state state);
+void count_lock_structures(const struct lock_set *set, const struct lock_target *target,
+                           const struct claim *claim, enum claim_state state);
 /* Counts the structure for a row that is locked in two indexes. */
-void structures_count_second_index(const struct lock_set *set, uint32_t session, uint32_t table,
-                                   bool exclusive);
+void count_second_index_structure(const struct lock_set *set, uint32_t session, uint32_t table,
+                                  bool exclusive);
 uint64_t locker_weight(const struct lock_set *set, uint32_t session);
 /* Returns the one session that a waiter in a declared table is known to wait for, or 0. */
-uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted);
+uint32_t innodb_blocker(const struct lock_set *set, const struct claim *request);
 
 /* Returns the waiter that gets a released row in MySQL. */
-uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing);
+uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t object);
 
 #endif

@@ -11,22 +11,22 @@
 #define LOCK_VIEW_WAITERS 32u
 
 enum lock_activity {
-    LOCK_DOING_SELECT, /* Statements of an application. */
-    LOCK_DOING_WRITE,
-    LOCK_DOING_LONG_TRANSACTION, /* This and the following are admin sessions. */
-    LOCK_DOING_ALTER,
-    LOCK_DOING_LOCK,
-    LOCK_DOING_DROP,
-    LOCK_DOING_DUMP
+    LOCK_ACTIVITY_SELECT, /* Statements of an application. */
+    LOCK_ACTIVITY_WRITE,
+    LOCK_ACTIVITY_LONG_TRANSACTION, /* This and the following are admin sessions. */
+    LOCK_ACTIVITY_ALTER,
+    LOCK_ACTIVITY_LOCK,
+    LOCK_ACTIVITY_DROP,
+    LOCK_ACTIVITY_DUMP
 };
 
 struct lock_party {
-    uint32_t pid;       /* As the database's own session lists show it. */
-    uint32_t waits_for; /* The pid of its blocker, or 0 if it holds the lock. */
-    uint32_t doing;     /* enum lock_activity */
-    uint32_t exclusive; /* 1 if the lock is exclusive. */
-    uint64_t since_ns;  /* When it got the lock or began to wait. */
-    uint64_t work_ns;   /* How long an ALTER takes once it has the table. */
+    uint32_t pid;         /* As the database's own session lists show it. */
+    uint32_t blocker_pid; /* The pid of its blocker, or 0 if it holds the lock. */
+    uint32_t activity;    /* enum lock_activity */
+    uint32_t exclusive;   /* 1 if the lock is exclusive. */
+    uint64_t since_ns;    /* When it got the lock or began to wait. */
+    uint64_t work_ns;     /* How long an ALTER takes once it has the table. */
 };
 
 struct lock_queue_snapshot {

@@ -11,7 +11,7 @@
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"
 
-#define LOCKS_EVENT 200 /* The database passes events with this number to locks_event. */
+#define LOCKS_EVENT 200 /* The database passes events with this number to locks_handle_event. */
 
 enum lock_mode {
     LOCK_READ = 1,  /* Table lock for SELECT: AccessShareLock, SHARED_READ. */
@@ -78,7 +78,7 @@ struct lock_target {
     uint32_t exclusive;
 };
 
-enum lock_end {
+enum lock_result {
     LOCK_GRANTED = 1,
     /* 55P03, 1205: the statement fails. PostgreSQL rolls back the transaction, and InnoDB does
      * so only with innodb_rollback_on_timeout. */
@@ -89,20 +89,20 @@ enum lock_end {
 /* Part of the database's state. A zeroed struct is empty. */
 struct locks {
     struct vector lockers; /* Indexed by session. */
-    struct rows things, claims;
+    struct rows objects, claims;
     ref buckets; /* uint32_t indexes into `objects`, hashed by table and key. */
-    uint32_t bucket_count, thing_count;
+    uint32_t bucket_count, object_count;
     uint32_t scans;               /* How many tables have locks of a full scan. */
-    uint32_t search;              /* Number of deadlock searches so far. */
-    uint64_t turns;               /* Source of the unique numbers in locker.wait_id. */
+    uint32_t search_count;        /* Number of deadlock searches so far. */
+    uint64_t last_wait_id;        /* Source of the unique numbers in locker.wait_id. */
     uint64_t waiting;             /* Sessions that are waiting now. */
     uint64_t deadlocks, timeouts; /* Cumulative counts. */
     uint64_t row_waiting, row_waits, row_wait_ns;
 };
 
 /* Returns true if the session holds the lock, including when it already did. Otherwise the
- * session waits, and locks_event reports how the wait ends. A session waits for one lock at a
- * time. */
+ * session waits, and locks_handle_event reports how the wait ends. A session waits for one lock at
+ * a time. */
 bool lock_table(struct world *world, uint32_t id, uint32_t session, uint32_t table,
                 enum lock_mode mode);
 bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table, uint64_t key);
@@ -122,7 +122,7 @@ uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session);
 /* A named lock outlasts locks_release, and must be dropped as often as it was taken. Without
  * `may_wait`, a false result means that the session has given up. */
 bool lock_named(struct world *world, uint32_t id, uint32_t session, uint32_t name, uint64_t key,
-                bool waits);
+                bool may_wait);
 /* Returns false if the session does not hold the lock. */
 bool lock_drop_named(struct world *world, uint32_t id, uint32_t session, uint32_t name,
                      uint64_t key);
@@ -140,8 +140,8 @@ void locks_set_timeout(struct world *world, uint32_t id, uint32_t session, uint6
 /* Handles a LOCKS_EVENT. Returns 0 if no wait has ended. Otherwise returns how the wait of
  * *session ended, and counts it. After a failure, the session keeps its other locks until
  * locks_release. */
-enum lock_end locks_event(struct world *world, uint32_t id, const struct event *event,
-                          uint32_t *session);
+enum lock_result locks_handle_event(struct world *world, uint32_t id, const struct event *event,
+                                    uint32_t *session);
 
 /* Cancels the session's wait, if any, because its statement was canceled. It keeps its locks. */
 void locks_cancel_wait(struct world *world, uint32_t id, uint32_t session);

@@ -18,22 +18,23 @@ bool named_lock_run(struct world *world, uint32_t id, uint32_t session)
     }
     /* PostgreSQL's lock_timeout applies here too, but MySQL's lock_wait_timeout does not. */
     const bool uses_setting = is_postgres(db) && query->wait_ns == TIME_NEVER;
-    const bool waits = query->wait_ns != 0;
+    const bool may_wait = query->wait_ns != 0;
     locks_set_timeout(world, id, session, uses_setting ? 0 : query->wait_ns);
-    const bool is_granted = lock_named(world, id, session, name, s->statement.sql.key, waits);
+    const bool is_granted = lock_named(world, id, session, name, s->statement.sql.key, may_wait);
     locks_set_timeout(world, id, session, 0);
     txn->value = sql_number(is_granted);
-    return is_granted || !waits;
+    return is_granted || !may_wait;
 }
 
 enum sql_error named_lock_end_wait(struct world *world, uint32_t id, uint32_t session,
-                                   enum lock_end end)
+                                   enum lock_result result)
 {
     const struct sql *db = sql_of(world, id);
-    transaction_of(world, sql_session(world, db, session))->value = sql_number(end == LOCK_GRANTED);
-    if (end == LOCK_DEADLOCK)
+    transaction_of(world, sql_session(world, db, session))->value =
+        sql_number(result == LOCK_GRANTED);
+    if (result == LOCK_DEADLOCK)
         return db->dialect == SQL_MYSQL ? SQL_USER_LOCK_DEADLOCK : SQL_DEADLOCK;
-    return end == LOCK_TIMED_OUT && is_postgres(db) ? SQL_LOCK_TIMEOUT : SQL_FINE;
+    return result == LOCK_TIMED_OUT && is_postgres(db) ? SQL_LOCK_TIMEOUT : SQL_NO_ERROR;
 }
 
 void named_lock_append_name(struct text *text, const struct world *world, uint32_t table,

@@ -16,7 +16,7 @@ struct table {
     struct vector rejected; /* A ring of the latest struct table_insert with a duplicate key. */
     uint32_t host, target;  /* The database after `on`, and the component that `to` names. */
     uint32_t parent;        /* The table that it references. */
-    uint32_t referenced;    /* How many tables reference it. */
+    uint32_t referencing_tables; /* How many tables reference it. */
     uint32_t number;
     uint32_t used; /* A statement has run on the table, so its initial rows are fixed. */
 };
@@ -44,7 +44,7 @@ struct transaction {
     uint32_t accesses;       /* The list of the transaction's reads and writes. */
     uint32_t in_order;       /* The latest committed reader of data that this transaction wrote. */
     uint32_t out_order;      /* The earliest committed writer of data that this transaction read. */
-    uint32_t prepared;       /* When its own commit began. */
+    uint32_t prepare_order;  /* When its own commit began. */
     uint32_t snapshot;
     uint8_t isolation;   /* enum sql_isolation; 0 before the first query. */
     uint8_t reads_dirty; /* InnoDB's READ UNCOMMITTED, which otherwise acts as READ COMMITTED. */
@@ -55,11 +55,11 @@ struct transaction {
     ref query;
     uint32_t query_bytes;
     uint32_t undo_mark, change_mark;
-    uint32_t item;         /* The index of the key in the query's list. */
-    uint16_t started, hit; /* `found_row` is set once that key has a row. */
-    uint32_t checked;      /* The changes before this one satisfy their foreign keys. */
-    uint8_t awaited_mode;  /* The mode of `awaited`; 0 if the statement has not waited. */
-    uint8_t only_awaits;   /* The statement releases that lock as soon as it is granted. */
+    uint32_t key_index;          /* The index of the key in the query's list. */
+    uint16_t started, found_row; /* `found_row` is set once that key has a row. */
+    uint32_t checked_changes;    /* The changes before this one satisfy their foreign keys. */
+    uint8_t awaited_mode;        /* The mode of `awaited`; 0 if the statement has not waited. */
+    uint8_t release_on_grant;    /* The statement releases that lock as soon as it is granted. */
     struct lock_target awaited;
     uint32_t awaited_order; /* The tables' order when that wait began. */
     uint64_t pending_id; /* The id of an inserted row that is not in the unique index yet, or 0. */
@@ -105,19 +105,19 @@ bool transaction_prepare(struct world *world, uint32_t id, uint32_t session);
 void transaction_finish(struct world *world, uint32_t id, uint32_t session);
 void transaction_free(struct world *world, uint32_t id, uint32_t session);
 /* Adds the result to the response. */
-void query_result(struct world *world, const struct sql_session *s, struct message *answer);
+void query_add_result(struct world *world, const struct sql_session *s, struct message *response);
 /* Returns the origin of the session's last query. */
 struct origin query_origin(const struct world *world, uint32_t id, uint32_t session);
-void query_deadlocked(struct world *world, uint32_t id, uint32_t victim, uint32_t other);
+void query_report_deadlock(struct world *world, uint32_t id, uint32_t victim, uint32_t other);
 
 /* Returns the number of undo records that InnoDB would have written for the transaction. */
-uint32_t query_changes(const struct world *world, uint32_t id, uint32_t session);
+uint32_t query_undo_count(const struct world *world, uint32_t id, uint32_t session);
 
 /* --- serializable.c --------------------------------------------------------------------------- */
 
 /* Returns false if the transaction must not commit. */
 bool serializable_prepare(struct world *world, struct sql *db, struct transaction *txn);
-void serializable_finish(struct world *world, struct sql *db, uint32_t own);
+void serializable_finish(struct world *world, struct sql *db, uint32_t session);
 void serializable_clear(struct world *world, struct sql *db);
 
 /* --- query_locks.c ---------------------------------------------------------------------------- */
@@ -131,9 +131,9 @@ uint64_t count_matching_rows(const struct row_view *view, const struct sql_expre
 
 /* --- query.c ---------------------------------------------------------------------------------- */
 
-#define QUERY_WAITS SQL_ERRORS
-/* Runs the statement, or resumes it after a wait for a lock. With SQL_FINE, it sets the CPU time
- * that the statement costs. */
+#define QUERY_MUST_WAIT SQL_ERRORS
+/* Runs the statement, or resumes it after a wait for a lock. With SQL_NO_ERROR, it sets the CPU
+ * time that the statement costs. */
 enum sql_error query_run(struct world *world, uint32_t id, uint32_t session, uint64_t *cost_ns);
 
 #endif

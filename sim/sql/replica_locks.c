@@ -5,19 +5,20 @@
  */
 #include "sim/sql/replica_state.h"
 
-static void lock_log(struct world *world, uint32_t id, enum sql_change change, uint16_t table)
+static void log_lock_record(struct world *world, uint32_t id, enum sql_change change,
+                            uint16_t table)
 {
     const struct sql_record record = {.time_ns = world->now_ns,
                                       .bytes = 42,
                                       .origin = sql_of(world, id)->member,
                                       .table = table,
                                       .change = (uint8_t)change,
-                                      .flags = RECORD_COMMITS};
+                                      .flags = RECORD_ENDS_TRANSACTION};
     sql_log_add(world, id, &record);
-    copy_after(world, id, 0, COPY_EVENT_LOCK_LOGGED, 0);
+    replication_schedule(world, id, 0, REPL_EVENT_LOCK_LOGGED, 0);
 }
 
-void replication_locked(struct world *world, uint32_t id, uint32_t session)
+void replication_on_table_lock(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = sql_session(world, sql_of(world, id), session);
     if (!is_postgres(world, id) || s->applier != 0 || s->lock_logged != 0)
@@ -25,15 +26,15 @@ void replication_locked(struct world *world, uint32_t id, uint32_t session)
     for (uint32_t other = 0; (other = component_next(world, other, KIND_POSTGRES)) != 0;)
         s->lock_logged |= replication_source(world, other) == id;
     if (s->lock_logged != 0)
-        lock_log(world, id, CHANGE_LOCK, s->statement.sql.table);
+        log_lock_record(world, id, CHANGE_LOCK, s->statement.sql.table);
     s->locked_table = s->statement.sql.table;
 }
 
-void replication_unlocked(struct world *world, uint32_t id, uint32_t session)
+void replication_on_table_unlock(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = sql_session(world, sql_of(world, id), session);
     s->lock_logged = 0;
-    lock_log(world, id, CHANGE_UNLOCK, s->locked_table);
+    log_lock_record(world, id, CHANGE_UNLOCK, s->locked_table);
 }
 
 static uint32_t session_for(const struct world *world, uint32_t id, uint16_t table)
@@ -49,10 +50,10 @@ static uint32_t session_for(const struct world *world, uint32_t id, uint16_t tab
 uint32_t standby_lock(struct world *world, uint32_t id, uint16_t table)
 {
     uint32_t session = session_for(world, id, table);
-    if (session == 0 && sql_of(world, id)->phase != SQL_ENDS &&
+    if (session == 0 && sql_of(world, id)->phase != SQL_STOPPING &&
         (session = sql_applier_open(world, id)) != 0) {
         struct message statement = sql_message(SQL_POSTGRES, SQL_LOCK);
-        statement.flags |= SQL_BEGINS;
+        statement.flags |= SQL_WITH_BEGIN;
         statement.sql.table = table;
         locks_set_timeout(world, id, session, NO_LOCK_TIMEOUT_NS);
         sql_session_execute(world, id, session, &statement);
@@ -64,7 +65,7 @@ void standby_unlock(struct world *world, uint32_t id, uint16_t table)
 {
     const uint32_t session = session_for(world, id, table);
     if (session != 0)
-        sql_session_end(world, id, session, SQL_FINE);
+        sql_session_end(world, id, session, SQL_NO_ERROR);
 }
 
 void standby_locks_recover(struct world *world, uint32_t id)
@@ -73,15 +74,15 @@ void standby_locks_recover(struct world *world, uint32_t id)
     const uint32_t count = is_postgres(world, id) ? db->log.records.count : 0;
     for (uint32_t position = 1; position <= count; position++) {
         const struct sql_record lock = *sql_record(world, db, position);
-        bool held = lock.change == CHANGE_LOCK;
-        for (uint32_t later = position + 1; held && later <= count; later++)
-            held = sql_record(world, db, later)->table != lock.table ||
-                   sql_record(world, db, later)->change < CHANGE_ALTER;
-        if (held && db->replication.standby) {
+        bool is_held = lock.change == CHANGE_LOCK;
+        for (uint32_t later = position + 1; is_held && later <= count; later++)
+            is_held = sql_record(world, db, later)->table != lock.table ||
+                      sql_record(world, db, later)->change < CHANGE_ALTER;
+        if (is_held && db->replication.standby) {
             standby_lock(world, id, lock.table);
-        } else if (held) {
+        } else if (is_held) {
             standby_unlock(world, id, lock.table);
-            lock_log(world, id, CHANGE_UNLOCK, lock.table);
+            log_lock_record(world, id, CHANGE_UNLOCK, lock.table);
         }
     }
 }

@@ -27,7 +27,7 @@ uint32_t relay_received(const struct world *world, uint32_t id, struct sql_recor
     return position;
 }
 
-uint32_t replication_received(const struct world *world, uint32_t id, uint32_t source)
+uint32_t replication_received_position(const struct world *world, uint32_t id, uint32_t source)
 {
     const struct sql *db = sql_of(world, source);
     struct sql_record last;
@@ -59,7 +59,7 @@ bool relay_append(struct world *world, uint32_t id, const struct sql_record *rec
         if (copy == NULL)
             return false;
         *copy = records[i];
-        sql_books_relay(world, id, copy->write, LOST_CAUSES);
+        sql_ledger_record_relay(world, id, copy->write, LOST_CAUSES);
     }
     return true;
 }
@@ -75,34 +75,35 @@ void relay_purge(struct world *world, uint32_t id)
         sql_source_position(world, db, durable < db->log.replayed ? durable : db->log.replayed);
     if (position <= relay->base || position - relay->base < relay->records.count / 2)
         return;
-    const uint32_t purged = position - relay->base, left = relay->records.count - purged;
+    const uint32_t purged = position - relay->base, remaining = relay->records.count - purged;
     struct sql_record *first = relay_record(world, relay, relay->base + 1);
-    memmove(first, first + purged, left * sizeof *first);
-    memset(first + left, 0, purged * sizeof *first);
+    memmove(first, first + purged, remaining * sizeof *first);
+    memset(first + remaining, 0, purged * sizeof *first);
     relay->base = position;
-    relay->records.count = left;
+    relay->records.count = remaining;
     if (relay->file_bytes >= RELAY_MAX_BYTES) {
-        relay->file_bytes = left != 0 ? first[left - 1].end - first->end + first->bytes : 0;
+        relay->file_bytes =
+            remaining != 0 ? first[remaining - 1].end - first->end + first->bytes : 0;
         file_truncate(world, file_find(world, id, RELAY_FILE), relay->file_bytes);
     }
 }
 
-void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause)
+void replication_on_log_truncate(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     if (sql_of(world, id)->replication.state == 0 || is_postgres(world, id))
         return;
     struct relay *relay = &replication_state_of(world, id)->relay;
     const uint32_t file = file_find(world, id, RELAY_FILE), committed = relay_committed(world, id);
-    uint64_t kept = cause == LOST_KILL || cause == LOST_SHUTDOWN ? relay->file_bytes : 0;
+    uint64_t surviving_bytes = cause == LOST_KILL || cause == LOST_SHUTDOWN ? relay->file_bytes : 0;
     if (cause == LOST_POWER && file != 0)
-        kept = file_at(world, file)->durable;
+        surviving_bytes = file_at(world, file)->durable;
     while (relay->records.count != 0) {
         const uint32_t position = relay->base + relay->records.count;
         struct sql_record *last = relay_record(world, relay, position);
-        if (relay->file_bytes <= kept && (last->flags & RECORD_COMMITS) != 0 &&
+        if (relay->file_bytes <= surviving_bytes && (last->flags & RECORD_ENDS_TRANSACTION) != 0 &&
             committed >= relay->base && position > committed)
             break;
-        sql_books_relay(world, id, last->write, cause);
+        sql_ledger_record_relay(world, id, last->write, cause);
         relay->file_bytes -= last->bytes;
         *last = (struct sql_record){0};
         relay->records.count--;
@@ -110,8 +111,8 @@ void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause)
     /* The transactions that the crash rolled back are applied again after the restart. */
     for (uint32_t i = 0; i < relay->records.count; i++) {
         struct sql_record *record = relay_record(world, relay, relay->base + i + 1);
-        record->flags &= RECORD_COMMITS;
-        sql_books_relay(world, id, record->write, LOST_CAUSES);
+        record->flags &= RECORD_ENDS_TRANSACTION;
+        sql_ledger_record_relay(world, id, record->write, LOST_CAUSES);
     }
     relay->parsed = relay->dispatched = committed;
     if (relay->records.count == 0) {

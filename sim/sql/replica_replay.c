@@ -10,8 +10,8 @@
 
 #include "sim/sql/lock_queue.h"
 
-#define PRUNE_NS (200 * MS_NS)
-#define PRUNES   (1ull << 32) /* A flag in the number of COPY_EVENT_REPLAYED. */
+#define PRUNE_NS    (200 * MS_NS)
+#define PRUNED_FLAG (1ull << 32) /* A flag in the number of REPL_EVENT_REPLAYED. */
 
 static bool needs_table_lock(const struct sql_record *record)
 {
@@ -19,9 +19,10 @@ static bool needs_table_lock(const struct sql_record *record)
            record->change == CHANGE_LOCK;
 }
 
-static bool prunes(const struct world *world, uint32_t id, const struct sql_record *record)
+static bool triggers_cleanup(const struct world *world, uint32_t id,
+                             const struct sql_record *record)
 {
-    return record->change == CHANGE_UPDATE && !sql_of(world, id)->set.standby_feedback &&
+    return record->change == CHANGE_UPDATE && !sql_of(world, id)->settings.standby_feedback &&
            record->time_ns >= replication_state_of(world, id)->replay.pruned_ns + PRUNE_NS;
 }
 
@@ -29,16 +30,17 @@ static bool prunes(const struct world *world, uint32_t id, const struct sql_reco
  * snapshot. */
 static bool conflicts_with_cleanup(const struct replay *replay, const struct sql_session *session)
 {
-    bool runs = session->state == SESSION_RUNS || session->state == SESSION_SLEEPS;
-    bool open = session->state >= SESSION_IDLE && session->in_transaction && !session->aborted;
+    bool is_running = session->state == SESSION_RUNS || session->state == SESSION_SLEEPING;
+    bool in_transaction =
+        session->state >= SESSION_IDLE && session->in_transaction && !session->aborted;
     if (session->applier != 0)
         return false;
-    if (open && session->peer == 0)
+    if (in_transaction && session->peer == 0)
         return session->transaction_ns < replay->horizon_ns;
-    return runs && session->statement_ns < replay->horizon_ns;
+    return is_running && session->statement_ns < replay->horizon_ns;
 }
 
-static void reader_cancel(struct world *world, uint32_t id, uint32_t session,
+static void cancel_reader(struct world *world, uint32_t id, uint32_t session,
                           const struct sql_record *record)
 {
     if (sql_session_cancel(world, id, session, SQL_RECOVERY_CONFLICT)) {
@@ -56,16 +58,16 @@ static void reader_cancel(struct world *world, uint32_t id, uint32_t session,
 }
 
 /* The replay queues for the lock like any session, so new readers wait behind it. */
-static bool lock_waits(struct world *world, uint32_t id, const struct sql_record *record,
-                       bool overdue)
+static bool waits_for_table_lock(struct world *world, uint32_t id, const struct sql_record *record,
+                                 bool overdue)
 {
     const struct sql *db = sql_of(world, id);
     const struct lock_set set = lock_set_of(world, id);
     const uint32_t session = standby_lock(world, id, record->table);
     uint32_t holder;
     if (overdue && lock_blockers(&set, session, &holder, 1) != 0)
-        reader_cancel(world, id, holder, record);
-    return session != 0 && sql_session(world, db, session)->state == SESSION_WAITS_TABLE;
+        cancel_reader(world, id, holder, record);
+    return session != 0 && sql_session(world, db, session)->state == SESSION_WAITING_FOR_TABLE;
 }
 
 /* Checks again after 1 ms, 2 ms and so on up to 1 s, as WaitExceedsMaxStandbyDelay does. */
@@ -73,30 +75,32 @@ static bool must_wait(struct world *world, uint32_t id, const struct sql_record 
 {
     const struct sql *db = sql_of(world, id);
     struct replay *replay = &replication_state_of(world, id)->replay;
-    uint64_t delay_ns = db->set.standby_delay_ns;
+    uint64_t delay_ns = db->settings.standby_delay_ns;
     uint64_t waited_ns = world->now_ns - replay->receipt_ns;
-    bool waits = needs_table_lock(record) && lock_waits(world, id, record, waited_ns >= delay_ns);
+    bool is_blocked =
+        needs_table_lock(record) && waits_for_table_lock(world, id, record, waited_ns >= delay_ns);
     if (replay->blocked_ns == 0) {
         replay->blocked_ns = world->now_ns;
         replay->wait_ns = MS_NS;
     }
-    for (uint32_t i = 1;
-         i <= db->sessions.used && !needs_table_lock(record) && (!waits || waited_ns >= delay_ns);
+    for (uint32_t i = 1; i <= db->sessions.used && !needs_table_lock(record) &&
+                         (!is_blocked || waited_ns >= delay_ns);
          i++) {
         if (!conflicts_with_cleanup(replay, sql_session(world, db, i)))
             continue;
         if (waited_ns >= delay_ns)
-            reader_cancel(world, id, i, record);
+            cancel_reader(world, id, i, record);
         else
-            waits = true;
+            is_blocked = true;
     }
-    if (!waits) {
+    if (!is_blocked) {
         replay->blocked_ns = 0;
         return false;
     }
-    uint64_t left_ns = waited_ns < delay_ns ? delay_ns - waited_ns : MS_NS;
-    replay->conflict = copy_after(world, id, left_ns < replay->wait_ns ? left_ns : replay->wait_ns,
-                                  COPY_EVENT_CONFLICT, 0);
+    uint64_t remaining_ns = waited_ns < delay_ns ? delay_ns - waited_ns : MS_NS;
+    replay->conflict = replication_schedule(
+        world, id, remaining_ns < replay->wait_ns ? remaining_ns : replay->wait_ns,
+        REPL_EVENT_CONFLICT, 0);
     replay->wait_ns = replay->wait_ns < SECOND_NS / 2 ? replay->wait_ns * 2 : SECOND_NS;
     return true;
 }
@@ -110,12 +114,12 @@ static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *confl
     uint32_t from = db->log.replayed, end = from;
     for (uint32_t position = from + 1; position <= db->log.wal.synced; position++) {
         const struct sql_record *record = sql_record(world, db, position);
-        bool may_conflict = needs_table_lock(record) || prunes(world, id, record);
+        bool may_conflict = needs_table_lock(record) || triggers_cleanup(world, id, record);
         if (may_conflict && end != from)
             return end;
         if (may_conflict)
             *conflict_at = position;
-        if ((record->flags & RECORD_COMMITS) == 0)
+        if ((record->flags & RECORD_ENDS_TRANSACTION) == 0)
             continue;
         end = position;
         if (record->end - sql_lsn(world, db, from) >= REPLAY_STEP_BYTES)
@@ -141,7 +145,7 @@ void replay_next(struct world *world, uint32_t id)
         return;
     if (db->log.replayed >= db->log.wal.synced) {
         if (replay->promoting && db->log.replayed >= db->log.records.count)
-            copy_promoted(world, id);
+            replication_finish_promotion(world, id);
         return;
     }
     if (replay->blocked_ns == 0 && db->log.replayed >= replay->chunk)
@@ -155,11 +159,12 @@ void replay_next(struct world *world, uint32_t id)
             return;
         if (!needs_table_lock(&record)) {
             replay->pruned_ns = record.time_ns;
-            number |= PRUNES;
+            number |= PRUNED_FLAG;
         }
     }
     replay->blocked_ns = 0;
-    copy_work(world, id, bytes * SECOND_NS / db->set.recovery_speed, COPY_EVENT_REPLAYED, number);
+    replication_run_on_cpu(world, id, bytes * SECOND_NS / db->settings.recovery_speed,
+                           REPL_EVENT_REPLAYED, number);
 }
 
 void replay_resume(struct world *world, uint32_t id)
@@ -172,7 +177,7 @@ void replay_resume(struct world *world, uint32_t id)
     replay_next(world, id);
 }
 
-static void wal_apply(struct world *world, uint32_t id, uint32_t end)
+static void apply_wal(struct world *world, uint32_t id, uint32_t end)
 {
     const struct sql *db = sql_of(world, id);
     uint32_t position = db->log.replayed;
@@ -188,12 +193,12 @@ void replay_done(struct world *world, uint32_t id, uint64_t number)
 {
     struct replay *replay = &replication_state_of(world, id)->replay;
     if (is_postgres(world, id))
-        wal_apply(world, id, (uint32_t)number);
+        apply_wal(world, id, (uint32_t)number);
     else if (number > replication_state_of(world, id)->relay.parsed &&
              number <= relay_received(world, id, NULL))
         replication_state_of(world, id)->relay.parsed = (uint32_t)number;
     replay->busy = 0;
-    if ((number & PRUNES) != 0)
+    if ((number & PRUNED_FLAG) != 0)
         replay->horizon_ns = world->now_ns;
     receiver_report_progress(world, id);
     replay_next(world, id);

@@ -5,57 +5,65 @@
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"
 
-#define COPY_PIECE_BYTES   (1024 * 1024ull)
-#define REPLAY_STEP_BYTES  (64 * 1024ull)
-#define NO_LOCK_TIMEOUT_NS (365 * 86400 * SECOND_NS)
-#define COPY_HEADER_BYTES  1024u /* Size of a backup in addition to its rows. */
+#define BACKUP_CHUNK_BYTES  (1024 * 1024ull)
+#define REPLAY_STEP_BYTES   (64 * 1024ull)
+#define NO_LOCK_TIMEOUT_NS  (365 * 86400 * SECOND_NS)
+#define BACKUP_HEADER_BYTES 1024u /* Size of a backup in addition to its rows. */
 
 /* Identifies the first `count` records of a log, as stored in a branch of the vault
  * (backup_vault.c). */
 struct tip {
-    uint32_t line, count;
+    uint32_t branch, count;
 };
 
 /* The origin of a database's data. Standbys inherit it. */
 struct lineage {
-    uint64_t system; /* PostgreSQL's system identifier */
+    uint64_t system_id; /* PostgreSQL's system identifier */
     /* When a dump was last loaded. Standbys receive the load like any other statements. */
     uint64_t loaded_ns;
     uint32_t timeline, unused;
 };
 
 /* Replication messages. The fields named below are those of message.wal. */
-enum copy_type {
-    COPY_START = PROTOCOL_SQL_COPY << PROTOCOL_SHIFT, /* payload: struct copy_start */
-    COPY_STREAMS, /* state: the primary's ledger member; payload: struct lineage */
-    COPY_REFUSED, /* state: enum copy_refusal; first: the primary's timeline */
-    COPY_PIECE,
-    COPY_LAST_PIECE, /* The last chunk. first, last: its tip; otherwise like COPY_STREAMS */
-    COPY_RECORDS,    /* first, last; payload: the records */
-    COPY_STATUS,     /* written, synced, applied */
-    COPY_KEEPALIVE
+enum replication_message_type {
+    REPL_MSG_START = PROTOCOL_SQL_REPLICATION
+                     << PROTOCOL_SHIFT, /* payload: struct replication_start_request */
+    REPL_MSG_STREAMING, /* state: the primary's ledger member; payload: struct lineage */
+    REPL_MSG_REFUSED,   /* state: enum replication_refusal; first: the primary's timeline */
+    REPL_MSG_CHUNK,
+    REPL_MSG_LAST_CHUNK, /* The last chunk. first, last: its tip; otherwise like REPL_MSG_STREAMING
+                          */
+    REPL_MSG_RECORDS,    /* first, last; payload: the records */
+    REPL_MSG_STATUS,     /* written, synced, applied */
+    REPL_MSG_KEEPALIVE
 };
-enum copy_refusal { COPY_FINE, COPY_FOREIGN, COPY_FORKED, COPY_REMOVED, COPY_NO_BINLOG };
+enum replication_refusal {
+    REPL_NOT_REFUSED,
+    REPL_REFUSED_OTHER_SYSTEM,
+    REPL_REFUSED_DIVERGED,
+    REPL_REFUSED_LOG_REMOVED,
+    REPL_REFUSED_NO_BINLOG
+};
 
-struct copy_start {
+struct replication_start_request {
     struct lineage lineage;
     struct sql_record last;
-    uint32_t count, anew;
+    uint32_t count, wants_full_copy;
 };
 
 /* In each event, u64[3] is the `generation` in which it was scheduled. */
-enum copy_event {
-    COPY_EVENT_TICK = COPY_EVENTS,
-    COPY_EVENT_CONNECT,
-    COPY_EVENT_COPIED,
-    COPY_EVENT_REPLAYED,
-    COPY_EVENT_CONFLICT,
-    COPY_EVENT_SEMI_SYNC,
-    COPY_EVENT_JOB,
-    COPY_EVENT_JOB_WORKED,
-    COPY_EVENT_EXECUTED,
-    COPY_EVENT_ANSWERED,
-    COPY_EVENT_LOCK_LOGGED
+enum replication_event_type {
+    REPL_EVENT_TICK = REPL_EVENT_FIRST,
+    REPL_EVENT_CONNECT,
+    REPL_EVENT_COPIED,
+    REPL_EVENT_REPLAYED,
+    REPL_EVENT_CONFLICT,
+    REPL_EVENT_SEMI_SYNC,
+    REPL_EVENT_JOB,
+    REPL_EVENT_JOB_CPU_DONE,
+    REPL_EVENT_EXECUTED,
+    REPL_EVENT_RESPONSE,
+    REPL_EVENT_LOCK_LOGGED
 };
 
 enum sender_state { SENDER_FREE, SENDER_BACKUP, SENDER_CATCHUP, SENDER_STREAMING };
@@ -67,11 +75,11 @@ struct sender {
     uint32_t state;    /* enum sender_state */
     uint32_t priority; /* Position in synchronous_standby_names, from 1, or 0 if not listed. */
     uint32_t sent;
-    uint32_t has[3];     /* Positions that the standby has written, synced and applied. */
-    uint32_t slot;       /* Index + 1, or 0 for no slot. */
-    uint32_t line;       /* The vault branch of its base backup. */
-    uint64_t bytes_left; /* Bytes of the base backup that remain to be sent. */
-    uint64_t heard_ns, said_ns;
+    uint32_t positions[3]; /* Positions that the standby has written, synced and applied. */
+    uint32_t slot;         /* Index + 1, or 0 for no slot. */
+    uint32_t branch;       /* The vault branch of its base backup. */
+    uint64_t bytes_left;   /* Bytes of the base backup that remain to be sent. */
+    uint64_t last_received_ns, last_sent_ns;
 };
 
 struct slot {
@@ -83,17 +91,17 @@ struct slot {
 struct receiver {
     char source[NAME_BYTES]; /* The value of replicaof that is in effect. */
     uint32_t socket;
-    uint32_t streams;
-    uint32_t refusal;         /* The last enum copy_refusal. */
+    uint32_t is_streaming;
+    uint32_t refusal;         /* The last enum replication_refusal. */
     uint32_t failed;          /* 1 if the last connection attempt failed. */
-    uint32_t bare;            /* 1 if the standby has no data yet and refuses sessions. */
-    uint32_t anew;            /* 1 if a new full copy was requested. */
+    uint32_t is_empty;        /* 1 if the standby has no data yet and refuses sessions. */
+    uint32_t wants_full_copy; /* 1 if a new full copy was requested. */
     uint32_t copying;         /* 1 while chunks arrive, and 2 while they are being fsynced. */
-    uint32_t told[3];         /* The positions in the last COPY_STATUS. */
+    uint32_t reported[3];     /* The positions in the last REPL_MSG_STATUS. */
     uint32_t stopped, unused; /* `stopped` is set by STOP REPLICA IO_THREAD. */
     struct tip copy;
     struct lineage copy_lineage;
-    uint64_t heard_ns, said_ns;
+    uint64_t last_received_ns, last_sent_ns;
     event_id retry;
 };
 
@@ -123,9 +131,9 @@ struct relay {
 };
 
 struct sync_replication_waits {
-    uint32_t wanted, any;    /* From synchronous_standby_names. */
-    uint32_t confirmed[3];   /* Indexed like sender.positions. */
-    uint32_t alone;          /* 1 if semi-sync has timed out and fallen back to asynchronous. */
+    uint32_t required, is_quorum; /* From synchronous_standby_names. */
+    uint32_t confirmed[3];        /* Indexed like sender.positions. */
+    uint32_t is_async;       /* 1 if semi-sync has timed out and fallen back to asynchronous. */
     uint32_t oldest, unused; /* The first commit that is waiting for semi-sync. */
     uint64_t oldest_ns;      /* When that commit began to wait. */
     event_id timer;
@@ -136,22 +144,22 @@ enum job_kind { JOB_FREE, JOB_DUMP = BACKUP_DUMP, JOB_BASE, JOB_ARCHIVE, JOB_RES
 /* A file transfer between the database and a machine. */
 struct job {
     char name[48];
-    uint32_t kind;           /* enum job_kind */
-    uint32_t machine, order; /* The remote machine. */
-    uint32_t begun;
+    uint32_t kind;                   /* enum job_kind */
+    uint32_t machine, machine_order; /* The remote machine. */
+    uint32_t started;
     struct tip tip;
     uint32_t base;   /* For a restore, the number of records in the backup itself. */
     uint32_t member; /* The ledger member that those records belong to. */
-    uint64_t system;
+    uint64_t system_id;
     uint64_t offset; /* Where the transfer starts in the file. */
-    uint64_t bytes, moved, piece;
+    uint64_t bytes, transferred, chunk_bytes;
     uint64_t plain_bytes; /* Leading bytes that are only copied. The rest are rows to process. */
-    uint64_t moved_ns;
+    uint64_t progress_ns;
     struct dump_locks locks;
 };
 
 struct archiver {
-    struct archiver_row counts;
+    struct archiver_stats counts;
     uint64_t lsn; /* All WAL before this LSN is archived. */
     uint64_t switched_ns, retry_ns;
     uint32_t busy, tries;
@@ -166,9 +174,9 @@ struct replication_state {
     struct relay relay;
     struct sync_replication_waits waits;
     struct archiver archiver;
-    struct tip kept; /* The part of this database's log that the vault holds. */
-    uint32_t running, era;
-    uint64_t disk_gone_ns;
+    struct tip vault_tip; /* The part of this database's log that the vault holds. */
+    uint32_t running, generation;
+    uint64_t disk_lost_ns;
     event_id tick;
 };
 
@@ -176,10 +184,10 @@ static inline struct replication_state *replication_state_of(const struct world 
 {
     return arena_at(&world->region, sql_of(world, id)->replication.state);
 }
-static inline struct sender *sender_at(const struct world *world, const struct replication_state *c,
-                                       uint32_t i)
+static inline struct sender *sender_at(const struct world *world,
+                                       const struct replication_state *state, uint32_t i)
 {
-    return vector_at_sized(&world->region, &c->senders, i, sizeof(struct sender));
+    return vector_at_sized(&world->region, &state->senders, i, sizeof(struct sender));
 }
 static inline struct sql_record *relay_record(const struct world *world, const struct relay *relay,
                                               uint32_t position)
@@ -197,7 +205,7 @@ static inline bool same_commit(const struct sql_record *a, const struct sql_reco
     return a->origin == b->origin && a->time_ns == b->time_ns && a->end == b->end;
 }
 /* Returns the record as it appears in the binary log. */
-static inline struct sql_record record_logged(struct sql_record record)
+static inline struct sql_record record_as_logged(struct sql_record record)
 {
     if ((record.flags & RECORD_NO_BINLOG) != 0) {
         record.change = CHANGE_NOTHING;
@@ -208,25 +216,26 @@ static inline struct sql_record record_logged(struct sql_record record)
 
 /* --- replica.c -------------------------------------------------------------------------------- */
 
-event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum copy_event what,
-                    uint64_t number);
-void copy_work(struct world *world, uint32_t id, uint64_t cost_ns, enum copy_event what,
-               uint64_t number);
+event_id replication_schedule(struct world *world, uint32_t id, uint64_t delay_ns,
+                              enum replication_event_type event, uint64_t number);
+void replication_run_on_cpu(struct world *world, uint32_t id, uint64_t cost_ns,
+                            enum replication_event_type event, uint64_t number);
 /* Logs the PostgreSQL or the MySQL message, whichever applies. NULL logs nothing, and {0} is
  * replaced by `argument`. */
-void copy_log(struct world *world, uint32_t id, const char *postgres, const char *mysql,
-              const char *what);
-struct message copy_message(enum copy_type type, uint32_t bytes);
+void replication_log(struct world *world, uint32_t id, const char *postgres, const char *mysql,
+                     const char *argument);
+struct message replication_message(enum replication_message_type type, uint32_t bytes);
 /* Replaces the log with the records of `tip`. The records after `base` came through a binary
  * log. */
-void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t base,
-                  enum ledger_cause cause);
-void copy_promoted(struct world *world, uint32_t id);
-void copy_follow(struct world *world, uint32_t id); /* Applies a change of replicaof. */
+void replication_install_log(struct world *world, uint32_t id, struct tip tip, uint32_t base,
+                             enum ledger_cause cause);
+void replication_finish_promotion(struct world *world, uint32_t id);
+void replication_follow_source(struct world *world,
+                               uint32_t id); /* Applies a change of replicaof. */
 
 /* --- replica_send.c --------------------------------------------------------------------------- */
 
-void senders_socket(struct world *world, uint32_t id, uint32_t i, enum socket_event what);
+void senders_on_socket(struct world *world, uint32_t id, uint32_t i, enum socket_event event);
 void senders_send(struct world *world, uint32_t id);
 void senders_tick(struct world *world, uint32_t id);
 void senders_close(struct world *world, uint32_t id);
@@ -235,8 +244,8 @@ void senders_close(struct world *world, uint32_t id);
 
 void receiver_connect(struct world *world, uint32_t id);
 void receiver_close(struct world *world, uint32_t id);
-void receiver_socket(struct world *world, uint32_t id, enum socket_event what);
-void receiver_copied(struct world *world, uint32_t id, bool failed);
+void receiver_on_socket(struct world *world, uint32_t id, enum socket_event event);
+void receiver_on_copy_synced(struct world *world, uint32_t id, bool failed);
 /* Reports the standby's positions if they have changed. */
 void receiver_report_progress(struct world *world, uint32_t id);
 void receiver_tick(struct world *world, uint32_t id);
@@ -255,10 +264,10 @@ bool relay_append(struct world *world, uint32_t id, const struct sql_record *rec
                   uint32_t count);
 void relay_purge(struct world *world, uint32_t id);
 void apply_next(struct world *world, uint32_t id);
-void apply_executed(struct world *world, uint32_t id, uint32_t last);
-void apply_answered(struct world *world, uint32_t id, bool failed, enum sql_error error);
+void apply_on_executed(struct world *world, uint32_t id, uint32_t last);
+void apply_on_response(struct world *world, uint32_t id, bool failed, enum sql_error error);
 void apply_set_running(struct world *world, uint32_t id, bool running);
-void apply_error_add(struct text *text, const struct world *world, uint32_t id);
+void apply_append_error(struct text *text, const struct world *world, uint32_t id);
 /* Returns the session that holds the table's lock or waits for it. */
 uint32_t standby_lock(struct world *world, uint32_t id, uint16_t table);
 void standby_unlock(struct world *world, uint32_t id, uint16_t table);
@@ -268,21 +277,22 @@ void standby_locks_recover(struct world *world, uint32_t id);
 /* --- replica_wait.c, replica_slots.c ---------------------------------------------------------- */
 
 /* Call this when the settings or the connected standbys change. */
-void waits_changed(struct world *world, uint32_t id);
-void waits_standby_progressed(struct world *world, uint32_t id);
-void waits_timer(struct world *world, uint32_t id);
-bool waits_is_sync(const struct world *world, const struct replication_state *c, uint32_t sender);
+void sync_waits_reconfigure(struct world *world, uint32_t id);
+void sync_waits_on_progress(struct world *world, uint32_t id);
+void sync_waits_on_timer(struct world *world, uint32_t id);
+bool sender_is_synchronous(const struct world *world, const struct replication_state *state,
+                           uint32_t sender);
 /* Returns the index + 1, or 0. */
-uint32_t slot_of_standby(const struct replication_state *c, const char *name);
+uint32_t slot_of_standby(const struct replication_state *state, const char *name);
 void slots_tick(struct world *world, uint32_t id);
 
 /* --- backup_vault.c --------------------------------------------------------------------------- */
 
-struct tip vault_keep(struct world *world, uint32_t id, uint32_t count);
+struct tip vault_store(struct world *world, uint32_t id, uint32_t count);
 const struct sql_record *vault_record(const struct world *world, struct tip tip, uint32_t position);
-uint32_t vault_common(const struct world *world, struct tip a, struct tip b);
+uint32_t vault_common_prefix(const struct world *world, struct tip a, struct tip b);
 uint32_t vault_common_with_log(const struct world *world, struct tip tip, uint32_t id);
-struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_ns);
+struct tip vault_tip_at_time(const struct world *world, struct tip tip, uint64_t time_ns);
 
 /* --- backup.c, backup_archive.c, backup_restore.c --------------------------------------------- */
 
@@ -294,28 +304,28 @@ struct backup_label {
     struct tip tip;
     uint64_t first_lsn; /* Only for an archive. */
     uint64_t bytes;     /* The size of the complete file. */
-    uint64_t began_ns;
-    uint64_t system;
+    uint64_t start_ns;
+    uint64_t system_id;
 };
 /* Returns the machine's next backup file after `file`, which starts at 0. Returns 0 at the end. */
 uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
                      struct backup_label *label);
-void backup_label_put(struct world *world, uint32_t file, const struct backup_label *label);
+void backup_label_write(struct world *world, uint32_t file, const struct backup_label *label);
 /* Returns the last log position that is visible to readers. */
 uint32_t backup_visible_position(const struct world *world, uint32_t id);
-uint32_t backup_file(struct world *world, uint32_t id, const struct job *job);
+uint32_t backup_create_file(struct world *world, uint32_t id, const struct job *job);
 void job_add(struct world *world, uint32_t id, const struct job *job);
 void job_step(struct world *world, uint32_t id, uint32_t i);
-void job_worked(struct world *world, uint32_t id, uint32_t i);
+void job_on_cpu_done(struct world *world, uint32_t id, uint32_t i);
 void jobs_start(struct world *world, uint32_t id);
-void jobs_gone(struct world *world, uint32_t id);
+void jobs_abort(struct world *world, uint32_t id);
 void archive_poll(struct world *world, uint32_t id);
 void archive_ended(struct world *world, uint32_t id, const struct job *job, bool succeeded);
 void restore_begin(struct world *world, uint32_t id, const struct job *job);
 void restore_ended(struct world *world, uint32_t id, const struct job *job, const char *failure);
 
 /* The database stores an incoming copy or backup in this file until it is complete. */
-#define COPY_INCOMING "incoming.tmp"
-void incoming_remove(struct world *world, uint32_t id);
+#define INCOMING_BACKUP_FILE "incoming.tmp"
+void remove_incoming_file(struct world *world, uint32_t id);
 
 #endif

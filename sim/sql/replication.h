@@ -10,8 +10,8 @@
 #include "sim/net/protocol.h"
 
 /* Events from this number on, and sockets with this bit in their cookie, belong to replication. */
-#define COPY_EVENTS 128u
-#define COPY_COOKIE (1ull << 62)
+#define REPL_EVENT_FIRST   128u
+#define REPLICATION_COOKIE (1ull << 62)
 
 struct replication {
     ref state;             /* See replica_state.h. It is 0 until replication_init. */
@@ -24,25 +24,26 @@ struct replication {
 void replication_init(struct world *world, uint32_t id);  /* The database was added. */
 void replication_start(struct world *world, uint32_t id); /* Recovery has finished. */
 /* The process has exited, for any reason. */
-void replication_gone(struct world *world, uint32_t id);
-void replication_removed(struct world *world, uint32_t id);
-void replication_changed(struct world *world, uint32_t id); /* Parameters were set. */
-void replication_event(struct world *world, uint32_t id, const struct event *event);
-void replication_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+void replication_on_exit(struct world *world, uint32_t id);
+void replication_on_remove(struct world *world, uint32_t id);
+void replication_on_settings_change(struct world *world, uint32_t id); /* Parameters were set. */
+void replication_on_event(struct world *world, uint32_t id, const struct event *event);
+void replication_on_socket(struct world *world, uint32_t id, uint32_t socket,
+                           enum socket_event event);
 /* Takes over an accepted connection whose first message is not a client's. */
 void replication_accept(struct world *world, uint32_t id, uint32_t socket,
                         const struct message *first);
-void replication_logged(struct world *world,
-                        uint32_t id); /* More of the log was written or synced. */
+void replication_on_log_advance(struct world *world,
+                                uint32_t id); /* More of the log was written or synced. */
 
 /* The log was truncated by a crash, a restore or the loss of the disk. */
-void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause);
+void replication_on_log_truncate(struct world *world, uint32_t id, enum ledger_cause cause);
 /* A session has taken an exclusive table lock, or one with `lock_logged` has released its locks. */
-void replication_locked(struct world *world, uint32_t id, uint32_t session);
-void replication_unlocked(struct world *world, uint32_t id, uint32_t session);
+void replication_on_table_lock(struct world *world, uint32_t id, uint32_t session);
+void replication_on_table_unlock(struct world *world, uint32_t id, uint32_t session);
 /* Receives the responses of the sessions from sql_applier_open. */
-void replication_answered(struct world *world, uint32_t id, uint32_t session,
-                          const struct message *answer);
+void replication_on_response(struct world *world, uint32_t id, uint32_t session,
+                             const struct message *response);
 
 struct sql_record;
 /* Returns whether a record of the source is an errant commit of this database that has come
@@ -56,7 +57,8 @@ bool errant_skip(struct world *world, uint32_t id, const struct sql_record *reco
 /* Returns whether the commit at this position may be acknowledged. `level` is its
  * synchronous_commit. After false, sql_commits_confirm is called when it is worth checking
  * again. */
-bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position);
+bool replication_confirm_commit(struct world *world, uint32_t id, unsigned level,
+                                uint64_t position);
 /* Returns true while a PostgreSQL shutdown must wait, because a connected standby has not synced
  * all WAL. */
 bool replication_delays_shutdown(const struct world *world, uint32_t id);
@@ -75,11 +77,11 @@ bool replication_check_names(const char *names, unsigned row, struct error *erro
 /* Returns the database that this one replicates, or 0. */
 uint32_t replication_source(const struct world *world, uint32_t id);
 /* Returns how many replicas are receiving the log now. */
-uint32_t replication_replicas(const struct world *world, uint32_t id);
-bool replication_semi_sync(const struct world *world, uint32_t id);
+uint32_t replication_replica_count(const struct world *world, uint32_t id);
+bool replication_semi_sync_is_on(const struct world *world, uint32_t id);
 /* Returns the last position of `source` that `id` has received, applied or not, or 0 if their
  * logs differ. */
-uint32_t replication_received(const struct world *world, uint32_t id, uint32_t source);
+uint32_t replication_received_position(const struct world *world, uint32_t id, uint32_t source);
 /* The size of the log that is not visible on a standby yet, and the age of its oldest record.
  * For a primary, this is the largest lag among the standbys that name it, connected or not. */
 struct replication_lag {
@@ -96,8 +98,8 @@ bool replication_promote(struct world *world, uint32_t id);
 /* START REPLICA and STOP REPLICA, for the I/O thread, the SQL thread or both. */
 void replication_set_running(struct world *world, uint32_t id, bool io, bool sql, bool running);
 
-/* A row of pg_stat_replication or SHOW REPLICAS. replication_row counts from 0 and returns false
- * after the last row. */
+/* A row of pg_stat_replication or SHOW REPLICAS. replication_replica_row counts from 0 and returns
+ * false after the last row. */
 struct replica_row {
     uint32_t component;
     uint32_t priority;      /* sync_priority */
@@ -106,9 +108,10 @@ struct replica_row {
     uint64_t sent_lsn, write_lsn, flush_lsn, replay_lsn;
     uint64_t replay_lag_ns;
 };
-bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct replica_row *row);
+bool replication_replica_row(const struct world *world, uint32_t id, uint32_t i,
+                             struct replica_row *row);
 
-/* pg_stat_wal_receiver or SHOW REPLICA STATUS. replication_receiver returns false if the
+/* pg_stat_wal_receiver or SHOW REPLICA STATUS. replication_receiver_row returns false if the
  * database is not a standby. */
 struct receiver_row {
     uint32_t source; /* The source component, or 0 if none has that name. */
@@ -122,19 +125,12 @@ struct receiver_row {
     /* Seconds_Behind_Source. It covers only received records, so it is 0 on a dead link. */
     uint64_t behind_ns;
 };
-bool replication_receiver(const struct world *world, uint32_t id, struct receiver_row *row);
+bool replication_receiver_row(const struct world *world, uint32_t id, struct receiver_row *row);
 
 /* A standby uses the slot that has its name, with _ in place of -. */
 #define SLOT_NAME_BYTES       64u
 #define REPLICATION_SLOTS_MAX 10u /* max_replication_slots */
-enum slot_result {
-    SLOT_DONE,
-    SLOT_BAD_NAME,
-    SLOT_EXISTS,
-    SLOT_ALL_USED,
-    SLOT_UNKNOWN,
-    SLOT_ACTIVE
-};
+enum slot_result { SLOT_OK, SLOT_BAD_NAME, SLOT_EXISTS, SLOT_ALL_USED, SLOT_UNKNOWN, SLOT_ACTIVE };
 enum slot_result replication_slot_create(struct world *world, uint32_t id, const char *name);
 enum slot_result replication_slot_drop(struct world *world, uint32_t id, const char *name);
 /* A row of pg_replication_slots. */
@@ -142,10 +138,10 @@ struct slot_row {
     const char *name;
     const char *wal_status; /* reserved, extended, unreserved, lost */
     bool active, lost;
-    uint64_t restart_lsn, kept_bytes;
+    uint64_t restart_lsn, retained_bytes;
 };
 bool replication_slot_row(const struct world *world, uint32_t id, uint32_t i, struct slot_row *row);
 
-extern const struct protocol sql_copy_protocol;
+extern const struct protocol sql_replication_protocol;
 
 #endif

@@ -21,17 +21,17 @@ static uint64_t priority(uint32_t node)
 static bool summarize(const struct world *world, const struct table_data *table, uint32_t index)
 {
     struct row_node *node = row_node(world, table, index);
-    uint32_t newest = node->in_doubt ? UINT32_MAX : node->appeared;
+    uint32_t newest = node->in_doubt ? UINT32_MAX : node->existence_order;
     int32_t growth = node->exists - row_is_initial(table, node->key, node->serial);
     for (unsigned side = 0; side < 2; side++) {
         if (node->child[side] == 0)
             continue;
         const struct row_node *child = row_node(world, table, node->child[side]);
-        newest = child->newest > newest ? child->newest : newest;
+        newest = child->max_existence_order > newest ? child->max_existence_order : newest;
         growth += child->growth;
     }
-    const bool changed = newest != node->newest || growth != node->growth;
-    node->newest = newest;
+    const bool changed = newest != node->max_existence_order || growth != node->growth;
+    node->max_existence_order = newest;
     node->growth = growth;
     return changed;
 }
@@ -40,18 +40,20 @@ static bool summarize(const struct world *world, const struct table_data *table,
 static void rotate_up(const struct world *world, struct table_data *table, uint32_t index)
 {
     struct row_node *node = row_node(world, table, index);
-    const uint32_t above = node->parent;
-    struct row_node *parent = row_node(world, table, above);
-    struct row_node *top = parent->parent != 0 ? row_node(world, table, parent->parent) : NULL;
+    const uint32_t parent_index = node->parent;
+    struct row_node *parent = row_node(world, table, parent_index);
+    struct row_node *grandparent =
+        parent->parent != 0 ? row_node(world, table, parent->parent) : NULL;
     const bool side = parent->child[1] == index;
-    *(top != NULL ? &top->child[top->child[1] == above] : &table->root) = index;
+    *(grandparent != NULL ? &grandparent->child[grandparent->child[1] == parent_index]
+                          : &table->root) = index;
     parent->child[side] = node->child[!side];
     if (node->child[!side] != 0)
-        row_node(world, table, node->child[!side])->parent = above;
-    node->child[!side] = above;
+        row_node(world, table, node->child[!side])->parent = parent_index;
+    node->child[!side] = parent_index;
     node->parent = parent->parent;
     parent->parent = index;
-    summarize(world, table, above);
+    summarize(world, table, parent_index);
 }
 
 static void tree_insert(const struct world *world, struct table_data *table, uint32_t index)
@@ -59,8 +61,9 @@ static void tree_insert(const struct world *world, struct table_data *table, uin
     struct row_node *node = row_node(world, table, index);
     uint32_t *link = &table->root;
     while (*link != 0) {
-        struct row_node *above = row_node(world, table, node->parent = *link);
-        link = &above->child[is_before(above->key, above->serial, node->key, node->serial)];
+        struct row_node *ancestor = row_node(world, table, node->parent = *link);
+        link =
+            &ancestor->child[is_before(ancestor->key, ancestor->serial, node->key, node->serial)];
     }
     *link = index;
     while (node->parent != 0 && priority(index) > priority(node->parent))
@@ -86,11 +89,12 @@ void row_value_changed(const struct world *world, const struct table_data *table
         int64_t min = node->exists && node->version != 0 ? node->value : INT64_MAX;
         for (uint32_t child = 2 * index; child <= 2 * index + 1 && child <= table->nodes.count;
              child++)
-            min =
-                row_node(world, table, child)->min < min ? row_node(world, table, child)->min : min;
-        if (min == node->min)
+            min = row_node(world, table, child)->min_value < min
+                      ? row_node(world, table, child)->min_value
+                      : min;
+        if (min == node->min_value)
             return;
-        node->min = min;
+        node->min_value = min;
     }
 }
 
@@ -109,8 +113,8 @@ uint32_t row_node_find(const struct row_view *view, int64_t key, uint32_t serial
     return index;
 }
 
-uint32_t row_node_need(struct world *world, struct sql *db, struct table_data *table, int64_t key,
-                       uint32_t serial)
+uint32_t row_node_ensure(struct world *world, struct sql *db, struct table_data *table, int64_t key,
+                         uint32_t serial)
 {
     const uint32_t found =
         row_node_find(&(struct row_view){world, db, .table = table}, key, serial);
@@ -122,7 +126,7 @@ uint32_t row_node_need(struct world *world, struct sql *db, struct table_data *t
                               .value = table->initial_value,
                               .serial = serial,
                               .exists = row_is_initial(table, key, serial),
-                              .min = INT64_MAX};
+                              .min_value = INT64_MAX};
     table->has_serials |= serial != 0;
     table->last_key = key > table->last_key ? key : table->last_key;
     if (serial == 0)
@@ -157,7 +161,7 @@ static const struct sql_record *visible_record(const struct row_view *view,
     for (uint32_t index = node->version; index != 0;) {
         const struct row_version *version = row_version(world, view->table, index);
         if (version->order <= view->snapshot)
-            return sql_record(world, view->db, version->place);
+            return sql_record(world, view->db, version->position);
         index = version->previous;
     }
     return NULL;
@@ -185,7 +189,7 @@ static bool row_exists(const struct row_view *view, uint32_t index)
     const struct row_node *node = row_node(view->world, view->table, index);
     if (node->in_doubt && view->sees_inserts)
         return true;
-    if (!node->in_doubt && node->appeared <= view->snapshot)
+    if (!node->in_doubt && node->existence_order <= view->snapshot)
         return node->exists;
     return row_read(view, (struct row_id){node->key, node->serial, index}).type != SQL_NULL;
 }
@@ -215,7 +219,8 @@ static bool search_subtree(struct search *search, uint32_t index, uint64_t low, 
     while (index != 0) {
         const struct row_node *node = row_node(search->view->world, table, index);
         const uint64_t count = high - low + (uint64_t)(int64_t)node->growth;
-        if (bounds == INSIDE && node->newest <= search->view->snapshot && count <= search->skip) {
+        if (bounds == INSIDE && node->max_existence_order <= search->view->snapshot &&
+            count <= search->skip) {
             search->skip -= count;
             return false;
         }

@@ -18,28 +18,29 @@ struct row_node {
     uint32_t parent, child[2];
     uint32_t version;  /* The latest committed version; 0 if the row is in its initial state. */
     uint32_t inserted; /* The version that last inserted the row. */
-    uint32_t appeared; /* The order of the commit that last inserted or deleted it. */
-    uint32_t writer, change; /* A session, and its uncommitted change, counted from 1. */
+    uint32_t existence_order; /* The order of the commit that last inserted or deleted it. */
+    uint32_t writer, change;  /* A session, and its uncommitted change, counted from 1. */
     uint16_t exists;
     uint8_t in_doubt; /* The uncommitted change inserts or deletes the row. */
     /* The uncommitted change keeps the value. InnoDB then writes nothing, so the writer's
      * snapshot does not see it, but the simulator needs the change to count lost updates. */
     uint8_t unchanged;
     /* These cover the subtree. */
-    uint32_t newest; /* The greatest `existence_order`, or UINT32_MAX if a row is in doubt. */
-    int32_t growth;  /* Committed rows minus initial rows. */
+    uint32_t max_existence_order; /* The greatest `existence_order`, or UINT32_MAX if a row is in
+                                     doubt. */
+    int32_t growth;               /* Committed rows minus initial rows. */
     /* The smallest value that has a version, in the binary tree in which node i is above the nodes
      * 2i and 2i + 1. Node 1 therefore covers all of them. */
-    int64_t min;
+    int64_t min_value;
 };
 
 struct row_version {
-    uint32_t place; /* Log position of its record, or 0 if the record was lost. */
+    uint32_t position; /* Log position of its record, or 0 if the record was lost. */
     uint32_t previous;
     /* Snapshots use this, because commits do not always become visible in log order. */
     uint32_t order;
     uint32_t request, write; /* Only the first record of a statement has the write itself. */
-    uint32_t shadowed;       /* The entry that this version displaced: see replaced_link. */
+    uint32_t shadowed;       /* The entry that this version displaced: see record_replacement. */
 };
 
 struct table_data {
@@ -57,7 +58,7 @@ struct table_data {
     /* The last generated key, and the increment and process generation at that time
      * (auto_increment.c). */
     int64_t generated_key;
-    uint32_t generated_increment, generated_life;
+    uint32_t generated_increment, generated_generation;
     uint64_t last_id; /* The generated primary key of a table with unique=secondary. */
 };
 
@@ -102,8 +103,8 @@ static inline bool row_is_initial(const struct table_data *table, int64_t key, u
 /* Returns 0 if the row has no node. */
 uint32_t row_node_find(const struct row_view *view, int64_t key, uint32_t serial);
 /* Returns the row's node, and creates it if necessary; 0 if the region is full. */
-uint32_t row_node_need(struct world *world, struct sql *db, struct table_data *table, int64_t key,
-                       uint32_t serial);
+uint32_t row_node_ensure(struct world *world, struct sql *db, struct table_data *table, int64_t key,
+                         uint32_t serial);
 /* These update the sums above a node whose `exists` or `in_doubt`, or whose value, has changed. */
 void row_existence_changed(const struct world *world, struct table_data *table, uint32_t index);
 void row_value_changed(const struct world *world, const struct table_data *table, uint32_t index);
@@ -115,11 +116,11 @@ uint32_t row_last_node(const struct world *world, const struct table_data *table
 struct sql_value row_read(const struct row_view *view, struct row_id row);
 /* Returns whether the row that the view sees was deleted by a later commit. Its key may have a
  * new row by now. */
-static inline bool row_is_gone(const struct row_view *view, struct row_id row)
+static inline bool row_was_deleted(const struct row_view *view, struct row_id row)
 {
     const struct row_node *node =
         row.node != 0 ? row_node(view->world, view->table, row.node) : NULL;
-    return node != NULL && node->appeared > view->snapshot && node->writer != view->session;
+    return node != NULL && node->existence_order > view->snapshot && node->writer != view->session;
 }
 /* Finds the first row from *row on, after skipping `skip` rows, whose key is at most `last`. */
 bool rows_find(const struct row_view *view, struct row_id *row, int64_t last, uint64_t skip);
@@ -137,14 +138,14 @@ int64_t auto_increment_next(const struct world *world, uint32_t id, struct table
 /* --- row_versions.c --------------------------------------------------------------------------- */
 
 /* Returns NULL if the region is full. */
-struct table_data *table_data_need(struct world *world, uint32_t id, uint32_t number);
+struct table_data *table_data_ensure(struct world *world, uint32_t id, uint32_t number);
 /* Returns a view of the committed rows. `empty` is used for a table that the database has not
  * touched yet, or has dropped. */
 struct row_view rows_committed(const struct world *world, uint32_t id, uint32_t number,
                                struct table_data *empty);
 /* These make a record with a value visible, or revert it because it was lost. */
-void row_show(struct world *world, uint32_t id, uint32_t place);
-void row_hide(struct world *world, uint32_t id, uint32_t place);
+void row_make_visible(struct world *world, uint32_t id, uint32_t position);
+void row_revert(struct world *world, uint32_t id, uint32_t position);
 /* Returns the log position of the row's latest record, or 0 if there is none. */
 uint32_t row_latest_position(const struct world *world, const struct sql *db, uint32_t number,
                              int64_t key, uint32_t serial);

@@ -21,9 +21,9 @@ static void table_data_init(const struct world *world, uint32_t number, struct t
                                  .number = number};
 }
 
-struct table_data *table_data_need(struct world *world, uint32_t id, uint32_t number)
+struct table_data *table_data_ensure(struct world *world, uint32_t id, uint32_t number)
 {
-    struct sql_table *table = tables_need(world, sql_of(world, id), number);
+    struct sql_table *table = tables_ensure(world, sql_of(world, id), number);
     if (table != NULL && table->data == 0 &&
         (table->data = arena_take(&world->region, sizeof(struct table_data))) != 0)
         table_data_init(world, number, arena_at(&world->region, table->data));
@@ -35,13 +35,13 @@ struct row_view rows_committed(const struct world *world, uint32_t id, uint32_t 
 {
     const struct sql_table table =
         id != 0 ? sql_table_of(world, id, number) : (struct sql_table){0};
-    const bool gone = id == 0 || table.dropped != 0;
-    if (gone || table.data == 0)
-        table_data_init(world, gone ? 0 : number, empty);
+    const bool is_missing = id == 0 || table.dropped != 0;
+    if (is_missing || table.data == 0)
+        table_data_init(world, is_missing ? 0 : number, empty);
     return (struct row_view){
         .world = world,
         .db = id != 0 ? sql_of(world, id) : NULL,
-        .table = gone || table.data == 0 ? empty : arena_at(&world->region, table.data),
+        .table = is_missing || table.data == 0 ? empty : arena_at(&world->region, table.data),
         .snapshot = UINT32_MAX};
 }
 
@@ -50,10 +50,10 @@ uint32_t row_latest_position(const struct world *world, const struct sql *db, ui
 {
     struct table_data empty;
     const struct row_view view =
-        rows_committed(world, books_component(world, db->member), number, &empty);
+        rows_committed(world, sql_ledger_component(world, db->member), number, &empty);
     const uint32_t node = row_node_find(&view, key, serial);
     const uint32_t version = node != 0 ? row_node(world, view.table, node)->version : 0;
-    return version != 0 ? row_version(world, view.table, version)->place : 0;
+    return version != 0 ? row_version(world, view.table, version)->position : 0;
 }
 
 /* --- Rows by value ---------------------------------------------------------------------------- */
@@ -100,8 +100,9 @@ uint32_t row_replaced_by(const struct row_view *view, int64_t key, int64_t value
 
 /* Records the version that replaced the node's current state, so that a stale read finds its age
  * without walking the versions. Returns the version that was recorded before. */
-static uint32_t replaced_link(struct world *world, struct sql *db, const struct table_data *table,
-                              struct row_node *node, uint32_t version)
+static uint32_t record_replacement(struct world *world, struct sql *db,
+                                   const struct table_data *table, struct row_node *node,
+                                   uint32_t version)
 {
     const uint32_t before = node->inserted;
     if (node->exists)
@@ -130,7 +131,7 @@ static int64_t row_set_version(struct world *world, struct sql *db, struct table
     value_count_add(world, db, table, new.number, new.type != SQL_NULL);
     node->exists = new.type != SQL_NULL;
     node->value = new.number;
-    node->appeared = growth != 0 ? db->tables.order : node->appeared;
+    node->existence_order = growth != 0 ? db->tables.order : node->existence_order;
     if (growth != 0)
         row_existence_changed(world, table, index);
     row_value_changed(world, table, index);
@@ -147,7 +148,7 @@ static bool is_update(const struct sql_record *record)
 }
 
 /* Reports that a commit collided with the request that wrote an earlier version. */
-static void collision_report(struct world *world, const struct table_data *table,
+static void report_collision(struct world *world, const struct table_data *table,
                              enum anomaly_kind kind, uint32_t earlier, struct origin origin,
                              int64_t key, uint64_t amount)
 {
@@ -155,13 +156,13 @@ static void collision_report(struct world *world, const struct table_data *table
                                     .a = earlier != 0 ? row_version(world, table, earlier)->request
                                                       : 0,
                                     .b = origin.request,
-                                    .at = origin,
+                                    .origin = origin,
                                     .table = sql_table_component(world, table->number),
                                     .key = key};
     anomaly_report(world, &anomaly, amount);
 }
 
-static void duplicate_report(struct world *world, const struct sql *db,
+static void report_duplicate(struct world *world, const struct sql *db,
                              const struct table_data *table, struct row_id row,
                              struct origin origin)
 {
@@ -170,51 +171,51 @@ static void duplicate_report(struct world *world, const struct sql *db,
     rows_find(&view, &first, row.key, 0);
     if (first.node == row.node)
         rows_find(&view, &first, row.key, 1);
-    collision_report(world, table, ANOMALY_DUPLICATE_ROW,
+    report_collision(world, table, ANOMALY_DUPLICATE_ROW,
                      first.node != 0 ? row_node(world, table, first.node)->inserted : 0, origin,
                      row.key, 1);
 }
 
-void row_show(struct world *world, uint32_t id, uint32_t place)
+void row_make_visible(struct world *world, uint32_t id, uint32_t position)
 {
     struct sql *db = sql_of(world, id);
-    const struct sql_record *record = sql_record(world, db, place);
-    struct table_data *table = table_data_need(world, id, record->table);
+    const struct sql_record *record = sql_record(world, db, position);
+    struct table_data *table = table_data_ensure(world, id, record->table);
     struct row_id row = {(int64_t)record->key, record_serial(record), 0};
-    row.node = table != NULL ? row_node_need(world, db, table, row.key, row.serial) : 0;
+    row.node = table != NULL ? row_node_ensure(world, db, table, row.key, row.serial) : 0;
     struct row_version *version =
         row.node != 0 ? vector_push(&world->region, &table->versions, sizeof *version) : NULL;
     if (version == NULL)
         return;
     /* Only the first record of a statement has its write, and the others follow it directly. */
-    if (record->write != 0 || place == 1 || db->tables.last_shown + 1 != place ||
-        (record[-1].flags & RECORD_COMMITS) != 0)
+    if (record->write != 0 || position == 1 || db->tables.last_visible + 1 != position ||
+        (record[-1].flags & RECORD_ENDS_TRANSACTION) != 0)
         db->tables.last_write = record->write;
-    db->tables.last_shown = place;
+    db->tables.last_visible = position;
     const struct origin origin = request_of_write(world, db->tables.last_write);
     struct row_node *node = row_node(world, table, row.node);
     const uint32_t index = table->versions.count;
     const uint64_t duplicates = table->duplicates;
     *version = (struct row_version){
-        place,          node->version,         ++db->tables.order,
-        origin.request, db->tables.last_write, replaced_link(world, db, table, node, index)};
+        position,       node->version,         ++db->tables.order,
+        origin.request, db->tables.last_write, record_replacement(world, db, table, node, index)};
     const int64_t lost = is_update(record) - row_set_version(world, db, table, row.node, index);
     table->lost_updates += (uint64_t)lost;
     /* The database that committed the record has already reported any anomaly. */
     if (record->origin != db->member)
         return;
     if (lost > 0)
-        collision_report(world, table, ANOMALY_LOST_UPDATE, version->previous, origin, row.key,
+        report_collision(world, table, ANOMALY_LOST_UPDATE, version->previous, origin, row.key,
                          (uint64_t)lost);
     if (table->duplicates > duplicates)
-        duplicate_report(world, db, table, row, origin);
+        report_duplicate(world, db, table, row, origin);
 }
 
-void row_hide(struct world *world, uint32_t id, uint32_t place)
+void row_revert(struct world *world, uint32_t id, uint32_t position)
 {
     struct sql *db = sql_of(world, id);
-    const struct sql_record *record = sql_record(world, db, place);
-    struct table_data *table = table_data_need(world, id, record->table);
+    const struct sql_record *record = sql_record(world, db, position);
+    struct table_data *table = table_data_ensure(world, id, record->table);
     const uint32_t index = table != NULL
                                ? row_node_find(&(struct row_view){world, db, .table = table},
                                                (int64_t)record->key, record_serial(record))
@@ -224,7 +225,7 @@ void row_hide(struct world *world, uint32_t id, uint32_t place)
     struct row_node *node = row_node(world, table, index);
     uint32_t *link = &node->version;
     /* A writable replica can make its own commit visible before an earlier record of its source. */
-    while (*link != 0 && row_version(world, table, *link)->place != place)
+    while (*link != 0 && row_version(world, table, *link)->position != position)
         link = &row_version(world, table, *link)->previous;
     if (*link == 0)
         return;
@@ -233,10 +234,10 @@ void row_hide(struct world *world, uint32_t id, uint32_t place)
     if (link == &node->version) {
         table->lost_updates -=
             (uint64_t)row_set_version(world, db, table, index, version->previous);
-        replaced_link(world, db, table, node, version->shadowed);
+        record_replacement(world, db, table, node, version->shadowed);
     } else {
         *link = version->previous;
     }
-    version->place = 0;
+    version->position = 0;
     db->tables.losses++;
 }

@@ -29,13 +29,13 @@ enum { CONFLICT_IN = 1, CONFLICT_OUT = 2 };
 
 /* A predicate lock, or a write. Writes remain after their commit, newest first. */
 struct access {
-    uint32_t before, next; /* Links among the accesses with the same space and key. */
-    uint32_t next_own;     /* The transaction's next access. */
+    uint32_t prev, next;          /* Links among the accesses with the same space and key. */
+    uint32_t next_in_transaction; /* The transaction's next access. */
     uint32_t space, session;
     uint32_t is_pivot;
     uint64_t key;
-    int64_t detail;           /* The key of a written row, or the page of a row that was read. */
-    uint32_t prepared, shown; /* When its commit began and ended. */
+    int64_t detail; /* The key of a written row, or the page of a row that was read. */
+    uint32_t prepare_order, commit_order; /* When its commit began and ended. */
 };
 
 static struct access *access_at(const struct world *world, const struct sql *db, uint32_t access)
@@ -56,40 +56,41 @@ static uint8_t *conflicts_with(const struct world *world, const struct transacti
 }
 
 /* Returns false if the transaction has made this access before. */
-static bool access_add(const struct statement *st, uint32_t space, uint64_t key, int64_t detail)
+static bool record_access(const struct statement *stmt, uint32_t space, uint64_t key,
+                          int64_t detail)
 {
-    struct world *world = st->world;
-    const uint32_t first = tables_get(world, st->db, space, key);
-    const bool repeats = space >> 16 == (ON_TABLE | ACCESS_WRITES) >> 16;
+    struct world *world = stmt->world;
+    const uint32_t first = tables_get(world, stmt->db, space, key);
+    const bool allows_repeats = space >> 16 == (ON_TABLE | ACCESS_WRITES) >> 16;
     /* An earlier access would be in both lists, so the search ends with the shorter one. */
-    for (uint32_t i = repeats ? 0 : first, own = st->txn->accesses; i != 0 && own != 0;) {
-        const struct access *same_key = access_at(world, st->db, i);
-        const struct access *same_session = access_at(world, st->db, own);
-        if (same_key->session == st->session ||
+    for (uint32_t i = allows_repeats ? 0 : first, own = stmt->txn->accesses; i != 0 && own != 0;) {
+        const struct access *same_key = access_at(world, stmt->db, i);
+        const struct access *same_session = access_at(world, stmt->db, own);
+        if (same_key->session == stmt->session ||
             (same_session->space == space && same_session->key == key))
             return false;
         i = same_key->next;
-        own = same_session->next_own;
+        own = same_session->next_in_transaction;
     }
     const uint32_t access =
-        rows_take(&world->region, &st->db->tables.accesses, sizeof(struct access));
+        rows_take(&world->region, &stmt->db->tables.accesses, sizeof(struct access));
     if (access == 0)
         return false;
-    *access_at(world, st->db, access) = (struct access){
-        0, first, st->txn->accesses, space, st->session, .key = key, .detail = detail};
+    *access_at(world, stmt->db, access) = (struct access){
+        0, first, stmt->txn->accesses, space, stmt->session, .key = key, .detail = detail};
     if (first != 0)
-        access_at(world, st->db, first)->before = access;
-    st->txn->accesses = access;
-    tables_put(world, st->db, space, key, access);
+        access_at(world, stmt->db, first)->prev = access;
+    stmt->txn->accesses = access;
+    tables_put(world, stmt->db, space, key, access);
     return true;
 }
 
 /* --- Conflicts -------------------------------------------------------------------------------- */
 
-static void conflict_out_commits(struct transaction *txn, uint32_t prepared)
+static void on_conflict_out_commit(struct transaction *txn, uint32_t prepare_order)
 {
-    if (txn->prepared == 0 && (txn->out_order == 0 || prepared < txn->out_order))
-        txn->out_order = prepared;
+    if (txn->prepare_order == 0 && (txn->out_order == 0 || prepare_order < txn->out_order))
+        txn->out_order = prepare_order;
 }
 
 static bool must_fail(const struct world *world, const struct sql *db,
@@ -104,40 +105,41 @@ static bool must_fail(const struct world *world, const struct sql *db,
     return txn->in_order >= txn->out_order;
 }
 
-static void conflict_add(const struct statement *st, uint32_t reading, uint32_t writing)
+static void add_conflict(const struct statement *stmt, uint32_t reader_session,
+                         uint32_t writer_session)
 {
-    struct transaction *reader = peer_of(st->world, st->db, reading);
-    struct transaction *writer = peer_of(st->world, st->db, writing);
+    struct transaction *reader = peer_of(stmt->world, stmt->db, reader_session);
+    struct transaction *writer = peer_of(stmt->world, stmt->db, writer_session);
     if (reader == writer || reader->doomed || writer->doomed ||
-        !vector_reach(&st->world->region, &reader->conflicts, writing, 1) ||
-        !vector_reach(&st->world->region, &writer->conflicts, reading, 1))
+        !vector_reach(&stmt->world->region, &reader->conflicts, writer_session, 1) ||
+        !vector_reach(&stmt->world->region, &writer->conflicts, reader_session, 1))
         return;
-    *conflicts_with(st->world, reader, writing) |= CONFLICT_OUT;
-    *conflicts_with(st->world, writer, reading) |= CONFLICT_IN;
-    if (writer->prepared != 0)
-        conflict_out_commits(reader, writer->prepared);
+    *conflicts_with(stmt->world, reader, writer_session) |= CONFLICT_OUT;
+    *conflicts_with(stmt->world, writer, reader_session) |= CONFLICT_IN;
+    if (writer->prepare_order != 0)
+        on_conflict_out_commit(reader, writer->prepare_order);
     if (writer->out_order != 0)
-        (writer->prepared != 0 ? reader : writer)->doomed = 1;
+        (writer->prepare_order != 0 ? reader : writer)->doomed = 1;
 }
 
 /* --- Reads and writes ------------------------------------------------------------------------- */
 
-static uint64_t page_of(const struct statement *st, const struct table_data *table, int64_t key,
+static uint64_t page_of(const struct statement *stmt, const struct table_data *table, int64_t key,
                         unsigned page_rows)
 {
-    const struct row_view view = {st->world, st->db, table, .snapshot = UINT32_MAX};
+    const struct row_view view = {stmt->world, stmt->db, table, .snapshot = UINT32_MAX};
     const uint64_t rank = table->rows > page_rows ? rows_count(&view, INT64_MIN, key) : 0;
     return (rank - (rank != 0)) / page_rows;
 }
 
 /* A statement that resumes after a wait repeats its reads, which must not make it fail. */
-static bool read_succeeds(const struct statement *st)
+static bool read_succeeds(const struct statement *stmt)
 {
-    st->txn->doomed = must_fail(st->world, st->db, st->txn);
-    return !st->txn->doomed || st->txn->awaited_mode != 0;
+    stmt->txn->doomed = must_fail(stmt->world, stmt->db, stmt->txn);
+    return !stmt->txn->doomed || stmt->txn->awaited_mode != 0;
 }
 
-bool serializable_search(const struct statement *st, const struct row_view *view, int64_t first,
+bool serializable_search(const struct statement *stmt, const struct row_view *view, int64_t first,
                          int64_t last, bool uses_index)
 {
     const struct table_data *table = view->table;
@@ -145,83 +147,83 @@ bool serializable_search(const struct statement *st, const struct row_view *view
     const uint32_t space = table->number | ACCESS_WRITES | (single ? ON_ROW : ON_TABLE);
     const uint64_t key = single ? (uint64_t)first : 0;
     /* A doomed reader fails only when it examines a row. */
-    bool examines = !uses_index && table->rows != 0;
+    bool examines_row = !uses_index && table->rows != 0;
     if (!uses_index) {
         first = INT64_MIN;
         last = INT64_MAX;
-        access_add(st, table->number | ON_TABLE, 0, 0);
+        record_access(stmt, table->number | ON_TABLE, 0, 0);
     } else {
-        const uint64_t end = page_of(st, table, last, INDEX_PAGE_ROWS);
+        const uint64_t end = page_of(stmt, table, last, INDEX_PAGE_ROWS);
         if (!single && end >= MAX_TABLE_LOCKS)
-            access_add(st, table->number | ON_TABLE, 0, 0);
+            record_access(stmt, table->number | ON_TABLE, 0, 0);
         for (uint64_t page = single || end >= MAX_TABLE_LOCKS ? end : 0; page <= end; page++)
-            access_add(st, table->number | ON_INDEX_PAGE, page, 0);
+            record_access(stmt, table->number | ON_INDEX_PAGE, page, 0);
     }
     if (single) /* Pages shift as the table grows, so the key itself is locked too. */
-        access_add(st, table->number | ON_KEY, key, 0);
+        record_access(stmt, table->number | ON_KEY, key, 0);
     for (unsigned committed = 0; committed <= ACCESS_COMMITTED; committed += ACCESS_COMMITTED)
-        for (uint32_t i = tables_get(st->world, st->db, space | committed, key); i != 0;) {
-            const struct access write = *access_at(st->world, st->db, i);
+        for (uint32_t i = tables_get(stmt->world, stmt->db, space | committed, key); i != 0;) {
+            const struct access write = *access_at(stmt->world, stmt->db, i);
             i = write.next;
-            if (committed && write.shown <= view->snapshot)
+            if (committed && write.commit_order <= view->snapshot)
                 break;
             if (write.detail < first || write.detail > last)
                 continue;
             if (committed)
-                conflict_out_commits(st->txn, write.prepared);
+                on_conflict_out_commit(stmt->txn, write.prepare_order);
             else
-                conflict_add(st, st->session, write.session);
-            st->txn->doomed |= (uint8_t)write.is_pivot;
-            examines = true;
+                add_conflict(stmt, stmt->session, write.session);
+            stmt->txn->doomed |= (uint8_t)write.is_pivot;
+            examines_row = true;
         }
-    return !examines || read_succeeds(st);
+    return !examines_row || read_succeeds(stmt);
 }
 
 /* Several locks on the rows of one page are promoted to a lock on the page. */
-bool serializable_read(const struct statement *st, const struct table_data *table, int64_t key)
+bool serializable_read(const struct statement *stmt, const struct table_data *table, int64_t key)
 {
     const uint32_t space = table->number | ON_ROW;
-    const uint64_t page = page_of(st, table, key, TABLE_PAGE_ROWS);
-    const struct row_view view = latest_view(st, table, false);
+    const uint64_t page = page_of(stmt, table, key, TABLE_PAGE_ROWS);
+    const struct row_view view = latest_view(stmt, table, false);
     const uint32_t node = row_node_find(&view, key, 0);
     unsigned locks = 0, tries = TABLE_PAGE_ROWS;
-    if ((node == 0 || row_node(st->world, table, node)->writer != st->session) &&
-        access_add(st, space, (uint64_t)key, (int64_t)page))
-        for (uint32_t i = st->txn->accesses; i != 0 && locks <= MAX_PAGE_LOCKS && tries-- != 0;) {
-            const struct access *access = access_at(st->world, st->db, i);
+    if ((node == 0 || row_node(stmt->world, table, node)->writer != stmt->session) &&
+        record_access(stmt, space, (uint64_t)key, (int64_t)page))
+        for (uint32_t i = stmt->txn->accesses; i != 0 && locks <= MAX_PAGE_LOCKS && tries-- != 0;) {
+            const struct access *access = access_at(stmt->world, stmt->db, i);
             locks += access->space == space && access->detail == (int64_t)page;
-            i = access->next_own;
+            i = access->next_in_transaction;
         }
     if (locks > MAX_PAGE_LOCKS)
-        access_add(st, table->number | ON_TABLE_PAGE, page, 0);
-    return read_succeeds(st);
+        record_access(stmt, table->number | ON_TABLE_PAGE, page, 0);
+    return read_succeeds(stmt);
 }
 
-static void readers_find(const struct statement *st, uint32_t covers, uint64_t key)
+static void flag_reader_conflicts(const struct statement *stmt, uint32_t scope, uint64_t key)
 {
-    const uint32_t space = st->table.data->number | covers;
-    const uint32_t order = tables_get(st->world, st->db, space | ACCESS_COMMITTED, key);
-    st->txn->in_order = order > st->txn->in_order ? order : st->txn->in_order;
-    for (uint32_t i = tables_get(st->world, st->db, space, key); i != 0;
-         i = access_at(st->world, st->db, i)->next)
-        conflict_add(st, access_at(st->world, st->db, i)->session, st->session);
+    const uint32_t space = stmt->table.data->number | scope;
+    const uint32_t order = tables_get(stmt->world, stmt->db, space | ACCESS_COMMITTED, key);
+    stmt->txn->in_order = order > stmt->txn->in_order ? order : stmt->txn->in_order;
+    for (uint32_t i = tables_get(stmt->world, stmt->db, space, key); i != 0;
+         i = access_at(stmt->world, stmt->db, i)->next)
+        add_conflict(stmt, access_at(stmt->world, stmt->db, i)->session, stmt->session);
 }
 
-bool serializable_write(const struct statement *st, int64_t key, enum row_write write)
+bool serializable_write(const struct statement *stmt, int64_t key, enum row_write write)
 {
-    const struct table_data *table = st->table.data;
+    const struct table_data *table = stmt->table.data;
     if (write == WRITE_INDEX) {
-        readers_find(st, ON_INDEX_PAGE, page_of(st, table, key, INDEX_PAGE_ROWS));
-        readers_find(st, ON_KEY, (uint64_t)key);
+        flag_reader_conflicts(stmt, ON_INDEX_PAGE, page_of(stmt, table, key, INDEX_PAGE_ROWS));
+        flag_reader_conflicts(stmt, ON_KEY, (uint64_t)key);
     } else if (write == WRITE_EXISTING_ROW) {
-        readers_find(st, ON_ROW, (uint64_t)key);
-        readers_find(st, ON_TABLE_PAGE, page_of(st, table, key, TABLE_PAGE_ROWS));
+        flag_reader_conflicts(stmt, ON_ROW, (uint64_t)key);
+        flag_reader_conflicts(stmt, ON_TABLE_PAGE, page_of(stmt, table, key, TABLE_PAGE_ROWS));
     }
-    readers_find(st, ON_TABLE, 0);
+    flag_reader_conflicts(stmt, ON_TABLE, 0);
     if (write != WRITE_NEW_ROW &&
-        access_add(st, table->number | ON_ROW | ACCESS_WRITES, (uint64_t)key, key))
-        access_add(st, table->number | ON_TABLE | ACCESS_WRITES, 0, key);
-    return !must_fail(st->world, st->db, st->txn);
+        record_access(stmt, table->number | ON_ROW | ACCESS_WRITES, (uint64_t)key, key))
+        record_access(stmt, table->number | ON_TABLE | ACCESS_WRITES, 0, key);
+    return !must_fail(stmt->world, stmt->db, stmt->txn);
 }
 
 /* --- The end of a transaction ----------------------------------------------------------------- */
@@ -230,13 +232,13 @@ bool serializable_prepare(struct world *world, struct sql *db, struct transactio
 {
     if (txn->doomed)
         return false;
-    txn->prepared = ++db->tables.order;
+    txn->prepare_order = ++db->tables.order;
     for (uint32_t session = 1; session < txn->conflicts.count; session++) {
         if ((*conflicts_with(world, txn, session) & CONFLICT_IN) == 0)
             continue;
         struct transaction *reader = peer_of(world, db, session);
-        conflict_out_commits(reader, txn->prepared);
-        reader->doomed = reader->prepared == 0 && must_fail(world, db, reader);
+        on_conflict_out_commit(reader, txn->prepare_order);
+        reader->doomed = reader->prepare_order == 0 && must_fail(world, db, reader);
     }
     return true;
 }
@@ -245,24 +247,24 @@ static void access_unlink(struct world *world, struct sql *db, uint32_t index)
 {
     const struct access *access = access_at(world, db, index);
     if (access->next != 0)
-        access_at(world, db, access->next)->before = access->before;
-    if (access->before != 0)
-        access_at(world, db, access->before)->next = access->next;
+        access_at(world, db, access->next)->prev = access->prev;
+    if (access->prev != 0)
+        access_at(world, db, access->prev)->next = access->next;
     else
         tables_put(world, db, access->space, access->key, access->next);
 }
 
-void serializable_finish(struct world *world, struct sql *db, uint32_t own)
+void serializable_finish(struct world *world, struct sql *db, uint32_t session)
 {
-    struct transaction *txn = peer_of(world, db, own);
-    const uint32_t shown = txn->prepared != 0 ? ++db->tables.order : 0;
+    struct transaction *txn = peer_of(world, db, session);
+    const uint32_t commit_order = txn->prepare_order != 0 ? ++db->tables.order : 0;
     /* A transaction that only read takes its place in the serial order at its snapshot. */
-    const uint32_t order = shown == 0 || txn->undo.count != 0 ? shown : txn->snapshot;
-    for (uint32_t session = 1; session < txn->conflicts.count; session++) {
-        const uint8_t conflicts = *conflicts_with(world, txn, session);
-        struct transaction *peer = conflicts != 0 ? peer_of(world, db, session) : NULL;
+    const uint32_t order = commit_order == 0 || txn->undo.count != 0 ? commit_order : txn->snapshot;
+    for (uint32_t other = 1; other < txn->conflicts.count; other++) {
+        const uint8_t conflicts = *conflicts_with(world, txn, other);
+        struct transaction *peer = conflicts != 0 ? peer_of(world, db, other) : NULL;
         if (peer != NULL)
-            *conflicts_with(world, peer, own) = 0;
+            *conflicts_with(world, peer, session) = 0;
         if ((conflicts & CONFLICT_OUT) != 0 && order > peer->in_order)
             peer->in_order = order;
     }
@@ -270,12 +272,12 @@ void serializable_finish(struct world *world, struct sql *db, uint32_t own)
     for (uint32_t i = txn->accesses, next; i != 0 && i <= db->tables.accesses.used; i = next) {
         struct access *access = access_at(world, db, i);
         const uint32_t space = access->space | ACCESS_COMMITTED;
-        next = access->next_own;
+        next = access->next_in_transaction;
         access_unlink(world, db, i);
-        if (shown != 0 && (space & ACCESS_WRITES) != 0) {
+        if (commit_order != 0 && (space & ACCESS_WRITES) != 0) {
             access->next = tables_put(world, db, space, access->key, i);
-            access->prepared = txn->prepared;
-            access->shown = shown;
+            access->prepare_order = txn->prepare_order;
+            access->commit_order = commit_order;
             access->is_pivot = txn->out_order != 0;
             continue;
         }
@@ -284,7 +286,7 @@ void serializable_finish(struct world *world, struct sql *db, uint32_t own)
         rows_give(&world->region, &db->tables.accesses, sizeof *access, i);
     }
     vector_clear(&world->region, &txn->conflicts);
-    txn->accesses = txn->prepared = txn->in_order = txn->out_order = txn->doomed = 0;
+    txn->accesses = txn->prepare_order = txn->in_order = txn->out_order = txn->doomed = 0;
 }
 
 void serializable_clear(struct world *world, struct sql *db)

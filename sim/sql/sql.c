@@ -9,68 +9,69 @@
 #include "sim/engine/resource.h"
 
 /* Each event calls this last, because the OOM killer may kill the process here. */
-void sql_settle(struct world *world, uint32_t id)
+void sql_update_memory(struct world *world, uint32_t id)
 {
     static const uint64_t idle_bytes[SQL_DIALECTS] = {40000000, 380000000, 90000000};
     struct sql *db = sql_of(world, id);
-    const uint64_t before = db->memory;
-    const uint64_t now = idle_bytes[db->dialect] + db->connections * db->set.connection_bytes;
-    if (db->phase == SQL_DOWN || before == now)
+    const uint64_t old_bytes = db->memory;
+    const uint64_t new_bytes =
+        idle_bytes[db->dialect] + db->connections * db->settings.connection_bytes;
+    if (db->phase == SQL_DOWN || old_bytes == new_bytes)
         return;
-    db->memory = now;
-    if (now > before)
-        memory_take(world, id, now - before);
+    db->memory = new_bytes;
+    if (new_bytes > old_bytes)
+        memory_take(world, id, new_bytes - old_bytes);
     else
-        memory_give(world, id, before - now);
-    if (before == 0 && db->dialect == SQL_POSTGRES)
+        memory_give(world, id, old_bytes - new_bytes);
+    if (old_bytes == 0 && db->dialect == SQL_POSTGRES)
         memory_has_workers(world, id, SQL_EVENT_OUT_OF_MEMORY);
 }
 
 /* --- Events ----------------------------------------------------------------------------------- */
 
-static void dispatch_subsystem_event(struct world *world, uint32_t id, unsigned what,
+static void dispatch_subsystem_event(struct world *world, uint32_t id, unsigned type,
                                      const struct payload *payload)
 {
     const struct event event = {.time_ns = world->now_ns,
                                 .kind =
-                                    (uint16_t)((unsigned)component_at(world, id)->kind << 8 | what),
+                                    (uint16_t)((unsigned)component_at(world, id)->kind << 8 | type),
                                 .who = id,
                                 .payload = *payload};
     uint32_t session = 0;
-    if (what < LOCKS_EVENT) {
-        replication_event(world, id, &event);
-    } else if (what > LOCKS_EVENT) {
-        admin_session_event(world, id, &event);
+    if (type < LOCKS_EVENT) {
+        replication_on_event(world, id, &event);
+    } else if (type > LOCKS_EVENT) {
+        admin_session_handle_event(world, id, &event);
     } else {
-        const enum lock_end end = locks_event(world, id, &event, &session);
-        if (end != 0)
-            statement_locked(world, id, session, end);
+        const enum lock_result result = locks_handle_event(world, id, &event, &session);
+        if (result != 0)
+            statement_on_lock_result(world, id, session, result);
     }
 }
 
-static void sql_dispatch_event(struct world *world, uint32_t id, unsigned what,
+static void sql_dispatch_event(struct world *world, uint32_t id, unsigned type,
                                const struct payload *payload)
 {
     struct sql *db = sql_of(world, id);
-    if (what >= COPY_EVENTS) {
-        dispatch_subsystem_event(world, id, what, payload);
-    } else if (what >= SQL_EVENT_WORKED && what <= SQL_EVENT_NEXT) {
-        sessions_event(world, id, what, payload);
-    } else if (what == SQL_EVENT_SYNCED) {
-        log_synced(world, id, payload);
-    } else if (what == SQL_EVENT_CHECKPOINTED) {
-        checkpoint_synced(world, id, (enum file_error)payload->u64[2]);
-    } else if (what != SQL_EVENT_READ && payload->u32[0] != db->era) {
+    if (type >= REPL_EVENT_FIRST) {
+        dispatch_subsystem_event(world, id, type, payload);
+    } else if (type >= SQL_EVENT_CPU_DONE && type <= SQL_EVENT_NEXT) {
+        sessions_on_event(world, id, type, payload);
+    } else if (type == SQL_EVENT_SYNCED) {
+        log_on_synced(world, id, payload);
+    } else if (type == SQL_EVENT_CHECKPOINTED) {
+        checkpoint_on_synced(world, id, (enum file_error)payload->u64[2]);
+    } else if (type != SQL_EVENT_READ && payload->u32[0] != db->generation) {
         return;
-    } else if (what == SQL_EVENT_WRITER) {
-        log_writer(world, id);
-    } else if (what == SQL_EVENT_ROOM) {
+    } else if (type == SQL_EVENT_WRITER) {
+        log_run_writer(world, id);
+    } else if (type == SQL_EVENT_DISK_RETRY) {
         db->log.stalled = 0;
-        log_turn(world, id);
-    } else if (what == SQL_EVENT_CHECKPOINT) {
-        checkpoint_due(world, id);
+        log_advance(world, id);
+    } else if (type == SQL_EVENT_CHECKPOINT) {
+        checkpoint_on_timer(world, id);
     } else {
-        life_event(world, id, what, payload);
+        sql_process_on_event(world, id, type, payload);
     }
 }
 
@@ -91,57 +92,57 @@ static void sql_event(struct world *world, uint32_t id, const struct event *even
         return;
     }
     if (component_at(world, id)->paused != 0) {
-        late_keep(world, &sql_of(world, id)->missed, event);
+        late_keep(world, &sql_of(world, id)->deferred_events, event);
         return;
     }
     sql_dispatch_event(world, id, event_what(event), &event->payload);
-    sql_settle(world, id);
+    sql_update_memory(world, id);
 }
 
-static void sql_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+static void sql_on_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
 {
-    if (what != SOCKET_ACCEPTABLE && (tcp_cookie(world, socket, id) & COPY_COOKIE) != 0)
-        replication_socket(world, id, socket, what);
+    if (what != SOCKET_ACCEPTABLE && (tcp_cookie(world, socket, id) & REPLICATION_COOKIE) != 0)
+        replication_on_socket(world, id, socket, what);
     else
-        sessions_socket(world, id, socket, what);
-    sql_settle(world, id);
+        sessions_on_socket(world, id, socket, what);
+    sql_update_memory(world, id);
 }
 
-static void sql_settled(struct world *world, uint32_t id)
+static void sql_apply_settings(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->unread = component_at(world, id)->paused != 0;
-    if (db->phase == SQL_DOWN || db->unread != 0)
+    db->settings_pending = component_at(world, id)->paused != 0;
+    if (db->phase == SQL_DOWN || db->settings_pending != 0)
         return;
     sql_settings_read(world, id);
-    sessions_changed(world, id);
-    checkpoint_changed(world, id);
-    if (db->phase != SQL_BOOTS && db->phase != SQL_RECOVERS)
-        replication_changed(world, id);
-    log_changed(world, id);
-    sql_settle(world, id);
+    sessions_on_settings_change(world, id);
+    checkpoint_on_settings_change(world, id);
+    if (db->phase != SQL_BOOTING && db->phase != SQL_RECOVERS)
+        replication_on_settings_change(world, id);
+    log_on_settings_change(world, id);
+    sql_update_memory(world, id);
 }
 
 /* On SIGCONT, handles the events that came due during the pause, in order. */
 static void sql_resume(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &sql_of(world, id)->missed, sql_dispatch_event);
-    if (sql_of(world, id)->unread != 0)
-        sql_settled(world, id);
+    late_happen(world, id, &sql_of(world, id)->deferred_events, sql_dispatch_event);
+    if (sql_of(world, id)->settings_pending != 0)
+        sql_apply_settings(world, id);
 }
 
 static void sql_signal(struct world *world, uint32_t id, enum signal signal)
 {
     switch (signal) {
     case SIGNAL_START:
-        life_start(world, id);
+        sql_process_start(world, id);
         break;
     case SIGNAL_KILL:
-        life_gone(world, id, LOST_KILL);
+        sql_process_on_exit(world, id, LOST_KILL);
         break;
     case SIGNAL_POWER:
-        life_gone(world, id, LOST_POWER);
+        sql_process_on_exit(world, id, LOST_POWER);
         break;
     case SIGNAL_TERM:
         sql_process_stop(world, id);
@@ -153,7 +154,7 @@ static void sql_signal(struct world *world, uint32_t id, enum signal signal)
         sql_resume(world, id);
         break;
     }
-    sql_settle(world, id);
+    sql_update_memory(world, id);
 }
 
 /* --- The component kinds ---------------------------------------------------------------------- */
@@ -164,7 +165,7 @@ static void sql_init(struct world *world, uint32_t id)
     db->dialect = sql_dialect_of(world, id);
     db->log.clean = 1;
     sql_settings_read(world, id);
-    books_open(world, id);
+    sql_ledger_open(world, id);
     replication_init(world, id);
 }
 
@@ -172,9 +173,9 @@ static void sql_removed(struct world *world, uint32_t id)
 {
     if (sql_of(world, id)->member == 0) /* Its parameters were rejected. */
         return;
-    replication_removed(world, id);
+    replication_on_remove(world, id);
     sql_process_lose_files(world, id, LOST_COMMAND);
-    books_close(world, id);
+    sql_ledger_close(world, id);
 }
 
 static bool sql_is_full(const struct world *world, uint32_t id)
@@ -182,7 +183,7 @@ static bool sql_is_full(const struct world *world, uint32_t id)
     const struct sql *db = sql_of(world, id);
     return db->log.stalled != 0 || db->locks.waiting > 1 ||
            (db->connections != 0 &&
-            db->connections + db->set.reserved_connections >= db->set.max_connections);
+            db->connections + db->settings.reserved_connections >= db->settings.max_connections);
 }
 
 static const struct over_time over_time[] = {{"throughput", {"statements", "쿼리"}},
@@ -190,7 +191,7 @@ static const struct over_time over_time[] = {{"throughput", {"statements", "쿼�
                                              {"waiting", {"lock waits", "락 대기"}},
                                              {"connections", {"connections", "커넥션"}},
                                              {NULL, {NULL, NULL}}};
-static const struct protocol *const protocols[] = {&sql_protocol, &sql_copy_protocol, NULL};
+static const struct protocol *const protocols[] = {&sql_protocol, &sql_replication_protocol, NULL};
 static const struct operation operations[] = {{.message = SQL_SELECT},
                                               {.message = SQL_INSERT, .writes = true},
                                               {.message = SQL_UPDATE, .writes = true},
@@ -199,12 +200,13 @@ static const struct operation operations[] = {{.message = SQL_SELECT},
 static void sql_resources(struct world *world, uint32_t id, struct resource_list *list)
 {
     const struct sql *db = sql_of(world, id);
-    if (component_at(world, id)->up && db->set.max_connections > db->set.reserved_connections)
+    if (component_at(world, id)->up &&
+        db->settings.max_connections > db->settings.reserved_connections)
         resource_add(list, (struct resource){.type = RESOURCE_CONNECTIONS,
                                              .metric = "connections",
                                              .used = db->connections,
-                                             .limit = db->set.max_connections -
-                                                      db->set.reserved_connections});
+                                             .limit = db->settings.max_connections -
+                                                      db->settings.reserved_connections});
 }
 
 static void sql_release_files(struct world *world, uint32_t id)
@@ -216,8 +218,8 @@ static void sql_release_files(struct world *world, uint32_t id)
     .role = ROLE_SERVICE, .taken_by = "kill", .state_bytes = sizeof(struct sql), .process = true,  \
     .buildable = true, .metric_count = &sql_metric_count, .metrics = sql_metrics,                  \
     .metric_named = sql_metric_named, .operations = operations, .check = sql_check,                \
-    .init = sql_init, .signal = sql_signal, .event = sql_event, .socket = sql_socket,              \
-    .settled = sql_settled, .removed = sql_removed, .keeps = &sql_keeper,                          \
+    .init = sql_init, .signal = sql_signal, .event = sql_event, .socket = sql_on_socket,           \
+    .settled = sql_apply_settings, .removed = sql_removed, .keeps = &sql_keeper,                   \
     .copy_of = replication_source, .is_full = sql_is_full, .resources = sql_resources,             \
     .release_files = sql_release_files, .over_time = over_time, .protocols = protocols
 #define INNODB DATABASE, .ports = {3306}
@@ -234,7 +236,7 @@ const struct kind postgres_kind = {
     .parameters = postgres_parameters,
     .old_names = postgres_old_names,
     .tell = sql_tell,
-    .tells = POSTGRES_TELLS,
+    .tells = POSTGRES_EXAMPLE_STATEMENTS,
 };
 
 const struct kind mysql_kind = {
@@ -248,7 +250,7 @@ const struct kind mysql_kind = {
     .old_names = mysql_old_names,
     .changed = sql_parameter_changed,
     .tell = sql_tell,
-    .tells = MYSQL_TELLS "|SHOW BINARY LOG STATUS",
+    .tells = MYSQL_EXAMPLE_STATEMENTS "|SHOW BINARY LOG STATUS",
 };
 
 const struct kind mariadb_kind = {
@@ -261,5 +263,5 @@ const struct kind mariadb_kind = {
     .parameters = mariadb_parameters,
     .old_names = mariadb_old_names,
     .tell = sql_tell,
-    .tells = MYSQL_TELLS "|SHOW MASTER STATUS",
+    .tells = MYSQL_EXAMPLE_STATEMENTS "|SHOW MASTER STATUS",
 };

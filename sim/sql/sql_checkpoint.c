@@ -13,51 +13,51 @@
 /* Sleep after each page while the checkpoint is ahead of schedule. */
 #define CHECKPOINT_SLEEP_NS (100 * MS_NS)
 
-enum { CHECKPOINT_NONE, CHECKPOINT_SPREADS, CHECKPOINT_FLUSHES, CHECKPOINT_SYNCS };
+enum { CHECKPOINT_NONE, CHECKPOINT_SPREADING, CHECKPOINT_FLUSHING, CHECKPOINT_SYNCING };
 
 static uint64_t checkpoint_distance_bytes(const struct sql *db)
 {
-    return is_postgres(db) ? db->set.log_bytes * 10 / 19 : db->set.log_bytes / 4 * 3;
+    return is_postgres(db) ? db->settings.log_bytes * 10 / 19 : db->settings.log_bytes / 4 * 3;
 }
 
-static void timer_set(struct world *world, uint32_t id, uint64_t after_ns)
+static void set_checkpoint_timer(struct world *world, uint32_t id, uint64_t after_ns)
 {
     struct sql_log *log = &sql_of(world, id)->log;
     world_cancel(world, log->checkpointer);
-    log->checkpointer = after_ns == 0 ? 0 : sql_after(world, id, after_ns, SQL_EVENT_CHECKPOINT);
+    log->checkpointer = after_ns == 0 ? 0 : sql_schedule(world, id, after_ns, SQL_EVENT_CHECKPOINT);
 }
 
 /* The log must be on disk before the pages that it describes. */
 static void checkpoint_flush_log(struct world *world, uint32_t id)
 {
-    timer_set(world, id, 0);
-    sql_of(world, id)->log.checkpoint_stage = CHECKPOINT_FLUSHES;
+    set_checkpoint_timer(world, id, 0);
+    sql_of(world, id)->log.checkpoint_stage = CHECKPOINT_FLUSHING;
     sql_log_flush(world, id);
 }
 
-static void checkpoint_begin(struct world *world, uint32_t id, const char *spread_line)
+static void checkpoint_begin(struct world *world, uint32_t id, const char *log_line)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
     const uint64_t pages = (log->end - log->checkpoint) / PAGE_BYTES + 1;
-    const uint64_t max_spread_ns = db->set.checkpoint_ns / 10 * 9;
-    log->checkpointing = sql_lsn(world, db, log->whole);
-    log->checkpoint_began_ns = world->now_ns;
-    if (spread_line == NULL || !is_postgres(db)) {
+    const uint64_t max_spread_ns = db->settings.checkpoint_ns / 10 * 9;
+    log->checkpointing = sql_lsn(world, db, log->last_commit);
+    log->checkpoint_start_ns = world->now_ns;
+    if (log_line == NULL || !is_postgres(db)) {
         checkpoint_flush_log(world, id);
         return;
     }
-    component_log_often(world, id, spread_line);
-    log->checkpoint_stage = CHECKPOINT_SPREADS;
-    timer_set(world, id,
-              pages < max_spread_ns / CHECKPOINT_SLEEP_NS ? pages * CHECKPOINT_SLEEP_NS
-                                                          : max_spread_ns);
+    component_log_often(world, id, log_line);
+    log->checkpoint_stage = CHECKPOINT_SPREADING;
+    set_checkpoint_timer(world, id,
+                         pages < max_spread_ns / CHECKPOINT_SLEEP_NS ? pages * CHECKPOINT_SLEEP_NS
+                                                                     : max_spread_ns);
 }
 
 void sql_checkpoint(struct world *world, uint32_t id)
 {
     struct sql_log *log = &sql_of(world, id)->log;
-    log->checkpoint_again = log->checkpoint_stage == CHECKPOINT_SYNCS;
+    log->checkpoint_again = log->checkpoint_stage == CHECKPOINT_SYNCING;
     if (log->checkpoint_again == 0)
         checkpoint_begin(world, id, NULL);
 }
@@ -65,50 +65,51 @@ void sql_checkpoint(struct world *world, uint32_t id)
 static void checkpoint_sync_data_file(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->log.checkpoint_stage = CHECKPOINT_SYNCS;
-    if (db->set.fsync != 0)
+    db->log.checkpoint_stage = CHECKPOINT_SYNCING;
+    if (db->settings.fsync != 0)
         file_fsync(world, id, db->data_file, SQL_EVENT_CHECKPOINTED, 0);
     else
-        timer_set(world, id, 1);
+        set_checkpoint_timer(world, id, 1);
 }
 
-void checkpoint_turn(struct world *world, uint32_t id)
+void checkpoint_advance(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     const struct sql_log *log = &db->log;
-    if (log->checkpoint_stage == CHECKPOINT_FLUSHES) {
+    if (log->checkpoint_stage == CHECKPOINT_FLUSHING) {
         if (log->wal.synced_lsn >= log->checkpointing &&
-            (db->phase != SQL_ENDS || log->decided == log->whole))
+            (db->phase != SQL_STOPPING || log->binlog_committed == log->last_commit))
             checkpoint_sync_data_file(world, id);
-    } else if (log->checkpoint_stage == CHECKPOINT_SPREADS) {
+    } else if (log->checkpoint_stage == CHECKPOINT_SPREADING) {
         if (log->end - log->checkpointing >= checkpoint_distance_bytes(db) / 10 * 9)
             checkpoint_flush_log(world, id);
     } else if (log->checkpoint_stage == CHECKPOINT_NONE && db->phase != SQL_RECOVERS) {
-        if (sql_lsn(world, db, log->whole) >= log->checkpoint + checkpoint_distance_bytes(db))
+        if (sql_lsn(world, db, log->last_commit) >= log->checkpoint + checkpoint_distance_bytes(db))
             checkpoint_begin(world, id, "LOG:  checkpoint starting: wal");
         else if (log->checkpointer == 0 && is_postgres(db) && log->end > log->checkpoint)
-            timer_set(world, id,
-                      until_next(world, log->checkpoint_began_ns, db->set.checkpoint_ns));
+            set_checkpoint_timer(
+                world, id,
+                time_to_next_period(world, log->checkpoint_start_ns, db->settings.checkpoint_ns));
     }
 }
 
-void checkpoint_due(struct world *world, uint32_t id)
+void checkpoint_on_timer(struct world *world, uint32_t id)
 {
     const uint32_t stage = sql_of(world, id)->log.checkpoint_stage;
-    timer_set(world, id, 0);
+    set_checkpoint_timer(world, id, 0);
     if (stage == CHECKPOINT_NONE)
         checkpoint_begin(world, id, "LOG:  checkpoint starting: time");
-    else if (stage == CHECKPOINT_SPREADS)
+    else if (stage == CHECKPOINT_SPREADING)
         checkpoint_flush_log(world, id);
-    else if (stage == CHECKPOINT_SYNCS)
-        checkpoint_synced(world, id, FILE_OK);
+    else if (stage == CHECKPOINT_SYNCING)
+        checkpoint_on_synced(world, id, FILE_OK);
 }
 
-void checkpoint_synced(struct world *world, uint32_t id, enum file_error error)
+void checkpoint_on_synced(struct world *world, uint32_t id, enum file_error error)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    if (log->checkpoint_stage != CHECKPOINT_SYNCS)
+    if (log->checkpoint_stage != CHECKPOINT_SYNCING)
         return;
     if (error != FILE_OK) {
         sql_process_abort(
@@ -118,24 +119,25 @@ void checkpoint_synced(struct world *world, uint32_t id, enum file_error error)
                 : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
         return;
     }
-    const uint64_t kept = is_postgres(db) ? replication_retained_bytes(world, id) : 0;
-    const uint64_t needed = kept < log->end ? log->end - kept : 0;
+    const uint64_t retained_bytes = is_postgres(db) ? replication_retained_bytes(world, id) : 0;
+    const uint64_t oldest_needed_lsn = retained_bytes < log->end ? log->end - retained_bytes : 0;
     log->checkpoint = log->checkpointing;
     log->checkpoint_stage = CHECKPOINT_NONE;
     db->checkpoints++;
-    files_remove_before(world, db, &log->wal, needed < log->checkpoint ? needed : log->checkpoint);
+    files_remove_before(world, db, &log->wal,
+                        oldest_needed_lsn < log->checkpoint ? oldest_needed_lsn : log->checkpoint);
     if (!is_postgres(db))
         files_reserve(world, id, 0);
     if (log->checkpoint_again != 0)
         sql_checkpoint(world, id);
-    else if (db->phase == SQL_RECOVERS || db->phase == SQL_ENDS)
+    else if (db->phase == SQL_RECOVERS || db->phase == SQL_STOPPING)
         sql_process_checkpointed(world, id);
     else
-        log_turn(world, id);
+        log_advance(world, id);
 }
 
-void checkpoint_changed(struct world *world, uint32_t id)
+void checkpoint_on_settings_change(struct world *world, uint32_t id)
 {
     if (sql_of(world, id)->log.checkpoint_stage == CHECKPOINT_NONE)
-        timer_set(world, id, 0);
+        set_checkpoint_timer(world, id, 0);
 }

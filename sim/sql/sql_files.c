@@ -15,16 +15,16 @@
 #define LOG_SEGMENTS_MAX                                                                           \
     8u /* Older WAL or redo segments are merged, because a world has few files. */
 
-static struct sql_segment *last_of(const struct world *world, const struct sql_files *files)
+static struct sql_segment *last_segment(const struct world *world, const struct sql_files *files)
 {
     return files->segments.count == 0 ? NULL : segment_at(world, files, files->segments.count - 1);
 }
 
-static uint64_t end_of(const struct sql *db, const struct sql_files *files, uint64_t begin)
+static uint64_t segment_end_lsn(const struct sql *db, const struct sql_files *files, uint64_t begin)
 {
     if (is_postgres(db))
         return (begin / WAL_SEGMENT_BYTES + 1) * WAL_SEGMENT_BYTES;
-    return begin + (files == &db->log.bin ? BINLOG_BYTES : db->set.log_bytes / REDO_FILES);
+    return begin + (files == &db->log.bin ? BINLOG_BYTES : db->settings.log_bytes / REDO_FILES);
 }
 
 uint64_t files_bytes(const struct world *world, const struct sql_files *files)
@@ -32,23 +32,25 @@ uint64_t files_bytes(const struct world *world, const struct sql_files *files)
     return files->segments.count == 0 ? 0 : files->written_lsn - segment_at(world, files, 0)->begin;
 }
 
-enum file_error files_reserve(struct world *world, uint32_t id, uint64_t more)
+enum file_error files_reserve(struct world *world, uint32_t id, uint64_t extra_bytes)
 {
     const struct sql *db = sql_of(world, id);
     const struct sql_files *wal = &db->log.wal;
-    const uint64_t has = file_at(world, db->spare_file)->length, used = files_bytes(world, wal);
-    uint64_t written, want = db->set.log_bytes > used ? db->set.log_bytes - used : 0;
+    const uint64_t reserved = file_at(world, db->spare_file)->length,
+                   used = files_bytes(world, wal);
+    uint64_t written, needed = db->settings.log_bytes > used ? db->settings.log_bytes - used : 0;
     enum file_error error = FILE_OK;
     if (is_postgres(db))
-        want = end_of(db, wal, wal->written_lsn) - wal->written_lsn;
-    if (want + more > has)
-        error = file_append(world, db->spare_file, want + more - has, &written);
+        needed = segment_end_lsn(db, wal, wal->written_lsn) - wal->written_lsn;
+    if (needed + extra_bytes > reserved)
+        error = file_append(world, db->spare_file, needed + extra_bytes - reserved, &written);
     file_settle(world, db->spare_file);
-    file_truncate(world, db->spare_file, error == FILE_OK ? want : has);
+    file_truncate(world, db->spare_file, error == FILE_OK ? needed : reserved);
     return error;
 }
 
-static void name_add(struct text *name, const struct sql *db, const struct sql_files *files)
+static void append_segment_name(struct text *name, const struct sql *db,
+                                const struct sql_files *files)
 {
     const uint64_t segment = files->written_lsn / WAL_SEGMENT_BYTES + 1;
     if (is_postgres(db)) {
@@ -66,8 +68,8 @@ static void name_add(struct text *name, const struct sql *db, const struct sql_f
     }
 }
 
-static void segments_take_out(struct world *world, struct sql_files *files, uint32_t first,
-                              uint32_t count)
+static void remove_segments(struct world *world, struct sql_files *files, uint32_t first,
+                            uint32_t count)
 {
     if (count == 0)
         return;
@@ -82,7 +84,7 @@ static bool is_on_disk(const struct world *world, const struct sql_segment *segm
     return file_at(world, segment->file)->durable == segment->end - segment->begin;
 }
 
-static void segments_join(struct world *world, const struct sql *db, struct sql_files *files)
+static void merge_old_segments(struct world *world, const struct sql *db, struct sql_files *files)
 {
     uint64_t written;
     while (files->segments.count >= LOG_SEGMENTS_MAX) {
@@ -95,12 +97,12 @@ static void segments_join(struct world *world, const struct sql *db, struct sql_
         file_settle(world, first->file);
         file_rename(world, first->file, is_postgres(db) ? "pg_wal/older" : "ib_redo_older");
         first->end = next->end;
-        first->joined = 1;
-        segments_take_out(world, files, 1, 1);
+        first->is_merged = 1;
+        remove_segments(world, files, 1, 1);
     }
 }
 
-static enum file_error segment_add(struct world *world, uint32_t id, struct sql_files *files)
+static enum file_error add_segment(struct world *world, uint32_t id, struct sql_files *files)
 {
     const struct sql *db = sql_of(world, id);
     char name[48];
@@ -108,16 +110,17 @@ static enum file_error segment_add(struct world *world, uint32_t id, struct sql_
     if (error != FILE_OK)
         return error;
     if (files == &db->log.wal)
-        segments_join(world, db, files);
+        merge_old_segments(world, db, files);
     files->number++;
-    name_add(&TEXT_CLEARED(name), db, files);
+    append_segment_name(&TEXT_CLEARED(name), db, files);
     const uint32_t file = file_create(world, id, name);
     struct sql_segment *segment =
         file == 0 ? NULL : vector_push(&world->region, &files->segments, sizeof *segment);
     if (segment == NULL)
         return FILE_FULL;
-    *segment = (struct sql_segment){
-        .begin = files->written_lsn, .end = end_of(db, files, files->written_lsn), .file = file};
+    *segment = (struct sql_segment){.begin = files->written_lsn,
+                                    .end = segment_end_lsn(db, files, files->written_lsn),
+                                    .file = file};
     return FILE_OK;
 }
 
@@ -125,7 +128,7 @@ static enum file_error segment_add(struct world *world, uint32_t id, struct sql_
 static uint32_t last_commit_up_to(const struct world *world, const struct sql *db, uint64_t lsn)
 {
     uint32_t position = sql_log_position_at(world, db, lsn);
-    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_COMMITS) == 0)
+    while (position != 0 && (sql_record(world, db, position)->flags & RECORD_ENDS_TRANSACTION) == 0)
         position--;
     return position;
 }
@@ -137,9 +140,9 @@ enum file_error files_write(struct world *world, uint32_t id, struct sql_files *
     const uint64_t lsn = sql_lsn(world, db, position);
     enum file_error error = FILE_OK;
     while (files->written_lsn < lsn && error == FILE_OK) {
-        const struct sql_segment *last = last_of(world, files);
+        const struct sql_segment *last = last_segment(world, files);
         if (last == NULL || files->written_lsn >= last->end) {
-            error = segment_add(world, id, files);
+            error = add_segment(world, id, files);
             continue;
         }
         uint64_t written, bytes = (lsn < last->end ? lsn : last->end) - files->written_lsn;
@@ -184,7 +187,7 @@ uint32_t files_durable(const struct world *world, const struct sql *db,
 void files_sync(struct world *world, uint32_t id, struct sql_files *files)
 {
     struct sql *db = sql_of(world, id);
-    if (db->set.fsync == 0 || files->segments.count == 0) {
+    if (db->settings.fsync == 0 || files->segments.count == 0) {
         files->synced_lsn = files->written_lsn;
         files->synced = files->written;
         return;
@@ -195,7 +198,7 @@ void files_sync(struct world *world, uint32_t id, struct sql_files *files)
                SQL_EVENT_SYNCED, files == &db->log.bin);
 }
 
-void files_synced(struct world *world, uint32_t id, struct sql_files *files)
+void files_on_synced(struct world *world, uint32_t id, struct sql_files *files)
 {
     const uint32_t first = files->segments.count == 0 ? 0 : first_unsynced(world, files);
     const uint64_t lsn = durable_from(world, files, first);
@@ -206,37 +209,37 @@ void files_synced(struct world *world, uint32_t id, struct sql_files *files)
     files->synced = last_commit_up_to(world, sql_of(world, id), lsn);
 }
 
-void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t position)
+void files_truncate(struct world *world, uint32_t id, struct sql_files *files, uint32_t position)
 {
     const uint64_t lsn = sql_lsn(world, sql_of(world, id), position);
     struct sql_segment *last;
-    while ((last = last_of(world, files)) != NULL && last->begin >= lsn) {
+    while ((last = last_segment(world, files)) != NULL && last->begin >= lsn) {
         file_remove(world, last->file);
         *last = (struct sql_segment){0};
         files->segments.count--;
     }
     if (last != NULL)
         file_truncate(world, last->file, lsn - last->begin);
-    if (last != NULL && last->joined != 0 && lsn < last->end)
+    if (last != NULL && last->is_merged != 0 && lsn < last->end)
         last->end = lsn;
     files->written_lsn = files->written_lsn < lsn ? files->written_lsn : lsn;
     files->synced_lsn = files->synced_lsn < lsn ? files->synced_lsn : lsn;
     files->written = min_u32(files->written, position);
     files->synced = min_u32(files->synced, position);
-    files->wanted = min_u32(files->wanted, position);
+    files->sync_requested = min_u32(files->sync_requested, position);
 }
 
 void files_remove_before(struct world *world, const struct sql *db, struct sql_files *files,
                          uint64_t lsn)
 {
-    uint32_t gone = 0;
-    while (gone < files->segments.count && segment_at(world, files, gone)->end <= lsn)
-        file_remove(world, segment_at(world, files, gone++)->file);
-    segments_take_out(world, files, 0, gone);
+    uint32_t removed = 0;
+    while (removed < files->segments.count && segment_at(world, files, removed)->end <= lsn)
+        file_remove(world, segment_at(world, files, removed++)->file);
+    remove_segments(world, files, 0, removed);
     struct sql_segment *first = files->segments.count != 0 ? segment_at(world, files, 0) : NULL;
     if (is_postgres(db))
         lsn -= lsn % WAL_SEGMENT_BYTES;
-    if (first == NULL || first->joined == 0 || lsn <= first->begin || !is_on_disk(world, first))
+    if (first == NULL || first->is_merged == 0 || lsn <= first->begin || !is_on_disk(world, first))
         return;
     first->begin = lsn;
     file_truncate(world, first->file, first->end - lsn);
@@ -251,5 +254,5 @@ void files_start_new_segment(struct world *world, uint32_t id, struct sql_files 
         segment->end = segment->begin + file_at(world, segment->file)->length;
     }
     files->written_lsn = files->synced_lsn = db->log.end;
-    files->written = files->synced = files->wanted = db->log.records.count;
+    files->written = files->synced = files->sync_requested = db->log.records.count;
 }

@@ -10,8 +10,8 @@
 
 /* An entry is 0, or these bits plus a log position. For a lost write, the number is an index
  * into `losses`. */
-#define ENTRY_GONE   (1u << 31)
-#define ENTRY_OWN    (1u << 30)
+#define ENTRY_LOST   (1u << 31)
+#define ENTRY_LOCAL  (1u << 30)
 #define ENTRY_RELAY  (1u << 29) /* Only the relay log has the write, so it has no position yet. */
 #define ENTRY_NUMBER (ENTRY_RELAY - 1)
 
@@ -19,21 +19,21 @@ struct loss {
     uint64_t time_ns, cause;
 };
 
-struct book {
+struct member_ledger {
     struct vector entries; /* uint32_t, indexed by write. */
     struct vector losses;
     uint32_t component; /* 0 if it was removed, or if this member is not a database. */
     uint32_t unused;
 };
 
-static struct book *book_of(const struct world *world, uint32_t member)
+static struct member_ledger *member_ledger_of(const struct world *world, uint32_t member)
 {
-    return vector_at_sized(&world->region, &world->books, member - 1, sizeof(struct book));
+    return vector_at_sized(&world->region, &world->books, member - 1, sizeof(struct member_ledger));
 }
 
 static uint32_t entry_of(const struct world *world, uint32_t member, uint64_t write)
 {
-    const struct vector *entries = &book_of(world, member)->entries;
+    const struct vector *entries = &member_ledger_of(world, member)->entries;
     return write < entries->count
                ? *(uint32_t *)vector_at_sized(&world->region, entries, (uint32_t)write, 4)
                : 0;
@@ -41,32 +41,33 @@ static uint32_t entry_of(const struct world *world, uint32_t member, uint64_t wr
 
 static const struct loss *loss_of(const struct world *world, uint32_t member, uint32_t entry)
 {
-    return vector_at(&world->region, &book_of(world, member)->losses, entry & ENTRY_NUMBER);
+    return vector_at(&world->region, &member_ledger_of(world, member)->losses,
+                     entry & ENTRY_NUMBER);
 }
 
 static uint32_t entry_position(uint32_t entry)
 {
-    return (entry & ENTRY_GONE) != 0 ? 0 : entry & ENTRY_NUMBER;
+    return (entry & ENTRY_LOST) != 0 ? 0 : entry & ENTRY_NUMBER;
 }
 
-static struct ledger_fate fate(const struct world *world, uint32_t member, uint64_t write)
+static struct ledger_fate write_status(const struct world *world, uint32_t member, uint64_t write)
 {
     uint32_t entry = entry_of(world, member, write);
-    if ((entry & ENTRY_GONE) != 0)
+    if ((entry & ENTRY_LOST) != 0)
         return (struct ledger_fate){WRITE_GONE, (uint8_t)loss_of(world, member, entry)->cause};
     return (struct ledger_fate){.state = entry == 0 ? WRITE_UNKNOWN : WRITE_THERE};
 }
 
-static void entry_put(struct world *world, uint32_t member, uint32_t write, uint32_t entry)
+static void set_entry(struct world *world, uint32_t member, uint32_t write, uint32_t entry)
 {
-    struct vector *entries = &book_of(world, member)->entries;
-    const struct ledger_fate was = fate(world, member, write);
+    struct vector *entries = &member_ledger_of(world, member)->entries;
+    const struct ledger_fate previous = write_status(world, member, write);
     if (!vector_reach(&world->region, entries, write, 4))
         return;
     uint32_t *at = vector_at_sized(&world->region, entries, write, 4);
-    *at = (*at & ENTRY_OWN) | entry;
-    ledger_changed(world, member, write, was, fate(world, member, write));
-    if (was.state == WRITE_GONE || (entry & ENTRY_GONE) != 0)
+    *at = (*at & ENTRY_LOCAL) | entry;
+    ledger_changed(world, member, write, previous, write_status(world, member, write));
+    if (previous.state == WRITE_GONE || (entry & ENTRY_LOST) != 0)
         request_write_recount(world, write);
 }
 
@@ -77,115 +78,117 @@ static uint32_t lowest_bit(uint32_t number)
     return number & (0u - number);
 }
 
-static void acked_set(struct world *world, struct sql *db, uint32_t place, bool acked)
+static void set_acked(struct world *world, struct sql *db, uint32_t position, bool acked)
 {
-    struct sql_record *record = sql_record(world, db, place);
+    struct sql_record *record = sql_record(world, db, position);
     if (((record->flags & RECORD_ACKED) != 0) == acked)
         return;
     record->flags ^= RECORD_ACKED;
-    for (; place <= db->log.records.count; place += lowest_bit(place))
-        sql_record(world, db, place)->acked += acked ? 1 : UINT32_MAX;
+    for (; position <= db->log.records.count; position += lowest_bit(position))
+        sql_record(world, db, position)->acked_sum += acked ? 1 : UINT32_MAX;
 }
 
-static uint64_t acked_up_to(const struct world *world, const struct sql *db, uint32_t place)
+static uint64_t acked_up_to(const struct world *world, const struct sql *db, uint32_t position)
 {
     uint64_t sum = 0;
-    for (; place != 0; place -= lowest_bit(place))
-        sum += sql_record(world, db, place)->acked;
+    for (; position != 0; position -= lowest_bit(position))
+        sum += sql_record(world, db, position)->acked_sum;
     return sum;
 }
 
-uint64_t books_acked_after(const struct world *world, const struct sql *db, uint32_t place)
+uint64_t sql_ledger_acked_after(const struct world *world, const struct sql *db, uint32_t position)
 {
-    return acked_up_to(world, db, db->log.records.count) - acked_up_to(world, db, place);
+    return acked_up_to(world, db, db->log.records.count) - acked_up_to(world, db, position);
 }
 
 /* --- Changes ---------------------------------------------------------------------------------- */
 
-void books_open(struct world *world, uint32_t id)
+void sql_ledger_open(struct world *world, uint32_t id)
 {
     ledger_open(world, id);
     uint32_t member = ledger_member(world, id);
     while (world->books.count < member)
-        if (vector_push(&world->region, &world->books, sizeof(struct book)) == NULL)
+        if (vector_push(&world->region, &world->books, sizeof(struct member_ledger)) == NULL)
             return;
     sql_of(world, id)->member = member;
     if (member != 0)
-        book_of(world, member)->component = id;
+        member_ledger_of(world, member)->component = id;
 }
 
-uint32_t books_component(const struct world *world, uint32_t member)
+uint32_t sql_ledger_component(const struct world *world, uint32_t member)
 {
-    return member <= world->books.count ? book_of(world, member)->component : 0;
+    return member <= world->books.count ? member_ledger_of(world, member)->component : 0;
 }
 
-void books_close(struct world *world, uint32_t id)
+void sql_ledger_close(struct world *world, uint32_t id)
 {
     if (sql_of(world, id)->member != 0)
-        book_of(world, sql_of(world, id)->member)->component = 0;
+        member_ledger_of(world, sql_of(world, id)->member)->component = 0;
 }
 
-uint32_t books_position(const struct world *world, const struct sql *db, uint32_t write)
+uint32_t sql_ledger_position(const struct world *world, const struct sql *db, uint32_t write)
 {
     return entry_position(entry_of(world, db->member, write));
 }
 
-void books_regain(struct world *world, struct sql *db, uint32_t place)
+void sql_ledger_mark_restored(struct world *world, struct sql *db, uint32_t position)
 {
-    uint32_t write = sql_record(world, db, place)->write;
-    if (write == 0 || books_position(world, db, write) != 0)
+    uint32_t write = sql_record(world, db, position)->write;
+    if (write == 0 || sql_ledger_position(world, db, write) != 0)
         return;
-    entry_put(world, db->member, write, place);
-    acked_set(world, db, place, ledger_is_acked(world, write));
+    set_entry(world, db->member, write, position);
+    set_acked(world, db, position, ledger_is_acked(world, write));
 }
 
-void books_add(struct world *world, struct sql *db, uint32_t place, bool own)
+void sql_ledger_add(struct world *world, struct sql *db, uint32_t position, bool is_local)
 {
-    struct sql_record *record = sql_record(world, db, place);
+    struct sql_record *record = sql_record(world, db, position);
     const uint32_t write = record->write;
-    for (uint32_t step = 1; step < lowest_bit(place); step *= 2)
-        record->acked += sql_record(world, db, place - step)->acked;
+    for (uint32_t step = 1; step < lowest_bit(position); step *= 2)
+        record->acked_sum += sql_record(world, db, position - step)->acked_sum;
     if (write == 0)
         return;
-    if (own)
+    if (is_local)
         ledger_taken(world, db->member, write, write);
-    if (books_position(world, db, write) != 0) {
+    if (sql_ledger_position(world, db, write) != 0) {
         ledger_twice(world, db->member, write);
         return;
     }
-    entry_put(world, db->member, write, place | (own ? ENTRY_OWN : 0));
-    acked_set(world, db, place, ledger_is_acked(world, write));
+    set_entry(world, db->member, write, position | (is_local ? ENTRY_LOCAL : 0));
+    set_acked(world, db, position, ledger_is_acked(world, write));
 }
 
-static void entry_lose(struct world *world, uint32_t member, uint32_t write,
-                       enum ledger_cause cause)
+static void mark_entry_lost(struct world *world, uint32_t member, uint32_t write,
+                            enum ledger_cause cause)
 {
-    struct vector *losses = &book_of(world, member)->losses;
+    struct vector *losses = &member_ledger_of(world, member)->losses;
     struct loss *last = losses->count ? vector_at(&world->region, losses, losses->count - 1) : NULL;
     if (last == NULL || last->time_ns != world->now_ns || last->cause != cause)
         last = vector_push(&world->region, losses, sizeof *last);
     if (last == NULL)
         return;
     *last = (struct loss){world->now_ns, cause};
-    entry_put(world, member, write, ENTRY_GONE | (losses->count - 1));
+    set_entry(world, member, write, ENTRY_LOST | (losses->count - 1));
 }
 
-void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause)
+void sql_ledger_mark_lost(struct world *world, struct sql *db, uint32_t position,
+                          enum ledger_cause cause)
 {
-    const uint32_t write = sql_record(world, db, place)->write;
-    if (write == 0 || books_position(world, db, write) != place)
+    const uint32_t write = sql_record(world, db, position)->write;
+    if (write == 0 || sql_ledger_position(world, db, write) != position)
         return;
-    acked_set(world, db, place, false);
-    entry_lose(world, db->member, write, cause);
+    set_acked(world, db, position, false);
+    mark_entry_lost(world, db->member, write, cause);
 }
 
-void sql_books_relay(struct world *world, uint32_t id, uint32_t write, enum ledger_cause cause)
+void sql_ledger_record_relay(struct world *world, uint32_t id, uint32_t write,
+                             enum ledger_cause cause)
 {
     const struct sql *db = sql_of(world, id);
-    if (write != 0 && cause == LOST_CAUSES && books_position(world, db, write) == 0)
-        entry_put(world, db->member, write, ENTRY_RELAY);
+    if (write != 0 && cause == LOST_CAUSES && sql_ledger_position(world, db, write) == 0)
+        set_entry(world, db->member, write, ENTRY_RELAY);
     else if (cause != LOST_CAUSES && (entry_of(world, db->member, write) & ENTRY_RELAY) != 0)
-        entry_lose(world, db->member, write, cause);
+        mark_entry_lost(world, db->member, write, cause);
 }
 
 /* --- The ledger_keeper interface -------------------------------------------------------------- */
@@ -195,17 +198,17 @@ static uint32_t place(const struct world *world, uint32_t member, uint64_t write
     return entry_position(entry_of(world, member, write));
 }
 
-static struct ledger_fate acked(struct world *world, uint32_t member, uint64_t write)
+static struct ledger_fate mark_acked(struct world *world, uint32_t member, uint64_t write)
 {
     uint32_t at = place(world, member, write);
     if (at != 0)
-        acked_set(world, sql_of(world, book_of(world, member)->component), at, true);
-    return fate(world, member, write);
+        set_acked(world, sql_of(world, member_ledger_of(world, member)->component), at, true);
+    return write_status(world, member, write);
 }
 
-static bool replaced(const struct world *world, uint32_t member, uint64_t write)
+static bool is_replaced(const struct world *world, uint32_t member, uint64_t write)
 {
-    const struct sql *db = sql_of(world, book_of(world, member)->component);
+    const struct sql *db = sql_of(world, member_ledger_of(world, member)->component);
     const uint32_t at = place(world, member, write);
     if (at == 0)
         return false;
@@ -217,51 +220,52 @@ static bool replaced(const struct world *world, uint32_t member, uint64_t write)
            tables_get(world, db, record->table, record->key) > at;
 }
 
-static uint64_t gone_ns(const struct world *world, uint32_t member, uint64_t write)
+static uint64_t lost_at_ns(const struct world *world, uint32_t member, uint64_t write)
 {
     uint32_t entry = entry_of(world, member, write);
-    return (entry & ENTRY_GONE) != 0 ? loss_of(world, member, entry)->time_ns : 0;
+    return (entry & ENTRY_LOST) != 0 ? loss_of(world, member, entry)->time_ns : 0;
 }
 
 /* Returns the member that committed a write. To the ledger, a write's position is its number,
  * and a response carries the member in the upper 32 bits. */
-static uint32_t taker(const struct world *world, uint64_t at)
+static uint32_t committing_member(const struct world *world, uint64_t at)
 {
     uint32_t member = (uint32_t)(at >> 32);
     for (uint32_t i = 1; member == 0 && i <= world->books.count; i++)
-        member = (entry_of(world, i, at) & ENTRY_OWN) != 0 ? i : 0;
+        member = (entry_of(world, i, at) & ENTRY_LOCAL) != 0 ? i : 0;
     return member;
 }
 
-static bool takes_writes(const struct world *world, uint32_t id)
+static bool accepts_writes(const struct world *world, uint32_t id)
 {
-    return sql_serves(sql_of(world, id)) && sql_of(world, id)->replication.standby == 0;
+    return sql_is_serving(sql_of(world, id)) && sql_of(world, id)->replication.standby == 0;
 }
 
-static bool check(const struct world *world, uint32_t member, struct text *why)
+static bool check_consistency(const struct world *world, uint32_t member, struct text *reason)
 {
-    const struct book *book = book_of(world, member);
-    const struct sql *db = book->component != 0 ? sql_of(world, book->component) : NULL;
+    const struct member_ledger *member_ledger = member_ledger_of(world, member);
+    const struct sql *db =
+        member_ledger->component != 0 ? sql_of(world, member_ledger->component) : NULL;
     uint64_t recorded = 0, found = 0, acked_count = 0;
-    for (uint32_t write = 1; write < book->entries.count; write++) {
+    for (uint32_t write = 1; write < member_ledger->entries.count; write++) {
         uint32_t at = place(world, member, write);
         recorded += at != 0;
         acked_count += at != 0 && ledger_is_acked(world, write);
         found += at != 0 && db != NULL && at <= db->log.records.count &&
                  sql_record(world, db, at)->write == write;
     }
-    return !ledger_differs(why, "database: writes in its log", found, recorded) &&
-           !ledger_differs(why, "database: acked", acked_count,
-                           db != NULL ? books_acked_after(world, db, 0) : 0);
+    return !ledger_differs(reason, "database: writes in its log", found, recorded) &&
+           !ledger_differs(reason, "database: acked", acked_count,
+                           db != NULL ? sql_ledger_acked_after(world, db, 0) : 0);
 }
 
-const struct ledger_keeper sql_keeper = {.fate = fate,
-                                         .replaced = replaced,
-                                         .acked = acked,
-                                         .gone_ns = gone_ns,
+const struct ledger_keeper sql_keeper = {.fate = write_status,
+                                         .replaced = is_replaced,
+                                         .acked = mark_acked,
+                                         .gone_ns = lost_at_ns,
                                          .place = place,
-                                         .taker = taker,
-                                         .takes_writes = takes_writes,
-                                         .check = check,
+                                         .taker = committing_member,
+                                         .takes_writes = accepts_writes,
+                                         .check = check_consistency,
                                          .count_backed_up = backup_count_restorable_writes,
                                          .loses_at_crash = true};

@@ -11,16 +11,16 @@
 static void log_lifecycle_note(struct world *world, uint32_t id, const char *postgres,
                                const char *mysql)
 {
-    const char *words = is_postgres(sql_of(world, id)) ? postgres : mysql;
-    if (words != NULL)
-        sql_note(world, id, words);
+    const char *message = is_postgres(sql_of(world, id)) ? postgres : mysql;
+    if (message != NULL)
+        sql_log_notice(world, id, message);
 }
 
-void sql_note(struct world *world, uint32_t id, const char *words)
+void sql_log_notice(struct world *world, uint32_t id, const char *message)
 {
-    static const char *const heads[SQL_DIALECTS] = {"LOG:  ", "[System] ", "[Note] "};
+    static const char *const prefixes[SQL_DIALECTS] = {"LOG:  ", "[System] ", "[Note] "};
     char line[240];
-    text_printf(&TEXT(line), "%s%s", heads[sql_of(world, id)->dialect], words);
+    text_printf(&TEXT(line), "%s%s", prefixes[sql_of(world, id)->dialect], message);
     component_log(world, id, line);
 }
 
@@ -28,35 +28,35 @@ void sql_note(struct world *world, uint32_t id, const char *words)
 
 /* Discards the state that only the processes had. A power cut also calls this while the database
  * is down. */
-void life_gone(struct world *world, uint32_t id, enum ledger_cause cause)
+void sql_process_on_exit(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
-    const bool ran = db->phase != SQL_DOWN;
+    const bool was_running = db->phase != SQL_DOWN;
     if (cause != LOST_POWER)
         tcp_process_ended(world, id);
     db->phase = SQL_DOWN;
-    db->era++;
-    db->failing = db->restarts = 0;
+    db->generation++;
+    db->failing = db->is_restarting = 0;
     db->stop = STOP_FAST;
     db->memory = 0;
     ledger_service(world, id, false, cause);
     cpu_cancel_all(world, id);
     disk_forget(world, id);
     memory_give_all(world, id);
-    vector_clear(&world->region, &db->missed);
-    sessions_forget(world, id);
+    vector_clear(&world->region, &db->deferred_events);
+    sessions_discard(world, id);
     locks_clear(world, id);
     admin_sessions_clear(world, id);
     log_crash(world, id, cause);
-    if (ran)
-        replication_gone(world, id);
+    if (was_running)
+        replication_on_exit(world, id);
 }
 
 static void exit_database_process(struct world *world, uint32_t id, uint64_t status,
                                   enum ledger_cause cause)
 {
     component_exit(world, id, status);
-    life_gone(world, id, cause);
+    sql_process_on_exit(world, id, cause);
 }
 
 void sql_process_abort(struct world *world, uint32_t id, const char *line)
@@ -66,13 +66,13 @@ void sql_process_abort(struct world *world, uint32_t id, const char *line)
         return;
     db->failing = 1;
     component_log(world, id, line);
-    sql_after(world, id, 0, SQL_EVENT_FAILS);
+    sql_schedule(world, id, 0, SQL_EVENT_ABORT);
 }
 
 static void begin_shutdown(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->phase = SQL_ENDS;
+    db->phase = SQL_STOPPING;
     if (!is_postgres(db))
         tcp_unlisten(world, id);
     sessions_end(world, id);
@@ -84,33 +84,33 @@ static void begin_shutdown(struct world *world, uint32_t id)
 void sql_process_session_closed(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    if (db->phase == SQL_DRAINS && db->connections == 0)
-        sql_after(world, id, 0, SQL_EVENT_DRAINED);
+    if (db->phase == SQL_DRAINING && db->connections == 0)
+        sql_schedule(world, id, 0, SQL_EVENT_DRAINED);
 }
 
 void sql_process_stop(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    const enum sql_stop how = (enum sql_stop)db->stop;
+    const enum sql_stop mode = (enum sql_stop)db->stop;
     db->stop = STOP_FAST;
-    if (!component_at(world, id)->up || (db->phase == SQL_ENDS && how != STOP_IMMEDIATE))
+    if (!component_at(world, id)->up || (db->phase == SQL_STOPPING && mode != STOP_IMMEDIATE))
         return;
     log_lifecycle_note(world, id,
-                       how == STOP_FAST    ? "received fast shutdown request"
-                       : how == STOP_SMART ? "received smart shutdown request"
-                                           : "received immediate shutdown request",
+                       mode == STOP_FAST    ? "received fast shutdown request"
+                       : mode == STOP_SMART ? "received smart shutdown request"
+                                            : "received immediate shutdown request",
                        "Normal shutdown");
-    if (how == STOP_IMMEDIATE || !sql_serves(db)) {
+    if (mode == STOP_IMMEDIATE || !sql_is_serving(db)) {
         log_lifecycle_note(world, id, "database system is shut down", "Shutdown complete");
         exit_database_process(world, id, 0, LOST_SHUTDOWN);
-    } else if (how == STOP_SMART && db->connections != 0) {
-        db->phase = SQL_DRAINS;
+    } else if (mode == STOP_SMART && db->connections != 0) {
+        db->phase = SQL_DRAINING;
     } else {
         begin_shutdown(world, id);
     }
 }
 
-static void file_lose(struct world *world, uint32_t *file)
+static void discard_file(struct world *world, uint32_t *file)
 {
     if (*file != 0)
         file_remove(world, *file);
@@ -120,9 +120,9 @@ static void file_lose(struct world *world, uint32_t *file)
 void sql_process_lose_files(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
-    sql_log_cut(world, id, 0, cause);
-    file_lose(world, &db->data_file);
-    file_lose(world, &db->spare_file);
+    sql_log_truncate(world, id, 0, cause);
+    discard_file(world, &db->data_file);
+    discard_file(world, &db->spare_file);
     tables_clear(world, db);
     vector_clear(&world->region, &db->log.records);
     vector_clear(&world->region, &db->log.wal.segments);
@@ -138,10 +138,10 @@ void sql_disk_gone(struct world *world, uint32_t machine)
             sql_process_lose_files(world, id, LOST_DISK);
 }
 
-void sql_shut(struct world *world, uint32_t id)
+void sql_refuse_sessions(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->phase = SQL_SHUT;
+    db->phase = SQL_REFUSING;
     if (!is_postgres(db))
         tcp_unlisten(world, id);
     sessions_end(world, id);
@@ -150,11 +150,11 @@ void sql_shut(struct world *world, uint32_t id)
 
 /* --- Startup ---------------------------------------------------------------------------------- */
 
-void sql_open(struct world *world, uint32_t id)
+void sql_accept_sessions(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->phase = SQL_UP;
-    db->restarts = 0;
+    db->is_restarting = 0;
     tcp_listen(world, id, BACKLOG);
     ledger_service(world, id, true, LOST_CAUSES);
     log_lifecycle_note(world, id,
@@ -168,10 +168,10 @@ void sql_open(struct world *world, uint32_t id)
 static void finish_startup(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->log.clean = db->log.lacked_room = 0;
-    db->log.checkpoint_began_ns = world->now_ns;
-    sql_open(world, id);
-    if (db->era > 1)
+    db->log.clean = db->log.out_of_space = 0;
+    db->log.checkpoint_start_ns = world->now_ns;
+    sql_accept_sessions(world, id);
+    if (db->generation > 1)
         trace(world, id, TRACE_READY, world->now_ns - db->started_ns,
               sql_table_of(world, id, 0).rows);
     replication_start(world, id);
@@ -192,7 +192,7 @@ void sql_process_create_files(struct world *world, uint32_t id)
 
 /* Returns false if the process must exit. If PostgreSQL exited because it could not create a
  * segment, it needs room for one now. */
-static bool files_open(struct world *world, uint32_t id)
+static bool open_files(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
     uint64_t written;
@@ -200,7 +200,7 @@ static bool files_open(struct world *world, uint32_t id)
     enum file_error error =
         db->data_file == 0 ? FILE_FULL : file_append(world, db->data_file, 0, &written);
     if (error == FILE_OK)
-        error = files_reserve(world, id, db->log.lacked_room != 0 ? WAL_SEGMENT_BYTES : 0);
+        error = files_reserve(world, id, db->log.out_of_space != 0 ? WAL_SEGMENT_BYTES : 0);
     if (error == FILE_FAILED)
         sql_process_abort(
             world, id,
@@ -230,7 +230,7 @@ static void recover_next_segment(struct world *world, uint32_t id, bool is_read)
 {
     struct sql *db = sql_of(world, id);
     const struct sql_segment *segment = segment_with(world, db, db->recovery_lsn);
-    const struct payload era = {.u32 = {db->era}};
+    const struct payload payload = {.u32 = {db->generation}};
     if (db->recovery_lsn >= db->log.end) {
         log_lifecycle_note(world, id, "redo done", "InnoDB: Apply batch completed!");
         sql_log_replay(world, id, db->log.records.count);
@@ -244,14 +244,14 @@ static void recover_next_segment(struct world *world, uint32_t id, bool is_read)
         return;
     }
     db->recovery_lsn = end;
-    cpu_run(world, id, bytes * (SECOND_NS / 1000) / db->set.recovery_speed * 1000,
-            SQL_EVENT_REPLAYED, &era);
+    cpu_run(world, id, bytes * (SECOND_NS / 1000) / db->settings.recovery_speed * 1000,
+            SQL_EVENT_REPLAYED, &payload);
 }
 
 static void handle_boot_finished(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    if (!files_open(world, id))
+    if (!open_files(world, id))
         return;
     log_begin_binlog(world, id);
     if (db->log.clean != 0) {
@@ -260,7 +260,7 @@ static void handle_boot_finished(struct world *world, uint32_t id)
         return;
     }
     db->phase = SQL_RECOVERS;
-    db->recovery_began_ns = world->now_ns;
+    db->recovery_start_ns = world->now_ns;
     db->recovery_lsn = db->log.checkpoint;
     trace(world, id, TRACE_SQL_RECOVERS, db->log.end - db->log.checkpoint, 0);
     log_lifecycle_note(world, id,
@@ -273,13 +273,13 @@ void sql_process_checkpointed(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     if (db->phase == SQL_RECOVERS) {
-        db->recovery_ns = world->now_ns - db->recovery_began_ns;
+        db->recovery_ns = world->now_ns - db->recovery_start_ns;
         finish_startup(world, id);
         return;
     }
     db->log.clean = 1;
     if (replication_delays_shutdown(world, id)) {
-        sql_after(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
+        sql_schedule(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
         return;
     }
     log_begin_binlog(world, id); /* Closing a binary log syncs it. */
@@ -290,22 +290,22 @@ void sql_process_checkpointed(struct world *world, uint32_t id)
 static void begin_boot(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->phase = SQL_BOOTS;
+    db->phase = SQL_BOOTING;
     db->started_ns = world->now_ns;
     if (is_postgres(db))
         tcp_listen(world, id, BACKLOG);
-    if (db->era++ == 0) /* A newly added database is up at once. */
+    if (db->generation++ == 0) /* A newly added database is up at once. */
         handle_boot_finished(world, id);
     else
-        sql_after(world, id, db->set.startup_ns, SQL_EVENT_BOOTED);
+        sql_schedule(world, id, db->settings.startup_ns, SQL_EVENT_BOOTED);
 }
 
-void life_start(struct world *world, uint32_t id)
+void sql_process_start(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     sql_settings_read(world, id);
-    if (is_postgres(db) && db->pids < component_pid(world, id))
-        db->pids = component_pid(world, id);
+    if (is_postgres(db) && db->last_pid < component_pid(world, id))
+        db->last_pid = component_pid(world, id);
     begin_boot(world, id);
 }
 
@@ -317,32 +317,33 @@ void sql_kill_backend(struct world *world, uint32_t id)
         return;
     }
     trace(world, id, TRACE_SQL_CRASHED, 0, 0);
-    sql_note(world, id, "server process was terminated by signal 9: Killed");
-    sql_note(world, id, "terminating any other active server processes");
-    sql_note(world, id, "all server processes terminated; reinitializing");
-    life_gone(world, id, LOST_KILL);
-    sql_of(world, id)->restarts = 1;
+    sql_log_notice(world, id, "server process was terminated by signal 9: Killed");
+    sql_log_notice(world, id, "terminating any other active server processes");
+    sql_log_notice(world, id, "all server processes terminated; reinitializing");
+    sql_process_on_exit(world, id, LOST_KILL);
+    sql_of(world, id)->is_restarting = 1;
     begin_boot(world, id);
-    sql_settle(world, id);
+    sql_update_memory(world, id);
 }
 
-void life_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+void sql_process_on_event(struct world *world, uint32_t id, unsigned type,
+                          const struct payload *payload)
 {
     const struct sql *db = sql_of(world, id);
-    if (what == SQL_EVENT_BOOTED && db->phase == SQL_BOOTS)
+    if (type == SQL_EVENT_BOOTED && db->phase == SQL_BOOTING)
         handle_boot_finished(world, id);
-    else if (what == SQL_EVENT_READ && payload->u64[2] != FILE_OK)
+    else if (type == SQL_EVENT_READ && payload->u64[2] != FILE_OK)
         sql_process_abort(
             world, id,
             is_postgres(db)
                 ? "PANIC:  could not read from log segment: Input/output error"
                 : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
-    else if ((what == SQL_EVENT_READ || what == SQL_EVENT_REPLAYED) && db->phase == SQL_RECOVERS)
-        recover_next_segment(world, id, what == SQL_EVENT_READ);
-    else if (what == SQL_EVENT_DRAINED && db->phase == SQL_DRAINS)
+    else if ((type == SQL_EVENT_READ || type == SQL_EVENT_REPLAYED) && db->phase == SQL_RECOVERS)
+        recover_next_segment(world, id, type == SQL_EVENT_READ);
+    else if (type == SQL_EVENT_DRAINED && db->phase == SQL_DRAINING)
         begin_shutdown(world, id);
-    else if (what == SQL_EVENT_DRAINED && db->phase == SQL_ENDS && db->log.clean != 0)
+    else if (type == SQL_EVENT_DRAINED && db->phase == SQL_STOPPING && db->log.clean != 0)
         sql_process_checkpointed(world, id);
-    else if (what == SQL_EVENT_FAILS)
+    else if (type == SQL_EVENT_ABORT)
         exit_database_process(world, id, 1, LOST_KILL);
 }

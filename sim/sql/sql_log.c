@@ -33,7 +33,7 @@ uint32_t sql_log_position_at(const struct world *world, const struct sql *db, ui
     return low;
 }
 
-void log_append(struct world *world, uint32_t id, const struct sql_record *record, bool own)
+void log_append(struct world *world, uint32_t id, const struct sql_record *record, bool is_local)
 {
     struct sql *db = sql_of(world, id);
     struct sql_record copy = *record; /* `record` may point into this log. */
@@ -43,17 +43,17 @@ void log_append(struct world *world, uint32_t id, const struct sql_record *recor
     copy.bytes += copy.bytes == 0; /* Every record needs a distinct LSN. */
     db->log.end += copy.bytes;
     copy.end = db->log.end;
-    copy.flags &= RECORD_COMMITS;
-    copy.before = copy.acked = 0;
+    copy.flags &= RECORD_ENDS_TRANSACTION;
+    copy.previous_version = copy.acked_sum = 0;
     *to = copy;
     if (copy.flags != 0)
-        db->log.whole = db->log.records.count;
-    books_add(world, db, db->log.records.count, own);
+        db->log.last_commit = db->log.records.count;
+    sql_ledger_add(world, db, db->log.records.count, is_local);
 }
 
 /* --- Writing and syncing ---------------------------------------------------------------------- */
 
-static void wal_failed(struct world *world, uint32_t id, enum file_error error)
+static void handle_wal_error(struct world *world, uint32_t id, enum file_error error)
 {
     static const char *const lines[2][2] = {
         {"[ERROR] [FATAL] InnoDB: Cannot write to the redo log: Input/output error",
@@ -61,7 +61,7 @@ static void wal_failed(struct world *world, uint32_t id, enum file_error error)
         {"PANIC:  could not write to log file: Input/output error",
          "PANIC:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device"}};
     struct sql *db = sql_of(world, id);
-    db->log.lacked_room = error == FILE_FULL;
+    db->log.out_of_space = error == FILE_FULL;
     sql_process_abort(world, id, lines[is_postgres(db)][error == FILE_FULL]);
 }
 
@@ -70,9 +70,9 @@ static bool wal_write(struct world *world, uint32_t id)
     struct sql_log *log = &sql_of(world, id)->log;
     enum file_error error = files_write(world, id, &log->wal, log->records.count);
     if (error != FILE_OK)
-        wal_failed(world, id, error);
+        handle_wal_error(world, id, error);
     else
-        log->marked[MARK_WRITTEN] = log->decided;
+        log->commit_marks[MARK_WRITTEN] = log->binlog_committed;
     return error == FILE_OK;
 }
 
@@ -81,13 +81,13 @@ static void wal_sync(struct world *world, uint32_t id)
     struct sql_log *log = &sql_of(world, id)->log;
     if (log->wal.syncing != 0 || !wal_write(world, id))
         return;
-    log->marked[MARK_SYNCING] = log->marked[MARK_WRITTEN];
+    log->commit_marks[MARK_SYNCING] = log->commit_marks[MARK_WRITTEN];
     files_sync(world, id, &log->wal);
 }
 
 /* With a full disk, clients get no error. Commits stall, and the server checks for space once a
  * minute. */
-static void binlog_failed(struct world *world, uint32_t id, enum file_error error)
+static void handle_binlog_error(struct world *world, uint32_t id, enum file_error error)
 {
     struct sql *db = sql_of(world, id);
     if (error != FILE_FULL) {
@@ -107,7 +107,7 @@ static void binlog_failed(struct world *world, uint32_t id, enum file_error erro
               "60 secs."
             : "[Warning] mariadbd: Disk is full writing './binlog' (Errcode: 28 \"No "
               "space left on device\"). Waiting for someone to free space...");
-    sql_after(world, id, DISK_FULL_RETRY_NS, SQL_EVENT_ROOM);
+    sql_schedule(world, id, DISK_FULL_RETRY_NS, SQL_EVENT_DISK_RETRY);
 }
 
 /* Advances the current commit group. Returns false if it has to wait. */
@@ -115,97 +115,98 @@ static bool advance_commit_group(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    if (db->set.flush_at_commit == 1 && log->wal.synced < log->group) {
-        log->wal.wanted = log->group > log->wal.wanted ? log->group : log->wal.wanted;
+    if (db->settings.flush_at_commit == 1 && log->wal.synced < log->group) {
+        log->wal.sync_requested =
+            log->group > log->wal.sync_requested ? log->group : log->wal.sync_requested;
         return false;
     }
     if (log->bin.written < log->group) {
         enum file_error error = files_write(world, id, &log->bin, log->group);
         if (error != FILE_OK) {
-            binlog_failed(world, id, error);
+            handle_binlog_error(world, id, error);
             return false;
         }
-        if (db->set.sync_binlog != 0 && ++log->unsynced >= db->set.sync_binlog) {
+        if (db->settings.sync_binlog != 0 && ++log->unsynced >= db->settings.sync_binlog) {
             log->unsynced = 0;
-            log->bin.wanted = log->group;
+            log->bin.sync_requested = log->group;
         }
     }
-    if (log->bin.synced < log->bin.wanted && log->bin.syncing == 0)
+    if (log->bin.synced < log->bin.sync_requested && log->bin.syncing == 0)
         files_sync(world, id, &log->bin);
-    return log->bin.synced >= log->bin.wanted;
+    return log->bin.synced >= log->bin.sync_requested;
 }
 
-static void binlog_turn(struct world *world, uint32_t id)
+static void advance_binlog(struct world *world, uint32_t id)
 {
     struct sql_log *log = &sql_of(world, id)->log;
-    while (log->decided < log->whole && log->stalled == 0) {
-        if (log->group <= log->decided)
-            log->group = log->whole;
+    while (log->binlog_committed < log->last_commit && log->stalled == 0) {
+        if (log->group <= log->binlog_committed)
+            log->group = log->last_commit;
         if (!advance_commit_group(world, id))
             return;
-        log->decided = log->group;
+        log->binlog_committed = log->group;
     }
 }
 
 /* Schedules the WAL writer, or InnoDB's flush once a second. Each runs only when there is work. */
-static void writer_arm(struct world *world, uint32_t id)
+static void schedule_log_writer(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    const uint64_t every_ns = is_postgres(db) ? db->set.writer_delay_ns : SECOND_NS;
+    const uint64_t interval_ns = is_postgres(db) ? db->settings.writer_delay_ns : SECOND_NS;
     if (db->log.writer == 0)
-        db->log.writer =
-            sql_after(world, id, until_next(world, db->started_ns, every_ns), SQL_EVENT_WRITER);
+        db->log.writer = sql_schedule(
+            world, id, time_to_next_period(world, db->started_ns, interval_ns), SQL_EVENT_WRITER);
 }
 
 /* While the binary log is not synced, only the redo log records that a prepared transaction has
  * committed. Returns whether such commit marks still need a sync. */
 static bool commit_marks_need_sync(const struct sql *db)
 {
-    return db->set.log_bin != 0 && db->set.sync_binlog != 1 &&
-           db->log.marked[MARK_SYNCED] < db->log.whole;
+    return db->settings.log_bin != 0 && db->settings.sync_binlog != 1 &&
+           db->log.commit_marks[MARK_SYNCED] < db->log.last_commit;
 }
 
-void log_turn(struct world *world, uint32_t id)
+void log_advance(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    if (db->failing != 0 || db->phase == SQL_DOWN || db->phase == SQL_BOOTS)
+    if (db->failing != 0 || db->phase == SQL_DOWN || db->phase == SQL_BOOTING)
         return;
-    if (db->set.log_bin != 0)
-        binlog_turn(world, id);
+    if (db->settings.log_bin != 0)
+        advance_binlog(world, id);
     else
-        log->decided = log->whole;
-    if (log->wal.wanted > log->wal.synced)
+        log->binlog_committed = log->last_commit;
+    if (log->wal.sync_requested > log->wal.synced)
         wal_sync(world, id);
-    if (log->wal.wanted < log->whole || commit_marks_need_sync(db))
-        writer_arm(world, id);
+    if (log->wal.sync_requested < log->last_commit || commit_marks_need_sync(db))
+        schedule_log_writer(world, id);
     if (db->phase != SQL_RECOVERS)
-        replication_logged(world, id);
-    commits_turn(world, id);
-    checkpoint_turn(world, id);
+        replication_on_log_advance(world, id);
+    commits_advance(world, id);
+    checkpoint_advance(world, id);
 }
 
-void sql_log_commit(struct world *world, uint32_t id, bool waits)
+void sql_log_commit(struct world *world, uint32_t id, bool wait_for_sync)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    bool writes = db->set.flush_at_commit == 2 || db->set.writer_threads != 0;
+    bool should_write = db->settings.flush_at_commit == 2 || db->settings.writer_threads != 0;
     if (is_postgres(db)) /* A full page wakes the WAL writer (db.pg.async-rate). */
-        writes = log->end / WAL_PAGE_BYTES > log->wal.written_lsn / WAL_PAGE_BYTES;
-    if (waits && db->set.log_bin == 0)
-        log->wal.wanted = log->whole;
-    if (!waits && writes && db->failing == 0)
+        should_write = log->end / WAL_PAGE_BYTES > log->wal.written_lsn / WAL_PAGE_BYTES;
+    if (wait_for_sync && db->settings.log_bin == 0)
+        log->wal.sync_requested = log->last_commit;
+    if (!wait_for_sync && should_write && db->failing == 0)
         wal_write(world, id);
-    log_turn(world, id);
+    log_advance(world, id);
 }
 
 /* After a change of settings, waiting commits may need more of the log synced. */
-void log_changed(struct world *world, uint32_t id)
+void log_on_settings_change(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     if (db->committing.first != 0)
-        db->log.wal.wanted = db->log.whole;
-    log_turn(world, id);
+        db->log.wal.sync_requested = db->log.last_commit;
+    log_advance(world, id);
 }
 
 /* Commits that do not fit into the redo log wait for a checkpoint, whatever the settings. */
@@ -215,14 +216,15 @@ uint32_t sql_log_safe(const struct world *world, uint32_t id)
     const struct sql_log *log = &db->log;
     if (is_postgres(db))
         return log->wal.synced;
-    const uint32_t fits = sql_log_position_at(world, db, log->checkpoint + db->set.log_bytes);
-    const uint32_t safe = db->set.log_bin != 0           ? log->decided
-                          : db->set.flush_at_commit == 1 ? log->wal.synced
-                                                         : log->whole;
-    return safe < fits ? safe : fits;
+    const uint32_t last_fitting =
+        sql_log_position_at(world, db, log->checkpoint + db->settings.log_bytes);
+    const uint32_t safe = db->settings.log_bin != 0           ? log->binlog_committed
+                          : db->settings.flush_at_commit == 1 ? log->wal.synced
+                                                              : log->last_commit;
+    return safe < last_fitting ? safe : last_fitting;
 }
 
-void log_synced(struct world *world, uint32_t id, const struct payload *payload)
+void log_on_synced(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct sql *db = sql_of(world, id);
     const bool binlog = payload->u64[3] != 0;
@@ -233,15 +235,15 @@ void log_synced(struct world *world, uint32_t id, const struct payload *payload)
                               : "[ERROR] [FATAL] InnoDB: fsync() returned EIO, aborting.");
         return;
     }
-    files_synced(world, id, binlog ? &db->log.bin : &db->log.wal);
+    files_on_synced(world, id, binlog ? &db->log.bin : &db->log.wal);
     if (!binlog) {
-        db->log.marked[MARK_SYNCED] = db->log.marked[MARK_SYNCING];
+        db->log.commit_marks[MARK_SYNCED] = db->log.commit_marks[MARK_SYNCING];
         trace(world, id, TRACE_FSYNCED, db->log.wal.synced, 0);
     }
-    log_turn(world, id);
+    log_advance(world, id);
 }
 
-void log_writer(struct world *world, uint32_t id)
+void log_run_writer(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     db->log.writer = 0;
@@ -252,20 +254,22 @@ void log_writer(struct world *world, uint32_t id)
 
 /* --- What survives a crash -------------------------------------------------------------------- */
 
-static uint32_t binlog_kept(const struct world *world, const struct sql *db, bool power)
+static uint32_t binlog_surviving_records(const struct world *world, const struct sql *db,
+                                         bool is_power_cut)
 {
-    return power ? files_durable(world, db, &db->log.bin) : db->log.bin.written;
+    return is_power_cut ? files_durable(world, db, &db->log.bin) : db->log.bin.written;
 }
 
-uint32_t log_surviving_records(const struct world *world, const struct sql *db, bool power)
+uint32_t log_surviving_records(const struct world *world, const struct sql *db, bool is_power_cut)
 {
-    const uint32_t kept = power ? files_durable(world, db, &db->log.wal) : db->log.wal.written;
-    if (db->set.log_bin == 0)
-        return kept;
-    const uint32_t in_binlog = binlog_kept(world, db, power);
-    const uint32_t marked = db->log.marked[power ? MARK_SYNCED : MARK_WRITTEN];
-    const uint32_t decided = in_binlog > marked ? in_binlog : marked;
-    return decided < kept ? decided : kept;
+    const uint32_t surviving =
+        is_power_cut ? files_durable(world, db, &db->log.wal) : db->log.wal.written;
+    if (db->settings.log_bin == 0)
+        return surviving;
+    const uint32_t in_binlog = binlog_surviving_records(world, db, is_power_cut);
+    const uint32_t marked = db->log.commit_marks[is_power_cut ? MARK_SYNCED : MARK_WRITTEN];
+    const uint32_t committed = in_binlog > marked ? in_binlog : marked;
+    return committed < surviving ? committed : surviving;
 }
 
 uint32_t sql_log_durable(const struct world *world, uint32_t id)
@@ -279,65 +283,68 @@ static void clamp_position(uint32_t *position, uint32_t limit)
 }
 
 /* The tables keep `in_tables` records. Those from there to `count` stay only in the binary log. */
-static void log_cut(struct world *world, uint32_t id, uint32_t count, uint32_t in_tables,
-                    enum ledger_cause cause)
+static void truncate_log(struct world *world, uint32_t id, uint32_t count, uint32_t in_tables,
+                         enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
     clamp_position(&count, log->records.count);
     clamp_position(&in_tables, count);
-    const uint64_t lost = books_acked_after(world, db, in_tables);
+    const uint64_t lost = sql_ledger_acked_after(world, db, in_tables);
     if (lost != 0)
         trace(world, id, TRACE_LOG_CUT, lost, trace_lost(0, cause, db->member));
-    errant_cut(world, db, count);
-    files_cut(world, id, &log->wal, in_tables);
-    files_cut(world, id, &log->bin, count);
+    errant_truncate(world, db, count);
+    files_truncate(world, id, &log->wal, in_tables);
+    files_truncate(world, id, &log->bin, count);
     for (; log->records.count > count; log->records.count--) {
-        log->binlog_lacks -=
+        log->missing_from_binlog -=
             (sql_record(world, db, log->records.count)->flags & RECORD_NO_BINLOG) != 0;
-        tables_hide(world, id, log->records.count);
-        books_lose(world, db, log->records.count, cause);
+        tables_revert(world, id, log->records.count);
+        sql_ledger_mark_lost(world, db, log->records.count, cause);
         memset(sql_record(world, db, log->records.count), 0, sizeof(struct sql_record));
     }
     for (uint32_t position = count; position > in_tables; position--) {
-        tables_hide(world, id, position);
-        books_lose(world, db, position, cause);
+        tables_revert(world, id, position);
+        sql_ledger_mark_lost(world, db, position, cause);
         sql_record(world, db, position)->flags |= RECORD_BINLOG_ONLY;
     }
     log->end = sql_lsn(world, db, count);
     log->checkpoint = log->checkpoint < log->end ? log->checkpoint : log->end;
     log->checkpointing = log->checkpointing < log->end ? log->checkpointing : log->end;
-    clamp_position(&log->whole, count);
-    clamp_position(&log->decided, count);
+    clamp_position(&log->last_commit, count);
+    clamp_position(&log->binlog_committed, count);
     clamp_position(&log->replayed, count);
     clamp_position(&log->group, count);
     for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
-        clamp_position(&log->marked[i], count);
+        clamp_position(&log->commit_marks[i], count);
     if (db->data_file != 0 && count == 0)
         file_truncate(world, db->data_file, 0);
-    replication_cut(world, id, cause);
+    replication_on_log_truncate(world, id, cause);
 }
 
-void sql_log_cut(struct world *world, uint32_t id, uint32_t count, enum ledger_cause cause)
+void sql_log_truncate(struct world *world, uint32_t id, uint32_t count, enum ledger_cause cause)
 {
-    log_cut(world, id, count, count, cause);
+    truncate_log(world, id, count, count, cause);
 }
 
 void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
-    const uint32_t kept = log_surviving_records(world, db, cause == LOST_POWER);
-    const uint32_t in_binlog = binlog_kept(world, db, cause == LOST_POWER);
+    const uint32_t surviving = log_surviving_records(world, db, cause == LOST_POWER);
+    const uint32_t in_binlog = binlog_surviving_records(world, db, cause == LOST_POWER);
     /* Recovery never replays the binary log. A replica applies what it lost from its relay log. */
-    const bool binlog_ahead = in_binlog > kept && db->set.log_bin != 0 && !db->replication.standby;
-    log_cut(world, id, binlog_ahead ? in_binlog : kept, kept, cause);
-    for (uint32_t position = in_binlog + 1; db->set.log_bin != 0 && position <= kept; position++) {
-        log->binlog_lacks += (sql_record(world, db, position)->flags & RECORD_NO_BINLOG) == 0;
+    const bool binlog_ahead =
+        in_binlog > surviving && db->settings.log_bin != 0 && !db->replication.standby;
+    truncate_log(world, id, binlog_ahead ? in_binlog : surviving, surviving, cause);
+    for (uint32_t position = in_binlog + 1; db->settings.log_bin != 0 && position <= surviving;
+         position++) {
+        log->missing_from_binlog +=
+            (sql_record(world, db, position)->flags & RECORD_NO_BINLOG) == 0;
         sql_record(world, db, position)->flags |= RECORD_NO_BINLOG;
     }
-    if (in_binlog < kept)
-        files_cut(world, id, &log->bin, in_binlog);
+    if (in_binlog < surviving)
+        files_truncate(world, id, &log->bin, in_binlog);
     world_cancel(world, log->writer);
     world_cancel(world, log->checkpointer);
     log->writer = log->checkpointer = 0;
@@ -349,13 +356,13 @@ void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
 uint32_t sql_log_shippable(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    return is_postgres(db) ? db->log.wal.synced : db->log.decided;
+    return is_postgres(db) ? db->log.wal.synced : db->log.binlog_committed;
 }
 
 uint32_t sql_log_oldest(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    const struct sql_files *files = db->set.log_bin != 0 ? &db->log.bin : &db->log.wal;
+    const struct sql_files *files = db->settings.log_bin != 0 ? &db->log.bin : &db->log.wal;
     const uint64_t begin = files->written_lsn - files_bytes(world, files);
     const uint32_t before = sql_log_position_at(world, db, begin);
     return before + 1 + (sql_lsn(world, db, before) < begin);
@@ -369,9 +376,9 @@ void sql_log_add(struct world *world, uint32_t id, const struct sql_record *reco
 void sql_log_flush(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
-    db->log.wal.wanted = db->log.whole;
+    db->log.wal.sync_requested = db->log.last_commit;
     if (db->failing == 0 && db->data_file != 0 && wal_write(world, id))
-        log_turn(world, id);
+        log_advance(world, id);
 }
 
 void sql_log_replay(struct world *world, uint32_t id, uint32_t position)
@@ -379,7 +386,7 @@ void sql_log_replay(struct world *world, uint32_t id, uint32_t position)
     struct sql_log *log = &sql_of(world, id)->log;
     clamp_position(&position, log->records.count);
     while (log->replayed < position)
-        tables_show(world, id, ++log->replayed);
+        tables_make_visible(world, id, ++log->replayed);
     tables_grow(world, id, 0);
 }
 
@@ -387,20 +394,20 @@ void log_begin_binlog(struct world *world, uint32_t id)
 {
     struct sql_log *log = &sql_of(world, id)->log;
     files_start_new_segment(world, id, &log->bin);
-    log->decided = log->group = log->records.count;
+    log->binlog_committed = log->group = log->records.count;
     for (unsigned i = MARK_WRITTEN; i <= MARK_SYNCED; i++)
-        log->marked[i] = log->decided;
+        log->commit_marks[i] = log->binlog_committed;
 }
 
-void sql_log_settle(struct world *world, uint32_t id)
+void sql_log_finish_restore(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
     sql_process_create_files(world, id);
     if (db->data_file == 0)
         return;
-    errant_cut(world, db, 0); /* The source of the copy has every record that is left. */
-    log->whole = log->records.count;
+    errant_truncate(world, db, 0); /* The source of the copy has every record that is left. */
+    log->last_commit = log->records.count;
     sql_log_replay(world, id, log->records.count);
     file_settle(world, db->data_file);
     files_remove_before(world, db, &log->wal, UINT64_MAX);

@@ -3,13 +3,13 @@
 
 #define TENTH_NS (SECOND_NS / 10)
 
-void throughput_count(const struct world *world, struct sql *db)
+void sql_count_statement(const struct world *world, struct sql *db)
 {
     const uint64_t tenth = world->now_ns / TENTH_NS;
-    for (uint64_t i = 1; i <= SQL_TENTHS && db->tenth + i <= tenth; i++)
-        db->answered[(db->tenth + i) % SQL_TENTHS] = 0;
-    db->tenth = tenth;
-    db->answered[tenth % SQL_TENTHS]++;
+    for (uint64_t i = 1; i <= SQL_THROUGHPUT_BUCKETS && db->current_bucket + i <= tenth; i++)
+        db->statement_buckets[(db->current_bucket + i) % SQL_THROUGHPUT_BUCKETS] = 0;
+    db->current_bucket = tenth;
+    db->statement_buckets[tenth % SQL_THROUGHPUT_BUCKETS]++;
     db->statements++;
 }
 
@@ -19,20 +19,21 @@ static bool read_throughput(struct world *world, uint32_t id, struct value *valu
     const struct sql *db = sql_of(world, id);
     const uint64_t now = world->now_ns / TENTH_NS;
     uint64_t sum = 0;
-    for (uint64_t tenth = now < 10 ? 0 : now - 10; tenth <= db->tenth; tenth++)
-        sum += db->answered[tenth % SQL_TENTHS] *
+    for (uint64_t tenth = now < 10 ? 0 : now - 10; tenth <= db->current_bucket; tenth++)
+        sum += db->statement_buckets[tenth % SQL_THROUGHPUT_BUCKETS] *
                (tenth + 10 == now ? TENTH_NS - world->now_ns % TENTH_NS : TENTH_NS);
     return metric_result(value, (sum + TENTH_NS / 2) / TENTH_NS);
 }
 
 /* --- Commits at risk -------------------------------------------------------------------------- */
 
-static bool is_same(const struct world *world, const struct sql *a, const struct sql *b,
-                    uint32_t position)
+static bool has_same_record(const struct world *world, const struct sql *a, const struct sql *b,
+                            uint32_t position)
 {
-    const struct sql_record *one = sql_record(world, a, position),
-                            *two = sql_record(world, b, position);
-    return one->origin == two->origin && one->time_ns == two->time_ns && one->end == two->end;
+    const struct sql_record *record_a = sql_record(world, a, position),
+                            *record_b = sql_record(world, b, position);
+    return record_a->origin == record_b->origin && record_a->time_ns == record_b->time_ns &&
+           record_a->end == record_b->end;
 }
 
 /* Returns the length of the common prefix of two logs. Logs that have diverged never match
@@ -40,12 +41,13 @@ static bool is_same(const struct world *world, const struct sql *a, const struct
 static uint32_t log_common_prefix(const struct world *world, const struct sql *a,
                                   const struct sql *b)
 {
-    uint32_t low = 0, high = a->log.whole < b->log.whole ? a->log.whole : b->log.whole;
-    if (high == 0 || is_same(world, a, b, high))
+    uint32_t low = 0, high = a->log.last_commit < b->log.last_commit ? a->log.last_commit
+                                                                     : b->log.last_commit;
+    if (high == 0 || has_same_record(world, a, b, high))
         return high;
     while (low < high) {
         const uint32_t middle = low + (high - low + 1) / 2;
-        if (is_same(world, a, b, middle))
+        if (has_same_record(world, a, b, middle))
             low = middle;
         else
             high = middle - 1;
@@ -54,38 +56,40 @@ static uint32_t log_common_prefix(const struct world *world, const struct sql *a
 }
 
 /* Counts the acknowledged commits after position `surviving` that no surviving replica has. */
-static bool at_risk(struct world *world, uint32_t id, uint32_t kept, bool whole_machine,
-                    struct value *value)
+static bool count_at_risk(struct world *world, uint32_t id, uint32_t surviving, bool whole_machine,
+                          struct value *value)
 {
     const struct sql *db = sql_of(world, id);
     for (uint32_t member = ledger_next_kin(world, db->member); member != db->member;
          member = ledger_next_kin(world, member)) {
-        const uint32_t other = books_component(world, member);
+        const uint32_t other = sql_ledger_component(world, member);
         if (other == 0 || !component_at(world, other)->up ||
             (whole_machine &&
              component_at(world, other)->machine == component_at(world, id)->machine))
             continue;
         const uint32_t common = log_common_prefix(world, db, sql_of(world, other));
-        const uint32_t received = replication_received(world, other, id);
-        kept = common > kept ? common : kept;
-        kept = received > kept ? received : kept;
+        const uint32_t received = replication_received_position(world, other, id);
+        surviving = common > surviving ? common : surviving;
+        surviving = received > surviving ? received : surviving;
     }
-    return metric_result(value, books_acked_after(world, db, kept));
+    return metric_result(value, sql_ledger_acked_after(world, db, surviving));
 }
 
 static bool read_risk_kill(struct world *world, uint32_t id, struct value *value)
 {
-    return at_risk(world, id, log_surviving_records(world, sql_of(world, id), false), false, value);
+    return count_at_risk(world, id, log_surviving_records(world, sql_of(world, id), false), false,
+                         value);
 }
 
 static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
 {
-    return at_risk(world, id, log_surviving_records(world, sql_of(world, id), true), true, value);
+    return count_at_risk(world, id, log_surviving_records(world, sql_of(world, id), true), true,
+                         value);
 }
 
 static bool read_risk_disk(struct world *world, uint32_t id, struct value *value)
 {
-    return at_risk(world, id, 0, true, value);
+    return count_at_risk(world, id, 0, true, value);
 }
 
 /* --- Other metrics ---------------------------------------------------------------------------- */
@@ -104,7 +108,7 @@ const char *sql_metric_named(unsigned metric)
 
 static bool read_replicas(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, replication_replicas(world, id));
+    return metric_result(value, replication_replica_count(world, id));
 }
 
 static bool read_lag(struct world *world, uint32_t id, struct value *value)
@@ -119,7 +123,7 @@ static bool read_lag_bytes(struct world *world, uint32_t id, struct value *value
 
 static bool read_semi_sync(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, replication_semi_sync(world, id));
+    return metric_result(value, replication_semi_sync_is_on(world, id));
 }
 
 static bool read_wal(struct world *world, uint32_t id, struct value *value)
@@ -144,7 +148,7 @@ static bool read_recovering(struct world *world, uint32_t id, struct value *valu
 {
     const struct sql *db = sql_of(world, id);
     return metric_result(value, db->phase == SQL_RECOVERS ||
-                                    (db->phase == SQL_BOOTS && db->log.clean == 0));
+                                    (db->phase == SQL_BOOTING && db->log.clean == 0));
 }
 
 static bool read_up(struct world *world, uint32_t id, struct value *value)
@@ -160,9 +164,9 @@ static bool read_rows(struct world *world, uint32_t id, struct value *value)
     return metric_result(value, rows);
 }
 
-#define COUNTED(member) UNIT_COUNT, METRIC_COUNTER, offsetof(struct sql, member), NULL
-#define NOW(member)     METRIC_GAUGE, offsetof(struct sql, member), NULL
-#define READ(function)  METRIC_GAUGE, 0, function
+#define COUNTED(member)          UNIT_COUNT, METRIC_COUNTER, offsetof(struct sql, member), NULL
+#define NOW(member)              METRIC_GAUGE, offsetof(struct sql, member), NULL
+#define GAUGE_FUNCTION(function) METRIC_GAUGE, 0, function
 
 const struct metric sql_metrics[] = {
     {"connections", UNIT_COUNT, NOW(connections), "Open sessions", "열려 있는 세션 수",
@@ -178,7 +182,7 @@ const struct metric sql_metrics[] = {
     {"rejected_connections", COUNTED(rejected),
      "Connections rejected at the connection limit or during startup or shutdown",
      "한도를 초과했거나 시작 또는 종료 중이어서 거절한 연결 수", .sense = SENSE_HARM},
-    {"throughput", UNIT_PER_SECOND, READ(read_throughput),
+    {"throughput", UNIT_PER_SECOND, GAUGE_FUNCTION(read_throughput),
      "Successful SELECT, INSERT and UPDATE statements in the last second",
      "최근 1초간 성공한 SELECT, INSERT, UPDATE 수", .sense = SENSE_BENEFIT,
      .flags = METRIC_THROUGHPUT | METRIC_OUTAGE},
@@ -195,46 +199,48 @@ const struct metric sql_metrics[] = {
     {"alters", COUNTED(alters), "Completed ALTER TABLE statements", "완료된 ALTER TABLE 수",
      .sense = SENSE_BENEFIT},
     {"fsyncs", COUNTED(fsyncs), "Log fsyncs", "로그 fsync 횟수", .sense = SENSE_NEUTRAL},
-    {"at_risk_kill", UNIT_COUNT, READ(read_risk_kill),
+    {"at_risk_kill", UNIT_COUNT, GAUGE_FUNCTION(read_risk_kill),
      "Acknowledged commits that would be lost if the process were killed now",
      "성공 응답을 받았지만 지금 프로세스가 강제 종료되면 유실될 커밋 수", .sense = SENSE_BACKLOG,
      .flags = METRIC_AT_RISK},
-    {"at_risk_power", UNIT_COUNT, READ(read_risk_power),
+    {"at_risk_power", UNIT_COUNT, GAUGE_FUNCTION(read_risk_power),
      "Acknowledged commits that would be lost if the power failed now",
      "성공 응답을 받았지만 지금 정전이 나면 유실될 커밋 수", .sense = SENSE_BACKLOG,
      .flags = METRIC_AT_RISK},
-    {"at_risk_disk", UNIT_COUNT, READ(read_risk_disk),
+    {"at_risk_disk", UNIT_COUNT, GAUGE_FUNCTION(read_risk_disk),
      "Acknowledged commits not on any standby, which would be lost if the host were destroyed now",
      "성공 응답을 받았지만 스탠바이에 없어 지금 호스트가 파괴되면 유실될 커밋 수",
      .sense = SENSE_BACKLOG, .flags = METRIC_AT_RISK},
-    {"role", UNIT_CHOICE, READ(read_role), "Replication role: primary or standby",
+    {"role", UNIT_CHOICE, GAUGE_FUNCTION(read_role), "Replication role: primary or standby",
      "복제 역할: primary 또는 standby", .sense = SENSE_NEUTRAL},
-    {"replicas", UNIT_COUNT, READ(read_replicas), "Standbys currently streaming from this server",
-     "현재 로그를 수신 중인 스탠바이 수", .sense = SENSE_BENEFIT},
-    {"replication_lag", UNIT_DURATION, READ(read_lag),
+    {"replicas", UNIT_COUNT, GAUGE_FUNCTION(read_replicas),
+     "Standbys currently streaming from this server", "현재 로그를 수신 중인 스탠바이 수",
+     .sense = SENSE_BENEFIT},
+    {"replication_lag", UNIT_DURATION, GAUGE_FUNCTION(read_lag),
      "Age of the oldest commit not yet visible on a standby",
      "스탠바이에 아직 반영되지 않은 가장 오래된 커밋의 경과 시간", .sense = SENSE_BACKLOG},
-    {"lag_bytes", UNIT_SIZE, READ(read_lag_bytes), "Bytes of log not yet replayed on a standby",
-     "스탠바이에 아직 반영되지 않은 로그 크기", .sense = SENSE_BACKLOG},
-    {"semi_sync", UNIT_COUNT, READ(read_semi_sync),
+    {"lag_bytes", UNIT_SIZE, GAUGE_FUNCTION(read_lag_bytes),
+     "Bytes of log not yet replayed on a standby", "스탠바이에 아직 반영되지 않은 로그 크기",
+     .sense = SENSE_BACKLOG},
+    {"semi_sync", UNIT_COUNT, GAUGE_FUNCTION(read_semi_sync),
      "1 while semi-synchronous replication is active", "반동기 복제가 동작 중이면 1",
      .sense = SENSE_BENEFIT},
-    {"wal", UNIT_SIZE, READ(read_wal), "Disk space used by the logs", "로그의 디스크 사용량",
-     .sense = SENSE_NEUTRAL},
-    {"slot_wal", UNIT_SIZE, READ(read_slot_wal), "WAL retained for replication slots",
+    {"wal", UNIT_SIZE, GAUGE_FUNCTION(read_wal), "Disk space used by the logs",
+     "로그의 디스크 사용량", .sense = SENSE_NEUTRAL},
+    {"slot_wal", UNIT_SIZE, GAUGE_FUNCTION(read_slot_wal), "WAL retained for replication slots",
      "복제 슬롯 때문에 보관 중인 WAL 크기", .sense = SENSE_BACKLOG},
-    {"log_since_checkpoint", UNIT_SIZE, READ(read_since_checkpoint),
+    {"log_since_checkpoint", UNIT_SIZE, GAUGE_FUNCTION(read_since_checkpoint),
      "Size of the log that crash recovery would replay now",
      "지금 크래시가 나면 재실행해야 하는 로그 크기", .sense = SENSE_NEUTRAL},
-    {"recovering", UNIT_COUNT, READ(read_recovering), "1 during crash recovery",
+    {"recovering", UNIT_COUNT, GAUGE_FUNCTION(read_recovering), "1 during crash recovery",
      "크래시 복구 중이면 1", .sense = SENSE_NEUTRAL},
     {"recovery_time", UNIT_DURATION, NOW(recovery_ns), "Duration of the last recovery",
      "마지막 복구에 걸린 시간", .sense = SENSE_NEUTRAL},
-    {"up", UNIT_COUNT, READ(read_up), "1 while the server accepts connections",
+    {"up", UNIT_COUNT, GAUGE_FUNCTION(read_up), "1 while the server accepts connections",
      "연결을 받을 수 있으면 1", .sense = SENSE_BENEFIT},
-    {"rows", UNIT_COUNT, READ(read_rows), "Rows inserted or updated in all tables",
+    {"rows", UNIT_COUNT, GAUGE_FUNCTION(read_rows), "Rows inserted or updated in all tables",
      "모든 테이블에서 삽입하거나 수정한 행 수", .sense = SENSE_NEUTRAL, .flags = METRIC_ROWS},
-    {"binlog_lacks", UNIT_COUNT, NOW(log.binlog_lacks),
+    {"binlog_lacks", UNIT_COUNT, NOW(log.missing_from_binlog),
      "Changes present in the tables but lost from the binary log in a crash, so replicas never "
      "receive them",
      "테이블에는 있지만 크래시로 바이너리 로그에서 유실되어 레플리카에 복제되지 않는 변경 수",

@@ -271,68 +271,69 @@ const struct old_name mysql_old_names[] = {INNODB_OLD_NAMES, {NULL, 0}};
 const struct old_name mariadb_old_names[] = {
     INNODB_OLD_NAMES, {"tx_isolation", MARIADB_QUERY_ROWS + QUERY_ISOLATION}, {NULL, 0}};
 
-unsigned sql_text_row(enum sql_text which)
+unsigned sql_text_parameter_index(enum sql_text parameter)
 {
     static const unsigned rows[] = {REPLICAOF, ARCHIVE_TO, PG_STANDBY_NAMES};
-    return rows[which];
+    return rows[parameter];
 }
 
-const char *sql_text(const struct world *world, uint32_t id, enum sql_text which)
+const char *sql_text(const struct world *world, uint32_t id, enum sql_text parameter)
 {
-    if (which == SQL_STANDBY_NAMES && sql_dialect_of(world, id) != SQL_POSTGRES)
+    if (parameter == SQL_STANDBY_NAMES && sql_dialect_of(world, id) != SQL_POSTGRES)
         return "";
-    return parameter_text(world, id, sql_text_row(which));
+    return parameter_text(world, id, sql_text_parameter_index(parameter));
 }
 
-static uint64_t ms_ns(uint64_t ms)
+static uint64_t ms_to_ns(uint64_t ms)
 {
     return ms == UINT64_MAX ? ms : ms * MS_NS;
 }
 
-static void postgres_read(struct sql_settings *set, const uint64_t *values)
+static void read_postgres_settings(struct sql_settings *settings, const uint64_t *values)
 {
-    set->reserved_connections = values[PG_RESERVED];
-    set->level = SQL_LEVEL_OFF + values[PG_SYNCHRONOUS_COMMIT];
-    set->fsync = values[PG_FSYNC];
-    set->writer_delay_ns = ms_ns(values[PG_WRITER_DELAY]);
-    set->deadlock_timeout_ns = ms_ns(values[PG_DEADLOCK_TIMEOUT]);
-    set->lock_timeout_ns = set->row_lock_timeout_ns = ms_ns(values[PG_LOCK_TIMEOUT]);
-    set->statement_timeout_ns = ms_ns(values[PG_STATEMENT_TIMEOUT]);
-    set->idle_in_transaction_ns = ms_ns(values[PG_IDLE_IN_TRANSACTION]);
-    set->idle_ns = ms_ns(values[PG_IDLE_SESSION]);
-    set->log_bytes = values[PG_MAX_WAL_SIZE];
-    set->checkpoint_ns = values[PG_CHECKPOINT_TIMEOUT];
-    set->standby_delay_ns = ms_ns(values[PG_STANDBY_DELAY]);
-    set->standby_feedback = values[PG_STANDBY_FEEDBACK];
-    set->slot_keep_bytes = values[PG_SLOT_KEEP];
-    set->read_only = values[PG_READ_ONLY];
-    set->auto_increment = (struct auto_increment){1, 1};
-    set->archive_mode = values[PG_ARCHIVE_MODE];
-    set->archive_timeout_ns = values[PG_ARCHIVE_TIMEOUT];
+    settings->reserved_connections = values[PG_RESERVED];
+    settings->commit_level = SQL_LEVEL_OFF + values[PG_SYNCHRONOUS_COMMIT];
+    settings->fsync = values[PG_FSYNC];
+    settings->writer_delay_ns = ms_to_ns(values[PG_WRITER_DELAY]);
+    settings->deadlock_timeout_ns = ms_to_ns(values[PG_DEADLOCK_TIMEOUT]);
+    settings->lock_timeout_ns = settings->row_lock_timeout_ns = ms_to_ns(values[PG_LOCK_TIMEOUT]);
+    settings->statement_timeout_ns = ms_to_ns(values[PG_STATEMENT_TIMEOUT]);
+    settings->idle_in_transaction_ns = ms_to_ns(values[PG_IDLE_IN_TRANSACTION]);
+    settings->idle_ns = ms_to_ns(values[PG_IDLE_SESSION]);
+    settings->log_bytes = values[PG_MAX_WAL_SIZE];
+    settings->checkpoint_ns = values[PG_CHECKPOINT_TIMEOUT];
+    settings->standby_delay_ns = ms_to_ns(values[PG_STANDBY_DELAY]);
+    settings->standby_feedback = values[PG_STANDBY_FEEDBACK];
+    settings->slot_keep_bytes = values[PG_SLOT_KEEP];
+    settings->read_only = values[PG_READ_ONLY];
+    settings->auto_increment = (struct auto_increment){1, 1};
+    settings->archive_mode = values[PG_ARCHIVE_MODE];
+    settings->archive_timeout_ns = values[PG_ARCHIVE_TIMEOUT];
 }
 
-static void innodb_read(struct sql_settings *set, const uint64_t *values, bool mariadb)
+static void read_innodb_settings(struct sql_settings *settings, const uint64_t *values,
+                                 bool mariadb)
 {
-    set->level = SQL_LEVEL_ON;
-    set->fsync = 1;
-    set->flush_at_commit = values[MY_FLUSH];
-    set->writer_threads = values[MY_WRITER_THREADS] != 0 && !mariadb;
-    set->sync_binlog = values[MY_SYNC_BINLOG];
-    set->row_lock_timeout_ns = values[MY_ROW_LOCK_TIMEOUT];
-    set->lock_timeout_ns = values[MY_LOCK_TIMEOUT];
-    set->deadlock_detect = values[MY_DEADLOCK_DETECT];
-    set->rollback_on_timeout = values[MY_ROLLBACK_ON_TIMEOUT];
-    set->idle_ns = values[MY_WAIT_TIMEOUT];
-    set->log_bytes = values[MY_REDO_CAPACITY];
-    set->semi_sync = values[MY_SEMI_SYNC];
-    set->semi_sync_timeout_ns = ms_ns(values[MY_SEMI_SYNC_TIMEOUT]);
-    set->after_commit = mariadb;
-    set->parallel_workers = values[MY_PARALLEL_WORKERS];
-    set->connect_retry_ns = values[MY_CONNECT_RETRY];
-    set->read_only = values[MY_READ_ONLY];
-    set->super_read_only = !mariadb && values[MY_SUPER_READ_ONLY] != 0;
+    settings->commit_level = SQL_LEVEL_ON;
+    settings->fsync = 1;
+    settings->flush_at_commit = values[MY_FLUSH];
+    settings->writer_threads = values[MY_WRITER_THREADS] != 0 && !mariadb;
+    settings->sync_binlog = values[MY_SYNC_BINLOG];
+    settings->row_lock_timeout_ns = values[MY_ROW_LOCK_TIMEOUT];
+    settings->lock_timeout_ns = values[MY_LOCK_TIMEOUT];
+    settings->deadlock_detect = values[MY_DEADLOCK_DETECT];
+    settings->rollback_on_timeout = values[MY_ROLLBACK_ON_TIMEOUT];
+    settings->idle_ns = values[MY_WAIT_TIMEOUT];
+    settings->log_bytes = values[MY_REDO_CAPACITY];
+    settings->semi_sync = values[MY_SEMI_SYNC];
+    settings->semi_sync_timeout_ns = ms_to_ns(values[MY_SEMI_SYNC_TIMEOUT]);
+    settings->after_commit = mariadb;
+    settings->parallel_workers = values[MY_PARALLEL_WORKERS];
+    settings->connect_retry_ns = values[MY_CONNECT_RETRY];
+    settings->read_only = values[MY_READ_ONLY];
+    settings->super_read_only = !mariadb && values[MY_SUPER_READ_ONLY] != 0;
     const uint64_t *keys = values + (mariadb ? MARIADB_KEY_ROWS : MY_KEY_ROWS);
-    set->auto_increment =
+    settings->auto_increment =
         (struct auto_increment){(uint32_t)keys[KEY_INCREMENT], (uint32_t)keys[KEY_OFFSET]};
 }
 
@@ -355,14 +356,14 @@ void sql_parameter_changed(struct world *world, uint32_t id, unsigned row)
     }
 }
 
-void sql_read_only_set(struct world *world, uint32_t id, bool read_only)
+void sql_set_read_only(struct world *world, uint32_t id, bool read_only)
 {
     struct sql *db = sql_of(world, id);
     const unsigned row = is_postgres(db) ? PG_READ_ONLY : MY_READ_ONLY;
     values_of(world, id, false)[row] = values_of(world, id, true)[row] = read_only;
     sql_parameter_changed(world, id, row);
-    db->set.read_only = read_only;
-    db->set.super_read_only &= read_only;
+    db->settings.read_only = read_only;
+    db->settings.super_read_only &= read_only;
 }
 
 void sql_settings_read(struct world *world, uint32_t id)
@@ -370,23 +371,23 @@ void sql_settings_read(struct world *world, uint32_t id)
     struct sql *db = sql_of(world, id);
     const uint64_t *values = values_of(world, id, false);
     sql_parameter_changed(world, id, MY_SUPER_READ_ONLY); /* `add` reports no changes. */
-    db->set.max_connections = values[MAX_CONNECTIONS];
-    db->set.statement_ns = values[STATEMENT_COST];
-    db->set.connection_bytes = values[CONNECTION_MEMORY];
-    db->set.recovery_speed = values[RECOVERY_SPEED];
-    db->set.startup_ns = values[STARTUP];
+    db->settings.max_connections = values[MAX_CONNECTIONS];
+    db->settings.statement_ns = values[STATEMENT_COST];
+    db->settings.connection_bytes = values[CONNECTION_MEMORY];
+    db->settings.recovery_speed = values[RECOVERY_SPEED];
+    db->settings.startup_ns = values[STARTUP];
     const uint64_t *query = values + (is_postgres(db)              ? PG_QUERY_ROWS
                                       : db->dialect == SQL_MARIADB ? MARIADB_QUERY_ROWS
                                                                    : MY_QUERY_ROWS);
-    db->set.isolation = SQL_READ_COMMITTED + query[QUERY_ISOLATION];
-    db->set.row_ns = query[QUERY_ROW_COST];
+    db->settings.isolation = SQL_READ_COMMITTED + query[QUERY_ISOLATION];
+    db->settings.row_ns = query[QUERY_ROW_COST];
     if (is_postgres(db))
-        postgres_read(&db->set, values);
+        read_postgres_settings(&db->settings, values);
     else
-        innodb_read(&db->set, values, db->dialect == SQL_MARIADB);
+        read_innodb_settings(&db->settings, values, db->dialect == SQL_MARIADB);
     if (!is_postgres(db) && db->phase == SQL_DOWN && component_at(world, id)->up)
         /* Read only at startup, because the files are from the last run. */
-        db->set.log_bin = values[MY_LOG_BIN];
+        db->settings.log_bin = values[MY_LOG_BIN];
 }
 
 /* Returns the value if it is nonempty and has changed, or NULL. Only changed names are checked,
@@ -394,8 +395,8 @@ void sql_settings_read(struct world *world, uint32_t id)
 static const char *changed_text_value(const struct world *world, uint32_t id,
                                       const uint64_t *values, unsigned row)
 {
-    const char *words = string_at(world, (ref)values[row]);
-    return words[0] != 0 && strcmp(words, parameter_text(world, id, row)) != 0 ? words : NULL;
+    const char *text = string_at(world, (ref)values[row]);
+    return text[0] != 0 && strcmp(text, parameter_text(world, id, row)) != 0 ? text : NULL;
 }
 
 bool sql_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)

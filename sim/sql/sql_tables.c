@@ -8,12 +8,12 @@
 #include "sim/sql/query.h"
 #include "sim/sql/table_events.h"
 
-#define FIRST_SLOTS 64u
+#define INITIAL_SLOTS 64u
 
 struct version {
     uint64_t key;
-    uint32_t table; /* Table number + 1, or 0 if the slot is free. */
-    uint32_t place; /* Index of the row's last log record, or 0 if its change was lost. */
+    uint32_t table;    /* Table number + 1, or 0 if the slot is free. */
+    uint32_t position; /* Index of the row's last log record, or 0 if its change was lost. */
 };
 
 static struct version *slot_of(const struct world *world, const struct sql_tables *tables,
@@ -28,10 +28,10 @@ static struct version *slot_of(const struct world *world, const struct sql_table
     }
 }
 
-static bool slots_double(struct world *world, struct sql_tables *tables)
+static bool grow_slots(struct world *world, struct sql_tables *tables)
 {
     const struct sql_tables old = *tables;
-    const uint32_t slots = old.slots == 0 ? FIRST_SLOTS : old.slots * 2;
+    const uint32_t slots = old.slots == 0 ? INITIAL_SLOTS : old.slots * 2;
     const ref at = arena_take(&world->region, (uint64_t)slots * sizeof(struct version));
     if (at == 0)
         return false;
@@ -49,7 +49,7 @@ static bool slots_double(struct world *world, struct sql_tables *tables)
 
 uint32_t tables_get(const struct world *world, const struct sql *db, uint32_t space, uint64_t key)
 {
-    return db->tables.slots == 0 ? 0 : slot_of(world, &db->tables, space, key)->place;
+    return db->tables.slots == 0 ? 0 : slot_of(world, &db->tables, space, key)->position;
 }
 
 /* Shorthand counts its keys from 0, but a declared table counts them from 1. */
@@ -62,19 +62,19 @@ uint32_t tables_version(const struct world *world, const struct sql *db, uint32_
 }
 
 uint32_t tables_put(struct world *world, struct sql *db, uint32_t space, uint64_t key,
-                    uint32_t place)
+                    uint32_t position)
 {
     struct sql_tables *tables = &db->tables;
-    if (tables->used >= tables->slots / 2 && !slots_double(world, tables))
+    if (tables->used >= tables->slots / 2 && !grow_slots(world, tables))
         return 0;
     struct version *slot = slot_of(world, tables, space, key);
-    const uint32_t before = slot->place;
+    const uint32_t before = slot->position;
     tables->used += slot->table == 0;
-    *slot = (struct version){key, space + 1, place};
+    *slot = (struct version){key, space + 1, position};
     return before;
 }
 
-struct sql_table *tables_need(struct world *world, struct sql *db, uint32_t table)
+struct sql_table *tables_ensure(struct world *world, struct sql *db, uint32_t table)
 {
     if (!vector_reach(&world->region, &db->tables.tables, table, sizeof(struct sql_table)))
         return NULL;
@@ -97,14 +97,14 @@ static void update_dropped_writes(struct world *world, struct sql *db, uint32_t 
 {
     const uint16_t table = sql_record(world, db, drop)->table;
     db->tables.losses++;
-    for (uint32_t place = 1; place < drop; place++) {
-        if (sql_record(world, db, place)->table != table ||
-            (sql_record(world, db, place)->flags & RECORD_BINLOG_ONLY) != 0)
+    for (uint32_t position = 1; position < drop; position++) {
+        if (sql_record(world, db, position)->table != table ||
+            (sql_record(world, db, position)->flags & RECORD_BINLOG_ONLY) != 0)
             continue;
         if (is_dropped)
-            books_lose(world, db, place, LOST_DROPPED);
+            sql_ledger_mark_lost(world, db, position, LOST_DROPPED);
         else
-            books_regain(world, db, place);
+            sql_ledger_mark_restored(world, db, position);
     }
 }
 
@@ -114,52 +114,54 @@ static bool has_value(const struct sql_record *record)
     return record->row != 0 && record->change != CHANGE_NOTHING;
 }
 
-void tables_show(struct world *world, uint32_t id, uint32_t place)
+void tables_make_visible(struct world *world, uint32_t id, uint32_t position)
 {
     struct sql *db = sql_of(world, id);
-    struct sql_record *record = sql_record(world, db, place);
-    struct sql_table *table = tables_need(world, db, record->table);
-    if ((record->flags & (RECORD_SHOWN | RECORD_BINLOG_ONLY)) != 0 || table == NULL)
+    struct sql_record *record = sql_record(world, db, position);
+    struct sql_table *table = tables_ensure(world, db, record->table);
+    if ((record->flags & (RECORD_VISIBLE | RECORD_BINLOG_ONLY)) != 0 || table == NULL)
         return;
-    record->flags |= RECORD_SHOWN;
+    record->flags |= RECORD_VISIBLE;
     if (has_value(record))
-        row_show(world, id, place);
+        row_make_visible(world, id, position);
     if (record->change == CHANGE_INSERT) {
         if (world->table_events != 0)
             table_inserted(world, sql_table_component(world, record->table));
         table->rows++;
         db->tables.bytes += record->bytes;
     } else if (record->change == CHANGE_UPDATE && record->row == 0) {
-        record->before = tables_put(world, db, record->table, record->key, place);
-        table->rows += record->before == 0;
-        record->first = record->before != 0 ? sql_record(world, db, record->before)->first : place;
-        if (record->before != 0)
-            sql_record(world, db, record->before)->after = place;
+        record->previous_version = tables_put(world, db, record->table, record->key, position);
+        table->rows += record->previous_version == 0;
+        record->first = record->previous_version != 0
+                            ? sql_record(world, db, record->previous_version)->first
+                            : position;
+        if (record->previous_version != 0)
+            sql_record(world, db, record->previous_version)->next_version = position;
     } else if (record->change == CHANGE_DROP && table->dropped == 0) {
-        table->dropped = place;
-        update_dropped_writes(world, db, place, true);
+        table->dropped = position;
+        update_dropped_writes(world, db, position, true);
     }
 }
 
-void tables_hide(struct world *world, uint32_t id, uint32_t place)
+void tables_revert(struct world *world, uint32_t id, uint32_t position)
 {
     struct sql *db = sql_of(world, id);
-    struct sql_record *record = sql_record(world, db, place);
-    struct sql_table *table = tables_need(world, db, record->table);
-    if ((record->flags & RECORD_SHOWN) == 0 || table == NULL)
+    struct sql_record *record = sql_record(world, db, position);
+    struct sql_table *table = tables_ensure(world, db, record->table);
+    if ((record->flags & RECORD_VISIBLE) == 0 || table == NULL)
         return;
-    record->flags ^= RECORD_SHOWN;
+    record->flags ^= RECORD_VISIBLE;
     if (has_value(record))
-        row_hide(world, id, place);
+        row_revert(world, id, position);
     if (record->change == CHANGE_INSERT) {
         table->rows--;
         db->tables.bytes -= record->bytes;
     } else if (record->change == CHANGE_UPDATE && record->row == 0) {
-        tables_put(world, db, record->table, record->key, record->before);
-        table->rows -= record->before == 0;
-    } else if (table->dropped == place) {
+        tables_put(world, db, record->table, record->key, record->previous_version);
+        table->rows -= record->previous_version == 0;
+    } else if (table->dropped == position) {
         table->dropped = 0;
-        update_dropped_writes(world, db, place, false);
+        update_dropped_writes(world, db, position, false);
     }
 }
 
@@ -170,15 +172,15 @@ enum file_error tables_grow(struct world *world, uint32_t id, uint64_t bytes)
 {
     static const uint64_t steps[SQL_DIALECTS] = {8192, 1u << 20, 1};
     const struct sql *db = sql_of(world, id);
-    const uint64_t step = steps[db->dialect], need = db->tables.bytes + bytes;
+    const uint64_t step = steps[db->dialect], needed = db->tables.bytes + bytes;
     uint64_t written;
     if (db->data_file == 0)
         return FILE_FAILED;
     const uint64_t length = file_at(world, db->data_file)->length;
-    if (need <= length)
+    if (needed <= length)
         return FILE_OK;
     enum file_error error =
-        file_append(world, db->data_file, (need - length + step - 1) / step * step, &written);
+        file_append(world, db->data_file, (needed - length + step - 1) / step * step, &written);
     if (error != FILE_OK)
         file_truncate(world, db->data_file, length);
     return error;
@@ -187,7 +189,7 @@ enum file_error tables_grow(struct world *world, uint32_t id, uint64_t bytes)
 void tables_clear(struct world *world, struct sql *db)
 {
     for (uint32_t number = 0; number < db->tables.tables.count; number++) {
-        const ref data = tables_need(world, db, number)->data;
+        const ref data = tables_ensure(world, db, number)->data;
         if (data == 0)
             continue;
         struct table_data *table = arena_at(&world->region, data);

@@ -51,10 +51,10 @@ const char *table_target(const struct world *world, uint32_t table)
 
 uint32_t table_database(const struct world *world, uint32_t table)
 {
-    return sql_database_behind(world, table_of(world, table)->target);
+    return sql_resolve_database(world, table_of(world, table)->target);
 }
 
-uint32_t sql_database_behind(const struct world *world, uint32_t id)
+uint32_t sql_resolve_database(const struct world *world, uint32_t id)
 {
     for (unsigned hops = 0; id != 0 && hops < MAX_HOPS; hops++) {
         const unsigned kind = component_at(world, id)->kind;
@@ -67,10 +67,10 @@ uint32_t sql_database_behind(const struct world *world, uint32_t id)
 
 uint32_t table_user(const struct world *world, uint32_t id)
 {
-    for (uint32_t user = 0; (user = component_next(world, user, KIND_TABLE)) != 0;) {
-        const struct table *table = table_of(world, user);
-        if (user != id && (table->host == id || table->target == id || table->parent == id))
-            return user;
+    for (uint32_t dependent = 0; (dependent = component_next(world, dependent, KIND_TABLE)) != 0;) {
+        const struct table *table = table_of(world, dependent);
+        if (dependent != id && (table->host == id || table->target == id || table->parent == id))
+            return dependent;
     }
     return 0;
 }
@@ -121,7 +121,7 @@ int64_t table_next_key(const struct world *world, uint32_t table)
     const struct row_view view = table_view(world, table, &empty);
     return view.db == NULL ? 1
                            : auto_increment_peek(world, table_database(world, table), view.table,
-                                                 view.db->set.auto_increment);
+                                                 view.db->settings.auto_increment);
 }
 
 bool table_version_of(const struct world *world, uint32_t table, int64_t key,
@@ -137,9 +137,9 @@ bool table_version_of(const struct world *world, uint32_t table, int64_t key,
     if (value->number == number)
         return true;
     const uint32_t next = row_replaced_by(&view, key, number);
-    const uint32_t own = next != 0 ? row_version(world, view.table, next)->previous : 0;
-    const uint32_t place = own != 0 ? row_version(world, view.table, own)->place : 0;
-    value->depth = place != 0 ? sql_record(world, view.db, place)->depth : 0;
+    const uint32_t version = next != 0 ? row_version(world, view.table, next)->previous : 0;
+    const uint32_t position = version != 0 ? row_version(world, view.table, version)->position : 0;
+    value->depth = position != 0 ? sql_record(world, view.db, position)->depth : 0;
     return next != 0;
 }
 
@@ -153,9 +153,9 @@ bool table_replaced(const struct world *world, uint32_t table, int64_t key, cons
     if (value == NULL && rows_find(&view, &row, key, 0) && row.node != 0)
         index = row_node(world, view.table, row.node)->inserted;
     const struct row_version *version = index != 0 ? row_version(world, view.table, index) : NULL;
-    if (version == NULL || version->place == 0)
+    if (version == NULL || version->position == 0)
         return false;
-    *change = (struct table_change){sql_record(world, view.db, version->place)->time_ns,
+    *change = (struct table_change){sql_record(world, view.db, version->position)->time_ns,
                                     version->request};
     return true;
 }
@@ -165,20 +165,22 @@ bool sql_write_replaced(const struct world *world, uint32_t database, uint32_t n
 {
     const struct sql *db = sql_of(world, database);
     const uint32_t last = tables_version(world, db, number, key);
-    const uint32_t own = write != 0 ? books_position(world, db, write) : 0;
-    if (last <= own)
+    const uint32_t write_position = write != 0 ? sql_ledger_position(world, db, write) : 0;
+    if (last <= write_position)
         return false;
     const struct sql_record *record = sql_record(world, db, last);
     if (record->row == 0) {
-        const uint32_t next = own != 0 ? sql_record(world, db, own)->after : record->first;
+        const uint32_t next = write_position != 0
+                                  ? sql_record(world, db, write_position)->next_version
+                                  : record->first;
         record = next != 0 && next <= last ? sql_record(world, db, next) : record;
     } else {
         struct table_data empty;
         const struct row_view view = rows_committed(world, database, number, &empty);
-        const int64_t value =
-            own != 0 ? sql_record(world, db, own)->value : view.table->initial_value;
+        const int64_t value = write_position != 0 ? sql_record(world, db, write_position)->value
+                                                  : view.table->initial_value;
         const uint32_t version = row_replaced_by(&view, (int64_t)record->key, value);
-        const uint32_t next = version != 0 ? row_version(world, view.table, version)->place : 0;
+        const uint32_t next = version != 0 ? row_version(world, view.table, version)->position : 0;
         record = next != 0 ? sql_record(world, db, next) : record;
     }
     *change =
@@ -193,7 +195,7 @@ bool table_next_insert(const struct world *world, uint32_t table, struct table_i
     while (insert->next < view.table->versions.count) {
         const struct row_version *version = row_version(world, view.table, ++insert->next);
         const struct sql_record *record =
-            version->place != 0 ? sql_record(world, view.db, version->place) : NULL;
+            version->position != 0 ? sql_record(world, view.db, version->position) : NULL;
         if (record == NULL || record->change != CHANGE_INSERT)
             continue;
         *insert = (struct table_insert){(int64_t)record->key, record->time_ns, version->write,
@@ -246,7 +248,8 @@ bool sql_next_lock_waiter(const struct world *world, uint32_t database, uint32_t
     const struct sql *db = sql_of(world, database);
     while (db->locks.waiting != 0 && ++*session <= db->sessions.used) {
         const struct sql_session *s = sql_session(world, db, *session);
-        if (s->querying && (s->state == SESSION_WAITS_ROW || s->state == SESSION_WAITS_TABLE)) {
+        if (s->has_query &&
+            (s->state == SESSION_WAITING_FOR_ROW || s->state == SESSION_WAITING_FOR_TABLE)) {
             *origin = query_origin(world, database, *session);
             return true;
         }
@@ -256,7 +259,7 @@ bool sql_next_lock_waiter(const struct world *world, uint32_t database, uint32_t
 
 /* --- metrics ---------------------------------------------------------------------------------- */
 
-static bool total_read(const struct world *world, uint32_t id, size_t offset, struct value *value)
+static bool read_total(const struct world *world, uint32_t id, size_t offset, struct value *value)
 {
     struct table_data empty;
     const struct row_view view = table_view(world, id, &empty);
@@ -266,23 +269,23 @@ static bool total_read(const struct world *world, uint32_t id, size_t offset, st
 
 static bool read_rows(struct world *world, uint32_t id, struct value *value)
 {
-    return total_read(world, id, offsetof(struct table_data, rows), value);
+    return read_total(world, id, offsetof(struct table_data, rows), value);
 }
 
 static bool read_sum(struct world *world, uint32_t id, struct value *value)
 {
-    return total_read(world, id, offsetof(struct table_data, sum), value);
+    return read_total(world, id, offsetof(struct table_data, sum), value);
 }
 
 static bool read_duplicates(struct world *world, uint32_t id, struct value *value)
 {
-    return total_read(world, id, offsetof(struct table_data, duplicates), value);
+    return read_total(world, id, offsetof(struct table_data, duplicates), value);
 }
 
 /* After a failover, a request can write a value that reflects updates which this log lacks. */
 static bool read_lost_updates(struct world *world, uint32_t id, struct value *value)
 {
-    const bool known = total_read(world, id, offsetof(struct table_data, lost_updates), value);
+    const bool known = read_total(world, id, offsetof(struct table_data, lost_updates), value);
     value->number = value->number > 0 ? value->number : 0;
     return known;
 }
@@ -291,7 +294,7 @@ static bool read_min(struct world *world, uint32_t id, struct value *value)
 {
     struct table_data empty;
     const struct table_data *table = table_view(world, id, &empty).table;
-    value->number = table->nodes.count != 0 ? row_node(world, table, 1)->min : INT64_MAX;
+    value->number = table->nodes.count != 0 ? row_node(world, table, 1)->min_value : INT64_MAX;
     if (table->untouched != 0 && table->initial_value < value->number)
         value->number = table->initial_value;
     return table->rows != 0;
@@ -389,33 +392,33 @@ static bool table_check(struct world *world, uint32_t id, const uint64_t *values
     return names_check(world, id, values, error);
 }
 
-static void parent_set(struct world *world, struct table *table, uint32_t parent)
+static void set_parent(struct world *world, struct table *table, uint32_t parent)
 {
     if (table->parent != 0)
-        table_of(world, table->parent)->referenced--;
+        table_of(world, table->parent)->referencing_tables--;
     table->parent = parent;
     if (parent != 0)
-        table_of(world, parent)->referenced++;
+        table_of(world, parent)->referencing_tables++;
 }
 
-static void table_settled(struct world *world, uint32_t id)
+static void table_apply_settings(struct world *world, uint32_t id)
 {
     struct table *table = table_of(world, id);
     const char *to = parameter_text(world, id, TABLE_TO);
     const char *references = parameter_text(world, id, TABLE_REFERENCES);
     table->target = to[0] != 0 ? component_find(world, to) : table->host;
-    parent_set(world, table, references[0] != 0 ? component_find(world, references) : 0);
+    set_parent(world, table, references[0] != 0 ? component_find(world, references) : 0);
 }
 
 static void table_init(struct world *world, uint32_t id)
 {
     table_of(world, id)->number = sql_table_declare(world, id);
-    table_settled(world, id);
+    table_apply_settings(world, id);
 }
 
 static void table_removed(struct world *world, uint32_t id)
 {
-    parent_set(world, table_of(world, id), 0);
+    set_parent(world, table_of(world, id), 0);
     vector_clear(&world->region, &table_of(world, id)->rejected);
     sql_table_retire(world, table_number(world, id));
 }
@@ -434,6 +437,6 @@ const struct kind table_kind = {
     .presets = presets,
     .check = table_check,
     .init = table_init,
-    .settled = table_settled,
+    .settled = table_apply_settings,
     .removed = table_removed,
 };

@@ -18,7 +18,7 @@ const char *table_target(const struct world *world, uint32_t table);
 /* The database that this target leads to now; 0 if there is none. */
 uint32_t table_database(const struct world *world, uint32_t table);
 /* The same for a database, a PgBouncer or an endpoint. */
-uint32_t sql_database_behind(const struct world *world, uint32_t id);
+uint32_t sql_resolve_database(const struct world *world, uint32_t id);
 /* Records the database of `add table NAME on DATABASE`. Call it before the kind's check. */
 void table_place(struct world *world, uint32_t table, uint32_t database);
 uint32_t table_host(const struct world *world, uint32_t table);

@@ -15,38 +15,39 @@
 struct scan {
     const struct world *world;
     const struct event_table *events;
-    const struct vector *open;
+    const struct vector *unmatched;
     uint32_t index, cursor;
     uint32_t examined;
     struct table_insert found; /* For a key, `next` is its index. */
 };
 
 static struct scan scan_begin(const struct world *world, const struct event_table *events,
-                              bool rows)
+                              bool for_rows)
 {
-    struct scan scan = {
-        .world = world, .events = events, .open = rows ? &events->open_rows : &events->open_keys};
+    struct scan scan = {.world = world,
+                        .events = events,
+                        .unmatched = for_rows ? &events->unmatched_rows : &events->unmatched_keys};
     bool valid = events->cached_epoch == table_epoch(world, events->table) &&
-                 (!rows || events->cached_losses == events->losses);
-    scan.index = valid ? 0 : scan.open->count;
-    scan.cursor = !valid ? 0 : rows ? events->row_cursor : events->key_cursor;
+                 (!for_rows || events->cached_losses == events->losses);
+    scan.index = valid ? 0 : scan.unmatched->count;
+    scan.cursor = !valid ? 0 : for_rows ? events->row_cursor : events->key_cursor;
     return scan;
 }
 
-static bool scan_cached(struct scan *scan)
+static bool scan_next_cached(struct scan *scan)
 {
     scan->examined++;
-    if (scan->index == scan->open->count)
+    if (scan->index == scan->unmatched->count)
         return false;
     scan->found =
-        *(struct table_insert *)vector_at(&scan->world->region, scan->open, scan->index++);
+        *(struct table_insert *)vector_at(&scan->world->region, scan->unmatched, scan->index++);
     return true;
 }
 
 static bool next_row_without_event(struct scan *scan)
 {
     for (;;) {
-        if (!scan_cached(scan)) {
+        if (!scan_next_cached(scan)) {
             struct table_insert insert = {.next = scan->cursor};
             bool found = table_next_insert(scan->world, scan->events->table, &insert);
             scan->cursor = insert.next;
@@ -55,7 +56,7 @@ static bool next_row_without_event(struct scan *scan)
             scan->found = insert;
         }
         const struct event_key *key = events_find(scan->world, scan->events, scan->found.key);
-        if (key == NULL || key->kept == 0)
+        if (key == NULL || key->message_count == 0)
             return true;
     }
 }
@@ -70,7 +71,7 @@ static bool has_row(const struct world *world, uint32_t table, const struct even
 static const struct event_key *next_key_without_row(struct scan *scan)
 {
     for (;;) {
-        if (!scan_cached(scan)) {
+        if (!scan_next_cached(scan)) {
             if (scan->cursor == scan->events->keys.count)
                 return NULL;
             scan->found = (struct table_insert){.next = scan->cursor++};
@@ -83,18 +84,18 @@ static const struct event_key *next_key_without_row(struct scan *scan)
 }
 
 /* Returns the number of rows or keys that were examined. */
-static uint32_t cache_update(struct world *world, struct event_table *events, bool rows)
+static uint32_t update_cache(struct world *world, struct event_table *events, bool for_rows)
 {
-    struct scan scan = scan_begin(world, events, rows);
-    struct vector open = {0};
-    while (rows ? next_row_without_event(&scan) : next_key_without_row(&scan) != NULL) {
-        struct table_insert *entry = vector_push(&world->region, &open, sizeof *entry);
+    struct scan scan = scan_begin(world, events, for_rows);
+    struct vector unmatched = {0};
+    while (for_rows ? next_row_without_event(&scan) : next_key_without_row(&scan) != NULL) {
+        struct table_insert *entry = vector_push(&world->region, &unmatched, sizeof *entry);
         if (entry != NULL)
             *entry = scan.found;
     }
-    vector_clear(&world->region, rows ? &events->open_rows : &events->open_keys);
-    *(rows ? &events->open_rows : &events->open_keys) = open;
-    *(rows ? &events->row_cursor : &events->key_cursor) = scan.cursor;
+    vector_clear(&world->region, for_rows ? &events->unmatched_rows : &events->unmatched_keys);
+    *(for_rows ? &events->unmatched_rows : &events->unmatched_keys) = unmatched;
+    *(for_rows ? &events->row_cursor : &events->key_cursor) = scan.cursor;
     return scan.examined;
 }
 
@@ -105,7 +106,7 @@ static bool counts_are_current(const struct world *world, const struct event_tab
 }
 
 /* Counts the new inserts.  After a failover or a loss of commits, it counts all of them again. */
-static void counts_update(struct world *world, struct event_table *events)
+static void update_counts(struct world *world, struct event_table *events)
 {
     if (!counts_are_current(world, events)) {
         for (uint32_t i = 0; i < events->keys.count; i++) {
@@ -118,7 +119,7 @@ static void counts_update(struct world *world, struct event_table *events)
     }
     struct table_insert insert = {.next = events->count_cursor};
     while (table_next_insert(world, events->table, &insert)) {
-        struct event_key *key = events_need_key(world, events, insert.key);
+        struct event_key *key = events_find_or_add_key(world, events, insert.key);
         if (key != NULL)
             events_set_rows(events, key, key->inserts + 1, true);
     }
@@ -129,34 +130,34 @@ void table_inserted(struct world *world, uint32_t table)
 {
     struct event_table *events = events_of(world, table);
     if (events != NULL)
-        counts_update(world, events);
+        update_counts(world, events);
 }
 
 void table_publish(struct world *world, uint32_t table, int64_t key, uint64_t write,
                    bool unconfirmed)
 {
-    struct event_table *events = events_need(world, table);
+    struct event_table *events = events_find_or_create(world, table);
     if (events == NULL)
         return;
-    counts_update(world, events);
-    struct event_key *entry = events_need_key(world, events, key);
+    update_counts(world, events);
+    struct event_key *entry = events_find_or_add_key(world, events, key);
     if (entry != NULL && !entry->has_row)
         events_set_rows(events, entry, 0, has_row(world, table, entry));
     events_expect(world, events, key, write, unconfirmed);
-    if (events->compare_in-- != 0)
+    if (events->compare_countdown-- != 0)
         return;
     /* A long comparison postpones the next one, so the cost per message stays constant. */
-    uint32_t examined = cache_update(world, events, true);
-    examined += cache_update(world, events, false);
-    events->compare_in = COMPARE_INTERVAL_MIN + examined / 4;
+    uint32_t examined = update_cache(world, events, true);
+    examined += update_cache(world, events, false);
+    events->compare_countdown = COMPARE_INTERVAL_MIN + examined / 4;
     events->cached_epoch = table_epoch(world, table);
     events->cached_losses = events->losses;
 }
 
-static const struct event_table *observed(const struct world *world, uint32_t table)
+static const struct event_table *observed_events(const struct world *world, uint32_t table)
 {
     const struct event_table *events = events_of(world, table);
-    return events != NULL && (events->published != 0 || events->has_messages) ? events : NULL;
+    return events != NULL && (events->is_published != 0 || events->has_messages) ? events : NULL;
 }
 
 /* Returns false after the last case.  `found` has the key, the time and the write of the case. */
@@ -165,7 +166,7 @@ static bool next_unmatched(struct scan *scan, enum anomaly_kind kind)
     if (kind == ANOMALY_ROW_WITHOUT_EVENT)
         return next_row_without_event(scan);
     const struct event_key *key;
-    while ((key = next_key_without_row(scan)) != NULL && key->kept == 0)
+    while ((key = next_key_without_row(scan)) != NULL && key->message_count == 0)
         continue;
     if (key != NULL)
         scan->found =
@@ -176,15 +177,15 @@ static bool next_unmatched(struct scan *scan, enum anomaly_kind kind)
 static bool read_unmatched(const struct world *world, uint32_t table, enum anomaly_kind kind,
                            struct value *value)
 {
-    const struct event_table *events = observed(world, table);
-    const bool rows = kind == ANOMALY_ROW_WITHOUT_EVENT;
+    const struct event_table *events = observed_events(world, table);
+    const bool for_rows = kind == ANOMALY_ROW_WITHOUT_EVENT;
     if (events == NULL || table_database(world, table) == 0)
         return false;
     if (counts_are_current(world, events)) {
-        value->number = rows ? events->rows_without_event : events->events_without_row;
+        value->number = for_rows ? events->rows_without_event : events->events_without_row;
         return true;
     }
-    struct scan scan = scan_begin(world, events, rows);
+    struct scan scan = scan_begin(world, events, for_rows);
     for (value->number = 0; next_unmatched(&scan, kind);)
         value->number++;
     return true;
@@ -203,7 +204,7 @@ bool table_events_without_row(struct world *world, uint32_t table, struct value 
 bool table_duplicate_events(struct world *world, uint32_t table, struct value *value)
 {
     value->number = (int64_t)anomaly_count(world, table, ANOMALY_DUPLICATE_EVENT);
-    return observed(world, table) != NULL;
+    return observed_events(world, table) != NULL;
 }
 
 uint32_t table_event_anomalies(const struct world *world, enum anomaly_kind kind, uint32_t route,
@@ -211,7 +212,7 @@ uint32_t table_event_anomalies(const struct world *world, enum anomaly_kind kind
 {
     uint32_t count = 0;
     for (uint32_t table = 0; (table = component_next(world, table, KIND_TABLE)) != 0;) {
-        if (observed(world, table) == NULL || table_database(world, table) == 0)
+        if (observed_events(world, table) == NULL || table_database(world, table) == 0)
             continue;
         struct scan scan =
             scan_begin(world, events_of(world, table), kind == ANOMALY_ROW_WITHOUT_EVENT);
@@ -221,7 +222,7 @@ uint32_t table_event_anomalies(const struct world *world, enum anomaly_kind kind
                 scan.found.time_ns + min_age_ns <= world->now_ns)
                 out[count++] = (struct anomaly){.kind = kind,
                                                 .a = at.request,
-                                                .at = at,
+                                                .origin = at,
                                                 .table = table,
                                                 .key = scan.found.key,
                                                 .time_ns = scan.found.time_ns};

@@ -45,16 +45,16 @@ void query_begin(struct world *world, uint32_t id, uint32_t session)
         memcpy(query_of(world, txn), payload, bytes);
     else
         *query_of(world, txn) = shorthand_query(s);
-    s->querying = 1;
-    txn->undo_mark = txn->checked = txn->undo.count;
+    s->has_query = 1;
+    txn->undo_mark = txn->checked_changes = txn->undo.count;
     txn->change_mark = s->changes.count;
-    txn->started = txn->awaited_mode = txn->only_awaits = 0;
+    txn->started = txn->awaited_mode = txn->release_on_grant = 0;
     txn->pending_id = 0;
     truncate_to(world, &txn->keys, 0);
     if (txn->isolation != 0)
         return;
     txn->isolation = query_of(world, txn)->isolation;
-    txn->isolation = txn->isolation != 0 ? txn->isolation : (uint8_t)db->set.isolation;
+    txn->isolation = txn->isolation != 0 ? txn->isolation : (uint8_t)db->settings.isolation;
     txn->reads_dirty = txn->isolation == SQL_READ_UNCOMMITTED && !is_postgres(db);
     if (txn->isolation == SQL_READ_UNCOMMITTED)
         txn->isolation = SQL_READ_COMMITTED;
@@ -63,13 +63,13 @@ void query_begin(struct world *world, uint32_t id, uint32_t session)
     txn->has_snapshot = is_postgres(db);
 }
 
-void query_result(struct world *world, const struct sql_session *s, struct message *answer)
+void query_add_result(struct world *world, const struct sql_session *s, struct message *response)
 {
     const struct transaction *txn = transaction_of(world, s);
     const uint32_t key_bytes = txn->keys.count * (uint32_t)sizeof(int64_t);
     struct sql_result *result =
         s->statement.payload_bytes != 0
-            ? payload_write(world, answer, (uint32_t)sizeof *result + key_bytes)
+            ? payload_write(world, response, (uint32_t)sizeof *result + key_bytes)
             : NULL;
     if (result == NULL)
         return;
@@ -77,14 +77,14 @@ void query_result(struct world *world, const struct sql_session *s, struct messa
     result->rows = txn->rows;
     if (key_bytes != 0)
         memcpy(result->keys, vector_at(&world->region, &txn->keys, 0), key_bytes);
-    if (s->statement.type == SQL_SELECT && !query_of(world, txn)->counts)
-        answer->bytes += (uint32_t)(txn->rows < UINT16_MAX ? txn->rows : UINT16_MAX) * ROW_BYTES;
+    if (s->statement.type == SQL_SELECT && !query_of(world, txn)->is_count)
+        response->bytes += (uint32_t)(txn->rows < UINT16_MAX ? txn->rows : UINT16_MAX) * ROW_BYTES;
 }
 
 /* --- changes ---------------------------------------------------------------------------------- */
 
-static void pending_set(struct world *world, struct table_data *table, uint32_t index,
-                        uint32_t session, const struct vector *changes, uint32_t change)
+static void set_pending_change(struct world *world, struct table_data *table, uint32_t index,
+                               uint32_t session, const struct vector *changes, uint32_t change)
 {
     struct row_node *node = row_node(world, table, index);
     const struct sql_record *record =
@@ -105,7 +105,7 @@ void transaction_change(struct world *world, uint32_t id, uint32_t session,
     struct sql_session *s = sql_session(world, sql_of(world, id), session);
     struct transaction *txn = transaction_of(world, s);
     const uint32_t node =
-        row.node ? row.node : row_node_need(world, sql_of(world, id), table, row.key, row.serial);
+        row.node ? row.node : row_node_ensure(world, sql_of(world, id), table, row.key, row.serial);
     const bool first = s->changes.count == txn->change_mark;
     struct sql_record *record =
         node != 0 ? vector_push(&world->region, &s->changes, sizeof *record) : NULL;
@@ -114,11 +114,11 @@ void transaction_change(struct world *world, uint32_t id, uint32_t session,
     if (undo == NULL)
         return;
     struct row_node *changed = row_node(world, table, node);
-    const bool same = s->statement.type == SQL_UPDATE && value.number == old_value &&
-                      !is_postgres(sql_of(world, id));
-    *undo =
-        (struct undo){table->number, node, changed->change, changed->unchanged, same, old_value};
-    changed->unchanged = same && (changed->change == 0 || changed->unchanged);
+    const bool is_unchanged = s->statement.type == SQL_UPDATE && value.number == old_value &&
+                              !is_postgres(sql_of(world, id));
+    *undo = (struct undo){table->number,      node,         changed->change,
+                          changed->unchanged, is_unchanged, old_value};
+    changed->unchanged = is_unchanged && (changed->change == 0 || changed->unchanged);
     *record = (struct sql_record){
         .key = (uint64_t)row.key,
         .bytes = RECORD_BYTES + s->statement.sql.value_bytes,
@@ -128,12 +128,12 @@ void transaction_change(struct world *world, uint32_t id, uint32_t session,
         .value = value.number,
         .depth = value.depth,
         .row = (row.serial + 1) | (value.type == SQL_NULL ? ROW_DELETED : 0)};
-    pending_set(world, table, node, session, &s->changes, s->changes.count);
+    set_pending_change(world, table, node, session, &s->changes, s->changes.count);
 }
 
 /* Without `restore_previous`, the rows are left with no uncommitted change at all. */
 static void undo_to(struct world *world, uint32_t id, uint32_t session, uint32_t mark,
-                    bool restores)
+                    bool restore_previous)
 {
     const struct sql_session *s = sql_session(world, sql_of(world, id), session);
     struct transaction *txn = transaction_of(world, s);
@@ -143,7 +143,8 @@ static void undo_to(struct world *world, uint32_t id, uint32_t session, uint32_t
         struct table_data *table = arena_at(&world->region, data);
         if (data == 0 || undo->node > table->nodes.count) /* The disk may have been lost. */
             continue;
-        pending_set(world, table, undo->node, session, &s->changes, restores ? undo->change : 0);
+        set_pending_change(world, table, undo->node, session, &s->changes,
+                           restore_previous ? undo->change : 0);
         row_node(world, table, undo->node)->unchanged = (uint8_t)undo->was_unchanged;
     }
     truncate_to(world, &txn->undo, mark);
@@ -156,7 +157,7 @@ void query_undo(struct world *world, uint32_t id, uint32_t session)
     truncate_to(world, &s->changes, transaction_of(world, s)->change_mark);
 }
 
-uint32_t query_changes(const struct world *world, uint32_t id, uint32_t session)
+uint32_t query_undo_count(const struct world *world, uint32_t id, uint32_t session)
 {
     const struct sql_session *s = sql_session(world, sql_of(world, id), session);
     const struct transaction *txn = s->transaction != 0 ? transaction_of(world, s) : NULL;
@@ -216,22 +217,22 @@ struct origin query_origin(const struct world *world, uint32_t id, uint32_t sess
                : (struct origin){0};
 }
 
-void query_deadlocked(struct world *world, uint32_t id, uint32_t victim, uint32_t other)
+void query_report_deadlock(struct world *world, uint32_t id, uint32_t victim, uint32_t other)
 {
     const struct origin origin = query_origin(world, id, victim);
-    struct lock_claim wanted;
-    if (origin.request == 0 || !locks_wait_of(world, id, victim, &wanted))
+    struct lock_claim claim;
+    if (origin.request == 0 || !locks_wait_of(world, id, victim, &claim))
         return;
-    struct lock_claim other_wanted;
-    if (wanted.mode != LOCK_INSERT && locks_wait_of(world, id, other, &other_wanted) &&
-        other_wanted.mode == LOCK_INSERT)
-        wanted = other_wanted;
+    struct lock_claim other_claim;
+    if (claim.mode != LOCK_INSERT && locks_wait_of(world, id, other, &other_claim) &&
+        other_claim.mode == LOCK_INSERT)
+        claim = other_claim;
     const struct anomaly anomaly = {.kind = ANOMALY_DEADLOCK,
-                                    .is_gap = wanted.mode == LOCK_INSERT,
+                                    .is_gap_lock = claim.mode == LOCK_INSERT,
                                     .a = origin.request,
                                     .b = query_origin(world, id, other).request,
-                                    .at = origin,
-                                    .table = sql_table_component(world, wanted.table),
-                                    .key = (int64_t)wanted.key};
+                                    .origin = origin,
+                                    .table = sql_table_component(world, claim.table),
+                                    .key = (int64_t)claim.key};
     anomaly_report(world, &anomaly, 1);
 }

@@ -24,8 +24,9 @@ bool pattern_matches(const char *list, const char *name)
 {
     for (size_t bytes; *list; list += bytes + (list[bytes] != 0)) {
         bytes = strcspn(list, " |");
-        size_t fixed = strcspn(list, " |*");
-        if (strncmp(list, name, fixed) == 0 && (fixed < bytes || name[fixed] == 0))
+        size_t prefix_bytes = strcspn(list, " |*");
+        if (strncmp(list, name, prefix_bytes) == 0 &&
+            (prefix_bytes < bytes || name[prefix_bytes] == 0))
             return true;
     }
     return false;
@@ -36,9 +37,9 @@ static uint64_t value_of(const struct subject *subject, unsigned parameter)
 {
     const struct component *component = component_at(subject->world, subject->id);
     const struct fleet *fleet =
-        subject->given[SETTING_DEPLOY] ? fleet_with(subject->world, subject->id) : NULL;
+        subject->given[SETTING_DEPLOY] ? fleet_containing(subject->world, subject->id) : NULL;
     bool is_running = component->up && component->kind != KIND_MONITOR;
-    ref block = fleet ? fleet->now.values : is_running ? component->running : component->file;
+    ref block = fleet ? fleet->current.values : is_running ? component->running : component->file;
     return ((const uint64_t *)arena_at(&subject->world->region, block))[parameter];
 }
 
@@ -158,7 +159,7 @@ static bool routes_call(const struct world *world, uint32_t id, const char *kind
     struct route_targets targets;
     route_targets_of(world, id, &targets);
     for (uint32_t i = 0; i < targets.count; i++)
-        if (kinds == NULL || leads_to_kind(world, targets.at[i].names, kinds))
+        if (kinds == NULL || leads_to_kind(world, targets.items[i].names, kinds))
             return true;
     return false;
 }
@@ -187,7 +188,7 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
 {
     const char *scaled = names_in(world, id, "target");
     uint32_t target = scaled[0] ? component_find(world, scaled) : id;
-    const struct fleet *fleet = target ? fleet_with(world, target) : NULL;
+    const struct fleet *fleet = target ? fleet_containing(world, target) : NULL;
     if (strcmp(fact, "@tracked") == 0)
         return requests_are_tracked(world);
     if (strcmp(fact, "@history") == 0)
@@ -209,7 +210,7 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
     if (strcmp(fact, "@deployment") == 0)
         return fleet != NULL;
     if (strcmp(fact, "@pod") == 0)
-        return fleet != NULL && !fleet->is_group;
+        return fleet != NULL && !fleet->is_asg;
     if (strcmp(fact, "@standby") == 0 || strcmp(fact, "@joined") == 0)
         return is_named_by(world, fact[1] == 's' ? "standby" : "join", id);
     if (strcmp(fact, "@replicated") == 0)
@@ -278,7 +279,7 @@ void operand_append(struct text *text, const struct subject *subject, const char
     value_add_exact(text, number, unit, NULL);
 }
 
-static bool term_holds(const struct subject *subject, char *term, bool hopeful)
+static bool term_holds(const struct subject *subject, char *term, bool include_planned)
 {
     char *sign = term + strcspn(term, "!=:<>?"), item[TERM_BYTES];
     bool negated = *sign == '!';
@@ -289,12 +290,13 @@ static bool term_holds(const struct subject *subject, char *term, bool hopeful)
     int row = parameter_find(component_kind(subject->world, subject->id), term);
     int planned = strcmp(term, "@deployment") == 0    ? SETTING_DEPLOY
                   : strcmp(term, "@relayed") == 0     ? SETTING_RELAY
-                  : strcmp(term, "@runs_routes") == 0 ? SETTING_TENANT
+                  : strcmp(term, "@runs_routes") == 0 ? SETTING_HOSTED_PROCESS
                                                       : row;
-    if (hopeful && ((planned >= 0 && subject->planned[planned]) ||
-                    (subject->routes_planned && strncmp(term, "@route_", 7) == 0) ||
-                    (subject->history_planned && pattern_matches("@history*", term)) ||
-                    (strcmp(term, "op") == 0 && client_is_undecided(subject->world, subject->id))))
+    if (include_planned &&
+        ((planned >= 0 && subject->planned[planned]) ||
+         (subject->routes_planned && strncmp(term, "@route_", 7) == 0) ||
+         (subject->history_planned && pattern_matches("@history*", term)) ||
+         (strcmp(term, "op") == 0 && client_is_undecided(subject->world, subject->id))))
         return true;
     if (relation == '<' || relation == '>') {
         enum unit unit = UNIT_COUNT;
@@ -322,11 +324,11 @@ static bool term_holds(const struct subject *subject, char *term, bool hopeful)
     return negated;
 }
 
-bool condition_is_met(const struct subject *subject, const char *condition, bool hopeful)
+bool condition_is_met(const struct subject *subject, const char *condition, bool include_planned)
 {
     char term[TERM_BYTES];
     while (text_list_next(&condition, term, sizeof term))
-        if (term_holds(subject, term, hopeful))
+        if (term_holds(subject, term, include_planned))
             return true;
     return false;
 }

@@ -5,7 +5,7 @@
 #include "sim/warnings/warnings.h"
 
 /* With `include_planned`, a term also holds if a later command sets its parameter. */
-bool condition_is_met(const struct subject *subject, const char *condition, bool hopeful);
+bool condition_is_met(const struct subject *subject, const char *condition, bool include_planned);
 /* Appends the value of an operand, such as `linger+30s`. */
 void operand_append(struct text *text, const struct subject *subject, const char *operand);
 /* Returns true if a parameter is turned off, which is its default. For example, `retry=no` needs

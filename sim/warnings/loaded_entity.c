@@ -43,11 +43,11 @@ static bool has_open_in_view(const struct world *world, uint32_t process)
 /* Returns the `begin` line of the transaction that owns the line's persistence context, or -1. With
  * open-in-view, the request owns it, except in a nested transaction. */
 static int find_persistence_context(const struct route_definition *code, unsigned line,
-                                    bool is_view_open)
+                                    bool open_in_view)
 {
     for (int i = (int)line - 1; i >= 0; i--)
         if (code->lines[i].step.type == STEP_BEGIN && code->lines[i].step.partner > line &&
-            (!is_view_open || (code->lines[i].step.flags & STEP_REQUIRES_NEW) != 0))
+            (!open_in_view || (code->lines[i].step.flags & STEP_REQUIRES_NEW) != 0))
             return i;
     return -1;
 }
@@ -63,18 +63,18 @@ static bool is_same_row(struct route_term a, struct route_term b)
 
 /* Returns the line that first reads the row of `line` in its context, which may be itself. */
 static unsigned find_first_entity_load(const struct route_definition *code, unsigned line,
-                                       bool is_view_open)
+                                       bool open_in_view)
 {
     const struct route_step *step = &code->lines[line].step;
-    const int begin = find_persistence_context(code, line, is_view_open);
+    const int begin = find_persistence_context(code, line, open_in_view);
     unsigned first = line;
-    for (int i = (int)line - 1; (begin >= 0 || is_view_open) && i > begin; i--) {
+    for (int i = (int)line - 1; (begin >= 0 || open_in_view) && i > begin; i--) {
         const struct route_step *earlier = &code->lines[i].step;
         if (step->key.type == TERM_VARIABLE && code->lines[i].variable == step->key.number + 1)
             break; /* Before this assignment, the key named another row. */
         if (!step_loads_entities(earlier) || earlier->name != step->name ||
             !is_same_row(earlier->key, step->key) ||
-            find_persistence_context(code, (unsigned)i, is_view_open) != begin)
+            find_persistence_context(code, (unsigned)i, open_in_view) != begin)
             continue;
         first = (unsigned)i;
         if ((earlier->flags & STEP_REFRESH) != 0)
@@ -100,13 +100,13 @@ bool loaded_entity_find_warning(const struct world *world, uint32_t process,
     if (code->lines[line].variable == 0 || !step_loads_entities(step) ||
         (step->flags & STEP_REFRESH) != 0)
         return false;
-    const bool is_view_open = has_open_in_view(world, process);
-    const unsigned first = find_first_entity_load(code, line, is_view_open);
+    const bool open_in_view = has_open_in_view(world, process);
+    const unsigned first = find_first_entity_load(code, line, open_in_view);
     const int begin = find_persistence_context(code, line, false);
     const bool is_same_transaction =
         begin >= 0 && begin == find_persistence_context(code, first, false);
     if (first == line || (is_same_transaction && step_locks_entities(&code->lines[first].step)) ||
-        !(step_locks_entities(step) || (is_view_open && has_lock_between(code, first, line))))
+        !(step_locks_entities(step) || (open_in_view && has_lock_between(code, first, line))))
         return false;
     text_printf(&TEXT(locking), "%u", line + 1);
     text_printf(&TEXT(plain), "%u", first + 1);

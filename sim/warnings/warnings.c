@@ -24,7 +24,7 @@ static const struct rule {
 };
 #define RULE_COUNT (sizeof rules / sizeof *rules)
 
-static void message_append(struct text *text, const struct subject *subject, const char *message)
+static void append_message(struct text *text, const struct subject *subject, const char *message)
 {
     char operand[NAME_BYTES];
     for (const char *open; (open = strchr(message, '{')); message = strchr(open, '}') + 1) {
@@ -47,7 +47,8 @@ static unsigned list_settings(const struct subject *subject, const struct rule *
     *first = SETTING_DEPLOY;
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         const char *name = kind->parameters[i].name;
-        if (rule->type >= RULE_WARNS && subject->later[i] && pattern_matches(rule->settings, name))
+        if (rule->type >= RULE_WARNS && subject->set_later[i] &&
+            pattern_matches(rule->settings, name))
             return 0; /* The last command that contributes to a failure gets the warning. */
         if (!subject->given[i] || !pattern_matches(rule->settings, name) ||
             (rule->type <= RULE_UNUSED && setting_is_off_by_default(subject, i)))
@@ -84,7 +85,7 @@ bool warning_next(struct subject *subject, unsigned *index, unsigned *parameter,
         const char *message = rule->message.in[language];
         text_printf(text, "%s: ", component_at(subject->world, subject->id)->name);
         if (rule->type != RULE_NEEDS)
-            message_append(text, subject, message);
+            append_message(text, subject, message);
         else if (language == LANGUAGE_KO)
             text_printf(text, "%s 설정은 %s 없이는 효과가 없습니다", names, message);
         else
@@ -96,10 +97,10 @@ bool warning_next(struct subject *subject, unsigned *index, unsigned *parameter,
     return false;
 }
 
-bool warning_wired_setting(const struct world *world, uint32_t id, uint32_t *parameter)
+bool warning_topology_setting(const struct world *world, uint32_t id, uint32_t *parameter)
 {
     const struct kind *kind = component_kind(world, id);
-    const struct fleet *fleet = fleet_with(world, id);
+    const struct fleet *fleet = fleet_containing(world, id);
     for (*parameter = 0; *parameter < kind->parameter_count; ++*parameter)
         if (pattern_matches("target replicas failover_after", kind->parameters[*parameter].name))
             return parameter_is_written(world, id, *parameter) && (!fleet || fleet->first == id);
@@ -117,7 +118,7 @@ bool metric_observe(struct world *world, uint32_t id, unsigned metric, struct va
     return true;
 }
 
-static bool has_worked(struct world *world, uint32_t id)
+static bool has_made_progress(struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
     struct value value;
@@ -128,16 +129,16 @@ static bool has_worked(struct world *world, uint32_t id)
 }
 
 /* Appends why the component cannot start, if it cannot. */
-static void failure_append(struct text *text, const struct subject *subject, bool worked,
-                           enum language language)
+static void append_start_failure(struct text *text, const struct subject *subject,
+                                 bool made_progress, enum language language)
 {
     const struct component *component = component_at(subject->world, subject->id);
     for (const struct rule *rule = rules; rule < rules + RULE_COUNT && !text->used; rule++)
         if (rule->type == RULE_FATAL &&
             pattern_matches(rule->kinds, catalog[component->kind]->name) &&
             !condition_is_met(subject, rule->condition, false))
-            message_append(text, subject, rule->message.in[language]);
-    if (!text->used && !worked && !component->up && component->restart.exited > 1)
+            append_message(text, subject, rule->message.in[language]);
+    if (!text->used && !made_progress && !component->up && component->restart.exited > 1)
         text_printf(text,
                     tr(language, "the process exited with status %u; see `show %s log`",
                        "종료 코드 %u(으)로 종료됐습니다. `show %s log` 명령으로 확인하세요"),
@@ -148,15 +149,17 @@ void warnings_never_started(struct world *world, struct text *text, enum languag
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         char reason[WARNING_BYTES] = "";
-        bool process = component_is_process(world, id), worked = process && has_worked(world, id);
-        if (process && (!worked || !component_at(world, id)->up))
-            failure_append(&TEXT(reason), &(struct subject){.world = world, .id = id}, worked,
-                           language);
+        bool process = component_is_process(world, id),
+             made_progress = process && has_made_progress(world, id);
+        if (process && (!made_progress || !component_at(world, id)->up))
+            append_start_failure(&TEXT(reason), &(struct subject){.world = world, .id = id},
+                                 made_progress, language);
         if (reason[0])
             text_printf(
                 text,
-                worked ? tr(language, "%s is down and cannot restart: %s\n", "%s 재시작 불가: %s\n")
-                       : tr(language, "%s never started: %s\n", "%s 시작 실패: %s\n"),
+                made_progress
+                    ? tr(language, "%s is down and cannot restart: %s\n", "%s 재시작 불가: %s\n")
+                    : tr(language, "%s never started: %s\n", "%s 시작 실패: %s\n"),
                 component_at(world, id)->name, reason);
     }
 }

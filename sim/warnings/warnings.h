@@ -5,7 +5,7 @@
 #include "sim/engine/world.h"
 
 #define WARNING_BYTES 640
-#define SETTING_TENANT                                                                             \
+#define SETTING_HOSTED_PROCESS                                                                     \
     (PARAMETERS_MOST - 3)                    /* Planned only: a machine gets a server or worker. */
 #define SETTING_RELAY  (PARAMETERS_MOST - 2) /* Planned only: some server gets subscribe=. */
 #define SETTING_DEPLOY (PARAMETERS_MOST - 1) /* Rules name the command `deploy` like a setting. */
@@ -15,10 +15,10 @@ struct subject {
     const struct world *world;
     uint32_t id;
     bool given[PARAMETERS_MOST];
-    bool planned[PARAMETERS_MOST]; /* A later command sets it, which may enable a feature. */
-    bool later[PARAMETERS_MOST];   /* A later command has set it at the same instant. */
-    bool routes_planned;           /* A later command may change which steps a process runs. */
-    bool history_planned;          /* A later command gives a server history= or history_route=. */
+    bool planned[PARAMETERS_MOST];   /* A later command sets it, which may enable a feature. */
+    bool set_later[PARAMETERS_MOST]; /* A later command has set it at the same instant. */
+    bool routes_planned;             /* A later command may change which steps a process runs. */
+    bool history_planned; /* A later command gives a server history= or history_route=. */
 };
 
 /* Tries the rules from *index on, starting at 0. If one is violated, this writes the warning,
@@ -29,7 +29,7 @@ bool warning_next(struct subject *subject, unsigned *index, unsigned *parameter,
 
 /* Finds the setting, if any, that must be checked again when the connections between other
  * components change. */
-bool warning_wired_setting(const struct world *world, uint32_t id, uint32_t *parameter);
+bool warning_topology_setting(const struct world *world, uint32_t id, uint32_t *parameter);
 
 /* Reads a metric for the user.  Unlike metric_read, it has no value instead of 0 if the metric
  * cannot observe what it counts in this setup. */

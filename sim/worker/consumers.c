@@ -13,11 +13,11 @@ struct consumer {
     uint32_t running;     /* It exceeds 1 only while tasks from before a new setting finish. */
 };
 
-static struct consumer *worker_get_consumer(const struct world *world, const struct worker *w,
+static struct consumer *worker_get_consumer(const struct world *world, const struct worker *worker,
                                             uint32_t index)
 {
-    assert(index < w->consumers.count);
-    return vector_at_sized(&world->region, &w->consumers, index, sizeof(struct consumer));
+    assert(index < worker->consumers.count);
+    return vector_at_sized(&world->region, &worker->consumers, index, sizeof(struct consumer));
 }
 
 uint32_t worker_get_configured_consumer_count(const struct world *world, uint32_t id)
@@ -40,17 +40,17 @@ void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task)
 
 void consumers_reset(struct world *world, uint32_t id)
 {
-    struct worker *w = worker_of(world, id);
+    struct worker *worker = worker_of(world, id);
     uint32_t count = worker_get_configured_consumer_count(world, id);
-    vector_clear(&world->region, &w->consumers);
+    vector_clear(&world->region, &worker->consumers);
     if (count == 0 ||
-        !vector_reach(&world->region, &w->consumers, count - 1, sizeof(struct consumer)))
+        !vector_reach(&world->region, &worker->consumers, count - 1, sizeof(struct consumer)))
         return;
-    for (uint32_t task = w->running.first; task != 0; task = tasks_at(world, id, task)->after) {
+    for (uint32_t task = worker->running.first; task != 0; task = tasks_at(world, id, task)->next) {
         tasks_at(world, id, task)->consumer %= count;
-        worker_get_consumer(world, w, tasks_at(world, id, task)->consumer)->running++;
+        worker_get_consumer(world, worker, tasks_at(world, id, task)->consumer)->running++;
     }
-    for (uint32_t task = w->waiting.first; task != 0; task = tasks_at(world, id, task)->after) {
+    for (uint32_t task = worker->waiting.first; task != 0; task = tasks_at(world, id, task)->next) {
         tasks_at(world, id, task)->consumer %= count;
         consumer_buffer_task(world, id, task);
     }
@@ -58,9 +58,9 @@ void consumers_reset(struct world *world, uint32_t id)
 
 void consumers_start_tasks(struct world *world, uint32_t id)
 {
-    struct worker *w = worker_of(world, id);
-    for (uint32_t i = 0; w->waiting.first != 0 && i < w->consumers.count; i++) {
-        struct consumer *consumer = worker_get_consumer(world, w, i);
+    struct worker *worker = worker_of(world, id);
+    for (uint32_t i = 0; worker->waiting.first != 0 && i < worker->consumers.count; i++) {
+        struct consumer *consumer = worker_get_consumer(world, worker, i);
         uint32_t task = consumer->first;
         if (task == 0 || consumer->running != 0)
             continue;

@@ -24,34 +24,35 @@ static void give_up(struct world *world, uint32_t id, uint32_t write, uint64_t a
 static struct failed_record *failed_record_find(const struct world *world, uint32_t id,
                                                 uint32_t task)
 {
-    const struct reader *r = &worker_of(world, id)->reader;
-    uint32_t place = tasks_at(world, id, task)->connection, thread = listener_index(r, place);
-    for (uint32_t i = 0; i < r->failed.count; i++) {
-        struct failed_record *row = vector_at(&world->region, &r->failed, i);
-        if (row->place == place && row->thread == thread)
+    const struct reader *reader = &worker_of(world, id)->reader;
+    uint32_t partition = tasks_at(world, id, task)->connection,
+             thread = listener_index(reader, partition);
+    for (uint32_t i = 0; i < reader->failed.count; i++) {
+        struct failed_record *row = vector_at(&world->region, &reader->failed, i);
+        if (row->partition == partition && row->thread == thread)
             return row;
     }
     return NULL;
 }
 
 /* Returns the number of attempts, which starts again with another record or exception type. */
-static uint32_t record_count_failure(struct world *world, uint32_t id, uint32_t task, name_id error)
+static uint32_t count_record_failure(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
-    struct reader *r = &worker_of(world, id)->reader;
+    struct reader *reader = &worker_of(world, id)->reader;
     const struct task *t = tasks_at(world, id, task);
     struct failed_record *row = failed_record_find(world, id, task);
-    if (row == NULL && (row = vector_push(&world->region, &r->failed, sizeof *row)) == NULL)
+    if (row == NULL && (row = vector_push(&world->region, &reader->failed, sizeof *row)) == NULL)
         return 0; /* The region is full, so the world stops. */
-    bool repeats = row->offset == t->tag && row->error == error;
-    *row = (struct failed_record){.thread = listener_index(r, t->connection),
-                                  .place = t->connection,
+    bool is_repeat = row->offset == t->tag && row->error == error;
+    *row = (struct failed_record){.thread = listener_index(reader, t->connection),
+                                  .partition = t->connection,
                                   .offset = t->tag,
-                                  .attempts = repeats ? row->attempts + 1 : 1,
+                                  .attempts = is_repeat ? row->attempts + 1 : 1,
                                   .error = error};
     return row->attempts;
 }
 
-static void record_skip(struct world *world, uint32_t id, uint32_t task)
+static void skip_record(struct world *world, uint32_t id, uint32_t task)
 {
     const struct task record = *tasks_at(world, id, task);
     struct failed_record *failed = failed_record_find(world, id, task);
@@ -62,7 +63,7 @@ static void record_skip(struct world *world, uint32_t id, uint32_t task)
     if (!message_tracking_is_done_in(world, group, record.write))
         skipped_set(world, group, record.write, true);
     listener_seek(world, id, task, false);
-    poll_done(world, id, record.connection, record.tag, record.epoch);
+    poll_mark_record_done(world, id, record.connection, record.tag, record.epoch);
     worker_proceed(world, id);
 }
 
@@ -77,25 +78,26 @@ static void dead_letter_send(struct world *world, uint32_t id, uint32_t task)
         .key = t->key,
         .brokers = name_intern(world, parameter_text(world, id, WORKER_DEAD_LETTER)),
         .is_kafka = 1,
-        .confirms = 1};
+        .needs_ack = 1};
     publishers->cookie = DEAD_LETTER_COOKIE;
     publishers->max_block_ns = parameter_get(world, id, WORKER_MAX_BLOCK) * MS_NS;
-    publishers->delivery_ns = PRODUCING_DELIVERY_NS;
-    request_write(world, letter.write,
-                  (struct origin){.request = request_of_write(world, t->write).request}, 0);
+    publishers->delivery_timeout_ns = PRODUCING_DELIVERY_NS;
+    request_register_write(world, letter.write,
+                           (struct origin){.request = request_of_write(world, t->write).request},
+                           0);
     trace(world, id, TRACE_WRITE_SENT, letter.write, letter.key);
     publishers_send(world, id, publishers, &letter);
 }
 
-void dead_letters_settle(struct world *world, uint32_t id)
+void dead_letters_process_results(struct world *world, uint32_t id)
 {
-    struct worker *w = worker_of(world, id);
-    for (struct publication ended; publishers_next(world, &w->dead_letters, &ended);) {
-        if (ended.pending)
+    struct worker *worker = worker_of(world, id);
+    for (struct publication ended; publishers_next(world, &worker->dead_letters, &ended);) {
+        if (ended.ack_pending)
             continue;
         if (ended.acked) {
-            w->dead_lettered++;
-            record_skip(world, id, ended.caller);
+            worker->dead_lettered++;
+            skip_record(world, id, ended.caller);
         } else {
             /* The attempt count starts over. */
             failed_record_find(world, id, ended.caller)->attempts = 0;
@@ -104,7 +106,7 @@ void dead_letters_settle(struct world *world, uint32_t id)
     }
 }
 
-static void record_recover(struct world *world, uint32_t id, uint32_t task)
+static void recover_record(struct world *world, uint32_t id, uint32_t task)
 {
     if (parameter_text(world, id, WORKER_DEAD_LETTER)[0] != 0) {
         listener_commit_processed(world, id, task);
@@ -120,16 +122,16 @@ static void record_recover(struct world *world, uint32_t id, uint32_t task)
                 (uint64_t)(parameter_get(world, id, WORKER_FAILURE_BACKOFF) / MS_NS), failures,
                 failures - 1, t->connection - 1, t->tag);
     component_log_often(world, id, line.at);
-    record_skip(world, id, task);
+    skip_record(world, id, task);
 }
 
 /* --- both brokers ----------------------------------------------------------------------------- */
 
 /* Kafka's count cannot be in the task, because each attempt is a new delivery. */
-static uint64_t failure_count(struct world *world, uint32_t id, uint32_t task, name_id error)
+static uint64_t count_failure(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
-    return worker_of(world, id)->reads != 0 ? record_count_failure(world, id, task, error)
-                                            : ++tasks_at(world, id, task)->failures;
+    return worker_of(world, id)->is_kafka != 0 ? count_record_failure(world, id, task, error)
+                                               : ++tasks_at(world, id, task)->failures;
 }
 
 void error_retry(struct world *world, uint32_t id, uint32_t task)
@@ -143,35 +145,36 @@ void error_retry(struct world *world, uint32_t id, uint32_t task)
 }
 
 /* Without Spring's settings, a failed Kafka record or `calls=` is repeated by the same thread. */
-static bool repeats_in_place(const struct world *world, uint32_t id)
+static bool retries_on_same_thread(const struct world *world, uint32_t id)
 {
-    const struct worker *w = worker_of(world, id);
+    const struct worker *worker = worker_of(world, id);
     bool has_limit = parameter_get(world, id, WORKER_MAX_FAILURES) != 0;
-    if (w->reads != 0)
-        return !has_limit || w->reader.listeners.count == 0;
-    return !has_limit && w->route == 0 && !parameter_is_written(world, id, WORKER_REQUEUE);
+    if (worker->is_kafka != 0)
+        return !has_limit || worker->reader.listeners.count == 0;
+    return !has_limit && worker->route == 0 && !parameter_is_written(world, id, WORKER_REQUEUE);
 }
 
 void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error)
 {
-    const struct worker *w = worker_of(world, id);
+    const struct worker *worker = worker_of(world, id);
     const struct task *t = tasks_at(world, id, task);
-    uint64_t max = parameter_get(world, id, WORKER_MAX_FAILURES);
-    if (repeats_in_place(world, id)) {
+    uint64_t max_failures = parameter_get(world, id, WORKER_MAX_FAILURES);
+    if (retries_on_same_thread(world, id)) {
         tasks_retry(world, id, task);
-    } else if (failure_count(world, id, task, error) < max) {
+    } else if (count_failure(world, id, task, error) < max_failures) {
         uint64_t backoff_ns = parameter_get(world, id, WORKER_FAILURE_BACKOFF);
         /* Spring commits before its error handler runs.  Without a back-off, the poll after the
          * seek sends that commit in this same instant. */
-        if (w->reads != 0 && backoff_ns != 0)
+        if (worker->is_kafka != 0 && backoff_ns != 0)
             listener_commit_processed(world, id, task);
         const struct payload payload = {
             .u32 = {WORKER_EVENT_RETRY, task, component_at(world, id)->life}};
         world_after(world, backoff_ns, id, WORKER_EVENT_RETRY, &payload);
-    } else if (w->reads != 0) {
-        record_recover(world, id, task);
+    } else if (worker->is_kafka != 0) {
+        recover_record(world, id, task);
     } else {
-        bool requeue = max == 0 && t->acked == 0 && parameter_get(world, id, WORKER_REQUEUE) != 0;
+        bool requeue =
+            max_failures == 0 && t->acked == 0 && parameter_get(world, id, WORKER_REQUEUE) != 0;
         if (!requeue)
             give_up(world, id, t->write, t->failures);
         tasks_reject(world, id, task, requeue);

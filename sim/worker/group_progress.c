@@ -3,10 +3,10 @@
 #include "sim/worker/worker.h"
 
 /* Returns the next running worker of the same consumer group, or 0 at the end. */
-static uint32_t member_next(const struct world *world, uint32_t group, uint32_t after)
+static uint32_t next_member(const struct world *world, uint32_t group, uint32_t after)
 {
     while ((after = component_next(world, after, KIND_WORKER)) != 0)
-        if (component_at(world, after)->up && worker_of(world, after)->reads != 0 &&
+        if (component_at(world, after)->up && worker_of(world, after)->is_kafka != 0 &&
             worker_of(world, after)->reader.group == group)
             break;
     return after;
@@ -17,21 +17,25 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
     uint32_t group = worker_of(world, id)->reader.group;
     uint64_t backlog = 0;
     struct partition_set polled = {0};
-    for (uint32_t member = 0; (member = member_next(world, group, member)) != 0;) {
-        const struct reader *r = &worker_of(world, member)->reader;
-        if (component_at(world, member)->paused || r->must_join != 0)
+    for (uint32_t member = 0; (member = next_member(world, group, member)) != 0;) {
+        const struct reader *reader = &worker_of(world, member)->reader;
+        if (component_at(world, member)->paused || reader->must_join != 0)
             /* The member that takes over its partitions starts at the committed offsets. */
             continue;
         backlog += worker_of(world, member)->waiting_count;
-        for (uint32_t i = 0; i < r->parts.count; i++) {
-            uint32_t partition = r->fetcher.first + i,
+        for (uint32_t i = 0; i < reader->assigned.count; i++) {
+            uint32_t partition = reader->fetcher.first + i,
                      leader = kafka_broker_best_replica_of(world, broker, partition);
             if (leader == 0 || partition_set_has(&polled, partition) ||
-                fetcher_part(world, &r->fetcher, partition)->position != POSITION_KNOWN)
+                fetcher_partition(world, &reader->fetcher, partition)->position != POSITION_KNOWN)
                 continue;
-            const struct reader_part *part = vector_at(&world->region, &r->parts, i);
-            uint64_t high = replica_at(world, kafka_broker_of(world, leader), partition)->high;
-            backlog += high > part->polled ? high - part->polled : 0;
+            const struct reader_partition *partition_state =
+                vector_at(&world->region, &reader->assigned, i);
+            uint64_t high_watermark =
+                replica_at(world, kafka_broker_of(world, leader), partition)->high_watermark;
+            backlog += high_watermark > partition_state->polled
+                           ? high_watermark - partition_state->polled
+                           : 0;
             partition_set_add(&polled, partition);
         }
     }
@@ -46,7 +50,7 @@ uint64_t group_skipped(const struct world *world, uint32_t group)
 {
     const struct skipped_writes *skipped = kafka_group_skipped(world, group);
     uint64_t count = skipped->count;
-    for (uint32_t member = 0; count != 0 && (member = member_next(world, group, member)) != 0;) {
+    for (uint32_t member = 0; count != 0 && (member = next_member(world, group, member)) != 0;) {
         const struct vector *tasks = &worker_of(world, member)->tasks;
         for (uint32_t i = 0; count != 0 && i < tasks->count; i++) {
             const struct task *task = vector_at(&world->region, tasks, i);

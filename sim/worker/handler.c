@@ -24,7 +24,7 @@ void handler_init(struct world *world, uint32_t id)
     runs_init(world, id, WORKER_EVENT_RUN);
 }
 
-static void target_configure(struct world *world, uint32_t id)
+static void configure_call_target(struct world *world, uint32_t id)
 {
     static const uint8_t ops[] = {[POOL_SELECT] = CALL_OP_SELECT,
                                   [POOL_INSERT] = CALL_OP_INSERT,
@@ -32,29 +32,29 @@ static void target_configure(struct world *world, uint32_t id)
                                   [POOL_TRANSFER] = CALL_OP_TRANSFER};
     const char *name = parameter_text(world, id, WORKER_CALLS);
     const struct call_target *target = call_target_at(world, id, TARGET);
-    bool same = strcmp(call_target_names(world, target), name) == 0;
+    bool is_same_target = strcmp(call_target_names(world, target), name) == 0;
     uint32_t to = component_find(world, name);
     /* A database that was removed keeps its pool. */
-    bool sql = to == 0 ? same && target->settings.sql : pools_accepts_sql(world, to);
-    struct call_settings settings = {.keys = parameter_get(world, id, WORKER_CALLS_KEYS),
-                                     .value_bytes = sql ? 0 : VALUE_BYTES,
-                                     .timeout_ns = sql ? runs_of(world, id)->sql_timeout_ns
-                                                       : runs_of(world, id)->timeout_ns,
-                                     .connections = sql ? 0 : calls_of(world, id)->connections_max,
-                                     .op = ops[parameter_get(world, id, WORKER_CALLS_OP)],
-                                     .sql = sql,
-                                     .lookup = LOOKUP_DIRECT,
-                                     .optional = parameter_get(world, id, WORKER_FALLBACK) != 0};
+    bool sql = to == 0 ? is_same_target && target->settings.is_sql : pools_accepts_sql(world, to);
+    struct call_settings settings = {
+        .key_count = parameter_get(world, id, WORKER_CALLS_KEYS),
+        .value_bytes = sql ? 0 : VALUE_BYTES,
+        .timeout_ns = sql ? runs_of(world, id)->sql_timeout_ns : runs_of(world, id)->timeout_ns,
+        .max_connections = sql ? 0 : calls_of(world, id)->connections_max,
+        .op = ops[parameter_get(world, id, WORKER_CALLS_OP)],
+        .is_sql = sql,
+        .lookup = LOOKUP_DIRECT,
+        .optional = parameter_get(world, id, WORKER_FALLBACK) != 0};
     struct pool_target database = {.size = 0};
-    settings.lettuce =
-        lettuce_serves(world, id, name, LOOKUP_DIRECT, same && target->settings.lettuce);
-    if (settings.lettuce && !parameter_is_written(world, id, WORKER_CALLS_TIMEOUT))
+    settings.uses_lettuce = lettuce_handles_target(world, id, name, LOOKUP_DIRECT,
+                                                   is_same_target && target->settings.uses_lettuce);
+    if (settings.uses_lettuce && !parameter_is_written(world, id, WORKER_CALLS_TIMEOUT))
         settings.timeout_ns = LETTUCE_TIMEOUT_NS;
-    if (settings.lettuce || call_names_are_redis(world, name, LOOKUP_DIRECT))
+    if (settings.uses_lettuce || call_names_are_redis(world, name, LOOKUP_DIRECT))
         settings.timeout_ns = calls_redis_timeout(world, id, settings.timeout_ns);
     text_add(&TEXT(settings.name), name);
     text_add(&TEXT(database.name), name);
-    if (!same)
+    if (!is_same_target)
         call_target_reconnect(world, id, TARGET);
     call_target_set(world, id, TARGET, name, &settings);
     shorthand_compile(
@@ -66,37 +66,38 @@ static void target_configure(struct world *world, uint32_t id)
 
 void handler_configure(struct world *world, uint32_t id)
 {
-    struct worker *w = worker_of(world, id);
-    w->route = worker_route(world, id, WORKER_ROUTE);
-    w->runs.timeout_ns = parameter_get(world, id, WORKER_CALLS_TIMEOUT);
-    w->runs.sql_timeout_ns =
-        parameter_is_written(world, id, WORKER_CALLS_TIMEOUT) ? w->runs.timeout_ns : 0;
+    struct worker *worker = worker_of(world, id);
+    worker->route = worker_route(world, id, WORKER_ROUTE);
+    worker->runs.timeout_ns = parameter_get(world, id, WORKER_CALLS_TIMEOUT);
+    worker->runs.sql_timeout_ns =
+        parameter_is_written(world, id, WORKER_CALLS_TIMEOUT) ? worker->runs.timeout_ns : 0;
     /* Each thread can have a connection, and so can the scheduler's thread. */
-    w->calls.connections_max = worker_threads(world, id) + 1;
-    const struct redis_client_rows rows = {WORKER_LETTUCE, WORKER_REDIS_OPTIONS, WORKER_KEEPALIVE,
-                                           WORKER_RETRY_ATTEMPTS};
-    redis_client_configure(world, id, rows, w->runs.sql_timeout_ns);
+    worker->calls.connections_max = worker_threads(world, id) + 1;
+    const struct redis_client_parameters rows = {WORKER_LETTUCE, WORKER_REDIS_OPTIONS,
+                                                 WORKER_KEEPALIVE, WORKER_RETRY_ATTEMPTS};
+    redis_client_configure(world, id, rows, worker->runs.sql_timeout_ns);
     call_configure_idle_eviction(world, id, WORKER_HTTP_POOL);
-    target_configure(world, id);
-    if (w->state != WORKER_DOWN)
+    configure_call_target(world, id);
+    if (worker->state != WORKER_DOWN)
         runs_configure(world, id,
-                       w->state == WORKER_STOPPING ? 0 : worker_route(world, id, WORKER_SCHEDULED),
+                       worker->state == WORKER_STOPPING ? 0
+                                                        : worker_route(world, id, WORKER_SCHEDULED),
                        parameter_get(world, id, WORKER_FIXED_DELAY));
 }
 
 static void task_continue(struct world *world, uint32_t id, uint32_t task)
 {
-    struct worker *w = worker_of(world, id);
+    struct worker *worker = worker_of(world, id);
     struct run_result result;
     if (run_continue(world, id, tasks_at(world, id, task)->run, &result) != RUN_FINISHED)
         return;
-    if (result.why != 0) {
-        w->failed++;
+    if (result.refusal != 0) {
+        worker->failed++;
         error_handle(world, id, task, result.outcome);
         return;
     }
-    w->served_without += (result.flags & SHORTHAND_DEGRADED) != 0;
-    tasks_done(world, id, task);
+    worker->served_without += (result.flags & SHORTHAND_DEGRADED) != 0;
+    tasks_complete(world, id, task);
     worker_proceed(world, id);
 }
 
@@ -106,43 +107,44 @@ static uint32_t request_of_task(struct world *world, const struct task *task)
     uint32_t request = request_of_write(world, task->write).request;
     if (request == 0) {
         request = request_new(world, 0, task->key, 0);
-        request_write(world, task->write, (struct origin){.request = request}, 0);
+        request_register_write(world, task->write, (struct origin){.request = request}, 0);
     }
     return request;
 }
 
 void handler_begin(struct world *world, uint32_t id, uint32_t task)
 {
-    const struct worker *w = worker_of(world, id);
+    const struct worker *worker = worker_of(world, id);
     struct task *t = tasks_at(world, id, task);
-    if (w->route == 0 && w->shorthand.parts[0] == 0) {
-        tasks_done(world, id, task);
+    if (worker->route == 0 && worker->shorthand.parts[0] == 0) {
+        tasks_complete(world, id, task);
         worker_proceed(world, id);
         return;
     }
-    t->run = run_start(
-        world, id,
-        &(struct run_request){.route = w->route,
-                              .definition = w->route != 0 ? 0 : w->shorthand.parts[0],
-                              .tag = task,
-                              .request = w->route != 0 ? request_of_task(world, t)
-                                                       : request_of_write(world, t->write).request,
-                              .number = t->write});
+    t->run =
+        run_start(world, id,
+                  &(struct run_request){
+                      .route = worker->route,
+                      .definition = worker->route != 0 ? 0 : worker->shorthand.parts[0],
+                      .tag = task,
+                      .request = worker->route != 0 ? request_of_task(world, t)
+                                                    : request_of_write(world, t->write).request,
+                      .number = t->write});
     if (t->run == 0)
         return; /* The region is full, so the world stops. */
-    if (w->route == 0)
+    if (worker->route == 0)
         shorthand_prepare(world, id, t->run, world->now_ns, 0, 0);
     run_set_key(world, id, t->run, (int64_t)t->key);
     task_continue(world, id, task);
 }
 
-void handler_settle(struct world *world, uint32_t id)
+void handler_run_pending(struct world *world, uint32_t id)
 {
-    struct worker *w = worker_of(world, id);
+    struct worker *worker = worker_of(world, id);
     struct call_result result;
-    while (component_at(world, id)->paused == 0 && w->state != WORKER_DOWN) {
+    while (component_at(world, id)->paused == 0 && worker->state != WORKER_DOWN) {
         /* A message whose call has ended is acknowledged before the next call is sent. */
-        if (!runs_are_ready(&w->runs) && calls_have_work(world, id) &&
+        if (!runs_are_ready(&worker->runs) && calls_have_work(world, id) &&
             calls_next(world, id, &result)) {
             run_call_result(world, id, &result);
             continue;
@@ -153,7 +155,7 @@ void handler_settle(struct world *world, uint32_t id)
         if (task != 0)
             task_continue(world, id, task);
     }
-    if (w->awaits_schedule != 0 && w->runs.scheduled_run == 0 &&
+    if (worker->awaits_schedule != 0 && worker->runs.scheduled_run == 0 &&
         component_at(world, id)->paused == 0)
         worker_try_exit(world, id);
 }

@@ -14,7 +14,7 @@ enum reader_stage {
 };
 
 /* The offsets of an assigned partition that trail its fetch position. */
-struct reader_part {
+struct reader_partition {
     uint64_t polled;      /* The next offset that a poll takes. */
     uint64_t done;        /* The offset at which processing would resume after a crash. */
     uint64_t committed;   /* The offset in the last commit that was sent. */
@@ -35,14 +35,14 @@ struct listener {
 /* The last failing record of a partition.  Spring's FailedRecordTracker keeps it for each thread,
  * so it outlives a rebalance but does not follow the partition to another thread. */
 struct failed_record {
-    uint32_t thread, place;
+    uint32_t thread, partition;
     uint64_t offset;
     uint32_t attempts;
     uint32_t error; /* The name of the last attempt's outcome. */
 };
 
 struct reader_record {
-    uint32_t record, place;
+    uint32_t record, partition;
     uint64_t offset;
     uint32_t epoch, unused;
 };
@@ -51,53 +51,54 @@ struct reader {
     struct kafka_view view;
     uint32_t stage; /* enum reader_stage */
     uint32_t group, generation;
-    uint32_t must_join;  /* 1 if it must rejoin on its next poll. */
-    uint32_t committing; /* The broker whose commit response is pending, or 0. */
-    uint32_t holds;      /* 1 if processing waits for that response (commit=before). */
-    uint32_t partitions; /* The partition count that it knew when it joined. */
-    /* KAFKA_LEADS if it is the group leader, which starts a rebalance when the partition count
-     * changes. */
-    uint32_t leads;
-    uint32_t first;       /* How many of `records` were polled. */
-    uint32_t coordinator; /* The broker from which it awaits an assignment or offsets, or 0. */
+    uint32_t must_join;        /* 1 if it must rejoin on its next poll. */
+    uint32_t committing;       /* The broker whose commit response is pending, or 0. */
+    uint32_t awaits_commit;    /* 1 if processing waits for that response (commit=before). */
+    uint32_t known_partitions; /* The partition count that it knew when it joined. */
+    /* KAFKA_GROUP_LEADER if it is the group leader, which starts a rebalance when the partition
+     * count changes. */
+    uint32_t leader_flags;
+    uint32_t polled_count; /* How many of `records` were polled. */
+    uint32_t coordinator;  /* The broker from which it awaits an assignment or offsets, or 0. */
     /* 1 while it waits for the response to its leave request, and 2 once that wait is over. */
     uint32_t closing;
-    struct vector parts;   /* struct reader_part, in the same order as the fetcher's partitions. */
-    struct vector records; /* struct reader_record */
+    struct vector
+        assigned; /* struct reader_partition, in the same order as the fetcher's partitions. */
+    struct vector records;   /* struct reader_record */
     struct vector listeners; /* It is empty if all threads share the records of one poll. */
     struct vector failed;    /* struct failed_record */
-    uint64_t polled_ns, beat_ns, commit_ns, join_ns;
+    uint64_t polled_ns, heartbeat_ns, commit_ns, join_ns;
     uint64_t recommit; /* 1 if the next auto-commit includes the offsets that have not changed. */
     struct fetcher fetcher;
-    struct partition_set undone;      /* Partitions whose `polled` and `done` may differ. */
+    struct partition_set unprocessed; /* Partitions whose `polled` and `done` may differ. */
     struct partition_set uncommitted; /* Partitions whose `done` and `committed` may differ. */
 };
 
 /* Returns NULL if the reader does not have that partition. */
-static inline struct reader_part *reader_part(const struct world *world, const struct reader *r,
-                                              uint32_t place)
+static inline struct reader_partition *
+reader_partition(const struct world *world, const struct reader *reader, uint32_t partition)
 {
-    uint32_t i = place - r->fetcher.first;
-    return i >= r->parts.count
-               ? NULL
-               : vector_at_sized(&world->region, &r->parts, i, sizeof(struct reader_part));
+    uint32_t i = partition - reader->fetcher.first;
+    return i >= reader->assigned.count ? NULL
+                                       : vector_at_sized(&world->region, &reader->assigned, i,
+                                                         sizeof(struct reader_partition));
 }
 
-static inline struct listener *listener_at(const struct world *world, const struct reader *r,
+static inline struct listener *listener_at(const struct world *world, const struct reader *reader,
                                            uint32_t index)
 {
-    return vector_at_sized(&world->region, &r->listeners, index, sizeof(struct listener));
+    return vector_at_sized(&world->region, &reader->listeners, index, sizeof(struct listener));
 }
 
-static inline uint32_t listener_index(const struct reader *r, uint32_t place)
+static inline uint32_t listener_index(const struct reader *reader, uint32_t partition)
 {
-    return (place - r->fetcher.first) % r->listeners.count;
+    return (partition - reader->fetcher.first) % reader->listeners.count;
 }
 
-static inline struct listener *listener_of(const struct world *world, const struct reader *r,
-                                           uint32_t place)
+static inline struct listener *listener_of(const struct world *world, const struct reader *reader,
+                                           uint32_t partition)
 {
-    return listener_at(world, r, listener_index(r, place));
+    return listener_at(world, reader, listener_index(reader, partition));
 }
 
 #endif

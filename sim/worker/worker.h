@@ -60,11 +60,11 @@ enum worker_parameter {
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE, COMMIT_BATCH };
 enum worker_reset { RESET_LATEST, RESET_EARLIEST };
 
-enum task_state { TASK_FREE, TASK_WAITS, TASK_RUNS };
+enum task_state { TASK_FREE, TASK_WAITING, TASK_RUNNING };
 
 /* A message that the worker holds. Its id is its index + 1. */
 struct task {
-    uint32_t before, after;
+    uint32_t prev, next;
     uint32_t write;
     uint16_t state; /* enum task_state */
     uint16_t flags; /* enum amqp_flag */
@@ -103,21 +103,22 @@ struct worker {
     uint64_t takeover_ns;
     uint32_t state; /* enum worker_state */
     uint32_t busy;
-    struct connector on;
+    struct connector connector;
     struct discovery discovery;
-    uint32_t connections; /* Connection attempts so far. */
-    uint32_t tried;       /* Brokers tried in a row without getting a connection. */
-    uint32_t begun_last;  /* Messages that were in progress when its process last ended. */
-    uint32_t free;
+    uint32_t connections;         /* Connection attempts so far. */
+    uint32_t brokers_tried;       /* Brokers tried in a row without getting a connection. */
+    uint32_t in_progress_at_exit; /* Messages that were in progress when its process last ended. */
+    uint32_t free_task;
     struct vector tasks;
     struct row_list waiting, running;
     uint32_t waiting_count;
-    uint32_t beats;        /* Heartbeats sent since it last received anything. */
-    uint64_t heartbeat_ns; /* The heartbeat interval that the broker requested. */
-    struct vector missed;  /* struct late_event: events that came due while it was paused. */
-    uint32_t reads;        /* 1 if it consumes from Kafka. */
+    uint32_t missed_heartbeats; /* Heartbeats sent since it last received anything. */
+    uint64_t heartbeat_ns;      /* The heartbeat interval that the broker requested. */
+    struct vector
+        deferred_events; /* struct late_event: events that came due while it was paused. */
+    uint32_t is_kafka;   /* 1 if it consumes from Kafka. */
     /* Acked but unfinished messages that were lost when its process last ended. */
-    uint32_t lost_last;
+    uint32_t lost_at_exit;
     struct reader reader;
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
@@ -152,14 +153,15 @@ void worker_try_exit(struct world *world, uint32_t id);
 
 /* --- worker_tasks.c: the messages that the worker holds --------------------------------------- */
 
-void tasks_take(struct world *world, uint32_t id, const struct message *what);
-void tasks_begin(struct world *world, uint32_t id); /* Starts a waiting task on each free thread. */
+void tasks_add_delivery(struct world *world, uint32_t id, const struct message *delivery);
+void tasks_start_waiting(struct world *world,
+                         uint32_t id); /* Starts a waiting task on each free thread. */
 void tasks_start(struct world *world, uint32_t id, uint32_t task); /* Runs the task on a thread. */
-void tasks_done(struct world *world, uint32_t id, uint32_t task);
+void tasks_complete(struct world *world, uint32_t id, uint32_t task);
 void tasks_on_disconnect(struct world *world,
                          uint32_t id); /* Called when the connection is lost. */
 /* Drops all tasks, as when the process ends. */
-void tasks_forget(struct world *world, uint32_t id);
+void tasks_discard(struct world *world, uint32_t id);
 /* Called when the send buffer has room again. */
 void tasks_flush_acks(struct world *world, uint32_t id);
 /* Ends a running task that has failed.  RabbitMQ gets a nack unless it already has an ack. */
@@ -167,40 +169,43 @@ void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue)
 /* Removes a running or waiting task, without a response to the broker. */
 void tasks_remove(struct world *world, uint32_t id, uint32_t task);
 /* Queues a Kafka record.  Returns its task, or 0 if the region is full. */
-uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record *record);
+uint32_t tasks_add_record(struct world *world, uint32_t id, const struct reader_record *record);
 
 /* --- reader.c: consumer group membership; poll.c: records ------------------------------------- */
 
 void reader_start(struct world *world, uint32_t id);
 void reader_on_exit(struct world *world, uint32_t id);
-void reader_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+void reader_on_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event);
 void reader_tick(struct world *world, uint32_t id);
 /* Sends a leave request. Returns false if none was sent. */
 bool reader_leave(struct world *world, uint32_t id);
 void reader_rejoin(struct world *world, uint32_t id); /* Drops the assignment and rejoins. */
-bool reader_send_to_coordinator(struct world *world, uint32_t id, struct message *what,
+bool reader_send_to_coordinator(struct world *world, uint32_t id, struct message *request,
                                 bool expects_response);
 
 void poll_next_batch(struct world *world, uint32_t id); /* Polls for the next records if it can. */
 /* Fetches more records from the partition leaders. */
 void poll_fetch(struct world *world, uint32_t id);
-void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *response);
+void poll_on_fetch_response(struct world *world, uint32_t id, uint32_t from,
+                            const struct message *response);
 /* Handles the response to an offset reset. */
 void poll_on_offset_reset(struct world *world, uint32_t id, const struct message *response);
-void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset, uint32_t epoch);
+void poll_mark_record_done(struct world *world, uint32_t id, uint32_t partition, uint64_t offset,
+                           uint32_t epoch);
 /* Marks all offsets as uncommitted, so that the next commit sends them again. */
-void poll_uncommitted(struct world *world, uint32_t id);
-void poll_committed(struct world *world, uint32_t id, enum kafka_error error);
+void poll_mark_uncommitted(struct world *world, uint32_t id);
+void poll_on_commit_response(struct world *world, uint32_t id, enum kafka_error error);
 void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t count);
-void poll_positions(struct world *world, uint32_t id, const struct message *response);
-void poll_forget(struct world *world, uint32_t id);
+void poll_on_committed_offsets(struct world *world, uint32_t id, const struct message *response);
+void poll_reset(struct world *world, uint32_t id);
 void poll_close(struct world *world, uint32_t id); /* Closes the consumer gracefully. */
 
 /* Makes a task of a buffered record, and returns the task. */
-uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
-void poll_partition_done(const struct world *world, struct reader *r, uint32_t place);
+uint32_t poll_record_to_task(struct world *world, uint32_t id, const struct reader_record *record);
+void poll_mark_partition_done(const struct world *world, struct reader *reader, uint32_t partition);
 /* Keeps the next commit from going past an unprocessed task. */
-void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task);
+void poll_hold_back_commit(const struct world *world, struct reader *reader,
+                           const struct task *task);
 /* Commits the offsets that have changed, or does so when the pending commit has been answered. */
 void poll_commit(struct world *world, uint32_t id);
 
@@ -212,14 +217,14 @@ struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
 
 uint32_t worker_threads(const struct world *world, uint32_t id);
 /* Returns how many listener threads the settings ask for with the current partitions. */
-uint32_t listeners_wanted(const struct world *world, uint32_t id);
+uint32_t listeners_target_count(const struct world *world, uint32_t id);
 void listeners_create(struct world *world, uint32_t id);
 /* Each idle thread marks its last poll for the next commit, and polls again if `may_poll`. */
-void listeners_poll(struct world *world, uint32_t id, bool may_take);
+void listeners_poll(struct world *world, uint32_t id, bool may_poll);
 /* With commit=batch, commits the records that a failed task's thread processed before that task. */
 void listener_commit_processed(struct world *world, uint32_t id, uint32_t task);
 /* Ends a failed task, and seeks back to the records that its thread has not processed. */
-void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats_task);
+void listener_seek(struct world *world, uint32_t id, uint32_t task, bool retry_task);
 
 /* --- consumers.c ------------------------------------------------------------------------------ */
 
@@ -239,7 +244,7 @@ void consumer_end_task(struct world *world, uint32_t id, uint32_t task);
 void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error);
 void error_retry(struct world *world, uint32_t id, uint32_t task);
 /* Ends the tasks whose dead letters have been acknowledged or have failed. */
-void dead_letters_settle(struct world *world, uint32_t id);
+void dead_letters_process_results(struct world *world, uint32_t id);
 
 /* --- worker_check.c --------------------------------------------------------------------------- */
 
@@ -263,7 +268,7 @@ void handler_init(struct world *world, uint32_t id);
 void handler_configure(struct world *world, uint32_t id); /* After a signal or a new setting. */
 void handler_begin(struct world *world, uint32_t id, uint32_t task); /* After its `work`. */
 /* Runs everything that can proceed.  Each event ends with this. */
-void handler_settle(struct world *world, uint32_t id);
+void handler_run_pending(struct world *world, uint32_t id);
 /* Continues after a task has ended.  This is in worker.c. */
 void worker_proceed(struct world *world, uint32_t id);
 

@@ -12,7 +12,7 @@ bool worker_names_kafka(const struct world *world, const char *names)
     return first != 0 && component_at(world, first)->kind == KIND_KAFKA;
 }
 
-static bool calls_check(const struct world *world, const char *name, struct error *error)
+static bool check_calls_target(const struct world *world, const char *name, struct error *error)
 {
     uint32_t to = component_find(world, name);
     if (to == 0)
@@ -25,7 +25,7 @@ static bool calls_check(const struct world *world, const char *name, struct erro
 }
 
 /* Dead letters in the worker's own topic would fail and be published again without end. */
-static bool dead_letter_check(const struct world *world, uint32_t id, const uint64_t *values,
+static bool check_dead_letter(const struct world *world, uint32_t id, const uint64_t *values,
                               struct error *error)
 {
     const char *names = string_at(world, (ref)values[WORKER_DEAD_LETTER]);
@@ -44,14 +44,14 @@ bool worker_check(struct world *world, uint32_t id, const uint64_t *values, stru
     const char *name = string_at(world, (ref)values[WORKER_FROM]);
     const char *calls = string_at(world, (ref)values[WORKER_CALLS]);
     if (strcmp(calls, parameter_text(world, id, WORKER_CALLS)) != 0 &&
-        !calls_check(world, calls, error))
+        !check_calls_target(world, calls, error))
         return false;
-    if (!dead_letter_check(world, id, values, error) ||
+    if (!check_dead_letter(world, id, values, error) ||
         !route_parameter_check(world, values, WORKER_ROUTE, error) ||
         !route_parameter_check(world, values, WORKER_SCHEDULED, error) ||
         !mitigations_check(world, values, WORKER_MITIGATIONS, error) ||
         !pools_check(world, id, values, WORKER_POOL, error) ||
-        !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
+        !pools_check_commit_level(world, component_find(world, calls), values, WORKER_POOL, error))
         return false;
     if (name[0] == 0)
         return string_at(world, (ref)values[WORKER_SCHEDULED])[0] != 0 ||

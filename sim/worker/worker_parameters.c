@@ -161,7 +161,7 @@ static bool read_lag(struct world *world, uint32_t id, struct value *value)
                                     NULL));
     value->number = worker_of(world, id)->waiting_count;
     if (from != 0 && component_at(world, from)->kind == KIND_RABBITMQ &&
-        broker_serves(broker_of(world, from)))
+        broker_is_serving(broker_of(world, from)))
         value->number += broker_of(world, from)->ready_count;
     return true;
 }
@@ -177,7 +177,7 @@ static bool read_backlog(struct world *world, uint32_t id, struct value *value)
 static bool read_skipped(struct world *world, uint32_t id, struct value *value)
 {
     const struct worker *w = worker_of(world, id);
-    if (w->reads == 0 || w->reader.group == 0)
+    if (w->is_kafka == 0 || w->reader.group == 0)
         return false;
     return metric_result(value, group_skipped(world, w->reader.group));
 }
@@ -190,17 +190,17 @@ static bool read_busy(struct world *world, uint32_t id, struct value *value)
 
 static bool read_partitions(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = worker_of(world, id)->reader.parts.count;
+    value->number = worker_of(world, id)->reader.assigned.count;
     return true;
 }
 
-static uint64_t kafka_oldest_waiting_ns(const struct world *world, uint32_t log, uint32_t group)
+static uint64_t kafka_oldest_waiting_ns(const struct world *world, uint32_t kafka, uint32_t group)
 {
     uint64_t since_ns = TIME_NEVER;
-    for (uint32_t i = 0, count = partitions_count(world, log); i < count; i++) {
-        const struct partition_reader reader = partition_reader(world, log, group, i);
-        if (reader.lag != 0 && reader.since_ns < since_ns)
-            since_ns = reader.since_ns;
+    for (uint32_t i = 0, count = partitions_count(world, kafka); i < count; i++) {
+        const struct partition_consumer reader = partition_consumer(world, kafka, group, i);
+        if (reader.lag != 0 && reader.oldest_record_ns < since_ns)
+            since_ns = reader.oldest_record_ns;
     }
     return since_ns;
 }
@@ -210,12 +210,12 @@ static bool read_oldest(struct world *world, uint32_t id, struct value *value)
 {
     uint32_t from = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
     uint32_t kind = from != 0 ? component_at(world, from)->kind : KIND_NONE;
-    uint32_t home = kind == KIND_RABBITMQ ? queue_home(world, from) : 0;
+    uint32_t leader = kind == KIND_RABBITMQ ? queue_leader(world, from) : 0;
     uint32_t group = kind == KIND_KAFKA ? worker_of(world, id)->reader.group : 0;
-    if (home == 0 && group == 0)
+    if (leader == 0 && group == 0)
         return false;
-    uint64_t since_ns = home != 0 ? queue_waits_since(world, home, id)
-                                  : kafka_oldest_waiting_ns(world, from, group);
+    uint64_t since_ns = leader != 0 ? queue_waiting_since(world, leader, id)
+                                    : kafka_oldest_waiting_ns(world, from, group);
     value->number = since_ns < world->now_ns ? (int64_t)(world->now_ns - since_ns) : 0;
     return true;
 }

@@ -31,9 +31,10 @@ static struct canvas canvas;
 static void open_changed_experiment(const struct change *change)
 {
     const struct explore_request request = {.name = change->experiment,
-                                            .words = change->words,
-                                            .word_count = !!change->words[0] + !!change->words[1],
-                                            .compared = change->compared};
+                                            .arguments = change->words,
+                                            .argument_count =
+                                                !!change->words[0] + !!change->words[1],
+                                            .compared_setting = change->compared};
     if (explore_open_from_request(&model, &request))
         return;
     fprintf(stderr, "%s\n", model.message);
@@ -79,7 +80,7 @@ static struct timing time_setting_change(const struct change *change)
 static void report_setting_change_latency(const struct change *change)
 {
     double moves[ROUNDS], rows[ROUNDS], tables[ROUNDS];
-    char name[128] = "", work[160];
+    char name[128] = "", label[160];
     text_printf(&TEXT(name), "%s %s %s, by %s", change->experiment,
                 change->words[0] ? change->words[0] : "", change->words[1] ? change->words[1] : "",
                 change->compared);
@@ -91,10 +92,10 @@ static void report_setting_change_latency(const struct change *change)
     }
     printf("%-56s moves %3.0f ms, chosen row %.2f s, table %.2f s\n", name, median(moves) * 1e3,
            median(rows), median(tables));
-    snprintf(work, sizeof work, "Explore moves: %s", name);
-    keep_goal(work, median(moves) * 1e3, "ms", AT_MOST, 100);
-    snprintf(work, sizeof work, "Explore's table: %s", name);
-    keep_goal(work, median(tables), "s", AT_MOST, change->table_goal_s);
+    snprintf(label, sizeof label, "Explore moves: %s", name);
+    keep_goal(label, median(moves) * 1e3, "ms", AT_MOST, 100);
+    snprintf(label, sizeof label, "Explore's table: %s", name);
+    keep_goal(label, median(tables), "s", AT_MOST, change->table_goal_s);
 }
 
 struct timed_question {
@@ -114,9 +115,9 @@ static bool has_first_column(void)
 
 static void open_question(const struct timed_question *question)
 {
-    struct explore_request request = {.name = question->experiment, .words = question->words};
-    while (question->words[request.word_count])
-        request.word_count++;
+    struct explore_request request = {.name = question->experiment, .arguments = question->words};
+    while (question->words[request.argument_count])
+        request.argument_count++;
     if (!explore_open_from_request(&model, &request))
         exit(1);
     tradeoffs_open_question(&model, questions_find_selected(explore_get_state(&model)->experiment));
@@ -126,7 +127,7 @@ static void open_question(const struct timed_question *question)
 static void report_tradeoffs_latency(const struct timed_question *question)
 {
     double tables[ROUNDS], first_columns[ROUNDS] = {0}, longest_frames[ROUNDS] = {0};
-    char name[128] = "", work[160];
+    char name[128] = "", label[160];
     struct text text = TEXT(name);
     text_add(&text, question->experiment);
     for (const char *const *word = question->words; *word; word++)
@@ -137,23 +138,23 @@ static void report_tradeoffs_latency(const struct timed_question *question)
         while (explore_is_computing(explore_get_state(&model))) {
             double frame_s = clock_seconds();
             play_frame(FRAME_S);
-            double took_s = clock_seconds() - frame_s;
-            if (took_s > longest_frames[i])
-                longest_frames[i] = took_s;
+            double elapsed_s = clock_seconds() - frame_s;
+            if (elapsed_s > longest_frames[i])
+                longest_frames[i] = elapsed_s;
             if (first_columns[i] == 0 && has_first_column())
                 first_columns[i] = clock_seconds() - start_s;
-            if (took_s < FRAME_S)
-                usleep((useconds_t)((FRAME_S - took_s) * 1e6));
+            if (elapsed_s < FRAME_S)
+                usleep((useconds_t)((FRAME_S - elapsed_s) * 1e6));
         }
         tables[i] = clock_seconds() - start_s;
     }
     printf("%s: first column %.2f s, complete %.2f s, longest frame %.0f ms\n", name,
            median(first_columns), median(tables), median(longest_frames) * 1e3);
-    snprintf(work, sizeof work, "Trade-off table: %s", name);
-    keep_goal(work, median(tables), "s", AT_MOST, question->table_goal_s);
-    snprintf(work, sizeof work, "Verdicts: %s", name);
+    snprintf(label, sizeof label, "Trade-off table: %s", name);
+    keep_goal(label, median(tables), "s", AT_MOST, question->table_goal_s);
+    snprintf(label, sizeof label, "Verdicts: %s", name);
     if (question->first_column_goal_s > 0)
-        keep_goal(work, median(first_columns), "s", AT_MOST, question->first_column_goal_s);
+        keep_goal(label, median(first_columns), "s", AT_MOST, question->first_column_goal_s);
 }
 
 struct live_cost {
@@ -166,12 +167,12 @@ static void play_counted_frame(struct live_cost *cost)
 {
     double start_s = clock_seconds();
     play_frame(FRAME_S);
-    double took_s = clock_seconds() - start_s;
+    double elapsed_s = clock_seconds() - start_s;
     cost->played_s += FRAME_S;
-    cost->busy_s += took_s;
+    cost->busy_s += elapsed_s;
     cost->late_frames += player_has_work(&explore_get_state(&model)->player);
-    if (took_s > cost->longest_frame_s)
-        cost->longest_frame_s = took_s;
+    if (elapsed_s > cost->longest_frame_s)
+        cost->longest_frame_s = elapsed_s;
 }
 
 static void press_counted_key(struct live_cost *cost, struct key key)
@@ -188,7 +189,7 @@ static void report_live_run(const char *experiment, const char *setting, char fa
 {
     const struct explore *explore = explore_get_state(&model);
     struct live_cost cost = {0};
-    char work[160];
+    char label[160];
     open_changed_experiment(&(struct change){.experiment = experiment, .words = {setting}});
     while (cost.played_s < 3)
         play_counted_frame(&cost);
@@ -210,10 +211,10 @@ static void report_live_run(const char *experiment, const char *setting, char fa
     printf(
         "Live %-12s result %.1f s, pace %.0f%%, %d late frames, CPU %.1f%%, key at most %.0f ms\n",
         experiment, result_s, 100 * pace, cost.late_frames, cpu, key_ms);
-    snprintf(work, sizeof work, "Explore's CPU: %s", experiment);
-    keep_goal(work, cpu, "%", AT_MOST, 10);
-    snprintf(work, sizeof work, "Explore draws a key: %s", experiment);
-    keep_goal(work, key_ms, "ms", AT_MOST, 50);
+    snprintf(label, sizeof label, "Explore's CPU: %s", experiment);
+    keep_goal(label, cpu, "%", AT_MOST, 10);
+    snprintf(label, sizeof label, "Explore draws a key: %s", experiment);
+    keep_goal(label, key_ms, "ms", AT_MOST, 50);
 }
 
 int main(void)

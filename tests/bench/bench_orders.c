@@ -26,17 +26,17 @@ static double time_stepper_table(const char *lesson)
 static void report_stepper_table_time(const char *lesson)
 {
     double tables[ROUNDS];
-    char work[64];
+    char label[64];
     for (int i = 0; i < ROUNDS; i++)
         tables[i] = time_stepper_table(lesson);
-    snprintf(work, sizeof work, "The stepper's table: lesson %s", lesson);
-    printf("%-56s %.2f s\n", work, median(tables));
-    keep_goal(work, median(tables), "s", AT_MOST, 1);
+    snprintf(label, sizeof label, "The stepper's table: lesson %s", lesson);
+    printf("%-56s %.2f s\n", label, median(tables));
+    keep_goal(label, median(tables), "s", AT_MOST, 1);
 }
 
 static void open_longest_race(struct race *race)
 {
-    char source[4096] = "", why[LINE_BYTES] = "";
+    char source[4096] = "", error[LINE_BYTES] = "";
     struct text text = TEXT(source);
     text_add(&text, "machine app-1\nmachine redis-1\nadd store redis on redis-1 save=\"\"\n"
                     "add server shop on app-1\nroute count\n");
@@ -44,11 +44,11 @@ static void open_longest_race(struct race *race)
         text_add(&text, "    incr redis n\n");
     text_add(&text, "request A shop count\nrequest B shop count\ninvariant redis.keys == 1\n");
     const struct experiment *experiment =
-        experiment_parse("long.lab", source, SIZE_MAX, LANGUAGE_EN, &TEXT(why));
+        experiment_parse("long.lab", source, SIZE_MAX, LANGUAGE_EN, &TEXT(error));
     if (!experiment || !experiment_build_race(race, experiment,
                                               &(struct race_version){.plan = experiment->defaults},
                                               &(struct error){0})) {
-        fprintf(stderr, "The longest race cannot be built. %s\n", why);
+        fprintf(stderr, "The longest race cannot be built. %s\n", error);
         exit(1);
     }
 }
@@ -57,16 +57,17 @@ static void report_cost_at_search_limit(void)
 {
     static struct race race;
     open_longest_race(&race);
-    double start_s = clock_seconds(), early = 0;
+    double start_s = clock_seconds(), early_peak_mb = 0;
     struct order_search *search = order_search_open(&race, ORDER_SEARCH_LIMIT);
-    for (unsigned played = 0; order_search_play_next_execution_order(search); played++)
-        early = played == ORDER_SEARCH_LIMIT / 10 ? measure_peak_megabytes() : early;
+    for (unsigned played = 0; order_search_play_next(search); played++)
+        early_peak_mb =
+            played == ORDER_SEARCH_LIMIT / 10 ? measure_peak_megabytes() : early_peak_mb;
     const struct order_counts *counts = order_search_get_counts(search);
     printf(
         "Two routes of %u steps: %u orders in %.1f s, %s; peak %.1f MB after a tenth, %.1f MB at "
         "the end\n",
         ROUTE_LINES_MAX, counts->orders, clock_seconds() - start_s,
-        counts->is_complete ? "complete" : "incomplete", early, measure_peak_megabytes());
+        counts->is_complete ? "complete" : "incomplete", early_peak_mb, measure_peak_megabytes());
     order_search_close(search);
 }
 

@@ -38,7 +38,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         chat_match_components(chat.lines[i].text, choices, 3, &bits);
         if (index > 2 || bits > 7)
             abort();
-        if (!chat.lines[i].text[0] || chat_choice(chat.lines[i].text, 3) > 2)
+        if (!chat.lines[i].text[0] || chat_parse_choice(chat.lines[i].text, 3) > 2)
             abort();
     }
     return 0;
@@ -64,7 +64,7 @@ int main(int argc, char **argv)
     long count = argc > 1 ? strtol(argv[1], NULL, 10) : 2000;
     for (long i = 0; i < count; i++) {
         size_t used = 0;
-        for (uint32_t left = 1 + draw(60); left > 0; left--) {
+        for (uint32_t remaining = 1 + draw(60); remaining > 0; remaining--) {
             for (const char *c = pieces[draw(sizeof pieces / sizeof *pieces)]; *c; c++)
                 bytes[used++] = (uint8_t)*c;
             if (draw(20) == 0)

@@ -22,14 +22,14 @@ static long accepted;
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *source = NULL, why[1024] = "";
+    char *source = NULL, error[1024] = "";
     if (asprintf(&source, WORLD "%.*s", (int)size, size ? (const char *)data : "") < 0)
         abort();
     /* Only the fixed world is built, because arbitrary lines could build a huge one. */
     struct experiment *experiment =
-        experiment_parse("fuzz.lab", source, strlen(WORLD), LANGUAGE_EN, &TEXT(why));
-    bool builds = experiment && experiment_check_builds(experiment, LANGUAGE_EN, &TEXT(why));
-    if (builds == (why[0] != 0))
+        experiment_parse("fuzz.lab", source, strlen(WORLD), LANGUAGE_EN, &TEXT(error));
+    bool builds = experiment && experiment_check_builds(experiment, LANGUAGE_EN, &TEXT(error));
+    if (builds == (error[0] != 0))
         abort();
     accepted += builds;
     experiment_free(experiment);
@@ -38,7 +38,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 }
 
 #ifndef FUZZER
-static const char valid_picture[] =
+static const char valid_experiment[] =
     "control c \"C\" ko=\"설정\" default=b\n"
     "value a \"A\" real=\"x\" later\n"
     "value b \"B\" set cache appendonly=yes\n"
@@ -85,10 +85,10 @@ int main(int argc, char **argv)
     struct dice dice = {7};
     long count = argc > 1 ? strtol(argv[1], NULL, 10) : 2000;
     for (long i = 0; i < count; i++) {
-        const char *valid = i % 2 ? valid_stepper : valid_picture;
-        char text[sizeof valid_picture + sizeof valid_stepper];
+        const char *valid = i % 2 ? valid_stepper : valid_experiment;
+        char text[sizeof valid_experiment + sizeof valid_stepper];
         memcpy(text, valid, strlen(valid) + 1);
-        for (uint32_t left = i > 1 ? 1 + draw(&dice, 3) : 0; left > 0; left--)
+        for (uint32_t remaining = i > 1 ? 1 + draw(&dice, 3) : 0; remaining > 0; remaining--)
             damage_text(text, valid, &dice);
         LLVMFuzzerTestOneInput((const uint8_t *)text, strlen(text));
         if (i == 1 && accepted < 2)

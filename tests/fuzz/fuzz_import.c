@@ -65,7 +65,7 @@ static bool import_one(const char *file, const void *data, size_t size)
     char *world =
         import_validate_text(&import, text, size) ? import_text_to_world(&import, NULL) : NULL;
     bool is_imported = world != NULL;
-    if (is_imported == (import.wrong > 0))
+    if (is_imported == (import.error_count > 0))
         abort();
     facts_free(&import.facts);
     free(world);

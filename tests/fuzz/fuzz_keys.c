@@ -11,7 +11,7 @@
 
 #include "lab/tui/term/keys.h"
 
-static void check(void *user, const struct key *key)
+static void check_key(void *user, const struct key *key)
 {
     enum key_code *last = user;
     if (key->code >= KEY_CODE_CLICK && (key->pasted || key->row < 0 || key->column < 0))
@@ -28,8 +28,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static const char click[] = "\r\r\r\033[201~\033[<0;3;4M\033[<0;3;4m";
     struct keys keys = {.count = 0};
     enum key_code last = KEY_CODE_TEXT;
-    keys_feed(&keys, (const char *)data, size, check, &last);
-    keys_feed(&keys, click, sizeof click - 1, check, &last);
+    keys_feed(&keys, (const char *)data, size, check_key, &last);
+    keys_feed(&keys, click, sizeof click - 1, check_key, &last);
     if (last != KEY_CODE_CLICK)
         abort();
     return 0;
@@ -55,7 +55,7 @@ int main(int argc, char **argv)
     long count = argc > 1 ? strtol(argv[1], NULL, 10) : 2000;
     for (long i = 0; i < count; i++) {
         size_t used = 0;
-        for (uint32_t left = 1 + draw(60); left > 0; left--) {
+        for (uint32_t remaining = 1 + draw(60); remaining > 0; remaining--) {
             for (const char *c = pieces[draw(sizeof pieces / sizeof *pieces)]; *c; c++)
                 bytes[used++] = (uint8_t)*c;
             if (draw(20) == 0)

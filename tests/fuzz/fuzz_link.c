@@ -13,11 +13,11 @@
 #include "lab/session/link.h"
 
 /* Returns the script in the URL, or NULL. */
-static char *decode_link_script(const char *word)
+static char *decode_link_script(const char *url)
 {
     struct address address;
     enum link_verdict verdict = LINK_TRUNCATED;
-    address_read(word, &address);
+    address_read(url, &address);
     char *script = address.run ? link_unpack(address.run, address.run_bytes, &verdict) : NULL;
     if (!script != (verdict != LINK_VALID) || (script && strchr(script, '\033')))
         abort();
@@ -27,20 +27,20 @@ static char *decode_link_script(const char *word)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *word = NULL, *lines = NULL;
+    char *url = NULL, *lines = NULL;
     enum link_verdict verdict;
-    if (asprintf(&word, "#%.*s", (int)size, size ? (const char *)data : "") < 0 ||
-        asprintf(&lines, "made-with 0.1.0\n%s", word + 1) < 0)
+    if (asprintf(&url, "#%.*s", (int)size, size ? (const char *)data : "") < 0 ||
+        asprintf(&lines, "made-with 0.1.0\n%s", url + 1) < 0)
         abort();
-    free(decode_link_script(word));
-    char *letters = link_pack(lines, strlen(lines));
-    char *back = link_unpack(letters, strlen(letters), &verdict);
-    if (verdict != link_check(lines) || (back && strcmp(back, lines) != 0))
+    free(decode_link_script(url));
+    char *encoded = link_pack(lines, strlen(lines));
+    char *decoded = link_unpack(encoded, strlen(encoded), &verdict);
+    if (verdict != link_check(lines) || (decoded && strcmp(decoded, lines) != 0))
         abort();
-    free(back);
-    free(letters);
+    free(decoded);
+    free(encoded);
     free(lines);
-    free(word);
+    free(url);
     return 0;
 }
 
@@ -57,20 +57,20 @@ int main(int argc, char **argv)
 {
     static const char run[] = "made-with 0.1.0 end 3s\nmachine a\nadd store cache on a\n"
                               "add client orders on a to=cache\nact 1s 12 kill cache\n";
-    static const char signs[] = "AZaz09-_%&=# .\n\033\377";
-    char word[400], *letters = link_pack(run, strlen(run));
+    static const char replacements[] = "AZaz09-_%&=# .\n\033\377";
+    char url[400], *encoded = link_pack(run, strlen(run));
     long count = argc > 1 ? strtol(argv[1], NULL, 10) : 2000;
     for (long i = 0; i < count; i++) {
-        size_t bytes = (size_t)snprintf(word, sizeof word, "#run=%s&lang=ko", letters);
-        for (size_t left = draw(4); left > 0; left--)
-            word[1 + draw(bytes - 1)] = signs[draw(sizeof signs)];
-        char *script = decode_link_script(word);
+        size_t bytes = (size_t)snprintf(url, sizeof url, "#run=%s&lang=ko", encoded);
+        for (size_t remaining = draw(4); remaining > 0; remaining--)
+            url[1 + draw(bytes - 1)] = replacements[draw(sizeof replacements)];
+        char *script = decode_link_script(url);
         if (script && strcmp(script, run) != 0) /* Corruption must not yield a different run. */
             abort();
         free(script);
-        LLVMFuzzerTestOneInput((const uint8_t *)word + 1, strlen(word + 1));
+        LLVMFuzzerTestOneInput((const uint8_t *)url + 1, strlen(url + 1));
     }
-    free(letters);
+    free(encoded);
     printf("%ld inputs\n", count);
     return 0;
 }

@@ -29,16 +29,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     uint32_t first = size < 5 ? (uint32_t)size : 5;
     const char *bytes = size ? (const char *)data : "";
-    struct script_bytes words[] = {{bytes, first}, {bytes + first, (uint32_t)size - first}};
+    struct script_bytes arguments[] = {{bytes, first}, {bytes + first, (uint32_t)size - first}};
     struct script_job job = {.text = {script, sizeof script - 1},
-                             .words = words,
-                             .arguments = 2,
+                             .args = arguments,
+                             .arg_count = 2,
                              .protocol = 2,
                              .instruction_limit = 200000};
-    char answer[200] = "";
-    if (lua_script_engine.run(&job, &(struct script_host){.user = answer, .answer = keep_answer}) ==
+    char reply[200] = "";
+    if (lua_script_engine.run(&job, &(struct script_host){.user = reply, .reply = keep_answer}) ==
         SCRIPT_FAILED) {
-        fputs(answer, stderr);
+        fputs(reply, stderr);
         abort();
     }
     return 0;

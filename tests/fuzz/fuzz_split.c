@@ -13,45 +13,45 @@
 #include "sim/net/redis_string.h"
 
 /* Adds bytes to an FNV-1a hash of all parser results. */
-static uint64_t mix(uint64_t sum, const char *at, size_t bytes)
+static uint64_t hash_bytes(uint64_t hash, const char *at, size_t bytes)
 {
     for (size_t i = 0; i < bytes; i++)
-        sum = (sum ^ (unsigned char)at[i]) * 1099511628211u;
-    return sum;
+        hash = (hash ^ (unsigned char)at[i]) * 1099511628211u;
+    return hash;
 }
 
 static uint64_t hash_parser_results(const uint8_t *data, size_t size, size_t step)
 {
-    struct resp_parser split = {0};
-    enum resp_parser_found found = RESP_PARSER_MORE;
-    uint64_t sum = 14695981039346656037u;
+    struct resp_parser parser = {0};
+    enum resp_parser_result found = RESP_PARSER_MORE;
+    uint64_t hash = 14695981039346656037u;
     for (size_t from = 0; from < size && found < RESP_PARSER_ERROR; from += step) {
         size_t bytes = size - from < step ? size - from : step;
-        char *piece = malloc(bytes); /* An exact size lets a sanitizer catch overreads. */
-        if (!piece)
+        char *chunk = malloc(bytes); /* An exact size lets a sanitizer catch overreads. */
+        if (!chunk)
             abort();
-        memcpy(piece, data + from, bytes);
-        const char *at = piece, *end = piece + bytes;
+        memcpy(chunk, data + from, bytes);
+        const char *at = chunk, *end = chunk + bytes;
         while (found < RESP_PARSER_ERROR &&
-               (found = resp_parser_next(&split, &at, end)) != RESP_PARSER_MORE) {
+               (found = resp_parser_next(&parser, &at, end)) != RESP_PARSER_MORE) {
             struct string word;
-            const char *next = split.words,
-                       *last = found == RESP_PARSER_REQUEST ? next + split.bytes : next;
-            uint32_t words = 0;
+            const char *next = parser.packed_args,
+                       *last = found == RESP_PARSER_REQUEST ? next + parser.bytes : next;
+            uint32_t word_count = 0;
             while (found == RESP_PARSER_REQUEST && string_next(&next, last, &word))
-                words++;
-            if (found == RESP_PARSER_REQUEST && (words == 0 || next != last))
+                word_count++;
+            if (found == RESP_PARSER_REQUEST && (word_count == 0 || next != last))
                 abort();
             if (found == RESP_PARSER_REQUEST)
-                sum = mix(sum, split.words, split.bytes);
+                hash = hash_bytes(hash, parser.packed_args, parser.bytes);
             else if (found == RESP_PARSER_ERROR)
-                sum = mix(sum, split.error, strlen(split.error));
-            sum = mix(sum, (const char *)&found, sizeof found);
+                hash = hash_bytes(hash, parser.error, strlen(parser.error));
+            hash = hash_bytes(hash, (const char *)&found, sizeof found);
         }
-        free(piece);
+        free(chunk);
     }
-    resp_parser_release(&split);
-    return sum;
+    resp_parser_release(&parser);
+    return hash;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -84,7 +84,7 @@ int main(int argc, char **argv)
     long count = argc > 1 ? strtol(argv[1], NULL, 10) : 2000;
     for (long i = 0; i < count; i++) {
         size_t used = 0;
-        for (uint32_t left = 1 + draw(60); left > 0; left--) {
+        for (uint32_t remaining = 1 + draw(60); remaining > 0; remaining--) {
             for (const char *c = pieces[draw(sizeof pieces / sizeof *pieces)]; *c; c++)
                 bytes[used++] = (uint8_t)*c;
             if (draw(20) == 0)

@@ -6,7 +6,7 @@
 
 #define LESSON(name) OUTAGE_SOURCE_DIR "/lessons/" name
 
-static void leave(struct vt *vt)
+static void interrupt_lab(struct vt *vt)
 {
     vt_send(vt, "\003");
     assert_int_equal(vt_stop(vt), 130);
@@ -42,7 +42,7 @@ static void no_click_types_into_the_prompt(void **state)
     vt_click_on(vt, "Pull the plug");
     vt_send(vt, "c");
     vt_wait_for(vt, ": abc");
-    leave(vt);
+    interrupt_lab(vt);
 }
 
 static void components_and_faults_can_be_clicked(void **state)
@@ -55,7 +55,7 @@ static void components_and_faults_can_be_clicked(void **state)
     vt_wait_for(vt, "DOWN");
     vt_click_on(vt, "r  recover");
     vt_wait_for_none(vt, "DOWN");
-    leave(vt);
+    interrupt_lab(vt);
 }
 
 static void the_buttons_lead_through_a_lesson(void **state)
@@ -74,7 +74,7 @@ static void the_buttons_lead_through_a_lesson(void **state)
     vt_click_on(vt, "See why");
     vt_click_on(vt, "Fix it");
     vt_wait_for(vt, "No change");
-    leave(vt);
+    interrupt_lab(vt);
 }
 
 static void a_choice_can_be_clicked(void **state)
@@ -85,18 +85,18 @@ static void a_choice_can_be_clicked(void **state)
     vt_wait_for(vt, "Kill n2");
     vt_click_on(vt, " 2  ");
     vt_wait_for(vt, "▌");
-    leave(vt);
+    interrupt_lab(vt);
 }
 
-static void click_row(const char *keys, const char *row, const char *then)
+static void click_row(const char *keys, const char *row, const char *expected)
 {
     struct vt *vt = lab_open("en", NULL, NULL);
     vt_send(vt, keys);
     vt_wait_for(vt, row);
-    assert_false(vt_has(vt, then));
+    assert_false(vt_has(vt, expected));
     vt_click_on(vt, row);
-    vt_wait_for(vt, then);
-    leave(vt);
+    vt_wait_for(vt, expected);
+    interrupt_lab(vt);
 }
 
 static void list_rows_can_be_clicked(void **state)
@@ -121,7 +121,7 @@ static void the_clock_follows_a_drag_before_its_release(void **state)
     vt_move_mouse(vt, row, 40, true);
     vt_move_mouse(vt, row + 3, 0, true);
     vt_wait_for(vt, "■ 0.0");
-    leave(vt);
+    interrupt_lab(vt);
 }
 
 static void mouse_reporting_can_be_disabled(void **state)

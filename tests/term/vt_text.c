@@ -13,7 +13,7 @@ enum { MAX_COLUMNS = 300 };
 
 void vt_row(struct vt *vt, int row, char *to, size_t bytes)
 {
-    size_t length = 0, kept = 0;
+    size_t length = 0, trimmed_length = 0;
     for (int column = 0; column < vt_columns(vt); column++) {
         struct vt_cell cell = vt_cell(vt, row, column);
         size_t size = strlen(cell.text);
@@ -22,9 +22,9 @@ void vt_row(struct vt *vt, int row, char *to, size_t bytes)
         memcpy(to + length, cell.text, size);
         length += size;
         if (size > 0 && strcmp(cell.text, " ") != 0)
-            kept = length;
+            trimmed_length = length;
     }
-    to[kept] = '\0';
+    to[trimmed_length] = '\0';
 }
 
 bool vt_has(struct vt *vt, const char *text)
@@ -47,14 +47,14 @@ void vt_print(struct vt *vt, FILE *to)
     }
 }
 
-static bool is_there(struct vt *vt, const void *text)
+static bool text_is_present(struct vt *vt, const void *text)
 {
     return vt_has(vt, text);
 }
 
-static bool has_background(struct vt *vt, const void *what)
+static bool has_background(struct vt *vt, const void *context)
 {
-    const int *row_column_color = what;
+    const int *row_column_color = context;
     return vt_cell(vt, row_column_color[0], row_column_color[1]).background == row_column_color[2];
 }
 
@@ -63,19 +63,19 @@ void vt_wait_for_background(struct vt *vt, int row, int column, int color)
     vt_wait_until(vt, has_background, (const int[]){row, column, color}, "a background color");
 }
 
-static bool is_gone(struct vt *vt, const void *text)
+static bool text_is_absent(struct vt *vt, const void *text)
 {
     return !vt_has(vt, text);
 }
 
 void vt_wait_for(struct vt *vt, const char *text)
 {
-    vt_wait_until(vt, is_there, text, text);
+    vt_wait_until(vt, text_is_present, text, text);
 }
 
 void vt_wait_for_none(struct vt *vt, const char *text)
 {
-    vt_wait_until(vt, is_gone, text, text);
+    vt_wait_until(vt, text_is_absent, text, text);
 }
 
 void vt_click_on(struct vt *vt, const char *text)

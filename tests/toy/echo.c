@@ -24,31 +24,31 @@ static void echo_start(struct world *world, uint32_t id)
     tcp_listen(world, id, BACKLOG);
 }
 
-static void echo_gone(struct world *world, uint32_t id)
+static void echo_on_exit(struct world *world, uint32_t id)
 {
     echo_of(world, id)->connections = 0;
 }
 
 static void echo_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = echo_start, .gone = echo_gone};
+    static const struct process process = {.start = echo_start, .gone = echo_on_exit};
     process_signal(world, id, signal, &process);
 }
 
 static void send_back(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct message ask;
-    while (tcp_receive(world, connection, id, &ask)) {
-        const struct message answer = {.bytes = ask.bytes, .type = ECHO_BACK};
-        echo_of(world, id)->echoed += tcp_send(world, connection, id, &answer);
+    struct message request;
+    while (tcp_receive(world, connection, id, &request)) {
+        const struct message response = {.bytes = request.bytes, .type = ECHO_BACK};
+        echo_of(world, id)->echoed += tcp_send(world, connection, id, &response);
     }
 }
 
 static void echo_socket(struct world *world, uint32_t id, uint32_t connection,
-                        enum socket_event what)
+                        enum socket_event event)
 {
     struct echo *echo = echo_of(world, id);
-    switch (what) {
+    switch (event) {
     case SOCKET_ACCEPTABLE:
         while (tcp_accept(world, id) != 0)
             echo->connections++;
@@ -75,15 +75,15 @@ static const struct metric metrics[] = {
     {"connections", UNIT_COUNT, METRIC_GAUGE, offsetof(struct echo, connections), NULL,
      "open connections", "열린 연결 수", .sense = SENSE_BENEFIT}};
 
-static void hello_spell(struct spelling *to, const struct message *message, const char *wire)
+static void serialize_hello(struct spelling *to, const struct message *message, const char *wire)
 {
     (void)message;
     text_add(&to->head, wire);
 }
 
 static const struct message_row messages[] = {
-    {"CALL", MESSAGE_IS_REQUEST, NULL, hello_spell, "hello"},
-    {"ECHO", MESSAGE_IS_RESPONSE, NULL, hello_spell, "hello"},
+    {"CALL", MESSAGE_IS_REQUEST, NULL, serialize_hello, "hello"},
+    {"ECHO", MESSAGE_IS_RESPONSE, NULL, serialize_hello, "hello"},
 };
 static const struct protocol protocol = {PROTOCOL_OF(KIND_ECHO), true,
                                          sizeof messages / sizeof *messages, messages};

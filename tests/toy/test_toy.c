@@ -10,7 +10,7 @@
 static const char script[] = "seed 7\nmachine app-1\nmachine echo-1\nadd echo hall on echo-1\n"
                              "add client users on app-1 to=hall op=echo rate=50/s connections=5\n";
 
-static struct lab *open_hall(enum language language)
+static struct lab *open_echo_world(enum language language)
 {
     struct lab *lab = open_lab(language);
     assert_true(model_open_script(&lab->model, "hall.lab", script, sizeof script - 1));
@@ -20,7 +20,7 @@ static struct lab *open_hall(enum language language)
     return lab;
 }
 
-static int64_t number_of(const struct lab *lab, const char *name)
+static int64_t metric_value(const struct lab *lab, const char *name)
 {
     const struct figure *figure = look_figure(&lab->model.look, name);
     assert_non_null(figure);
@@ -30,23 +30,23 @@ static int64_t number_of(const struct lab *lab, const char *name)
 static void a_client_can_call_the_new_kind(void **state)
 {
     (void)state;
-    struct lab *lab = open_hall(LANGUAGE_EN);
-    assert_true(number_of(lab, "users.acked") > 400);
-    assert_int_equal(number_of(lab, "users.refused") + number_of(lab, "users.timed_out"), 0);
-    assert_true(number_of(lab, "hall.echoed") >= number_of(lab, "users.acked"));
+    struct lab *lab = open_echo_world(LANGUAGE_EN);
+    assert_true(metric_value(lab, "users.acked") > 400);
+    assert_int_equal(metric_value(lab, "users.refused") + metric_value(lab, "users.timed_out"), 0);
+    assert_true(metric_value(lab, "hall.echoed") >= metric_value(lab, "users.acked"));
     close_lab(lab);
 }
 
 static void the_diagram_shows_the_new_kinds_metrics(void **state)
 {
     (void)state;
-    struct lab *lab = open_hall(LANGUAGE_KO);
+    struct lab *lab = open_echo_world(LANGUAGE_KO);
     char row[80];
-    snprintf(row, sizeof row, "%d echoed", (int)number_of(lab, "hall.echoed"));
+    snprintf(row, sizeof row, "%d echoed", (int)metric_value(lab, "hall.echoed"));
     assert_shows(lab, row);
     assert_shows(lab, " hall ─");
     model_set_language(&lab->model, LANGUAGE_EN);
-    snprintf(row, sizeof row, "%d connections", (int)number_of(lab, "hall.connections"));
+    snprintf(row, sizeof row, "%d connections", (int)metric_value(lab, "hall.connections"));
     assert_shows(lab, row);
     close_lab(lab);
 }
@@ -54,7 +54,7 @@ static void the_diagram_shows_the_new_kinds_metrics(void **state)
 static void the_packet_view_shows_its_messages(void **state)
 {
     (void)state;
-    struct lab *lab = open_hall(LANGUAGE_EN);
+    struct lab *lab = open_echo_world(LANGUAGE_EN);
     assert_true(model_command(&lab->model, "report ladder hall"));
     assert_non_null(strstr(lab->model.answer, "CALL"));
     assert_non_null(strstr(lab->model.answer, "ECHO  64 B"));
@@ -64,7 +64,7 @@ static void the_packet_view_shows_its_messages(void **state)
 static void the_spof_search_covers_the_new_kind(void **state)
 {
     (void)state;
-    struct lab *lab = open_hall(LANGUAGE_EN);
+    struct lab *lab = open_echo_world(LANGUAGE_EN);
     const struct spof *spof = session_spof(lab->model.session, 0);
     assert_non_null(spof);
     assert_int_equal(spof->count, 1);

@@ -12,7 +12,7 @@
 
 /* --- Recording -------------------------------------------------------------------------------- */
 
-struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records)
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned record_flags)
 {
     struct recorder *recorder = xcalloc(1, sizeof *recorder);
     struct world *world = session_variant(session, variant)->world;
@@ -23,11 +23,11 @@ struct recorder *recorder_open(struct session *session, uint32_t variant, unsign
         if (!world_metric(world, name, &metric, &(struct error){0}))
             continue;
         world_read(world, metric, &value);
-        look_chart(&recorder->live.look, name, value.unit, false);
+        look_chart(&recorder->live.current, name, value.unit, false);
     }
-    if (records & RECORDS_REQUESTS)
+    if (record_flags & RECORDS_REQUESTS)
         recorder->live.requests = xcalloc(1, sizeof *recorder->live.requests);
-    if (records & RECORDS_WIRE) {
+    if (record_flags & RECORDS_WIRE) {
         struct ladder_side *capture = xcalloc(1, sizeof *capture);
         capture->world = ladder_listen(&capture->record, world) ? world : NULL;
         recorder->live.capture = capture;
@@ -37,8 +37,8 @@ struct recorder *recorder_open(struct session *session, uint32_t variant, unsign
 
 static void trial_snapshot_release(struct trial_snapshot *snapshot)
 {
-    look_release(&snapshot->look);
-    look_release(&snapshot->before);
+    look_release(&snapshot->current);
+    look_release(&snapshot->pre_fault);
     if (snapshot->capture)
         ladder_release(&snapshot->capture->record);
     free(snapshot->capture);
@@ -57,14 +57,14 @@ void recorder_close(struct recorder *recorder)
 
 void recorder_sample(struct recorder *recorder, struct world *world)
 {
-    struct look *look = &recorder->live.look;
-    metric_history_sample(&look->tracks, world);
-    for (uint32_t i = 0; i < look->chart_count; i++) {
+    struct look *snapshot = &recorder->live.current;
+    metric_history_sample(&snapshot->tracks, world);
+    for (uint32_t i = 0; i < snapshot->chart_count; i++) {
         struct metric_ref metric;
         struct value value = {0};
-        bool known = world_metric(world, look->charts[i].name, &metric, &(struct error){0}) &&
+        bool known = world_metric(world, snapshot->charts[i].name, &metric, &(struct error){0}) &&
                      world_read(world, metric, &value);
-        look_sample(look, i, world->now_ns, known ? value.number : 0);
+        look_sample(snapshot, i, world->now_ns, known ? value.number : 0);
     }
 }
 
@@ -77,20 +77,20 @@ void recorder_on_trace_record(struct recorder *recorder, struct world *world,
         request_log_add(live->requests, world, record);
     if ((roles & TRACE_IS_FAULT) &&
         (!live->has_fault || world->now_ns - recorder->fault_ns >= PRE_FAULT_BURST_NS)) {
-        look_take(&live->before, world, NULL, NULL);
+        look_take(&live->pre_fault, world, NULL, NULL);
         live->has_fault = true;
         recorder->fault_ns = world->now_ns;
     }
     /* A large loss has a record for each write, which would push out the fault that caused it. */
     if (!(roles & TRACE_IS_LISTED) || record->what == TRACE_LOST)
         return;
-    if (live->news_count == NEWS_KEPT)
-        memmove(live->news, live->news + 1, --live->news_count * sizeof *live->news);
-    struct news *news = &live->news[live->news_count++];
-    *news = (struct news){
+    if (live->event_count == NEWS_KEPT)
+        memmove(live->events, live->events + 1, --live->event_count * sizeof *live->events);
+    struct news *event = &live->events[live->event_count++];
+    *event = (struct news){
         .time_ns = record->time_ns, .what = record->what, .number = record->b, .variant = -1};
-    text_add(&TEXT(news->who), component_at(world, record->who)->name);
-    text_add(&TEXT(news->whom), trace_whom(world, record));
+    text_add(&TEXT(event->who), component_at(world, record->who)->name);
+    text_add(&TEXT(event->whom), trace_whom(world, record));
 }
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
@@ -101,7 +101,7 @@ static void *duplicate(const void *items, size_t count, size_t item_bytes)
 }
 
 /* A pre-fault snapshot has no tracks, so it owns only its figures and settings. */
-static void copy_before(struct look *to, const struct look *from)
+static void copy_pre_fault_snapshot(struct look *to, const struct look *from)
 {
     look_release(to);
     *to = *from;
@@ -136,15 +136,15 @@ void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder
     if (!*snapshot)
         *snapshot = xcalloc(1, sizeof **snapshot);
     struct trial_snapshot *to = *snapshot;
-    to->look.chart_count = live->look.chart_count;
-    memcpy(to->look.charts, live->look.charts, sizeof to->look.charts);
-    metric_history_copy(&to->look.tracks, &live->look.tracks);
-    look_take(&to->look, session_variant(session, variant)->world, NULL, NULL);
-    if (live->has_fault && (!to->has_fault || to->before.now_ns != live->before.now_ns))
-        copy_before(&to->before, &live->before);
+    to->current.chart_count = live->current.chart_count;
+    memcpy(to->current.charts, live->current.charts, sizeof to->current.charts);
+    metric_history_copy(&to->current.tracks, &live->current.tracks);
+    look_take(&to->current, session_variant(session, variant)->world, NULL, NULL);
+    if (live->has_fault && (!to->has_fault || to->pre_fault.now_ns != live->pre_fault.now_ns))
+        copy_pre_fault_snapshot(&to->pre_fault, &live->pre_fault);
     to->has_fault = live->has_fault;
-    to->news_count = live->news_count;
-    memcpy(to->news, live->news, live->news_count * sizeof *live->news);
+    to->event_count = live->event_count;
+    memcpy(to->events, live->events, live->event_count * sizeof *live->events);
     if (live->capture)
         copy_capture(to, live->capture, session);
     free(to->requests);
@@ -154,10 +154,10 @@ void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder
 void trial_snapshot_show(const struct trial_snapshot *snapshot, struct frame_context *frame)
 {
     frame->recorded = true;
-    frame->looks[0] = &snapshot->look;
-    frame->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
-    frame->news = snapshot->news;
-    frame->news_count = snapshot->news_count;
+    frame->looks[0] = &snapshot->current;
+    frame->pre_fault[0] = snapshot->has_fault ? &snapshot->pre_fault : NULL;
+    frame->events = snapshot->events;
+    frame->event_count = snapshot->event_count;
     frame->capture = snapshot->capture;
     frame->requests = snapshot->requests;
 }

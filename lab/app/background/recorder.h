@@ -12,11 +12,11 @@
 #include "lab/app/model/model.h"
 
 struct trial_snapshot {
-    struct look look;
-    struct look before; /* The state just before the last fault, if `has_fault` is set. */
+    struct look current;
+    struct look pre_fault; /* The state just before the last fault, if `has_fault` is set. */
     bool has_fault;
-    struct news news[NEWS_KEPT];
-    uint32_t news_count;
+    struct news events[NEWS_KEPT];
+    uint32_t event_count;
     struct ladder_side *capture;  /* NULL unless the picture shows packets. */
     struct request_log *requests; /* NULL unless the picture shows requests over time. */
 };
@@ -29,7 +29,7 @@ struct recorder {
 };
 
 /* The recorder must be closed before the session is. */
-struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records);
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned record_flags);
 void recorder_close(struct recorder *recorder); /* Accepts NULL. */
 void recorder_sample(struct recorder *recorder, struct world *world);
 void recorder_on_trace_record(struct recorder *recorder, struct world *world,

@@ -6,12 +6,11 @@
 #include "lab/app/clock/task.h"
 #include "lab/base/files/program.h"
 
-static struct status_history *get_variant_status_history(struct trial_worker *worker,
-                                                         uint32_t variant)
+static struct status_history *variant_history(struct trial_worker *worker, uint32_t variant)
 {
     assert(variant < VARIANTS_MAX);
     struct recorder *recorder = worker->recorders[variant];
-    return recorder ? &recorder->live.look.tracks.status : &worker->histories[variant];
+    return recorder ? &recorder->live.current.tracks.status : &worker->histories[variant];
 }
 
 void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant)
@@ -27,7 +26,7 @@ void trial_worker_start_recording(struct trial_worker *worker)
     for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
         if (worker->recorders[i] || worker->recordings[i].frozen)
             continue;
-        worker->recorders[i] = recorder_open(worker->session, i, worker->records);
+        worker->recorders[i] = recorder_open(worker->session, i, worker->record_flags);
         /* Later snapshots use the first one to find each component's position before a failover. */
         trial_worker_take_snapshot(worker, i);
     }
@@ -37,16 +36,15 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
 {
     if (!worker->recorders[variant])
         return;
-    status_history_copy(&worker->histories[variant], get_variant_status_history(worker, variant));
+    status_history_copy(&worker->histories[variant], variant_history(worker, variant));
     recorder_close(worker->recorders[variant]);
     worker->recorders[variant] = NULL;
     worker->recordings[variant].frozen = true;
 }
 
-bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
-                                          uint64_t from_ns)
+bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns)
 {
-    return status_worst_moment(get_variant_status_history(worker, variant), from_ns) ==
+    return status_worst_moment(variant_history(worker, variant), from_ns) ==
            session_variant(worker->session, variant)->world->now_ns;
 }
 
@@ -55,7 +53,7 @@ void trial_worker_take_sample(struct trial_worker *worker)
     trial_worker_start_recording(worker);
     for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
         struct world *world = session_variant(worker->session, i)->world;
-        struct status_history *history = get_variant_status_history(worker, i);
+        struct status_history *history = variant_history(worker, i);
         if (worker->recorders[i])
             recorder_sample(worker->recorders[i], world);
         else
@@ -86,12 +84,11 @@ static void forward_trace_record(void *user, int variant, struct world *world,
         worker->on_record(worker->owner, record);
 }
 
-static void store_skipped_command_error(void *user, const struct command *command,
-                                        const struct error *error)
+static void on_command_skipped(void *user, const struct command *command, const struct error *error)
 {
     struct trial_worker *worker = user;
     (void)command;
-    worker->skipped = *error;
+    worker->skip_error = *error;
 }
 
 struct session_options trial_worker_make_options(struct trial_worker *worker)
@@ -102,7 +99,7 @@ struct session_options trial_worker_make_options(struct trial_worker *worker)
         .output = {.user = worker,
                    .sample = take_periodic_sample,
                    .record = needs_records ? forward_trace_record : NULL,
-                   .passed_over = store_skipped_command_error}};
+                   .passed_over = on_command_skipped}};
 }
 
 void trial_worker_close(struct trial_worker *worker)
@@ -118,12 +115,12 @@ void trial_worker_close(struct trial_worker *worker)
 bool trials_run_for_time_slice(struct runner **runner, const struct runner_ops *ops, void *table,
                                unsigned workers, enum trials_schedule schedule)
 {
-    bool uses_cores = schedule == TRIALS_USE_CORES;
+    bool is_parallel = schedule == TRIALS_PARALLEL;
     if (!*runner)
         *runner = runner_open(ops, table,
-                              uses_cores && program_cores() < workers ? program_cores() : workers);
-    return uses_cores ? runner_slice_in_parallel(*runner, TASK_EVENTS)
-                      : runner_slice(*runner, TASK_EVENTS);
+                              is_parallel && program_cores() < workers ? program_cores() : workers);
+    return is_parallel ? runner_slice_in_parallel(*runner, TASK_EVENTS)
+                       : runner_slice(*runner, TASK_EVENTS);
 }
 
 void trials_cancel_runs(struct runner **runner)

@@ -22,7 +22,7 @@ struct recording {
  * session is open. */
 struct trial_worker {
     struct recording *recordings; /* One for each variant, or NULL if no picture is drawn. */
-    unsigned records;             /* What the picture needs, such as RECORDS_WIRE. */
+    unsigned record_flags;        /* What the picture needs, such as RECORDS_WIRE. */
     void *owner;
     /* These may be NULL. The first is called after each sample has been recorded, and the second
      * for each trace record. */
@@ -30,8 +30,9 @@ struct trial_worker {
     void (*on_record)(void *owner, const struct record *record);
 
     struct session *session;
-    struct error skipped; /* Why a scheduled command had no effect; `id` is NULL if all had one. */
-    struct recorder *recorders[VARIANTS_MAX];      /* NULL once the variant's picture is frozen. */
+    struct error
+        skip_error; /* Why a scheduled command had no effect; `id` is NULL if all had one. */
+    struct recorder *recorders[VARIANTS_MAX]; /* NULL once the variant's picture is frozen. */
     /* Each is used once its variant's recorder has been closed. */
     struct status_history histories[VARIANTS_MAX];
 };
@@ -51,12 +52,11 @@ void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant);
 void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant);
 /* Whether the latest sample is the worst one since `from_ns`. The worst moment of a whole run was
  * also the worst one so far when it happened, so a single pass is enough to keep its snapshot. */
-bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
-                                          uint64_t from_ns);
+bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns);
 
 enum trials_schedule {
-    TRIALS_TAKE_TURNS, /* A slice advances one run, so all runs move side by side. */
-    TRIALS_USE_CORES   /* A slice advances one run on each core, and the others wait. */
+    TRIALS_ROUND_ROBIN, /* A slice advances one run, so all runs move side by side. */
+    TRIALS_PARALLEL     /* A slice advances one run on each core, and the others wait. */
 };
 
 /* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most this many

@@ -25,27 +25,27 @@ struct building *building_of(const struct model *model)
 /* --- Applying and undoing a plan -------------------------------------------------------------- */
 
 /* Undoes the last key's commands and removes their events from the event list. */
-static bool undo_last_edit(struct model *model, struct text *what)
+static bool undo_last_edit(struct model *model, struct text *undone)
 {
     uint64_t before_ns = session_now(model->session);
     bool playing = model->drive.playing;
-    model->drive.typing = building_of(model)->moves = true;
-    bool done = input_history_undo(model->session, what);
+    model->drive.typing = building_of(model)->is_seeking = true;
+    bool ok = input_history_undo(model->session, undone);
     model->drive.typing = false;
     uint64_t now_ns = session_now(model->session);
-    uint32_t kept = 0;
+    uint32_t kept_count = 0;
     for (uint32_t i = 0; i < model->news_count; i++) {
-        const struct news *news = &model->news[i];
-        if (!done || news->time_ns < now_ns || (news->time_ns == now_ns && !news->typed))
-            model->news[kept++] = *news;
+        const struct news *event = &model->news[i];
+        if (!ok || event->time_ns < now_ns || (event->time_ns == now_ns && !event->typed))
+            model->news[kept_count++] = *event;
     }
-    model->news_count = kept;
+    model->news_count = kept_count;
     drive_moved(model, before_ns);
-    if (done)
+    if (ok)
         pre_fault_rewind(pre_fault_of(model), now_ns ? now_ns - 1 : 0);
     drive_play(model, playing && component_next_in(model_world(model), 0, ROLE_GROUND));
-    building_of(model)->moves = false;
-    return done;
+    building_of(model)->is_seeking = false;
+    return ok;
 }
 
 /* Shows all of the plan's commands if they fit on one row. Otherwise, shows the command that
@@ -54,22 +54,22 @@ static void show_plan_commands(struct model *model, const struct plan *plan, con
 {
     enum { LABEL_COLUMNS = 18 };
     char line[COMMAND_BYTES], main_command[COMMAND_BYTES] = "";
-    struct text shown = TEXT_CLEARED(model->last_command);
+    struct text summary = TEXT_CLEARED(model->last_command);
     unsigned count = 0;
     for (size_t at = 0; plan_next(plan, &at, line); count++)
-        TEXT_TEMPLATE(&shown, count ? "; {0}{1}" : "{0}{1}", prefix, line);
+        TEXT_TEMPLATE(&summary, count ? "; {0}{1}" : "{0}{1}", prefix, line);
     const struct plan_change *change = plan_main_addition(plan);
     change = change ? change : plan_find(plan, PLAN_REMOVE, NULL);
     if (change)
-        plan_next(plan, &(size_t){change->at}, main_command);
+        plan_next(plan, &(size_t){change->offset}, main_command);
     if (count > 1) /* --plain prints all of the commands. */
         snprintf(model->answer, sizeof model->answer, "%.*s",
                  (int)(plan->used < sizeof model->answer ? plan->used : sizeof model->answer) - 1,
                  plan->lines);
-    if (!*main_command || (!shown.cut && (int)shown.used + LABEL_COLUMNS <= model->columns))
+    if (!*main_command || (!summary.cut && (int)summary.used + LABEL_COLUMNS <= model->columns))
         return;
-    text_clear(&shown);
-    text_printf(&shown, tr(model->language, "%s%s  (and %u more)", "%s%s  (외 %u개)"), prefix,
+    text_clear(&summary);
+    text_printf(&summary, tr(model->language, "%s%s  (and %u more)", "%s%s  (외 %u개)"), prefix,
                 main_command, count - 1);
 }
 
@@ -77,26 +77,26 @@ bool building_apply_plan(struct model *model, const struct plan *plan)
 {
     char line[COMMAND_BYTES], typed[COMMAND_BYTES + 40], prefix[40];
     uint32_t first = typed_count(model->session), count = 0;
-    bool done = true, was_empty = !component_next_in(model_world(model), 0, ROLE_GROUND);
+    bool ok = true, was_empty = !component_next_in(model_world(model), 0, ROLE_GROUND);
     if (plan->refusal) {
         model_tell(model, "%s", plan->refusal[model->language]);
         return false;
     }
     twins_prefix(model, prefix);
-    for (size_t at = 0; done && plan_next(plan, &at, line); count += done) {
+    for (size_t at = 0; ok && plan_next(plan, &at, line); count += ok) {
         snprintf(typed, sizeof typed, "%s%s", prefix, line);
-        done = model_command(model, typed);
-        if (done && strlen(typed) < LINE_BYTES)
+        ok = model_command(model, typed);
+        if (ok && strlen(typed) < LINE_BYTES)
             prompt_history_append(model, typed);
     }
     input_history_join(model->session, first);
-    if (!done && count) {
-        char why[sizeof model->message], nothing[1];
-        memcpy(why, model->message, sizeof why);
-        undo_last_edit(model, &TEXT(nothing));
-        model_tell(model, "%s", why);
+    if (!ok && count) {
+        char reason[sizeof model->message], unused[1];
+        memcpy(reason, model->message, sizeof reason);
+        undo_last_edit(model, &TEXT(unused));
+        model_tell(model, "%s", reason);
     }
-    if (!done)
+    if (!ok)
         return false;
     show_plan_commands(model, plan, prefix);
     if (look_part(&model->look, plan->chosen))
@@ -109,14 +109,14 @@ bool building_apply_plan(struct model *model, const struct plan *plan)
 
 void building_undo(struct model *model)
 {
-    char what[LINE_BYTES / 3] = "", when[32] = "";
-    struct text text = TEXT(what);
+    char undone[LINE_BYTES / 3] = "", time_text[32] = "";
+    struct text text = TEXT(undone);
     if (undo_last_edit(model, &text)) {
-        text_add_fixed(&TEXT(when), (int64_t)(session_now(model->session) / (100 * MS_NS)), 1);
+        text_add_fixed(&TEXT(time_text), (int64_t)(session_now(model->session) / (100 * MS_NS)), 1);
         model_tell(model,
                    tr(model->language, "Rewound to %s s and undid: %s%s",
                       "%s초 시점으로 되돌렸습니다. 취소한 명령: %s%s"),
-                   when, what, text.cut ? " ..." : "");
+                   time_text, undone, text.cut ? " ..." : "");
         model->last_command[0] = 0;
     } else if (session_forked(model->session) && !session_fork_of_file(model->session)) {
         twins_undo(model);
@@ -132,122 +132,126 @@ void building_undo(struct model *model)
 /* Returns the script of the components as they are in the file, or as they were last saved. */
 static const char *get_saved_script(struct model *model)
 {
-    if (!building_of(model)->kept)
-        building_of(model)->kept = world_writer_write(model->session, 0, false);
-    return building_of(model)->kept;
+    if (!building_of(model)->saved_script)
+        building_of(model)->saved_script = world_writer_write(model->session, 0, false);
+    return building_of(model)->saved_script;
 }
 
 /* Opens a new session with these components, which discards the branches. */
-static void reopen_with_script(struct model *model, const char *recipe)
+static void reopen_with_script(struct model *model, const char *script_body)
 {
     char file[sizeof model->file], head[2 * COMMAND_BYTES] = "";
     struct command title;
     command_of(&title, "world", model->look.title, (const char *)NULL);
     language_join(&TEXT(head), &title);
-    size_t bytes = strlen(head) + strlen(recipe) + 2;
-    char *script = xmalloc(bytes), *kept = xstrdup(get_saved_script(model));
-    snprintf(script, bytes, "%s\n%s", head, recipe);
+    size_t bytes = strlen(head) + strlen(script_body) + 2;
+    char *script = xmalloc(bytes), *saved_script = xstrdup(get_saved_script(model));
+    snprintf(script, bytes, "%s\n%s", head, script_body);
     memcpy(file, model->file, sizeof file);
     model_open_script(model, file, script, bytes - 1);
-    free(building_of(model)->kept);
-    building_of(model)->kept = kept;
+    free(building_of(model)->saved_script);
+    building_of(model)->saved_script = saved_script;
     free(script);
 }
 
-static bool history_has_build_command(const struct input_history *typed)
+static bool history_has_build_command(const struct input_history *history)
 {
-    for (uint32_t i = 0; i < typed->count; i++)
-        if (!typed->lines[i].repeated && !typed->lines[i].of_guest &&
-            command_builds(&typed->lines[i].command))
+    for (uint32_t i = 0; i < history->count; i++)
+        if (!history->lines[i].is_replayed && !history->lines[i].is_app_setup &&
+            command_has_build_effect(&history->lines[i].command))
             return true;
     return false;
 }
 
 void building_start_over(struct model *model)
 {
-    struct input_history typed = {0};
+    struct input_history history = {0};
     char variant[32], selected[NAME_BYTES];
     if (!model->guide)
-        input_history_collect(&typed, model->session);
-    bool built = history_has_build_command(&typed);
-    char *recipe = built ? world_writer_write(model->session, twins_focus(model), true) : NULL;
-    if (built)
+        input_history_collect(&history, model->session);
+    bool was_edited = history_has_build_command(&history);
+    char *script_body =
+        was_edited ? world_writer_write(model->session, twins_focus(model), true) : NULL;
+    if (was_edited)
         get_saved_script(model); /* For a shared run, this covers the part that has been played. */
     memcpy(variant, session_variant(model->session, twins_focus(model))->name, sizeof variant);
     memcpy(selected, model->selected, sizeof selected);
-    building_of(model)->moves = true;
+    building_of(model)->is_seeking = true;
     drive_rewind(model, 0);
     drive_part(model);
     /* A shared run would later add its own components again, in addition to these. */
     bool shared = session_next_action(model->session) != TIME_NEVER;
     model->drive.typing = true;
-    bool again = !built || (!shared && world_writer_replay(model->session, &typed, variant));
-    model->drive.typing = building_of(model)->moves = false;
-    if (!again)
-        reopen_with_script(model, recipe);
+    bool replayed =
+        !was_edited || (!shared && world_writer_replay(model->session, &history, variant));
+    model->drive.typing = building_of(model)->is_seeking = false;
+    if (!replayed)
+        reopen_with_script(model, script_body);
     memcpy(model->selected, selected, sizeof selected);
     model_look(model);
     snprintf(model->last_command, sizeof model->last_command, "rewind 0s");
-    if (built)
+    if (was_edited)
         model_tell(
             model, "%s",
             tr(model->language,
                "Restarted at 0 s with your components and settings. Press Space to run.",
                "구성 요소와 설정은 유지하고 0초로 돌아갔습니다. Space를 누르면 실행됩니다."));
-    input_history_release(&typed);
-    free(recipe);
+    input_history_release(&history);
+    free(script_body);
 }
 
 void building_advance_to_components(struct model *model)
 {
     struct session *session = model->session;
-    if (building_of(model)->moves || model->guide || model->look.part_count || session_now(session))
+    if (building_of(model)->is_seeking || model->guide || model->look.part_count ||
+        session_now(session))
         return;
     uint64_t until_ns = session_behind(session) ? 1 : session_next_action(session);
     if (until_ns == TIME_NEVER)
         return;
-    building_of(model)->moves = true;
+    building_of(model)->is_seeking = true;
     session_advance(session, until_ns, 0);
     model_look(model);
-    building_of(model)->moves = false;
+    building_of(model)->is_seeking = false;
 }
 
 /* --- Saving ----------------------------------------------------------------------------------- */
 
 bool building_is_unsaved(struct model *model)
 {
-    struct input_history typed;
+    struct input_history history;
     if (!model->session || model->guide)
         return false;
-    input_history_collect(&typed, model->session);
-    bool may_differ = building_of(model)->kept || history_has_build_command(&typed);
-    input_history_release(&typed);
-    char *recipe = may_differ ? world_writer_write(model->session, twins_focus(model), true) : NULL;
-    bool unsaved = recipe && script_runs(recipe, "machine", NULL) &&
-                   strcmp(recipe, get_saved_script(model)) != 0;
-    free(recipe);
+    input_history_collect(&history, model->session);
+    bool may_differ = building_of(model)->saved_script || history_has_build_command(&history);
+    input_history_release(&history);
+    char *script_body =
+        may_differ ? world_writer_write(model->session, twins_focus(model), true) : NULL;
+    bool unsaved = script_body && script_runs(script_body, "machine", NULL) &&
+                   strcmp(script_body, get_saved_script(model)) != 0;
+    free(script_body);
     return unsaved;
 }
 
-void building_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES])
+void building_suggest_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES])
 {
     save_world_suggest_name(name, model->file, get_saved_script(model));
 }
 
-static bool save_recipe(struct model *model, const char *name, bool automatic)
+static bool save_script(struct model *model, const char *name, bool automatic)
 {
     char path[CONTENT_PATH_BYTES];
-    struct text why = TEXT(model->message);
-    char *recipe = world_writer_write(model->session, twins_focus(model), true);
-    text_clear(&why);
+    struct text reason = TEXT(model->message);
+    char *script_body = world_writer_write(model->session, twins_focus(model), true);
+    text_clear(&reason);
     model->redraw = true;
-    if (!save_world_write(name, recipe, get_saved_script(model), automatic, path, &why,
+    if (!save_world_write(name, script_body, get_saved_script(model), automatic, path, &reason,
                           model->language)) {
-        free(recipe);
+        free(script_body);
         return false;
     }
-    free(building_of(model)->kept);
-    building_of(model)->kept = recipe;
+    free(building_of(model)->saved_script);
+    building_of(model)->saved_script = script_body;
     text_add(&TEXT(model->file), path);
     host_file_written(path);
     if (host_is_page())
@@ -266,7 +270,7 @@ static bool save_recipe(struct model *model, const char *name, bool automatic)
 
 bool building_save(struct model *model, const char *name)
 {
-    return save_recipe(model, name, false);
+    return save_script(model, name, false);
 }
 
 bool building_autosave(struct model *model)
@@ -275,12 +279,12 @@ bool building_autosave(struct model *model)
     if (!building_is_unsaved(model))
         return false;
     save_world_suggest_name(name, "unsaved", ""); /* Never overwrite a file that the user saved. */
-    save_recipe(model, name, true);
+    save_script(model, name, true);
     return true;
 }
 
 void building_release(struct model *model)
 {
-    free(building_of(model)->kept);
+    free(building_of(model)->saved_script);
     *building_of(model) = (struct building){0};
 }

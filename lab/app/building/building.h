@@ -12,13 +12,13 @@
 
 /* The state of a world that is edited with keys. */
 struct building {
-    char *kept; /* The world's script as it is in its file, or NULL if not computed yet. */
-    struct broken broken;
+    char *saved_script; /* The world's script as it is in its file, or NULL if not computed yet. */
+    struct broken active_faults;
     /* A failed command that creates its missing machine if it is entered again. */
-    char offered[LINE_BYTES];
-    bool made;   /* The machine was created that way. */
-    bool moves;  /* The clock is being moved. */
-    bool leaves; /* Leave the world once it has been saved. */
+    char pending_command[LINE_BYTES];
+    bool created_machine;  /* The machine was created that way. */
+    bool is_seeking;       /* The clock is being moved. */
+    bool leave_after_save; /* Leave the world once it has been saved. */
 };
 
 struct building *building_of(const struct model *model);
@@ -35,7 +35,7 @@ void building_advance_to_components(struct model *model);
 /* Returns true if the components or settings differ from the file or from the last save. */
 bool building_is_unsaved(struct model *model);
 /* Suggests a name to save it under. */
-void building_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES]);
+void building_suggest_name(struct model *model, char name[SAVE_WORLD_NAME_BYTES]);
 /* Saves the world, and puts its location or the error in model->message. */
 bool building_save(struct model *model, const char *name);
 /* Autosaves the world when the program exits without asking. Returns true if the world was

@@ -21,20 +21,20 @@ bool task_step(struct model *model)
     return task_is_on(model);
 }
 
-void task_end(struct model *model, enum task_outcome how)
+void task_end(struct model *model, enum task_outcome outcome)
 {
     const struct long_task *task = model->busy.task;
     if (!task)
         return;
     model->busy.task = NULL;
-    if (how != TASK_DONE)
+    if (outcome != TASK_DONE)
         model->busy.ahead_count = 0;
-    if (how != TASK_DROPPED)
+    if (outcome != TASK_DROPPED)
         model_tell(model, "%s",
-                   how == TASK_DONE                 ? ""
+                   outcome == TASK_DONE             ? ""
                    : model->language == LANGUAGE_KO ? "중단했습니다."
                                                     : "Stopped.");
-    task->end(model, model->busy.state, how);
+    task->end(model, model->busy.state, outcome);
 }
 
 static void press_stop(struct model *model)

@@ -23,14 +23,14 @@ struct long_task {
     /* Processes about TASK_EVENTS events, and may report progress. Returns true if work remains. */
     bool (*step)(struct model *model, void *state);
     /* Called once. It frees the state, and may start another task. */
-    void (*end)(struct model *model, void *state, enum task_outcome how);
+    void (*end)(struct model *model, void *state, enum task_outcome outcome);
     bool keeps_keys; /* Queues typed keys until the task ends. This is meant for short tasks. */
 };
 
 /* Without a main loop (model->slices), the task runs to completion immediately. */
 void task_begin(struct model *model, const struct long_task *task, void *state);
 bool task_step(struct model *model); /* Returns true if work remains. */
-void task_end(struct model *model, enum task_outcome how);
+void task_end(struct model *model, enum task_outcome outcome);
 
 static inline bool task_is_on(const struct model *model)
 {

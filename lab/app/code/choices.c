@@ -24,18 +24,18 @@ const char *code_route_name(const struct code_subject *subject)
     return name_of(subject->world, subject->definition->route);
 }
 
-void code_add_selector(struct text *to, const struct code_subject *subject, uint32_t line)
+void code_append_selector(struct text *to, const struct code_subject *subject, uint32_t line)
 {
     text_add(to, " ");
     route_print_selector(to, subject->world, subject->definition, line);
 }
 
-void code_add_edit(struct text *to, const struct code_subject *subject, enum code_mode mode,
-                   const char *text)
+void code_append_edit(struct text *to, const struct code_subject *subject, enum code_mode mode,
+                      const char *text)
 {
     text_printf(to, mode == CODE_ADDING ? "edit %s add \"%s\" after" : "edit %s replace",
                 code_route_name(subject), text);
-    code_add_selector(to, subject, subject->line);
+    code_append_selector(to, subject, subject->line);
     text_printf(to, mode == CODE_ADDING ? "\n" : " \"%s\"\n", text);
 }
 
@@ -54,34 +54,34 @@ static void offer_text(struct offer *offer, const char *en, const char *ko, cons
 {
     const struct code_subject *subject = offer->subject;
     char source[ROUTE_LINES_MAX * ROUTE_LINE_BYTES] = "", line[ROUTE_LINE_BYTES];
-    struct text all = TEXT(source);
+    struct text route_text = TEXT(source);
     for (uint32_t i = 0; i < subject->definition->line_count; i++) {
         route_print_line(&TEXT(line), subject->world, subject->definition, i);
         if (i == subject->line && offer->mode == CODE_REPLACING && strcmp(line, text) == 0)
             return;
         if (i != subject->line || offer->mode == CODE_ADDING)
-            text_printf(&all, "%s%s", all.used ? "; " : "", line);
+            text_printf(&route_text, "%s%s", route_text.used ? "; " : "", line);
         if (i == subject->line)
-            text_printf(&all, "%s%s", all.used ? "; " : "", text);
+            text_printf(&route_text, "%s%s", route_text.used ? "; " : "", text);
     }
     struct route_definition checked;
     if (route_preview(subject->world, subject->definition->route, source, &checked,
                       &(struct error){0})) {
         struct text commands = add_choice(offer, en, ko);
-        code_add_edit(&commands, subject, offer->mode, text);
+        code_append_edit(&commands, subject, offer->mode, text);
     }
 }
 
 /* Offers the draft's line between two texts, and restores the draft. */
-static void offer_line(struct offer *offer, const char *en, const char *ko, const char *before,
-                       const char *after)
+static void offer_line(struct offer *offer, const char *en, const char *ko, const char *prefix,
+                       const char *suffix)
 {
     char line[ROUTE_LINE_BYTES] = "", original[ROUTE_LINE_BYTES];
     struct text text = TEXT(line);
-    text_add(&text, before);
+    text_add(&text, prefix);
     offer->line->text = 0; /* Otherwise the line would be printed as it was written. */
     route_print_line(&text, offer->subject->world, &offer->draft, offer->subject->line);
-    text_add(&text, after);
+    text_add(&text, suffix);
     *offer->line = offer->subject->definition->lines[offer->subject->line];
     offer->line->text = 0;
     route_print_line(&TEXT(original), offer->subject->world, &offer->draft, offer->subject->line);
@@ -170,16 +170,16 @@ static void offer_select(struct offer *offer)
 static void offer_update(struct offer *offer)
 {
     struct route_step *step = &offer->line->step;
-    const struct route_term read = step->value.left, own = {.type = TERM_VALUE};
-    if (read.type == TERM_VARIABLE && step->value.op && !step->where.op) {
+    const struct route_term read_value = step->value.left, column = {.type = TERM_VALUE};
+    if (read_value.type == TERM_VARIABLE && step->value.op && !step->where.op) {
         bool decreases = step->value.op == OPERATOR_SUBTRACT;
-        step->value.left = own;
+        step->value.left = column;
         if (decreases && step->value.right.type == TERM_NUMBER && step->value.right.number == 1)
             step->where =
-                (struct route_expression){own, {.type = TERM_NUMBER}, OPERATOR_GREATER, 0};
+                (struct route_expression){column, {.type = TERM_NUMBER}, OPERATOR_GREATER, 0};
         else if (decreases)
             step->where =
-                (struct route_expression){own, step->value.right, OPERATOR_GREATER_EQUAL, 0};
+                (struct route_expression){column, step->value.right, OPERATOR_GREATER_EQUAL, 0};
         offer_line(offer, "Atomic UPDATE", "원자적 UPDATE", decreases ? "changed = " : "",
                    decreases ? "; if changed == 0 return sold-out" : "");
         /* A `return` commits, so a row that is inserted before it would stay. */
@@ -191,7 +191,7 @@ static void offer_update(struct offer *offer)
                 text_printf(&more, "edit %s move %u after %u\n", code_route_name(offer->subject),
                             i + 1, offer->subject->line + 2);
             }
-        step->where = (struct route_expression){own, read, OPERATOR_EQUAL, 0};
+        step->where = (struct route_expression){column, read_value, OPERATOR_EQUAL, 0};
         offer_line(offer, "Optimistic lock", "낙관적 락",
                    "changed = ", "; if changed == 0 throw conflict");
     }
@@ -212,19 +212,19 @@ static void print_item(const struct offer *offer, struct text to)
 static void offer_lock(struct offer *offer)
 {
     const struct world *world = offer->subject->world;
-    uint32_t store = component_next(world, 0, KIND_STORE);
+    uint32_t redis_id = component_next(world, 0, KIND_STORE);
     const bool is_in_redis =
         offer->line->step.targets && !(offer->line->step.flags & STEP_IN_DATABASE);
-    const char *redis = is_in_redis ? name_text(world, offer->line->step.targets)
-                        : store     ? name_of(world, store)
-                                    : "";
+    const char *redis_name = is_in_redis ? name_text(world, offer->line->step.targets)
+                             : redis_id  ? name_of(world, redis_id)
+                                         : "";
     char item[128], text[ROUTE_LINE_BYTES];
     print_item(offer, TEXT(item));
     text_printf(&TEXT(text), "lock %s", item);
     offer_text(offer, "In this process (synchronized)", "프로세스 안에서 (synchronized)", text);
-    text_printf(&TEXT(text), "lock %s in %s lease=3s", item, redis);
+    text_printf(&TEXT(text), "lock %s in %s lease=3s", item, redis_name);
     offer_text(offer, "In Redis, with a lease of 3 s", "Redis 락, 만료 시간 3초", text);
-    text_printf(&TEXT(text), "lock %s in %s", item, redis);
+    text_printf(&TEXT(text), "lock %s in %s", item, redis_name);
     offer_text(offer, "In Redis, with the watchdog", "Redis 락, 워치독으로 연장", text);
 }
 
@@ -275,7 +275,7 @@ static void offer_outbox(struct offer *offer)
         text_printf(&to, "add table outbox on %s\n", name_of(world, table_database(world, table)));
     route_print_key(&TEXT(key), world, &offer->draft, step);
     text_printf(&TEXT(insert), "insert outbox %s", key);
-    code_add_edit(&to, subject, CODE_REPLACING, insert);
+    code_append_edit(&to, subject, CODE_REPLACING, insert);
     if (commit < subject->line)
         text_printf(&to, "edit %s move %u before %u\n", code_route_name(subject), subject->line + 1,
                     commit + 1);
@@ -319,15 +319,15 @@ static void offer_replacements(struct offer *offer)
                      1);
         offer_outbox(offer);
     }
-    if (offer->line->catches != NAME_NONE) {
-        offer->line->catches = NAME_NONE;
+    if (offer->line->caught_error != NAME_NONE) {
+        offer->line->caught_error = NAME_NONE;
         offer->line->handler = (struct route_step){0};
         offer_line(offer, "Remove the catch", "catch 제거", "", "");
     }
 }
 
-void code_choices_take(struct code_choices *choices, const struct code_subject *subject,
-                       enum code_mode mode)
+void code_choices_build(struct code_choices *choices, const struct code_subject *subject,
+                        enum code_mode mode)
 {
     static const char *const faults[][3] = {
         {"Kill the process (kill -9)", "프로세스 강제 종료 (kill -9)", "kill"},
@@ -342,7 +342,7 @@ void code_choices_take(struct code_choices *choices, const struct code_subject *
     for (size_t i = 0; mode == CODE_BREAKING && i < sizeof faults / sizeof *faults; i++) {
         struct text command = add_choice(&offer, faults[i][0], faults[i][1]);
         text_printf(&command, "break %s", code_route_name(subject));
-        code_add_selector(&command, subject, subject->line);
+        code_append_selector(&command, subject, subject->line);
         text_printf(&command, " %s\n", faults[i][2]);
     }
     if (mode == CODE_BREAKING)

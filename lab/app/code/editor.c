@@ -24,14 +24,14 @@ struct code_subject code_subject_of(const struct world *world, const struct code
     struct code_subject subject = {.world = world};
     for (uint32_t id = 0; (id = code_next_route(world, editor->process, id)) != 0;)
         if (subject.route_count++ <= editor->route) {
-            subject.stored = route_of(world, id)->definition;
+            subject.definition_ref = route_of(world, id)->definition;
             subject.index = subject.route_count - 1;
         }
-    if (!subject.stored && editor->process)
-        subject.stored = shorthand_of(world, editor->process)->parts[0];
-    if (!subject.stored)
+    if (!subject.definition_ref && editor->process)
+        subject.definition_ref = shorthand_of(world, editor->process)->parts[0];
+    if (!subject.definition_ref)
         return subject;
-    subject.definition = route_definition_at(world, subject.stored);
+    subject.definition = route_definition_at(world, subject.definition_ref);
     subject.line = step_within(editor->line, 0, subject.definition->line_count - 1);
     return subject;
 }
@@ -41,24 +41,24 @@ struct code_subject code_subject(const struct model *model)
     return code_subject_of(code_editor_of(model)->host->world(model), code_editor_of(model));
 }
 
-bool code_preview_move(const struct code_subject *subject, uint32_t place,
+bool code_preview_move(const struct code_subject *subject, uint32_t new_index,
                        struct route_definition *moved)
 {
     char source[SOURCE_BYTES] = "";
     struct text text = TEXT(source);
-    if (place >= subject->definition->line_count) /* A typed command has shortened the route. */
+    if (new_index >= subject->definition->line_count) /* A typed command has shortened the route. */
         return false;
     for (uint32_t i = 0, next = 0; i < subject->definition->line_count; i++) {
         next += next == subject->line;
         text_add(&text, i ? "; " : "");
         route_print_line(&text, subject->world, subject->definition,
-                         i == place ? subject->line : next++);
+                         i == new_index ? subject->line : next++);
     }
     return route_preview(subject->world, subject->definition->route, source, moved,
                          &(struct error){0});
 }
 
-void code_editor_plan(const struct model *model, struct plan *plan)
+void code_editor_build_plan(const struct model *model, struct plan *plan)
 {
     const struct code_editor *editor = code_editor_of(model);
     struct code_subject subject = code_subject(model);
@@ -68,12 +68,12 @@ void code_editor_plan(const struct model *model, struct plan *plan)
     if (editor->mode == CODE_MOVING && editor->cursor != subject.line &&
         editor->cursor < subject.definition->line_count) {
         text_printf(&text, "edit %s move", code_route_name(&subject));
-        code_add_selector(&text, &subject, subject.line);
+        code_append_selector(&text, &subject, subject.line);
         text_add(&text, editor->cursor > subject.line ? " after" : " before");
-        code_add_selector(&text, &subject, editor->cursor);
+        code_append_selector(&text, &subject, editor->cursor);
         text_add(&text, "\n");
     } else if (editor->mode > CODE_MOVING) {
-        code_choices_take(&choices, &subject, editor->mode);
+        code_choices_build(&choices, &subject, editor->mode);
         text_add(&text, choices.items[step_within(editor->cursor, 0, choices.count - 1)].commands);
     }
     plan->used = text.used;
@@ -89,14 +89,14 @@ static bool apply(struct model *model, const struct plan *plan)
     editor->line =
         before.mode == CODE_MOVING ? before.cursor : before.line + (before.mode == CODE_ADDING);
     editor->mode = CODE_BROWSING;
-    text_add(&TEXT(editor->applied), model->last_command);
+    text_add(&TEXT(editor->last_edit), model->last_command);
     return true;
 }
 
 const char *code_editor_last_edit(const struct model *model)
 {
     struct script_line typed;
-    const bool is_edit = strcmp(code_editor_of(model)->applied, model->last_command) == 0 ||
+    const bool is_edit = strcmp(code_editor_of(model)->last_edit, model->last_command) == 0 ||
                          (script_parse_line(&typed, model->last_command) &&
                           (script_line_is(&typed, "edit") || script_line_is(&typed, "break")));
     return is_edit ? model->last_command : "";
@@ -121,7 +121,7 @@ static bool expand_shorthand_to_route(struct model *model)
             "호출이 많아 라우트의 최대 길이인 32단계를 넘습니다."};
         plan.refusal = too_long;
     }
-    setting_add(&TEXT(keys), world, process, "calls_keys");
+    setting_append(&TEXT(keys), world, process, "calls_keys");
     for (uint32_t i = 0; i < subject.definition->line_count; i++) {
         const struct route_step *step = &subject.definition->lines[i].step;
         const char *table = name_text(world, step->name);
@@ -140,7 +140,7 @@ static bool expand_shorthand_to_route(struct model *model)
 
 static void enter_mode(struct model *model, int mode)
 {
-    code_editor_of(model)->written_out = !code_subject(model).definition->route;
+    code_editor_of(model)->expanded_shorthand = !code_subject(model).definition->route;
     if (!expand_shorthand_to_route(model))
         return;
     code_editor_of(model)->line = code_subject(model).line;
@@ -151,7 +151,7 @@ static void enter_mode(struct model *model, int mode)
 static void cancel(struct model *model)
 {
     code_editor_of(model)->mode = CODE_BROWSING;
-    if (code_editor_of(model)->written_out)
+    if (code_editor_of(model)->expanded_shorthand)
         code_editor_of(model)->host->undo(model);
 }
 
@@ -162,7 +162,7 @@ static void remove_line(struct model *model)
     if (!expand_shorthand_to_route(model))
         return;
     struct code_subject subject = code_subject(model);
-    code_add_selector(&TEXT(selector), &subject, subject.line);
+    code_append_selector(&TEXT(selector), &subject, subject.line);
     plan_begin(&plan, subject.world);
     plan_line(&plan, "edit %s remove%s", code_route_name(&subject), selector);
     apply(model, &plan);
@@ -181,7 +181,7 @@ static void submit_line(struct model *model)
     struct plan plan;
     plan_begin(&plan, subject.world);
     struct text text = TEXT(plan.lines);
-    code_add_edit(&text, &subject, code_editor_of(model)->mode, model->field.text);
+    code_append_edit(&text, &subject, code_editor_of(model)->mode, model->field.text);
     plan.used = text.used;
     /* A quote would end the command's argument, and no step has one. */
     if (strpbrk(model->field.text, "\"\\"))
@@ -205,7 +205,7 @@ static void confirm(struct model *model)
     struct code_subject subject = code_subject(model);
     char line[LINE_BYTES] = "";
     struct plan plan;
-    code_editor_plan(model, &plan);
+    code_editor_build_plan(model, &plan);
     if (plan.used) {
         apply(model, &plan);
     } else if (code_editor_of(model)->mode == CODE_MOVING) {
@@ -224,7 +224,7 @@ static uint32_t choice_count(const struct model *model)
 {
     struct code_subject subject = code_subject(model);
     struct code_choices choices;
-    code_choices_take(&choices, &subject, code_editor_of(model)->mode);
+    code_choices_build(&choices, &subject, code_editor_of(model)->mode);
     return choices.count;
 }
 
@@ -242,9 +242,10 @@ void code_editor_step(struct model *model, int by)
         return;
     }
     by = by < 0 ? -1 : 1;
-    for (int place = (int)editor->cursor + by; place >= 0 && place < (int)count; place += by)
-        if (code_preview_move(&subject, (uint32_t)place, &moved)) {
-            editor->cursor = (uint32_t)place;
+    for (int new_index = (int)editor->cursor + by; new_index >= 0 && new_index < (int)count;
+         new_index += by)
+        if (code_preview_move(&subject, (uint32_t)new_index, &moved)) {
+            editor->cursor = (uint32_t)new_index;
             return;
         }
     model_tell(model, "%s",

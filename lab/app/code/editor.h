@@ -15,10 +15,11 @@ struct code_editor {
     uint32_t process; /* Only its routes are offered.  With 0, all routes that run are. */
     uint32_t route;   /* An index among those routes. */
     enum code_mode mode;
-    uint32_t line;    /* The selected line, from 0. */
-    uint32_t cursor;  /* The new position of the line being moved, or the selected choice. */
-    bool written_out; /* The open edit has turned `calls=` into a route, which cancelling undoes. */
-    char applied[LINE_BYTES]; /* The model's `last_command` after the latest edit by keys. */
+    uint32_t line;           /* The selected line, from 0. */
+    uint32_t cursor;         /* The new position of the line being moved, or the selected choice. */
+    bool expanded_shorthand; /* The open edit has turned `calls=` into a route, which cancelling
+                                undoes. */
+    char last_edit[LINE_BYTES]; /* The model's `last_command` after the latest edit by keys. */
 };
 
 struct code_editor *code_editor_of(const struct model *model);
@@ -44,7 +45,7 @@ void code_editor_click(struct model *model); /* The screen's `row_clicked`. */
 /* What is being edited. */
 struct code_subject {
     const struct world *world;
-    ref stored; /* 0 if there is nothing to show. */
+    ref definition_ref; /* 0 if there is nothing to show. */
     const struct route_definition *definition;
     uint32_t index, route_count, line;
 };
@@ -52,10 +53,10 @@ struct code_subject code_subject_of(const struct world *world, const struct code
 struct code_subject code_subject(const struct model *model);
 
 /* Checks the route with its selected line moved to `new_index`, and fills in that definition. */
-bool code_preview_move(const struct code_subject *subject, uint32_t place,
+bool code_preview_move(const struct code_subject *subject, uint32_t new_index,
                        struct route_definition *moved);
 /* Fills in what Enter would run now, which may be nothing. */
-void code_editor_plan(const struct model *model, struct plan *plan);
+void code_editor_build_plan(const struct model *model, struct plan *plan);
 
 /* Returns the model's last command if it edited or broke a route, and otherwise "". */
 const char *code_editor_last_edit(const struct model *model);
@@ -73,13 +74,13 @@ struct code_choices {
     } items[CODE_CHOICES];
 };
 /* Lists what `e`, `a` or `f` offers on the selected line. */
-void code_choices_take(struct code_choices *choices, const struct code_subject *subject,
-                       enum code_mode mode);
+void code_choices_build(struct code_choices *choices, const struct code_subject *subject,
+                        enum code_mode mode);
 /* Appends the command that replaces the selected line with this text, or adds it below. */
-void code_add_edit(struct text *to, const struct code_subject *subject, enum code_mode mode,
-                   const char *text);
+void code_append_edit(struct text *to, const struct code_subject *subject, enum code_mode mode,
+                      const char *text);
 /* Appends the selector of a line, after a space. */
-void code_add_selector(struct text *to, const struct code_subject *subject, uint32_t line);
+void code_append_selector(struct text *to, const struct code_subject *subject, uint32_t line);
 const char *code_route_name(const struct code_subject *subject);
 
 #endif

@@ -25,18 +25,18 @@ static bool refuse_closing_lesson_variants(struct model *model, const char *line
 
 static bool listener_refuses_command(struct model *model, const char *line)
 {
-    const struct listener *to;
-    for (unsigned at = 0; (to = listener_next(model, &at)) != NULL;)
-        if (to->guards && to->guards(model, line))
+    const struct listener *listener;
+    for (unsigned at = 0; (listener = listener_next(model, &at)) != NULL;)
+        if (listener->rejects_command && listener->rejects_command(model, line))
             return true;
     return false;
 }
 
 static bool listener_handles_command(struct model *model, const char *line)
 {
-    const struct listener *to;
-    for (unsigned at = 0; (to = listener_next(model, &at)) != NULL;)
-        if (to->takes && to->takes(model, line))
+    const struct listener *listener;
+    for (unsigned at = 0; (listener = listener_next(model, &at)) != NULL;)
+        if (listener->intercept_command && listener->intercept_command(model, line))
             return true;
     return false;
 }
@@ -56,25 +56,25 @@ bool model_command(struct model *model, const char *line)
     }
     bool was_forked = session_forked(model->session);
     model->drive.typing = true;
-    bool done = session_line(model->session, line, &error);
+    bool ok = session_line(model->session, line, &error);
     model->drive.typing = false;
-    if (done) {
+    if (ok) {
         snprintf(model->last_command, sizeof model->last_command, "%s", line);
-        NOTIFY_LISTENERS(model, did, model, line);
+        NOTIFY_LISTENERS(model, after_command, model, line);
     }
-    if (!done && error.id) {
+    if (!ok && error.id) {
         bool split = language_split(&command, line, 0, &(struct error){0});
         model->wrong = language_column(split ? &command : NULL, &error);
         error_add(&TEXT(model->message), &error, model->language);
     }
-    if (done && strchr(model->answer, '\n') && strchr(model->answer, '\n')[1])
+    if (ok && strchr(model->answer, '\n') && strchr(model->answer, '\n')[1])
         model->overlay = OVERLAY_ANSWER;
-    else if (done && model->answer[0])
+    else if (ok && model->answer[0])
         model_tell(model, "%.*s", (int)strcspn(model->answer, "\n"), model->answer);
     model->scroll = 0;
     twins_follow(model);
     drive_moved(model, before_ns);
-    if (done && !was_forked && session_forked(model->session) &&
+    if (ok && !was_forked && session_forked(model->session) &&
         session_variants(model->session) == 1)
         model_tell(model, "%s",
                    tr(model->language,
@@ -82,8 +82,8 @@ bool model_command(struct model *model, const char *line)
                       "unchanged system.",
                       "변형이 아직 하나뿐입니다. `variant a`를 입력하면 변경 전 시스템과 비교할 수 "
                       "있습니다."));
-    if (done && session_run_end(model->session) != TIME_NEVER)
+    if (ok && session_run_end(model->session) != TIME_NEVER)
         drive_rush(model, TIME_NEVER);
     model_look(model);
-    return done;
+    return ok;
 }

@@ -10,7 +10,7 @@
 
 struct prompt {
     char lines[HISTORY_LINES][LINE_BYTES];
-    uint32_t count, at; /* `cursor` equals `count` while a new line is being edited. */
+    uint32_t count, at; /* `at` equals `count` while a new line is being edited. */
 };
 
 struct prompt *prompt_of(const struct model *model);

@@ -10,54 +10,56 @@
 
 /* A component is slow if it is saturated, or if its recent p99 latency is at least 10 times its
  * overall median. */
-static bool is_slow(const struct look *look, const struct part *part)
+static bool is_slow(const struct look *snapshot, const struct part *component)
 {
-    if (part->hides)
+    if (component->hides)
         return false;
-    int64_t now = look_number(look, part, "last_latency_p99");
-    int64_t usual = look_number(look, part, "latency_p50");
-    return part->full || (usual > 0 && now >= SLOW_LATENCY_FACTOR * usual);
+    int64_t recent_p99 = look_number(snapshot, component, "last_latency_p99");
+    int64_t median = look_number(snapshot, component, "latency_p50");
+    return component->full || (median > 0 && recent_p99 >= SLOW_LATENCY_FACTOR * median);
 }
 
-enum health health_of(const struct look *look, const struct part *part)
+enum health health_of(const struct look *snapshot, const struct part *component)
 {
-    const struct part *machine = look_part_id(look, part->machine);
+    const struct part *machine = look_part_id(snapshot, component->machine);
     if (machine && !machine->up)
-        return HEALTH_POWER;
-    if (!part->up)
+        return HEALTH_NO_POWER;
+    if (!component->up)
         return HEALTH_DOWN;
-    if (part->paused)
+    if (component->paused)
         return HEALTH_PAUSED;
-    if (part->dark && !part->hides)
+    if (component->dark && !component->hides)
         return HEALTH_UNAVAILABLE;
-    return is_slow(look, part) ? HEALTH_SLOW : HEALTH_OK;
+    return is_slow(snapshot, component) ? HEALTH_SLOW : HEALTH_OK;
 }
 
-static bool event_involves_component(const struct look *look, const struct news *news,
-                                     const struct part *part)
+static bool event_involves_component(const struct look *snapshot, const struct news *event,
+                                     const struct part *component)
 {
-    const struct part *machine = look_part_id(look, part->machine);
-    const char *names[] = {part->name, machine ? machine->name : part->name};
+    const struct part *machine = look_part_id(snapshot, component->machine);
+    const char *names[] = {component->name, machine ? machine->name : component->name};
     for (int i = 0; i < 2; i++)
-        if (strcmp(news->who, names[i]) == 0 || strcmp(news->whom, names[i]) == 0)
+        if (strcmp(event->who, names[i]) == 0 || strcmp(event->whom, names[i]) == 0)
             return true;
     return false;
 }
 
 /* Returns the time of the latest partition that involves either component or its machine, or 0. */
-static uint64_t cut_since(const struct model *model, const struct part *a, const struct part *b)
+static uint64_t partition_start_ns(const struct model *model, const struct part *a,
+                                   const struct part *b)
 {
     for (uint32_t i = model->news_count; i-- > 0;) {
-        const struct news *news = &model->news[i];
-        if (news->what == TRACE_CUT && news->time_ns <= model->look.now_ns &&
-            (event_involves_component(&model->look, news, a) ||
-             event_involves_component(&model->look, news, b)))
-            return news->time_ns;
+        const struct news *event = &model->news[i];
+        if (event->what == TRACE_CUT && event->time_ns <= model->look.now_ns &&
+            (event_involves_component(&model->look, event, a) ||
+             event_involves_component(&model->look, event, b)))
+            return event->time_ns;
     }
     return 0;
 }
 
-static void insert_health_problem(struct illness *problems, unsigned *count, struct illness problem)
+static void insert_health_problem(struct health_problem *problems, unsigned *count,
+                                  struct health_problem problem)
 {
     unsigned at = *count;
     if (at == HEALTH_PROBLEMS_MAX)
@@ -68,28 +70,30 @@ static void insert_health_problem(struct illness *problems, unsigned *count, str
     ++*count;
 }
 
-unsigned health_find(const struct model *model, struct illness problems[HEALTH_PROBLEMS_MAX])
+unsigned health_find_problems(const struct model *model,
+                              struct health_problem problems[HEALTH_PROBLEMS_MAX])
 {
-    const struct look *look = &model->look;
+    const struct look *snapshot = &model->look;
     unsigned count = 0;
-    for (uint32_t i = 0; i < look->part_count; i++) {
-        const struct part *part = &look->parts[i];
-        if (catalog[part->kind]->role == ROLE_GROUND)
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if (catalog[component->kind]->role == ROLE_GROUND)
             continue;
-        enum health health = health_of(look, part);
+        enum health health = health_of(snapshot, component);
         if (health != HEALTH_OK)
             insert_health_problem(
                 problems, &count,
-                (struct illness){part, NULL, health, health < HEALTH_CUT ? 0 : part->stopped_ns});
+                (struct health_problem){component, NULL, health,
+                                        health < HEALTH_PARTITIONED ? 0 : component->stopped_ns});
     }
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct part *from = look_part_id(look, look->calls[i].from);
-        const struct part *to = look_part_id(look, look->calls[i].to);
-        if (look->calls[i].cut && from && to && health_of(look, from) < HEALTH_DOWN &&
-            health_of(look, to) < HEALTH_DOWN)
-            insert_health_problem(
-                problems, &count,
-                (struct illness){from, to, HEALTH_CUT, cut_since(model, from, to)});
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct part *from = look_part_id(snapshot, snapshot->calls[i].from);
+        const struct part *to = look_part_id(snapshot, snapshot->calls[i].to);
+        if (snapshot->calls[i].cut && from && to && health_of(snapshot, from) < HEALTH_DOWN &&
+            health_of(snapshot, to) < HEALTH_DOWN)
+            insert_health_problem(problems, &count,
+                                  (struct health_problem){from, to, HEALTH_PARTITIONED,
+                                                          partition_start_ns(model, from, to)});
     }
     return count;
 }

@@ -4,12 +4,12 @@
 
 #include "lab/app/model/model.h"
 
-void system_choose(struct model *model, const struct part *part);
+void diagram_select(struct model *model, const struct part *component);
 /* Selects the first service, because faults can be injected there. */
-void system_begin(struct model *model);
+void diagram_select_default(struct model *model);
 /* Tab: selects the next unhealthy component, or else the next component. */
 void system_next(struct model *model, int by);
 /* Up and Down: steps through all components, then machines and links. */
-void system_step(struct model *model, int by);
+void diagram_move_selection(struct model *model, int by);
 
 #endif

@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#define NONE            (-1)
-#define MIN_LOOSE_TIERS 3 /* A lane of unconnected components may always use this many. */
+#define NONE                  (-1)
+#define MIN_UNCONNECTED_TIERS 3 /* A lane of unconnected components may always use this many. */
 
 struct graph {
     struct topology_node *nodes;
@@ -18,43 +18,45 @@ struct graph {
 static int index_of(const struct graph *graph, uint32_t id)
 {
     for (int i = 0; i < graph->count; i++)
-        if (graph->nodes[i].part->id == id)
+        if (graph->nodes[i].component->id == id)
             return i;
     return NONE;
 }
 
 /* A replica that can be promoted automatically shares its primary's tier, so that a failover
  * moves no box. */
-static bool fails_over(const struct look *look, const struct part *part)
+static bool can_fail_over(const struct look *snapshot, const struct part *component)
 {
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (look->parts[i].kind == (part->kind == KIND_STORE ? KIND_SENTINEL : KIND_ENDPOINT))
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind ==
+            (component->kind == KIND_STORE ? KIND_SENTINEL : KIND_ENDPOINT))
             return true;
-    return !part_keeps(part) || look_setting(look, part, "cluster-enabled");
+    return !part_keeps(component) || look_setting(snapshot, component, "cluster-enabled");
 }
 
-static void edges_take(struct graph *graph, const struct look *look, unsigned folds)
+static void collect_edges(struct graph *graph, const struct look *snapshot, unsigned folds)
 {
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        struct edge edge = {index_of(graph, look->calls[i].from),
-                            index_of(graph, look->calls[i].to), 1};
-        if (edge.from != NONE && edge.to != NONE && !look->calls[i].copies &&
-            !look->calls[i].subscription)
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        struct edge edge = {index_of(graph, snapshot->calls[i].from),
+                            index_of(graph, snapshot->calls[i].to), 1};
+        if (edge.from != NONE && edge.to != NONE && !snapshot->calls[i].copies &&
+            !snapshot->calls[i].subscription)
             graph->edges[graph->edge_count++] = edge;
     }
     for (int i = 0; i < graph->count; i++) {
-        const struct part *part = graph->nodes[i].part;
-        int primary = part->family == part->id ? NONE : index_of(graph, part->family);
+        const struct part *component = graph->nodes[i].component;
+        int primary =
+            component->family == component->id ? NONE : index_of(graph, component->family);
         if (primary == NONE)
             continue;
-        int length = !(folds & FOLD_REPLICAS) && !fails_over(look, part);
+        int length = !(folds & FOLD_REPLICAS) && !can_fail_over(snapshot, component);
         graph->edges[graph->edge_count++] = (struct edge){primary, i, length};
         graph->edges[graph->edge_count++] = (struct edge){i, primary, 0};
     }
 }
 
 /* Returns the number of lanes.  A component without an edge stays without a lane. */
-static int lanes_take(struct graph *graph)
+static int assign_lanes(struct graph *graph)
 {
     int lanes = 0;
     for (int first = 0; first < graph->edge_count; first++) {
@@ -76,7 +78,7 @@ static int lanes_take(struct graph *graph)
 }
 
 /* Finds the shortest paths, so that no call skips a tier. */
-static void tiers_spread(struct graph *graph)
+static void propagate_tiers(struct graph *graph)
 {
     bool fixed[LOOK_PARTS];
     for (int i = 0; i < graph->count; i++)
@@ -95,33 +97,33 @@ static void tiers_spread(struct graph *graph)
 }
 
 /* A component that no client reaches goes in front of what it calls. */
-static void tiers_take(struct graph *graph)
+static void assign_tiers(struct graph *graph)
 {
     bool called[LOOK_PARTS] = {false};
     for (int i = 0; i < graph->count; i++)
-        if (graph->nodes[i].lane != NONE && part_is_user(graph->nodes[i].part))
+        if (graph->nodes[i].lane != NONE && part_is_user(graph->nodes[i].component))
             graph->nodes[i].tier = 0;
-    tiers_spread(graph);
+    propagate_tiers(graph);
     for (int i = 0; i < graph->edge_count; i++)
         called[graph->edges[i].to] |= graph->edges[i].length > 0;
     for (int pass = 0; pass < 2; pass++) /* The second pass is for cycles. */
         for (int i = 0; i < graph->count; i++) {
             struct topology_node *node = &graph->nodes[i];
-            bool follows = called[i] || node->part->family != node->part->id;
-            if (node->tier != NONE || node->lane == NONE || (pass == 0 && follows))
+            bool is_downstream = called[i] || node->component->family != node->component->id;
+            if (node->tier != NONE || node->lane == NONE || (pass == 0 && is_downstream))
                 continue;
             node->tier = 0;
             for (int k = 0; k < graph->edge_count; k++)
                 if (graph->edges[k].from == i && graph->nodes[graph->edges[k].to].tier > 1)
                     node->tier = graph->nodes[graph->edges[k].to].tier - 1;
-            tiers_spread(graph);
+            propagate_tiers(graph);
         }
 }
 
 static int compare_nodes(const void *left, const void *right)
 {
     const struct topology_node *a = left, *b = right;
-    const struct part *x = a->part, *y = b->part;
+    const struct part *x = a->component, *y = b->component;
     const int64_t keys[] = {a->lane - b->lane,
                             a->tier - b->tier,
                             part_is_user(y) - part_is_user(x),
@@ -146,7 +148,7 @@ static void sort_topology_nodes(struct topology *topology)
     }
 }
 
-static void client_fold(struct topology *topology)
+static void fold_client(struct topology *topology)
 {
     int counts[2] = {0};
     for (int i = 0; i < topology->count; i++)
@@ -156,7 +158,7 @@ static void client_fold(struct topology *topology)
         topology->nodes[i].tier -= topology->nodes[i].tier > 0;
 }
 
-static void unconnected_place(struct topology *topology, int lanes, bool own_lane)
+static void place_unconnected(struct topology *topology, int lanes, bool own_lane)
 {
     int tiers = 0, placed = 0;
     for (int i = 0; i < topology->count; i++)
@@ -167,24 +169,25 @@ static void unconnected_place(struct topology *topology, int lanes, bool own_lan
             continue;
         node->lane = own_lane ? lanes : 0;
         node->tier =
-            own_lane ? placed++ % (tiers > MIN_LOOSE_TIERS ? tiers : MIN_LOOSE_TIERS) : tiers;
+            own_lane ? placed++ % (tiers > MIN_UNCONNECTED_TIERS ? tiers : MIN_UNCONNECTED_TIERS)
+                     : tiers;
     }
 }
 
-void topology_take(struct topology *topology, const struct look *look, unsigned folds,
-                   const bool *skipped)
+void topology_build(struct topology *topology, const struct look *snapshot, unsigned folds,
+                    const bool *skipped)
 {
     struct graph graph = {.nodes = topology->nodes};
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (catalog[look->parts[i].kind]->role != ROLE_GROUND && !(skipped && skipped[i]))
-            graph.nodes[graph.count++] = (struct topology_node){&look->parts[i], NONE, NONE};
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (catalog[snapshot->parts[i].kind]->role != ROLE_GROUND && !(skipped && skipped[i]))
+            graph.nodes[graph.count++] = (struct topology_node){&snapshot->parts[i], NONE, NONE};
     topology->count = graph.count;
-    edges_take(&graph, look, folds);
-    int lanes = lanes_take(&graph);
-    tiers_take(&graph);
+    collect_edges(&graph, snapshot, folds);
+    int lanes = assign_lanes(&graph);
+    assign_tiers(&graph);
     if (folds & FOLD_CLIENT)
-        client_fold(topology);
-    unconnected_place(topology, lanes, lanes != 1 || folds & FOLD_UNCONNECTED);
+        fold_client(topology);
+    place_unconnected(topology, lanes, lanes != 1 || folds & FOLD_UNCONNECTED);
     sort_topology_nodes(topology);
     if (!(folds & FOLD_ALL) || topology->count == 0)
         return;

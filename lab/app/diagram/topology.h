@@ -17,14 +17,14 @@ enum topology_fold {
 
 struct topology {
     struct topology_node {
-        const struct part *part;
+        const struct part *component;
         int lane, tier;
     } nodes[LOOK_PARTS]; /* Sorted by lane, then by tier. */
     int count, lanes, tiers;
 };
 
 /* `skipped` has an entry for each component of the snapshot, and may be NULL. */
-void topology_take(struct topology *topology, const struct look *look, unsigned folds,
-                   const bool *skipped);
+void topology_build(struct topology *topology, const struct look *snapshot, unsigned folds,
+                    const bool *skipped);
 
 #endif

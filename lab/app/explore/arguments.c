@@ -5,71 +5,71 @@
 
 #include "lab/app/explore/explore.h"
 
-int explore_find_argument_field(const struct script_fields *fields, const char *word)
+int explore_find_argument_field(const struct script_fields *fields, const char *arg)
 {
-    const char *equals = strchr(word, '=');
-    return equals ? script_fields_find(fields, word, (size_t)(equals - word)) : -1;
+    const char *equals = strchr(arg, '=');
+    return equals ? script_fields_find(fields, arg, (size_t)(equals - arg)) : -1;
 }
 
 /* A released file may have a setting that is called `question`. */
-static bool is_question_argument(const struct experiment *root, const char *word)
+static bool is_question_argument(const struct experiment *root, const char *arg)
 {
-    return strncmp(word, QUESTION_WORD, strlen(QUESTION_WORD)) == 0 &&
+    return strncmp(arg, QUESTION_WORD, strlen(QUESTION_WORD)) == 0 &&
            experiment_find_control(root, "question") == EXPERIMENT_NONE;
 }
 
-struct experiment *explore_apply_question_arguments(struct experiment *experiment,
-                                                    const char *const *words, int *count,
-                                                    const char **rest, enum language language,
-                                                    struct text *why)
+struct experiment *explore_apply_question_args(struct experiment *experiment,
+                                               const char *const *args, int *count,
+                                               const char **remaining, enum language language,
+                                               struct text *error_text)
 {
     const struct experiment *root = experiment_get_root(experiment);
     struct error error = {0};
-    int rest_count = 0;
+    int remaining_count = 0;
     for (int i = 0; i < *count && !error.id; i++) {
-        int index = is_question_argument(root, words[i])
-                        ? questions_parse_name(root, words[i] + strlen(QUESTION_WORD), &error)
+        int index = is_question_argument(root, args[i])
+                        ? questions_parse_name(root, args[i] + strlen(QUESTION_WORD), &error)
                         : EXPERIMENT_NONE;
         if (index != EXPERIMENT_NONE)
             experiment = questions_select(root, index);
     }
     struct script_fields fields = experiment->fields;
     for (int i = 0; i < *count && !error.id; i++) {
-        int field = explore_find_argument_field(&fields, words[i]);
+        int field = explore_find_argument_field(&fields, args[i]);
         if (field >= 0)
-            script_field_parse(&fields.items[field], strchr(words[i], '=') + 1, language, &error);
-        else if (!is_question_argument(root, words[i]))
-            rest[rest_count++] = words[i];
+            script_field_parse(&fields.items[field], strchr(args[i], '=') + 1, language, &error);
+        else if (!is_question_argument(root, args[i]))
+            remaining[remaining_count++] = args[i];
     }
-    *count = rest_count;
+    *count = remaining_count;
     if (error.id) {
-        error_add(why, &error, language);
+        error_add(error_text, &error, language);
         return NULL;
     }
     return script_fields_are_default(&fields) ||
-                   experiment_set_fields(experiment, &fields, language, why)
+                   experiment_set_fields(experiment, &fields, language, error_text)
                ? experiment
                : NULL;
 }
 
 bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
-                            const char *word, int *control, struct error *error)
+                            const char *arg, int *control, struct error *error)
 {
     *control = EXPERIMENT_NONE;
-    if (!experiment_is_stepper(experiment) && word[0] == '@')
-        return plan_parse_moment(experiment, &position->plan, word + 1, error);
+    if (!experiment_is_stepper(experiment) && arg[0] == '@')
+        return plan_parse_moment(experiment, &position->plan, arg + 1, error);
     if (!experiment_is_stepper(experiment))
-        return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
-    if (strncmp(word, EXPLORE_ORDER_WORD, strlen(EXPLORE_ORDER_WORD)) == 0)
-        return experiment_parse_execution_order(experiment, word + strlen(EXPLORE_ORDER_WORD),
+        return plan_apply_setting_or_fault(experiment, &position->plan, arg, control, error);
+    if (strncmp(arg, EXPLORE_ORDER_PREFIX, strlen(EXPLORE_ORDER_PREFIX)) == 0)
+        return experiment_parse_execution_order(experiment, arg + strlen(EXPLORE_ORDER_PREFIX),
                                                 position->order, error);
-    if (strchr(word, '@'))
-        return error_set(error, ERROR_RACE_UNSUPPORTED, 0, word);
-    return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
+    if (strchr(arg, '@'))
+        return error_set(error, ERROR_RACE_UNSUPPORTED, 0, arg);
+    return plan_apply_setting_or_fault(experiment, &position->plan, arg, control, error);
 }
 
 bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
-                            const char *const *words, int count, const char *compared,
+                            const char *const *args, int count, const char *compared,
                             struct error *error)
 {
     uint32_t chosen = 0;
@@ -77,9 +77,9 @@ bool explore_parse_position(struct explore_position *position, const struct expe
                                           .tab = experiment->control_count ? 0 : EXPERIMENT_NONE,
                                           .stop = EXPERIMENT_NONE};
     for (int i = 0, control; i < count; i++) {
-        if (!explore_apply_argument(position, experiment, words[i], &control, error))
+        if (!explore_apply_argument(position, experiment, args[i], &control, error))
             return false;
-        chosen |= control == EXPERIMENT_NONE ? 0 : bitset_make_single(control);
+        chosen |= control == EXPERIMENT_NONE ? 0 : bitset_of(control);
     }
     if (position->plan.moment_ns)
         plan_drop_faults_after(&position->plan, position->plan.moment_ns);
@@ -99,15 +99,15 @@ bool explore_parse_position(struct explore_position *position, const struct expe
 }
 
 uint32_t explore_find_implied_settings(const struct experiment *experiment,
-                                       const struct experiment_plan *plan, const char *const *words,
+                                       const struct experiment_plan *plan, const char *const *args,
                                        int count)
 {
     struct explore_position named = {.plan = experiment->defaults};
     uint32_t implied = 0;
     for (int i = 0, control; i < count; i++)
-        explore_apply_argument(&named, experiment, words[i], &control, &(struct error){0});
+        explore_apply_argument(&named, experiment, args[i], &control, &(struct error){0});
     for (int i = 0; i < experiment->control_count; i++)
         if (plan->values[i] != named.plan.values[i])
-            implied |= bitset_make_single(i);
+            implied |= bitset_of(i);
     return implied;
 }

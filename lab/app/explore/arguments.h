@@ -4,22 +4,22 @@
 
 #include "lab/course/experiment/plan.h"
 
-#define EXPLORE_ORDER_WORD "order="
+#define EXPLORE_ORDER_PREFIX "order="
 
 /* Applies the arguments that choose a question or set a field, and returns the experiment to
  * which the other arguments apply. These are stored in `remaining`. On failure, returns NULL
  * with the reason in `error_text`. */
-struct experiment *explore_apply_question_arguments(struct experiment *experiment,
-                                                    const char *const *words, int *count,
-                                                    const char **rest, enum language language,
-                                                    struct text *why);
+struct experiment *explore_apply_question_args(struct experiment *experiment,
+                                               const char *const *args, int *count,
+                                               const char **remaining, enum language language,
+                                               struct text *error_text);
 /* Returns the field that a `NAME=VALUE` argument names, or -1. */
-int explore_find_argument_field(const struct script_fields *fields, const char *word);
+int explore_find_argument_field(const struct script_fields *fields, const char *arg);
 
 /* Returns the set of controls that were changed only because another setting depends on them.
  * explore_parse_position() must have built the plan from these arguments. */
 uint32_t explore_find_implied_settings(const struct experiment *experiment,
-                                       const struct experiment_plan *plan, const char *const *words,
+                                       const struct experiment_plan *plan, const char *const *args,
                                        int count);
 
 #endif

@@ -18,34 +18,35 @@ const struct experiment_stop *explore_get_tour_stop(const struct explore *explor
 
 /* Returns the items that the tour has revealed so far, or NULL if it no longer limits the
  * screen. */
-static const struct experiment_mask *get_tour_visibility_mask(const struct explore *explore)
+static const struct experiment_mask *tour_visibility_mask(const struct explore *explore)
 {
-    return explore_is_touring(explore) ? &explore->tour->stops[explore->position.stop].shown : NULL;
+    return explore_is_touring(explore) ? &explore->tour->stops[explore->position.stop].revealed
+                                       : NULL;
 }
 
 int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS])
 {
-    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
+    const struct experiment_mask *revealed = tour_visibility_mask(explore);
     int count = 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
         if (plan_lists_control(explore->experiment, &explore->position.plan, explore->position.tab,
                                i) &&
             !bitset_contains(explore->hidden.controls, i) &&
-            (!reached || bitset_contains(reached->controls, i)))
+            (!revealed || bitset_contains(revealed->controls, i)))
             tabs[count++] = i;
     return count;
 }
 
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES])
 {
-    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
+    const struct experiment_mask *revealed = tour_visibility_mask(explore);
     int tab = explore->position.tab, count = 0;
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
         if (i == explore->position.plan.values[tab] ||
             (!bitset_contains(explore->hidden.values[tab], i) &&
-             bitset_contains(reached ? reached->values[tab]
-                                     : (uint8_t)~explore->experiment->unlisted.values[tab],
+             bitset_contains(revealed ? revealed->values[tab]
+                                      : (uint8_t)~explore->experiment->unlisted.values[tab],
                              i)))
             values[count++] = i;
     return count;
@@ -64,7 +65,7 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
     return count;
 }
 
-bool explore_is_result_hidden_by_tour(const struct explore *explore, int value)
+bool explore_tour_hides_result(const struct explore *explore, int value)
 {
     int tab = explore->position.tab;
     if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
@@ -75,9 +76,9 @@ bool explore_is_result_hidden_by_tour(const struct explore *explore, int value)
 
 bool explore_is_action_visible(const struct explore *explore, int action)
 {
-    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
+    const struct experiment_mask *revealed = tour_visibility_mask(explore);
     return !bitset_contains(explore->hidden.actions, action) &&
-           (!reached || bitset_contains(reached->actions, action)) &&
+           (!revealed || bitset_contains(revealed->actions, action)) &&
            plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
                              &explore->experiment->actions[action].when);
 }
@@ -95,7 +96,7 @@ const struct explore_row *explore_find_row(const struct explore *explore,
                                                                                  : &catching_up;
 }
 
-const struct explore_row *explore_find_table_row_for_value(const struct explore *explore, int value)
+const struct explore_row *explore_find_value_row(const struct explore *explore, int value)
 {
     struct experiment_plan plan = explore->position.plan;
     plan.values[explore->position.tab] = (uint8_t)value;
@@ -123,7 +124,7 @@ bool explore_has_ended(const struct explore *explore)
 
 /* --- The main button -------------------------------------------------------------------------- */
 
-int explore_find_next_int_in_list(const int *list, int count, int current)
+int explore_next_in_list(const int *list, int count, int current)
 {
     for (int i = 0; i + 1 < count; i++)
         if (list[i] == current)
@@ -132,7 +133,7 @@ int explore_find_next_int_in_list(const int *list, int count, int current)
 }
 
 /* The button steps through the first fault, the values and then the settings. A fault marked
- * `later` is meant as a surprise, so it is never the suggested next step. */
+ * `deferred` is meant as a surprise, so it is never the suggested next step. */
 struct explore_step explore_get_next_step(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
@@ -155,7 +156,7 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (!explore->host->go_next && explore_find_scene_step(explore, &step))
         return step;
     for (int i = 0; !position->plan.fault_count && i < experiment->action_count; i++)
-        if (!bitset_contains(experiment->later.actions, i) &&
+        if (!bitset_contains(experiment->deferred.actions, i) &&
             experiment_lists_action(experiment, i, position->tab) &&
             explore_is_action_available(explore, i))
             return (struct explore_step){EXPLORE_NEXT_FAULT, i};
@@ -163,10 +164,10 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (value_count && experiment->controls[position->tab].values[values[value_count - 1]].is_typed)
         value_count--;
     int tab_count = explore_list_tabs(explore, tabs);
-    int value = value_count ? explore_find_next_int_in_list(values, value_count,
-                                                            position->plan.values[position->tab])
+    int value = value_count ? explore_next_in_list(values, value_count,
+                                                   position->plan.values[position->tab])
                             : EXPERIMENT_NONE;
-    int tab = explore_find_next_int_in_list(tabs, tab_count, position->tab);
+    int tab = explore_next_in_list(tabs, tab_count, position->tab);
     if (value != EXPERIMENT_NONE)
         return (struct explore_step){EXPLORE_NEXT_VALUE, value};
     if (explore->host->go_next)

@@ -27,7 +27,7 @@ bool explore_is_action_available(const struct explore *explore, int action)
     if (!explore->is_live || !player->row_count)
         return explore_is_action_visible(explore, action);
     return explore_is_action_visible(explore, action) && can_add_to_plan(explore, action) &&
-           (!player->snapshot || bitset_contains(player->offers.actions, action));
+           (!player->snapshot || bitset_contains(player->available.actions, action));
 }
 
 static bool acts_on_component(const struct explore *explore, struct plan_operation operation,
@@ -35,7 +35,7 @@ static bool acts_on_component(const struct explore *explore, struct plan_operati
 {
     const struct player *player = &explore->player;
     return !component ||
-           (!player->stale && player->snapshot == player->rows[0]->recording.snapshot &&
+           (!player->stale_snapshot && player->snapshot == player->rows[0]->recording.snapshot &&
             experiment_run_targets_component(&player->rows[0]->run, operation, component));
 }
 
@@ -43,7 +43,7 @@ static bool acts_on_component(const struct explore *explore, struct plan_operati
 static const struct plan_operation *find_offered_repair(const struct explore *explore,
                                                         uint32_t component)
 {
-    const struct player_offers *offers = &explore->player.offers;
+    const struct available_actions *offers = &explore->player.available;
     for (int i = EXPERIMENT_REPAIR; i >= 0; i--)
         if (bitset_contains(offers->repairs, i) &&
             !bitset_contains(explore->hidden.actions, offers->repair_operations[i].action) &&
@@ -59,7 +59,7 @@ void explore_append_action_label(struct text *to, const struct explore *explore,
                                  enum language language)
 {
     const struct plan_operation operation = {
-        .action = action, .roles = explore->player.offers.action_operations[action].roles};
+        .action = action, .roles = explore->player.available.action_operations[action].roles};
     operation_append_label(to, explore->experiment, &explore->position.plan, operation, language);
 }
 
@@ -92,7 +92,7 @@ static int list_component_actions(const struct explore *explore, uint32_t compon
         if (experiment_lists_action(explore->experiment, i,
                                     component ? EXPERIMENT_NONE : explore->position.tab) &&
             explore_is_action_available(explore, i) &&
-            acts_on_component(explore, explore->player.offers.action_operations[i], component))
+            acts_on_component(explore, explore->player.available.action_operations[i], component))
             actions[count++] = i;
     return count;
 }
@@ -136,16 +136,17 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
     int total = explore_is_phone_sized(model) ? 0 : explore_list_all_buttons(model, 0, buttons),
         count = 0;
     explore_append_main_button_label(&TEXT(label), explore_get_state(model), model->language);
-    int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
-               ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
+    int free_columns =
+        ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
+        ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
     int more_columns = BUTTON_GAP + ui_button_width(&screen, &more);
     for (; count < total; count++) {
         int columns = BUTTON_GAP + ui_button_width(&screen, &buttons[count]);
-        if (columns + (count + 1 < total ? more_columns : 0) > room)
+        if (columns + (count + 1 < total ? more_columns : 0) > free_columns)
             break;
-        room -= columns;
+        free_columns -= columns;
     }
-    if (count < total && room >= more_columns)
+    if (count < total && free_columns >= more_columns)
         buttons[count++] = more;
     return count;
 }

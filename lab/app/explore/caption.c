@@ -15,7 +15,7 @@ struct caption_source {
     const struct explore_row *row; /* The selected row. */
     int tab;                       /* The control whose rows a placeholder may name. */
     enum language language;
-    bool lacks_figure;
+    bool is_figure_missing;
 };
 
 static bool expand_caption_placeholder(void *user, const char *placeholder, struct text *to)
@@ -38,8 +38,9 @@ static bool expand_caption_placeholder(void *user, const char *placeholder, stru
     }
     const struct explore_row *row = colon ? explore_find_row(source->explore, &plan) : source->row;
     int probe = experiment_find_measured_metric(experiment, colon ? colon + 1 : placeholder);
-    source->lacks_figure |= source->row->is_live && !(explore_row_has_figures(row) &&
-                                                      bitset_contains(row->result.known, probe));
+    source->is_figure_missing |=
+        source->row->is_live &&
+        !(explore_row_has_figures(row) && bitset_contains(row->result.known_probes, probe));
     explore_append_figure(to, experiment, row, probe, source->language);
     return true;
 }
@@ -52,7 +53,7 @@ static bool fill_caption(struct explore_caption *caption, struct caption_source 
                  expand_caption_placeholder, &source);
     lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
                  expand_caption_placeholder, &source);
-    return !source.lacks_figure;
+    return !source.is_figure_missing;
 }
 
 /* --- Generated text --------------------------------------------------------------------------- */
@@ -63,8 +64,8 @@ static void append_downtime_amount(struct text *to, uint64_t downtime_ns, enum l
     explore_append_metric_value(to, METRIC_DOWNTIME, value, language);
 }
 
-static void append_own_downtime(struct text *to, const struct experiment_result *result,
-                                enum language language)
+static void append_fault_downtime(struct text *to, const struct experiment_result *result,
+                                  enum language language)
 {
     append_downtime_amount(to, result->damage.downtime_ns - result->baseline.downtime_ns, language);
 }
@@ -85,7 +86,7 @@ static void append_service_clause(struct text *to, const struct experiment_resul
 {
     int64_t failed = result->damage.failed - result->baseline.failed;
     char downtime[EXPLORE_LABEL_BYTES] = "";
-    append_own_downtime(&TEXT(downtime), result, language);
+    append_fault_downtime(&TEXT(downtime), result, language);
     if (result->damage.is_down && result->baseline.is_down)
         text_printf(
             to,
@@ -112,11 +113,11 @@ static void append_service_clause(struct text *to, const struct experiment_resul
     text_add(to, ".");
 }
 
-static const char *name_lost_item(const struct trial_snapshot *snapshot, enum language language)
+static const char *lost_item_noun(const struct trial_snapshot *snapshot, enum language language)
 {
-    if (snapshot && explore_counts_orders(&snapshot->look))
+    if (snapshot && explore_counts_orders(&snapshot->current))
         return tr(language, "order", "주문");
-    if (snapshot && snapshot->look.status.lost_unit != STATUS_WRITES)
+    if (snapshot && snapshot->current.status.lost_unit != STATUS_WRITES)
         return tr(language, "message", "메시지");
     return tr(language, "write", "쓰기");
 }
@@ -133,7 +134,7 @@ static void append_loss_clause(struct text *to, const struct caption_source *sou
     if (lost > 0)
         TEXT_TEMPLATE(to, tr(language, "{0} {3}{1}{2} lost and ", "{1} {0}건이 {3}유실됐고, "),
                       GROUPED((uint64_t)lost),
-                      name_lost_item(source->explore->player.snapshot, language),
+                      lost_item_noun(source->explore->player.snapshot, language),
                       lost == 1 ? " was" : "s were",
                       result->baseline.lost ? tr(language, "more ", "더 ") : "");
     else if (is_harmful)
@@ -143,7 +144,7 @@ static void append_loss_clause(struct text *to, const struct caption_source *sou
 }
 
 /* Each clause counts from the latest fault, so the sentence is true after any others. */
-static void append_own_cost(struct text *to, const struct caption_source *source, int fault)
+static void append_fault_impact(struct text *to, const struct caption_source *source, int fault)
 {
     const struct experiment *experiment = source->explore->experiment;
     const struct explore_row *row = source->row;
@@ -186,10 +187,10 @@ void explore_make_running_caption(struct explore_caption *caption, const struct 
     if (row->shown_outcome.phase && fill_caption(caption, source, &row->shown_outcome.phase->text))
         return;
     *caption = (struct explore_caption){0};
-    if (row->shown_outcome.has_recovered && !row->present.is_down) {
+    if (row->shown_outcome.has_recovered && !row->latest.is_down) {
         char downtime[EXPLORE_LABEL_BYTES] = "";
         struct text headline = TEXT(caption->headline);
-        append_own_downtime(&TEXT(downtime), &row->shown.result, model->language);
+        append_fault_downtime(&TEXT(downtime), &row->shown.result, model->language);
         text_printf(&headline,
                     tr(model->language, "The service responds again after %s of downtime",
                        "%s 동안 중단됐던 서비스가 다시 응답합니다"),
@@ -213,11 +214,11 @@ static const struct experiment_headline *find_result_headline(const struct capti
 {
     const struct explore *explore = source->explore;
     const struct explore_row *row = source->row;
-    const struct experiment_headline *present =
+    const struct experiment_headline *current =
         headline_find(explore->experiment, &row->plan, &row->result, explore->position.tab);
     if (!explore->player.snapshot || !has_fault ||
-        !explore->player.rows[0]->shown_outcome.is_settled || (present && present->last_actions))
-        return present;
+        !explore->player.rows[0]->shown_outcome.is_settled || (current && current->last_actions))
+        return current;
     const struct live_outcome *outcome = &explore->player.rows[0]->shown_outcome;
     struct experiment_result settled = row->result;
     memcpy(settled.conditions, outcome->settled_conditions, sizeof settled.conditions);
@@ -251,17 +252,17 @@ static bool make_result_caption(struct explore_caption *caption, struct caption_
      * gives the numbers. */
     if (has_text && headline->last_actions) {
         if (!caption->detail[0])
-            append_own_cost(&TEXT(caption->detail), &source, latest);
+            append_fault_impact(&TEXT(caption->detail), &source, latest);
         return true;
     }
     const struct explore_caption authored = *caption;
     text_printf(&TEXT_CLEARED(caption->detail), "%s%s%s", authored.headline,
                 authored.detail[0] ? " " : "", authored.detail);
-    append_own_cost(&TEXT_CLEARED(caption->headline), &source, latest);
+    append_fault_impact(&TEXT_CLEARED(caption->headline), &source, latest);
     return true;
 }
 
-static bool has_result_to_state(const struct explore *explore, const struct explore_row *row)
+static bool has_result_caption(const struct explore *explore, const struct explore_row *row)
 {
     const struct player *player = &explore->player;
     if (!row->is_live && (!row->plan.moment_ns || !player->snapshot))
@@ -298,7 +299,7 @@ static const struct experiment_stop *find_described_stop(const struct explore *e
     /* A replay keeps the previous frame until it has rewound, so it must not begin with its
      * final caption. */
     bool is_at_stop = row->now_ns == moment_ns && explore->player.clock_ns >= moment_ns;
-    return is_at_stop || explore_shows_stop_at_once(explore, stop) ? stop : NULL;
+    return is_at_stop || explore_stop_is_immediate(explore, stop) ? stop : NULL;
 }
 
 /* Returns NULL if the learner can continue as usual. */
@@ -337,11 +338,11 @@ void explore_make_caption(struct explore_caption *caption, const struct model *m
         stop = find_described_stop(explore, row);
         source.tab = stop ? stop->tab : EXPERIMENT_NONE;
         if (!(stop && fill_caption(caption, source, &stop->text)) &&
-            !(has_result_to_state(explore, row) && make_result_caption(caption, source)))
+            !(has_result_caption(explore, row) && make_result_caption(caption, source)))
             explore_make_running_caption(caption, model);
         if (describe_end_of_run(explore, language))
             text_add(&TEXT_CLEARED(caption->detail), describe_end_of_run(explore, language));
-    } else if (stop && !stop->text.quotes_figures && explore_shows_stop_at_once(explore, stop)) {
+    } else if (stop && !stop->text.quotes_metrics && explore_stop_is_immediate(explore, stop)) {
         fill_caption(caption, source, &stop->text);
     } else {
         caption->is_pending = true;

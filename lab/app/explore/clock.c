@@ -41,7 +41,7 @@ static uint64_t choose_start_ns(const struct explore *explore, uint64_t pause_ns
     if (plan->fault_count)
         return subtract_played_seconds(explore, plan_get_last_fault_ns(plan), LEAD_IN_SECONDS);
     if (pause_ns != PLAYER_PAUSE_WHEN_SETTLED || explore->player.has_outcome ||
-        (stop && !stop->text.quotes_figures))
+        (stop && !stop->text.quotes_metrics))
         return warm_ns;
     return max_u64(warm_ns,
                    subtract_played_seconds(explore, plan_get_end_ns(explore->experiment, plan),
@@ -101,7 +101,7 @@ void explore_follow_position(struct explore *explore, const struct explore_posit
         return;
     if (keeps_clock && !was_clip && !player->is_clip && previous->stop == explore->position.stop) {
         /* The result of the other row may come later than the one at which the clock has paused. */
-        if (player->has_paused_itself || (player->is_playing && player->pause_ns != TIME_NEVER))
+        if (player->is_auto_paused || (player->is_playing && player->pause_ns != TIME_NEVER))
             player_play(player, has_result || is_at_stop
                                     ? min_u64(pause_ns, PLAYER_PAUSE_WHEN_SETTLED)
                                     : TIME_NEVER);
@@ -121,7 +121,7 @@ void explore_move_clock(struct explore *explore, uint64_t time_ns)
     struct player *player = &explore->player;
     uint64_t pause_ns = choose_pause_ns(explore);
     player_seek(player, time_ns);
-    player->has_paused_itself = false;
+    player->is_auto_paused = false;
     player->pause_ns = is_clock_past(explore, pause_ns) ? TIME_NEVER : pause_ns;
 }
 
@@ -156,10 +156,10 @@ void explore_toggle_pause(struct model *model)
         player_play(player, player->pause_ns);
 }
 
-bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop)
+bool explore_stop_is_immediate(const struct explore *explore, const struct experiment_stop *stop)
 {
     bool is_introduction =
-        !stop->text.quotes_figures && (stop == explore->tour->stops || explore->player.is_clip);
+        !stop->text.quotes_metrics && (stop == explore->tour->stops || explore->player.is_clip);
     return !stop->plan.fault_count && (!explore->player.has_outcome || is_introduction);
 }
 
@@ -173,5 +173,5 @@ bool explore_awaits_result(const struct explore *explore)
         explore->player.pause_ns == TIME_NEVER)
         return false;
     return explore->is_live && player_awaits_result(&explore->player) &&
-           !(stop && explore_shows_stop_at_once(explore, stop));
+           !(stop && explore_stop_is_immediate(explore, stop));
 }

@@ -13,7 +13,7 @@
 #define MAX_CHART_ROWS     3
 
 /* The sections of the screen, from top to bottom. */
-enum explore_part {
+enum explore_section {
     EXPLORE_CAPTION,
     EXPLORE_CAPTION_GAP,
     EXPLORE_PICTURE,
@@ -26,7 +26,7 @@ enum explore_part {
     EXPLORE_TABLE_GAP,
     EXPLORE_BUTTON,
     EXPLORE_BUTTON_GAP,
-    EXPLORE_PARTS
+    EXPLORE_SECTIONS
 };
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -34,20 +34,20 @@ enum explore_part {
 /* A tour has room for all rows of its last stop, so that nothing moves as they appear. */
 static int count_table_values(const struct explore *explore)
 {
-    int count = explore_list_values(explore, (int[EXPERIMENT_VALUES]){0}), final = 0;
+    int count = explore_list_values(explore, (int[EXPERIMENT_VALUES]){0}), final_count = 0;
     int tab = explore_is_touring(explore) ? explore->tour->stops[explore->tour->stop_count - 1].tab
                                           : EXPERIMENT_NONE;
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
-        final += !bitset_contains(
+        final_count += !bitset_contains(
             explore->hidden.values[tab] | explore->experiment->unlisted.values[tab], i);
-    return ui_max(MIN_TABLE_VALUES, ui_max(count, final));
+    return ui_max(MIN_TABLE_VALUES, ui_max(count, final_count));
 }
 
-static int sum_part_heights(const int rows[EXPLORE_PARTS])
+static int sum_section_heights(const int rows[EXPLORE_SECTIONS])
 {
     int total = 0;
-    for (int i = 0; i < EXPLORE_PARTS; i++)
+    for (int i = 0; i < EXPLORE_SECTIONS; i++)
         total += rows[i];
     return total;
 }
@@ -71,8 +71,8 @@ static int count_time_axis_rows(const struct explore *explore)
     return explore_get_current_picture(explore)->has_time_axis ? 2 : 0;
 }
 
-static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
-                                       const struct canvas *canvas, int caption_rows)
+static void set_preferred_heights(int rows[EXPLORE_SECTIONS], const struct explore *explore,
+                                  const struct canvas *canvas, int caption_rows)
 {
     bool has_timeline = !explore->player.is_clip;
     int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
@@ -97,16 +97,16 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
 }
 
 /* Shrinks the sections in this order until all of them fit. Any spare rows go to the table. */
-static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
-                             const struct canvas *canvas, int available)
+static void fit_section_heights(int rows[EXPLORE_SECTIONS], const struct explore *explore,
+                                const struct canvas *canvas, int available)
 {
     int values = count_table_values(explore), charts = count_charts(explore);
     int small_picture = SMALL_PICTURE_ROWS + count_time_axis_rows(explore);
     bool is_padded = canvas->large || canvas->phone;
     const struct {
-        enum explore_part part;
+        enum explore_section part;
         int min;
-        bool is_whole; /* The section cannot use a height in between. */
+        bool is_all_or_nothing; /* The section cannot use a height in between. */
     } cuts[] = {{EXPLORE_CHARTS, 2 * charts, true},
                 {EXPLORE_TABLE_GAP, !is_padded, false},
                 {EXPLORE_PICTURE_GAP, 0, false},
@@ -128,11 +128,12 @@ static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *expl
                 {EXPLORE_TABLE, 3, false},
                 {EXPLORE_CAPTION, 2, false}};
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        int excess = sum_part_heights(rows) - available, *part = &rows[cuts[i].part];
-        if (excess > 0 && *part > cuts[i].min)
-            *part = cuts[i].is_whole ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
+        int excess = sum_section_heights(rows) - available, *section = &rows[cuts[i].part];
+        if (excess > 0 && *section > cuts[i].min)
+            *section =
+                cuts[i].is_all_or_nothing ? cuts[i].min : ui_max(cuts[i].min, *section - excess);
     }
-    rows[EXPLORE_TABLE] += ui_max(0, available - sum_part_heights(rows));
+    rows[EXPLORE_TABLE] += ui_max(0, available - sum_section_heights(rows));
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -143,47 +144,47 @@ void explore_format_caption(struct text *to, const struct model *model, const st
 {
     struct explore_caption caption;
     explore_make_caption(&caption, model);
-    bool breaks =
+    bool needs_newline =
         ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
         (canvas->phone ? PHONE_CAPTION_ROWS : 2);
     text_printf(to, UI_STYLED("%s") "%s%s",
                 UI_LETTER(caption.is_pending ? STYLE_MUTED : STYLE_STRONG), caption.headline,
                 !caption.detail[0] ? ""
-                : breaks           ? "\n"
+                : needs_newline    ? "\n"
                                    : " ",
                 caption.detail);
 }
 
 /* The picture's own click targets, such as a handshake, take priority. */
 static void mark_component_target(const struct frame_context *frame, struct canvas *canvas,
-                                  const struct ui_part *part)
+                                  const struct ui_region *element)
 {
     const struct part *component =
-        part->box.component ? look_part(frame->looks[0], part->box.component) : NULL;
+        element->box.component ? look_part(frame->looks[0], element->box.component) : NULL;
     if (!component || !explore_has_component_menu(explore_get_state(frame->model), component->id))
         return;
-    for (int row = part->area.row; row < part->area.row + part->area.rows; row++)
-        for (int column = part->area.column; column < part->area.column + part->area.columns;
-             column++)
+    for (int row = element->area.row; row < element->area.row + element->area.rows; row++)
+        for (int column = element->area.column;
+             column < element->area.column + element->area.columns; column++)
             if (canvas_spot_at(canvas, row, column).kind != SPOT_ITEM)
                 canvas_spot(
                     canvas, row, column, 1, 1,
                     (struct spot){SPOT_ITEM, EXPLORE_FIRST_COMPONENT + (int32_t)component->id});
 }
 
-static void draw_stage_picture_in_area(struct frame_context *frame, struct canvas *canvas,
-                                       struct rect area)
+static void draw_picture_in_area(struct frame_context *frame, struct canvas *canvas,
+                                 struct rect area)
 {
-    struct canvas part;
-    if (!ui_part_begin(&part, canvas, area))
+    struct canvas subcanvas;
+    if (!ui_part_begin(&subcanvas, canvas, area))
         return;
     struct ui_parts parts = {.keeps_legends = true};
-    part.parts = &parts;
-    part.origin_row = part.origin_column = 0;
-    picture_draw_stage(frame, &part);
+    subcanvas.parts = &parts;
+    subcanvas.origin_row = subcanvas.origin_column = 0;
+    picture_draw_frame(frame, &subcanvas);
     for (int i = parts.count; i-- > 0;)
-        mark_component_target(frame, &part, &parts.list[i]);
-    ui_part_end(&part, canvas, area);
+        mark_component_target(frame, &subcanvas, &parts.list[i]);
+    ui_part_end(&subcanvas, canvas, area);
 }
 
 static void draw_button_row(const struct model *model, struct canvas *canvas, struct rect area)
@@ -213,7 +214,7 @@ void explore_draw_preview(const struct model *model, struct canvas *canvas)
     if (stepper && !stepper->error.id)
         stepper_draw_requests(model, canvas, ui_whole(canvas), NULL);
     else if (explore_prepare_stage_from_snapshot(&frame, model))
-        picture_draw_stage(&frame, canvas);
+        picture_draw_frame(&frame, canvas);
 }
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
@@ -221,8 +222,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     static struct frame_context frame; /* It is too large for the stack. */
     const struct explore *explore = explore_get_state(model);
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
-    struct rect areas[EXPLORE_PARTS];
-    int rows[EXPLORE_PARTS];
+    struct rect areas[EXPLORE_SECTIONS];
+    int rows[EXPLORE_SECTIONS];
     if (!explore->experiment)
         return;
     if (tradeoffs_is_open(explore)) {
@@ -234,15 +235,15 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
         return;
     }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
-    set_preferred_part_heights(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
-    fit_part_heights(rows, explore, canvas, body.rows);
-    for (int i = 0, row = body.row; i < EXPLORE_PARTS; row += rows[i++])
+    set_preferred_heights(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
+    fit_section_heights(rows, explore, canvas, body.rows);
+    for (int i = 0, row = body.row; i < EXPLORE_SECTIONS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
     if (explore_prepare_stage_from_snapshot(&frame, model))
-        draw_stage_picture_in_area(&frame, canvas, areas[EXPLORE_PICTURE]);
+        draw_picture_in_area(&frame, canvas, areas[EXPLORE_PICTURE]);
     if (rows[EXPLORE_TIMELINE])
         explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);
     if (!hides_charts(explore))

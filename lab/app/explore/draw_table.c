@@ -32,7 +32,7 @@ struct table_view {
     int measures[EXPERIMENT_MEASURES], ends[EXPERIMENT_MEASURES], measure_count;
     int label_end;
     bool has_strips, is_large;
-    bool has_fault; /* The `before` columns have stopped changing. */
+    bool has_fault; /* The `before_fault` columns have stopped changing. */
     struct live_chart strip;
     int64_t max; /* The top of the scale that all rows share. */
 };
@@ -49,7 +49,7 @@ static void append_column_heading(struct text *to, const struct experiment *expe
                                   bool has_fault, bool is_large, enum language language)
 {
     text_add(to, experiment->measures[measure].label.in[language]);
-    if (has_fault && experiment->probes[experiment->measures[measure].probe].before)
+    if (has_fault && experiment->probes[experiment->measures[measure].probe].before_fault)
         text_add(to, is_large ? tr(language, " (before)", "(장애 전)") : "*");
 }
 
@@ -140,14 +140,14 @@ static void lay_out_figure_columns(struct table_view *view, const struct canvas 
     int widths[EXPERIMENT_MEASURES], labels = 0, gap = get_column_gap(canvas), total = 0;
     for (int i = 0; i < view->line_count; i++)
         labels = ui_max(labels, ui_width(view->lines[i].label));
-    int room = view->columns->figures_end - view->columns->label - labels;
+    int available = view->columns->figures_end - view->columns->label - labels;
     if (view->has_strips &&
         !canvas->phone) /* A wide figure may cover the last columns of the axis. */
-        room = view->columns->figures_end - view->columns->end + gap + 1;
+        available = view->columns->figures_end - view->columns->end + gap + 1;
     for (int i = 0; i < view->measure_count; i++) {
         widths[i] = measure_figure_column(view, view->measures[i]);
         total += gap + widths[i];
-        if (i > 0 && total > room)
+        if (i > 0 && total > available)
             view->measure_count = i;
     }
     view->label_end = view->columns->figures_end;
@@ -163,20 +163,20 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
         return 0;
     const struct experiment_measure *measure =
         &view->explore->experiment->measures[view->measures[0]];
-    return experiment_result_has_figure(&row->result, measure)
-               ? row->result.figures[measure->probe].number
+    return experiment_result_has_value(&row->result, measure)
+               ? row->result.values[measure->probe].number
                : 0;
 }
 
 /* Builds the line's strip chart, and returns the maximum of its scale. */
-static int64_t take_line_strip(const struct table_view *view, struct table_line *line)
+static int64_t build_line_strip(const struct table_view *view, struct table_line *line)
 {
     struct experiment_plan plan = view->explore->position.plan;
     if (!explore_row_has_figures(line->row))
         return 0;
     plan.values[view->explore->position.tab] = (uint8_t)line->value;
-    live_chart_take_series(&line->strip, &view->strip,
-                           player_find_row(&view->explore->player, &plan), &view->columns->axis);
+    live_chart_build_series(&line->strip, &view->strip,
+                            player_find_row(&view->explore->player, &plan), &view->columns->axis);
     return line->strip.series.max;
 }
 
@@ -198,14 +198,14 @@ static void build_table_view(struct table_view *view, const struct model *model,
         struct table_line *line = &view->lines[i];
         bool is_selected = values[i] == position->plan.values[position->tab];
         line->value = values[i];
-        if (!explore_is_result_hidden_by_tour(explore, values[i]))
-            line->row = explore_find_table_row_for_value(explore, values[i]);
+        if (!explore_tour_hides_result(explore, values[i]))
+            line->row = explore_find_value_row(explore, values[i]);
         explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
                                    position->tab, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
         view->result_count += explore_row_has_figures(line->row);
         int64_t top =
-            view->has_strips ? take_line_strip(view, line) : get_row_bar_value(view, line->row);
+            view->has_strips ? build_line_strip(view, line) : get_row_bar_value(view, line->row);
         view->max = top > view->max ? top : view->max;
     }
     lay_out_figure_columns(view, canvas);
@@ -215,7 +215,7 @@ static void build_table_view(struct table_view *view, const struct model *model,
 static int find_latest_skipped_fault(const struct explore_row *row)
 {
     for (int i = explore_row_has_figures(row) ? row->plan.fault_count : 0; i-- > 0;)
-        if (bitset_contains(row->result.skipped, i) &&
+        if (bitset_contains(row->result.skipped_faults, i) &&
             row->plan.faults[i].action != EXPERIMENT_REPAIR)
             return i;
     return EXPERIMENT_NONE;
@@ -250,7 +250,7 @@ static bool is_figure_red(const struct table_view *view, const struct explore_ro
 {
     const struct experiment_measure *measure =
         &view->explore->experiment->measures[view->measures[index]];
-    return experiment_result_meets_condition(&row->result, measure->red) ||
+    return experiment_result_meets_condition(&row->result, measure->red_condition) ||
            experiment_result_is_still_down(&row->result, measure->probe);
 }
 
@@ -273,7 +273,7 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
                            const struct table_line *line)
 {
     const struct explore_row *row = line->row;
-    if (explore_is_result_hidden_by_tour(view->explore, line->value))
+    if (explore_tour_hides_result(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
@@ -339,7 +339,7 @@ static void draw_column_headings(const struct table_view *view, struct canvas *c
                               view->is_large, view->language);
         ui_right(canvas, area.row, view->ends[i], STYLE_MUTED, heading);
         has_star |= view->has_fault && !view->is_large &&
-                    experiment->probes[experiment->measures[view->measures[i]].probe].before;
+                    experiment->probes[experiment->measures[view->measures[i]].probe].before_fault;
     }
     if (above || below)
         column =
@@ -359,22 +359,23 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
 {
     struct table_view view;
     build_table_view(&view, model, canvas, columns);
-    int room = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
-    while (pitch > 1 && pitch * view.line_count > room)
+    int available = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
+    while (pitch > 1 && pitch * view.line_count > available)
         pitch--;
-    int visible = ui_min(view.line_count, room);
+    int visible = ui_min(view.line_count, available);
     int first = ui_max(0, ui_min(view.selected - visible / 2, view.line_count - visible));
     /* Padding needs a free row on each side, which the last row may lack at a pitch of 2. */
     bool is_stacked = canvas->phone && view.has_strips && pitch > 1;
     int top = area.row + 1 + (pitch > 1 && !is_stacked), end = area.row + area.rows;
     draw_column_headings(&view, canvas, area, first, view.line_count - visible - first);
     for (int i = 0; i < visible; i++) {
-        struct rect slab = {top + i * pitch, area.column, 1 + is_stacked, area.columns};
+        struct rect background = {top + i * pitch, area.column, 1 + is_stacked, area.columns};
         if (first + i == view.selected)
-            ui_slab(canvas, slab, STYLE_SURFACE, pitch > 1 && !is_stacked && slab.row + 1 < end);
+            ui_fill_panel(canvas, background, STYLE_SURFACE,
+                          pitch > 1 && !is_stacked && background.row + 1 < end);
         else if (pitch == TAP_ROWS)
-            ui_slab(canvas, slab, STYLE_BAND, !is_stacked);
-        draw_value_row(&view, canvas, slab.row, first + i, pitch);
+            ui_fill_panel(canvas, background, STYLE_BAND, !is_stacked);
+        draw_value_row(&view, canvas, background.row, first + i, pitch);
     }
     /* The padding of the selected row would erase the targets of its neighbors. */
     for (int i = 0; i < visible; i++)

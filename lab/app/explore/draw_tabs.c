@@ -42,18 +42,18 @@ static bool is_value_amended(const struct experiment *experiment,
                              const struct experiment_plan *plan, int control)
 {
     for (int i = 0; i < experiment->command_count; i++) {
-        const struct experiment_commands *also = &experiment->commands[i];
-        if (also->control > control && also->when.values[control] &&
-            plan->values[also->control] == also->value &&
-            plan_has_control(experiment, plan, also->control) &&
-            plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &also->when))
+        const struct experiment_commands *commands = &experiment->commands[i];
+        if (commands->control > control && commands->when.values[control] &&
+            plan->values[commands->control] == commands->value &&
+            plan_has_control(experiment, plan, commands->control) &&
+            plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &commands->when))
             return true;
     }
     return false;
 }
 
 /* A value's real configuration syntax would distract from a tour, so it appears only afterwards. */
-static const char *get_config_syntax_of_selected_value(const struct explore *explore)
+static const char *selected_config_syntax(const struct explore *explore)
 {
     int tab = explore->position.tab;
     const struct experiment_control *control = &explore->experiment->controls[tab];
@@ -61,11 +61,11 @@ static const char *get_config_syntax_of_selected_value(const struct explore *exp
         return NULL;
     return explore_is_touring(explore) || (explore->position.uses_edits && control->changes_code)
                ? NULL
-               : control->values[explore->position.plan.values[tab]].real;
+               : control->values[explore->position.plan.values[tab]].real_name;
 }
 
 /* In the stepper, the arrow keys run the requests' lines. */
-static struct spot get_tab_arrow_click_target(const struct model *model, int by)
+static struct spot tab_arrow_target(const struct model *model, int by)
 {
     if (explore_get_state(model)->stepper)
         return spot_key(by < 0 ? "Shift Tab" : "Tab");
@@ -89,11 +89,10 @@ static void draw_phone_tab(const struct model *model, struct canvas *canvas, str
     column = ui_printf(canvas, area.row, column + 1, 0, STYLE_TEXT,
                        UI_YOU("›") " " UI_MUTED("%d/%d"), tabs->selected + 1, tabs->count);
     ui_right(canvas, area.row, end - 1, STYLE_CODE,
-             UI_FIT(end - column - 3, get_config_syntax_of_selected_value(explore)));
-    canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS,
-                get_tab_arrow_click_target(model, -1));
+             UI_FIT(end - column - 3, selected_config_syntax(explore)));
+    canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS, tab_arrow_target(model, -1));
     canvas_spot(canvas, area.row - 1, TAP_COLUMNS, TAP_ROWS, end - TAP_COLUMNS,
-                get_tab_arrow_click_target(model, 1));
+                tab_arrow_target(model, 1));
 }
 
 void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area)
@@ -120,8 +119,7 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         ui_rule(canvas, area.row + 1, area.column, area.columns);
     if (first > 0) {
         column = 1 + ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD, "‹");
-        canvas_spot(canvas, area.row, area.column, area.rows, 2,
-                    get_tab_arrow_click_target(model, -1));
+        canvas_spot(canvas, area.row, area.column, area.rows, 2, tab_arrow_target(model, -1));
     }
     for (int i = first; i < end; i++) {
         int start = column;
@@ -134,16 +132,16 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
     }
     if (end < tabs.count) {
         ui_right(canvas, area.row, right, STYLE_YOU | STYLE_BOLD, "›");
-        canvas_spot(canvas, area.row, right - 2, area.rows, 2,
-                    get_tab_arrow_click_target(model, 1));
+        canvas_spot(canvas, area.row, right - 2, area.rows, 2, tab_arrow_target(model, 1));
         column = right;
     }
-    const char *real = get_config_syntax_of_selected_value(explore_get_state(model));
-    if (real && ui_width(real) < right - column) {
-        ui_right(canvas, area.row, right - 1, STYLE_CODE, real);
-    } else if (real && area.rows > 1 && ui_width(real) + 3 <= area.columns) {
+    const char *config_syntax = selected_config_syntax(explore_get_state(model));
+    if (config_syntax && ui_width(config_syntax) < right - column) {
+        ui_right(canvas, area.row, right - 1, STYLE_CODE, config_syntax);
+    } else if (config_syntax && area.rows > 1 && ui_width(config_syntax) + 3 <= area.columns) {
         /* A long configuration line interrupts the rule instead, and the selected tab keeps its
          * color. */
-        ui_printf(canvas, area.row + 1, right - ui_width(real) - 2, 0, STYLE_CODE, " %s ", real);
+        ui_printf(canvas, area.row + 1, right - ui_width(config_syntax) - 2, 0, STYLE_CODE, " %s ",
+                  config_syntax);
     }
 }

@@ -44,7 +44,7 @@ static void add_fault_markers(struct timeline_markers *markers, const struct exp
             explore->experiment->actions[fault->action].is_harmful ? STYLE_BAD : STYLE_YOU;
         operation_append_label(&text, explore->experiment, &row->plan, row->result.operations[i],
                                language);
-        if (bitset_contains(row->result.skipped, i)) {
+        if (bitset_contains(row->result.skipped_faults, i)) {
             text_add(&text, tr(language, " (skipped)", "(미적용)"));
             style = STYLE_MUTED;
         }
@@ -61,7 +61,7 @@ static void add_repair_markers(struct timeline_markers *markers, const struct ex
     for (int i = row->plan.fault_count; i-- > 0;) {
         const struct experiment_fault *fault = &row->plan.faults[i];
         int column = live_axis_find_column(axis, fault->time_ns);
-        if (fault->action != EXPERIMENT_REPAIR || bitset_contains(row->result.skipped, i) ||
+        if (fault->action != EXPERIMENT_REPAIR || bitset_contains(row->result.skipped_faults, i) ||
             !add_timeline_marker(markers, column, STYLE_GOOD, label))
             continue;
         struct ui_marker *marker = &markers->items[markers->count - 1];
@@ -79,16 +79,16 @@ static void add_event_markers(struct timeline_markers *markers, const struct exp
     bool marks_snapshots =
         live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
     int snapshots = 0;
-    for (uint32_t i = snapshot->news_count; i-- > 0;) {
-        const struct news *news = &snapshot->news[i];
-        int column = live_axis_find_column(axis, news->time_ns);
-        if (news->what == TRACE_FAILOVER_END ||
-            (news->what == TRACE_ADDRESS_TAKEN && news->time_ns > SECOND_NS))
+    for (uint32_t i = snapshot->event_count; i-- > 0;) {
+        const struct news *event = &snapshot->events[i];
+        int column = live_axis_find_column(axis, event->time_ns);
+        if (event->what == TRACE_FAILOVER_END ||
+            (event->what == TRACE_ADDRESS_TAKEN && event->time_ns > SECOND_NS))
             add_timeline_marker(markers, column, STYLE_GOOD, tr(language, "Failover", "페일오버"));
-        else if (news->what == TRACE_OOM_KILL || news->what == TRACE_HEAP_FULL)
+        else if (event->what == TRACE_OOM_KILL || event->what == TRACE_HEAP_FULL)
             add_timeline_marker(markers, column, STYLE_BAD,
                                 tr(language, "Out of memory", "메모리 부족"));
-        else if (news->what == TRACE_SNAPSHOTTED && marks_snapshots &&
+        else if (event->what == TRACE_SNAPSHOTTED && marks_snapshots &&
                  snapshots < MAX_SNAPSHOT_MARKERS)
             snapshots += add_timeline_marker(markers, column, STYLE_GOOD,
                                              snapshots ? "" : tr(language, "Snapshot", "스냅샷"));
@@ -224,7 +224,7 @@ void explore_draw_charts(const struct model *model, struct canvas *canvas, struc
         if (ui_width(label) >= columns->scale - area.column)
             label = charts[i].short_label.in[model->language];
         ui_text_ellipsis(canvas, line, area.column, columns->scale - 1, STYLE_TEXT, label);
-        live_chart_take_series(&series, &charts[i], row, &columns->axis);
+        live_chart_build_series(&series, &charts[i], row, &columns->axis);
         ui_area_chart(canvas, plot, &series.series);
         live_chart_append_figure(&TEXT(figure), &charts[i], row, room, model->language);
         ui_text(canvas, line, end - room, 0, STYLE_MUTED, UI_FIT(room, figure));

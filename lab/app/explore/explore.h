@@ -34,9 +34,9 @@ struct explore_host {
 /* Everything that a key can change. */
 struct explore_position {
     struct experiment_plan plan;
-    int tab;           /* The selected control, or EXPERIMENT_NONE while a tour has not revealed any. */
-    int stop;          /* The tour's stop, or EXPERIMENT_NONE. */
-    int scene_number;  /* The scene to which the main button has led, from 1, or 0. */
+    int tab;  /* The selected control, or EXPERIMENT_NONE while a tour has not revealed any. */
+    int stop; /* The tour's stop, or EXPERIMENT_NONE. */
+    int scene_number; /* The scene to which the main button has led, from 1, or 0. */
     /* The time at which the position was left, which is restored on returning to it. */
     uint64_t clock_ns;
 
@@ -100,7 +100,7 @@ static inline bool explore_is_shown(const struct model *model)
 struct explore_options {
     const struct explore_host *host;
     const struct experiment_tour *tour;
-    bool starts_tour;
+    bool start_tour;
     struct experiment_mask hidden;
     const struct explore_position *position; /* NULL: the defaults, or the tour's first stop. */
 };
@@ -116,7 +116,7 @@ bool explore_resume(struct model *model); /* Returns false if Explore was not su
 void explore_switch_experiment(struct explore *explore, struct experiment *experiment);
 /* Cancels all runs and starts them again with these numbers. Returns false with the reason. */
 bool explore_set_fields(struct explore *explore, const struct script_fields *fields,
-                        enum language language, struct text *why);
+                        enum language language, struct text *error_text);
 /* Makes the rows of the present position the ones that are computed. */
 void explore_request_rows(struct explore *explore);
 bool explore_is_computing(const struct explore *explore); /* The table is not complete yet. */
@@ -154,10 +154,9 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
 /* Returns whether the action's key works. The action also has a button only if the tab lists it. */
 bool explore_is_action_visible(const struct explore *explore, int action);
 /* Whether the tour's next button reveals this value of the selected setting. */
-bool explore_is_result_hidden_by_tour(const struct explore *explore, int value);
+bool explore_tour_hides_result(const struct explore *explore, int value);
 /* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
-const struct explore_row *explore_find_table_row_for_value(const struct explore *explore,
-                                                           int value);
+const struct explore_row *explore_find_value_row(const struct explore *explore, int value);
 const struct explore_row *explore_get_selected_row(const struct explore *explore);
 const struct explore_row *explore_find_row(const struct explore *explore,
                                            const struct experiment_plan *plan);
@@ -172,7 +171,7 @@ struct explore_step {
         EXPLORE_NEXT_VALUE,
         EXPLORE_NEXT_TAB,
         EXPLORE_NEXT_SCENE,
-        EXPLORE_JOIN_SCENE,  /* The scene keeps the learner's other settings. */
+        EXPLORE_JOIN_SCENE, /* The scene keeps the learner's other settings. */
         /* Joining the scene needs only its one fault, which is injected now. */
         EXPLORE_SCENE_FAULT,
         EXPLORE_SHOW_TRADEOFFS,
@@ -187,7 +186,7 @@ struct explore_step explore_get_next_step(const struct explore *explore);
 /* Returns the action that the step triggers now, or EXPERIMENT_NONE. */
 int explore_get_step_action(const struct explore *explore, struct explore_step step);
 /* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
-int explore_find_next_int_in_list(const int *list, int count, int current);
+int explore_next_in_list(const int *list, int count, int current);
 
 /* --- Scenes (scenes.c) ------------------------------------------------------------------------ */
 
@@ -206,7 +205,7 @@ void explore_seek(struct model *model, uint64_t time_ns); /* For struct screen. 
 void explore_step_clock(struct model *model, int by);
 void explore_toggle_pause(struct model *model);
 /* Returns whether the stop's text describes no result, and so need not wait for its moment. */
-bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop);
+bool explore_stop_is_immediate(const struct explore *explore, const struct experiment_stop *stop);
 bool explore_awaits_result(const struct explore *explore);
 
 /* --- Text (caption.c, text.c) ----------------------------------------------------------------- */
@@ -272,7 +271,7 @@ void explore_press_main_button(struct model *model);
 /* The stepper's key table also uses these functions. */
 void explore_cycle_tab(struct model *model, int by);
 bool explore_is_phone_sized(const struct model *model);
-enum listing explore_get_optional_key_hint_placement(const struct model *model);
+enum listing explore_optional_key_listing(const struct model *model);
 bool explore_can_undo(const struct model *model);
 bool explore_can_start_tour(const struct model *model);
 void explore_start_tour(struct model *model);
@@ -294,11 +293,11 @@ struct experiment_plan explore_make_shown_plan(const struct explore *explore);
 bool explore_append_url_parameters(struct text *to, const struct explore *explore);
 /* `*control` receives the setting that the argument changes, or EXPERIMENT_NONE. */
 bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
-                            const char *word, int *control, struct error *error);
+                            const char *arg, int *control, struct error *error);
 /* Parses the `SETTING=VALUE`, `KEY@TIME` and `order=` arguments, and the setting to compare,
  * which may be NULL. */
 bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
-                            const char *const *words, int count, const char *compared,
+                            const char *const *args, int count, const char *compared,
                             struct error *error);
 /* Appends a URL and returns true, or else appends a command that opens the same run. */
 bool explore_append_link(struct text *to, const struct explore *explore);
@@ -317,7 +316,7 @@ void explore_open_sandbox(struct model *model);
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Draws only the picture, for the card on the home screen. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
-bool explore_counts_orders(const struct look *look);
+bool explore_counts_orders(const struct look *snapshot);
 /* Returns false before the first frame, and for the stepper. */
 bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const struct model *model);
 

@@ -69,7 +69,7 @@ static void ask_for_number(struct model *model)
 
 /* --- Values and tabs -------------------------------------------------------------------------- */
 
-static int find_adjacent_int_in_list(const int *list, int count, int current, int by)
+static int adjacent_in_list(const int *list, int count, int current, int by)
 {
     int index = 0;
     while (index + 1 < count && list[index] != current)
@@ -103,8 +103,8 @@ void explore_select_adjacent_value(struct model *model, int by)
     }
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
     if (count)
-        select_value(model, find_adjacent_int_in_list(values, count,
-                                                      position->plan.values[position->tab], by));
+        select_value(model,
+                     adjacent_in_list(values, count, position->plan.values[position->tab], by));
 }
 
 void explore_cycle_tab(struct model *model, int by)
@@ -165,7 +165,8 @@ void explore_click_item(struct model *model, int32_t item)
         return;
     }
     if (item > EXPLORE_FIRST_COMPONENT && explore->player.snapshot &&
-        look_part_id(&explore->player.snapshot->look, (uint32_t)item - EXPLORE_FIRST_COMPONENT) &&
+        look_part_id(&explore->player.snapshot->current,
+                     (uint32_t)item - EXPLORE_FIRST_COMPONENT) &&
         explore_has_component_menu(explore, (uint32_t)item - EXPLORE_FIRST_COMPONENT)) {
         explore_open_menu(model);
         explore->menu_component = (uint32_t)item - EXPLORE_FIRST_COMPONENT;
@@ -243,16 +244,16 @@ void explore_start_tour(struct model *model)
 
 /* --- The table of keys ------------------------------------------------------------------------ */
 
-static const char *get_pause_key_label(const struct model *model, uint32_t scroll_most)
+static const char *get_pause_key_label(const struct model *model, uint32_t max_scroll)
 {
     const struct player *player = &explore_get_state(model)->player;
-    (void)scroll_most;
+    (void)max_scroll;
     if (player->is_playing)
         return tr(model->language, "pause", "일시 정지");
     return player_has_ended(player) ? tr(model->language, "play", "재생") : NULL;
 }
 
-static enum listing place_pause_key(const struct model *model)
+static enum listing pause_key_listing(const struct model *model)
 {
     return explore_is_touring(explore_get_state(model)) ? IN_HELP : ON_LINE;
 }
@@ -263,7 +264,7 @@ static bool has_timeline(const struct model *model)
 }
 
 /* A tour keeps the key line short. Everything is still in the help. */
-enum listing explore_get_optional_key_hint_placement(const struct model *model)
+enum listing explore_optional_key_listing(const struct model *model)
 {
     return explore_is_touring(explore_get_state(model)) ? IN_HELP : IF_ROOM;
 }
@@ -288,7 +289,7 @@ static bool can_skip_to_question(const struct model *model)
     return explore_has_next_step(model) && !explore_get_state(model)->host->is_after_questions;
 }
 
-static enum listing get_skip_key_hint_placement(const struct model *model)
+static enum listing skip_key_listing(const struct model *model)
 {
     return explore_get_next_step(explore_get_state(model)).kind == EXPLORE_LEAVE ? IN_HELP
                                                                                  : ON_LINE;
@@ -340,7 +341,7 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
     if (explore_shows_table(model))
         rows[count++] = (struct action){"Y", .words = {"Copy the table", "표 복사"}};
-    if (can_skip_to_question(model) && get_skip_key_hint_placement(model) == ON_LINE)
+    if (can_skip_to_question(model) && skip_key_listing(model) == ON_LINE)
         rows[count++] =
             (struct action){"]", .words = {"Skip to the question", "질문으로 건너뛰기"}};
     return count;
@@ -368,7 +369,7 @@ static const struct action live_picture_keys[] = {
      .here = has_picture_items},
     {"Shift Tab", UNLISTED, .step = cycle_selected_picture_item, .by = -1,
      .here = has_picture_items},
-    EXPLORE_KEY_SKIP(.here = can_skip_to_question, .listed = get_skip_key_hint_placement),
+    EXPLORE_KEY_SKIP(.here = can_skip_to_question, .listed = skip_key_listing),
     {.also = tradeoffs_entry_keys},
     {.also = no_keys, .also_listed_by = explore_list_fault_keys},
     {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
@@ -378,7 +379,7 @@ static const struct action live_picture_keys[] = {
      {"play on", "계속 실행"},
      .call = explore_toggle_pause,
      .says = get_pause_key_label,
-     .listed = place_pause_key,
+     .listed = pause_key_listing,
      .group = KEYS_TIME},
     {",",
      IF_ROOM,
@@ -388,18 +389,18 @@ static const struct action live_picture_keys[] = {
      .second = '<',
      .shown = "< >",
      .here = has_timeline,
-     .listed = explore_get_optional_key_hint_placement,
+     .listed = explore_optional_key_listing,
      .group = KEYS_TIME},
     {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
     EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy table", .here = explore_shows_table,
-                           .listed = explore_get_optional_key_hint_placement),
+                           .listed = explore_optional_key_listing),
     EXPLORE_KEY_COPY_LINK(IN_HELP, .here = NULL),
     {"s",
      IF_ROOM,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
      .here = is_wide_enough_for_sandbox,
-     .listed = explore_get_optional_key_hint_placement},
+     .listed = explore_optional_key_listing},
     EXPLORE_KEY_UNDO(IN_HELP, .here = explore_can_undo),
     {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
     EXPLORE_KEY_MENU(NULL),

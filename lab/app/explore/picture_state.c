@@ -3,19 +3,19 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"
 
-bool explore_counts_orders(const struct look *look)
+bool explore_counts_orders(const struct look *snapshot)
 {
-    const struct part *client = look_user(look);
+    const struct part *client = look_user(snapshot);
     return client && strcmp(client->name, "orders") == 0;
 }
 
-static const char *choose_stage_unit(const struct picture *picture, const struct look *look)
+static const char *choose_picture_unit(const struct picture *picture, const struct look *snapshot)
 {
     if (picture->unit)
         return picture->unit;
-    if (explore_counts_orders(look))
+    if (explore_counts_orders(snapshot))
         return "orders";
-    return figures_users_write(look) ? "writes" : "requests";
+    return figures_users_write(snapshot) ? "writes" : "requests";
 }
 
 bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const struct model *model)
@@ -29,12 +29,12 @@ bool explore_prepare_stage_from_snapshot(struct frame_context *frame, const stru
         return false;
     trial_snapshot_show(snapshot, frame);
     frame->picture = explore_get_current_picture(explore);
-    frame->unit = choose_stage_unit(frame->picture, &snapshot->look);
+    frame->unit = choose_picture_unit(frame->picture, &snapshot->current);
     frame->exploring = true;
     const struct experiment_plan *past = &player->rows[0]->shown.plan;
     uint64_t beats =
         model->reduces_motion ? 0 : player->pace.played_ns * BEATS_PER_SECOND / SECOND_NS;
-    frame->beat = player->is_playing ? 1 + (unsigned)beats : 0;
+    frame->animation_tick = player->is_playing ? 1 + (unsigned)beats : 0;
     frame->fault_ns = past->fault_count ? past->faults[0].time_ns : 0;
     frame->span_ns = player->clip_ns ? player->clip_ns : explore->experiment->length_ns / 2;
     frame->previous_span_ns = explore->previous_span_ns;

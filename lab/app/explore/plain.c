@@ -32,14 +32,14 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     else if (measure == EXPERIMENT_NONE)
         explore_append_value_label(&cell, experiment, &explore->position.plan, tab, value,
                                    language);
-    else if (explore_is_result_hidden_by_tour(explore, value))
+    else if (explore_tour_hides_result(explore, value))
         text_add(&cell, "?");
     else
-        explore_append_measure(&cell, experiment, explore_find_table_row_for_value(explore, value),
+        explore_append_measure(&cell, experiment, explore_find_value_row(explore, value),
                                &experiment->measures[measure], language);
     if (value == EXPERIMENT_NONE && measure != EXPERIMENT_NONE && explore->is_live &&
         explore->player.rows[0]->shown.plan.fault_count &&
-        experiment->probes[experiment->measures[measure].probe].before)
+        experiment->probes[experiment->measures[measure].probe].before_fault)
         text_add(&cell, tr(language, " (before)", "(장애 전)"));
     lesson_plain(to, styled, styled + cell.used);
 }
@@ -47,11 +47,11 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
 static void append_row_note(struct text *to, const struct explore *explore, int value,
                             enum language language)
 {
-    const struct explore_row *row = explore_find_table_row_for_value(explore, value);
+    const struct explore_row *row = explore_find_value_row(explore, value);
     char note[EXPLORE_TEXT_BYTES] = "";
     if (row && row->result.error.id)
         experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
-    else if (!explore_is_result_hidden_by_tour(explore, value))
+    else if (!explore_tour_hides_result(explore, value))
         explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);
     if (note[0])
         text_printf(to, "   (%s)", note);
@@ -69,8 +69,7 @@ void explore_append_table(struct text *to, const struct explore *explore, enum l
         return;
     int lines = 1 + explore_list_values(explore, values + 1);
     int columns = 1 + explore_list_visible_metrics(explore, position->tab, measures + 1);
-    if (values[lines - 1] != EXPERIMENT_NONE &&
-        !explore_find_table_row_for_value(explore, values[lines - 1]))
+    if (values[lines - 1] != EXPERIMENT_NONE && !explore_find_value_row(explore, values[lines - 1]))
         lines--; /* It is a typed value without a number. */
     char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
     for (int line = 0; line < lines; line++)
@@ -100,19 +99,19 @@ void explore_append_markdown_table(struct text *to, const struct explore *explor
         return;
     }
     int lines = 1 + explore_list_values(explore, values + 1);
-    struct markdown_table table = {
-        .text = to,
-        .figure_count = explore_list_visible_metrics(explore, explore->position.tab, measures + 1)};
+    struct markdown_table table = {.text = to,
+                                   .numeric_columns = explore_list_visible_metrics(
+                                       explore, explore->position.tab, measures + 1)};
     for (int line = 0; line < lines; line++) {
-        if (line > 0 && !explore_find_table_row_for_value(explore, values[line]))
+        if (line > 0 && !explore_find_value_row(explore, values[line]))
             continue;
-        for (int i = 0; i <= table.figure_count; i++) {
-            char words[EXPLORE_TEXT_BYTES] = "";
-            struct text cell = TEXT(words);
+        for (int i = 0; i <= table.numeric_columns; i++) {
+            char buffer[EXPLORE_TEXT_BYTES] = "";
+            struct text cell = TEXT(buffer);
             append_table_cell(&cell, explore, values[line], measures[i], language);
             if (line > 0 && i == 0)
                 append_row_note(&cell, explore, values[line], language);
-            markdown_table_add_cell(&table, words);
+            markdown_table_add_cell(&table, buffer);
         }
         markdown_table_end_row(&table);
     }
@@ -138,7 +137,7 @@ void explore_append_heading(struct text *to, const struct explore *explore, enum
         char clock[32] = "";
         text_add(&heading, " · ");
         if (explore_row_has_figures(row) && i < row->plan.fault_count &&
-            !bitset_contains(row->result.skipped, i))
+            !bitset_contains(row->result.skipped_faults, i))
             operation_append_label(&heading, experiment, plan, row->result.operations[i], language);
         else
             text_add(&heading, experiment->actions[plan->faults[i].action].label.in[language]);
@@ -277,23 +276,23 @@ static void print_run_phases(struct model *model)
 static void append_repair_choice(struct text *to, const struct explore *explore,
                                  enum language language)
 {
-    const struct player_offers *offers = &explore->player.offers;
+    const struct available_actions *available = &explore->player.available;
     char label[EXPLORE_LABEL_BYTES] = "";
-    if (!offers->repairs || explore_is_touring(explore))
+    if (!available->repairs || explore_is_touring(explore))
         return;
     operation_append_label(&TEXT(label), explore->experiment, &explore->position.plan,
-                           offers->repair_operations[EXPERIMENT_REPAIR], language);
+                           available->repair_operations[EXPERIMENT_REPAIR], language);
     text_printf(to, "  %s  ", explore->experiment->actions[EXPERIMENT_REPAIR].key);
     lesson_plain(to, label, label + strlen(label));
     text_add(to, "\n");
 }
 
-static void print_explore_state(struct model *model, bool lists_choices)
+static void print_explore_state(struct model *model, bool list_choices)
 {
     struct explore *explore = explore_get_state(model);
-    char words[TABLE_BYTES] = "", run[LINE_BYTES] = "";
-    struct text text = TEXT(words);
-    while (explore_rows_simulate_time_slice(&explore->rows))
+    char buffer[TABLE_BYTES] = "", run[LINE_BYTES] = "";
+    struct text text = TEXT(buffer);
+    while (explore_rows_run_slice(&explore->rows))
         continue;
     plan_append_settings_and_faults(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
     putchar('\n');
@@ -301,24 +300,24 @@ static void print_explore_state(struct model *model, bool lists_choices)
         printf("[%s]\n", run + 1);
     print_run_phases(model);
     append_caption_and_table(&text, model);
-    if (lists_choices)
+    if (list_choices)
         append_settings_and_faults(&text, model);
     append_repair_choice(&text, explore, model->language);
     append_main_button(&text, model);
-    fputs(words, stdout);
+    fputs(buffer, stdout);
 }
 
 void explore_print_tradeoffs(struct model *model)
 {
-    char words[EXPLORE_TABLE_BYTES] = "";
-    while (explore_rows_simulate_time_slice(&explore_get_state(model)->rows))
+    char buffer[EXPLORE_TABLE_BYTES] = "";
+    while (explore_rows_run_slice(&explore_get_state(model)->rows))
         continue;
-    append_caption_and_table(&TEXT(words), model);
-    printf("\n%s\n", words);
+    append_caption_and_table(&TEXT(buffer), model);
+    printf("\n%s\n", buffer);
 }
 
 /* No clock runs here, so a fault without a time comes where the previous run ended. */
-static void add_fault_at_end_of_run(struct model *model, int action)
+static void add_fault_at_run_end(struct model *model, int action)
 {
     const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
@@ -326,7 +325,7 @@ static void add_fault_at_end_of_run(struct model *model, int action)
     if (explore_get_current_picture(explore)->has_time_axis)
         time_ns = 0;
     int repaired = action == EXPERIMENT_REPAIR
-                       ? explore->player.offers.repair_operations[action].action
+                       ? explore->player.available.repair_operations[action].action
                        : EXPERIMENT_NONE;
     next.plan.moment_ns = 0;
     if (time_ns <= experiment_get_run_length_ns(explore->experiment) &&
@@ -338,19 +337,18 @@ static void add_fault_at_end_of_run(struct model *model, int action)
 }
 
 /* Settings and faults that a lesson hides cannot be typed either. */
-static bool uses_hidden_setting_or_fault(const struct explore *explore,
-                                         const struct explore_position *position)
+static bool uses_hidden_item(const struct explore *explore, const struct explore_position *position)
 {
     const struct experiment_mask *hidden = &explore->hidden;
-    bool reveals =
+    bool uses_hidden =
         position->tab != explore->position.tab && bitset_contains(hidden->controls, position->tab);
     for (int i = 0; i < explore->experiment->control_count; i++)
-        reveals |= position->plan.values[i] != explore->position.plan.values[i] &&
-                   (bitset_contains(hidden->controls, i) ||
-                    bitset_contains(hidden->values[i], position->plan.values[i]));
+        uses_hidden |= position->plan.values[i] != explore->position.plan.values[i] &&
+                       (bitset_contains(hidden->controls, i) ||
+                        bitset_contains(hidden->values[i], position->plan.values[i]));
     for (int i = 0; i < position->plan.fault_count; i++)
-        reveals |= bitset_contains(hidden->actions, position->plan.faults[i].action);
-    return reveals;
+        uses_hidden |= bitset_contains(hidden->actions, position->plan.faults[i].action);
+    return uses_hidden;
 }
 
 /* Each argument is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
@@ -359,33 +357,33 @@ static bool apply_typed_arguments(struct model *model, const char *line)
     const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     struct explore_position next = explore->position;
-    struct command words;
+    struct command command;
     struct error error = {0};
-    bool valid = language_split(&words, line, 0, &error);
+    bool valid = language_split(&command, line, 0, &error);
     next.tab = next.tab == EXPERIMENT_NONE && experiment->control_count ? 0 : next.tab;
     next.order[0] = 0;
     next.plan.moment_ns = 0;
-    for (unsigned i = 0; valid && i < words.count; i++) {
-        int control = experiment_find_control(experiment, command_word(&words, i));
+    for (unsigned i = 0; valid && i < command.count; i++) {
+        int control = experiment_find_control(experiment, command_word(&command, i));
         valid =
             control != EXPERIMENT_NONE ||
-            explore_apply_argument(&next, experiment, command_word(&words, i), &control, &error);
+            explore_apply_argument(&next, experiment, command_word(&command, i), &control, &error);
         next.tab = control == EXPERIMENT_NONE ? next.tab : control;
     }
     if (next.plan.moment_ns)
         plan_drop_faults_after(&next.plan, next.plan.moment_ns);
     if (valid && next.tab != EXPERIMENT_NONE)
         valid = plan_require_control(experiment, &next.plan, next.tab, &error);
-    if (valid && uses_hidden_setting_or_fault(explore, &next))
+    if (valid && uses_hidden_item(explore, &next))
         valid = error_set(&error, ERROR_EXPLORE_HIDDEN, 0, line);
     if (error.id == ERROR_EXPLORE_WORD &&
         experiment_find_action(experiment, line) == EXPERIMENT_NONE &&
         explore->host->accept_command && explore->host->accept_command(model, line))
         return false;
     if (!valid) {
-        char why[LINE_BYTES] = "";
-        error_add(&TEXT(why), &error, model->language);
-        puts(PRINTABLE(why));
+        char error_text[LINE_BYTES] = "";
+        error_add(&TEXT(error_text), &error, model->language);
+        puts(PRINTABLE(error_text));
         return false;
     }
     explore_move_to_position(model, &next);
@@ -423,7 +421,7 @@ static bool run_explore_input_line(struct model *model, const char *line)
     struct explore *explore = explore_get_state(model);
     if (tradeoffs_is_open(explore) && strcmp(line, "y") != 0 && strcmp(line, "Y") != 0) {
         enum tradeoffs_reply reply = tradeoffs_run_plain_line(model, line);
-        if (reply != TRADEOFFS_NOT_UNDERSTOOD)
+        if (reply != TRADEOFFS_UNRECOGNIZED)
             return reply == TRADEOFFS_CHANGED;
         tradeoffs_close(model);
         if (!line[0] || strcmp(line, "[") == 0)
@@ -435,14 +433,14 @@ static bool run_explore_input_line(struct model *model, const char *line)
     if (!line[0] && step.kind == EXPLORE_SCENE_FAULT)
         explore_enter_scene(model, step);
     else if (!line[0] && step.kind == EXPLORE_NEXT_FAULT)
-        add_fault_at_end_of_run(model, step.index);
+        add_fault_at_run_end(model, step.index);
     else if (!line[0])
         explore_press_main_button(model);
     else if (action != EXPERIMENT_NONE && explore_is_action_visible(explore, action))
-        add_fault_at_end_of_run(model, action);
-    else if (explore->player.offers.repairs &&
+        add_fault_at_run_end(model, action);
+    else if (explore->player.available.repairs &&
              strcmp(line, explore->experiment->actions[EXPERIMENT_REPAIR].key) == 0)
-        add_fault_at_end_of_run(model, EXPERIMENT_REPAIR);
+        add_fault_at_run_end(model, EXPERIMENT_REPAIR);
     else if (strcmp(line, "R") == 0)
         explore_start_over(model);
     else
@@ -468,10 +466,10 @@ enum plain_way explore_run_plain_mode(struct model *model)
     if (explore->stepper)
         return stepper_run_plain_mode(model);
     leave_live_mode(explore_get_state(model));
-    unsigned offers = PLAIN_AT_EXPLORE | PLAIN_TEXT |
-                      (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
-                      (explore->tour ? PLAIN_HAS_TOUR : 0) |
-                      (tradeoffs_is_offered(explore) ? PLAIN_HAS_TRADEOFFS : 0);
+    unsigned prompt_flags = PLAIN_AT_EXPLORE | PLAIN_TEXT |
+                            (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
+                            (explore->tour ? PLAIN_HAS_TOUR : 0) |
+                            (tradeoffs_is_offered(explore) ? PLAIN_HAS_TRADEOFFS : 0);
     bool listed_choices = false;
     for (bool changed = true; explore_is_shown(model);
          changed = run_explore_input_line(model, line)) {
@@ -482,9 +480,9 @@ enum plain_way explore_run_plain_mode(struct model *model)
             print_explore_state(model, !listed_choices && !explore_is_touring(explore));
             listed_choices = !explore_is_touring(explore);
         }
-        enum plain_way way = plain_read(model, line, sizeof line, offers);
-        if (way != PLAIN_LINE)
-            return way;
+        enum plain_way result = plain_read(model, line, sizeof line, prompt_flags);
+        if (result != PLAIN_LINE)
+            return result;
     }
     return PLAIN_LINE;
 }

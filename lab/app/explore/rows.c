@@ -10,9 +10,9 @@
 /* Each slice starts its own threads, which would cost more than a task's usual share of events. */
 #define ROW_SLICE_FACTOR 8
 
-_Static_assert(EXPLORE_WANTED_ROWS > 2 * EXPERIMENT_VALUES,
+_Static_assert(EXPLORE_REQUESTED_ROWS > 2 * EXPERIMENT_VALUES,
                "A tour wants the rows of two settings.");
-_Static_assert(EXPLORE_CACHED_ROWS >= 2 * EXPLORE_WANTED_ROWS,
+_Static_assert(EXPLORE_CACHED_ROWS >= 2 * EXPLORE_REQUESTED_ROWS,
                "A request must not evict a row that is wanted or running.");
 
 struct row_worker {
@@ -36,8 +36,8 @@ static bool start_next_queued_row(void *table, void *state, uint64_t index)
     struct explore_rows *rows = table;
     struct explore_row *next = NULL;
     (void)index;
-    for (int i = 0; i < rows->wanted_count; i++) {
-        struct explore_row *row = rows->wanted[i];
+    for (int i = 0; i < rows->requested_count; i++) {
+        struct explore_row *row = rows->requested[i];
         if (row->state == EXPLORE_ROW_QUEUED &&
             (!next || row->result.capacity.trial_count < next->result.capacity.trial_count))
             next = row;
@@ -140,14 +140,14 @@ static struct explore_row *find_or_add_cached_row(struct explore_rows *rows,
                                     .state = EXPLORE_ROW_QUEUED,
                                     .end_ns = plan_get_end_ns(rows->experiment, plan)};
     }
-    row->last_use = ++rows->uses;
+    row->last_use = ++rows->use_clock;
     return row;
 }
 
 /* The runs continue only if all of them are still requested. They also yield to the first plan's
  * row, because the headline waits for it. */
-static bool can_keep_running_simulations(const struct explore_rows *rows,
-                                         const struct experiment_plan *plans, int count)
+static bool can_keep_runs(const struct explore_rows *rows, const struct experiment_plan *plans,
+                          int count)
 {
     const struct explore_row *first = count ? explore_rows_find(rows, plans) : NULL;
     if (!first || first->state == EXPLORE_ROW_QUEUED)
@@ -163,36 +163,37 @@ static bool can_keep_running_simulations(const struct explore_rows *rows,
     return true;
 }
 
-void explore_rows_queue_simulations(struct explore_rows *rows, const struct experiment *experiment,
-                                    const struct experiment_plan *plans, int count)
+void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
+                          const struct experiment_plan *plans, int count)
 {
-    assert(count <= EXPLORE_WANTED_ROWS && (!rows->experiment || rows->experiment == experiment));
+    assert(count <= EXPLORE_REQUESTED_ROWS &&
+           (!rows->experiment || rows->experiment == experiment));
     rows->experiment = experiment;
-    if (!can_keep_running_simulations(rows, plans, count))
+    if (!can_keep_runs(rows, plans, count))
         trials_cancel_runs(&rows->runner);
-    rows->wanted_count = 0;
+    rows->requested_count = 0;
     for (int i = 0; i < count; i++)
         if (plan_has_all_typed_numbers(experiment, &plans[i]))
-            rows->wanted[rows->wanted_count++] = find_or_add_cached_row(rows, &plans[i]);
+            rows->requested[rows->requested_count++] = find_or_add_cached_row(rows, &plans[i]);
 }
 
-bool explore_has_unfinished_table_rows(const struct explore_rows *rows)
+bool explore_rows_are_pending(const struct explore_rows *rows)
 {
-    for (int i = 0; i < rows->wanted_count; i++)
-        if (rows->wanted[i]->state != EXPLORE_ROW_DONE)
+    for (int i = 0; i < rows->requested_count; i++)
+        if (rows->requested[i]->state != EXPLORE_ROW_DONE)
             return true;
     return false;
 }
 
-bool explore_rows_simulate_time_slice(struct explore_rows *rows)
+bool explore_rows_run_slice(struct explore_rows *rows)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct row_worker),
                                           .start = start_next_queued_row,
                                           .step = advance_row_run,
                                           .finish = store_row_result,
                                           .release = release_row_worker};
-    return explore_has_unfinished_table_rows(rows) &&
-           trials_run_for_time_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_USE_CORES);
+    return explore_rows_are_pending(rows) &&
+           trials_run_for_time_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_PARALLEL);
 }
 
 void explore_rows_clear(struct explore_rows *rows)

@@ -10,8 +10,8 @@
 
 #include "lab/course/experiment/tradeoffs.h"
 
-#define EXPLORE_WANTED_ROWS TRADEOFFS_CELLS
-#define EXPLORE_CACHED_ROWS (2 * EXPLORE_WANTED_ROWS)
+#define EXPLORE_REQUESTED_ROWS TRADEOFFS_CELLS
+#define EXPLORE_CACHED_ROWS    (2 * EXPLORE_REQUESTED_ROWS)
 
 struct explore_row {
     struct experiment_plan plan;
@@ -20,29 +20,29 @@ struct explore_row {
     uint64_t now_ns, end_ns;
     struct experiment_result result;
     uint64_t last_request_ns; /* When the last HTTP request ended, or 0. */
-    bool is_live;             /* The result describes `now_ns` of a run that is still in progress. */
+    bool is_live; /* The result describes `now_ns` of a run that is still in progress. */
 };
 
 /* A zeroed struct is empty. */
 struct explore_rows {
     const struct experiment *experiment;
     struct explore_row cache[EXPLORE_CACHED_ROWS];
-    struct explore_row *wanted[EXPLORE_WANTED_ROWS]; /* In the order in which they run. */
-    int wanted_count;
-    uint64_t uses;
+    struct explore_row *requested[EXPLORE_REQUESTED_ROWS]; /* In the order in which they run. */
+    int requested_count;
+    uint64_t use_clock;
     struct runner *runner;
 };
 
 /* Requests these rows, in order, and cancels the runs if a running row is not among them. Plans
  * with a typed value that has no number are left out. */
-void explore_rows_queue_simulations(struct explore_rows *rows, const struct experiment *experiment,
-                                    const struct experiment_plan *plans, int count);
+void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
+                          const struct experiment_plan *plans, int count);
 /* Returns NULL if the row has not been requested. */
 const struct explore_row *explore_rows_find(const struct explore_rows *rows,
                                             const struct experiment_plan *plan);
-bool explore_has_unfinished_table_rows(const struct explore_rows *rows);
+bool explore_rows_are_pending(const struct explore_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool explore_rows_simulate_time_slice(struct explore_rows *rows);
+bool explore_rows_run_slice(struct explore_rows *rows);
 void explore_rows_clear(struct explore_rows *rows);
 
 static inline bool explore_row_has_figures(const struct explore_row *row)

@@ -30,7 +30,7 @@ static void append_position_arguments(struct text *to, const struct explore *exp
     plan_append_settings_and_faults(to, explore->experiment, &plan, separator);
     if (!explore->position.order[0] || explore->position.uses_edits)
         return;
-    text_printf(to, "%c" EXPLORE_ORDER_WORD, separator);
+    text_printf(to, "%c" EXPLORE_ORDER_PREFIX, separator);
     stepper_append_execution_order(to, explore->position.order);
 }
 
@@ -61,14 +61,14 @@ bool explore_append_url_parameters(struct text *to, const struct explore *explor
     return append_plan_address(to, explore, explore->position.plan);
 }
 
-static void append_shell_quoted_path(struct text *to, const char *word)
+static void append_shell_quoted_path(struct text *to, const char *path)
 {
-    text_add(to, word[0] == '-' ? "'./" : "'");
-    for (; *word; word++)
-        if (*word == '\'')
+    text_add(to, path[0] == '-' ? "'./" : "'");
+    for (; *path; path++)
+        if (*path == '\'')
             text_add(to, "'\\''");
         else
-            text_add_char(to, *word);
+            text_add_char(to, *path);
     text_add(to, "'");
 }
 
@@ -96,8 +96,8 @@ bool explore_append_link(struct text *to, const struct explore *explore)
 void explore_copy_link(struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
-    char words[2 * CONTENT_PATH_BYTES] = "";
-    struct text text = TEXT(words);
+    char buffer[2 * CONTENT_PATH_BYTES] = "";
+    struct text text = TEXT(buffer);
     if (explore->position.uses_edits) {
         share_text_line(
             model,
@@ -112,25 +112,25 @@ void explore_copy_link(struct model *model)
         share_text_link(model,
                         tr(model->language, "This opens the same settings and faults.",
                            "같은 설정과 장애로 실험을 엽니다."),
-                        words);
+                        buffer);
         return;
     }
     append_explore_file_command(&text, explore);
     share_text_line(model,
                     tr(model->language, "With the same file, this command opens the same run.",
                        "같은 파일이 있으면 이 명령으로 같은 실행을 열 수 있습니다."),
-                    words);
+                    buffer);
 }
 
 void explore_append_markdown(struct text *to, const struct explore *explore, enum language language)
 {
-    char words[2 * CONTENT_PATH_BYTES] = "";
+    char buffer[2 * CONTENT_PATH_BYTES] = "";
     if (tradeoffs_is_open(explore)) {
         struct tradeoffs_report report;
         tradeoffs_make_report(&report, explore, language);
         tradeoffs_append_markdown(to, &report);
     } else {
-        struct text heading = TEXT(words);
+        struct text heading = TEXT(buffer);
         uint64_t moment_ns = explore_make_shown_plan(explore).moment_ns;
         char clock[32] = "";
         explore_append_heading(&heading, explore, language);
@@ -140,13 +140,13 @@ void explore_append_markdown(struct text *to, const struct explore *explore, enu
         text_add(to, "## ");
         markdown_escape(to, explore->experiment->title.in[language], MARKDOWN_HEADING);
         text_add(to, "\n\n");
-        markdown_escape(to, words, MARKDOWN_BLOCK);
+        markdown_escape(to, buffer, MARKDOWN_BLOCK);
         text_add(to, "\n\n");
         explore_append_markdown_table(to, explore, language);
     }
-    bool is_url = explore_append_link(&TEXT_CLEARED(words), explore);
+    bool is_url = explore_append_link(&TEXT_CLEARED(buffer), explore);
     text_add(to, "\n");
-    markdown_escape(to, words, is_url ? MARKDOWN_URL : MARKDOWN_CODE_SPAN);
+    markdown_escape(to, buffer, is_url ? MARKDOWN_URL : MARKDOWN_CODE_SPAN);
     text_add(to, "\n");
 }
 
@@ -179,12 +179,13 @@ void explore_copy_markdown(struct model *model)
     share_text_markdown(model, table);
 }
 
-static struct kept_picture capture_picture_for_sandbox(const struct model *model)
+static struct inherited_picture capture_picture_for_sandbox(const struct model *model)
 {
     static struct frame_context frame; /* It is too large for the stack. */
     explore_prepare_stage_from_snapshot(&frame, model);
-    return (struct kept_picture){explore_get_current_picture(explore_get_state(model)), frame.unit,
-                                 .exploring = true, frame.span_ns, frame.max_at_risk};
+    return (struct inherited_picture){explore_get_current_picture(explore_get_state(model)),
+                                      frame.unit, .exploring = true, frame.span_ns,
+                                      frame.max_at_risk};
 }
 
 void explore_open_sandbox(struct model *model)
@@ -194,18 +195,18 @@ void explore_open_sandbox(struct model *model)
     const struct experiment_run *run = &explore->player.rows[0]->run;
     struct experiment_plan plan = run->plan;
     struct experiment_result result = run->result;
-    result.known = result.ended_early_ns = 0;
+    result.known_probes = result.ended_early_ns = 0;
     plan.fault_count = run->next_fault;
     char *script = experiment_make_script(explore->experiment, &plan, &result);
     uint64_t clock_ns =
         run->plan.fault_count ? explore->player.rows[0]->reached_ns : explore->player.clock_ns;
-    const struct kept_picture kept = capture_picture_for_sandbox(model);
+    const struct inherited_picture saved_picture = capture_picture_for_sandbox(model);
     explore_suspend(model);
     explore->host->open_sandbox(model, explore->experiment->path, script);
     free(script);
     if (explore_is_shown(model) || !model->session)
         return;
-    sandbox_inherit_picture(model, &kept);
+    sandbox_inherit_picture(model, &saved_picture);
     drive_play(model, model->slices);
     drive_skip(model, clock_ns);
 }

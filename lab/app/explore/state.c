@@ -15,9 +15,8 @@ struct explore *explore_get_state(const struct model *model)
 
 /* --- The rows --------------------------------------------------------------------------------- */
 
-static int make_run_plan_per_setting_value(struct experiment_plan *plans,
-                                           const struct explore *explore, int control,
-                                           uint32_t values)
+static int make_plan_per_value(struct experiment_plan *plans, const struct explore *explore,
+                               int control, uint32_t values)
 {
     int count = 0;
     for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
@@ -32,10 +31,11 @@ static int make_run_plan_per_setting_value(struct experiment_plan *plans,
 /* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
 static unsigned get_picture_record_flags(const struct explore *explore)
 {
-    unsigned records = explore->tour ? picture_named(explore->tour->view)->records : 0;
+    unsigned record_flags =
+        explore->tour ? picture_named(explore->tour->view)->required_records : 0;
     for (int i = 0; i < explore->experiment->view_count; i++)
-        records |= picture_named(explore->experiment->views[i].name)->records;
-    return records;
+        record_flags |= picture_named(explore->experiment->views[i].name)->required_records;
+    return record_flags;
 }
 
 /* A picture with a time axis needs the length of that axis in advance, from a finished run. */
@@ -58,15 +58,15 @@ void explore_request_rows(struct explore *explore)
         return;
     }
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    struct experiment_plan plans[EXPLORE_WANTED_ROWS] = {explore->position.plan};
+    struct experiment_plan plans[EXPLORE_REQUESTED_ROWS] = {explore->position.plan};
     int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
     /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
     if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
-        count += make_run_plan_per_setting_value(plans + count, explore, stop->tab,
-                                                 stop->shown.values[stop->tab]);
+        count += make_plan_per_value(plans + count, explore, stop->tab,
+                                     stop->revealed.values[stop->tab]);
     /* The rows that a tour has not reached yet run too, so that they appear at once. */
     if (tab != EXPERIMENT_NONE)
-        count += make_run_plan_per_setting_value(
+        count += make_plan_per_value(
             plans + count, explore, tab,
             ~(uint32_t)(explore->hidden.values[tab] | explore->experiment->unlisted.values[tab]));
     if (explore->is_live) {
@@ -75,7 +75,7 @@ void explore_request_rows(struct explore *explore)
                          get_picture_record_flags(explore));
         count = explore->player.is_clip;
     }
-    explore_rows_queue_simulations(&explore->rows, explore->experiment, plans, count);
+    explore_rows_request(&explore->rows, explore->experiment, plans, count);
     update_clip_length(explore);
 }
 
@@ -97,7 +97,7 @@ static void apply_state_to_stepper(struct model *model, const struct explore_pos
                        (!explore_get_tour_stop(explore) && position->stop != EXPERIMENT_NONE);
     explore->position = *position;
     ensure_visible_tab_selected(explore);
-    stepper_sync_with_explore_state(explore, enters_stop);
+    stepper_sync(explore, enters_stop);
     model->redraw = true;
 }
 
@@ -314,12 +314,12 @@ void explore_open(struct model *model, struct experiment *experiment,
         (struct explore_position){.plan = experiment->defaults, .stop = EXPERIMENT_NONE};
     if (options->position)
         explore->position = *options->position;
-    else if (explore->tour && options->starts_tour)
+    else if (explore->tour && options->start_tour)
         explore->position = get_tour_stop_position(explore, 0);
     ensure_visible_tab_selected(explore);
     model->redraw = true;
     if (experiment_is_stepper(experiment)) {
-        stepper_sync_with_explore_state(explore, true);
+        stepper_sync(explore, true);
         return;
     }
     start_live_run(explore);
@@ -389,16 +389,16 @@ void explore_switch_experiment(struct explore *explore, struct experiment *exper
 }
 
 bool explore_set_fields(struct explore *explore, const struct script_fields *fields,
-                        enum language language, struct text *why)
+                        enum language language, struct text *error_text)
 {
     discard_runs(explore);
-    bool is_set = experiment_set_fields(explore->experiment, fields, language, why);
+    bool is_set = experiment_set_fields(explore->experiment, fields, language, error_text);
     restore_runs(explore);
     return is_set;
 }
 
 /* Another system has been opened, which closes Explore unless Explore itself opened it. */
-static void close_explore_screen_unless_suspended(struct model *model)
+static void close_unless_suspended(struct model *model)
 {
     if (!explore_get_state(model)->is_suspended)
         explore_close(model);
@@ -408,7 +408,7 @@ void explore_enter_preview_mode(struct model *model)
 {
     explore_get_state(model)->is_preview = true;
     if (explore_get_state(model)->stepper)
-        stepper_sync_with_explore_state(explore_get_state(model), true);
+        stepper_sync(explore_get_state(model), true);
     else
         explore_request_rows(explore_get_state(model));
 }
@@ -416,8 +416,8 @@ void explore_enter_preview_mode(struct model *model)
 bool explore_is_computing(const struct explore *explore)
 {
     if (explore->stepper)
-        return order_rows_have_unfinished_search(&explore->stepper->rows);
-    if (explore_has_unfinished_table_rows(&explore->rows))
+        return order_rows_are_pending(&explore->stepper->rows);
+    if (explore_rows_are_pending(&explore->rows))
         return true;
     return explore->is_live && !tradeoffs_is_open(explore) &&
            !player_shows_all_rows(&explore->player);
@@ -429,12 +429,12 @@ static bool needs_animation_frames(const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     if (stepper_is_open(model))
-        return explore->stepper->script[0] || explore_is_computing(explore);
+        return explore->stepper->autoplay_order[0] || explore_is_computing(explore);
     if (tradeoffs_is_open(explore))
         return explore_is_shown(model) && explore_is_computing(explore);
     return explore_is_shown(model) &&
            ((explore->player.is_playing && model->overlay == OVERLAY_NONE) ||
-            player_has_work(&explore->player) || explore_has_unfinished_table_rows(&explore->rows));
+            player_has_work(&explore->player) || explore_rows_are_pending(&explore->rows));
 }
 
 /* A menu key closes the menu before the key acts, so the menu's component is cleared only
@@ -466,23 +466,23 @@ static bool run_simulation_slice(struct model *model)
     if (!explore_is_shown(model))
         return false;
     if (explore->stepper) {
-        model->redraw |= order_rows_search_for_time_slice(&explore->stepper->rows);
+        model->redraw |= order_rows_run_slice(&explore->stepper->rows);
         return explore_is_computing(explore);
     }
     if (tradeoffs_is_open(explore)) {
-        model->redraw |= explore_rows_simulate_time_slice(&explore->rows);
+        model->redraw |= explore_rows_run_slice(&explore->rows);
         return explore_is_computing(explore);
     }
-    if (explore_rows_simulate_time_slice(&explore->rows))
+    if (explore_rows_run_slice(&explore->rows))
         update_clip_length(explore);
     else
         model->redraw |= player_simulate_slice(&explore->player);
-    return player_has_work(&explore->player) || explore_has_unfinished_table_rows(&explore->rows);
+    return player_has_work(&explore->player) || explore_rows_are_pending(&explore->rows);
 }
 
 const struct listener explore_listener = {.left = explore_close,
                                           .released = explore_close,
-                                          .closed = close_explore_screen_unless_suspended,
+                                          .closed = close_unless_suspended,
                                           .moves = needs_animation_frames,
                                           .tick = forget_closed_menu,
                                           .time = advance_explore_clock,

@@ -34,14 +34,14 @@ void explore_append_metric_value(struct text *to, unsigned metric_flags, struct 
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language)
 {
-    if (!explore_row_has_figures(row) || !bitset_contains(row->result.known, probe)) {
+    if (!explore_row_has_figures(row) || !bitset_contains(row->result.known_probes, probe)) {
         text_add(to, "-");
         return;
     }
     char amount[EXPLORE_LABEL_BYTES] = "";
     explore_append_metric_value(&TEXT(amount),
                                 metric_name_of(experiment->probes[probe].metric).flags,
-                                row->result.figures[probe], language);
+                                row->result.values[probe], language);
     if (experiment_result_is_still_down(&row->result, probe) && !row->is_live)
         text_printf(to, tr(language, "over %s", "%s 이상"), amount);
     else
@@ -53,7 +53,7 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
                             enum language language)
 {
     char figure[EXPLORE_LABEL_BYTES] = "";
-    if (!explore_row_has_figures(row) || !experiment_result_has_figure(&row->result, measure)) {
+    if (!explore_row_has_figures(row) || !experiment_result_has_value(&row->result, measure)) {
         text_add(to, "-");
         return;
     }
@@ -83,14 +83,15 @@ void explore_append_value_label(struct text *to, const struct experiment *experi
 void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
                                    const struct explore_row *row, enum language language)
 {
-    uint32_t named = 0;
+    uint32_t listed_actions = 0;
     for (int i = 0; explore_row_has_figures(row) && i < row->plan.fault_count; i++) {
         int action = row->plan.faults[i].action;
-        if (!bitset_contains(row->result.skipped, i) || bitset_contains(named, action))
+        if (!bitset_contains(row->result.skipped_faults, i) ||
+            bitset_contains(listed_actions, action))
             continue;
-        text_printf(to, "%s%s", named ? ", " : tr(language, "skipped: ", "미적용: "),
+        text_printf(to, "%s%s", listed_actions ? ", " : tr(language, "skipped: ", "미적용: "),
                     experiment->actions[action].label.in[language]);
-        named |= bitset_make_single(action);
+        listed_actions |= bitset_of(action);
     }
 }
 

@@ -13,9 +13,9 @@
 
 struct pre_fault {
     /* One for the world, or one for each of the two compared variants. */
-    struct look looks[PRE_FAULT_SIDES];
+    struct look snapshots[PRE_FAULT_SIDES];
     /* The time of the fault + 1, or 0 if there has been no fault. */
-    uint64_t since_ns[PRE_FAULT_SIDES];
+    uint64_t fault_ns[PRE_FAULT_SIDES];
 };
 
 struct model;
@@ -25,9 +25,9 @@ struct pre_fault *pre_fault_of(const struct model *model);
 /* Call this when a fault is about to affect the world. */
 void pre_fault_take(struct model *model, int variant, struct world *world);
 /* Forgets faults after `now_ns`, for a rewind. */
-void pre_fault_rewind(struct pre_fault *before, uint64_t now_ns);
-void pre_fault_release(struct pre_fault *before);
+void pre_fault_rewind(struct pre_fault *state, uint64_t now_ns);
+void pre_fault_release(struct pre_fault *state);
 /* Returns the snapshot, or NULL if that side has had no fault. */
-const struct look *pre_fault_get_snapshot(const struct pre_fault *before, unsigned side);
+const struct look *pre_fault_get_snapshot(const struct pre_fault *state, unsigned side);
 
 #endif

@@ -12,14 +12,14 @@
 static enum request_result result_of_record(const struct record *record)
 {
     if (record->what == TRACE_REQUEST_DONE)
-        return record->b < REQUEST_LOG_SLOW_NS ? RESULT_PASSED : RESULT_DELAYED;
+        return record->b < REQUEST_LOG_SLOW_NS ? RESULT_SUCCEEDED : RESULT_DELAYED;
     if (record->b >= REFUSED_BREAKER && record->b <= REFUSED_BULKHEAD)
         return RESULT_UNSENT;
     return record->b == REFUSED_STATUS || record->b == REFUSED_THROWN ? RESULT_REJECTED
                                                                       : RESULT_FAILED;
 }
 
-static void bins_widen(struct request_log *log)
+static void widen_bins(struct request_log *log)
 {
     for (size_t i = 0; i < REQUEST_LOG_BINS; i++)
         for (int result = 0; result < REQUEST_RESULTS; result++)
@@ -29,8 +29,8 @@ static void bins_widen(struct request_log *log)
     log->doublings++;
 }
 
-static void logged_client_add(struct request_log *log, const struct record *record,
-                              enum request_result result)
+static void count_client_result(struct request_log *log, const struct record *record,
+                                enum request_result result)
 {
     int index = 0;
     while (index < log->client_count && log->clients[index].id != record->who)
@@ -45,8 +45,8 @@ static void logged_client_add(struct request_log *log, const struct record *reco
     client->counts[result]++;
     if (result > RESULT_DELAYED)
         return;
-    client->first_passed_ns = client->last_passed_ns ? client->first_passed_ns : record->time_ns;
-    client->last_passed_ns = record->time_ns;
+    client->first_success_ns = client->last_success_ns ? client->first_success_ns : record->time_ns;
+    client->last_success_ns = record->time_ns;
     client->max_latency_ns =
         record->b > client->max_latency_ns ? record->b : client->max_latency_ns;
 }
@@ -58,15 +58,15 @@ static void request_log_add_latency(struct request_log *log, uint64_t latency_ns
     log->latencies_ns[log->latency_count++ % REQUEST_LOG_LATENCIES] = latency_ns;
 }
 
-static void store_metric_find(const struct world *world, uint32_t store, const char *metric,
+static void find_redis_metric(const struct world *world, uint32_t redis, const char *metric,
                               struct metric_ref *to)
 {
     char name[2 * NAME_BYTES];
-    text_printf(&TEXT(name), "%s.%s", component_at(world, store)->name, metric);
+    text_printf(&TEXT(name), "%s.%s", component_at(world, redis)->name, metric);
     world_metric(world, name, to, &(struct error){0});
 }
 
-static void expiry_append(struct request_log *log, uint64_t time_ns)
+static void append_expiry(struct request_log *log, uint64_t time_ns)
 {
     if (log->expiry_count == REQUEST_LOG_EXPIRIES) {
         memmove(log->expiries_ns, log->expiries_ns + 1,
@@ -78,37 +78,37 @@ static void expiry_append(struct request_log *log, uint64_t time_ns)
 }
 
 /* The trace has no record of an expiry, so Redis's counter is read after each request. */
-static void expiry_note(struct request_log *log, struct world *world)
+static void detect_expiry(struct request_log *log, struct world *world)
 {
-    uint32_t store = component_next(world, 0, KIND_STORE);
+    uint32_t redis = component_next(world, 0, KIND_STORE);
     struct value expired, keys;
-    if (store && store != log->keys.component) {
-        store_metric_find(world, store, "keys", &log->keys);
-        store_metric_find(world, store, "expired_keys", &log->expired_keys);
+    if (redis && redis != log->keys.component) {
+        find_redis_metric(world, redis, "keys", &log->keys);
+        find_redis_metric(world, redis, "expired_keys", &log->expired_keys);
     }
-    if (!store || !world_read(world, log->expired_keys, &expired))
+    if (!redis || !world_read(world, log->expired_keys, &expired))
         return;
-    if (expired.number > log->expired && world->now_ns - log->last_ns < EXPIRY_GAP_NS &&
+    if (expired.number > log->expired_count && world->now_ns - log->last_ns < EXPIRY_GAP_NS &&
         world_read(world, log->keys, &keys) && keys.number <= 1)
-        expiry_append(log, world->now_ns);
-    log->expired = expired.number;
+        append_expiry(log, world->now_ns);
+    log->expired_count = expired.number;
 }
 
 void request_log_add(struct request_log *log, struct world *world, const struct record *record)
 {
-    log->has_gap |= world->records != log->records + 1;
-    log->records = world->records;
+    log->has_gap |= world->records != log->record_count + 1;
+    log->record_count = world->records;
     log->digest = trace_digest(world);
     if (record->what != TRACE_REQUEST_DONE && record->what != TRACE_REQUEST_FAILED)
         return;
     enum request_result result = result_of_record(record);
     while (record->time_ns / request_log_bin_ns(log) >= REQUEST_LOG_BINS)
-        bins_widen(log);
+        widen_bins(log);
     log->bins[record->time_ns / request_log_bin_ns(log)][result]++;
-    logged_client_add(log, record, result);
+    count_client_result(log, record, result);
     if (record->what == TRACE_REQUEST_DONE)
         request_log_add_latency(log, record->b);
-    expiry_note(log, world);
+    detect_expiry(log, world);
     log->windows[log->expiry_count][result]++;
     log->last_ns = record->time_ns;
 }
@@ -139,7 +139,7 @@ void request_logs_add(struct model *model, int variant, struct world *world,
         request_log_add(&logs[variant < 0 ? 0 : variant], world, record);
 }
 
-static void replayed_record_add(void *user, struct world *world, const struct record *record)
+static void add_replayed_record(void *user, struct world *world, const struct record *record)
 {
     request_log_add(user, world, record);
 }
@@ -158,9 +158,9 @@ void request_logs_update(struct model *model)
         memset(log, 0, sizeof *log);
         if (variant->history)
             history_replay(variant->history, variant->world, history_start(variant->history),
-                           replayed_record_add, log);
+                           add_replayed_record, log);
         log->has_gap = false;
-        log->records = variant->world->records;
+        log->record_count = variant->world->records;
         log->digest = trace_digest(variant->world);
     }
 }

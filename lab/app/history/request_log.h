@@ -17,7 +17,7 @@
 #define REQUEST_LOG_SLOW_NS   (SECOND_NS / 2)
 
 enum request_result {
-    RESULT_PASSED,
+    RESULT_SUCCEEDED,
     RESULT_DELAYED,  /* It succeeded, but took at least REQUEST_LOG_SLOW_NS. */
     RESULT_REJECTED, /* The response had an error status. */
     RESULT_FAILED,   /* There was no response. */
@@ -29,7 +29,7 @@ struct logged_client {
     uint32_t id;
     uint32_t counts[REQUEST_RESULTS];
     uint64_t first_ns; /* When its first request ended. */
-    uint64_t first_passed_ns, last_passed_ns, max_latency_ns;
+    uint64_t first_success_ns, last_success_ns, max_latency_ns;
 };
 
 /* A zeroed log is empty. */
@@ -49,10 +49,10 @@ struct request_log {
     uint32_t windows[REQUEST_LOG_EXPIRIES + 1][REQUEST_RESULTS];
     int expiry_count;
     struct metric_ref keys, expired_keys; /* Their component is 0 without a Redis. */
-    int64_t expired;
+    int64_t expired_count;
     uint64_t last_ns;
-    uint64_t records, digest; /* The world's record count and digest at the last record. */
-    bool has_gap;             /* It has missed a record. */
+    uint64_t record_count, digest; /* The world's record count and digest at the last record. */
+    bool has_gap;                  /* It has missed a record. */
 };
 
 static inline uint64_t request_log_bin_ns(const struct request_log *log)

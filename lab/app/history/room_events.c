@@ -28,7 +28,7 @@ static uint32_t room_find_message(const struct room *room, uint64_t number)
     return room->count;
 }
 
-static struct room_server *server_of(struct room_message *message, uint32_t id)
+static struct room_server *find_or_add_server(struct room_message *message, uint32_t id)
 {
     for (uint32_t i = 0; i < message->server_count; i++)
         if (message->servers[i].id == id)
@@ -48,8 +48,8 @@ static void room_update_bus_states(const struct world *world, struct room_messag
 static void room_on_message_sent(struct room *room, const struct world *world,
                                  const struct record *record)
 {
-    uint64_t at = record->b - room->seats.first;
-    if (record->b < room->seats.first || at >= room->seats.count)
+    uint64_t member_index = record->b - room->seats.first;
+    if (record->b < room->seats.first || member_index >= room->seats.count)
         return;
     if (room->count == room->limit) {
         room->first = (room->first + 1) % room->limit;
@@ -58,12 +58,12 @@ static void room_on_message_sent(struct room *room, const struct world *world,
     struct room_message *message = &room->messages[room_ring_index(room, room->count)];
     struct room_reader *readers = room_readers(room, room->count++);
     *message = (struct room_message){
-        .number = record->a, .sent_ns = record->time_ns, .sender = (uint32_t)at};
+        .number = record->a, .sent_ns = record->time_ns, .sender = (uint32_t)member_index};
     memset(readers, 0, room->size * sizeof *readers);
     for (uint32_t i = 0; i < room->seats.count; i++) {
         readers[i].waits = true;
         readers[i].server = room_view_server(world, room->client, room->seats.first + i);
-        server_of(message, readers[i].server);
+        find_or_add_server(message, readers[i].server);
     }
     room_update_bus_states(world, message);
 }
@@ -71,11 +71,11 @@ static void room_on_message_sent(struct room *room, const struct world *world,
 static void room_on_message_delivered(struct room *room, const struct world *world,
                                       const struct record *record)
 {
-    uint64_t at = record->b - room->seats.first;
-    uint32_t i = record->b < room->seats.first || at >= room->seats.count
+    uint64_t member_index = record->b - room->seats.first;
+    uint32_t i = record->b < room->seats.first || member_index >= room->seats.count
                      ? room->count
                      : room_find_message(room, record->a);
-    struct room_reader *reader = i == room->count ? NULL : &room_readers(room, i)[at];
+    struct room_reader *reader = i == room->count ? NULL : &room_readers(room, i)[member_index];
     if (!reader || reader->got_ns)
         return;
     reader->got_ns = record->time_ns;
@@ -99,7 +99,7 @@ static bool message_reached_component(const struct room_message *message, uint64
     return id && message->by == id;
 }
 
-static void hop_add(struct room_message *message, const struct record *record, uint64_t from,
+static void add_hop(struct room_message *message, const struct record *record, uint64_t from,
                     uint64_t to)
 {
     if (message->hop_count < ROOM_HOPS && !message_reached_component(message, to))
@@ -115,12 +115,12 @@ static void room_on_message_hop(struct room_message *message, const struct world
     case TRACE_CALLED:
         if (message->passed_on && !message->ended && !message->bus &&
             message_reached_component(message, record->who))
-            hop_add(message, record, record->who, record->b);
+            add_hop(message, record, record->who, record->b);
         break;
     case TRACE_REQUEST_GOT: /* The request came through a balancer. */
         if (message_reached_component(message, record->b) && record->b != message->by &&
             !message->bus)
-            hop_add(message, record, record->b, record->who);
+            add_hop(message, record, record->b, record->who);
         break;
     case TRACE_CALL_FAILED:
         if (!message_reached_component(message, record->who) || message->failed)
@@ -143,8 +143,9 @@ static void room_on_message_hop(struct room_message *message, const struct world
 
 static void room_on_message_dropped(struct room *room, uint32_t i, const struct record *record)
 {
-    uint64_t at = record->b - room->seats.first;
-    struct room_reader *reader = at < room->seats.count ? &room_readers(room, i)[at] : NULL;
+    uint64_t member_index = record->b - room->seats.first;
+    struct room_reader *reader =
+        member_index < room->seats.count ? &room_readers(room, i)[member_index] : NULL;
     if (reader && reader->server == record->who)
         reader->dropped = true;
 }
@@ -161,7 +162,7 @@ static void room_on_server_received(struct room *room, const struct world *world
         message->by = record->who;
         message->passed_on = server_passes_on(world, record->who);
     }
-    struct room_server *server = server_of(message, record->who);
+    struct room_server *server = find_or_add_server(message, record->who);
     if (server && !server->got_ns && (record->what == TRACE_BUS_HEARD || !message->passed_on))
         server->got_ns = record->time_ns;
 }

@@ -49,8 +49,8 @@ static bool is_paused(const struct world *world, uint32_t id)
 }
 
 enum reason {
-    NOT_READ,
-    NO_BUS_AT,
+    NOT_RECEIVED,
+    NO_BUS,
     NOT_SUBSCRIBED,
     LOST_BUS,
     BUS_TIMED_OUT,
@@ -64,7 +64,7 @@ enum reason {
     PAUSED,
     IN_TRANSIT,
     UNREAD,
-    SENT_AGAIN,
+    RETRANSMITTED,
     WAS_FROZEN,
     NOT_STORED,
     NOT_PUBLISHED,
@@ -75,10 +75,10 @@ enum reason {
 };
 
 /* %s is a component's name. */
-static const char *const sentences[][LANGUAGES] = {
-    [NOT_READ] = {"No server read the message.", "어느 서버도 메시지를 읽지 못했습니다."},
-    [NO_BUS_AT] = {"Server %s has no message bus to reach the other servers.",
-                   "%s 서버에 메시지 버스(bus 설정)가 없어 다른 서버로 전달되지 않습니다."},
+static const char *const reason_texts[][LANGUAGES] = {
+    [NOT_RECEIVED] = {"No server read the message.", "어느 서버도 메시지를 읽지 못했습니다."},
+    [NO_BUS] = {"Server %s has no message bus to reach the other servers.",
+                "%s 서버에 메시지 버스(bus 설정)가 없어 다른 서버로 전달되지 않습니다."},
     [NOT_SUBSCRIBED] = {"%s has no message bus to subscribe to.",
                         "%s 서버에 메시지 버스(bus 설정)가 없어 채널을 구독하지 않습니다."},
     [LOST_BUS] = {"%s was disconnected from the message bus.",
@@ -103,8 +103,8 @@ static const char *const sentences[][LANGUAGES] = {
     [IN_TRANSIT] = {"The message is still in transit.", "메시지가 아직 전송 중입니다."},
     [UNREAD] = {"The message arrived, but the app has not read it yet.",
                 "메시지는 도착했지만 앱이 아직 읽지 않았습니다."},
-    [SENT_AGAIN] = {"The message was late because a packet was retransmitted.",
-                    "패킷 재전송 때문에 늦게 도착했습니다."},
+    [RETRANSMITTED] = {"The message was late because a packet was retransmitted.",
+                       "패킷 재전송 때문에 늦게 도착했습니다."},
     [WAS_FROZEN] = {"The message was late because %s was frozen.",
                     "%s 프로세스가 멈춰 있어 늦게 도착했습니다."},
     [NOT_STORED] = {"Server %s did not store the message.",
@@ -121,16 +121,16 @@ static const char *const sentences[][LANGUAGES] = {
 
 struct cause {
     enum reason reason;
-    uint32_t part;
+    uint32_t component_id;
 };
 
-static struct cause cause_server_never_received(const struct room_message *message,
-                                                const struct room_server *server)
+static struct cause find_undelivered_cause(const struct room_message *message,
+                                           const struct room_server *server)
 {
     if (!message->by)
-        return (struct cause){NOT_READ, 0};
+        return (struct cause){NOT_RECEIVED, 0};
     if (!message->passed_on)
-        return (struct cause){NO_BUS_AT, message->by};
+        return (struct cause){NO_BUS, message->by};
     if (!message->bus && message->failed)
         return (struct cause){message->timed_out ? BUS_TIMED_OUT : BUS_UNREACHABLE,
                               message->failed};
@@ -144,9 +144,9 @@ static struct cause cause_server_never_received(const struct room_message *messa
 }
 
 /* Finds the cause for a reader that has not received the message yet. */
-static struct cause cause_still_pending(const struct world *world, const struct room *room,
-                                        const struct room_message *message,
-                                        const struct room_reader *reader, uint32_t seat)
+static struct cause find_pending_cause(const struct world *world, const struct room *room,
+                                       const struct room_message *message,
+                                       const struct room_reader *reader, uint32_t member)
 {
     uint32_t paused = is_paused(world, reader->server) ? reader->server
                       : is_paused(world, message->by)  ? message->by
@@ -155,13 +155,13 @@ static struct cause cause_still_pending(const struct world *world, const struct 
         paused = is_paused(world, message->hops[i].to) ? message->hops[i].to : 0;
     if (paused)
         return (struct cause){PAUSED, paused};
-    bool unread = room_view_has_unread(world, room->client, seat);
+    bool unread = room_view_has_unread(world, room->client, member);
     return (struct cause){unread ? UNREAD : IN_TRANSIT, 0};
 }
 
 static struct cause cause_of(const struct world *world, const struct room *room,
                              const struct room_message *message, const struct room_reader *reader,
-                             uint32_t seat)
+                             uint32_t member)
 {
     const struct room_server *server = server_at(message, reader->server);
     enum room_state state = room_state(message, reader);
@@ -172,9 +172,9 @@ static struct cause cause_of(const struct world *world, const struct room *room,
     if (state == ROOM_GOT && message->stood && reader->got_ns >= message->stood_ns)
         return (struct cause){WAS_FROZEN, message->stood};
     if (state == ROOM_GOT)
-        return (struct cause){reader->again ? SENT_AGAIN : LATE, 0};
+        return (struct cause){reader->again ? RETRANSMITTED : LATE, 0};
     if (state == ROOM_NOT_YET)
-        return cause_still_pending(world, room, message, reader, seat);
+        return find_pending_cause(world, room, message, reader, member);
     if (!server)
         return (struct cause){UNCONNECTED, 0};
     if (message->has_history && message->by && !message->is_stored && !message->bus &&
@@ -185,32 +185,35 @@ static struct cause cause_of(const struct world *world, const struct room *room,
     if (reader->dropped)
         return (struct cause){DROPPED, server->id};
     return server->got_ns ? (struct cause){CONNECTION_ENDED, 0}
-                          : cause_server_never_received(message, server);
+                          : find_undelivered_cause(message, server);
 }
 
 /* --- Sentences -------------------------------------------------------------------------------- */
 
 /* The room's members that share a cause. */
-struct group {
+struct cause_group {
     struct cause cause;
     uint32_t count;
-    uint64_t seats[MAX_LISTED_USERS];
+    uint64_t members[MAX_LISTED_USERS];
 };
 
 static void room_describe_group(struct room_told *explanations, const struct world *world,
-                                const struct group *group, enum language language)
+                                const struct cause_group *cause_group, enum language language)
 {
     struct text text = TEXT(explanations->words);
-    if (group->count > MAX_LISTED_USERS) {
-        text_printf(&text, tr(language, "%s users: ", "사용자 %s명: "), GROUPED(group->count));
+    if (cause_group->count > MAX_LISTED_USERS) {
+        text_printf(&text, tr(language, "%s users: ", "사용자 %s명: "),
+                    GROUPED(cause_group->count));
     } else {
-        text_add(&text, tr(language, group->count == 1 ? "User " : "Users ", "사용자 "));
-        for (uint32_t i = 0; i < group->count; i++)
-            text_printf(&text, "%s%" PRIu64, i ? ", " : "", group->seats[i]);
+        text_add(&text, tr(language, cause_group->count == 1 ? "User " : "Users ", "사용자 "));
+        for (uint32_t i = 0; i < cause_group->count; i++)
+            text_printf(&text, "%s%" PRIu64, i ? ", " : "", cause_group->members[i]);
         text_add(&text, tr(language, ": ", "번: "));
     }
-    text_printf(&text, sentences[group->cause.reason][language],
-                group->cause.part ? component_at(world, group->cause.part)->name : "");
+    text_printf(&text, reason_texts[cause_group->cause.reason][language],
+                cause_group->cause.component_id
+                    ? component_at(world, cause_group->cause.component_id)->name
+                    : "");
 }
 
 uint32_t room_tell(const struct room *room, const struct world *world, uint32_t at,
@@ -219,7 +222,7 @@ uint32_t room_tell(const struct room *room, const struct world *world, uint32_t 
     const struct room_message *message = room_message_at(room, at);
     const struct room_reader *readers = room_readers(room, at);
     uint64_t late_ns = room_late_ns(message, readers, room->seats.count);
-    struct group groups[ROOM_TOLD];
+    struct cause_group groups[ROOM_TOLD];
     uint32_t count = 0;
     for (uint32_t i = 0; i < room->seats.count; i++) {
         if (room_is_plain(&readers[i], late_ns))
@@ -227,15 +230,15 @@ uint32_t room_tell(const struct room *room, const struct world *world, uint32_t 
         const struct cause cause =
             cause_of(world, room, message, &readers[i], room->seats.first + i);
         uint32_t k = 0;
-        while (k < count &&
-               (groups[k].cause.reason != cause.reason || groups[k].cause.part != cause.part))
+        while (k < count && (groups[k].cause.reason != cause.reason ||
+                             groups[k].cause.component_id != cause.component_id))
             k++;
         if (k == ROOM_TOLD || k == limit)
             continue;
         if (k == count)
-            groups[count++] = (struct group){.cause = cause};
+            groups[count++] = (struct cause_group){.cause = cause};
         if (groups[k].count < MAX_LISTED_USERS)
-            groups[k].seats[groups[k].count] = room->seats.first + i;
+            groups[k].members[groups[k].count] = room->seats.first + i;
         groups[k].count++;
     }
     for (uint32_t k = 0; k < count; k++)

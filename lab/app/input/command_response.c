@@ -17,10 +17,10 @@
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 
-enum meaning app_answer_word(struct model *model, const char *line)
+enum line_action app_match_keyword(struct model *model, const char *line)
 {
     if (model->session && shell_is_logout(session_shell(model->session), line))
-        return MEANS_OTHER;
+        return LINE_ACTION_OTHER;
     if (lab_is_quit_command(line))
         return MEANS_LEAVE;
     if (strcmp(line, "home") == 0 || strcmp(line, "홈") == 0 || strcmp(line, "처음 화면") == 0)
@@ -28,35 +28,35 @@ enum meaning app_answer_word(struct model *model, const char *line)
     if (strcmp(line, "?") == 0 || strcmp(line, "도움말") == 0)
         return MEANS_HELP;
     if (strcmp(line, "L") != 0)
-        return MEANS_OTHER;
+        return LINE_ACTION_OTHER;
     model_set_language(model, model->language == LANGUAGE_KO ? LANGUAGE_EN : LANGUAGE_KO);
     model_tell(model, "%s", tr(model->language, "English (L)", "한국어 (L)"));
-    return MEANS_LANGUAGE;
+    return LINE_ACTION_LANGUAGE;
 }
 
 /* 1 to 8 run a numbered command, 9 restarts the run, and 0 undoes a change in the sandbox. */
 static bool run_digit(struct model *model, char digit)
 {
     const struct key key = {.code = KEY_CODE_TEXT, .letter = (unsigned char)digit, .utf8 = {digit}};
-    unsigned shows = model->screen->shows;
-    if (!(shows & SHOWS_CLOCK) || (model->guide && shows & SHOWS_PHONE))
+    unsigned screen_flags = model->screen->shows;
+    if (!(screen_flags & SHOWS_CLOCK) || (model->guide && screen_flags & SHOWS_PHONE))
         return actions_press(model, &key);
     if (digit == '9')
         keys_restart(model);
-    else if (digit == '0' && shows & SHOWS_WORLD)
+    else if (digit == '0' && screen_flags & SHOWS_WORLD)
         building_undo(model);
     else
         return digit != '0' && panel_press(model, (unsigned)(digit - '1'));
     return true;
 }
 
-static bool press_digit(struct model *model, const char *line, struct app_answer *answer)
+static bool press_digit(struct model *model, const char *line, struct app_answer *response)
 {
-    const struct screen *asking = model->asking;
+    const struct screen *open_field = model->asking;
     model->asking = FIELD_NONE;
     model->last_command[0] = 0;
     if (!run_digit(model, line[0])) {
-        model->asking = asking;
+        model->asking = open_field;
         model_tell(model,
                    tr(model->language, "There is no shortcut %s here.",
                       "여기에는 %s번 단축 명령이 없습니다."),
@@ -64,7 +64,7 @@ static bool press_digit(struct model *model, const char *line, struct app_answer
         return false;
     }
     if (model->last_command[0])
-        memcpy(answer->command, model->last_command, sizeof answer->command);
+        memcpy(response->command, model->last_command, sizeof response->command);
     return model->last_command[0] || (!model->message[0] && !model->asking);
 }
 
@@ -92,11 +92,11 @@ static bool fork_world(struct model *model, const char *command)
     char line[LINE_BYTES + 16];
     bool forked = session_forked(model->session);
     snprintf(line, sizeof line, forked ? "b: %s" : "variant b %s", command);
-    bool done = forked ? model_command(model, line) : twins_fork(model, line);
-    if (done)
+    bool ok = forked ? model_command(model, line) : twins_fork(model, line);
+    if (ok)
         guide_changed(model, line);
     model->wrong = 0; /* The error column refers to a line that the user did not type. */
-    return done;
+    return ok;
 }
 
 static void show_command_output(struct model *model)
@@ -109,17 +109,17 @@ static void show_command_output(struct model *model)
 }
 
 /* Wraps the command's output in the shell's own messages. */
-static void wrap_output_in_shell_text(struct model *model, struct shell *shell)
+static void add_shell_messages(struct model *model, struct shell *shell)
 {
-    char words[sizeof model->answer];
-    struct text text = TEXT(words);
-    if (!shell->said[0] && !shell->login[0])
+    char buffer[sizeof model->answer];
+    struct text text = TEXT(buffer);
+    if (!shell->output[0] && !shell->login[0])
         return;
-    text_add(&text, shell->said);
-    text_add(&text, text.used && words[text.used - 1] != '\n' ? "\n" : "");
+    text_add(&text, shell->output);
+    text_add(&text, text.used && buffer[text.used - 1] != '\n' ? "\n" : "");
     text_add(&text, model->answer);
-    shell_enter(shell, &text, model->language);
-    memcpy(model->answer, words, text.used + 1);
+    shell_complete_login(shell, &text, model->language);
+    memcpy(model->answer, buffer, text.used + 1);
     show_command_output(model);
 }
 
@@ -129,78 +129,79 @@ static bool run_single_command(struct model *model, const char *line)
     struct session *session = model->session;
     /* Copied, because the command may open another session. */
     struct shell shell = *session_shell(session);
-    shell.chains = true;
-    shell.waits = false;
-    shell_read(&shell, session_variant(session, 0)->world, line, model->language);
+    shell.allows_lists = true;
+    shell.allows_sleep = false;
+    shell_translate(&shell, session_variant(session, 0)->world, line, model->language);
     *session_shell(session) = shell;
-    if (shell.end == SHELL_REFUSES) {
-        model_tell(model, "%s", shell.said);
+    if (shell.action == SHELL_REJECT) {
+        model_tell(model, "%s", shell.output);
         session_shell(session)->rest[0] = 0;
         return false;
     }
-    if (shell.end == SHELL_RUNS) {
+    if (shell.action == SHELL_EXECUTE) {
         session_pipe(session, true);
-        bool done = model_command(model, shell.line);
+        bool ok = model_command(model, shell.line);
         if (model->session)
             session_pipe(model->session, false);
-        if (!done && strncmp(shell.line, line, strlen(shell.line)) != 0)
+        if (!ok && strncmp(shell.line, line, strlen(shell.line)) != 0)
             model->wrong = 0; /* The error column refers to a line that the user did not type. */
-        if (!done)
+        if (!ok)
             return false;
         guide_changed(model, shell.line);
     }
     if (model->session != session)
         return true;
-    const struct text answer = {model->answer, sizeof model->answer, strlen(model->answer), false};
-    if (shell.end == SHELL_RUNS)
-        session_shell(session)->failed = shell_has_failed(&shell, &answer);
-    wrap_output_in_shell_text(model, session_shell(session));
+    const struct text response = {model->answer, sizeof model->answer, strlen(model->answer),
+                                  false};
+    if (shell.action == SHELL_EXECUTE)
+        session_shell(session)->failed = shell_has_failed(&shell, &response);
+    add_shell_messages(model, session_shell(session));
     return true;
 }
 
-static void line_add(struct text *text, const char *words)
+static void line_add(struct text *text, const char *line)
 {
-    text_add(text, words);
+    text_add(text, line);
     text_add(text, text->used && text->at[text->used - 1] != '\n' ? "\n" : "");
 }
 
 /* Runs commands joined by `;`, `&&` or `||`, and shows their output together. */
 static bool run_command_chain(struct model *model, const char *line)
 {
-    static const char *const later[LANGUAGES] = {
+    static const char *const still_running[LANGUAGES] = {
         "The simulation is still running. Enter this command again when it stops: ",
         "시뮬레이션이 아직 실행 중입니다. 멈춘 뒤에 이 명령을 다시 입력하세요: "};
-    char next[COMMAND_BYTES], words[sizeof model->answer];
-    struct text all = TEXT(words);
+    char next[COMMAND_BYTES], buffer[sizeof model->answer];
+    struct text output = TEXT(buffer);
     struct session *session = model->session;
     if (!session_host(session)[0]) /* A `cd` in a one-off ssh command lasts only for that line. */
         session_shell(session)->directory[0] = 0;
-    bool done = run_single_command(model, line);
-    if (model->session == session && !done)
+    bool ok = run_single_command(model, line);
+    if (model->session == session && !ok)
         session_shell(session)->failed = true;
-    if (!done || model->session != session || !session_shell(session)->rest[0])
-        return done; /* A line whose first command fails stays at the prompt. */
-    line_add(&all, model->answer[0] ? model->answer : model->message);
+    if (!ok || model->session != session || !session_shell(session)->rest[0])
+        return ok; /* A line whose first command fails stays at the prompt. */
+    line_add(&output, model->answer[0] ? model->answer : model->message);
     while (model->session == session && shell_next(session_shell(session), &TEXT(next))) {
         if (session_run_end(session) != TIME_NEVER) {
-            text_add(&all, later[model->language]);
-            line_add(&all, next);
+            text_add(&output, still_running[model->language]);
+            line_add(&output, next);
             break;
         }
         model->message[0] = model->answer[0] = 0;
-        done = run_single_command(model, next);
-        if (model->session == session && !done)
+        ok = run_single_command(model, next);
+        if (model->session == session && !ok)
             session_shell(session)->failed = true;
-        line_add(&all, done && model->answer[0] ? model->answer : model->message);
+        line_add(&output, ok && model->answer[0] ? model->answer : model->message);
     }
     model->wrong = 0;
     model->message[0] = 0;
-    memcpy(model->answer, words, all.used + 1);
+    memcpy(model->answer, buffer, output.used + 1);
     show_command_output(model);
     return true;
 }
 
-static bool run_typed_line(struct model *model, const char *line, struct app_answer *answer)
+static bool run_typed_line(struct model *model, const char *line, struct app_answer *response)
 {
     if (!model->session) {
         model_tell(model, "%s",
@@ -212,7 +213,7 @@ static bool run_typed_line(struct model *model, const char *line, struct app_ans
         return false;
     }
     if (line[0] >= '0' && line[0] <= '9' && !line[1])
-        return press_digit(model, line, answer);
+        return press_digit(model, line, response);
     if (line[0] == '&') {
         const char *command = line + 1 + strspn(line + 1, " ");
         return *command ? fork_world(model, command) : show_variant_differences(model);
@@ -220,12 +221,12 @@ static bool run_typed_line(struct model *model, const char *line, struct app_ans
     return run_command_chain(model, line);
 }
 
-void app_answer(struct model *model, const char *line, struct app_answer *answer)
+void app_answer(struct model *model, const char *line, struct app_answer *response)
 {
     model->message[0] = model->answer[0] = 0;
     model->wrong = 0;
-    snprintf(answer->command, sizeof answer->command, "%s", line);
-    answer->meaning = app_answer_word(model, line);
-    if (answer->meaning == MEANS_OTHER)
-        answer->meaning = run_typed_line(model, line, answer) ? MEANS_DONE : MEANS_REFUSED;
+    snprintf(response->command, sizeof response->command, "%s", line);
+    response->meaning = app_match_keyword(model, line);
+    if (response->meaning == LINE_ACTION_OTHER)
+        response->meaning = run_typed_line(model, line, response) ? MEANS_DONE : MEANS_REFUSED;
 }

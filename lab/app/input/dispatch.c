@@ -4,21 +4,22 @@
 #include "lab/app/clock/task.h"
 #include "lab/app/input/keys.h"
 
-static void add_rows(struct actions *actions, const struct model *model, const struct action *rows,
-                     enum listing line, enum key_group group)
+static void add_bindings(struct actions *actions, const struct model *model,
+                         const struct action *rows, enum listing listing, enum key_group group)
 {
     for (const struct action *row = rows; row && (row->label || row->also); row++) {
         if ((row->on && !(row->on & model->screen->shows)) || (row->here && !row->here(model)))
             continue;
         if (row->also) {
-            add_rows(actions, model, row->also_listed_by ? row->also_listed_by(model) : row->also,
-                     line && row->line != UNLISTED ? line : row->line,
-                     row->group ? row->group : group);
+            add_bindings(actions, model,
+                         row->also_listed_by ? row->also_listed_by(model) : row->also,
+                         listing && row->line != UNLISTED ? listing : row->line,
+                         row->group ? row->group : group);
         } else if (actions->count < ACTIONS_MOST) {
             struct action *to = &actions->rows[actions->count++];
             *to = *row;
             to->line = row->listed ? row->listed(model) : row->line;
-            to->line = line == UNLISTED || (line && to->line < IN_HELP) ? line : to->line;
+            to->line = listing == UNLISTED || (listing && to->line < IN_HELP) ? listing : to->line;
             to->group = row->group ? row->group : group;
         }
     }
@@ -27,36 +28,37 @@ static void add_rows(struct actions *actions, const struct model *model, const s
 void actions_take(struct actions *actions, const struct model *model)
 {
     actions->count = 0;
-    add_rows(actions, model, task_is_on(model) ? task_keys : model_place(model)->keys, AS_IN_ROW,
-             KEYS_SCREEN);
+    add_bindings(actions, model, task_is_on(model) ? task_keys : model_place(model)->keys,
+                 AS_IN_ROW, KEYS_SCREEN);
     if (task_is_on(model) || (model->screen->shows & SHOWS_ALONE))
         return;
     for (const struct screen *const *screen = model->screens; !model->asking && *screen; screen++)
-        add_rows(actions, model, (*screen)->offers, AS_IN_ROW, KEYS_SCREEN);
-    add_rows(actions, model, model->asking ? keys_of_any_field : global_keys, AS_IN_ROW,
-             KEYS_SCREEN);
+        add_bindings(actions, model, (*screen)->entry_keys, AS_IN_ROW, KEYS_SCREEN);
+    add_bindings(actions, model, model->asking ? keys_of_any_field : global_keys, AS_IN_ROW,
+                 KEYS_SCREEN);
 }
 
 /* Returns true for a scrolling key on a screen whose content is already fully visible. */
 static bool has_nothing_to_scroll(const struct model *model, const struct action *action,
-                                  uint32_t scroll_most)
+                                  uint32_t max_scroll)
 {
     const struct screen *screen = model->screen;
-    return action->step == screen_step && scroll_most == 0 &&
-           (screen->step == scroll_step || (screen->scrolls && screen->scrolls(action->by)));
+    return action->step == screen_step && max_scroll == 0 &&
+           (screen->step == scroll_step ||
+            (screen->is_scroll_step && screen->is_scroll_step(action->by)));
 }
 
-void actions_listed(struct actions *actions, const struct model *model, uint32_t scroll_most)
+void actions_collect_listed(struct actions *actions, const struct model *model, uint32_t max_scroll)
 {
-    unsigned kept = 0;
+    unsigned kept_count = 0;
     actions_take(actions, model);
     for (unsigned i = 0; i < actions->count; i++) {
         const struct action *row = &actions->rows[i];
         if (row->line != UNLISTED && (!row->useful || row->useful(model)) &&
-            !has_nothing_to_scroll(model, row, scroll_most))
-            actions->rows[kept++] = *row;
+            !has_nothing_to_scroll(model, row, max_scroll))
+            actions->rows[kept_count++] = *row;
     }
-    actions->count = kept;
+    actions->count = kept_count;
 }
 
 static bool run_key_action(struct model *model, const struct action *action, const struct key *key)

@@ -15,7 +15,8 @@ struct actions {
 void actions_take(struct actions *actions, const struct model *model);
 /* Collects only the bindings that the key line and the help list. `max_scroll` is how far the
  * screen can scroll. */
-void actions_listed(struct actions *actions, const struct model *model, uint32_t scroll_most);
+void actions_collect_listed(struct actions *actions, const struct model *model,
+                            uint32_t max_scroll);
 /* Runs the first binding that handles the key. Returns false if none does. */
 bool actions_press(struct model *model, const struct key *key);
 

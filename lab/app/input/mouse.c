@@ -80,57 +80,58 @@ static void click_overlay(struct model *model, const struct actions *actions, st
 
 static void open_row(struct model *model, int steps)
 {
-    const struct screen *place = model_place(model)->step ? model_place(model) : model->screen;
-    if (model_asks_line(model) || !place->step)
+    const struct screen *screen = model_place(model)->step ? model_place(model) : model->screen;
+    if (model_asks_line(model) || !screen->step)
         return;
     for (int i = 0; i < abs(steps); i++) /* A longer step may be a page. */
-        place->step(model, steps < 0 ? -1 : 1);
-    if (place->row_clicked)
-        place->row_clicked(model);
+        screen->step(model, steps < 0 ? -1 : 1);
+    if (screen->row_clicked)
+        screen->row_clicked(model);
     else
         press_clicked_key(model, (struct key){.code = KEY_CODE_ENTER});
 }
 
 /* Finds the clicked component, first by the name under the pointer, which also finds a machine's
  * frame or one of several components in a row, and otherwise by its box. */
-static const struct part *part_at(const struct model *model, const struct canvas *seen,
-                                  const struct key *key)
+static const struct part *component_at_pointer(const struct model *model,
+                                               const struct canvas *canvas, const struct key *key)
 {
     char name[2 * NAME_BYTES];
-    struct spot spot = canvas_spot_at(seen, key->row, key->column);
-    canvas_name_at(seen, key->row, key->column, name, sizeof name);
-    const struct part *part = look_part(&model->look, name);
-    for (uint32_t i = 0; !part && i < model->look.part_count; i++)
+    struct spot spot = canvas_spot_at(canvas, key->row, key->column);
+    canvas_name_at(canvas, key->row, key->column, name, sizeof name);
+    const struct part *component = look_part(&model->look, name);
+    for (uint32_t i = 0; !component && i < model->look.part_count; i++)
         if (spot_is(spot, spot_part(model->look.parts[i].name)))
-            part = &model->look.parts[i];
-    return part;
+            component = &model->look.parts[i];
+    return component;
 }
 
 /* Selects a component on screens where keys can select one. A click on the selected component
  * presses the key that opens it. */
-static void click_part(struct model *model, const struct actions *actions, const struct part *part)
+static void click_part(struct model *model, const struct actions *actions,
+                       const struct part *component)
 {
     const struct action *open_action = NULL;
     bool can_select = false;
-    if (part && model_place(model)->clicks) {
-        model_place(model)->clicks(model, part);
+    if (component && model_place(model)->component_clicked) {
+        model_place(model)->component_clicked(model, component);
         return;
     }
     for (unsigned i = 0; i < actions->count; i++) {
         can_select = can_select || actions->rows[i].step == system_next;
         open_action = actions->rows[i].call == keys_open_selected ? &actions->rows[i] : open_action;
     }
-    if (!part || !can_select)
+    if (!component || !can_select)
         return;
     model->message[0] = 0;
-    if (strcmp(part->name, model->selected) != 0)
-        system_choose(model, part);
+    if (strcmp(component->name, model->selected) != 0)
+        diagram_select(model, component);
     else if (open_action)
         press_clicked_key(model, action_key(open_action));
 }
 
 static void click_page(struct model *model, const struct actions *actions, struct spot spot,
-                       const struct part *part)
+                       const struct part *component)
 {
     model->message[0] = 0;
     if (spot.kind == SPOT_KEY)
@@ -142,17 +143,17 @@ static void click_page(struct model *model, const struct actions *actions, struc
     else if (spot.kind == SPOT_TIME && timeline_can_seek(model))
         model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
     else
-        click_part(model, actions, part);
+        click_part(model, actions, component);
 }
 
 static void handle_mouse_click(struct model *model, const struct actions *actions,
-                               const struct canvas *seen, const struct key *key)
+                               const struct canvas *canvas, const struct key *key)
 {
-    struct spot spot = canvas_spot_at(seen, key->row, key->column);
+    struct spot spot = canvas_spot_at(canvas, key->row, key->column);
     if (model->overlay != OVERLAY_NONE)
         click_overlay(model, actions, spot);
     else
-        click_page(model, actions, spot, part_at(model, seen, key));
+        click_page(model, actions, spot, component_at_pointer(model, canvas, key));
 }
 
 /* The wheel acts like Up and Down, but shows no message at the end of a list. While a line is
@@ -173,10 +174,10 @@ static void handle_mouse_wheel(struct model *model, const struct actions *action
         scroll_step(model, up ? -1 : 1);
 }
 
-void mouse_or_key(struct model *model, const struct canvas *seen, const struct key *key)
+void mouse_handle_input(struct model *model, const struct canvas *canvas, const struct key *key)
 {
     struct actions actions;
-    if (timeline_drag_handle(model, seen, key))
+    if (timeline_drag_handle(model, canvas, key))
         return;
     if (key->code < KEY_CODE_CLICK) {
         update_key(model, key);
@@ -184,7 +185,7 @@ void mouse_or_key(struct model *model, const struct canvas *seen, const struct k
     }
     if (update_is_too_small(model)) {
         if (key->code == KEY_CODE_CLICK &&
-            canvas_spot_at(seen, key->row, key->column).kind == SPOT_KEY)
+            canvas_spot_at(canvas, key->row, key->column).kind == SPOT_KEY)
             press_clicked_key(model, (struct key){.code = KEY_CODE_ESCAPE});
         return;
     }
@@ -195,9 +196,9 @@ void mouse_or_key(struct model *model, const struct canvas *seen, const struct k
             press_clicked_key(model, action_key(&actions.rows[0]));
     } else if (task_is_on(model)) {
         if (key->code == KEY_CODE_CLICK)
-            click_key(model, &actions, canvas_spot_at(seen, key->row, key->column));
+            click_key(model, &actions, canvas_spot_at(canvas, key->row, key->column));
     } else if (key->code == KEY_CODE_CLICK)
-        handle_mouse_click(model, &actions, seen, key);
+        handle_mouse_click(model, &actions, canvas, key);
     else if (key->code != KEY_CODE_DRAG)
         handle_mouse_wheel(model, &actions, key->code == KEY_CODE_WHEEL_UP);
     else if (!host_is_page())

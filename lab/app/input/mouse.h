@@ -6,6 +6,6 @@
 #include "lab/tui/canvas/canvas.h"
 
 /* Handles a mouse event, and passes any other input to update_key. */
-void mouse_or_key(struct model *model, const struct canvas *seen, const struct key *key);
+void mouse_handle_input(struct model *model, const struct canvas *canvas, const struct key *key);
 
 #endif

@@ -9,7 +9,7 @@ struct list_return {
     bool is_pending;
 };
 
-static struct list_return *get_return_to_list_state(const struct model *model)
+static struct list_return *list_return_of(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct list_return)};
     return model_state(model, &type);
@@ -17,17 +17,17 @@ static struct list_return *get_return_to_list_state(const struct model *model)
 
 void enable_return_to_sandbox_list(struct model *model)
 {
-    get_return_to_list_state(model)->came_from_list = true;
+    list_return_of(model)->came_from_list = true;
 }
 
 void disable_return_to_sandbox_list(struct model *model)
 {
-    get_return_to_list_state(model)->came_from_list = false;
+    list_return_of(model)->came_from_list = false;
 }
 
-void return_to_sandbox_list_if_pending(struct model *model)
+void finish_return_to_sandbox_list(struct model *model)
 {
-    struct list_return *state = get_return_to_list_state(model);
+    struct list_return *state = list_return_of(model);
     bool is_home = model->screen == model->screens[0];
     bool has_stayed = (model->screen->shows & SHOWS_WORLD) && !model->asking;
     if (!state->is_pending || (!is_home && !has_stayed))
@@ -39,14 +39,14 @@ void return_to_sandbox_list_if_pending(struct model *model)
 
 static bool was_opened_from_list(const struct model *model)
 {
-    return get_return_to_list_state(model)->came_from_list;
+    return list_return_of(model)->came_from_list;
 }
 
 static void return_to_sandbox_list(struct model *model)
 {
-    get_return_to_list_state(model)->is_pending = true;
+    list_return_of(model)->is_pending = true;
     keys_home(model);
-    return_to_sandbox_list_if_pending(model);
+    finish_return_to_sandbox_list(model);
 }
 
 const struct action list_return_keys[] = {{"Esc",

@@ -7,7 +7,7 @@
 void enable_return_to_sandbox_list(struct model *model);
 void disable_return_to_sandbox_list(struct model *model);
 /* Completes a return that had to wait for the question about unsaved work. */
-void return_to_sandbox_list_if_pending(struct model *model);
+void finish_return_to_sandbox_list(struct model *model);
 
 /* These must be listed before the screen's own Esc binding. */
 extern const struct action list_return_keys[];

@@ -29,17 +29,17 @@ bool timeline_can_seek(const struct model *model)
            !task_is_on(model);
 }
 
-static void begin_drag(struct model *model, const struct canvas *seen, const struct key *key)
+static void begin_drag(struct model *model, const struct canvas *canvas, const struct key *key)
 {
     struct timeline_drag *drag = timeline_drag_of(model);
     *drag = (struct timeline_drag){.first_column = key->column, .column = key->column};
     if (!timeline_can_seek(model) || key->column >= DRAG_MAX_COLUMNS ||
-        canvas_spot_at(seen, key->row, key->column).kind != SPOT_TIME)
+        canvas_spot_at(canvas, key->row, key->column).kind != SPOT_TIME)
         return;
     drag->screen = model->screen;
     uint32_t time_ms = 0; /* A label that covers some columns repeats the time to its left. */
     for (int column = 0; column < DRAG_MAX_COLUMNS; column++) {
-        struct spot spot = canvas_spot_at(seen, key->row, column);
+        struct spot spot = canvas_spot_at(canvas, key->row, column);
         if (spot.kind == SPOT_TIME) {
             time_ms = (uint32_t)spot.value;
             drag->last_column = column;
@@ -76,7 +76,7 @@ static void flush_drag(struct model *model)
         drag->next_seek_wall_ns = model->wall_ns() + DRAG_SEEK_GAP_NS;
 }
 
-bool timeline_drag_handle(struct model *model, const struct canvas *seen, const struct key *key)
+bool timeline_drag_handle(struct model *model, const struct canvas *canvas, const struct key *key)
 {
     struct timeline_drag *drag = timeline_drag_of(model);
     if (key->code == KEY_CODE_MOTION) {
@@ -84,7 +84,7 @@ bool timeline_drag_handle(struct model *model, const struct canvas *seen, const 
         return true;
     }
     if (key->code == KEY_CODE_PRESS) {
-        begin_drag(model, seen, key);
+        begin_drag(model, canvas, key);
         return true;
     }
     if (drag->screen && (key->code == KEY_CODE_CLICK || key->code == KEY_CODE_DRAG)) {

@@ -11,7 +11,7 @@ bool timeline_can_seek(const struct model *model);
 
 /* Must receive every input event. Returns true if it consumed the event, which it does with every
  * press and motion, and with the release that ends a drag on the timeline. */
-bool timeline_drag_handle(struct model *model, const struct canvas *seen, const struct key *key);
+bool timeline_drag_handle(struct model *model, const struct canvas *canvas, const struct key *key);
 
 bool timeline_drag_is_pending(const struct model *model); /* A seek is waiting for a frame. */
 void timeline_drag_on_frame(struct model *model);

@@ -15,30 +15,31 @@ struct fault {
 };
 
 /* Counts the other hosts, and how many of them cannot exchange packets with this one. */
-static unsigned partitioned_peers(const struct world *world, uint32_t host, unsigned *peers)
+static unsigned count_partitioned_peers(const struct world *world, uint32_t host, unsigned *peers)
 {
-    unsigned cut = 0;
+    unsigned cut_count = 0;
     *peers = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
         if (other == host)
             continue;
-        uint32_t outbound = way_find(world, host, other), back = way_find(world, other, host);
-        cut += (outbound && way_at(world, outbound)->cut) || (back && way_at(world, back)->cut);
+        uint32_t outbound = way_find(world, host, other), inbound = way_find(world, other, host);
+        cut_count +=
+            (outbound && way_at(world, outbound)->cut) || (inbound && way_at(world, inbound)->cut);
         ++*peers;
     }
-    return cut;
+    return cut_count;
 }
 
 /* Ends a fault that degrades a running component or its host. */
-static struct fault degradation_end(const struct world *world, const struct part *part,
-                                    const struct part *host)
+static struct fault undo_degradation(const struct world *world, const struct part *component,
+                                     const struct part *host)
 {
     const struct machine_state *machine = machine_at(world, host->id);
-    const struct spoiled *answers =
-        part->kind == KIND_SERVER ? injected_faults_of(world, part->id) : NULL;
-    if (answers && (answers->fail_share || answers->slow_share))
-        return (struct fault){answers->fail_share ? "fail-answers" : "slow-answers", part->name,
-                              "0%"};
+    const struct spoiled *injected =
+        component->kind == KIND_SERVER ? injected_faults_of(world, component->id) : NULL;
+    if (injected && (injected->fail_share || injected->slow_share))
+        return (struct fault){injected->fail_share ? "fail-answers" : "slow-answers",
+                              component->name, "0%"};
     if (machine->cpu.burnt)
         return (struct fault){"burn", host->name, "0%"};
     if (machine->disk.others.bulk_rate)
@@ -52,8 +53,8 @@ static struct fault make_undo_fault(const char *verb, const struct part *target)
     return (struct fault){verb_find(verb)->undone_by, target->name, NULL};
 }
 
-static struct fault recovery(const struct world *world, const struct part *part,
-                             const struct part *host)
+static struct fault choose_recovery(const struct world *world, const struct part *component,
+                                    const struct part *host)
 {
     const struct machine_state *machine = machine_at(world, host->id);
     unsigned peers;
@@ -62,43 +63,46 @@ static struct fault recovery(const struct world *world, const struct part *part,
     /* A process may have exited because of its disk, and would then exit again. */
     if (machine->disk.fails || machine->disk_filled)
         return make_undo_fault(machine->disk.fails ? "fail-disk" : "fill-disk", host);
-    if (component_at(world, part->id)->restart.crash_ns)
-        return make_undo_fault("crash-after", part);
-    if (catalog[part->kind]->process && !part->awaited && (!part->up || part->paused))
-        return make_undo_fault(part->up ? "pause" : "kill", part);
-    if (partitioned_peers(world, host->id, &peers))
+    if (component_at(world, component->id)->restart.crash_ns)
+        return make_undo_fault("crash-after", component);
+    if (catalog[component->kind]->process && !component->awaited &&
+        (!component->up || component->paused))
+        return make_undo_fault(component->up ? "pause" : "kill", component);
+    if (count_partitioned_peers(world, host->id, &peers))
         return make_undo_fault("isolate", host);
-    return degradation_end(world, part, host);
+    return undo_degradation(world, component, host);
 }
 
-static struct fault fault_of(const struct model *model, enum fault_key key)
+static struct fault fault_for_key(const struct model *model, enum fault_key key)
 {
     const struct world *world = model_world(model);
-    const struct part *part = look_part(&model->look, model->selected);
-    if (!world || !part || component_find(world, part->name) != part->id)
+    const struct part *component = look_part(&model->look, model->selected);
+    if (!world || !component || component_find(world, component->name) != component->id)
         return (struct fault){0};
-    const struct part *host = look_part_id(&model->look, part->machine);
-    bool running = catalog[part->kind]->process && part->up, cut = part->cut_to || part->cut_back;
+    const struct part *host = look_part_id(&model->look, component->machine);
+    bool running = catalog[component->kind]->process && component->up,
+         cut = component->cut_to || component->cut_back;
     unsigned peers = 0;
     if (!host) /* It is a network link. */
         return (struct fault){key == FAULT_KEY_PARTITION && !cut ? "cut"
                               : key == FAULT_KEY_RECOVER && cut  ? "heal"
                                                                  : NULL,
-                              part->name, NULL};
+                              component->name, NULL};
     switch (key) {
     case FAULT_KEY_POWER:
         return (struct fault){host->up ? "power-cut" : NULL, host->name, NULL};
     case FAULT_KEY_KILL:
-        return (struct fault){running ? "kill" : NULL, part->name, NULL};
+        return (struct fault){running ? "kill" : NULL, component->name, NULL};
     case FAULT_KEY_TERMINATE:
-        return (struct fault){running ? "stop" : NULL, part->name, NULL};
+        return (struct fault){running ? "stop" : NULL, component->name, NULL};
     case FAULT_KEY_FREEZE:
-        return (struct fault){running && !part->paused ? "pause" : NULL, part->name, NULL};
+        return (struct fault){running && !component->paused ? "pause" : NULL, component->name,
+                              NULL};
     case FAULT_KEY_PARTITION:
-        cut = partitioned_peers(world, host->id, &peers) >= peers;
+        cut = count_partitioned_peers(world, host->id, &peers) >= peers;
         return (struct fault){cut ? NULL : "isolate", host->name, NULL};
     default:
-        return recovery(world, part, host);
+        return choose_recovery(world, component, host);
     }
 }
 
@@ -106,7 +110,7 @@ bool fault_key_applies(const struct model *model, enum fault_key key)
 {
     if (key == FAULT_KEY_MORE)
         return look_part(&model->look, model->selected) != NULL;
-    return fault_of(model, key).verb != NULL;
+    return fault_for_key(model, key).verb != NULL;
 }
 
 void fault_key_press(struct model *model, int key)
@@ -127,7 +131,7 @@ void fault_key_press(struct model *model, int key)
     } else if (key == FAULT_KEY_MORE) {
         menu_open_faults(model);
     } else {
-        struct fault fault = fault_of(model, (enum fault_key)key);
+        struct fault fault = fault_for_key(model, (enum fault_key)key);
         text_printf(&TEXT(line), "%s%s %s%s%s",
                     model->twins.large ? twins_prefix(model, prefix) : "", fault.verb, fault.target,
                     fault.argument ? " " : "", fault.argument ? fault.argument : "");

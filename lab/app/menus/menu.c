@@ -22,8 +22,8 @@ struct menu *menu_of(const struct model *model)
 void menu_refill(struct model *model)
 {
     struct menu *menu = menu_of(model);
-    size_t kept = offsetof(struct menu, title);
-    memset((char *)menu + kept, 0, sizeof *menu - kept);
+    size_t kept_bytes = offsetof(struct menu, title);
+    memset((char *)menu + kept_bytes, 0, sizeof *menu - kept_bytes);
     menu->fill(model, menu);
     if (menu->count)
         menu_step(model, 0);
@@ -64,7 +64,7 @@ struct menu_row *menu_append(struct menu *menu, const char *group, const char *l
     return row;
 }
 
-void menu_plan(struct model *model, const struct menu_row *row)
+void menu_build_plan(struct model *model, const struct menu_row *row)
 {
     struct menu *menu = menu_of(model);
     plan_begin(&menu->plan, model_world(model));
@@ -78,10 +78,10 @@ void menu_step(struct model *model, int by)
     struct menu *menu = menu_of(model);
     struct text cost = TEXT(menu->cost);
     menu->cursor = step_within(menu->cursor, by, menu->count - 1);
-    menu_plan(model, &menu->rows[menu->cursor]);
+    menu_build_plan(model, &menu->rows[menu->cursor]);
     text_clear(&cost);
     if (menu->changes_system && menu->plan.used && !menu->plan.refusal)
-        menu_cost_add(&cost, model);
+        menu_append_cost(&cost, model);
 }
 
 void menu_apply(struct model *model)
@@ -98,7 +98,8 @@ void menu_choose(struct model *model)
 {
     struct menu *menu = menu_of(model);
     const struct menu_row row = menu->rows[menu->cursor]; /* A child menu overwrites the rows. */
-    menu_plan(model, &row); /* Plan again, because the system has kept running in the meantime. */
+    menu_build_plan(model,
+                    &row); /* Plan again, because the system has kept running in the meantime. */
     if (!menu->plan.refusal && !(menu->choose && menu->choose(model, menu, &row)))
         menu_apply(model);
 }
@@ -107,9 +108,9 @@ void menu_choose(struct model *model)
 
 /* Builds the script with the extra lines. The caller closes the result, which is NULL on
  * failure. */
-static struct session *build_preview(const char *recipe, const char *lines)
+static struct session *build_preview(const char *script, const char *lines)
 {
-    char *text = world_writer_fold(recipe, lines);
+    char *text = world_writer_merge(script, lines);
     struct session *session =
         session_open(text, strlen(text), &(struct session_options){0}, &(struct error){0});
     if (session && session_build(session) == SESSION_FAILED) {
@@ -122,43 +123,44 @@ static struct session *build_preview(const char *recipe, const char *lines)
 
 /* Returns false if the script with the extra lines cannot be built, or if the cost is marked as
  * too large. */
-static bool monthly_cost(const struct brief *brief, const char *recipe, const char *lines, bool won,
-                         uint64_t *amount)
+static bool monthly_cost(const struct brief *brief, const char *script, const char *lines,
+                         bool in_won, uint64_t *amount)
 {
-    struct session *session = build_preview(recipe, lines);
+    struct session *session = build_preview(script, lines);
     bool known = session != NULL;
     if (known) {
         const struct world *world = session_variant(session, 0)->world;
         struct cost cost = {0};
         for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;)
             if (!brief || !brief_provides(brief, name_of(world, id)))
-                cost_add_host(&cost, cost_of_machine(prices_used(), world, id), name_of(world, id));
-        *amount = won ? cost.month.won : cost.month.cents;
-        known = !cost.too_large;
+                cost_add_host(&cost, cost_of_machine(prices_get(), world, id), name_of(world, id));
+        *amount = in_won ? cost.monthly.won : cost.monthly.cents;
+        known = !cost.too_large_count;
     }
     session_close(session);
     return known;
 }
 
-void menu_cost_add(struct text *to, struct model *model)
+void menu_append_cost(struct text *to, struct model *model)
 {
     const struct menu *menu = menu_of(model);
     const struct brief *brief = menu->design.brief;
     enum language language = model->language;
-    bool won = brief ? brief_is_in_won(brief) : language == LANGUAGE_KO, known = true;
+    bool in_won = brief ? brief_is_in_won(brief) : language == LANGUAGE_KO, known = true;
     uint64_t before = 0, after = 0;
     if (menu->plan.changes_hosts) {
-        char *own = brief ? NULL : world_writer_write(model->session, twins_focus(model), true);
-        const char *recipe = brief ? *menu->design.text : own;
-        known = monthly_cost(brief, recipe, menu->plan.lines, won, &after);
-        known = known && (!script_runs(recipe, "machine", NULL) ||
-                          monthly_cost(brief, recipe, "", won, &before));
-        free(own);
+        char *current_script =
+            brief ? NULL : world_writer_write(model->session, twins_focus(model), true);
+        const char *script = brief ? *menu->design.text : current_script;
+        known = monthly_cost(brief, script, menu->plan.lines, in_won, &after);
+        known = known && (!script_runs(script, "machine", NULL) ||
+                          monthly_cost(brief, script, "", in_won, &before));
+        free(current_script);
     }
     if (!known || before == after)
         return;
     char amount[60] = "";
-    money_add_amount(&TEXT(amount), after > before ? after - before : before - after, won,
+    money_add_amount(&TEXT(amount), after > before ? after - before : before - after, in_won,
                      language);
     text_printf(to,
                 after > before ? tr(language, "adds %s a month", "월 %s 증가")
@@ -173,9 +175,9 @@ void menu_cost_add(struct text *to, struct model *model)
 bool menu_brief_allows(struct model *model)
 {
     const struct menu *menu = menu_of(model);
-    char why[LINE_BYTES] = "";
-    char *text = world_writer_fold(*menu->design.text, menu->plan.lines);
-    bool allowed = brief_allows(menu->design.brief, text, model->language, &TEXT(why));
+    char reason[LINE_BYTES] = "";
+    char *text = world_writer_merge(*menu->design.text, menu->plan.lines);
+    bool allowed = brief_allows(menu->design.brief, text, model->language, &TEXT(reason));
     free(text);
     return allowed;
 }
@@ -183,25 +185,25 @@ bool menu_brief_allows(struct model *model)
 void menu_remove_refused_rows(struct model *model)
 {
     struct menu *menu = menu_of(model);
-    uint32_t kept = 0;
+    uint32_t kept_count = 0;
     for (uint32_t i = 0; i < menu->count; i++) {
         struct menu_row row = menu->rows[i];
-        menu_plan(model, &row);
+        menu_build_plan(model, &row);
         if (menu->plan.refusal || !menu_brief_allows(model))
             continue;
-        row.digit = menu->rows[kept].digit;
-        menu->rows[kept++] = row;
+        row.digit = menu->rows[kept_count].digit;
+        menu->rows[kept_count++] = row;
     }
-    menu->count = kept;
+    menu->count = kept_count;
 }
 
-static void add_ram(struct text *to, const struct world *world, uint32_t host)
+static void append_ram(struct text *to, const struct world *world, uint32_t host)
 {
-    value_add_exact(to, cost_of_machine(prices_used(), world, host).ram_bytes, UNIT_SIZE, NULL);
+    value_add_exact(to, cost_of_machine(prices_get(), world, host).ram_bytes, UNIT_SIZE, NULL);
 }
 
 /* Writes "4GiB for chat-2, 1GiB for lb" for the components that the menu's plan adds. */
-static void add_new_host_sizes(struct text *to, const struct menu *menu, enum language language)
+static void append_new_host_sizes(struct text *to, const struct menu *menu, enum language language)
 {
     struct session *session = build_preview(*menu->design.text, menu->plan.lines);
     for (uint32_t i = 0; session && i < menu->plan.change_count; i++) {
@@ -211,7 +213,7 @@ static void add_new_host_sizes(struct text *to, const struct menu *menu, enum la
         char ram[32] = "";
         if (change->action != PLAN_ADD_COMPONENT || !id || !component_is_process(world, id))
             continue;
-        add_ram(&TEXT(ram), world, component_at(world, id)->machine);
+        append_ram(&TEXT(ram), world, component_at(world, id)->machine);
         text_add(to, to->used ? ", " : "");
         TEXT_TEMPLATE(to, tr(language, "{0} for {1}", "{1}: {0}"), ram, change->name);
     }
@@ -223,8 +225,8 @@ void menu_append_hosts(struct model *model, struct menu *menu, uint32_t except)
     const struct world *world = model_world(model);
     struct menu_row *first =
         menu_append(menu, NULL, tr(model->language, "New host", "새 호스트"), NULL, 0);
-    menu_plan(model, first);
-    add_new_host_sizes(&TEXT(first->note), menu, model->language);
+    menu_build_plan(model, first);
+    append_new_host_sizes(&TEXT(first->note), menu, model->language);
     for (uint32_t host = 0; (host = component_next(world, host, KIND_MACHINE)) != 0;) {
         if (host == except || brief_provides(menu->design.brief, name_of(world, host)) ||
             menu->count == MENU_MAX_ROWS)
@@ -232,7 +234,7 @@ void menu_append_hosts(struct model *model, struct menu *menu, uint32_t except)
         struct text note =
             TEXT(menu_append(menu, NULL, name_of(world, host), NULL, (int)host)->note);
         const char *separator = tr(model->language, ", shared with ", ", 함께 실행: ");
-        add_ram(&note, world, host);
+        append_ram(&note, world, host);
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (component_is_process(world, id) && component_at(world, id)->machine == host) {
                 text_printf(&note, "%s%s", separator, name_of(world, id));

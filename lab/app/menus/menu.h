@@ -37,7 +37,7 @@ struct menu_row {
     char digit;        /* 0 if the row has no digit. */
     char label[100];
     char note[160];           /* Shown beside the label. */
-    const char *about;        /* Shown below the list while the row is selected. It may be NULL. */
+    const char *description;  /* Shown below the list while the row is selected. It may be NULL. */
     char key[MENU_KEY_BYTES]; /* The setting or value that the row stands for, as it is typed. */
     bool shows_key;           /* The key appears in grey at the end of the row, if there is room. */
     const char *disabled;     /* Why its plan is refused, or NULL. */
@@ -62,7 +62,7 @@ struct menu {
     struct menu_row rows[MENU_MAX_ROWS];
     uint32_t count, cursor;
     bool changes_system; /* Its plans have a cost, and a design keeps them. */
-    bool long_plans;     /* Free rows go to the commands while they are edited. */
+    bool has_long_plans; /* Free rows go to the commands while they are edited. */
     /* Fills `plan`, and may set `button`.  May be NULL. */
     void (*plan_row)(struct model *model, struct menu *menu, const struct menu_row *row);
     /* Returns false if the plan should simply run.  May be NULL. */
@@ -80,14 +80,14 @@ void menu_refill(struct model *model);
 /* Appends a row, which gets the next digit if one is left.  `note` may be NULL. */
 struct menu_row *menu_append(struct menu *menu, const char *group, const char *label,
                              const char *note, int value);
-void menu_plan(struct model *model, const struct menu_row *row);
+void menu_build_plan(struct model *model, const struct menu_row *row);
 void menu_step(struct model *model, int by);
 void menu_choose(struct model *model);
 /* Closes the menu and runs its plan. */
 void menu_apply(struct model *model);
 
 /* Writes "adds $24 a month" for the menu's plan, or nothing if the hosts cost the same. */
-void menu_cost_add(struct text *to, struct model *model);
+void menu_append_cost(struct text *to, struct model *model);
 /* Whether the open brief accepts the design with the menu's plan applied. */
 bool menu_brief_allows(struct model *model);
 /* Keeps only the rows whose plans the open brief accepts, which may be none. */

@@ -17,13 +17,14 @@ static void label_button(struct menu *menu, enum language language)
         snprintf(menu->button, sizeof menu->button, tr(language, "Add %s", "%s 추가"), added->name);
 }
 
-static struct addition addition_of(const struct model *model, int what)
+static struct addition addition_of(const struct model *model, int addition_id)
 {
     const struct menu *menu = menu_of(model);
     const struct world *world = model_world(model);
     if (!menu->design.brief)
-        return additions[what];
-    return design_addition(world, (enum addition_id)what, component_find(world, menu->component));
+        return additions[addition_id];
+    return design_addition(world, (enum addition_id)addition_id,
+                           component_find(world, menu->component));
 }
 
 /* --- The host of a design's new component ----------------------------------------------------- */
@@ -40,7 +41,7 @@ static void fill_placement(struct model *model, struct menu *menu)
 {
     text_add(&TEXT(menu->title), tr(model->language, "Choose a host", "호스트 선택"));
     text_add(&TEXT(menu->tag), addition_of(model, menu->addition).name[model->language]);
-    menu->changes_system = menu->long_plans = true;
+    menu->changes_system = menu->has_long_plans = true;
     menu->plan_row = plan_placement;
     menu_append_hosts(model, menu, 0);
 }
@@ -57,29 +58,32 @@ static bool choose_placement(struct model *model, struct menu *menu, const struc
 
 static void plan_component(struct model *model, struct menu *menu, const struct menu_row *row)
 {
-    enum addition_id what = (enum addition_id)row->value;
+    enum addition_id addition_id = (enum addition_id)row->value;
     if (menu->design.brief) {
-        design_add(&menu->plan, model_world(model), *menu->design.text, what, row->component, NULL);
+        design_add(&menu->plan, model_world(model), *menu->design.text, addition_id, row->component,
+                   NULL);
         text_add(&TEXT(menu->button), tr(model->language, "Choose a host", "호스트 선택"));
     } else {
-        plan_add(&menu->plan, model_world(model), what, row->component);
+        plan_add(&menu->plan, model_world(model), addition_id, row->component);
         label_button(menu, model->language);
     }
 }
 
-static struct menu_row *append_addition(struct model *model, int what)
+static struct menu_row *append_addition(struct model *model, int addition_id)
 {
-    const struct addition addition = addition_of(model, what);
+    const struct addition addition = addition_of(model, addition_id);
     enum language language = model->language;
     return menu_append(menu_of(model), addition.group[language], addition.name[language],
-                       addition.summary[language], what);
+                       addition.summary[language], addition_id);
 }
 
 /* A server that the brief provides belongs to a third party, so a design cannot scale it. */
-static bool scales_given_server(const struct world *world, const struct menu *menu, int what)
+static bool scales_provided_server(const struct world *world, const struct menu *menu,
+                                   int addition_id)
 {
-    uint32_t server = nearest_of(world, component_find(world, menu->component), KIND_SERVER);
-    return (what == ADD_SECOND || what == ADD_BALANCER) && menu->design.brief && server &&
+    uint32_t server = find_nearest(world, component_find(world, menu->component), KIND_SERVER);
+    return (addition_id == ADD_SECOND_SERVER || addition_id == ADD_BALANCER) &&
+           menu->design.brief && server &&
            brief_provides(menu->design.brief, name_of(world, server));
 }
 
@@ -88,7 +92,7 @@ static void append_replicas(struct model *model, struct menu *menu)
 {
     uint32_t primaries[MAX_PRIMARIES];
     const struct world *world = model_world(model);
-    unsigned count = primaries_find(world, component_find(world, menu->component), primaries);
+    unsigned count = find_primaries(world, component_find(world, menu->component), primaries);
     for (unsigned i = 0; i < count; i++) {
         struct menu_row *row = append_addition(model, ADD_REPLICA);
         snprintf(row->component, sizeof row->component, "%s", name_of(world, primaries[i]));
@@ -104,17 +108,18 @@ static uint32_t suggested_row(const struct world *world, const struct menu *menu
 {
     uint32_t server = component_next(world, 0, KIND_SERVER),
              chat = find_chat_server_without_broker(world, 0);
-    for (uint32_t i = 0; chat && balancer_before(world, chat) && i < menu->count; i++)
+    for (uint32_t i = 0; chat && find_balancer_for(world, chat) && i < menu->count; i++)
         if (menu->rows[i].value == ADD_PUBSUB && !menu->rows[i].disabled)
             return i;
     if (menu->design.brief)
         return 0;
-    enum addition_id what = !server ? ADD_WEB : ADD_SECOND;
+    enum addition_id addition_id = !server ? ADD_WEB : ADD_SECOND_SERVER;
     if (server && !chat && !component_next(world, 0, KIND_STORE))
-        what = component_next(world, 0, KIND_MYSQL) || component_next(world, 0, KIND_POSTGRES)
-                   ? ADD_CACHE
-                   : ADD_MYSQL;
-    uint32_t at = what; /* These rows come before the replicas, so the id is the index. */
+        addition_id =
+            component_next(world, 0, KIND_MYSQL) || component_next(world, 0, KIND_POSTGRES)
+                ? ADD_CACHE
+                : ADD_MYSQL;
+    uint32_t at = addition_id; /* These rows come before the replicas, so the id is the index. */
     while (menu->rows[at].disabled && at + 1 < menu->count)
         at++;
     return at;
@@ -124,7 +129,8 @@ static uint32_t suggested_row(const struct world *world, const struct menu *menu
 
 static void plan_mitigation(struct model *model, struct menu *menu, const struct menu_row *row)
 {
-    plan_standard_mitigation(&menu->plan, model_world(model), &cures[row->value], row->component);
+    plan_standard_mitigation(&menu->plan, model_world(model), &mitigations[row->value],
+                             row->component);
     if (menu->design.brief && !menu->plan.refusal)
         design_adapt(&menu->plan, *menu->design.text, 0, NULL);
     text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
@@ -132,11 +138,11 @@ static void plan_mitigation(struct model *model, struct menu *menu, const struct
 
 static void plan_nothing(struct model *model, struct menu *menu, const struct menu_row *row)
 {
-    static const char *const nothing[LANGUAGES] = {"Nothing on this tab applies to this design.",
+    static const char *const refusal[LANGUAGES] = {"Nothing on this tab applies to this design.",
                                                    "이 탭에는 현재 설계에 적용할 항목이 없습니다."};
     (void)model;
     (void)row;
-    menu->plan.refusal = nothing;
+    menu->plan.refusal = refusal;
 }
 
 static void fill_add(struct model *model, struct menu *menu)
@@ -149,19 +155,19 @@ static void fill_add(struct model *model, struct menu *menu)
         text_printf(&TEXT(menu->tag), tr(language, "next to %s", "%s 기준"), menu->component);
     menu->tabs[0] = tr(language, "Components", "구성 요소");
     menu->tabs[1] = tr(language, "Mitigations and deploys", "대응책과 배포");
-    menu->changes_system = menu->long_plans = true;
+    menu->changes_system = menu->has_long_plans = true;
     menu->plan_row = menu->tab ? plan_mitigation : plan_component;
     menu->choose = menu->design.brief && !menu->tab ? choose_placement : NULL;
-    for (int i = 0; menu->tab && cures[i].plan; i++)
-        if (mitigation_is_offered(&cures[i], model_world(model)) &&
-            (cures[i].is_setting || !menu->design.brief))
-            menu_append(menu, cures[i].group[language], cures[i].name[language],
-                        cures[i].summary[language], i)
-                ->about = cures[i].trade_off[language];
-    for (int i = 0; !menu->tab && i < ADDITIONS; i++)
+    for (int i = 0; menu->tab && mitigations[i].plan; i++)
+        if (mitigation_is_offered(&mitigations[i], model_world(model)) &&
+            (mitigations[i].is_setting || !menu->design.brief))
+            menu_append(menu, mitigations[i].group[language], mitigations[i].name[language],
+                        mitigations[i].summary[language], i)
+                ->description = mitigations[i].trade_off[language];
+    for (int i = 0; !menu->tab && i < ADDITION_COUNT; i++)
         if (i == ADD_REPLICA)
             append_replicas(model, menu);
-        else if (!scales_given_server(model_world(model), menu, i))
+        else if (!scales_provided_server(model_world(model), menu, i))
             append_addition(model, i);
     if (menu->design.brief)
         menu_remove_refused_rows(model);
@@ -170,7 +176,7 @@ static void fill_add(struct model *model, struct menu *menu)
         menu->plan_row = plan_nothing;
     }
     for (uint32_t i = 0; i < menu->count; i++) {
-        menu_plan(model, &menu->rows[i]);
+        menu_build_plan(model, &menu->rows[i]);
         menu->rows[i].disabled = menu->plan.refusal ? menu->plan.refusal[language] : NULL;
     }
     menu->cursor = menu->tab ? 0 : suggested_row(model_world(model), menu);

@@ -48,7 +48,7 @@ static uint32_t caller_machine(const struct world *world, uint32_t id)
     return 0;
 }
 
-static bool fault_fits(const struct world *world, uint32_t id, const struct verb *verb)
+static bool fault_applies(const struct world *world, uint32_t id, const struct verb *verb)
 {
     bool is_running = is_database(world, id) && component_at(world, id)->up;
     bool is_replica = is_running && component_kind(world, id)->copy_of(world, id) != 0;
@@ -62,48 +62,48 @@ static bool fault_fits(const struct world *world, uint32_t id, const struct verb
                          [ACTS_ON_LINK] = repairs_links(verb) ||
                                           (speaks_sql(world, id) && caller_machine(world, id)),
                          [ACTS_ON_SERVER] = is_kind(world, id, KIND_SERVER),
-                         [ACTS_ON_CLIENT] = !speaks_sql(world, id) && users_of(world, id)};
+                         [ACTS_ON_CLIENT] = !speaks_sql(world, id) && find_rate_client(world, id)};
     return fits[verb->target];
 }
 
 /* The size of the surge follows from the client's rate. */
-static void plan_traffic_shape(struct plan *plan, const char *verb, const char *more,
-                               uint32_t users)
+static void plan_traffic_shape(struct plan *plan, const char *verb, const char *arguments,
+                               uint32_t client)
 {
-    const char *name = name_of(plan->world, users);
-    unsigned long long rate = users_rate(plan->world, users);
+    const char *name = name_of(plan->world, client);
+    unsigned long long rate = client_request_rate(plan->world, client);
     if (strcmp(verb, "rush") == 0)
         plan_line(plan, "rush %s %llu within 1s", name, 10 * rate);
     else if (strcmp(verb, "day") == 0)
         plan_line(plan, "day %s %llu/s %llu/s over 10min", name, (rate + 3) / 4, 3 * rate);
     else
-        plan_line(plan, "%s %s%s", verb, name, more);
+        plan_line(plan, "%s %s%s", verb, name, arguments);
 }
 
 static void plan_fault(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     struct plan *plan = &menu->plan;
     const struct world *world = model_world(model);
-    const struct verb_words *words = &verb_words[row->value];
-    const struct verb *verb = verb_find(words->verb);
+    const struct verb_words *entry = &verb_words[row->value];
+    const struct verb *verb = verb_find(entry->verb);
     uint32_t id = component_find(world, menu->component);
-    char more[LINE_BYTES] = "";
+    char arguments[LINE_BYTES] = "";
     text_add(&TEXT(menu->button), tr(model->language, "Run", "실행"));
-    if (!id || !fault_fits(world, id, verb))
+    if (!id || !fault_applies(world, id, verb))
         return;
-    if (words->arguments)
-        text_printf(&TEXT(more), " %s", words->arguments);
+    if (entry->arguments)
+        text_printf(&TEXT(arguments), " %s", entry->arguments);
     const char *host = name_of(world, component_at(world, id)->machine);
     if (verb->target == ACTS_ON_CLIENT)
-        plan_traffic_shape(plan, verb->name, more, users_of(world, id));
+        plan_traffic_shape(plan, verb->name, arguments, find_rate_client(world, id));
     else if (repairs_links(verb))
         plan_line(plan, "%s all", verb->name);
     else if (verb->target == ACTS_ON_LINK)
         plan_line(plan, "%s %s %s%s", verb->name, name_of(world, caller_machine(world, id)), host,
-                  more);
+                  arguments);
     else
         plan_line(plan, "%s %s%s", verb->name,
-                  verb->target == ACTS_ON_HOST ? host : name_of(world, id), more);
+                  verb->target == ACTS_ON_HOST ? host : name_of(world, id), arguments);
 }
 
 static void fill_faults(struct model *model, struct menu *menu)
@@ -115,13 +115,13 @@ static void fill_faults(struct model *model, struct menu *menu)
     menu->plan_row = plan_fault;
     for (enum fault_group group = 0; id && group < GROUPS; group++)
         for (int i = 0; verb_words[i].verb; i++) {
-            const struct verb_words *words = &verb_words[i];
-            const struct verb *verb = verb_find(words->verb);
-            const struct words *name = words->menu.in[language] ? &words->menu : &words->label;
-            if (words->summary.in[language] && group_of(verb) == group &&
-                fault_fits(model_world(model), id, verb))
+            const struct verb_words *entry = &verb_words[i];
+            const struct verb *verb = verb_find(entry->verb);
+            const struct words *name = entry->menu.in[language] ? &entry->menu : &entry->label;
+            if (entry->summary.in[language] && group_of(verb) == group &&
+                fault_applies(model_world(model), id, verb))
                 menu_append(menu, group_names[group].in[language], name->in[language],
-                            words->summary.in[language], i);
+                            entry->summary.in[language], i);
         }
 }
 

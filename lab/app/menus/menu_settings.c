@@ -26,14 +26,15 @@ static uint32_t host_of(const struct world *world, uint32_t id)
     return !id || is_kind(world, id, KIND_MACHINE) ? id : component_at(world, id)->machine;
 }
 
-static unsigned list_edits(const struct model *model, uint32_t id, struct edit edits[DESIGN_EDITS])
+static unsigned list_edits(const struct model *model, uint32_t id,
+                           struct edit edits[DESIGN_EDITS_MAX])
 {
-    const struct edit *usual;
+    const struct edit *presets;
     if (id && menu_of(model)->design.brief)
         return design_edits(model_world(model), id, edits);
-    unsigned count = edits_of(model_world(model), id, &usual);
+    unsigned count = edits_of(model_world(model), id, &presets);
     for (unsigned i = 0; i < count; i++)
-        edits[i] = usual[i];
+        edits[i] = presets[i];
     count += history_edits(model_world(model), id, edits + count);
     return count + spring_edits(model_world(model), id, edits + count);
 }
@@ -41,7 +42,7 @@ static unsigned list_edits(const struct model *model, uint32_t id, struct edit e
 /* The result has no key if the menu's setting has no usual values. */
 static struct edit current_edit(const struct model *model)
 {
-    struct edit edits[DESIGN_EDITS];
+    struct edit edits[DESIGN_EDITS_MAX];
     unsigned count = list_edits(model, menu_subject_component(model), edits);
     for (unsigned i = 0; i < count; i++)
         if (strcmp(edits[i].key, menu_of(model)->setting) == 0)
@@ -65,7 +66,7 @@ static void prompt_for(struct model *model, const char *key)
                       "Tab을 누르면 설정 목록이 나옵니다."));
 }
 
-static const char *current_word(const struct model *model)
+static const char *current_label(const struct model *model)
 {
     return tr(model->language, "current", "현재 값");
 }
@@ -117,13 +118,13 @@ static uint32_t next_value_row(const struct world *world, uint32_t id, const str
     return count - 1;
 }
 
-static void add_current_label(struct text *to, const struct model *model, uint32_t id,
-                              const char *key)
+static void append_current_value(struct text *to, const struct model *model, uint32_t id,
+                                 const char *key)
 {
     const struct world *world = model_world(model);
     char value[LINE_BYTES] = "";
-    edit_add_value(&TEXT(value), world, edit_owner(world, id), key);
-    edit_add_value_label(to, world, id, key, value, model->language);
+    edit_append_value(&TEXT(value), world, edit_owner(world, id), key);
+    edit_append_value_label(to, world, id, key, value, model->language);
 }
 
 static void fill_values(struct model *model, struct menu *menu)
@@ -137,7 +138,7 @@ static void fill_values(struct model *model, struct menu *menu)
     struct text tag = TEXT(menu->tag);
     text_add(&TEXT(menu->title), edit_get_label(world, id, edit.key, model->language));
     text_printf(&tag, "%s: ", menu->component);
-    add_current_label(&tag, model, id, edit.key);
+    append_current_value(&tag, model, id, edit.key);
     menu->changes_system = true;
     menu->plan_row = plan_value;
     menu->choose = choose_value;
@@ -148,12 +149,12 @@ static void fill_values(struct model *model, struct menu *menu)
             note = tr(model->language, "Also deletes the old dump.rdb.",
                       "기존 dump.rdb도 삭제합니다.");
         if (!note && edit_has_value(world, owner, edit.key, value))
-            note = current_word(model);
+            note = current_label(model);
         struct menu_row *row = menu_append(menu, NULL, "", note, i);
-        edit_add_value_label(&TEXT(row->label), world, id, edit.key, value, model->language);
+        edit_append_value_label(&TEXT(row->label), world, id, edit.key, value, model->language);
         text_add(&TEXT(row->key), value);
         row->shows_key = edit_should_show_raw_value(edit.key, value);
-        row->about = edit_get_description(world, id, edit.key, model->language);
+        row->description = edit_get_description(world, id, edit.key, model->language);
     }
     menu->cursor = next_value_row(world, owner, &edit);
     if (is_persistence)
@@ -178,7 +179,7 @@ void menu_open_setting(struct model *model, const char *key)
 
 static void plan_size(struct model *model, struct menu *menu, const struct menu_row *row)
 {
-    const struct price *price = &prices_used()->rows[row->value];
+    const struct price *price = &prices_get()->rows[row->value];
     unsigned long long mib = price->ram_bytes >> 20;
     plan_line(&menu->plan, "set %s cores=%llu ram=%llu%s", menu->component,
               (unsigned long long)price->cores, mib % 1024 ? mib : mib / 1024,
@@ -188,11 +189,11 @@ static void plan_size(struct model *model, struct menu *menu, const struct menu_
 
 static void fill_sizes(struct model *model, struct menu *menu)
 {
-    const struct prices *prices = prices_used();
+    const struct prices *prices = prices_get();
     const struct price *current =
         cost_of_machine(prices, model_world(model), menu_subject_component(model)).price;
     const struct brief *brief = menu->design.brief;
-    bool won = brief ? brief_is_in_won(brief) : model->language == LANGUAGE_KO;
+    bool in_won = brief ? brief_is_in_won(brief) : model->language == LANGUAGE_KO;
     text_add(&TEXT(menu->title), tr(model->language, "Host size", "호스트 사양"));
     text_add(&TEXT(menu->tag), menu->component);
     menu->changes_system = true;
@@ -203,10 +204,11 @@ static void fill_sizes(struct model *model, struct menu *menu)
         struct text note = TEXT(row->note);
         price_add_size(&TEXT(row->label), price->cores, price->ram_bytes, model->language);
         text_add(&note, tr(model->language, "", "월 "));
-        money_add_amount(&note, won ? price->month.won : price->month.cents, won, model->language);
+        money_add_amount(&note, in_won ? price->monthly.won : price->monthly.cents, in_won,
+                         model->language);
         text_add(&note, tr(model->language, " a month", ""));
         if (price == current) {
-            text_printf(&note, " (%s)", current_word(model));
+            text_printf(&note, " (%s)", current_label(model));
             menu->cursor = i;
         }
     }
@@ -246,7 +248,7 @@ static bool brief_allows_edit(struct model *model, uint32_t id, const struct edi
 static void append_settings(struct model *model, struct menu *menu, uint32_t id, const char *group)
 {
     const struct world *world = model_world(model);
-    struct edit edits[DESIGN_EDITS];
+    struct edit edits[DESIGN_EDITS_MAX];
     unsigned count = list_edits(model, id, edits);
     for (unsigned i = 0; i < count; i++) {
         const char *key = edits[i].key;
@@ -255,10 +257,10 @@ static void append_settings(struct model *model, struct menu *menu, uint32_t id,
             continue;
         struct menu_row *row =
             menu_append(menu, group, edit_get_label(world, id, key, model->language), NULL, 0);
-        add_current_label(&TEXT(row->note), model, id, key);
+        append_current_value(&TEXT(row->note), model, id, key);
         text_add(&TEXT(row->key), key);
         row->shows_key = strcmp(key, PERSISTENCE_KEY) != 0;
-        row->about = edit_get_description(world, id, key, model->language);
+        row->description = edit_get_description(world, id, key, model->language);
         snprintf(row->component, sizeof row->component, "%s", name_of(world, id));
     }
 }
@@ -268,8 +270,8 @@ static void append_host(struct model *model, struct menu *menu, uint32_t id)
     const struct world *world = model_world(model);
     const char *group = tr(model->language, "Host", "호스트");
     uint32_t host = host_of(world, id);
-    struct machine_cost size = cost_of_machine(prices_used(), world, host);
-    if (prices_used()->count && !size.of_users) {
+    struct machine_cost size = cost_of_machine(prices_get(), world, host);
+    if (prices_get()->count && !size.is_client_host) {
         struct menu_row *row =
             menu_append(menu, group, tr(model->language, "Size", "사양"), NULL, ROW_SIZE);
         price_add_size(&TEXT(row->note), size.cores, size.ram_bytes, model->language);

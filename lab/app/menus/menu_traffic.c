@@ -31,13 +31,13 @@ static const struct traffic_step {
 static uint32_t find_traffic_client(const struct model *model)
 {
     const struct world *world = model_world(model);
-    return nearest_of(world, component_find(world, model->selected), KIND_CLIENT);
+    return find_nearest(world, component_find(world, model->selected), KIND_CLIENT);
 }
 
 /* A closed-loop client has no rate, so its load is its number of connections, too. */
 static const char *get_load_parameter_name(const struct world *world, uint32_t client)
 {
-    return client_is_crowd(world, client) || setting_is(world, client, "rate", "max")
+    return client_has_connected_users(world, client) || setting_is(world, client, "rate", "max")
                ? "connections"
                : "rate";
 }
@@ -107,7 +107,7 @@ static void fill_traffic_menu(struct model *model, struct menu *menu)
             menu->cursor = menu->count;
         struct menu_row *row = menu_append(menu, NULL, "", step->note[language], step->percent);
         text_add(&TEXT(row->key), value);
-        edit_add_value_label(&TEXT(row->label), world, client, key, value, language);
+        edit_append_value_label(&TEXT(row->label), world, client, key, value, language);
     }
     menu_append(menu, NULL, tr(language, "Other value", "다른 값"),
                 tr(language, "Type it at the prompt.", "직접 입력합니다."), TRAFFIC_OTHER);

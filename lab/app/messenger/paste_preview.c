@@ -13,30 +13,30 @@
 #include "lab/session/share/result_line.h"
 
 #define MAX_CHAT_ALIASES 64
-#define MARKS_KEPT       1024
+#define MAX_FINGERPRINTS 1024
 #define TOPIC            "chat-name"
 
 enum { NOBODY = -1, IGNORED = -2, UNKNOWN = -3 };
 
 struct alias {
     /* An empty `person` means that the name is ignored. */
-    char chat[CHAT_NAME_BYTES], person[CHAT_NAME_BYTES];
+    char chat_name[CHAT_NAME_BYTES], person[CHAT_NAME_BYTES];
     bool forgotten;
 };
 
 struct chats {
-    struct paste_preview step;
+    struct paste_preview preview;
     /* Why a line is skipped regardless of its author, or "". */
-    char why[CHAT_LINES][CHAT_TEXT_BYTES];
-    bool understood[CHAT_LINES];
+    char skip_reasons[CHAT_LINES][CHAT_TEXT_BYTES];
+    bool is_parsed[CHAT_LINES];
     struct alias aliases[MAX_CHAT_ALIASES];
     uint32_t alias_count;
     bool aliases_loaded;
     /* A ring of the fingerprints of accepted lines that have a timestamp. */
-    uint64_t marks[MARKS_KEPT];
-    uint32_t mark_count;
-    uint64_t before[CHAT_LINES]; /* The fingerprints of all lines in the last accepted paste. */
-    uint32_t before_count;
+    uint64_t fingerprints[MAX_FINGERPRINTS];
+    uint32_t fingerprint_count;
+    uint64_t last_paste[CHAT_LINES]; /* The fingerprints of all lines in the last accepted paste. */
+    uint32_t last_paste_count;
 };
 
 static struct chats *chats_of(const struct model *model)
@@ -52,21 +52,21 @@ const struct chat_reader *paste_preview_reader(const struct model *model)
 
 const struct paste_preview *paste_preview_of(const struct model *model)
 {
-    return &chats_of(model)->step;
+    return &chats_of(model)->preview;
 }
 
 /* --- Names ------------------------------------------------------------------------------------ */
 
 const char *chat_default_name(uint32_t person)
 {
-    static const char *const names[CHAT_PEOPLE] = {"A", "B", "C", "D"};
-    return names[person % CHAT_PEOPLE];
+    static const char *const names[CHAT_MAX_PARTICIPANTS] = {"A", "B", "C", "D"};
+    return names[person % CHAT_MAX_PARTICIPANTS];
 }
 
 static struct alias *alias_of(struct chats *chats, const char *name)
 {
     for (uint32_t i = 0; i < chats->alias_count && i < MAX_CHAT_ALIASES; i++)
-        if (chat_names_alike(chats->aliases[i].chat, name) == 2)
+        if (chat_name_similarity(chats->aliases[i].chat_name, name) == 2)
             return &chats->aliases[i];
     return NULL;
 }
@@ -74,63 +74,66 @@ static struct alias *alias_of(struct chats *chats, const char *name)
 static void alias_set(struct chats *chats, const char *name, const char *person)
 {
     struct alias *alias = alias_of(chats, name), fresh = {0};
-    text_add(&TEXT(fresh.chat), name);
+    text_add(&TEXT(fresh.chat_name), name);
     text_add(&TEXT(fresh.person), person);
     *(alias ? alias : &chats->aliases[chats->alias_count++ % MAX_CHAT_ALIASES]) = fresh;
 }
 
-static void aliases_load(struct model *model)
+static void load_aliases(struct model *model)
 {
-    struct saved_result *kept = model->progress ? calloc(MAX_CHAT_ALIASES, sizeof *kept) : NULL;
+    struct saved_result *saved = model->progress ? calloc(MAX_CHAT_ALIASES, sizeof *saved) : NULL;
     uint32_t count =
-        kept ? progress_results(model->progress, TOPIC, NULL, kept, MAX_CHAT_ALIASES) : 0;
+        saved ? progress_results(model->progress, TOPIC, NULL, saved, MAX_CHAT_ALIASES) : 0;
     for (count = count < MAX_CHAT_ALIASES ? count : MAX_CHAT_ALIASES; count-- > 0;)
-        alias_set(chats_of(model), kept[count].name, kept[count].words);
-    free(kept);
+        alias_set(chats_of(model), saved[count].name, saved[count].words);
+    free(saved);
 }
 
-void paste_preview_remember(struct model *model, const char *name, const char *person)
+void paste_preview_set_alias(struct model *model, const char *name, const char *person)
 {
-    struct saved_result kept = {.topic = TOPIC, .subject = "chat"};
+    struct saved_result saved = {.topic = TOPIC, .subject = "chat"};
     alias_set(chats_of(model), name, person);
-    if (!model->progress || !model->wall_ms || strlen(name) >= sizeof kept.name)
+    if (!model->progress || !model->wall_ms || strlen(name) >= sizeof saved.name)
         return;
-    text_add(&TEXT(kept.name), name);
-    text_add(&TEXT(kept.words), person);
-    progress_result(model->progress, &kept, model->wall_ms());
+    text_add(&TEXT(saved.name), name);
+    text_add(&TEXT(saved.words), person);
+    progress_result(model->progress, &saved, model->wall_ms());
 }
 
-bool paste_preview_remembers(const struct model *model, const char *name)
+bool paste_preview_has_alias(const struct model *model, const char *name)
 {
     return alias_of(chats_of(model), name) != NULL;
 }
 
-static int find_person_by_name(const struct paste_preview *step, const char *name, int how)
+static int find_person_by_name(const struct paste_preview *preview, const char *name,
+                               int match_level)
 {
-    for (uint32_t i = 0; i < step->people_count; i++)
-        if (chat_names_alike(step->people[i], name) == how)
+    for (uint32_t i = 0; i < preview->participant_count; i++)
+        if (chat_name_similarity(preview->participants[i], name) == match_level)
             return (int)i;
     return NOBODY;
 }
 
 /* A person without a name may write as the letter that the screen shows. */
-static int find_person_by_letter(const struct paste_preview *step, const char *name)
+static int find_person_by_letter(const struct paste_preview *preview, const char *name)
 {
-    static const char *const released[CHAT_PEOPLE] = {"가", "나", "다", "라"};
-    for (uint32_t i = 0; i < step->people_count; i++)
-        if (!step->people[i][0] &&
-            (strcmp(name, chat_default_name(i)) == 0 || strcmp(name, released[i]) == 0))
+    static const char *const legacy_names[CHAT_MAX_PARTICIPANTS] = {"가", "나", "다", "라"};
+    for (uint32_t i = 0; i < preview->participant_count; i++)
+        if (!preview->participants[i][0] &&
+            (strcmp(name, chat_default_name(i)) == 0 || strcmp(name, legacy_names[i]) == 0))
             return (int)i;
     return NOBODY;
 }
 
-static bool has_room(const struct model *model, const struct paste_preview *step)
+static bool has_room(const struct model *model, const struct paste_preview *preview)
 {
-    const struct chat_reader *reader = step->reader;
-    const char *names[CHAT_PEOPLE];
-    bool open =
-        reader->open ? reader->open(model) : !reader->people || !reader->people(model, names);
-    return open && step->people_count < CHAT_PEOPLE;
+    const struct chat_reader *reader = preview->reader;
+    const char *names[CHAT_MAX_PARTICIPANTS];
+    bool accepts_new_names =
+        reader->accepts_new_names
+            ? reader->accepts_new_names(model)
+            : !reader->list_participants || !reader->list_participants(model, names);
+    return accepts_new_names && preview->participant_count < CHAT_MAX_PARTICIPANTS;
 }
 
 /* Finds the participant with this name. A new name is given to an unnamed participant, or else
@@ -138,137 +141,138 @@ static bool has_room(const struct model *model, const struct paste_preview *step
 static int person_of(const struct model *model, const char *name)
 {
     struct chats *chats = chats_of(model);
-    struct paste_preview *step = &chats->step;
+    struct paste_preview *preview = &chats->preview;
     const struct alias *alias = alias_of(chats, name);
-    int person = find_person_by_name(step, name, 2);
+    int person = find_person_by_name(preview, name, 2);
     if (person == NOBODY)
-        person = find_person_by_letter(step, name);
+        person = find_person_by_letter(preview, name);
     if (person == NOBODY && alias && !alias->forgotten)
-        person = alias->person[0] ? find_person_by_name(step, alias->person, 2) : IGNORED;
+        person = alias->person[0] ? find_person_by_name(preview, alias->person, 2) : IGNORED;
     if (person != NOBODY)
         return person;
-    uint32_t seat = 0;
-    while (seat < step->people_count && step->people[seat][0])
-        seat++;
-    bool is_new = alias && !alias->forgotten && chat_names_alike(alias->person, name) == 2;
-    if ((!is_new && find_person_by_name(step, name, 1) != NOBODY) ||
-        (seat == step->people_count && !has_room(model, step)))
+    uint32_t slot = 0;
+    while (slot < preview->participant_count && preview->participants[slot][0])
+        slot++;
+    bool is_new = alias && !alias->forgotten && chat_name_similarity(alias->person, name) == 2;
+    if ((!is_new && find_person_by_name(preview, name, 1) != NOBODY) ||
+        (slot == preview->participant_count && !has_room(model, preview)))
         return UNKNOWN;
-    step->people_count += seat == step->people_count;
-    snprintf(step->people[seat], CHAT_NAME_BYTES, "%s", name);
-    return (int)seat;
+    preview->participant_count += slot == preview->participant_count;
+    snprintf(preview->participants[slot], CHAT_NAME_BYTES, "%s", name);
+    return (int)slot;
 }
 
-static void ask_about_unknown_name(struct paste_preview *step, const char *name)
+static void ask_about_unknown_name(struct paste_preview *preview, const char *name)
 {
-    int likely = find_person_by_name(step, name, 1);
+    int likely = find_person_by_name(preview, name, 1);
     uint32_t count = 0;
-    snprintf(step->unknown, sizeof step->unknown, "%s", name);
-    step->likely = likely != NOBODY;
-    if (step->likely)
-        step->offered[count++] = (uint32_t)likely;
-    for (uint32_t i = 0; i < step->people_count; i++)
+    snprintf(preview->unknown_name, sizeof preview->unknown_name, "%s", name);
+    preview->has_likely_match = likely != NOBODY;
+    if (preview->has_likely_match)
+        preview->candidates[count++] = (uint32_t)likely;
+    for (uint32_t i = 0; i < preview->participant_count; i++)
         if ((int)i != likely)
-            step->offered[count++] = i;
+            preview->candidates[count++] = i;
 }
 
-static void load_participants(const struct model *model, struct paste_preview *step)
+static void load_participants(const struct model *model, struct paste_preview *preview)
 {
-    const char *names[CHAT_PEOPLE];
-    step->people_count = step->reader->people ? step->reader->people(model, names) : 0;
-    memset(step->people, 0, sizeof step->people);
-    for (uint32_t i = 0; i < step->people_count; i++)
-        text_add(&TEXT(step->people[i]), names[i]);
+    const char *names[CHAT_MAX_PARTICIPANTS];
+    preview->participant_count =
+        preview->reader->list_participants ? preview->reader->list_participants(model, names) : 0;
+    memset(preview->participants, 0, sizeof preview->participants);
+    for (uint32_t i = 0; i < preview->participant_count; i++)
+        text_add(&TEXT(preview->participants[i]), names[i]);
 }
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-static void skip_chat_line(struct chat_said *said, const char *why)
+static void skip_chat_line(struct chat_entry *entry, const char *reason)
 {
-    said->taken = false;
-    snprintf(said->shown, sizeof said->shown, "%s", why);
+    entry->is_accepted = false;
+    snprintf(entry->summary, sizeof entry->summary, "%s", reason);
 }
 
-static bool interpret_preview_line(const struct model *model, struct chat_said *said, int person)
+static bool interpret_preview_line(const struct model *model, struct chat_entry *entry, int person)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    said->person = person;
+    const struct paste_preview *preview = paste_preview_of(model);
+    entry->person = person;
     if (person >= 0)
-        memcpy(said->name, step->people[person], sizeof said->name);
-    memcpy(said->value, said->text, sizeof said->value);
-    said->shown[0] = 0;
-    said->unclear = false;
-    return said->taken = step->reader->understands(model, said);
+        memcpy(entry->name, preview->participants[person], sizeof entry->name);
+    memcpy(entry->value, entry->text, sizeof entry->value);
+    entry->summary[0] = 0;
+    entry->unclear = false;
+    return entry->is_accepted = preview->reader->parse(model, entry);
 }
 
-static void assign_named_line(const struct model *model, struct chat_said *said)
+static void assign_named_line(const struct model *model, struct chat_entry *entry)
 {
-    struct paste_preview *step = &chats_of(model)->step;
-    int person = person_of(model, said->name);
+    struct paste_preview *preview = &chats_of(model)->preview;
+    int person = person_of(model, entry->name);
     if (person == IGNORED) {
-        skip_chat_line(said, tr(model->language, "ignored name", "무시하는 이름"));
+        skip_chat_line(entry, tr(model->language, "ignored name", "무시하는 이름"));
     } else if (person != UNKNOWN) {
-        interpret_preview_line(model, said, person);
+        interpret_preview_line(model, entry, person);
     } else {
-        if (!step->unknown[0])
-            ask_about_unknown_name(step, said->name);
-        skip_chat_line(said, tr(model->language, "unknown name", "모르는 이름"));
+        if (!preview->unknown_name[0])
+            ask_about_unknown_name(preview, entry->name);
+        skip_chat_line(entry, tr(model->language, "unknown name", "모르는 이름"));
     }
 }
 
-static bool has_answered(const struct paste_preview *step, uint32_t person)
+static bool has_answered(const struct paste_preview *preview, uint32_t person)
 {
-    for (uint32_t i = 0; i < step->chat.count; i++)
-        if (step->said[i].taken && step->said[i].person == (int)person)
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        if (preview->entries[i].is_accepted && preview->entries[i].person == (int)person)
             return true;
     return false;
 }
 
 /* Assigns answers without an author to the participants who have not answered, in order. */
-static void assign_unnamed_lines(const struct model *model, struct paste_preview *step)
+static void assign_unnamed_lines(const struct model *model, struct paste_preview *preview)
 {
-    uint32_t seat = 0;
-    for (uint32_t i = 0; i < step->chat.count; i++) {
-        struct chat_said *said = &step->said[i];
-        if (!(said->taken || said->unclear) || said->person != NOBODY)
+    uint32_t slot = 0;
+    for (uint32_t i = 0; i < preview->chat.count; i++) {
+        struct chat_entry *entry = &preview->entries[i];
+        if (!(entry->is_accepted || entry->unclear) || entry->person != NOBODY)
             continue;
-        while (seat < step->people_count && has_answered(step, seat))
-            seat++;
-        if (seat == step->people_count && !has_room(model, step)) {
-            skip_chat_line(said,
+        while (slot < preview->participant_count && has_answered(preview, slot))
+            slot++;
+        if (slot == preview->participant_count && !has_room(model, preview)) {
+            skip_chat_line(entry,
                            tr(model->language, "more lines than people", "인원보다 줄이 많음"));
             continue;
         }
-        step->people_count += seat == step->people_count;
-        interpret_preview_line(model, said, (int)seat++);
+        preview->participant_count += slot == preview->participant_count;
+        interpret_preview_line(model, entry, (int)slot++);
     }
 }
 
 static void assign_chat_lines(const struct model *model)
 {
     struct chats *chats = chats_of(model);
-    struct paste_preview *step = &chats->step;
-    step->unknown[0] = 0;
-    load_participants(model, step);
-    for (uint32_t i = 0; i < step->chat.count; i++) {
-        struct chat_said *said = &step->said[i];
-        *said = (struct chat_said){.person = NOBODY, .picked = step->edits[i].use == CHAT_ON};
-        memcpy(said->name, step->chat.lines[i].name, sizeof said->name);
-        memcpy(said->text, step->chat.lines[i].text, sizeof said->text);
-        if (step->edits[i].use == CHAT_OFF)
-            skip_chat_line(said, tr(model->language, "skipped by you", "직접 제외함"));
-        else if (chats->why[i][0] && !said->picked)
-            skip_chat_line(said, chats->why[i]);
-        else if (said->name[0])
-            assign_named_line(model, said);
+    struct paste_preview *preview = &chats->preview;
+    preview->unknown_name[0] = 0;
+    load_participants(model, preview);
+    for (uint32_t i = 0; i < preview->chat.count; i++) {
+        struct chat_entry *entry = &preview->entries[i];
+        *entry = (struct chat_entry){.person = NOBODY, .picked = preview->edits[i].use == CHAT_ON};
+        memcpy(entry->name, preview->chat.lines[i].name, sizeof entry->name);
+        memcpy(entry->text, preview->chat.lines[i].text, sizeof entry->text);
+        if (preview->edits[i].use == CHAT_OFF)
+            skip_chat_line(entry, tr(model->language, "skipped by you", "직접 제외함"));
+        else if (chats->skip_reasons[i][0] && !entry->picked)
+            skip_chat_line(entry, chats->skip_reasons[i]);
+        else if (entry->name[0])
+            assign_named_line(model, entry);
         else
-            interpret_preview_line(model, said, NOBODY);
+            interpret_preview_line(model, entry, NOBODY);
     }
-    if (!step->reader->nameless)
-        assign_unnamed_lines(model, step);
-    for (uint32_t i = 0; i < step->chat.count; i++)
-        chats->understood[i] = step->said[i].taken;
-    paste_edit_combine(model, step);
+    if (!preview->reader->keeps_unassigned)
+        assign_unnamed_lines(model, preview);
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        chats->is_parsed[i] = preview->entries[i].is_accepted;
+    paste_edit_combine(model, preview);
 }
 
 /* Returns the number of leading lines that were already pasted. Without timestamps, identical
@@ -276,11 +280,11 @@ static void assign_chat_lines(const struct model *model)
  * the previous one and continues beyond it. */
 static uint32_t count_repeated_lines(const struct chats *chats)
 {
-    const struct chat *chat = &chats->step.chat;
+    const struct chat *chat = &chats->preview.chat;
     for (uint32_t count = chat->count - 1; count > 1; count--) {
         uint32_t same = 0;
-        while (count <= chats->before_count && same < count &&
-               chat->lines[same].mark == chats->before[chats->before_count - count + same])
+        while (count <= chats->last_paste_count && same < count &&
+               chat->lines[same].hash == chats->last_paste[chats->last_paste_count - count + same])
             same++;
         if (same == count)
             return count;
@@ -288,10 +292,11 @@ static uint32_t count_repeated_lines(const struct chats *chats)
     return 0;
 }
 
-static bool was_taken(const struct chats *chats, const struct chat_line *line)
+static bool was_accepted(const struct chats *chats, const struct chat_line *line)
 {
-    for (uint32_t i = 0; line->timed && i < chats->mark_count && i < MARKS_KEPT; i++)
-        if (chats->marks[i] == line->mark)
+    for (uint32_t i = 0;
+         line->has_timestamp && i < chats->fingerprint_count && i < MAX_FINGERPRINTS; i++)
+        if (chats->fingerprints[i] == line->hash)
             return true;
     return false;
 }
@@ -299,43 +304,44 @@ static bool was_taken(const struct chats *chats, const struct chat_line *line)
 /* Marks the lines that are skipped regardless of their author. */
 static void mark_skipped_lines(const struct model *model, struct chats *chats)
 {
-    const struct chat_reader *reader = chats->step.reader;
-    uint32_t again = count_repeated_lines(chats);
-    for (uint32_t i = 0; i < chats->step.chat.count; i++) {
-        struct chat_line *line = &chats->step.chat.lines[i];
-        struct text why = TEXT_CLEARED(chats->why[i]);
-        if ((i < again && !line->timed) || was_taken(chats, line))
-            text_add(&why, tr(model->language, "already pasted", "이미 붙여 넣은 줄"));
-        else if (line->cut)
-            text_add(&why, tr(model->language, "400 bytes or longer", "400바이트 이상"));
-        else if (reader->unwrap && !reader->unwrap(model, line, &why))
-            text_add(&why, chats->why[i][0] ? "" : "-");
-        else if (!reader->talk && chat_is_small_talk(line->text) &&
+    const struct chat_reader *reader = chats->preview.reader;
+    uint32_t repeated_count = count_repeated_lines(chats);
+    for (uint32_t i = 0; i < chats->preview.chat.count; i++) {
+        struct chat_line *line = &chats->preview.chat.lines[i];
+        struct text reason = TEXT_CLEARED(chats->skip_reasons[i]);
+        if ((i < repeated_count && !line->has_timestamp) || was_accepted(chats, line))
+            text_add(&reason, tr(model->language, "already pasted", "이미 붙여 넣은 줄"));
+        else if (line->truncated)
+            text_add(&reason, tr(model->language, "400 bytes or longer", "400바이트 이상"));
+        else if (reader->unwrap && !reader->unwrap(model, line, &reason))
+            text_add(&reason, chats->skip_reasons[i][0] ? "" : "-");
+        else if (!reader->accepts_small_talk && chat_is_small_talk(line->text) &&
                  !(reader->is_answer && reader->is_answer(model, line->text)))
-            text_add(&why, tr(model->language, "small talk", "잡담"));
+            text_add(&reason, tr(model->language, "small talk", "잡담"));
     }
 }
 
 /* --- The preview ------------------------------------------------------------------------------ */
 
 /* Copies the accepted lines to `to`, which has room for all lines, and returns their number. */
-static uint32_t collect_accepted_lines(const struct paste_preview *step, struct chat_said *to)
+static uint32_t collect_accepted_lines(const struct paste_preview *preview, struct chat_entry *to)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < step->chat.count; i++)
-        if (step->said[i].taken)
-            to[count++] = step->said[i];
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        if (preview->entries[i].is_accepted)
+            to[count++] = preview->entries[i];
     return count;
 }
 
-static void mark_taken(struct chats *chats)
+static void record_accepted_lines(struct chats *chats)
 {
-    const struct chat *chat = &chats->step.chat;
-    chats->before_count = chat->count;
+    const struct chat *chat = &chats->preview.chat;
+    chats->last_paste_count = chat->count;
     for (uint32_t i = 0; i < chat->count; i++) {
-        chats->before[i] = chat->lines[i].mark;
-        if (chats->understood[i] && chat->lines[i].timed)
-            chats->marks[chats->mark_count++ % MARKS_KEPT] = chat->lines[i].mark;
+        chats->last_paste[i] = chat->lines[i].hash;
+        if (chats->is_parsed[i] && chat->lines[i].has_timestamp)
+            chats->fingerprints[chats->fingerprint_count++ % MAX_FINGERPRINTS] =
+                chat->lines[i].hash;
     }
 }
 
@@ -345,88 +351,91 @@ static void close_paste_preview(struct model *model)
     model->scroll = 0;
 }
 
-static void take(struct model *model, bool by_enter)
+static void accept_preview(struct model *model, bool by_enter)
 {
     struct chats *chats = chats_of(model);
-    const struct chat_reader *reader = chats->step.reader;
-    struct chat_said *said = calloc(CHAT_LINES, sizeof *said);
-    uint32_t count = said ? collect_accepted_lines(&chats->step, said) : 0;
-    bool now = by_enter || (count && reader->at_once && reader->at_once(model, said, count));
-    if (now)
+    const struct chat_reader *reader = chats->preview.reader;
+    struct chat_entry *entries = calloc(CHAT_LINES, sizeof *entries);
+    uint32_t count = entries ? collect_accepted_lines(&chats->preview, entries) : 0;
+    bool should_accept = by_enter || (count && reader->accepts_immediately &&
+                                      reader->accepts_immediately(model, entries, count));
+    if (should_accept)
         close_paste_preview(model);
-    if (now && count) {
-        mark_taken(chats);
+    if (should_accept && count) {
+        record_accepted_lines(chats);
         model->message[0] = 0;
-        reader->take(model, said, count);
+        reader->accept(model, entries, count);
     }
-    free(said);
+    free(entries);
 }
 
 static void show_paste_preview(struct model *model)
 {
     assign_chat_lines(model);
-    paste_edit_select_first(&chats_of(model)->step);
+    paste_edit_select_first(&chats_of(model)->preview);
     model->overlay = OVERLAY_CHAT;
     model->scroll = 0;
-    if (!paste_preview_of(model)->unknown[0])
-        take(model, false);
+    if (!paste_preview_of(model)->unknown_name[0])
+        accept_preview(model, false);
 }
 
 /* Returns true if the paste is plain text for the field: one line, or lines that only one person
  * could have written. */
 static bool is_plain_text_paste(const struct model *model, struct chats *chats)
 {
-    const struct paste_preview *step = &chats->step;
-    const struct chat_line *first = &step->chat.lines[0];
+    const struct paste_preview *preview = &chats->preview;
+    const struct chat_line *first = &preview->chat.lines[0];
     /* This may be prose with a colon, as in "Result: it is lost". */
-    if (step->chat.count == 1 && first->name[0] && !first->timed)
-        return step->people_count && step->people[0][0] && !has_room(model, step) &&
-               !alias_of(chats, first->name) &&
-               find_person_by_name(step, first->name, 2) == NOBODY &&
-               find_person_by_name(step, first->name, 1) == NOBODY;
-    for (uint32_t i = 0; i < step->chat.count; i++)
-        if (step->chat.lines[i].name[0])
+    if (preview->chat.count == 1 && first->name[0] && !first->has_timestamp)
+        return preview->participant_count && preview->participants[0][0] &&
+               !has_room(model, preview) && !alias_of(chats, first->name) &&
+               find_person_by_name(preview, first->name, 2) == NOBODY &&
+               find_person_by_name(preview, first->name, 1) == NOBODY;
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        if (preview->chat.lines[i].name[0])
             return false;
-    return step->chat.count == 1 ||
-           (!step->reader->nameless && step->people_count < 2 && !has_room(model, step));
+    return preview->chat.count == 1 ||
+           (!preview->reader->keeps_unassigned && preview->participant_count < 2 &&
+            !has_room(model, preview));
 }
 
 bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
 {
-    const char *names[CHAT_PEOPLE + MAX_CHAT_ALIASES];
-    uint32_t known = 0;
+    const char *names[CHAT_MAX_PARTICIPANTS + MAX_CHAT_ALIASES];
+    uint32_t name_count = 0;
     struct chats *chats = chats_of(model);
     if (!chats->aliases_loaded) {
         chats->aliases_loaded = true;
-        aliases_load(model);
+        load_aliases(model);
     }
-    struct paste_preview *step = &chats->step;
-    step->reader = paste_preview_reader(model);
-    step->correcting = false;
-    memset(step->edits, 0, sizeof step->edits);
-    load_participants(model, step);
-    for (uint32_t i = 0; i < step->people_count; i++)
-        names[known++] = step->people[i];
-    for (uint32_t i = 0; step->people_count && i < chats->alias_count && i < MAX_CHAT_ALIASES; i++)
-        names[known++] = chats->aliases[i].chat;
-    char *joined = link_lines_joined(bytes, count);
-    step->chat.splits_questions = step->reader->prepare_questions != NULL;
-    chat_read(&step->chat, joined ? joined : bytes, count, names, known);
+    struct paste_preview *preview = &chats->preview;
+    preview->reader = paste_preview_reader(model);
+    preview->correcting = false;
+    memset(preview->edits, 0, sizeof preview->edits);
+    load_participants(model, preview);
+    for (uint32_t i = 0; i < preview->participant_count; i++)
+        names[name_count++] = preview->participants[i];
+    for (uint32_t i = 0;
+         preview->participant_count && i < chats->alias_count && i < MAX_CHAT_ALIASES; i++)
+        names[name_count++] = chats->aliases[i].chat_name;
+    char *joined = result_lines_unwrap(bytes, count);
+    preview->chat.splits_questions = preview->reader->prepare_questions != NULL;
+    chat_read(&preview->chat, joined ? joined : bytes, count, names, name_count);
     bool printed = joined != NULL;
     free(joined);
-    if (step->chat.too_many) {
+    if (preview->chat.too_many) {
         model_tell(model,
                    tr(model->language, "The limit is %d lines. Copy only the last few.",
                       "입력은 최대 %d줄입니다. 끝부분만 쓰세요."),
                    CHAT_LINES);
         return true;
     }
-    if (step->reader->prepare_questions)
-        step->reader->prepare_questions(model, &step->chat);
-    if (step->chat.count == 0)
-        return step->chat.notices > 0;
+    if (preview->reader->prepare_questions)
+        preview->reader->prepare_questions(model, &preview->chat);
+    if (preview->chat.count == 0)
+        return preview->chat.notices > 0;
     mark_skipped_lines(model, chats);
-    if (!printed && !step->reader->reads_single_line && is_plain_text_paste(model, chats))
+    if (!printed && !preview->reader->reads_single_line && is_plain_text_paste(model, chats))
         return false;
     show_paste_preview(model);
     return true;
@@ -434,22 +443,25 @@ bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
 
 /* Handles the answer about an unknown name: 0 ignores it, another digit picks a participant, and
  * Enter picks the likely one. */
-static void answer_name(struct model *model, const struct key *key)
+static void handle_name_choice(struct model *model, const struct key *key)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    uint32_t digit = key->code == KEY_CODE_TEXT ? key->letter - '0' : step->likely ? 1 : UINT32_MAX;
-    if (digit > step->people_count)
+    const struct paste_preview *preview = paste_preview_of(model);
+    uint32_t digit = key->code == KEY_CODE_TEXT  ? key->letter - '0'
+                     : preview->has_likely_match ? 1
+                                                 : UINT32_MAX;
+    if (digit > preview->participant_count)
         return;
-    const char *person = digit ? step->people[step->offered[digit - 1]] : "";
-    paste_preview_remember(model, step->unknown, digit && !person[0] ? step->unknown : person);
+    const char *person = digit ? preview->participants[preview->candidates[digit - 1]] : "";
+    paste_preview_set_alias(model, preview->unknown_name,
+                            digit && !person[0] ? preview->unknown_name : person);
     show_paste_preview(model);
 }
 
-static void ask_again(struct model *model)
+static void forget_aliases(struct model *model)
 {
     struct chats *chats = chats_of(model);
-    for (uint32_t i = 0; i < chats->step.chat.count; i++) {
-        struct alias *alias = alias_of(chats, chats->step.chat.lines[i].name);
+    for (uint32_t i = 0; i < chats->preview.chat.count; i++) {
+        struct alias *alias = alias_of(chats, chats->preview.chat.lines[i].name);
         if (alias)
             alias->forgotten = true;
     }
@@ -458,34 +470,34 @@ static void ask_again(struct model *model)
 
 bool paste_preview_paste(struct model *model, const char *bytes, size_t count)
 {
-    struct paste_preview *step = &chats_of(model)->step;
+    struct paste_preview *preview = &chats_of(model)->preview;
     char line[FIELD_BYTES];
-    if (model->overlay != OVERLAY_CHAT || !step->correcting)
+    if (model->overlay != OVERLAY_CHAT || !preview->correcting)
         return false;
     const char *newline = memchr(bytes, '\n', count);
     count = newline ? (size_t)(newline - bytes) : count;
     snprintf(line, sizeof line, "%.*s", count < sizeof line ? (int)count : 0, bytes);
-    field_insert(&step->field, line);
+    field_insert(&preview->field, line);
     return true;
 }
 
 bool paste_preview_key(struct model *model, const struct key *key)
 {
-    struct paste_preview *step = &chats_of(model)->step;
+    struct paste_preview *preview = &chats_of(model)->preview;
     bool text = key->code == KEY_CODE_TEXT;
     if (key->code == KEY_CODE_CONTROL)
-        return step->correcting && field_key(&step->field, key);
-    if (step->reader == paste_preview_reader(model) && paste_edit_key(step, key)) {
+        return preview->correcting && field_key(&preview->field, key);
+    if (preview->reader == paste_preview_reader(model) && paste_edit_key(preview, key)) {
         assign_chat_lines(model);
         return true;
     }
-    if (key->code == KEY_CODE_ESCAPE || step->reader != paste_preview_reader(model))
+    if (key->code == KEY_CODE_ESCAPE || preview->reader != paste_preview_reader(model))
         close_paste_preview(model);
-    else if (step->unknown[0] && (text || key->code == KEY_CODE_ENTER))
-        answer_name(model, key);
+    else if (preview->unknown_name[0] && (text || key->code == KEY_CODE_ENTER))
+        handle_name_choice(model, key);
     else if (key->code == KEY_CODE_ENTER)
-        take(model, true);
+        accept_preview(model, true);
     else if (text && (key->letter == 'e' || key->letter == 'n'))
-        ask_again(model);
+        forget_aliases(model);
     return true;
 }

@@ -10,10 +10,10 @@
 #include "lab/app/model/model.h"
 #include "lab/base/paste/chat.h"
 
-#define CHAT_PEOPLE 4
+#define CHAT_MAX_PARTICIPANTS 4
 
 /* A line of the chat and how it is interpreted. */
-struct chat_said {
+struct chat_entry {
     /* An index into `participants`, where new participants are appended, or -1 for nobody. */
     int person;
     /* The participant's name, or else the name in the chat. It may be "". */
@@ -21,12 +21,12 @@ struct chat_said {
     char text[CHAT_TEXT_BYTES];  /* The text as it was written. */
     char value[CHAT_TEXT_BYTES]; /* The reader's interpretation. It starts as a copy of the text. */
     /* What the preview shows, such as "42,000 orders", or why the line is skipped. */
-    char shown[CHAT_TEXT_BYTES];
-    bool taken;
-    bool unclear;   /* The reader sets it for an answer that it could misread. */
-    bool picked;    /* The user wants this line, even if it looks like small talk. */
-    bool joined;    /* A later line holds this line's text as well. */
-    bool continues; /* Its text begins with that of an earlier line. */
+    char summary[CHAT_TEXT_BYTES];
+    bool is_accepted;
+    bool unclear;         /* The reader sets it for an answer that it could misread. */
+    bool picked;          /* The user wants this line, even if it looks like small talk. */
+    bool joined;          /* A later line holds this line's text as well. */
+    bool is_continuation; /* Its text begins with that of an earlier line. */
 };
 
 enum chat_override { CHAT_AUTO, CHAT_ON, CHAT_OFF };
@@ -38,47 +38,51 @@ struct chat_edit {
 
 struct chat_reader {
     /* Lists the participants and returns their number. If NULL, no participants are known. */
-    uint32_t (*people)(const struct model *model, const char *names[CHAT_PEOPLE]);
+    uint32_t (*list_participants)(const struct model *model,
+                                  const char *names[CHAT_MAX_PARTICIPANTS]);
     /* Returns true if a new name joins without a prompt while there is room. If NULL, that
      * happens only when no participants are known. */
-    bool (*open)(const struct model *model);
+    bool (*accepts_new_names)(const struct model *model);
     /* May be NULL.  With it, each question gets a line of its own, which this may then edit. */
     void (*prepare_questions)(const struct model *model, struct chat *chat);
     /* May be NULL. It is called before names are matched, and may change the name and text of a
      * line that the lab itself printed for the chat. Returning false skips the line, with the
      * explanation in `reason`. */
-    bool (*unwrap)(const struct model *model, struct chat_line *line, struct text *why);
+    bool (*unwrap)(const struct model *model, struct chat_line *line, struct text *reason);
     /* Parses a line, and returns false to skip it. It may write `value` and `summary`. */
-    bool (*understands)(const struct model *model, struct chat_said *said);
+    bool (*parse)(const struct model *model, struct chat_entry *entries);
     /* May be NULL. Returns true if these lines change nothing, so they are accepted without
      * Enter. */
-    bool (*at_once)(const struct model *model, const struct chat_said *said, uint32_t count);
+    bool (*accepts_immediately)(const struct model *model, const struct chat_entry *said,
+                                uint32_t count);
     /* Receives the accepted lines in the chat's order. There is at least one. */
-    void (*take)(struct model *model, const struct chat_said *said, uint32_t count);
+    void (*accept)(struct model *model, const struct chat_entry *said, uint32_t count);
     /* May be NULL.  Returns true for an answer that looks like small talk, such as "ㅠ" for b. */
     bool (*is_answer)(const struct model *model, const char *text);
     /* May be NULL. Returns true if a line extends the person's earlier one instead of replacing
      * it. */
-    bool (*continues)(const struct model *model, const char *text);
+    bool (*is_continuation)(const struct model *model, const char *text);
     /* The overlay's heading above what was read, and its button.  Both have a default. */
     struct words heading, button;
-    bool every; /* Every line is used. Otherwise, a person's later line replaces the earlier one. */
+    bool uses_every_line; /* Every line is used. Otherwise, a person's later line replaces the
+                             earlier one. */
     /* Lines without an author stay unassigned. Otherwise, they go to the participants in order. */
-    bool nameless;
-    bool reads_single_line; /* No field is open that could take a line without an author. */
-    bool talk;              /* Small talk is also passed to `parse`. */
+    bool keeps_unassigned;
+    bool reads_single_line;  /* No field is open that could take a line without an author. */
+    bool accepts_small_talk; /* Small talk is also passed to `parse`. */
 };
 
 /* The state of the preview. */
 struct paste_preview {
     const struct chat_reader *reader;
     struct chat chat;
-    struct chat_said said[CHAT_LINES]; /* One for each line of the chat. */
-    char people[CHAT_PEOPLE][CHAT_NAME_BYTES];
-    uint32_t people_count;
-    char unknown[CHAT_NAME_BYTES]; /* The unknown name that the user is asked about, or "". */
-    uint32_t offered[CHAT_PEOPLE]; /* The participants, with the most likely match first. */
-    bool likely;                   /* The first candidate has a similar name. */
+    struct chat_entry entries[CHAT_LINES]; /* One for each line of the chat. */
+    char participants[CHAT_MAX_PARTICIPANTS][CHAT_NAME_BYTES];
+    uint32_t participant_count;
+    char unknown_name[CHAT_NAME_BYTES]; /* The unknown name that the user is asked about, or "". */
+    uint32_t
+        candidates[CHAT_MAX_PARTICIPANTS]; /* The participants, with the most likely match first. */
+    bool has_likely_match;                 /* The first candidate has a similar name. */
     struct chat_edit edits[CHAT_LINES];
     uint32_t selected;
     bool correcting; /* The selected line is being edited in `field`. */
@@ -98,8 +102,8 @@ bool paste_preview_key(struct model *model, const struct key *key);
 bool paste_preview_paste(struct model *model, const char *bytes, size_t count);
 /* Maps a name in the chat to a participant from now on, or ignores the name if `person` is "". A
  * reader may call this from `accept`. */
-void paste_preview_remember(struct model *model, const char *name, const char *person);
-bool paste_preview_remembers(const struct model *model, const char *name);
+void paste_preview_set_alias(struct model *model, const char *name, const char *person);
+bool paste_preview_has_alias(const struct model *model, const char *name);
 /* Returns the name of an unnamed participant: A, B, C or D. */
 const char *chat_default_name(uint32_t person);
 

@@ -16,7 +16,7 @@ static const char *const titles[][2] = {[SETTINGS] = {"Settings and notes", "설
                                         [LINE] = {"Text to paste in chat", "채팅에 보낼 내용"}};
 
 struct shown_link {
-    size_t at; /* Where the link starts in the model's answer. */
+    size_t offset; /* Where the link starts in the model's answer. */
 };
 
 static struct shown_link *shown_link_of(const struct model *model)
@@ -25,7 +25,7 @@ static struct shown_link *shown_link_of(const struct model *model)
     return model_state(model, &type);
 }
 
-const char *share_text_copied(const struct model *model)
+const char *share_text_copied_message(const struct model *model)
 {
     if (host_is_page())
         return tr(model->language, "Copied. Paste it into the chat.",
@@ -34,15 +34,15 @@ const char *share_text_copied(const struct model *model)
               "복사했습니다. 복사가 되지 않았다면 마우스로 선택하세요.");
 }
 
-static struct text answer_begin(struct model *model, int what, const char *words)
+static struct text begin_share_overlay(struct model *model, int kind, const char *intro)
 {
-    struct text answer = TEXT(model->answer);
-    text_printf(&answer, "%s\n\n%s\n\n", words, share_text_copied(model));
+    struct text output = TEXT(model->answer);
+    text_printf(&output, "%s\n\n%s\n\n", intro, share_text_copied_message(model));
     snprintf(model->last_command, sizeof model->last_command, "%s",
-             titles[what][model->language == LANGUAGE_KO]);
+             titles[kind][model->language == LANGUAGE_KO]);
     model->overlay = OVERLAY_ANSWER;
     model->scroll = 0;
-    return answer;
+    return output;
 }
 
 bool share_text_append_link(struct text *to, const char *address)
@@ -54,38 +54,38 @@ bool share_text_append_link(struct text *to, const char *address)
     return page && !link_is_page_local();
 }
 
-static void show_and_copy_link(struct model *model, const char *words, const char *address,
+static void show_and_copy_link(struct model *model, const char *intro, const char *address,
                                bool is_invitation)
 {
-    struct text answer = answer_begin(model, LINK, words);
-    const char *copied = answer.at + answer.used;
+    struct text output = begin_share_overlay(model, LINK, intro);
+    const char *copied = output.at + output.used;
     /* Recipients get only the copied text, so it must include the instructions. */
     if (is_invitation && link_is_page_local())
-        text_add(&answer,
+        text_add(&output,
                  tr(model->language,
                     "Open outage.html (I will send the file if you do not have it), and paste "
                     "this message on its home screen.\n\n",
                     "outage.html을 열고(없으면 파일을 보내 드릴게요) 홈 화면에 이 메시지를 붙여 "
                     "넣으세요.\n\n"));
-    shown_link_of(model)->at = answer.used;
-    share_text_append_link(&answer, address);
+    shown_link_of(model)->offset = output.used;
+    share_text_append_link(&output, address);
     host_copy(copied);
 }
 
-void share_text_link(struct model *model, const char *words, const char *address)
+void share_text_link(struct model *model, const char *intro, const char *address)
 {
-    show_and_copy_link(model, words, address, false);
+    show_and_copy_link(model, intro, address, false);
 }
 
-void share_text_invitation(struct model *model, const char *words, const char *address)
+void share_text_invitation(struct model *model, const char *intro, const char *address)
 {
-    show_and_copy_link(model, words, address, true);
+    show_and_copy_link(model, intro, address, true);
 }
 
-void share_text_line(struct model *model, const char *words, const char *line)
+void share_text_line(struct model *model, const char *intro, const char *line)
 {
-    struct text answer = answer_begin(model, LINE, words);
-    text_printf(&answer, "%s\n\n", line);
+    struct text output = begin_share_overlay(model, LINE, intro);
+    text_printf(&output, "%s\n\n", line);
     host_copy(line);
 }
 
@@ -99,20 +99,20 @@ void share_text_markdown(struct model *model, const char *table)
 
 void share_text_settings(struct model *model, const char *settings, const char *notes)
 {
-    answer_begin(model, SETTINGS, "");
-    struct text answer = TEXT_CLEARED(model->answer);
+    begin_share_overlay(model, SETTINGS, "");
+    struct text output = TEXT_CLEARED(model->answer);
     if (settings[0]) {
-        text_add(&answer, tr(model->language, "These settings have been copied.\n\n",
+        text_add(&output, tr(model->language, "These settings have been copied.\n\n",
                              "아래 설정을 복사했습니다.\n\n"));
         host_copy(settings);
     }
-    text_add(&answer, notes);
+    text_add(&output, notes);
 }
 
-static bool is_share_text_shown(const struct model *model, int what)
+static bool is_share_text_shown(const struct model *model, int kind)
 {
-    return model->overlay == OVERLAY_ANSWER && (strcmp(model->last_command, titles[what][0]) == 0 ||
-                                                strcmp(model->last_command, titles[what][1]) == 0);
+    return model->overlay == OVERLAY_ANSWER && (strcmp(model->last_command, titles[kind][0]) == 0 ||
+                                                strcmp(model->last_command, titles[kind][1]) == 0);
 }
 
 bool share_text_is_shown(const struct model *model)
@@ -122,24 +122,24 @@ bool share_text_is_shown(const struct model *model)
            (!model->asking && strcmp(model->screen->name, SHARE_TEXT_SCREEN) == 0);
 }
 
-const char *share_text_link_shown(const struct model *model)
+const char *share_text_visible_link(const struct model *model)
 {
-    return is_share_text_shown(model, LINK) ? model->answer + shown_link_of(model)->at : NULL;
+    return is_share_text_shown(model, LINK) ? model->answer + shown_link_of(model)->offset : NULL;
 }
 
-void share_text_name_offer(struct model *model)
+void share_text_prefill_name(struct model *model)
 {
-    struct saved_result kept;
-    bool known = model->progress && progress_results(model->progress, NAME_TOPIC, NULL, &kept, 1);
-    field_set(&model->field, known ? kept.words : "");
+    struct saved_result saved;
+    bool known = model->progress && progress_results(model->progress, NAME_TOPIC, NULL, &saved, 1);
+    field_set(&model->field, known ? saved.words : "");
 }
 
-bool share_text_name_take(struct model *model, char name[LINE_NAME_BYTES])
+bool share_text_read_name(struct model *model, char name[LINE_NAME_BYTES])
 {
-    struct saved_result kept = {.topic = NAME_TOPIC, .subject = "own", .name = "name"};
-    const char *words = model->field.text + strspn(model->field.text, " ");
-    size_t bytes = strlen(words);
-    while (bytes && words[bytes - 1] == ' ')
+    struct saved_result saved = {.topic = NAME_TOPIC, .subject = "own", .name = "name"};
+    const char *typed = model->field.text + strspn(model->field.text, " ");
+    size_t bytes = strlen(typed);
+    while (bytes && typed[bytes - 1] == ' ')
         bytes--;
     if (!bytes || bytes >= LINE_NAME_BYTES) {
         model_tell(model, "%s",
@@ -147,10 +147,10 @@ bool share_text_name_take(struct model *model, char name[LINE_NAME_BYTES])
                          : tr(model->language, "Type your name first.", "이름을 먼저 쓰세요."));
         return false;
     }
-    snprintf(name, LINE_NAME_BYTES, "%.*s", (int)bytes, words);
-    memcpy(kept.words, name, bytes);
+    snprintf(name, LINE_NAME_BYTES, "%.*s", (int)bytes, typed);
+    memcpy(saved.words, name, bytes);
     if (model->progress && model->wall_ms)
-        progress_result(model->progress, &kept, model->wall_ms());
+        progress_result(model->progress, &saved, model->wall_ms());
     field_clear(&model->field);
     return true;
 }

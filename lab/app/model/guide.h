@@ -17,8 +17,8 @@ enum guided_run {
 };
 
 struct guide {
-    enum guided_run (*run)(const struct model *model);
-    /* Returns the latest time at which `run_due_step` must be called. */
+    enum guided_run (*get_run_state)(const struct model *model);
+    /* Returns the latest time at which `turn` must be called. */
     uint64_t (*due_ns)(const struct model *model);
     /* Returns the time of the fault in the run being watched, or 0 if there is none. */
     uint64_t (*fault_ns)(const struct model *model);
@@ -33,38 +33,38 @@ struct guide {
     /* Called before variants are created. Returns false to refuse. */
     bool (*forks)(struct model *model, const char *line);
     /* Called after the user has run this command. */
-    void (*changed)(struct model *model, const char *line);
+    void (*on_command)(struct model *model, const char *line);
 
-    bool (*asks)(const struct model *model); /* Returns true while a guess is open. */
+    bool (*is_asking)(const struct model *model); /* Returns true while a guess is open. */
     /* Returns the metric that answers the question, or NULL. */
     const char *(*metric)(const struct model *model);
-    const struct metric_name *(*explains)(
+    const struct metric_name *(*explained_metric)(
         const struct model *model); /* Returns that metric while it is being explained. */
     /* Returns the word for what the clients send, or NULL for the default. */
     const char *(*unit)(const struct model *model);
     /* In --plain, offers the guide a line that was typed at any question. The last argument is
      * true if single letters are not answers there. Returns true if the guide handled the line. */
-    bool (*answers)(struct model *model, const char *line, bool letters);
+    bool (*handle_plain_line)(struct model *model, const char *line, bool allows_shortcuts);
     /* Fills in the frame with the guide's own picture. */
-    void (*take_stage)(struct frame_context *frame, const struct model *model);
+    void (*prepare_frame)(struct frame_context *frame, const struct model *model);
     /* Prepares the lesson for its card on the home screen. */
-    void (*keep_moving)(struct model *model);
+    void (*prepare_preview)(struct model *model);
 };
 
 static inline enum guided_run guided_run(const struct model *model)
 {
-    return model->guide ? model->guide->run(model) : GUIDED_NONE;
+    return model->guide ? model->guide->get_run_state(model) : GUIDED_NONE;
 }
 
-static inline bool guide_asks(const struct model *model)
+static inline bool guide_is_asking(const struct model *model)
 {
-    return model->guide && model->guide->asks(model);
+    return model->guide && model->guide->is_asking(model);
 }
 
 static inline void guide_changed(struct model *model, const char *line)
 {
     if (model->guide)
-        model->guide->changed(model, line);
+        model->guide->on_command(model, line);
 }
 
 #endif

@@ -11,33 +11,33 @@ const struct screen *screen_named(const struct model *model, const char *name)
     return *screen;
 }
 
-const struct screen *screen_that_shows(const struct model *model, unsigned shows)
+const struct screen *screen_that_shows(const struct model *model, unsigned flags)
 {
     const struct screen *const *screen = model->screens;
-    while (*screen && !((*screen)->shows & shows))
+    while (*screen && !((*screen)->shows & flags))
         screen++;
     return *screen;
 }
 
-void screen_enter(struct model *model, const char *name, uint64_t which)
+void screen_enter(struct model *model, const char *name, uint64_t item)
 {
     const struct screen *screen = screen_named(model, name);
     if (screen && screen->open)
-        screen->open(model, which);
+        screen->open(model, item);
     else if (screen)
         model_show(model, screen);
 }
 
-bool screen_records(const struct model *model, unsigned what)
+bool screen_records(const struct model *model, unsigned flags)
 {
-    return model->session && model->screen->records && model->screen->records(model) & what;
+    return model->session && model->screen->records && model->screen->records(model) & flags;
 }
 
-const struct listener *listener_next(const struct model *model, unsigned *at)
+const struct listener *listener_next(const struct model *model, unsigned *index)
 {
-    while (model->screens[*at] && !model->screens[*at]->listener)
-        ++*at;
-    return model->screens[*at] ? model->screens[(*at)++]->listener : NULL;
+    while (model->screens[*index] && !model->screens[*index]->listener)
+        ++*index;
+    return model->screens[*index] ? model->screens[(*index)++]->listener : NULL;
 }
 
 uint32_t step_within(uint32_t at, int by, uint32_t last)

@@ -16,12 +16,12 @@ struct chat_reader;
 /* What a screen shows. Other screens use these flags to decide where to offer their keys (`on`
  * in struct action). */
 enum {
-    SHOWS_WORLD = 1 << 0,   /* The whole world. A file opens on this screen. */
-    SHOWS_PARTS = 1 << 1,   /* Components that call each other. */
-    SHOWS_CLOCK = 1 << 2,   /* A running world. */
-    SHOWS_DETAIL = 1 << 3,  /* The details of something. Esc goes back. */
-    SHOWS_LESSONS = 1 << 4, /* The list of lessons. */
-    SHOWS_WORK = 1 << 5,    /* Any screen except a menu. */
+    SHOWS_WORLD = 1 << 0,      /* The whole world. A file opens on this screen. */
+    SHOWS_COMPONENTS = 1 << 1, /* Components that call each other. */
+    SHOWS_CLOCK = 1 << 2,      /* A running world. */
+    SHOWS_DETAIL = 1 << 3,     /* The details of something. Esc goes back. */
+    SHOWS_LESSONS = 1 << 4,    /* The list of lessons. */
+    SHOWS_WORK = 1 << 5,       /* Any screen except a menu. */
     /* An always-open field that gets Ctrl-C, and letters typed over an answer. */
     SHOWS_SHELL = 1 << 8,
     SHOWS_PHONE = 1 << 11,      /* It also works from 40x28. */
@@ -34,7 +34,7 @@ enum {
 /* What must be recorded while a screen is open. */
 enum { RECORDS_WIRE = 1 << 0, RECORDS_ROOM = 1 << 1, RECORDS_REQUESTS = 1 << 2 };
 
-enum way_back { TO_THE_SHELL, TO_HOME, TO_BELOW }; /* Where `q` leads. */
+enum back_target { TO_THE_SHELL, TO_HOME, TO_BELOW }; /* Where `q` leads. */
 
 /* The outcome of a line in --plain. */
 enum plain_way {
@@ -49,25 +49,25 @@ struct listener {
     void (*left)(struct model *model); /* Called when the user returns home. */
     /* Called before that. Returns true to stay and ask a question first. */
     bool (*holds)(struct model *model);
-    void (*closed)(struct model *model);   /* The world was closed. */
-    void (*released)(struct model *model); /* The program ends. */
-    void (*looked)(struct model *model);   /* A new snapshot was taken. */
+    void (*closed)(struct model *model);      /* The world was closed. */
+    void (*released)(struct model *model);    /* The program ends. */
+    void (*on_snapshot)(struct model *model); /* A new snapshot was taken. */
     void (*went_back)(struct model *model);
     void (*language)(struct model *model);
     void (*restored)(struct model *model); /* The stored progress was opened. */
     /* For each command: `rejects_command` returns true to refuse it, `intercept_command` returns
      * true if it ran the command instead of the session, and `after_command` is called after the
      * session has run it. */
-    bool (*guards)(struct model *model, const char *line);
-    bool (*takes)(struct model *model, const char *line);
-    void (*did)(struct model *model, const char *line);
-    /* For a clock other than the world's: `needs_frames` returns true if it needs frames,
-     * `advance_clock` receives the elapsed wall-clock time, and `run_slice` does one slice of
+    bool (*rejects_command)(struct model *model, const char *line);
+    bool (*intercept_command)(struct model *model, const char *line);
+    void (*after_command)(struct model *model, const char *line);
+    /* For a clock other than the world's: `moves` returns true if it needs frames,
+     * `time` receives the elapsed wall-clock time, and `work` does one slice of
      * work and returns true while more is due. */
     bool (*moves)(const struct model *model);
     void (*time)(struct model *model, uint64_t elapsed_ns);
     bool (*work)(struct model *model);
-    /* `needs_ticks` returns true to request a tick every second. `tick` is also called before
+    /* `ticks` returns true to request a tick every second. `tick` is also called before
      * each key and frame. */
     bool (*ticks)(const struct model *model);
     void (*tick)(struct model *model);
@@ -86,13 +86,14 @@ struct screen {
     const char *name; /* Other screens open it by this name. */
     size_t bytes;     /* The size of its state (screen_state), or 0 if it has none. */
     unsigned shows;
-    enum way_back back;
+    enum back_target back;
     void (*draw)(const struct model *model, struct canvas *canvas);
 
     const struct action *keys;                 /* The first row is the suggested next action. */
-    const struct action *offers;               /* Keys on other screens that lead to this one. */
+    const struct action *entry_keys;           /* Keys on other screens that lead to this one. */
     void (*step)(struct model *model, int by); /* Handles Up, Down, PgUp and PgDn. */
-    bool (*scrolls)(int by); /* Returns true if such a step only scrolls. If NULL, none does. */
+    bool (*is_scroll_step)(
+        int by); /* Returns true if such a step only scrolls. If NULL, none does. */
     /* Called after a click has selected a row. If NULL, the click presses Enter. */
     void (*row_clicked)(struct model *model);
     /* Called for a click on a SPOT_ITEM. May be NULL. */
@@ -110,18 +111,18 @@ struct screen {
     /* Opens the screen. `item` selects what it shows, such as a lesson of the list or a write. */
     void (*open)(struct model *model, uint64_t which);
     /* Opens the screen for a component. Returns false if it cannot show that component. */
-    bool (*enters)(struct model *model, const struct part *part);
+    bool (*enters)(struct model *model, const struct part *component);
     /* Handles a click on a component. If NULL, the click selects it. */
-    void (*clicks)(struct model *model, const struct part *part);
+    void (*component_clicked)(struct model *model, const struct part *part);
     unsigned (*records)(const struct model *model);
     /* Returns true if it shows variants side by side. */
-    bool (*compares)(const struct model *model);
+    bool (*compares_variants)(const struct model *model);
     const struct listener *listener;
     /* Reads a pasted chat (paste_preview.h). A field may have one too. */
     const struct chat_reader *chat;
 
-    /* In --plain, `run_plain` reads and handles lines until another screen opens, whereas
-     * `print_plain` only prints what the screen shows. */
+    /* In --plain, `lines` reads and handles lines until another screen opens, whereas
+     * `tell` only prints what the screen shows. */
     enum plain_way (*lines)(struct model *model);
     void (*tell)(const struct model *model, struct text *to);
     /* Describes a screen that is interactive in --plain, for the web page's screen reader. */
@@ -140,12 +141,12 @@ struct screen {
 void *screen_state(const struct model *model, const struct screen *screen);
 /* Returns NULL if the table has no such screen. */
 const struct screen *screen_named(const struct model *model, const char *name);
-const struct screen *screen_that_shows(const struct model *model, unsigned shows);
-void screen_enter(struct model *model, const char *name, uint64_t which);
-bool screen_records(const struct model *model, unsigned what); /* Refers to the open screen. */
+const struct screen *screen_that_shows(const struct model *model, unsigned flags);
+void screen_enter(struct model *model, const char *name, uint64_t item);
+bool screen_records(const struct model *model, unsigned flags); /* Refers to the open screen. */
 
 /* Returns the table's next listener, or NULL at the end. Start with *index = 0. */
-const struct listener *listener_next(const struct model *model, unsigned *at);
+const struct listener *listener_next(const struct model *model, unsigned *index);
 /* Calls this function on every listener that has it. */
 #define NOTIFY_LISTENERS(model, function, ...)                                                     \
     do {                                                                                           \

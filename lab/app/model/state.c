@@ -17,11 +17,11 @@ struct keeper {
 static void *find_or_create_state(const struct model *model, const void *owner, size_t bytes)
 {
     for (unsigned probe = 0; probe < MODEL_STATE_SLOTS; probe++) {
-        struct keeper *keeper = &model->keepers[((uintptr_t)owner + probe) % MODEL_STATE_SLOTS];
-        if (keeper->owner == NULL)
-            *keeper = (struct keeper){owner, xcalloc(1, bytes)};
-        if (keeper->owner == owner)
-            return keeper->state;
+        struct keeper *state_slot = &model->keepers[((uintptr_t)owner + probe) % MODEL_STATE_SLOTS];
+        if (state_slot->owner == NULL)
+            *state_slot = (struct keeper){owner, xcalloc(1, bytes)};
+        if (state_slot->owner == owner)
+            return state_slot->state;
     }
     abort(); /* The program has more owners than MODEL_STATE_SLOTS. */
 }

@@ -17,10 +17,10 @@ void twins_label_add(struct text *to, const struct model *model, unsigned side);
 const char *twins_prefix(const struct model *model, char to[40]);
 /* Qualifies a metric or condition of a lesson's goal. If the user created the variants, A is the
  * baseline and the goal applies to B. */
-const char *twins_condition(const struct model *model, const char *condition,
-                            char words[LINE_BYTES]);
+const char *variant_qualify_condition(const struct model *model, const char *condition,
+                                      char buffer[LINE_BYTES]);
 /* The same for a metric that is displayed. If the file defines the variants, it refers to the
  * first one. */
-const char *twins_figure_name(const struct model *model, const char *name, char words[LINE_BYTES]);
+const char *twins_figure_name(const struct model *model, const char *name, char buffer[LINE_BYTES]);
 
 #endif

@@ -9,11 +9,11 @@
 /* After an impact, a fault's effects end once this much time has passed without another. */
 #define RECOVERED_NS (5 * SECOND_NS)
 /* A fault without any impact is watched for this long, which exceeds the usual timeouts. */
-#define HARMLESS_NS  (60 * SECOND_NS)
+#define HARMLESS_NS (60 * SECOND_NS)
 
 /* Index 0 is the state before the run, then come the samples, and `last` is the present. */
 struct run_samples {
-    const struct look *look;
+    const struct look *snapshot;
     uint32_t last;
 };
 
@@ -23,14 +23,14 @@ static const struct system_status *get_status_sample(const struct run_samples *s
     static const struct system_status start;
     assert(index <= samples->last);
     return index == 0               ? &start
-           : index == samples->last ? &samples->look->status
-                                    : &samples->look->tracks.status.samples[index - 1];
+           : index == samples->last ? &samples->snapshot->status
+                                    : &samples->snapshot->tracks.status.samples[index - 1];
 }
 
 /* A sample from the very instant of a fault may already include its loss. */
 static uint32_t find_sample_index_before(const struct run_samples *samples, uint64_t time_ns)
 {
-    return time_ns ? status_history_until(&samples->look->tracks.status, time_ns - 1) : 0;
+    return time_ns ? status_history_until(&samples->snapshot->tracks.status, time_ns - 1) : 0;
 }
 
 static int64_t count_lost_between_samples(const struct system_status *from,
@@ -56,8 +56,8 @@ static struct fault_result begin_fault_result(const struct run_samples *samples,
 {
     uint32_t base = find_sample_index_before(samples, fault->time_ns);
     return (struct fault_result){.start_ns = fault->time_ns,
-                                 .what = (enum trace_id)fault->what,
-                                 .faults = 1,
+                                 .trace = (enum trace_id)fault->what,
+                                 .fault_count = 1,
                                  .lost = has_missed_deliveries(samples, base) ? FAULT_UNKNOWN : 0,
                                  .failed =
                                      get_status_sample(samples, base)->failing ? FAULT_UNKNOWN : 0};
@@ -93,25 +93,26 @@ static void finish_fault_result(struct fault_result *result, const struct run_sa
                                 uint64_t latest_ns, uint32_t end)
 {
     uint32_t base = find_sample_index_before(samples, result->start_ns), index = base;
-    uint64_t over_ns = latest_ns + HARMLESS_NS;
-    while (index < end && get_status_sample(samples, index)->now_ns < over_ns) {
+    uint64_t impact_end_ns = latest_ns + HARMLESS_NS;
+    while (index < end && get_status_sample(samples, index)->now_ns < impact_end_ns) {
         int64_t before = get_status_sample(samples, index)->values[STATUS_FAILURES];
         const struct system_status *sample = get_status_sample(samples, ++index);
         /* The total falls when a client is removed, so only its growth counts. */
         if (result->failed != FAULT_UNKNOWN && sample->values[STATUS_FAILURES] > before)
             result->failed += sample->values[STATUS_FAILURES] - before;
         if (sample->now_ns >= latest_ns && sample_shows_fault_impact(samples, index, result))
-            over_ns = sample->now_ns + RECOVERED_NS;
+            impact_end_ns = sample->now_ns + RECOVERED_NS;
     }
     const struct system_status *first = get_status_sample(samples, base),
-                               *over = get_status_sample(samples, index);
+                               *impact_end = get_status_sample(samples, index);
     /* A lost write may come to light long after the service is back, as when a partition heals. */
     const struct system_status *last = get_status_sample(samples, end);
-    last = last->lost_unit == STATUS_DELIVERIES ? over : last;
+    last = last->lost_unit == STATUS_DELIVERIES ? impact_end : last;
     result->lost_unit = last->lost_unit;
     if (result->lost != FAULT_UNKNOWN)
         result->lost = count_lost_between_samples(first, last);
-    result->down_ns = over->down_ns > first->down_ns ? over->down_ns - first->down_ns : 0;
+    result->down_ns =
+        impact_end->down_ns > first->down_ns ? impact_end->down_ns - first->down_ns : 0;
     while (index < end && !result->is_outdated)
         result->is_outdated = sample_shows_fault_impact(samples, ++index, result);
 }
@@ -122,15 +123,15 @@ static bool is_same_fault(const struct news *a, const struct news *b)
     return a->time_ns == b->time_ns && strcmp(a->did, b->did) == 0;
 }
 
-int compute_latest_fault_results(struct fault_result results[2], const struct look *look,
-                                 uint32_t variant, const struct news *news, uint32_t news_count)
+int compute_latest_fault_results(struct fault_result results[2], const struct look *snapshot,
+                                 uint32_t variant, const struct news *events, uint32_t event_count)
 {
     const struct run_samples samples = {
-        look, status_history_until(&look->tracks.status, look->now_ns) + 1};
+        snapshot, status_history_until(&snapshot->tracks.status, snapshot->now_ns) + 1};
     const struct news *latest = NULL;
     int count = 0;
-    for (const struct news *fault = news; fault < news + news_count; fault++) {
-        if (!(trace_roles(fault->what) & TRACE_IS_FAULT) || fault->time_ns > look->now_ns ||
+    for (const struct news *fault = events; fault < events + event_count; fault++) {
+        if (!(trace_roles(fault->what) & TRACE_IS_FAULT) || fault->time_ns > snapshot->now_ns ||
             (fault->variant >= 0 && (uint32_t)fault->variant != variant))
             continue;
         /* The history of a variant may begin after the fault. */
@@ -138,10 +139,10 @@ int compute_latest_fault_results(struct fault_result results[2], const struct lo
             continue;
         if (latest && is_same_fault(latest, fault)) {
             if (fault->what == TRACE_DESTROYED) /* Its power cut comes first. */
-                results[0].what = TRACE_DESTROYED;
+                results[0].trace = TRACE_DESTROYED;
         } else if (latest &&
                    next_fault_overlaps_result(&samples, results, latest->time_ns, fault->time_ns)) {
-            results[0].faults++;
+            results[0].fault_count++;
         } else {
             if (latest) {
                 finish_fault_result(results, &samples, latest->time_ns,

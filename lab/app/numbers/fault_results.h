@@ -9,8 +9,8 @@
 /* Faults overlap, and share one result, unless the clients were served normally between them. */
 struct fault_result {
     uint64_t start_ns;
-    enum trace_id what; /* The event of the first fault. */
-    unsigned faults;
+    enum trace_id trace; /* The event of the first fault. */
+    unsigned fault_count;
     enum status_unit lost_unit;
     int64_t lost, failed; /* Each may be FAULT_UNKNOWN. */
     int64_t down_ns;
@@ -19,7 +19,7 @@ struct fault_result {
 
 /* Writes the latest result of a variant to results[0] and the one before it to results[1], and
  * returns how many of the two exist. `events` is in chronological order. */
-int compute_latest_fault_results(struct fault_result results[2], const struct look *look,
-                                 uint32_t variant, const struct news *news, uint32_t news_count);
+int compute_latest_fault_results(struct fault_result results[2], const struct look *snapshot,
+                                 uint32_t variant, const struct news *events, uint32_t event_count);
 
 #endif

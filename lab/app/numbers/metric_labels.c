@@ -101,23 +101,23 @@ static const char *find_metric_label_text(const char *name, enum language langua
 static const struct metric *find_rule_metric_by_name(const char *name)
 {
     for (unsigned id = KIND_WORLD; id < KIND_COUNT; id++) {
-        int row =
+        int index =
             catalog[id] && catalog[id]->role == ROLE_RULES ? metric_find(catalog[id], name) : -1;
-        if (row >= 0)
-            return &catalog[id]->metrics[row];
+        if (index >= 0)
+            return &catalog[id]->metrics[index];
     }
     return NULL;
 }
 
-bool append_metric_label(struct text *to, const struct look *look, const struct metric_name *metric,
-                         enum language language)
+bool append_metric_label(struct text *to, const struct look *snapshot,
+                         const struct metric_name *metric, enum language language)
 {
-    bool is_rule = metric->scope == OWNER_COMPONENT && !look_part(look, metric->owner);
-    const struct metric *row =
-        is_rule ? find_rule_metric_by_name(metric->name) : metric_name_row(look, metric);
-    const char *label = row ? find_metric_label_text(row->name, language) : NULL;
+    bool is_rule = metric->scope == OWNER_COMPONENT && !look_part(snapshot, metric->owner);
+    const struct metric *definition =
+        is_rule ? find_rule_metric_by_name(metric->name) : metric_name_row(snapshot, metric);
+    const char *label = definition ? find_metric_label_text(definition->name, language) : NULL;
     /* A route also counts each outcome that its code names after `return`. */
-    bool is_outcome = !row && is_rule;
+    bool is_outcome = !definition && is_rule;
     if (!label && !is_outcome)
         return false;
     if (metric->scope == OWNER_COMPONENT)
@@ -130,7 +130,8 @@ bool append_metric_label(struct text *to, const struct look *look, const struct 
         text_add(to, tr(language, " (peak)", "(최대)"));
     else if (metric->form == METRIC_SINCE)
         text_add(to, tr(language, " (since mark)", "(마크 이후)"));
-    else if (row && row->type == METRIC_COUNTER) /* A total must not be read as a rate. */
+    else if (definition &&
+             definition->type == METRIC_COUNTER) /* A total must not be read as a rate. */
         text_add(to, tr(language, " (total)", "(누적)"));
     return true;
 }

@@ -7,7 +7,7 @@
 
 /* Appends the owner and the label, as in "web: queued requests".  Returns false, and appends
  * nothing, if the metric has no label. */
-bool append_metric_label(struct text *to, const struct look *look, const struct metric_name *metric,
-                         enum language language);
+bool append_metric_label(struct text *to, const struct look *snapshot,
+                         const struct metric_name *metric, enum language language);
 
 #endif

@@ -21,29 +21,30 @@ static void load_first_lesson_tour(struct model *model)
 {
     struct home_experiments *experiments = home_get_experiments(model);
     struct lesson *lesson = home_of(model)->lesson_count ? home_of(model)->lessons[0] : NULL;
-    char why[LINE_BYTES] = "";
-    if (lesson && lesson_has_experiment(lesson) && lesson_read(lesson, model->language, &TEXT(why)))
-        experiments->of_first_lesson =
-            experiment_open_lesson(lesson, &experiments->first_tour, model->language, &TEXT(why));
+    char error_text[LINE_BYTES] = "";
+    if (lesson && lesson_has_experiment(lesson) &&
+        lesson_read(lesson, model->language, &TEXT(error_text)))
+        experiments->first_lesson_experiment = experiment_open_lesson(
+            lesson, &experiments->first_tour, model->language, &TEXT(error_text));
 }
 
 void home_read_experiments(struct model *model)
 {
     struct home_experiments *experiments = home_get_experiments(model);
     uint32_t count;
-    struct content *places = content_paths_list(SHELF_EXPERIMENTS, &count);
-    uint32_t featured = content_paths_order(SHELF_EXPERIMENTS, places, count, NULL);
-    for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !places[i].own; i++) {
-        char why[LINE_BYTES] = "";
+    struct content *files = content_paths_list(SHELF_EXPERIMENTS, &count);
+    uint32_t featured_count = content_paths_order(SHELF_EXPERIMENTS, files, count, NULL);
+    for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !files[i].own; i++) {
+        char error_text[LINE_BYTES] = "";
         struct experiment *experiment =
-            experiment_open_listed(places[i].path, model->language, &TEXT(why));
+            experiment_open_listed(files[i].path, model->language, &TEXT(error_text));
         if (!experiment)
             continue;
         experiments->built_in_indexes[experiments->searchable_count] = (uint8_t)i;
         experiments->items[experiments->searchable_count++] = experiment;
-        experiments->count += i < featured;
+        experiments->count += i < featured_count;
     }
-    content_paths_free(places, count);
+    content_paths_free(files, count);
     load_first_lesson_tour(model);
 }
 
@@ -52,7 +53,7 @@ void home_release_experiments(struct model *model)
     struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         experiment_free(experiments->items[i]);
-    experiment_free(experiments->of_first_lesson);
+    experiment_free(experiments->first_lesson_experiment);
     *experiments = (struct home_experiments){0};
 }
 

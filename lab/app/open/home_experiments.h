@@ -13,10 +13,10 @@ struct home_experiments {
     /* Their indexes in the ordered list of experiment files, which also counts the unreadable
      * ones. */
     uint8_t built_in_indexes[EXPERIMENTS_BUILT_IN_MAX];
-    uint32_t count;                           /* The number that the home screen shows. They come first. */
-    uint32_t searchable_count;                /* The number of all items. */
-    struct experiment *of_first_lesson;       /* May be NULL. */
-    const struct experiment_tour *first_tour; /* May be NULL. */
+    uint32_t count;            /* The number that the home screen shows. They come first. */
+    uint32_t searchable_count; /* The number of all items. */
+    struct experiment *first_lesson_experiment; /* May be NULL. */
+    const struct experiment_tour *first_tour;   /* May be NULL. */
 };
 
 struct home_experiments *home_get_experiments(const struct model *model);

@@ -17,11 +17,11 @@
 
 bool linked_run_open(struct model *model, const struct address *address)
 {
-    enum link_verdict state;
-    char *script = link_unpack(address->run, address->run_bytes, &state);
+    enum link_verdict verdict;
+    char *script = link_unpack(address->run, address->run_bytes, &verdict);
     bool opened = script && model_open_script(model, LINK_FILE, script, strlen(script));
     if (!script)
-        model_tell(model, "%s", link_refusal(state, model->language));
+        model_tell(model, "%s", link_error_message(verdict, model->language));
     free(script);
     if (opened && session_state(model->session) == SESSION_FAILED) {
         model_close_session(model);
@@ -33,11 +33,11 @@ bool linked_run_open(struct model *model, const struct address *address)
 static void show_message_with_time(struct model *model, const char *en, const char *ko,
                                    uint64_t time_ns)
 {
-    char when[32];
-    struct text words = TEXT(model->message);
-    clock_add(&TEXT(when), time_ns, 1);
-    text_clear(&words);
-    TEXT_TEMPLATE(&words, model->language == LANGUAGE_KO ? ko : en, when);
+    char time_text[32];
+    struct text message = TEXT(model->message);
+    clock_add(&TEXT(time_text), time_ns, 1);
+    text_clear(&message);
+    TEXT_TEMPLATE(&message, model->language == LANGUAGE_KO ? ko : en, time_text);
     model->redraw = true;
 }
 
@@ -57,29 +57,29 @@ static bool has_failed(const struct session *session)
     return session_state(session) == SESSION_FAILED || session_state(session) == SESSION_OVER;
 }
 
-static void follow_end(struct model *model, void *state, enum task_outcome how)
+static void follow_end(struct model *model, void *state, enum task_outcome outcome)
 {
     struct session *session = model->session;
-    struct text why = TEXT(model->message);
+    struct text error_text = TEXT(model->message);
     (void)state;
-    if (how == TASK_DROPPED)
+    if (outcome == TASK_DROPPED)
         return;
-    if (how == TASK_DONE && !has_failed(session))
+    if (outcome == TASK_DONE && !has_failed(session))
         session_finish(session, session_shared_end(session));
     model->answer[0] = 0;
     if (has_failed(session))
-        language_error(&why, NULL, session_failed_command(session), session_error(session),
+        language_error(&error_text, NULL, session_failed_command(session), session_error(session),
                        model->language);
     else if (session_older(session))
         model_warn_older_run(model);
-    else if (how == TASK_DONE)
+    else if (outcome == TASK_DONE)
         show_message_with_time(model, "This run was shared at {0}. Press Space to continue it.",
                                "{0}에 공유된 실행 기록입니다. Space를 누르면 이어서 실행합니다.",
                                session_now(session));
     drive_play(model, false);
 }
 
-void linked_run_follow(struct model *model)
+void linked_run_replay(struct model *model)
 {
     static const struct long_task task = {.step = follow_step, .end = follow_end};
     model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
@@ -103,8 +103,8 @@ void linked_run_remember(void *model, const char *url)
 
 const char *linked_run_in_answer(const struct model *model)
 {
-    if (share_text_link_shown(model))
-        return share_text_link_shown(model);
+    if (share_text_visible_link(model))
+        return share_text_visible_link(model);
     const char *url = shared_link_of(model)->url;
     return url[0] && line_is_command(model->last_command, "share") ? strstr(model->answer, url)
                                                                    : NULL;

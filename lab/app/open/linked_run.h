@@ -9,7 +9,7 @@
  * message. */
 bool linked_run_open(struct model *model, const struct address *address);
 /* Shows the run, and starts a long task that replays it up to the time at which it was shared. */
-void linked_run_follow(struct model *model);
+void linked_run_replay(struct model *model);
 /* Returns the start of the `share` link in the model's answer, or NULL if there is none. The
  * link extends to the end of the line. */
 const char *linked_run_in_answer(const struct model *model);

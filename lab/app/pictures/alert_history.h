@@ -11,12 +11,12 @@
 #define ALERT_HISTORY_ROWS 3
 
 /* Returns the recorded states of the foremost alert, or NULL if the world does not watch them. */
-const struct chart *alert_history_find_states(const struct look *look);
+const struct chart *alert_history_find_states(const struct look *snapshot);
 
 /* Returns whether the world records the alert's states, even while a question hides them. */
-bool alert_history_is_recorded(const struct look *look);
+bool alert_history_is_recorded(const struct look *snapshot);
 /* The area needs ALERT_HISTORY_ROWS.  If it has room, blank rows separate the three. */
-void alert_history_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
+void alert_history_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
                         struct rect area, const struct chart *states);
 
 #endif

@@ -11,9 +11,9 @@ enum { MONITOR_BOX_ROWS = 4 };
 enum { DELAY_SCRAPE, DELAY_EVALUATION, DELAY_FOR, DELAY_GROUP_WAIT, DELAYS };
 
 struct monitoring {
-    const struct look *look;
+    const struct look *snapshot;
     const struct part *monitor, *target;
-    const struct look_alert *alert;
+    const struct alert_snapshot *alert;
     bool down;                          /* The target is down. */
     bool hidden;                        /* The alert's state would answer the open question. */
     const struct news *last, *previous; /* Notifications; NULL if there is none. */
@@ -25,32 +25,33 @@ struct monitoring {
 static bool read_monitoring(const struct frame_context *frame, unsigned side,
                             struct monitoring *monitoring)
 {
-    const struct look *look = frame->looks[side];
-    const struct look_alert *alert = &look->waits.alert;
-    const struct part *client = look_user(look), *named = look_part_of(look, alert->expression);
-    *monitoring =
-        (struct monitoring){.look = look,
-                            .monitor = chain_first(look, KIND_MONITOR),
-                            .target = named || !client ? named : look_part_id(look, client->to),
-                            .alert = alert};
-    if (look->waits.rule_count > 1 && chain_first(look, KIND_SERVER))
-        monitoring->target = chain_first(look, KIND_SERVER);
-    for (uint32_t i = 0; i < look->part_count && !monitoring->down; i++) {
-        const struct part *part = &look->parts[i];
-        monitoring->down = catalog[part->kind]->process && part != monitoring->monitor &&
-                           frame_context_is_dead(frame, side, part);
+    const struct look *snapshot = frame->looks[side];
+    const struct alert_snapshot *alert = &snapshot->waits.alert;
+    const struct part *client = look_user(snapshot),
+                      *rule_target = look_part_of(snapshot, alert->expression);
+    *monitoring = (struct monitoring){
+        .snapshot = snapshot,
+        .monitor = chain_first(snapshot, KIND_MONITOR),
+        .target = rule_target || !client ? rule_target : look_part_id(snapshot, client->to),
+        .alert = alert};
+    if (snapshot->waits.rule_count > 1 && chain_first(snapshot, KIND_SERVER))
+        monitoring->target = chain_first(snapshot, KIND_SERVER);
+    for (uint32_t i = 0; i < snapshot->part_count && !monitoring->down; i++) {
+        const struct part *component = &snapshot->parts[i];
+        monitoring->down = catalog[component->kind]->process && component != monitoring->monitor &&
+                           frame_context_is_dead(frame, side, component);
         if (monitoring->down)
-            monitoring->target = part;
+            monitoring->target = component;
     }
-    for (uint32_t i = 0; i < frame->news_count; i++) {
-        const struct news *news = &frame->news[i];
-        if ((news->what == TRACE_PAGED || news->what == TRACE_RESOLVED) &&
-            frame_context_has_news(frame, side, news)) {
+    for (uint32_t i = 0; i < frame->event_count; i++) {
+        const struct news *event = &frame->events[i];
+        if ((event->what == TRACE_PAGED || event->what == TRACE_RESOLVED) &&
+            frame_context_has_event(frame, side, event)) {
             monitoring->previous = monitoring->last;
-            monitoring->last = news;
+            monitoring->last = event;
         }
     }
-    monitoring->hidden = frame->open && (frame->before[side] || monitoring->down);
+    monitoring->hidden = frame->unanswered && (frame->pre_fault[side] || monitoring->down);
     return monitoring->monitor && monitoring->target && alert->name[0];
 }
 
@@ -66,11 +67,11 @@ static struct ui_node target_node(struct frame_context *frame, unsigned side,
     return node;
 }
 
-static const char *notification(struct frame_context *frame, const struct news *news,
-                                bool with_time)
+static const char *notification_text(struct frame_context *frame, const struct news *event,
+                                     bool with_time)
 {
-    const char *text = news->what == TRACE_PAGED ? UI_BAD_BOLD("FIRING") : UI_STRONG("RESOLVED");
-    int seconds = (int)((news->time_ns + SECOND_NS / 2) / SECOND_NS);
+    const char *text = event->what == TRACE_PAGED ? UI_BAD_BOLD("FIRING") : UI_STRONG("RESOLVED");
+    int seconds = (int)((event->time_ns + SECOND_NS / 2) / SECOND_NS);
     return !with_time ? text
            : frame->model->language == LANGUAGE_KO
                ? frame_context_print(frame, "%d초에 %s", seconds, text)
@@ -81,21 +82,21 @@ static struct ui_node phone_node(struct frame_context *frame, unsigned side,
                                  const struct monitoring *monitoring, bool with_times)
 {
     const struct news *last = monitoring->hidden ? NULL : monitoring->last;
-    bool recent = last && monitoring->look->now_ns - last->time_ns < 5 * SECOND_NS;
+    bool recent = last && monitoring->snapshot->now_ns - last->time_ns < 5 * SECOND_NS;
     struct ui_node node = {.wire = chain_wire(frame, side, NULL, recent),
                            .box = {.title = chain_tr(frame, "phone", "휴대폰"), .name = "phone"},
                            .columns = with_times ? 25 : 14};
-    if (frame->open) {
+    if (frame->unanswered) {
         node.box.lines[0] =
             last ? frame_context_amount(frame, STYLE_YOU, 0, "next: %s", "다음: %s") : UI_HIDDEN;
-        node.box.lines[1] = last ? notification(frame, last, with_times) : NULL;
-        node.box.short_lines[1] = last ? notification(frame, last, false) : NULL;
+        node.box.lines[1] = last ? notification_text(frame, last, with_times) : NULL;
+        node.box.short_lines[1] = last ? notification_text(frame, last, false) : NULL;
         return node;
     }
     node.box.lines[0] = chain_tr(frame, "silent", "미호출");
     for (int i = 0; i < 2 && last; i++, last = monitoring->previous) {
-        node.box.lines[i] = notification(frame, last, with_times);
-        node.box.short_lines[i] = notification(frame, last, false);
+        node.box.lines[i] = notification_text(frame, last, with_times);
+        node.box.short_lines[i] = notification_text(frame, last, false);
     }
     return node;
 }
@@ -108,11 +109,13 @@ static const char *rule_text(struct frame_context *frame, const struct monitorin
     size_t length = strcspn(expression, " <>=!");
     text_add_bytes(&TEXT(first), expression, length);
     const struct metric_name name = metric_name_of(first);
-    const struct part *part = look_part(monitoring->look, name.owner);
-    int row = part && name.form == METRIC_NOW ? metric_find(catalog[part->kind], name.name) : -1;
+    const struct part *component = look_part(monitoring->snapshot, name.owner);
+    int row = component && name.form == METRIC_NOW
+                  ? metric_find(catalog[component->kind], name.name)
+                  : -1;
     bool known = false;
     if (row >= 0)
-        exporter_name_add(&TEXT(exported), catalog[part->kind], (unsigned)row, &known);
+        exporter_name_append(&TEXT(exported), catalog[component->kind], (unsigned)row, &known);
     return known ? frame_context_print(frame, "%s%s", exported, expression + length) : expression;
 }
 
@@ -135,19 +138,19 @@ static struct ui_node monitor_node(struct frame_context *frame, unsigned side,
     node.wire.above = chain_tr(frame, "scrape", "수집");
     node.box.lines[0] = frame_context_print(frame, chain_tr(frame, "alert %s", "알림 %s"), state);
     node.box.lines[1] =
-        view->known || monitoring->hidden
+        view->has_value || monitoring->hidden
             ? frame_context_amount(frame, monitoring->hidden ? STYLE_YOU : STYLE_STRONG,
-                                   view->thousandths / 1000, "current value %s", "현재 값 %s")
+                                   view->value_thousandths / 1000, "current value %s", "현재 값 %s")
         : monitoring->down ? chain_tr(frame, UI_WARN_BOLD("no data"), UI_WARN_BOLD("데이터 없음"))
                            : chain_tr(frame, "no data", "데이터 없음");
     /* A rule that names no component reports the value of a target that is still up. */
-    if (monitoring->down && view->known &&
-        !look_part_of(monitoring->look, monitoring->alert->expression))
+    if (monitoring->down && view->has_value &&
+        !look_part_of(monitoring->snapshot, monitoring->alert->expression))
         node.box.lines[1] = NULL;
     node.box.lines[2] = frame_context_print(
         frame, "%s " UI_CODE("%s"), chain_tr(frame, "rule", "규칙"), rule_text(frame, monitoring));
     node.box.short_lines[2] = "";
-    if (monitoring->alert->for_ns && alert_history_is_recorded(monitoring->look))
+    if (monitoring->alert->for_ns && alert_history_is_recorded(monitoring->snapshot))
         node.box.lines[2] = frame_context_print(frame, "%s " UI_CODE("for: %ds"), node.box.lines[2],
                                                 (int)(monitoring->alert->for_ns / SECOND_NS));
     return node;
@@ -161,9 +164,9 @@ static void list_alerts(struct frame_context *frame, const struct look_waits *wa
     int count = 0;
     box->lines[2] = NULL;
     for (int state = ALERT_FIRING; state >= ALERT_INACTIVE; state--)
-        for (const struct look_rule *rule = waits->rules; rule < waits->rules + waits->rule_count;
-             rule++) {
-            if ((int)(frame->open ? ALERT_INACTIVE : rule->state) != state)
+        for (const struct alert_rule_snapshot *rule = waits->rules;
+             rule < waits->rules + waits->rule_count; rule++) {
+            if ((int)(frame->unanswered ? ALERT_INACTIVE : rule->state) != state)
                 continue;
             enum style style = state == ALERT_FIRING    ? STYLE_BAD | STYLE_BOLD
                                : state == ALERT_PENDING ? STYLE_WARN | STYLE_BOLD
@@ -171,7 +174,7 @@ static void list_alerts(struct frame_context *frame, const struct look_waits *wa
             const char *name =
                 frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), rule->name);
             box->short_lines[count] = name;
-            box->lines[count++] = frame->open
+            box->lines[count++] = frame->unanswered
                                       ? name
                                       : frame_context_print(frame, UI_TEXT("%s") " %s", rule->name,
                                                             format_alert_state(false, rule->state));
@@ -182,11 +185,11 @@ static void list_alerts(struct frame_context *frame, const struct look_waits *wa
 static void show_server_load(struct frame_context *frame, unsigned side, const struct part *server,
                              struct ui_node *node)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     node->columns = 27;
-    if (server->kind != KIND_SERVER || node->box.state || frame->open)
+    if (server->kind != KIND_SERVER || node->box.state || frame->unanswered)
         return;
-    int64_t busy = look_number(look, server, "threads_busy");
+    int64_t busy = look_number(snapshot, server, "threads_busy");
     const char *threads = frame_context_print(
         frame, UI_STYLED("%s/%s"),
         UI_LETTER(busy >= server->max_threads ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG),
@@ -207,11 +210,12 @@ static void draw_resolved(struct frame_context *frame, unsigned side, struct can
     struct ui_node nodes[] = {target_node(frame, side, &monitoring),
                               monitor_node(frame, side, &monitoring),
                               phone_node(frame, side, &monitoring, true)};
-    const struct chart *states = frame->open ? NULL : alert_history_find_states(monitoring.look);
+    const struct chart *states =
+        frame->unanswered ? NULL : alert_history_find_states(monitoring.snapshot);
     struct rect area = ui_whole(canvas);
     /* The history explains more than the boxes, so it stays if only one of them fits. */
-    if (states &&
-        (frame->bare || canvas->phone || area.rows < MONITOR_BOX_ROWS + ALERT_HISTORY_ROWS)) {
+    if (states && (frame->undecorated || canvas->phone ||
+                   area.rows < MONITOR_BOX_ROWS + ALERT_HISTORY_ROWS)) {
         alert_history_draw(frame, side, canvas, area, states);
         return;
     }
@@ -222,8 +226,8 @@ static void draw_resolved(struct frame_context *frame, unsigned side, struct can
             (struct rect){canvas->rows - ALERT_HISTORY_ROWS, 0, ALERT_HISTORY_ROWS, area.columns},
             states);
     }
-    if (monitoring.look->waits.rule_count > 1) {
-        list_alerts(frame, &monitoring.look->waits, &nodes[1].box);
+    if (monitoring.snapshot->waits.rule_count > 1) {
+        list_alerts(frame, &monitoring.snapshot->waits, &nodes[1].box);
         show_server_load(frame, side, monitoring.target, &nodes[0]);
         nodes[2].drop_order = nodes[0].drop_order + 1;
     } else if (states) { /* The history has the values. */
@@ -241,7 +245,7 @@ static void read_delays(const struct monitoring *monitoring, uint64_t start_ns[D
     bool firing = view->state == ALERT_FIRING;
     start_ns[DELAY_SCRAPE] = monitoring->down ? monitoring->target->stopped_ns : TIME_NEVER;
     start_ns[DELAY_EVALUATION] = monitoring->alert->down_ns;
-    start_ns[DELAY_FOR] = view->holds_ns;
+    start_ns[DELAY_FOR] = view->active_since_ns;
     start_ns[DELAY_GROUP_WAIT] = firing ? view->since_ns : TIME_NEVER;
     start_ns[DELAYS] = !firing || view->last_page_ns < view->since_ns ? TIME_NEVER
                        : view->first_page_ns >= view->since_ns        ? view->first_page_ns
@@ -263,11 +267,11 @@ static struct ui_node delay_node(struct frame_context *frame, unsigned side,
                                                   {{"pending", "pending"}},
                                                   {{"batching", "알림 묶기"}}};
     uint64_t now_ns = frame->looks[side]->now_ns;
-    bool begun = start_ns[delay] <= now_ns, over = start_ns[delay + 1] <= now_ns;
+    bool begun = start_ns[delay] <= now_ns, ended = start_ns[delay + 1] <= now_ns;
     struct ui_node node = {.wire = chain_wire(frame, side, NULL, false),
                            .box = {.title = frame_context_translate(frame, &titles[delay]),
                                    .name = names[delay],
-                                   .border = begun && !over ? STYLE_WARN : STYLE_TEXT,
+                                   .border = begun && !ended ? STYLE_WARN : STYLE_TEXT,
                                    .lines = {"-", frame_context_translate(frame, &purposes[delay])},
                                    .short_lines = {"-   ", ""}},
                            .columns = columns[delay]};
@@ -275,18 +279,18 @@ static struct ui_node delay_node(struct frame_context *frame, unsigned side,
         return node;
     /* Rounding the boundaries, and not the lengths, makes the four numbers add up to the total. */
     uint64_t from = (start_ns[delay] - start_ns[0]) / SECOND_NS;
-    uint64_t to = ((over ? start_ns[delay + 1] : now_ns) - start_ns[0]) / SECOND_NS;
+    uint64_t to = ((ended ? start_ns[delay + 1] : now_ns) - start_ns[0]) / SECOND_NS;
     node.box.lines[0] = node.box.short_lines[0] = frame_context_amount(
-        frame, over ? STYLE_STRONG : STYLE_WARN, (int64_t)(to - from), "%s s", "%s초");
+        frame, ended ? STYLE_STRONG : STYLE_WARN, (int64_t)(to - from), "%s s", "%s초");
     return node;
 }
 
-static void draw_waits(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_delays(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct monitoring monitoring;
     uint64_t start_ns[DELAYS + 1];
     /* The sequence of the delays would reveal part of the answer. */
-    if (frame->open || !read_monitoring(frame, side, &monitoring) ||
+    if (frame->unanswered || !read_monitoring(frame, side, &monitoring) ||
         frame_context_is_dead(frame, side, monitoring.monitor)) {
         draw_resolved(frame, side, canvas);
         return;
@@ -294,7 +298,7 @@ static void draw_waits(struct frame_context *frame, unsigned side, struct canvas
     read_delays(&monitoring, start_ns);
     struct ui_node nodes[DELAYS + 2] = {target_node(frame, side, &monitoring)};
     int current = 0;
-    while (current + 1 < DELAYS && start_ns[current + 1] <= monitoring.look->now_ns)
+    while (current + 1 < DELAYS && start_ns[current + 1] <= monitoring.snapshot->now_ns)
         current++;
     for (int i = 0; i < DELAYS; i++) {
         nodes[i + 1] = delay_node(frame, side, start_ns, i);
@@ -307,19 +311,19 @@ static void draw_waits(struct frame_context *frame, unsigned side, struct canvas
     ui_chain(canvas, ui_whole(canvas), nodes, DELAYS + 2);
 }
 
-static bool count_waits(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_delays(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
     struct monitoring monitoring;
-    if (!stage_asks_for(frame, "dark", METRIC_NOW) || !read_monitoring(frame, side, &monitoring))
+    if (!question_asks_for(frame, "dark", METRIC_NOW) || !read_monitoring(frame, side, &monitoring))
         return chain_count_since(frame, side, tally);
     uint64_t down_ns =
-        monitoring.down ? monitoring.look->now_ns - monitoring.target->stopped_ns : 0;
-    *tally = (struct tally){
-        .known = true, .number = (int64_t)(down_ns / SECOND_NS), .words = "", .style = STYLE_BAD};
+        monitoring.down ? monitoring.snapshot->now_ns - monitoring.target->stopped_ns : 0;
+    *tally = (struct running_count){
+        .known = true, .number = (int64_t)(down_ns / SECOND_NS), .label = "", .style = STYLE_BAD};
     return true;
 }
 
 const struct picture picture_waits = {
-    .name = "waits", .draw = draw_waits, .count = count_waits, .unit = "writes"};
+    .name = "waits", .draw = draw_delays, .count = count_delays, .unit = "writes"};
 const struct picture picture_resolved = {
     .name = "resolved", .draw = draw_resolved, .unit = "writes"};

@@ -8,40 +8,40 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/snapshot/metric_history.h"
 
-const struct part *chain_first(const struct look *look, enum kind_id kind)
+const struct part *chain_first(const struct look *snapshot, enum kind_id kind)
 {
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (look->parts[i].kind == kind)
-            return &look->parts[i];
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == kind)
+            return &snapshot->parts[i];
     return NULL;
 }
 
-const struct part *chain_find_api(const struct look *look, const struct part *server)
+const struct part *chain_find_api(const struct look *snapshot, const struct part *server)
 {
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct part *to = look_part_id(look, look->calls[i].to);
-        if (look->calls[i].from == server->id && to && to->kind == KIND_SERVER)
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct part *to = look_part_id(snapshot, snapshot->calls[i].to);
+        if (snapshot->calls[i].from == server->id && to && to->kind == KIND_SERVER)
             return to;
     }
     return NULL;
 }
 
-int64_t chain_rate(const struct look *look, const struct part *part, const char *metric)
+int64_t chain_rate(const struct look *snapshot, const struct part *component, const char *metric)
 {
     struct track track;
-    if (track_named(look, part, metric, &track))
-        return track.known ? track.now : 0;
-    for (uint32_t i = 0; i < look->chart_count; i++)
-        if (track_watched(look, i, &track) == part &&
-            strcmp(strchr(look->charts[i].name, '.') + 1, metric) == 0)
-            return track.known ? track.now : 0;
+    if (track_named(snapshot, component, metric, &track))
+        return track.known ? track.current : 0;
+    for (uint32_t i = 0; i < snapshot->chart_count; i++)
+        if (track_watched(snapshot, i, &track) == component &&
+            strcmp(strchr(snapshot->charts[i].name, '.') + 1, metric) == 0)
+            return track.known ? track.current : 0;
     return -1;
 }
 
-int64_t chain_offered(const struct look *look, const struct part *client)
+int64_t chain_offered_load(const struct look *snapshot, const struct part *client)
 {
-    int64_t due = look_number(look, client, "due");
-    return due ? due : look->status.offered;
+    int64_t configured_rate = look_number(snapshot, client, "due");
+    return configured_rate ? configured_rate : snapshot->status.offered;
 }
 
 int64_t chain_capacity(int64_t min, int64_t amount)
@@ -52,15 +52,16 @@ int64_t chain_capacity(int64_t min, int64_t amount)
     return capacity;
 }
 
-struct ui_node chain_node(const struct frame_context *frame, unsigned side, const struct part *part,
-                          const char *name, const char *title, int columns)
+struct ui_node chain_node(const struct frame_context *frame, unsigned side,
+                          const struct part *component, const char *name, const char *title,
+                          int columns)
 {
-    const char *state = frame_context_state(frame, side, part);
+    const char *state = frame_context_state(frame, side, component);
     return (struct ui_node){.box = {.title = title,
                                     .state = state,
                                     .border = state ? STYLE_BAD : STYLE_TEXT,
                                     .name = name,
-                                    .component = part ? part->name : NULL},
+                                    .component = component ? component->name : NULL},
                             .columns = columns};
 }
 
@@ -69,43 +70,43 @@ struct ui_wire chain_wire(const struct frame_context *frame, unsigned side, cons
 {
     enum ui_wire_state state = frame_context_is_dead(frame, side, to)      ? WIRE_FAILING
                                : flowing && frame->looks[side]->now_ns > 0 ? WIRE_FLOWING
-                                                                           : WIRE_STILL;
-    return (struct ui_wire){.state = state, .beat = frame->beat};
+                                                                           : WIRE_IDLE;
+    return (struct ui_wire){.state = state, .animation_step = frame->animation_tick};
 }
 
 struct ui_wire chain_client_wire(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = frame->looks[side];
-    const struct part *client = frame_context_user(frame, side);
-    struct ui_wire wire = chain_wire(frame, side, look_part_id(look, client->to),
+    const struct look *snapshot = frame->looks[side];
+    const struct part *client = frame_context_client(frame, side);
+    struct ui_wire wire = chain_wire(frame, side, look_part_id(snapshot, client->to),
                                      frame_context_client_is_active(frame, side, client));
     if (wire.state == WIRE_FLOWING && !frame_context_client_is_served(frame, side, client))
-        wire.state = look_number(look, client, "in_flight") ? WIRE_WAITING : WIRE_FAILING;
+        wire.state = look_number(snapshot, client, "in_flight") ? WIRE_WAITING : WIRE_FAILING;
     return wire;
 }
 
 struct ui_node chain_client(struct frame_context *frame, unsigned side, const char *title)
 {
-    const struct look *look = frame->looks[side];
-    const struct part *client = frame_context_user(frame, side);
-    int64_t acked = look_number(look, client, "acked"),
-            failed = look_number(look, client, "failed");
+    const struct look *snapshot = frame->looks[side];
+    const struct part *client = frame_context_client(frame, side);
+    int64_t acked = look_number(snapshot, client, "acked"),
+            failed = look_number(snapshot, client, "failed");
     struct ui_node node = {.box = {.title = title, .name = "client", .component = client->name},
                            .columns = 25};
-    if (frame->open) { /* The answer could often be copied from a total. */
+    if (frame->unanswered) { /* The answer could often be copied from a total. */
         node.box.lines[0] = frame_context_amount(
-            frame, look->status.hidden[STATUS_THROUGHPUT] ? STYLE_YOU : STYLE_STRONG,
-            look->status.values[STATUS_THROUGHPUT], "%s OK/s", "초당 성공 %s건");
+            frame, snapshot->status.hidden[STATUS_THROUGHPUT] ? STYLE_YOU : STYLE_STRONG,
+            snapshot->status.values[STATUS_THROUGHPUT], "%s OK/s", "초당 성공 %s건");
         return node;
     }
     node.box.lines[0] =
         frame_context_amount(frame, STYLE_STRONG, acked, "%s acknowledged", "%s건 성공");
     node.box.short_lines[0] = frame_context_amount(frame, STYLE_STRONG, acked, "%s OK", "%s건");
-    if (failed && !look->status.hidden[STATUS_FAILURES])
+    if (failed && !snapshot->status.hidden[STATUS_FAILURES])
         node.box.legend = frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "%s건 실패");
-    else if (!look->status.hidden[STATUS_THROUGHPUT] && !frame->bare)
+    else if (!snapshot->status.hidden[STATUS_THROUGHPUT] && !frame->undecorated)
         node.box.legend = frame_context_print(
-            frame, "%s/s", frame_context_count(frame, look->status.values[STATUS_THROUGHPUT]));
+            frame, "%s/s", frame_context_count(frame, snapshot->status.values[STATUS_THROUGHPUT]));
     return node;
 }
 
@@ -122,11 +123,13 @@ void chain_use_meter(struct ui_box *box)
     box->dots.capacity = 0;
 }
 
-struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const struct part *part,
+struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const struct part *component,
                           bool hidden)
 {
-    const struct look *look = frame->looks[side];
-    int64_t cpu = look->now_ns ? look_number(look, look_part_id(look, part->machine), "cpu") : 0;
+    const struct look *snapshot = frame->looks[side];
+    int64_t cpu = snapshot->now_ns
+                      ? look_number(snapshot, look_part_id(snapshot, component->machine), "cpu")
+                      : 0;
     int percent = (int)((cpu + (int64_t)PERCENT_ONE / 2) / (int64_t)PERCENT_ONE);
     return (struct ui_meter){.label = "CPU",
                              .value = frame_context_print(frame, "%d%%", percent),
@@ -136,43 +139,43 @@ struct ui_meter chain_cpu(struct frame_context *frame, unsigned side, const stru
                              .hidden = hidden};
 }
 
-bool chain_count_since(struct frame_context *frame, unsigned side, struct tally *tally)
+bool chain_count_since(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
-    if (!frame->now.question || frame->now.question->metric.form != METRIC_SINCE)
+    if (!frame->current.question || frame->current.question->metric.form != METRIC_SINCE)
         return false;
-    const char *answer = frame->now.question->answer;
-    const struct metric_name *metric = &frame->now.question->metric;
+    const char *answer = frame->current.question->answer;
+    const struct metric_name *metric = &frame->current.question->metric;
     struct value now, since, value;
     int64_t scale;
     if (metric->variants[0]) /* Each case counts the metric in its own variant. */
         answer = frame_context_print(
             frame, "%s:%s", session_variant(frame->model->session, frame->variants[side])->name,
             metric->path);
-    bool marked = frame_context_figure(frame, "world.time", &now) &&
-                  frame_context_figure(frame, "world.time.since", &since) &&
-                  since.number != now.number && frame_context_figure(frame, answer, &value);
-    lesson_unit(frame->now.question, &scale);
+    bool marked = frame_context_metric(frame, "world.time", &now) &&
+                  frame_context_metric(frame, "world.time.since", &since) &&
+                  since.number != now.number && frame_context_metric(frame, answer, &value);
+    lesson_unit(frame->current.question, &scale);
     int64_t number = marked ? value.number / scale : 0;
-    *tally = (struct tally){.known = true,
-                            .number = number,
-                            .words = "",
-                            .style = number > 1 ? STYLE_WARN : STYLE_FLOW};
+    *tally = (struct running_count){.known = true,
+                                    .number = number,
+                                    .label = "",
+                                    .style = number > 1 ? STYLE_WARN : STYLE_FLOW};
     return true;
 }
 
-struct tally chain_count_loss(const struct frame_context *frame, bool after_fault, int64_t at_risk,
-                              int64_t lost)
+struct running_count chain_count_loss(const struct frame_context *frame, bool after_fault,
+                                      int64_t at_risk, int64_t lost)
 {
     if (after_fault)
-        return (struct tally){.known = true,
-                              .number = lost,
-                              .words = chain_tr(frame, "orders lost", "건 유실"),
-                              .style = lost ? STYLE_BAD : STYLE_GOOD};
-    return (struct tally){.known = true,
-                          .number = at_risk,
-                          .words = chain_tr(frame, "orders at risk", "건 유실 위험"),
-                          .style = at_risk ? STYLE_WARN : STYLE_FLOW,
-                          .provisional = true};
+        return (struct running_count){.known = true,
+                                      .number = lost,
+                                      .label = chain_tr(frame, "orders lost", "건 유실"),
+                                      .style = lost ? STYLE_BAD : STYLE_GOOD};
+    return (struct running_count){.known = true,
+                                  .number = at_risk,
+                                  .label = chain_tr(frame, "orders at risk", "건 유실 위험"),
+                                  .style = at_risk ? STYLE_WARN : STYLE_FLOW,
+                                  .provisional = true};
 }
 
 const char *chain_database_name(const struct part *database)

@@ -5,7 +5,7 @@
 #include "lab/app/pictures/endpoints.h"
 
 /* `broker` is the servers' bus, or NULL. */
-void phones_history_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
+void phones_history_draw(struct frame_context *frame, unsigned side, struct canvas *canvas,
                          const struct part *broker);
 
 #endif

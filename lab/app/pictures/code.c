@@ -17,15 +17,15 @@ enum {
     FIX_DATA_COLUMNS = 27, /* It has room for "200 → 100". */
     WIRE_COLUMNS = 4,
     COUNT_COLUMNS = 5,
-    WORDS_COLUMNS = 26
+    REQUEST_TEXT_COLUMNS = 26
 };
 
 /* --- Routes ----------------------------------------------------------------------------------- */
 
 /* Guess and Fix show the code without its requests. */
-static bool is_still(const struct frame_context *frame)
+static bool is_static(const struct frame_context *frame)
 {
-    return frame->open || frame->recorded;
+    return frame->unanswered || frame->recorded;
 }
 
 /* Fix keeps the route language, because the learner edits its lines there. */
@@ -56,7 +56,7 @@ static void add_route(const struct frame_context *frame, struct code_box *box, c
     static struct code_listing methods[CODE_LISTINGS][FRAME_CONTEXT_SIDES];
     static struct code_listing commands[CODE_LISTINGS][FRAME_CONTEXT_SIDES];
     const struct code_listing *listings[FRAME_CONTEXT_SIDES] = {NULL, NULL};
-    bool as_method = frame->open;
+    bool as_method = frame->unanswered;
     for (unsigned side = 0; side < frame->sides; side++) {
         listings[side] = code_listing_named(frame->looks[side], name);
         if (listings[side] && shows_commands(frame)) {
@@ -70,9 +70,9 @@ static void add_route(const struct frame_context *frame, struct code_box *box, c
         listings[side] = &methods[index][side];
     }
     /* In Why, line numbers would clash with those of the callouts. */
-    box->unnumbered |= as_method || (frame->bare && !is_still(frame));
+    box->unnumbered |= as_method || (frame->undecorated && !is_static(frame));
     /* Commands are longer than steps, and the Why step needs the space for its callouts. */
-    box->omits_means = frame->bare && shows_commands(frame);
+    box->omits_means = frame->undecorated && shows_commands(frame);
     code_box_add(box, listings[0], listings[1]);
 }
 
@@ -95,26 +95,26 @@ static void fill_boxes(const struct frame_context *frame, struct code_box boxes[
 static int box_columns(const struct frame_context *frame, const struct code_box *box,
                        int request_columns)
 {
-    return is_still(frame) ? code_still_columns(frame, box)
-                           : code_box_columns(box, request_columns);
+    return is_static(frame) ? code_static_columns(frame, box)
+                            : code_box_columns(box, request_columns);
 }
 
 /* Routes that are too long to stack go side by side, if no line has to be cut for that. */
-static void arrange(const struct frame_context *frame, struct code_box boxes[2], int columns)
+static void arrange_boxes(const struct frame_context *frame, struct code_box boxes[2], int columns)
 {
     fill_boxes(frame, boxes, CODE_LISTINGS);
     for (uint32_t split = 1;
          frame->sides == 1 && boxes[0].count > VISIBLE_LINES && split < CODE_LISTINGS; split++) {
         fill_boxes(frame, boxes, split);
         if (boxes[1].count && ui_max(boxes[0].count, boxes[1].count) <= VISIBLE_LINES &&
-            box_columns(frame, &boxes[0], WORDS_COLUMNS / 2) +
+            box_columns(frame, &boxes[0], REQUEST_TEXT_COLUMNS / 2) +
                     box_columns(frame, &boxes[1], COUNT_COLUMNS) <
                 columns)
             return;
         fill_boxes(frame, boxes, CODE_LISTINGS);
     }
-    if (is_still(frame))
-        code_still_wrap(frame, boxes, columns);
+    if (is_static(frame))
+        code_static_wrap(frame, boxes, columns);
     else
         code_box_wrap(boxes, columns);
 }
@@ -125,9 +125,9 @@ static void arrange(const struct frame_context *frame, struct code_box boxes[2],
 static enum style fact_style(const struct frame_context *frame, unsigned side,
                              const struct code_fact *fact)
 {
-    bool is_asked = stage_asks_for(frame, "rows", METRIC_NOW) &&
-                    !frame->now.question->metric.variants[0] &&
-                    strcmp(frame->now.question->metric.owner, fact->name) == 0;
+    bool is_asked = question_asks_for(frame, "rows", METRIC_NOW) &&
+                    !frame->current.question->metric.variants[0] &&
+                    strcmp(frame->current.question->metric.owner, fact->name) == 0;
     return is_asked && status_is_wrong(&frame->looks[side]->status) ? STYLE_BAD | STYLE_BOLD
                                                                     : STYLE_STRONG;
 }
@@ -137,7 +137,7 @@ static const char *compared_value(struct frame_context *frame, const struct code
 {
     const struct look_code *before = frame->baseline ? &frame->baseline->looks[0]->code : NULL;
     const char *count = frame_context_count(frame, fact->value);
-    int64_t miss = llabs(fact->value - frame->goal_rows);
+    int64_t distance = llabs(fact->value - frame->goal_rows);
     if (!frame->goal_table || fact->kind != FACT_ROWS || strcmp(fact->name, frame->goal_table) != 0)
         return count;
     for (uint32_t i = 0; before && i < before->fact_count; i++) {
@@ -145,19 +145,19 @@ static const char *compared_value(struct frame_context *frame, const struct code
         if (old->kind != FACT_ROWS || strcmp(old->name, fact->name) != 0 ||
             old->value == fact->value)
             continue;
-        enum style style = miss < llabs(old->value - frame->goal_rows) ? STYLE_GOOD : STYLE_BAD;
+        enum style style = distance < llabs(old->value - frame->goal_rows) ? STYLE_GOOD : STYLE_BAD;
         return frame_context_print(frame, "%s → " UI_STYLED("%s"),
                                    frame_context_count(frame, old->value),
                                    UI_LETTER(style | STYLE_BOLD), count);
     }
-    return miss && frame->ended ? frame_context_print(frame, UI_BAD_BOLD("%s"), count) : count;
+    return distance && frame->ended ? frame_context_print(frame, UI_BAD_BOLD("%s"), count) : count;
 }
 
 static const char *fact_text(struct frame_context *frame, unsigned side,
                              const struct code_fact *fact)
 {
-    const struct part *keeper = look_part_id(frame->looks[side], fact->keeper);
-    const char *state = keeper ? frame_context_state(frame, side, keeper) : NULL;
+    const struct part *owner = look_part_id(frame->looks[side], fact->owner);
+    const char *state = owner ? frame_context_state(frame, side, owner) : NULL;
     const char *label = frame->label ? frame->label(frame->model, fact->name) : NULL;
     const char *value =
         fact->hidden   ? UI_HIDDEN
@@ -195,22 +195,23 @@ struct pool_usage {
 
 static struct pool_usage pool_usage_of(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     struct pool_usage usage = {0};
     if (frame->recorded) /* Fix shows only the outcome, so it leaves out the pool. */
         return usage;
     /* Every server has a pool, but it means nothing in a system without a database. */
-    if (!chain_first(look, KIND_MYSQL) && !chain_first(look, KIND_MARIADB) &&
-        !chain_first(look, KIND_POSTGRES))
+    if (!chain_first(snapshot, KIND_MYSQL) && !chain_first(snapshot, KIND_MARIADB) &&
+        !chain_first(snapshot, KIND_POSTGRES))
         return usage;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        const struct figure *figure = look_figure_of(look, part, "pool_active");
-        if (!figure || !figure->known || !code_runs_in(look->code.listings, part->id))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        const struct figure *figure = look_figure_of(snapshot, component, "pool_active");
+        if (!figure || !figure->known || !code_runs_in(snapshot->code.listings, component->id))
             continue;
         usage.hidden |= figure->hidden;
         usage.pools++;
         usage.active += figure->value.number;
-        usage.size += (int64_t)look_setting(look, part, "maximumPoolSize");
+        usage.size += (int64_t)look_setting(snapshot, component, "maximumPoolSize");
     }
     usage.style = usage.active >= usage.size ? STYLE_WARN : STYLE_FLOW;
     return usage;
@@ -265,35 +266,35 @@ static int data_columns(struct frame_context *frame)
     return columns;
 }
 
-static void data_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
+static void draw_data(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct look *look = frame->looks[0];
-    const struct part *keeper = look_part_id(look, look->code.facts[0].keeper);
+    const struct look *snapshot = frame->looks[0];
+    const struct part *owner = look_part_id(snapshot, snapshot->code.facts[0].owner);
     struct pool_usage usage = pool_usage_of(frame, 0);
     struct ui_dots dots = {.groups = {{usage.hidden ? 0 : usage.active, usage.style}},
                            .capacity = usage.size,
                            .is_limit = true};
     const char *pool = pool_text(frame, &usage);
-    int count = (int)look->code.fact_count;
+    int count = (int)snapshot->code.fact_count;
     for (int i = 0; i < count; i++)
-        keeper = keeper && look->code.facts[i].keeper == keeper->id ? keeper : NULL;
+        owner = owner && snapshot->code.facts[i].owner == owner->id ? owner : NULL;
     struct rect inside = ui_frame(
         canvas, area, 1,
-        &(struct ui_frame){.title = keeper ? keeper->name : chain_tr(frame, "data", "데이터"),
-                           .tag = keeper && look->code.facts[0].kind <= FACT_ROWS
-                                      ? chain_database_name(keeper)
+        &(struct ui_frame){.title = owner ? owner->name : chain_tr(frame, "data", "데이터"),
+                           .tag = owner && snapshot->code.facts[0].kind <= FACT_ROWS
+                                      ? chain_database_name(owner)
                                       : NULL});
     int dot_rows = pool && inside.rows - count > 2 ? 2 : 0;
     int pool_row = inside.row + inside.rows - 1 - dot_rows;
     int row = inside.row + (inside.row + count + 1 < pool_row);
     for (int i = 0; i < count && row < inside.row + inside.rows; i++)
         ui_text(canvas, row++, inside.column, 0, STYLE_MUTED,
-                fact_text(frame, 0, &look->code.facts[i]));
+                fact_text(frame, 0, &snapshot->code.facts[i]));
     if (pool && row <= pool_row)
         ui_text(canvas, pool_row, inside.column, 0, STYLE_MUTED, UI_FIT(inside.columns, pool));
     if (dot_rows)
         ui_dots(canvas, (struct rect){pool_row + 1, inside.column, dot_rows, 10}, &dots);
-    struct ui_wire wire = chain_wire(frame, 0, keeper, dots.groups[0].amount > 0);
+    struct ui_wire wire = chain_wire(frame, 0, owner, dots.groups[0].amount > 0);
     ui_wire(canvas, area.row + (area.rows - 1) / 2, area.column - WIRE_COLUMNS, WIRE_COLUMNS,
             &wire);
 }
@@ -303,7 +304,7 @@ static void data_draw(struct frame_context *frame, struct canvas *canvas, struct
 static int code_rows(const struct frame_context *frame, int columns)
 {
     struct code_box boxes[2];
-    arrange(frame, boxes, columns);
+    arrange_boxes(frame, boxes, columns);
     int lines = ui_max(boxes[0].count, boxes[1].count);
     if (columns < 78) /* A phone wraps lines, but it has the rows for them. */
         return 2 + ui_max(4, ui_min(lines, 2 * VISIBLE_LINES));
@@ -311,33 +312,33 @@ static int code_rows(const struct frame_context *frame, int columns)
 }
 
 /* Lets a callout point at a component.  The cases share the picture, so each has the same area. */
-static void name_area(const struct frame_context *frame, const struct canvas *canvas,
-                      struct rect area, const char *name)
+static void register_area(const struct frame_context *frame, const struct canvas *canvas,
+                          struct rect area, const char *name)
 {
     for (unsigned side = 0; canvas->parts && !frame->recorded && side < frame->sides; side++)
-        ui_parts_add(canvas, area,
-                     session_variant(frame->model->session, frame->variants[side])->name, name);
+        ui_regions_add(canvas, area,
+                       session_variant(frame->model->session, frame->variants[side])->name, name);
 }
 
-static void name_component(const struct frame_context *frame, const struct canvas *canvas,
-                           struct rect area, uint32_t id)
+static void register_component(const struct frame_context *frame, const struct canvas *canvas,
+                               struct rect area, uint32_t id)
 {
-    const struct part *part = look_part_id(frame->looks[0], id);
-    if (part)
-        name_area(frame, canvas, area, part->name);
+    const struct part *component = look_part_id(frame->looks[0], id);
+    if (component)
+        register_area(frame, canvas, area, component->name);
 }
 
-static void name_data(const struct frame_context *frame, const struct canvas *canvas,
-                      struct rect area)
+static void register_data(const struct frame_context *frame, const struct canvas *canvas,
+                          struct rect area)
 {
     for (uint32_t i = 0; i < frame->looks[0]->code.fact_count; i++)
-        name_component(frame, canvas, area, frame->looks[0]->code.facts[i].keeper);
+        register_component(frame, canvas, area, frame->looks[0]->code.facts[i].owner);
 }
 
 /* A process's callout area is the whole box. A route's area is its own rows, and the last
  * route's includes the border. */
-static void name_code(const struct frame_context *frame, const struct canvas *canvas,
-                      struct rect area, const struct code_box *box)
+static void register_code(const struct frame_context *frame, const struct canvas *canvas,
+                          struct rect area, const struct code_box *box)
 {
     for (int row = box->first, end = row, top = 0; row < box->count && top < area.rows - 1;
          row = end) {
@@ -345,11 +346,11 @@ static void name_code(const struct frame_context *frame, const struct canvas *ca
         while (end < box->count && box->rows[end].listing == listing)
             end++;
         const int bottom = end < box->count ? ui_min(1 + end - box->first, area.rows) : area.rows;
-        name_area(frame, canvas,
-                  (struct rect){area.row + top, area.column, bottom - top, area.columns},
-                  listing->name);
+        register_area(frame, canvas,
+                      (struct rect){area.row + top, area.column, bottom - top, area.columns},
+                      listing->name);
         for (uint32_t i = 0; i < listing->owner_count; i++)
-            name_component(frame, canvas, area, listing->owners[i]);
+            register_component(frame, canvas, area, listing->owners[i]);
         top = bottom;
     }
 }
@@ -359,35 +360,36 @@ static void name_code(const struct frame_context *frame, const struct canvas *ca
 static bool shows_data(const struct frame_context *frame)
 {
     const struct look_code *code = &frame->looks[0]->code;
-    if (frame->bare && !is_still(frame) && code->listing_count > 1)
+    if (frame->undecorated && !is_static(frame) && code->listing_count > 1)
         return false; /* A callout between two routes would cut through the box. */
-    bool matters = !frame->recorded || frame->goal_table;
+    bool is_relevant = !frame->recorded || frame->goal_table;
     for (uint32_t i = 0; i < code->fact_count; i++)
-        matters = matters || code->facts[i].kind == FACT_KEY;
-    return matters && !frame->open;
+        is_relevant = is_relevant || code->facts[i].kind == FACT_KEY;
+    return is_relevant && !frame->unanswered;
 }
 
 /* Draws the data beside the code and returns the code's area, or else puts it into a legend. */
-static struct rect data_place(struct frame_context *frame, struct canvas *canvas,
+static struct rect place_data(struct frame_context *frame, struct canvas *canvas,
                               struct code_box boxes[2])
 {
     struct rect area = ui_whole(canvas);
     int data = data_columns(frame) + WIRE_COLUMNS;
     int facts = (int)frame->looks[0]->code.fact_count;
     if (!canvas->large || boxes[1].count || frame->sides > 1 || !facts ||
-        box_columns(frame, boxes, WORDS_COLUMNS) + data > area.columns) {
-        add_legends(frame, &boxes[boxes[1].count && box_columns(frame, &boxes[1], 0) >
-                                                        box_columns(frame, boxes, WORDS_COLUMNS)]);
-        name_data(frame, canvas,
-                  (struct rect){area.rows - 1, area.columns * 3 / 4, 1, area.columns / 4});
+        box_columns(frame, boxes, REQUEST_TEXT_COLUMNS) + data > area.columns) {
+        add_legends(frame,
+                    &boxes[boxes[1].count && box_columns(frame, &boxes[1], 0) >
+                                                 box_columns(frame, boxes, REQUEST_TEXT_COLUMNS)]);
+        register_data(frame, canvas,
+                      (struct rect){area.rows - 1, area.columns * 3 / 4, 1, area.columns / 4});
         return area;
     }
     int rows = frame->recorded ? ui_min(area.rows, facts + 2) : area.rows;
     area.columns -= data;
     struct rect box = {(area.rows - rows) / 2, area.columns + WIRE_COLUMNS, rows,
                        data - WIRE_COLUMNS};
-    data_draw(frame, canvas, box);
-    name_data(frame, canvas, box);
+    draw_data(frame, canvas, box);
+    register_data(frame, canvas, box);
     return area;
 }
 
@@ -425,27 +427,27 @@ static void draw_code(struct frame_context *frame, unsigned side, struct canvas 
     struct code_box boxes[2];
     if (frame->exploring && round_trips_draw_request(frame, canvas))
         return;
-    arrange(frame, boxes, canvas->columns);
+    arrange_boxes(frame, boxes, canvas->columns);
     if (!boxes[0].count) {
         picture_map.draw(frame, side, canvas);
         return;
     }
-    struct rect area = shows_data(frame) ? data_place(frame, canvas, boxes) : ui_whole(canvas);
+    struct rect area = shows_data(frame) ? place_data(frame, canvas, boxes) : ui_whole(canvas);
     int count = boxes[1].count ? 2 : 1;
     scroll_box(frame, canvas, boxes);
     if (count == 2) {
-        int left = box_columns(frame, &boxes[0], WORDS_COLUMNS / 2);
+        int left = box_columns(frame, &boxes[0], REQUEST_TEXT_COLUMNS / 2);
         area.columns =
             left + (area.columns - 1 - left - box_columns(frame, &boxes[1], COUNT_COLUMNS)) / 2;
     }
     for (int i = 0; i < count; i++) {
-        if (is_still(frame)) {
-            code_still_draw(frame, canvas, area, &boxes[i]);
+        if (is_static(frame)) {
+            code_static_draw(frame, canvas, area, &boxes[i]);
         } else {
             boxes[i].footer = code_footer(frame, &boxes[i]);
             code_box_draw(frame, canvas, area, &boxes[i]);
         }
-        name_code(frame, canvas, area, &boxes[i]);
+        register_code(frame, canvas, area, &boxes[i]);
         area.column = area.columns + 1;
         area.columns = canvas->columns - area.column;
     }
@@ -469,7 +471,7 @@ void code_append_routes(struct text *to, const struct frame_context *frame)
     for (unsigned side = 0; frame->picture == &picture_code && side < frame->sides; side++) {
         const struct look_code *code = &frame->looks[side]->code;
         if (frame->sides > 1 && code->listing_count)
-            text_printf(to, "# %s\n", frame->cases[side]);
+            text_printf(to, "# %s\n", frame->case_names[side]);
         for (uint32_t i = 0; i < code->listing_count; i++) {
             static struct code_listing commands;
             const struct code_listing *listing = &code->listings[i];
@@ -479,9 +481,9 @@ void code_append_routes(struct text *to, const struct frame_context *frame)
                 copy_as_commands(&commands, listing, frame);
                 listing = &commands;
             }
-            append_listing(to, listing, frame->open && listing->is_synchronized_method);
+            append_listing(to, listing, frame->unanswered && listing->is_synchronized_method);
         }
     }
 }
 
-const struct picture picture_code = {"code", draw_code, .whole = true, .rows = code_rows};
+const struct picture picture_code = {"code", draw_code, .draws_all_cases = true, .rows = code_rows};

@@ -19,7 +19,7 @@ static struct ui_dots order_dots(const struct frame_context *frame, unsigned sid
                                  struct ui_dot_group first, struct ui_dot_group second)
 {
     int64_t rate =
-        (int64_t)(look_setting(frame->looks[side], frame_context_user(frame, side), "rate") /
+        (int64_t)(look_setting(frame->looks[side], frame_context_client(frame, side), "rate") /
                   RATE_ONE);
     return (struct ui_dots){.groups = {first, second},
                             .capacity =
@@ -28,18 +28,19 @@ static struct ui_dots order_dots(const struct frame_context *frame, unsigned sid
 }
 
 struct replication {
-    const struct look *look;
+    const struct look *snapshot;
     const struct part *client, *primary, *replica;
     int64_t acked, unreplicated;
     bool destroyed, promoted;
 };
 
-static bool is_destroyed(const struct frame_context *frame, unsigned side, const struct part *part)
+static bool is_destroyed(const struct frame_context *frame, unsigned side,
+                         const struct part *component)
 {
-    for (uint32_t i = 0; i < frame->news_count; i++)
-        if (frame->news[i].what == TRACE_DESTROYED &&
-            frame_context_has_news(frame, side, &frame->news[i]) &&
-            strcmp(frame->news[i].who, frame_context_machine(frame, side, part)) == 0)
+    for (uint32_t i = 0; i < frame->event_count; i++)
+        if (frame->events[i].what == TRACE_DESTROYED &&
+            frame_context_has_event(frame, side, &frame->events[i]) &&
+            strcmp(frame->events[i].who, frame_context_machine(frame, side, component)) == 0)
             return true;
     return false;
 }
@@ -48,36 +49,36 @@ static bool is_destroyed(const struct frame_context *frame, unsigned side, const
 static const struct part *find_replica(const struct frame_context *frame, unsigned side,
                                        const struct replication *pair)
 {
-    const struct part *best = NULL, *part = pair->primary;
-    while ((part = database_next(pair->look, part)) != NULL) {
-        if (part->id == pair->client->to)
-            return part;
+    const struct part *best = NULL, *component = pair->primary;
+    while ((component = database_next(pair->snapshot, component)) != NULL) {
+        if (component->id == pair->client->to)
+            return component;
         if (!best || frame_context_is_cut(frame, side, pair->primary, best))
-            best = part;
+            best = component;
     }
     return best;
 }
 
-static bool has_primary_role(const struct look *look, const struct part *database)
+static bool has_primary_role(const struct look *snapshot, const struct part *database)
 {
-    const struct figure *role = look_figure_of(look, database, "role");
+    const struct figure *role = look_figure_of(snapshot, database, "role");
     return role && role->known && strcmp(role->value.words, "primary") == 0;
 }
 
 /* The first database has been rebuilt as a replica, and may since have been promoted again. */
 static bool has_swapped_roles(const struct replication *pair)
 {
-    return pair->primary->up && has_primary_role(pair->look, pair->replica) &&
-           (!has_primary_role(pair->look, pair->primary) || !pair->replica->up);
+    return pair->primary->up && has_primary_role(pair->snapshot, pair->replica) &&
+           (!has_primary_role(pair->snapshot, pair->primary) || !pair->replica->up);
 }
 
 static bool read_replication(const struct frame_context *frame, unsigned side,
                              struct replication *pair)
 {
-    const struct look *look = frame->looks[side];
-    *pair = (struct replication){.look = look,
-                                 .client = frame_context_user(frame, side),
-                                 .primary = database_next(look, NULL)};
+    const struct look *snapshot = frame->looks[side];
+    *pair = (struct replication){.snapshot = snapshot,
+                                 .client = frame_context_client(frame, side),
+                                 .primary = database_next(snapshot, NULL)};
     pair->replica = pair->client && pair->primary ? find_replica(frame, side, pair) : NULL;
     if (!pair->replica)
         return false;
@@ -86,26 +87,26 @@ static bool read_replication(const struct frame_context *frame, unsigned side,
         pair->primary = pair->replica;
         pair->replica = first;
     }
-    pair->acked = look_number(look, pair->client, "acked");
+    pair->acked = look_number(snapshot, pair->client, "acked");
     pair->destroyed = is_destroyed(frame, side, pair->primary);
     pair->promoted = pair->client->to == pair->replica->id;
-    pair->unreplicated = look_number(look, pair->client, "acked_lost");
+    pair->unreplicated = look_number(snapshot, pair->client, "acked_lost");
     if (!pair->unreplicated)
-        pair->unreplicated = look_number(look, pair->primary, "at_risk_disk");
+        pair->unreplicated = look_number(snapshot, pair->primary, "at_risk_disk");
     /* After earlier losses or a rebuild, only the replica's own row count shows what it is
      * missing. */
-    int64_t lacking = pair->acked - look_number(look, pair->replica, "rows");
+    int64_t missing = pair->acked - look_number(snapshot, pair->replica, "rows");
     if (frame->exploring && pair->replica->up &&
-        (lacking < pair->unreplicated ||
+        (missing < pair->unreplicated ||
          frame_context_is_cut(frame, side, pair->primary, pair->replica)))
-        pair->unreplicated = lacking > 0 ? lacking : 0;
+        pair->unreplicated = missing > 0 ? missing : 0;
     return true;
 }
 
 /* --- view: commits ---------------------------------------------------------------------------- */
 
 /* The storage layers that a commit reaches, in order. */
-enum commit_place { PLACE_PAGE_CACHE, PLACE_DISK, PLACE_REPLICA, COMMIT_PLACES };
+enum commit_layer { LAYER_PAGE_CACHE, LAYER_DISK, LAYER_REPLICA, COMMIT_LAYERS };
 
 struct commit_path {
     struct replication pair; /* Its replica may be NULL. */
@@ -118,17 +119,17 @@ struct commit_path {
 /* With a replica, the orders that the primary loses in a power cut may still survive. */
 static int64_t count_surviving_orders(const struct commit_path *path, const struct part *database)
 {
-    int64_t rows = look_number(path->pair.look, database, "rows");
+    int64_t rows = look_number(path->pair.snapshot, database, "rows");
     return rows < path->pair.acked ? rows : path->pair.acked;
 }
 
 static struct ui_node memory_node(struct frame_context *frame, unsigned side,
                                   const struct commit_path *path)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     const struct part *database = path->pair.primary;
     /* With 0, and in PostgreSQL, a commit may not even have left the process. */
-    bool has_page_cache = look_setting(look, database, "innodb_flush_log_at_trx_commit") != 0;
+    bool has_page_cache = look_setting(snapshot, database, "innodb_flush_log_at_trx_commit") != 0;
     const char *title = has_page_cache ? chain_tr(frame, "page cache", "페이지 캐시")
                                        : chain_tr(frame, "memory", "메모리");
     struct ui_node node = chain_node(frame, side, database, "page-cache", title, 27);
@@ -137,22 +138,22 @@ static struct ui_node memory_node(struct frame_context *frame, unsigned side,
         node.wire.state = WIRE_UNUSED;
     if (database->destroyed)
         node.box.state = chain_tr(frame, "DESTROYED", "파괴됨");
-    if (!node.box.state && look_number(look, database, "recovering")) {
+    if (!node.box.state && look_number(snapshot, database, "recovering")) {
         node.box.state = chain_tr(frame, "RECOVERING", "복구 중");
         node.box.border = STYLE_WARN;
     }
-    if (frame->open) {
+    if (frame->unanswered) {
         node.box.lines[0] = UI_HIDDEN;
         return node;
     }
     /* Other losses are counted at the disk. */
-    int64_t gone = database->destroyed || path->pair.replica ? 0 : path->writes.gone;
+    int64_t lost = database->destroyed || path->pair.replica ? 0 : path->writes.gone;
     if (frame->exploring && !node.box.state) /* After a recovery, new orders are at risk. */
-        gone = 0;
-    const struct look *before = frame->exploring ? frame->before[side] : NULL;
-    int64_t earlier = before ? before->status.values[STATUS_LOST] : 0;
-    gone = gone > earlier ? gone - earlier : 0;
-    int64_t risk = gone ? 0 : path->writes.risk;
+        lost = 0;
+    const struct look *before = frame->exploring ? frame->pre_fault[side] : NULL;
+    int64_t lost_earlier = before ? before->status.values[STATUS_LOST] : 0;
+    lost = lost > lost_earlier ? lost - lost_earlier : 0;
+    int64_t risk = lost ? 0 : path->writes.risk;
     int64_t wiped = path->pair.replica && path->lost_power && !path->pair.promoted
                         ? path->pair.acked - count_surviving_orders(path, database)
                         : 0;
@@ -163,18 +164,18 @@ static struct ui_node memory_node(struct frame_context *frame, unsigned side,
         node.box.lines[0] = chain_tr(frame, "empty", "비어 있음");
     else if (path->pair.promoted)
         node.box.lines[0] = chain_tr(frame, "former primary", "이전 프라이머리");
-    else if (frame->exploring && look_number(look, database, "recovering"))
+    else if (frame->exploring && look_number(snapshot, database, "recovering"))
         node.box.lines[0] = chain_tr(frame, "replaying the log", "로그 적용 중");
-    else if (earlier && node.box.state)
+    else if (lost_earlier && node.box.state)
         node.box.lines[0] =
-            frame_context_amount(frame, STYLE_BAD, gone, "%s more lost", "%s건 추가 유실");
-    else if (gone || node.box.state)
-        node.box.lines[0] = frame_context_amount(frame, STYLE_BAD, gone, "%s lost", "%s건 유실");
+            frame_context_amount(frame, STYLE_BAD, lost, "%s more lost", "%s건 추가 유실");
+    else if (lost || node.box.state)
+        node.box.lines[0] = frame_context_amount(frame, STYLE_BAD, lost, "%s lost", "%s건 유실");
     else
         node.box.lines[0] =
             frame_context_amount(frame, STYLE_WARN, risk, "%s at risk", "%s건 위험");
     if (!path->pair.replica) {
-        node.box.dots = order_dots(frame, side, 1, (struct ui_dot_group){gone, STYLE_BAD},
+        node.box.dots = order_dots(frame, side, 1, (struct ui_dot_group){lost, STYLE_BAD},
                                    (struct ui_dot_group){risk, STYLE_WARN});
         node.box.dots.capacity = node.box.dots.capacity * 5 / 4;
     }
@@ -191,7 +192,7 @@ static struct ui_node memory_node(struct frame_context *frame, unsigned side,
 static const char *describe_disk(struct frame_context *frame, const struct commit_path *path)
 {
     const struct replication *pair = &path->pair;
-    if (frame->open)
+    if (frame->unanswered)
         return UI_HIDDEN;
     if (path->writes.gone > 0 && (pair->primary->destroyed || pair->replica))
         return frame_context_amount(frame, STYLE_BAD, path->writes.gone, "%s lost", "%s건 유실");
@@ -215,10 +216,11 @@ static struct ui_node make_disk_node(struct frame_context *frame, unsigned side,
 {
     const struct replication *pair = &path->pair;
     /* While orders collect for the next fsync, nothing flows to the disk. */
-    bool syncs =
-        !pair->promoted && frame_context_client_is_served(frame, side, pair->client) &&
-        (frame->open || path->writes.risk * 5 < look_number(pair->look, pair->client, "due"));
-    struct ui_node node = {.wire = chain_wire(frame, side, NULL, syncs),
+    bool is_syncing = !pair->promoted &&
+                      frame_context_client_is_served(frame, side, pair->client) &&
+                      (frame->unanswered ||
+                       path->writes.risk * 5 < look_number(pair->snapshot, pair->client, "due"));
+    struct ui_node node = {.wire = chain_wire(frame, side, NULL, is_syncing),
                            .box = {.title = chain_tr(frame, "disk", "디스크"),
                                    .name = "disk",
                                    .border = pair->primary->destroyed ? STYLE_BAD : STYLE_TEXT,
@@ -245,58 +247,59 @@ static struct ui_node make_replica_node(struct frame_context *frame, unsigned si
     if (pair->promoted)
         node.box.tag = chain_tr(frame, UI_GOOD_BOLD("PROMOTED"), UI_GOOD_BOLD("승격됨"));
     node.box.lines[0] =
-        frame_context_amount(frame, frame->open ? STYLE_YOU : STYLE_GOOD,
+        frame_context_amount(frame, frame->unanswered ? STYLE_YOU : STYLE_GOOD,
                              pair->acked - pair->unreplicated, "%s orders", "%s건 보유");
     node.drop_order = 1;
     return node;
 }
 
-static enum commit_place find_return_place(const struct commit_path *path)
+static enum commit_layer find_ack_layer(const struct commit_path *path)
 {
     const struct replication *pair = &path->pair;
     if (pair->promoted && pair->primary->up) /* The old primary is back, but gets no commits. */
-        return PLACE_REPLICA;
+        return LAYER_REPLICA;
     /* A primary that is down has no status, but it was ON if the replica has every order. */
-    bool waits = pair->primary->up
-                     ? look_number(pair->look, pair->primary, "semi_sync")
-                     : look_setting(pair->look, pair->primary, "rpl_semi_sync_source_enabled") &&
-                           pair->unreplicated == 0;
-    if (pair->replica && waits)
-        return PLACE_REPLICA;
-    return path->syncs_each_commit ? PLACE_DISK : PLACE_PAGE_CACHE;
+    bool waits_for_replica =
+        pair->primary->up
+            ? look_number(pair->snapshot, pair->primary, "semi_sync")
+            : look_setting(pair->snapshot, pair->primary, "rpl_semi_sync_source_enabled") &&
+                  pair->unreplicated == 0;
+    if (pair->replica && waits_for_replica)
+        return LAYER_REPLICA;
+    return path->syncs_each_commit ? LAYER_DISK : LAYER_PAGE_CACHE;
 }
 
-static void mark_return_place(struct frame_context *frame, const struct commit_path *path,
-                              struct ui_node places[COMMIT_PLACES])
+static void mark_ack_layer(struct frame_context *frame, const struct commit_path *path,
+                           struct ui_node layers[COMMIT_LAYERS])
 {
     const struct replication *pair = &path->pair;
-    enum commit_place place = find_return_place(path);
-    struct ui_box *box = &places[place].box;
-    int64_t waited_s = look_number(pair->look, pair->client, "waits") / (int64_t)SECOND_NS;
+    enum commit_layer layer = find_ack_layer(path);
+    struct ui_box *box = &layers[layer].box;
+    int64_t waited_s = look_number(pair->snapshot, pair->client, "waits") / (int64_t)SECOND_NS;
     /* A request to the former primary can hang long after commits have resumed. */
-    if (frame->exploring && look_number(pair->look, pair->client, "throughput") > 0)
+    if (frame->exploring && look_number(pair->snapshot, pair->client, "throughput") > 0)
         waited_s = 0;
-    if (pair->primary->up || place == PLACE_REPLICA)
+    if (pair->primary->up || layer == LAYER_REPLICA)
         box->lines[1] =
             chain_tr(frame, UI_TEXT("COMMIT returns here"), UI_TEXT("여기서 COMMIT 반환"));
-    if (place == PLACE_REPLICA && pair->primary->up && waited_s > 0)
+    if (layer == LAYER_REPLICA && pair->primary->up && waited_s > 0)
         box->lines[1] = frame_context_amount(frame, STYLE_WARN, waited_s, "COMMIT waiting %s s",
                                              "COMMIT %s초째 대기");
-    if (place != PLACE_REPLICA && pair->replica && !pair->promoted &&
-        look_setting(pair->look, pair->primary, "rpl_semi_sync_source_enabled"))
-        places[PLACE_REPLICA].box.lines[1] = "semi-sync " UI_WARN_BOLD("OFF");
+    if (layer != LAYER_REPLICA && pair->replica && !pair->promoted &&
+        look_setting(pair->snapshot, pair->primary, "rpl_semi_sync_source_enabled"))
+        layers[LAYER_REPLICA].box.lines[1] = "semi-sync " UI_WARN_BOLD("OFF");
 }
 
 /* Each layer becomes a row, and its second line follows if there is room. */
 static void draw_place_rows(const struct frame_context *frame, struct canvas *canvas,
-                            const struct ui_node *places, int count)
+                            const struct ui_node *layers, int count)
 {
     enum { TITLE_COLUMNS = 13 };
     int spare = canvas->rows - count, row = 0;
     for (int i = 0; i < count && row < canvas->rows; i++) {
-        const struct ui_box *box = &places[i].box;
+        const struct ui_box *box = &layers[i].box;
         if (frame->exploring)
-            ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, NULL, box->component);
+            ui_regions_add(canvas, (struct rect){row, 0, 1, canvas->columns}, NULL, box->component);
         ui_text(canvas, row, 0, 0, box->border == STYLE_BAD ? STYLE_BAD : STYLE_STRONG, box->title);
         int end = ui_text(canvas, row, TITLE_COLUMNS, 0, STYLE_MUTED,
                           UI_FIT(canvas->columns - TITLE_COLUMNS, box->lines[0]));
@@ -318,39 +321,40 @@ static void draw_commits(struct frame_context *frame, unsigned side, struct canv
         picture_map.draw(frame, side, canvas);
         return;
     }
-    const struct part *host = look_part_id(pair->look, pair->primary->machine);
+    const struct part *host = look_part_id(pair->snapshot, pair->primary->machine);
     path.lost_power = host && !host->up && !pair->primary->destroyed;
     path.syncs_each_commit =
-        look_setting(pair->look, pair->primary, "innodb_flush_log_at_trx_commit") == 1;
-    path.marks_return = (frame->exploring || pair->replica) && !frame->open &&
-                        look_setting(pair->look, pair->primary, "innodb_flush_log_at_trx_commit");
-    struct ui_node nodes[1 + COMMIT_PLACES] = {
+        look_setting(pair->snapshot, pair->primary, "innodb_flush_log_at_trx_commit") == 1;
+    path.marks_return =
+        (frame->exploring || pair->replica) && !frame->unanswered &&
+        look_setting(pair->snapshot, pair->primary, "innodb_flush_log_at_trx_commit");
+    struct ui_node nodes[1 + COMMIT_LAYERS] = {
         chain_client(frame, side, chain_tr(frame, "app", "앱")), memory_node(frame, side, &path),
         make_disk_node(frame, side, &path)};
-    struct ui_node *places = nodes + 1;
-    int count = pair->replica ? COMMIT_PLACES : COMMIT_PLACES - 1;
+    struct ui_node *layers = nodes + 1;
+    int count = pair->replica ? COMMIT_LAYERS : COMMIT_LAYERS - 1;
     nodes[0].drop_order = 2;
     if (pair->replica) {
-        places[PLACE_REPLICA] = make_replica_node(frame, side, pair);
+        layers[LAYER_REPLICA] = make_replica_node(frame, side, pair);
         /* Fixed widths keep the boxes in place when the mark moves or the counts appear. */
-        for (int i = 0; i <= COMMIT_PLACES; i++)
+        for (int i = 0; i <= COMMIT_LAYERS; i++)
             nodes[i].columns = nodes[i].box.min_columns = nodes[i].box.full_columns =
                 MARKED_BOX_COLUMNS;
     }
     if (path.marks_return)
-        mark_return_place(frame, &path, places);
+        mark_ack_layer(frame, &path, layers);
     if ((path.marks_return || pair->replica) && canvas->columns < count * (MARKED_BOX_COLUMNS + 3))
-        draw_place_rows(frame, canvas, places, count);
+        draw_place_rows(frame, canvas, layers, count);
     else if (frame_context_is_split(frame) ||
              (pair->replica && canvas->columns < FULL_PATH_COLUMNS))
-        ui_chain(canvas, ui_whole(canvas), places, count);
+        ui_chain(canvas, ui_whole(canvas), layers, count);
     else
         ui_chain(canvas, ui_whole(canvas), nodes, 1 + count);
 }
 
-static bool count_commits(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_commits(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
-    if (!stage_asks_for(frame, "acked_lost", METRIC_NOW))
+    if (!question_asks_for(frame, "acked_lost", METRIC_NOW))
         return false;
     struct writes writes = frame_context_writes(frame, side);
     const struct part *database = database_next(frame->looks[side], NULL);
@@ -363,16 +367,16 @@ static bool count_commits(struct frame_context *frame, unsigned side, struct tal
 
 static const char *semi_sync_status(struct frame_context *frame, const struct replication *pair)
 {
-    int64_t waited_s = look_number(pair->look, pair->client, "waits") / (int64_t)SECOND_NS;
-    if (!look_figure_of(pair->look, pair->primary, "semi_sync"))
+    int64_t waited_s = look_number(pair->snapshot, pair->client, "waits") / (int64_t)SECOND_NS;
+    if (!look_figure_of(pair->snapshot, pair->primary, "semi_sync"))
         return NULL;
-    if (!frame->open && !look_number(pair->look, pair->primary, "semi_sync") &&
-        !look_setting(pair->look, pair->primary, "synchronous_standby_names"))
+    if (!frame->unanswered && !look_number(pair->snapshot, pair->primary, "semi_sync") &&
+        !look_setting(pair->snapshot, pair->primary, "synchronous_standby_names"))
         return "semi-sync " UI_WARN_BOLD("OFF");
-    if (!frame->open && waited_s > 0)
+    if (!frame->unanswered && waited_s > 0)
         return frame_context_amount(frame, STYLE_WARN, waited_s, "COMMIT waiting %s s",
                                     "COMMIT %s초째 대기");
-    return look_setting(pair->look, pair->primary, "rpl_semi_sync_source_enabled")
+    return look_setting(pair->snapshot, pair->primary, "rpl_semi_sync_source_enabled")
                ? "semi-sync " UI_GOOD("ON")
                : NULL;
 }
@@ -397,14 +401,14 @@ static struct ui_node primary_node(struct frame_context *frame, unsigned side,
     }
     /* The count would reveal the answer, which is that an order can be missing from the replica. */
     node.box.lines[0] = UI_HIDDEN;
-    if (!frame->open) {
+    if (!frame->unanswered) {
         node.box.lines[0] =
             frame_context_amount(frame, STYLE_WARN, only_here, "%s not replicated", "%s건 미복제");
         node.box.short_lines[0] =
             frame_context_amount(frame, STYLE_WARN, only_here, "%s only here", "%s건 미복제");
     }
     node.box.legend = node.box.state ? NULL : semi_sync_status(frame, pair);
-    if (!frame->open) /* Below a hidden count, dots would look like that count. */
+    if (!frame->unanswered) /* Below a hidden count, dots would look like that count. */
         node.box.dots = order_dots(frame, side, REPLICA_SECONDS,
                                    (struct ui_dot_group){pair->acked - only_here, STYLE_GOOD},
                                    (struct ui_dot_group){only_here, STYLE_WARN});
@@ -421,13 +425,13 @@ static void draw_semi_sync(struct frame_context *frame, unsigned side, struct ca
     struct ui_node nodes[] = {chain_client(frame, side, chain_tr(frame, "app", "앱")),
                               primary_node(frame, side, &pair),
                               make_replica_node(frame, side, &pair)};
-    if (!frame->open)
+    if (!frame->unanswered)
         nodes[2].box.dots =
             order_dots(frame, side, REPLICA_SECONDS,
                        (struct ui_dot_group){pair.acked - pair.unreplicated, STYLE_GOOD},
                        (struct ui_dot_group){0});
     nodes[0].drop_order = 2;
-    if (!frame->open)
+    if (!frame->unanswered)
         nodes[0].box.lines[0] =
             frame_context_amount(frame, STYLE_STRONG, pair.acked, "%s committed", "%s건 커밋");
     nodes[0].box.short_lines[0] = NULL;
@@ -438,11 +442,11 @@ static void draw_semi_sync(struct frame_context *frame, unsigned side, struct ca
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-static bool count_semi_sync(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_semi_sync(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
     struct replication pair;
-    bool is_choice = frame->now.question && frame->now.question->form == QUESTION_CHOICE;
-    if (!(is_choice || stage_asks_for(frame, "acked_lost", METRIC_NOW)) ||
+    bool is_choice = frame->current.question && frame->current.question->form == QUESTION_CHOICE;
+    if (!(is_choice || question_asks_for(frame, "acked_lost", METRIC_NOW)) ||
         !read_replication(frame, side, &pair))
         return false;
     *tally = chain_count_loss(frame, pair.destroyed, pair.unreplicated, pair.unreplicated);
@@ -452,4 +456,4 @@ static bool count_semi_sync(struct frame_context *frame, unsigned side, struct t
 const struct picture picture_commits = {
     .name = "commits", .draw = draw_commits, .count = count_commits};
 const struct picture picture_semi_sync = {
-    .name = "semi-sync", .draw = draw_semi_sync, .count = count_semi_sync, .machines = true};
+    .name = "semi-sync", .draw = draw_semi_sync, .count = count_semi_sync, .uses_host_names = true};

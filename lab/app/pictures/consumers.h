@@ -8,9 +8,9 @@
 
 /* Draws the system if it has several workers, or if Explore compares it with one that may.
  * Otherwise it draws nothing and returns false. */
-bool consumers_draw_system(struct frame_context *stage, unsigned side, struct canvas *canvas);
+bool consumers_draw_system(struct frame_context *frame, unsigned side, struct canvas *canvas);
 
 /* Returns how many messages the client publishes in all, or 0 if it never stops. */
-int64_t consumers_count_messages(const struct look *look, const struct part *client);
+int64_t consumers_count_messages(const struct look *snapshot, const struct part *client);
 
 #endif

@@ -5,11 +5,13 @@
 #include "lab/session/snapshot/look.h"
 
 /* Returns the first database if `after` is NULL, and otherwise the next one, or NULL. */
-static inline const struct part *database_next(const struct look *look, const struct part *after)
+static inline const struct part *database_next(const struct look *snapshot,
+                                               const struct part *after)
 {
-    for (uint32_t i = after ? (uint32_t)(after - look->parts) + 1 : 0; i < look->part_count; i++)
-        if (look_figure_of(look, &look->parts[i], "log_since_checkpoint"))
-            return &look->parts[i];
+    for (uint32_t i = after ? (uint32_t)(after - snapshot->parts) + 1 : 0; i < snapshot->part_count;
+         i++)
+        if (look_figure_of(snapshot, &snapshot->parts[i], "log_since_checkpoint"))
+            return &snapshot->parts[i];
     return NULL;
 }
 

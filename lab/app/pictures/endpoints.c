@@ -7,84 +7,86 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/tui/ui/chart.h"
 
-bool endpoints_find(const struct look *look, struct endpoints *ends)
+bool endpoints_find(const struct look *snapshot, struct endpoints *endpoints)
 {
-    *ends = (struct endpoints){.look = look};
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (part_is_user(&look->parts[i]) && look->parts[i].to)
-            ends->client = &look->parts[i];
-    ends->server = ends->client ? look_part_id(look, ends->client->to) : NULL;
-    if (!ends->server)
+    *endpoints = (struct endpoints){.snapshot = snapshot};
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (part_is_user(&snapshot->parts[i]) && snapshot->parts[i].to)
+            endpoints->client = &snapshot->parts[i];
+    endpoints->server = endpoints->client ? look_part_id(snapshot, endpoints->client->to) : NULL;
+    if (!endpoints->server)
         return false;
-    ends->client_host = look_part_id(look, ends->client->machine);
-    ends->server_host = look_part_id(look, ends->server->machine);
+    endpoints->client_host = look_part_id(snapshot, endpoints->client->machine);
+    endpoints->server_host = look_part_id(snapshot, endpoints->server->machine);
     return true;
 }
 
-bool endpoints_or_default(struct frame_context *stage, unsigned side, struct canvas *canvas,
-                          struct endpoints *ends)
+bool endpoints_find_or_draw_map(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                                struct endpoints *endpoints)
 {
-    bool found = endpoints_find(stage->looks[side], ends);
+    bool found = endpoints_find(frame->looks[side], endpoints);
     if (!found)
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
     return found;
 }
 
-bool endpoints_are_busy(const struct endpoints *ends)
+bool endpoints_are_busy(const struct endpoints *endpoints)
 {
-    return look_number(ends->look, ends->client, "in_flight") > 0 ||
-           look_number(ends->look, ends->client, "throughput") > 0;
+    return look_number(endpoints->snapshot, endpoints->client, "in_flight") > 0 ||
+           look_number(endpoints->snapshot, endpoints->client, "throughput") > 0;
 }
 
-const struct ladder_side *endpoints_capture(const struct frame_context *stage, unsigned side)
+const struct ladder_side *endpoints_capture(const struct frame_context *frame, unsigned side)
 {
-    const struct ladders *ladders = ladders_of(stage->model);
-    if (stage->recorded)
-        return stage->capture && stage->capture->known ? stage->capture : NULL;
+    const struct ladders *ladders = ladders_of(frame->model);
+    if (frame->recorded)
+        return frame->capture && frame->capture->known ? frame->capture : NULL;
     bool known = ladders->sides && side < ladders->count && ladders->sides[side].known;
     return known ? &ladders->sides[side] : NULL;
 }
 
-struct ui_box endpoint_box(const struct frame_context *stage, unsigned side,
-                           const struct part *part, const char *name, const char *title)
+struct ui_box endpoint_box(const struct frame_context *frame, unsigned side,
+                           const struct part *component, const char *name, const char *title)
 {
-    const char *state = frame_context_state(stage, side, part);
-    return (struct ui_box){.title = title,
-                           .tag = stage->bare ? NULL : frame_context_machine(stage, side, part),
-                           .name = name,
-                           .component = part ? part->name : NULL,
-                           .state = state,
-                           .border = state ? STYLE_BAD : STYLE_TEXT};
+    const char *state = frame_context_state(frame, side, component);
+    return (struct ui_box){
+        .title = title,
+        .tag = frame->undecorated ? NULL : frame_context_machine(frame, side, component),
+        .name = name,
+        .component = component ? component->name : NULL,
+        .state = state,
+        .border = state ? STYLE_BAD : STYLE_TEXT};
 }
 
-void endpoints_draw_question(struct frame_context *stage, unsigned side, struct canvas *canvas,
-                             const struct endpoints *ends, const char *unknown)
+void endpoints_draw_question(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                             const struct endpoints *endpoints, const char *unknown)
 {
     struct ui_node nodes[] = {
-        {.box = endpoint_box(stage, side, ends->client, "app", SAY("app", "앱")), .columns = 30},
-        {.box = endpoint_box(stage, side, ends->server, "server", SAY("server", "서버")),
+        {.box = endpoint_box(frame, side, endpoints->client, "app", SAY("app", "앱")),
+         .columns = 30},
+        {.box = endpoint_box(frame, side, endpoints->server, "server", SAY("server", "서버")),
          .columns = 30,
          .drop_order = 1}};
-    bool sending = endpoints_are_busy(ends);
+    bool sending = endpoints_are_busy(endpoints);
     nodes[0].box.lines[0] = unknown;
     nodes[0].box.short_lines[0] = UI_HIDDEN;
     nodes[1].box.lines[0] = nodes[1].box.state ? NULL : SAY("listening", "리스닝 중");
-    nodes[1].wire = (struct ui_wire){sending ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat,
-                                     .above = "GET /"};
+    nodes[1].wire = (struct ui_wire){sending ? WIRE_FLOWING : WIRE_IDLE,
+                                     .animation_step = frame->animation_tick, .above = "GET /"};
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
 }
 
-void labelled_row_draw(struct canvas *canvas, int row, const char *label, const char *value)
+void draw_labeled_row(struct canvas *canvas, int row, const char *label, const char *value)
 {
     value = UI_FIT(canvas->columns, value);
     ui_text(canvas, row, 0, 0, STYLE_MUTED, UI_FIT(canvas->columns - ui_width(value) - 1, label));
     ui_right(canvas, row, canvas->columns, STYLE_MUTED, value);
 }
 
-void limit_dots_draw(struct frame_context *stage, struct canvas *canvas, const struct ui_node *node,
+void draw_limit_dots(struct frame_context *frame, struct canvas *canvas, const struct ui_node *node,
                      struct ui_dots dots)
 {
-    struct rect area = node->free;
+    struct rect area = node->free_area;
     int rows = ui_min(area.rows, UI_MAX_DOT_ROWS), slots = rows * ((area.columns + 1) / 2);
     if (rows < 1 || slots < 1 || dots.capacity < 1)
         return;
@@ -93,7 +95,7 @@ void limit_dots_draw(struct frame_context *stage, struct canvas *canvas, const s
         return;
     }
     int64_t per_dot = (dots.capacity + slots - 1) / slots, sum = 0, drawn = 0;
-    bool has_legend = dots.unit && !stage->bare;
+    bool has_legend = dots.unit && !frame->undecorated;
     per_dot = has_legend ? ui_round_up(per_dot) : per_dot;
     if (!has_legend && per_dot > 1) { /* A dot need not be a round amount, so the grid is whole. */
         for (int i = 0; i < UI_DOT_GROUPS; i++)
@@ -116,50 +118,51 @@ void limit_dots_draw(struct frame_context *stage, struct canvas *canvas, const s
         ui_right(canvas, node->area.row + node->area.rows - 1,
                  node->area.column + node->area.columns - 2, STYLE_MUTED,
                  UI_FIT(node->area.columns - 3,
-                        frame_context_print(stage, " ● = %s%s ",
-                                            frame_context_count(stage, per_dot), dots.unit)));
+                        frame_context_print(frame, " ● = %s%s ",
+                                            frame_context_count(frame, per_dot), dots.unit)));
 }
 
-const char *styled_count(struct frame_context *stage, int64_t count, enum style style)
+const char *styled_count(struct frame_context *frame, int64_t count, enum style style)
 {
-    return frame_context_print(stage, UI_STYLED("%s"),
+    return frame_context_print(frame, UI_STYLED("%s"),
                                UI_LETTER((count ? style : STYLE_STRONG) | STYLE_BOLD),
-                               frame_context_count(stage, count));
+                               frame_context_count(frame, count));
 }
 
-const char *metric_text(struct frame_context *stage, const struct look *look,
-                        const struct part *part, const char *metric, enum style style)
+const char *metric_text(struct frame_context *frame, const struct look *snapshot,
+                        const struct part *component, const char *metric, enum style style)
 {
-    return metric_is_hidden(look, part, metric)
+    return metric_is_hidden(snapshot, component, metric)
                ? UI_HIDDEN
-               : styled_count(stage, look_number(look, part, metric), style);
+               : styled_count(frame, look_number(snapshot, component, metric), style);
 }
 
-const char *metric_amount(struct frame_context *stage, const struct look *look,
-                          const struct part *part, const char *metric, enum style style,
+const char *metric_amount(struct frame_context *frame, const struct look *snapshot,
+                          const struct part *component, const char *metric, enum style style,
                           const char *en, const char *ko)
 {
-    return frame_context_amount(stage, metric_is_hidden(look, part, metric) ? STYLE_YOU : style,
-                                look_number(look, part, metric), en, ko);
+    return frame_context_amount(frame,
+                                metric_is_hidden(snapshot, component, metric) ? STYLE_YOU : style,
+                                look_number(snapshot, component, metric), en, ko);
 }
 
-int64_t question_time(const struct frame_context *stage, int64_t time_ns)
+int64_t question_time(const struct frame_context *frame, int64_t time_ns)
 {
     int64_t scale;
-    lesson_unit(stage->now.question, &scale);
+    lesson_unit(frame->current.question, &scale);
     return time_ns / scale;
 }
 
-int chat_servers_find(const struct look *look, const struct part *servers[MAX_CHAT_SERVERS])
+int find_chat_servers(const struct look *snapshot, const struct part *servers[MAX_CHAT_SERVERS])
 {
     int count = 0;
-    for (uint32_t i = 0; i < look->part_count; i++) {
-        const struct part *part = &look->parts[i];
-        if (part->kind != KIND_SERVER || !look_setting(look, part, "websocket"))
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if (component->kind != KIND_SERVER || !look_setting(snapshot, component, "websocket"))
             continue;
         if (count == MAX_CHAT_SERVERS)
             return 0;
-        servers[count++] = part;
+        servers[count++] = component;
     }
     return count;
 }

@@ -14,12 +14,12 @@ enum {
     ID_COUNTER_WIRE_COLUMNS = 7,
     ID_BOXES_MIN_COLUMNS = 60,
     ID_MIN_STEP_COLUMNS = 4,
-    ID_WANTED_COUNT = 9
+    ID_TARGET_COUNT = 9
 };
 
-const struct id_look id_looks[ID_CLASSES] = {{STYLE_FLOW, "●", " ", "in-order"},
-                                             {STYLE_WARN, "○", "↓", "out-of-order"},
-                                             {STYLE_BAD, "×", "!", "duplicates"}};
+const struct id_style id_styles[ID_CLASSES] = {{STYLE_FLOW, "●", " ", "in-order"},
+                                               {STYLE_WARN, "○", "↓", "out-of-order"},
+                                               {STYLE_BAD, "×", "!", "duplicates"}};
 
 struct id_lanes {
     int rows[IDS_MAX_SOURCES];
@@ -27,68 +27,67 @@ struct id_lanes {
     int start, end;  /* The IDs are drawn between these columns. */
 };
 
-const char *format_generated_id(struct frame_context *stage, const struct look_ids *ids,
+const char *format_generated_id(struct frame_context *frame, const struct look_ids *ids,
                                 int64_t key)
 {
     if (!ids->is_snowflake || key < 0)
-        return frame_context_print(stage, "%" PRId64, key);
-    return frame_context_print(stage, "%" PRId64 "-%" PRId64 "-%" PRId64, key / SNOWFLAKE_TIME_UNIT,
+        return frame_context_print(frame, "%" PRId64, key);
+    return frame_context_print(frame, "%" PRId64 "-%" PRId64 "-%" PRId64, key / SNOWFLAKE_TIME_UNIT,
                                key % SNOWFLAKE_TIME_UNIT / SNOWFLAKE_WORKER_UNIT,
                                key % SNOWFLAKE_WORKER_UNIT);
 }
 
-static const char *get_id_counter_state(const struct frame_context *stage, unsigned side)
+static const char *get_id_counter_state(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = stage->looks[side];
-    return frame_context_state(stage, side, look_part_id(look, look->ids.counter));
+    const struct look *snapshot = frame->looks[side];
+    return frame_context_state(frame, side, look_part_id(snapshot, snapshot->ids.counter));
 }
 
 /* The Why step would turn boxes into rows without their IDs, so it gets no boxes. */
-static bool should_draw_boxes_around_id_generators(const struct frame_context *stage, unsigned side,
-                                                   const struct canvas *canvas)
+static bool uses_boxes(const struct frame_context *frame, unsigned side,
+                       const struct canvas *canvas)
 {
-    return (!stage->bare || stage->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
+    return (!frame->undecorated || frame->unanswered) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
            canvas->rows >
-               (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS + stage->exploring;
+               (int)frame->looks[side]->ids.source_count * ID_LANE_ROWS + frame->exploring;
 }
 
 /* Without boxes, Explore has a row for the legend, the counter, each database and the failures. */
-static bool has_id_counter_row(const struct frame_context *stage, unsigned side,
+static bool has_id_counter_row(const struct frame_context *frame, unsigned side,
                                const struct canvas *canvas)
 {
-    const struct look *look = stage->looks[side];
-    return stage->exploring && look_part_id(look, look->ids.counter) &&
-           canvas->rows >= (int)look->ids.source_count + 3;
+    const struct look *snapshot = frame->looks[side];
+    return frame->exploring && look_part_id(snapshot, snapshot->ids.counter) &&
+           canvas->rows >= (int)snapshot->ids.source_count + 3;
 }
 
 /* Returns NULL unless Explore knows the counter's value. */
-static const char *format_id_counter_value(struct frame_context *stage, unsigned side)
+static const char *format_id_counter_value(struct frame_context *frame, unsigned side)
 {
-    const struct look *look = stage->looks[side];
-    if (!stage->exploring || get_id_counter_state(stage, side))
+    const struct look *snapshot = frame->looks[side];
+    if (!frame->exploring || get_id_counter_state(frame, side))
         return NULL;
-    for (const struct code_fact *fact = look->code.facts;
-         fact < look->code.facts + look->code.fact_count; fact++)
-        if (fact->kind == FACT_KEY && fact->keeper == look->ids.counter && fact->known)
-            return frame_context_amount(stage, STYLE_STRONG, fact->value, "now at %s",
+    for (const struct code_fact *fact = snapshot->code.facts;
+         fact < snapshot->code.facts + snapshot->code.fact_count; fact++)
+        if (fact->kind == FACT_KEY && fact->owner == snapshot->ids.counter && fact->known)
+            return frame_context_amount(frame, STYLE_STRONG, fact->value, "now at %s",
                                         "현재 값 %s");
     return NULL;
 }
 
-static const char *format_id_list_caption(struct frame_context *stage, unsigned side,
+static const char *format_id_list_caption(struct frame_context *frame, unsigned side,
                                           const struct canvas *canvas, int columns)
 {
-    const struct look *look = stage->looks[side];
-    const char *state = get_id_counter_state(stage, side);
+    const struct look *snapshot = frame->looks[side];
+    const char *state = get_id_counter_state(frame, side);
     /* Without boxes, nothing else shows that the counter is down. */
-    if (state && !should_draw_boxes_around_id_generators(stage, side, canvas) &&
-        !has_id_counter_row(stage, side, canvas))
-        return UI_FIT(columns,
-                      frame_context_print(stage, UI_BAD_BOLD("%s %s"),
-                                          look_part_id(look, look->ids.counter)->name, state));
-    if (stage->open)
+    if (state && !uses_boxes(frame, side, canvas) && !has_id_counter_row(frame, side, canvas))
+        return UI_FIT(columns, frame_context_print(
+                                   frame, UI_BAD_BOLD("%s %s"),
+                                   look_part_id(snapshot, snapshot->ids.counter)->name, state));
+    if (frame->unanswered)
         return "";
-    if (look->ids.is_snowflake)
+    if (snapshot->ids.is_snowflake)
         return UI_FIT(
             columns,
             SAY("Latest IDs, as millisecond-worker-sequence", "기록 순서 → (밀리초-워커-일련번호)"),
@@ -98,53 +97,54 @@ static const char *format_id_list_caption(struct frame_context *stage, unsigned 
 }
 
 /* Draws the shared counter left of the lanes, with a wire to each of them. */
-static void draw_shared_id_counter(struct frame_context *stage, unsigned side,
+static void draw_shared_id_counter(struct frame_context *frame, unsigned side,
                                    struct canvas *canvas, const struct id_lanes *lanes)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *counter = look_part_id(look, look->ids.counter);
-    const char *state = get_id_counter_state(stage, side);
+    const struct look *snapshot = frame->looks[side];
+    const struct part *counter = look_part_id(snapshot, snapshot->ids.counter);
+    const char *state = get_id_counter_state(frame, side);
     const int top = lanes->rows[0] - 1;
-    const int bottom = lanes->rows[look->ids.source_count - 1] + 2;
+    const int bottom = lanes->rows[snapshot->ids.source_count - 1] + 2;
     ui_box(canvas, (struct rect){top, 0, bottom - top, ID_COUNTER_COLUMNS},
            &(struct ui_box){.title = counter->name,
                             .component = counter->name,
                             .state = state,
                             .border = state ? STYLE_BAD : STYLE_TEXT,
                             .lines = {SAY("shared counter", "공용 카운터"),
-                                      format_id_counter_value(stage, side)}});
-    struct ui_wire wire = {.state = look->ids.counts_rarely ? WIRE_STILL : WIRE_FLOWING,
-                           .beat = stage->beat};
+                                      format_id_counter_value(frame, side)}});
+    struct ui_wire wire = {.state = snapshot->ids.is_incr_conditional ? WIRE_IDLE : WIRE_FLOWING,
+                           .animation_step = frame->animation_tick};
     if (state)
-        wire.state = look->status.failing ? WIRE_FAILING : WIRE_UNUSED;
-    for (uint32_t i = 0; i < look->ids.source_count; i++)
+        wire.state = snapshot->status.failing ? WIRE_FAILING : WIRE_UNUSED;
+    for (uint32_t i = 0; i < snapshot->ids.source_count; i++)
         ui_wire(canvas, lanes->rows[i], ID_COUNTER_COLUMNS, ID_COUNTER_WIRE_COLUMNS, &wire);
 }
 
 /* The sources were found from the route's last line upwards, so the last one is drawn first. */
-static struct id_lanes draw_database_lanes(struct frame_context *stage, unsigned side,
+static struct id_lanes draw_database_lanes(struct frame_context *frame, unsigned side,
                                            struct canvas *canvas)
 {
-    const struct look *look = stage->looks[side];
-    const int count = (int)look->ids.source_count;
-    const bool boxed = should_draw_boxes_around_id_generators(stage, side, canvas);
-    const bool has_counter = boxed && look_part_id(look, look->ids.counter);
+    const struct look *snapshot = frame->looks[side];
+    const int count = (int)snapshot->ids.source_count;
+    const bool boxed = uses_boxes(frame, side, canvas);
+    const bool has_counter = boxed && look_part_id(snapshot, snapshot->ids.counter);
     const int left = has_counter ? ID_COUNTER_COLUMNS + ID_COUNTER_WIRE_COLUMNS : 0;
     const int pitch = boxed ? ID_LANE_ROWS : 1;
-    const int top = 1 + (canvas->rows > 1 + count * pitch + stage->exploring);
+    const int top = 1 + (canvas->rows > 1 + count * pitch + frame->exploring);
     struct id_lanes lanes = {.start = boxed ? left + 2 : 0, .end = canvas->columns - 2 * boxed};
     for (int i = 0; i < count; i++) {
-        const struct part *database = look_part_id(look, look->ids.databases[count - 1 - i]);
+        const struct part *database =
+            look_part_id(snapshot, snapshot->ids.databases[count - 1 - i]);
         const char *name = database ? database->name : "";
-        const char *state = frame_context_state(stage, side, database);
+        const char *state = frame_context_state(frame, side, database);
         const struct rect area = {top + (i * pitch), left, pitch, canvas->columns - left};
         lanes.rows[i] = area.row + boxed;
-        if (stage->exploring)
-            ui_parts_add(canvas, area, NULL, name);
+        if (frame->exploring)
+            ui_regions_add(canvas, area, NULL, name);
         if (boxed)
             ui_box(canvas, area,
                    &(struct ui_box){.title = name,
-                                    .tag = stage->open ? NULL : SAY("database", "DB"),
+                                    .tag = frame->unanswered ? NULL : SAY("database", "DB"),
                                     .state = state,
                                     .border = state ? STYLE_BAD : STYLE_TEXT});
         else
@@ -153,35 +153,36 @@ static struct id_lanes draw_database_lanes(struct frame_context *stage, unsigned
                                                          state ? STYLE_BAD : STYLE_STRONG, name));
     }
     if (has_counter)
-        draw_shared_id_counter(stage, side, canvas, &lanes);
-    if (!boxed && has_id_counter_row(stage, side, canvas)) {
-        const struct part *counter = look_part_id(look, look->ids.counter);
+        draw_shared_id_counter(frame, side, canvas, &lanes);
+    if (!boxed && has_id_counter_row(frame, side, canvas)) {
+        const struct part *counter = look_part_id(snapshot, snapshot->ids.counter);
         const int column = shape_draw_component_label(
-            stage, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
+            frame, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
         ui_text(canvas, 1, column, 0, STYLE_MUTED,
-                UI_FIT(canvas->columns - column, format_id_counter_value(stage, side)));
+                UI_FIT(canvas->columns - column, format_id_counter_value(frame, side)));
     }
-    if (stage->exploring && top + count * pitch < canvas->rows)
+    if (frame->exploring && top + count * pitch < canvas->rows)
         lanes.failure_row = top + count * pitch;
     return lanes;
 }
 
 /* Failures are only sampled, so those in the interval around this time must be placed before or
  * after it. They count as earlier if an outage was already in progress, and otherwise as later. */
-static int64_t count_failures_before(const struct look *look, uint64_t time_ns)
+static int64_t count_failures_before(const struct look *snapshot, uint64_t time_ns)
 {
-    const struct status_history *history = &look->tracks.status;
+    const struct status_history *history = &snapshot->tracks.status;
     const uint32_t count = status_history_until(history, time_ns);
     if (count < 2)
         return 0;
     const struct system_status *sample = &history->samples[count - 1];
     if (sample->values[STATUS_FAILURES] > sample[-1].values[STATUS_FAILURES])
-        sample = count < status_history_until(history, look->now_ns) ? sample + 1 : &look->status;
+        sample = count < status_history_until(history, snapshot->now_ns) ? sample + 1
+                                                                         : &snapshot->status;
     return sample->values[STATUS_FAILURES];
 }
 
 /* Draws a mark for each failed request leftwards from `end`, and returns the new end. */
-static int draw_failed_orders(struct frame_context *stage, struct canvas *canvas,
+static int draw_failed_orders(struct frame_context *frame, struct canvas *canvas,
                               const struct id_lanes *lanes, int end, int64_t count)
 {
     const char *label = SAY("failed", "실패");
@@ -195,36 +196,36 @@ static int draw_failed_orders(struct frame_context *stage, struct canvas *canvas
     return end;
 }
 
-void draw_latest_generated_ids(struct frame_context *stage, unsigned side, struct canvas *canvas,
+void draw_latest_generated_ids(struct frame_context *frame, unsigned side, struct canvas *canvas,
                                int legend_end)
 {
-    const struct look_ids *ids = &stage->looks[side]->ids;
+    const struct look_ids *ids = &frame->looks[side]->ids;
     assert(ids->source_count > 1 && ids->source_count <= IDS_MAX_SOURCES);
-    const struct id_lanes lanes = draw_database_lanes(stage, side, canvas);
+    const struct id_lanes lanes = draw_database_lanes(frame, side, canvas);
     const int last = (int)ids->source_count - 1;
     int starts[ID_CLASSES] = {0};
     int end = lanes.end;
-    int64_t failures = stage->looks[side]->status.values[STATUS_FAILURES];
+    int64_t failures = frame->looks[side]->status.values[STATUS_FAILURES];
     int lane_ends[IDS_MAX_SOURCES] = {end, end, end};
     /* Long IDs in different lanes overlap, so that a narrow list still has several of them. */
-    const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_WANTED_COUNT);
+    const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_TARGET_COUNT);
     ui_right(canvas, 0, canvas->columns, STYLE_MUTED,
-             format_id_list_caption(stage, side, canvas, canvas->columns - legend_end));
+             format_id_list_caption(frame, side, canvas, canvas->columns - legend_end));
     for (int i = IDS_LATEST - 1; i >= 0 && ids->latest[i].present; i--) {
         const struct id_sample *id = &ids->latest[i];
-        const struct id_look *look = &id_looks[id->id_class];
-        const char *text = frame_context_print(stage, "%s%s", look->prefix,
-                                               format_generated_id(stage, ids, id->key));
+        const struct id_style *class_style = &id_styles[id->id_class];
+        const char *text = frame_context_print(frame, "%s%s", class_style->prefix,
+                                               format_generated_id(frame, ids, id->key));
         if (lanes.failure_row) {
-            const int64_t earlier = count_failures_before(stage->looks[side], id->time_ns);
-            end = draw_failed_orders(stage, canvas, &lanes, end, failures - earlier);
+            const int64_t earlier = count_failures_before(frame->looks[side], id->time_ns);
+            end = draw_failed_orders(frame, canvas, &lanes, end, failures - earlier);
             failures = earlier;
         }
         end = ui_min(end, lane_ends[id->source]);
         if (end - ui_width(text) < lanes.start)
             break;
-        starts[id->id_class] =
-            ui_right(canvas, lanes.rows[last - id->source], end, look->style | STYLE_BOLD, text);
+        starts[id->id_class] = ui_right(canvas, lanes.rows[last - id->source], end,
+                                        class_style->style | STYLE_BOLD, text);
         lane_ends[id->source] = starts[id->id_class] - 1;
         end -= ui_min(ui_width(text) + 1, max_step);
     }
@@ -232,8 +233,8 @@ void draw_latest_generated_ids(struct frame_context *stage, unsigned side, struc
      * neighbors. */
     for (int i = 0; i < ID_CLASSES; i++)
         if (ids->counts[i] > 0)
-            ui_parts_add(canvas,
-                         (struct rect){0, starts[i], ui_min(lanes.rows[last] + 1, canvas->rows),
-                                       canvas->columns - starts[i]},
-                         id_looks[i].part, NULL);
+            ui_regions_add(canvas,
+                           (struct rect){0, starts[i], ui_min(lanes.rows[last] + 1, canvas->rows),
+                                         canvas->columns - starts[i]},
+                           id_styles[i].callout_name, NULL);
 }

@@ -16,13 +16,15 @@ struct mset {
 };
 
 /* The command is `tell NODE MSET KEY VALUE ...`. */
-static bool mset_take(const struct frame_context *frame, unsigned side, struct mset *mset)
+static bool parse_mset(const struct frame_context *frame, unsigned side, struct mset *mset)
 {
-    const struct command *command = frame->now.question ? &frame->now.question->fault : NULL;
+    const struct command *command =
+        frame->current.question ? &frame->current.question->fault : NULL;
     if (!command || command->count < 5 || strcmp(command_word(command, 2), "MSET") != 0)
         return false;
-    *mset = (struct mset){.node = command_word(command, 1),
-                          .sent = !frame->open && frame->looks[side]->now_ns > frame->fault_ns};
+    *mset =
+        (struct mset){.node = command_word(command, 1),
+                      .sent = !frame->unanswered && frame->looks[side]->now_ns > frame->fault_ns};
     for (unsigned i = 3; i < command->count; i += 2) {
         const char *key = command_word(command, i);
         uint32_t slot = slot_of(key, strlen(key));
@@ -35,9 +37,9 @@ static bool mset_take(const struct frame_context *frame, unsigned side, struct m
     return true;
 }
 
-static const char *reply_of(const struct frame_context *frame, const struct mset *mset)
+static const char *reply_text(const struct frame_context *frame, const struct mset *mset)
 {
-    return frame->open        ? UI_HIDDEN
+    return frame->unanswered  ? UI_HIDDEN
            : !mset->sent      ? tr(frame->model->language, "not sent yet", "전송 전")
            : mset->cross_slot ? UI_BAD_BOLD("CROSSSLOT")
                               : UI_GOOD_BOLD("OK");
@@ -47,52 +49,53 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
 {
     enum language language = frame->model->language;
     struct mset mset;
-    if (!mset_take(frame, side, &mset)) {
+    if (!parse_mset(frame, side, &mset)) {
         picture_slots.draw(frame, side, canvas);
         return;
     }
     bool rejected = mset.sent && mset.cross_slot;
     struct ui_node nodes[] = {
         {.box = {.title = "MSET"}, .columns = 32},
-        {.wire = {.state = rejected ? WIRE_FAILING : WIRE_STILL},
+        {.wire = {.state = rejected ? WIRE_FAILING : WIRE_IDLE},
          .box = {.title = LOCALIZED(frame, "%s replies", "%s의 응답", mset.node),
                  .name = "reply",
                  .component = mset.node,
                  .border = rejected ? STYLE_BAD : STYLE_TEXT,
-                 .lines = {reply_of(frame, &mset)}},
+                 .lines = {reply_text(frame, &mset)}},
          .columns = 20}};
     const char *keys = "", *slots = tr(language, "slots", "슬롯");
     for (int i = 0; i < mset.count; i++) {
         const char *slot = redis_number(frame, STYLE_STRONG, mset.slots[i]);
         nodes[0].box.lines[i] = LOCALIZED(frame, UI_CODE("%-10s") " → slot %s",
                                           UI_CODE("%-10s") " → 슬롯 %s", mset.keys[i], slot);
-        if (frame->open) /* Showing that each key has its own slot would reveal the answer. */
+        if (frame->unanswered) /* Showing that each key has its own slot would reveal the answer. */
             nodes[0].box.lines[i] = frame_context_print(frame, UI_CODE("%s"), mset.keys[i]);
         keys = frame_context_print(frame, "%s%s" UI_CODE("%s"), keys, i ? " " : "", mset.keys[i]);
         slots = frame_context_print(frame, "%s  %s", slots, slot);
     }
-    if (canvas->rows < mset.count + 2 || (canvas->columns < 50 && !frame->open))
+    if (canvas->rows < mset.count + 2 || (canvas->columns < 50 && !frame->unanswered))
         nodes[0].box = (struct ui_box){
             .title = "MSET",
             .lines = {keys, slots},
             .short_lines = {LOCALIZED(frame, "%d keys", "키 %d개", mset.count),
                             mset.cross_slot ? tr(language, "different slots", "서로 다른 슬롯")
                                             : tr(language, "one slot", "같은 슬롯")}};
-    if (frame->open && nodes[0].box.lines[1] == slots)
+    if (frame->unanswered && nodes[0].box.lines[1] == slots)
         nodes[0].box.lines[1] = nodes[0].box.short_lines[1] = NULL;
     nodes[0].box.name = "command";
     redis_draw_row(canvas, nodes, 2);
 }
 
-static bool count(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
     struct mset mset;
-    if (!mset_take(frame, side, &mset))
+    if (!parse_mset(frame, side, &mset))
         return false;
-    *tally = (struct tally){.known = true,
-                            .number = mset.sent && !mset.cross_slot ? mset.count : 0,
-                            .words = tr(frame->model->language, "keys written", "개 저장됨"),
-                            .style = mset.sent && mset.cross_slot ? STYLE_BAD : STYLE_FLOW};
+    *tally =
+        (struct running_count){.known = true,
+                               .number = mset.sent && !mset.cross_slot ? mset.count : 0,
+                               .label = tr(frame->model->language, "keys written", "개 저장됨"),
+                               .style = mset.sent && mset.cross_slot ? STYLE_BAD : STYLE_FLOW};
     return true;
 }
 

@@ -17,34 +17,35 @@ static const struct taxi_shape {
 /* Updates are numbered from 1, and each moves the taxi one step to the right. */
 struct road {
     uint64_t latest;
-    uint64_t first;    /* The oldest update that leaves a mark. */
-    uint64_t position; /* The update at which the taxi is drawn. */
-    uint64_t shown;    /* Bit i is set if the update `position` - i was shown. */
+    uint64_t first;      /* The oldest update that leaves a mark. */
+    uint64_t position;   /* The update at which the taxi is drawn. */
+    uint64_t shown_mask; /* Bit i is set if the update `position` - i was shown. */
     enum { TAXI_SHOWN, TAXI_ABSENT, TAXI_HIDDEN } state;
     enum style style; /* Of the taxi. */
     bool on_server;   /* The legend describes the phone, so the marks on the server are neutral. */
 };
 
-static void road_draw(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_road(struct frame_context *frame, struct canvas *canvas, struct rect area,
                       const struct road *road)
 {
     const struct taxi_shape *taxi = area.rows >= 3 ? &large_taxi : &small_taxi;
     int row = area.row + taxi->rows / 2, origin = area.column + taxi->columns / 2;
-    int places = ui_min((area.columns - taxi->columns) / taxi->step + 1, USER_VIEW_MOVES);
+    int max_positions = ui_min((area.columns - taxi->columns) / taxi->step + 1, USER_VIEW_MOVES);
     ui_repeat(canvas, row, area.column, area.columns, STYLE_LINE, "╌");
     if (road->state == TAXI_HIDDEN)
         ui_center(canvas, row, area.column, area.columns, STYLE_MUTED, " " UI_HIDDEN " ");
-    if (places < 2 || road->state != TAXI_SHOWN)
+    if (max_positions < 2 || road->state != TAXI_SHOWN)
         return;
     /* At the end of the road, the view scrolls by a third of its width. */
-    uint64_t count = (uint64_t)places, scroll = (count + 2) / 3;
+    uint64_t count = (uint64_t)max_positions, scroll = (count + 2) / 3;
     uint64_t from = road->latest < count ? 0 : ((road->latest - count) / scroll + 1) * scroll;
     for (uint64_t update = from > road->first ? from : road->first; update <= road->latest;
          update++) {
-        bool shown = update <= road->position && road->shown >> (road->position - update) & 1;
+        bool was_shown =
+            update <= road->position && road->shown_mask >> (road->position - update) & 1;
         /* The server keeps only the latest position, so no older one can still be pending. */
         const char *mark = road->on_server          ? "●"
-                           : shown                  ? UI_FLOW("●")
+                           : was_shown              ? UI_FLOW("●")
                            : update == road->latest ? UI_WARN("●")
                                                     : UI_BAD("○");
         ui_text(canvas, row, origin + (int)(update - from) * taxi->step, 0, STYLE_LINE, mark);
@@ -60,53 +61,53 @@ static void road_draw(struct frame_context *stage, struct canvas *canvas, struct
 }
 
 /* The phone has no connection, and no phone is still trying to get one. */
-static bool has_given_up(const struct endpoints *ends)
+static bool has_given_up(const struct endpoints *endpoints)
 {
-    const struct phone_snapshot *phone = &ends->look->crowd.phone;
-    return !phone->polls && !phone->connected &&
-           look_number(ends->look, ends->client, "gave_up") > 0 &&
-           look_number(ends->look, ends->client, "connecting") == 0;
+    const struct phone_snapshot *phone = &endpoints->snapshot->crowd.phone;
+    return !phone->is_polling && !phone->connected &&
+           look_number(endpoints->snapshot, endpoints->client, "gave_up") > 0 &&
+           look_number(endpoints->snapshot, endpoints->client, "connecting") == 0;
 }
 
-static const char *delay_text(struct frame_context *stage, const struct phone_snapshot *phone)
+static const char *delay_text(struct frame_context *frame, const struct phone_snapshot *phone)
 {
-    uint64_t behind = phone->moves - phone->shows;
-    if (!phone->answered)
+    uint64_t missed_updates = phone->moves - phone->current_move;
+    if (!phone->has_response)
         return SAY("no position yet", "아직 위치 없음");
-    if (behind > 1)
+    if (missed_updates > 1)
         return PRINT("phone: stale for " UI_WARN("%s s"), "휴대폰: " UI_WARN("%s초") "째 갱신 지연",
-                     frame_context_seconds(stage, (int64_t)phone->behind_ns));
-    if (behind)
+                     frame_context_seconds(frame, (int64_t)phone->staleness_ns));
+    if (missed_updates)
         return PRINT("phone: stale for %s ms", "휴대폰: %s ms 갱신 지연",
-                     styled_count(stage, (int64_t)(phone->behind_ns / MS_NS), STYLE_WARN));
+                     styled_count(frame, (int64_t)(phone->staleness_ns / MS_NS), STYLE_WARN));
     return SAY("phone: up to date", "휴대폰: 최신 위치");
 }
 
-static const char *poll_text(struct frame_context *stage, unsigned side,
-                             const struct endpoints *ends)
+static const char *poll_text(struct frame_context *frame, unsigned side,
+                             const struct endpoints *endpoints)
 {
-    const struct phone_snapshot *phone = &ends->look->crowd.phone;
-    const char *state = frame_context_state(stage, side, ends->server);
+    const struct phone_snapshot *phone = &endpoints->snapshot->crowd.phone;
+    const char *state = frame_context_state(frame, side, endpoints->server);
     if (state)
         return PRINT("server " UI_BAD_BOLD("%s"), "서버 " UI_BAD_BOLD("%s"), state);
-    if (has_given_up(ends))
+    if (has_given_up(endpoints))
         return SAY(UI_BAD("not reconnecting"), UI_BAD("재접속하지 않음"));
-    if (phone->polls && phone->asks_in_ns && !phone->waits)
+    if (phone->is_polling && phone->next_poll_in_ns && !phone->is_waiting)
         return PRINT("next poll in %s s", "폴링까지 %s초",
-                     frame_context_seconds(stage, (int64_t)phone->asks_in_ns));
+                     frame_context_seconds(frame, (int64_t)phone->next_poll_in_ns));
     if (!phone->connected)
         return SAY("connecting", "연결 중");
-    return phone->told    ? SAY("waiting for a push", "푸시 대기")
-           : phone->polls ? SAY("polling", "폴링 중")
-                          : SAY("long poll pending", "롱 폴링 응답 대기");
+    return phone->is_push      ? SAY("waiting for a push", "푸시 대기")
+           : phone->is_polling ? SAY("polling", "폴링 중")
+                               : SAY("long poll pending", "롱 폴링 응답 대기");
 }
 
 /* The last row describes this one phone, and explains the marks if there is room. */
-static void footer_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
-                        const struct endpoints *ends, int column)
+static void draw_footer(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                        const struct endpoints *endpoints, int column)
 {
-    const char *delay = delay_text(stage, &ends->look->crowd.phone);
-    const char *poll = poll_text(stage, side, ends);
+    const char *delay = delay_text(frame, &endpoints->snapshot->crowd.phone);
+    const char *poll = poll_text(frame, side, endpoints);
     const char *legend =
         SAY(UI_FLOW("●") " shown  " UI_WARN("●") " pending  " UI_BAD("○") " skipped",
             UI_FLOW("●") " 표시됨  " UI_WARN("●") " 대기  " UI_BAD("○") " 건너뜀");
@@ -118,12 +119,12 @@ static void footer_draw(struct frame_context *stage, unsigned side, struct canva
             ui_text(canvas, row, column + 29, 0, STYLE_MUTED, UI_FIT(room - 29, poll));
         ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(room >= 47 ? 27 : room, delay));
     }
-    if (room >= 78 && !stage->bare)
+    if (room >= 78 && !frame->undecorated)
         ui_right(canvas, row, canvas->columns, STYLE_MUTED, legend);
 }
 
 /* Draws the two HTTP messages that open a WebSocket (RFC 6455), and the frames that follow them. */
-static void draw_upgrade(struct frame_context *stage, struct canvas *canvas)
+static void draw_upgrade(struct frame_context *frame, struct canvas *canvas)
 {
     const bool is_wide = canvas->columns >= 72;
     const struct {
@@ -131,11 +132,11 @@ static void draw_upgrade(struct frame_context *stage, struct canvas *canvas)
         struct ui_wire wire;
     } messages[] = {
         {is_wide ? "GET /taxis/7 HTTP/1.1   Upgrade: websocket" : "GET, Upgrade: websocket",
-         {.state = WIRE_STILL}},
+         {.state = WIRE_IDLE}},
         {is_wide ? "HTTP/1.1 101 Switching Protocols" : "101 Switching Protocols",
-         {WIRE_STILL, .leftward = true}},
+         {WIRE_IDLE, .leftward = true}},
         {is_wide ? SAY("one frame per position", "위치마다 프레임 하나") : SAY("frames", "프레임"),
-         {WIRE_FLOWING, .leftward = true, .beat = stage->beat}}};
+         {WIRE_FLOWING, .leftward = true, .animation_step = frame->animation_tick}}};
     const int count = sizeof messages / sizeof *messages, step = canvas->rows > 2 * count ? 2 : 1;
     const int columns = ui_min(canvas->columns, 72), left = (canvas->columns - columns) / 2;
     ui_text(canvas, 0, left, 0, STYLE_STRONG, SAY("phone", "휴대폰"));
@@ -145,35 +146,35 @@ static void draw_upgrade(struct frame_context *stage, struct canvas *canvas)
         ui_text(canvas, row, left + columns - 3, 0, STYLE_LINE, "│");
         if (row % step)
             continue;
-        const char *label = frame_context_print(stage, " %s ", messages[row / step - 1].label);
+        const char *label = frame_context_print(frame, " %s ", messages[row / step - 1].label);
         ui_wire(canvas, row, left + 3, columns - 6, &messages[row / step - 1].wire);
         ui_center(canvas, row, left + 3, columns - 6, STYLE_TEXT, UI_FIT(columns - 8, label));
     }
 }
 
-static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_taxi(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    struct endpoints ends;
-    if (!stage->looks[side]->crowd.location || !endpoints_find(stage->looks[side], &ends)) {
-        picture_map.draw(stage, side, canvas);
+    struct endpoints endpoints;
+    if (!frame->looks[side]->crowd.is_location || !endpoints_find(frame->looks[side], &endpoints)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
-    const struct phone_snapshot *phone = &ends.look->crowd.phone;
-    if (phone->told && stage->detail && strcmp(stage->detail, "upgrade") == 0) {
-        draw_upgrade(stage, canvas);
+    const struct phone_snapshot *phone = &endpoints.snapshot->crowd.phone;
+    if (phone->is_push && frame->detail && strcmp(frame->detail, "upgrade") == 0) {
+        draw_upgrade(frame, canvas);
         return;
     }
-    enum style style = has_given_up(&ends)               ? STYLE_BAD
-                       : phone->moves > phone->shows + 1 ? STYLE_WARN
-                                                         : STYLE_FLOW;
-    bool hidden = metric_is_hidden(ends.look, ends.client, "delay_mean") ||
-                  metric_is_hidden(ends.look, ends.client, "updates_seen");
+    enum style style = has_given_up(&endpoints)                 ? STYLE_BAD
+                       : phone->moves > phone->current_move + 1 ? STYLE_WARN
+                                                                : STYLE_FLOW;
+    bool hidden = metric_is_hidden(endpoints.snapshot, endpoints.client, "delay_mean") ||
+                  metric_is_hidden(endpoints.snapshot, endpoints.client, "updates_seen");
     const struct road roads[] = {
         {phone->moves, 0, phone->moves, UINT64_MAX, TAXI_SHOWN, STYLE_FLOW, true},
-        {phone->moves, phone->first, phone->shows, phone->shown,
-         hidden            ? TAXI_HIDDEN
-         : phone->answered ? TAXI_SHOWN
-                           : TAXI_ABSENT,
+        {phone->moves, phone->first_move, phone->current_move, phone->shown_moves_mask,
+         hidden                ? TAXI_HIDDEN
+         : phone->has_response ? TAXI_SHOWN
+                               : TAXI_ABSENT,
          style, false}};
     bool wide = canvas->columns >= 96;
     const char *labels[] = {wide ? SAY("on the server", "서버가 받은 위치") : SAY("server", "서버"),
@@ -184,29 +185,31 @@ static void draw(struct frame_context *stage, unsigned side, struct canvas *canv
     for (int i = 0; i < 2; i++) {
         struct rect area = {i * (rows + gap), column, rows, canvas->columns - column};
         ui_text(canvas, area.row + rows / 2, 0, 0, STYLE_STRONG, labels[i]);
-        road_draw(stage, canvas, area, &roads[i]);
-        ui_parts_add(canvas, (struct rect){area.row, 0, rows, canvas->columns},
-                     i ? "phone" : "server", (i ? ends.client : ends.server)->name);
+        draw_road(frame, canvas, area, &roads[i]);
+        ui_regions_add(canvas, (struct rect){area.row, 0, rows, canvas->columns},
+                       i ? "phone" : "server", (i ? endpoints.client : endpoints.server)->name);
     }
-    if (canvas->rows > 2 * rows && !hidden && !(stage->bare && stage->sides > 1))
-        footer_draw(stage, side, canvas, &ends, wide ? column : 0);
+    if (canvas->rows > 2 * rows && !hidden && !(frame->undecorated && frame->sides > 1))
+        draw_footer(frame, side, canvas, &endpoints, wide ? column : 0);
 }
 
 /* With one case, a choice is about the share of the updates that the phones show. */
-static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
-    struct endpoints ends;
-    if (stage->now.question->form != QUESTION_CHOICE || !endpoints_find(stage->looks[side], &ends))
+    struct endpoints endpoints;
+    if (frame->current.question->form != QUESTION_CHOICE ||
+        !endpoints_find(frame->looks[side], &endpoints))
         return false;
-    if (stage->sides > 1)
-        return picture_traffic.count(stage, side, tally);
-    int64_t seen = look_number(ends.look, ends.client, "updates_seen");
-    int64_t all = seen + look_number(ends.look, ends.client, "updates_missed");
-    *tally = all ? (struct tally){.known = true,
-                                  .number = (100 * seen + all / 2) / all,
-                                  .words = SAY("% of updates shown", "% (표시된 갱신)")}
-                 : tally_none(SAY("no update yet", "아직 갱신 없음"));
+    if (frame->sides > 1)
+        return picture_traffic.count(frame, side, tally);
+    int64_t seen_count = look_number(endpoints.snapshot, endpoints.client, "updates_seen");
+    int64_t total =
+        seen_count + look_number(endpoints.snapshot, endpoints.client, "updates_missed");
+    *tally = total ? (struct running_count){.known = true,
+                                            .number = (100 * seen_count + total / 2) / total,
+                                            .label = SAY("% of updates shown", "% (표시된 갱신)")}
+                   : running_count_unknown(SAY("no update yet", "아직 갱신 없음"));
     return true;
 }
 
-const struct picture picture_taxi = {.name = "taxi", .draw = draw, .count = count};
+const struct picture picture_taxi = {.name = "taxi", .draw = draw_taxi, .count = count};

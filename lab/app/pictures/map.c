@@ -17,7 +17,7 @@ static void name_draw(struct canvas *canvas, int row, int column, const struct m
     int end = ui_text(canvas, row, column, 0, style | STYLE_BOLD, box->title);
     if (box->state)
         end = ui_text(canvas, row, end, 0, STYLE_BAD, " ×");
-    canvas_spot(canvas, row, column, 1, end - column, spot_part(node->part->name));
+    canvas_spot(canvas, row, column, 1, end - column, spot_part(node->component->name));
 }
 
 /* A narrow box has no room to say that a count is a total, so its border does. */
@@ -27,7 +27,7 @@ static const char *legend_of(const struct map *map, const struct map_node *node,
     for (int i = 0; i < ui_min(UI_BOX_LINES, node->area.rows - 2) && !box->legend; i++)
         if (box->topics[i] == UI_TOPIC_TOTAL && ui_width(box->lines[i]) > columns &&
             box->short_lines[i] && ui_width(box->short_lines[i]) <= columns)
-            return tr(map->stage->model->language, "so far", "누적");
+            return tr(map->frame->model->language, "so far", "누적");
     return box->legend;
 }
 
@@ -36,7 +36,7 @@ static void box_draw(const struct map *map, struct canvas *canvas, const struct 
 {
     const struct ui_box *box = &node->box;
     struct rect area = node->area;
-    int indent = 2 + (canvas->large && area.columns >= node->wish_columns);
+    int indent = 2 + (canvas->large && area.columns >= node->preferred_columns);
     int column = area.column + indent, columns = area.columns - indent - 2;
     ui_box(canvas, area,
            &(struct ui_box){.title = box->title,
@@ -49,7 +49,7 @@ static void box_draw(const struct map *map, struct canvas *canvas, const struct 
     struct ui_meter meter = box->meter;
     if (node->long_label && ui_width(node->long_label) + 10 <= columns)
         meter.label = node->long_label;
-    if (meter.total && (area.rows > 3 || !node->warns))
+    if (meter.total && (area.rows > 3 || !node->has_warning))
         ui_meter(canvas, row++, column, columns - (indent - 2), &meter);
     for (int i = 0; i < UI_BOX_LINES && row < end; i++) {
         const char *line =
@@ -60,9 +60,10 @@ static void box_draw(const struct map *map, struct canvas *canvas, const struct 
 }
 
 /* Counts the components that are not shown, and those of them that are down. */
-static const char *hidden_words(struct map *map, struct map_node **nodes, int count, int columns)
+static const char *hidden_count_text(struct map *map, struct map_node **nodes, int count,
+                                     int columns)
 {
-    enum language language = map->stage->model->language;
+    enum language language = map->frame->model->language;
     int hidden = 0, down = 0;
     for (int i = 0; i < count; i++) {
         hidden += !nodes[i]->area.rows;
@@ -71,17 +72,17 @@ static const char *hidden_words(struct map *map, struct map_node **nodes, int co
     if (!hidden)
         return NULL;
     /* The tier of a component that the snapshot omits is unknown, so no frame can count it. */
-    if (map->framed && map->look->omitted_processes)
+    if (map->framed && map->snapshot->omitted_processes)
         return UI_FIT(columns, tr(language, "and more", "외 다수"), "+");
-    hidden += (int)map->look->omitted_processes;
-    const char *more = frame_context_print(map->stage, tr(language, "+%d more", "외 %d개"), hidden);
+    hidden += (int)map->snapshot->omitted_processes;
+    const char *more = frame_context_print(map->frame, tr(language, "+%d more", "외 %d개"), hidden);
     return UI_FIT(columns,
                   down ? frame_context_print(
-                             map->stage,
+                             map->frame,
                              tr(language, "%s, " UI_BAD("%d down"), "%s, " UI_BAD("%d개 다운")),
                              more, down)
                        : more,
-                  more, frame_context_print(map->stage, "+%d", hidden));
+                  more, frame_context_print(map->frame, "+%d", hidden));
 }
 
 /* Returns the summary of a component that has only one row. */
@@ -93,15 +94,15 @@ static const char *summary_of(struct map *map, const struct map_node *node, int 
         return UI_FIT(columns, box->state);
     const char *line = UI_FIT(columns, box->lines[0], box->short_lines[0]);
     /* Without a frame, nothing else says what these components are. */
-    if (!map->framed && node->part->kind == KIND_SENTINEL &&
-        !look_number(map->look, node->part, "sdown"))
+    if (!map->framed && node->component->kind == KIND_SENTINEL &&
+        !look_number(map->snapshot, node->component, "sdown"))
         return UI_FIT(columns, box->tag, line);
-    if (!map->framed && !node->warns && node->part->kind == KIND_MONITOR)
-        return UI_FIT(columns, box->tag, tr(map->stage->model->language, "monitor", "모니터링"));
-    if (!meter->total || (node->warns && line[0]))
+    if (!map->framed && !node->has_warning && node->component->kind == KIND_MONITOR)
+        return UI_FIT(columns, box->tag, tr(map->frame->model->language, "monitor", "모니터링"));
+    if (!meter->total || (node->has_warning && line[0]))
         return line;
     enum style style = meter->style ? STYLE_FLOW : ui_utilization_style(meter->used, meter->total);
-    return UI_FIT(columns, frame_context_print(map->stage, "%s " UI_STYLED("%s"), meter->label,
+    return UI_FIT(columns, frame_context_print(map->frame, "%s " UI_STYLED("%s"), meter->label,
                                                UI_LETTER(style == STYLE_FLOW ? STYLE_TEXT : style),
                                                meter->hidden ? UI_HIDDEN : meter->value));
 }
@@ -110,17 +111,17 @@ static void group_draw(struct map *map, struct canvas *canvas, const struct map_
 {
     bool one_kind = true;
     for (int i = 1; i < group->count; i++)
-        one_kind = one_kind && group->nodes[i]->part->kind == group->nodes[0]->part->kind;
+        one_kind = one_kind && group->nodes[i]->component->kind == group->nodes[0]->component->kind;
     if (map->framed && !group->box_rows)
         ui_frame(canvas, group->area, 0,
                  &(struct ui_frame){.tag = one_kind ? group->nodes[0]->box.tag : NULL,
-                                    .legend = hidden_words(map, group->nodes, group->count,
-                                                           group->area.columns - 5)});
+                                    .legend = hidden_count_text(map, group->nodes, group->count,
+                                                                group->area.columns - 5)});
     for (int i = 0; i < group->count; i++) {
         struct map_node *node = group->nodes[i];
         struct rect area = node->area;
-        ui_parts_edit(canvas, &node->box);
-        ui_parts_add_box(canvas, area, &node->box);
+        ui_regions_edit_box(canvas, &node->box);
+        ui_regions_add_box(canvas, area, &node->box);
         if (area.rows > 1) {
             box_draw(map, canvas, node);
         } else if (area.rows == 1) {
@@ -130,60 +131,60 @@ static void group_draw(struct map *map, struct canvas *canvas, const struct map_
                      summary_of(map, node, area.columns - name_width(node) - 1));
         }
         canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
-                    spot_part(node->part->name));
+                    spot_part(node->component->name));
     }
 }
 
 /* Places the `kept_count` most urgent names like words in a paragraph, and returns whether they
  * fit. */
-static bool names_place(struct map *map, struct canvas *canvas, int kept, bool draw)
+static bool place_names(struct map *map, struct canvas *canvas, int kept_count, bool should_draw)
 {
-    int row = 0, column = 0, more = kept < map->count ? 4 : 0;
+    int row = 0, column = 0, more = kept_count < map->count ? 4 : 0;
     for (int i = 0; i <= map->count; i++) {
-        if (i < map->count && !map_is_kept(map->order, map->count, i, kept))
+        if (i < map->count && !map_is_among_most_urgent(map->order, map->count, i, kept_count))
             continue;
         int width = i < map->count ? name_width(map->order[i]) : more;
         if (width && column && column + width > canvas->columns)
             row++, column = 0;
         if (row >= canvas->rows || width > canvas->columns)
             return false;
-        if (draw && i < map->count)
+        if (should_draw && i < map->count)
             name_draw(canvas, row, column, map->order[i]);
-        else if (draw && more)
+        else if (should_draw && more)
             ui_printf(canvas, row, column, 0, STYLE_MUTED, "+%d",
-                      map->count - kept + (int)map->look->omitted_processes);
+                      map->count - kept_count + (int)map->snapshot->omitted_processes);
         column += width + 2;
     }
     return true;
 }
 
-static void map_paint(struct map *map, struct canvas *canvas)
+static void paint_map(struct map *map, struct canvas *canvas)
 {
     if (map->names_only) {
-        int kept = ui_min(map->count, canvas->rows * canvas->columns / 3);
-        while (kept > 0 && !names_place(map, canvas, kept, false))
-            kept--;
-        names_place(map, canvas, kept, true);
+        int kept_count = ui_min(map->count, canvas->rows * canvas->columns / 3);
+        while (kept_count > 0 && !place_names(map, canvas, kept_count, false))
+            kept_count--;
+        place_names(map, canvas, kept_count, true);
         return;
     }
     map_wires_annotate(map);
     for (int i = 0; i < map->group_count; i++)
         group_draw(map, canvas, &map->groups[i]);
     map_wires_draw(map, canvas);
-    if (!map->framed && map->hidden && canvas->rows > 1)
+    if (!map->framed && map->hidden_count && canvas->rows > 1)
         ui_text(canvas, canvas->rows - 1, map->groups[0].area.column, 0, STYLE_MUTED,
-                hidden_words(map, map->order, map->count,
-                             canvas->columns - map->groups[0].area.column));
+                hidden_count_text(map, map->order, map->count,
+                                  canvas->columns - map->groups[0].area.column));
 }
 
-static struct map *map_take(struct frame_context *frame, int columns, int max_rows,
-                            const struct map_options *options)
+static struct map *build_map(struct frame_context *frame, int columns, int max_rows,
+                             const struct map_options *options)
 {
     static struct map map; /* It is too large for the web page's stack. */
-    map.stage = frame;
-    map.look = frame->looks[options->side];
+    map.frame = frame;
+    map.snapshot = frame->looks[options->side];
     map.options = options;
-    map_nodes_take(&map);
+    map_build_nodes(&map);
     map_layout(&map, columns, ui_max(0, max_rows));
     return &map;
 }
@@ -192,7 +193,7 @@ int map_height(struct frame_context *frame, int columns, int max_rows,
                const struct map_options *options)
 {
     size_t used = frame->used;
-    int rows = map_take(frame, columns, max_rows, options)->rows;
+    int rows = build_map(frame, columns, max_rows, options)->rows;
     frame_context_rewind(frame, used);
     return rows;
 }
@@ -201,13 +202,13 @@ void map_show(struct frame_context *frame, struct canvas *canvas, struct rect ar
               const struct map_options *options)
 {
     size_t used = frame->used;
-    struct canvas part;
-    struct map *map = map_take(frame, area.columns, area.rows, options);
+    struct canvas subcanvas;
+    struct map *map = build_map(frame, area.columns, area.rows, options);
     area.row += (area.rows - map->rows) / 2;
     area.rows = map->rows;
-    if (ui_part_begin(&part, canvas, area)) {
-        map_paint(map, &part);
-        ui_part_end(&part, canvas, area);
+    if (ui_part_begin(&subcanvas, canvas, area)) {
+        paint_map(map, &subcanvas);
+        ui_part_end(&subcanvas, canvas, area);
     }
     if (!canvas->parts) /* The recorded callout areas still point to the frame's strings. */
         frame_context_rewind(frame, used);

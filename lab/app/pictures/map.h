@@ -18,9 +18,9 @@ struct map_marks {
 
 /* How much of a component the user may see. */
 enum map_knowledge {
-    MAP_KNOWN,
+    MAP_VISIBLE,
     MAP_NAME_ONLY, /* Its box has only its name and kind, and its wires show no state. */
-    MAP_UNKNOWN    /* It is left out. */
+    MAP_HIDDEN     /* It is left out. */
 };
 
 /* A zeroed struct shows everything and selects nothing. */
@@ -31,7 +31,8 @@ struct map_options {
     /* Each box shows its main setting, and omits what the status bar or other boxes already say. */
     bool is_concise;
     const struct map_marks *marks;
-    bool (*is_spof)(const struct frame_context *frame, const struct part *part); /* May be NULL. */
+    bool (*is_spof)(const struct frame_context *frame,
+                    const struct part *component); /* May be NULL. */
     enum map_knowledge (*knowledge)(void *user, const struct part *part);
     /* May change a box before it is laid out.  Its strings must last, as frame_context_print's do.
      */
@@ -43,7 +44,7 @@ struct map_options {
 /* Draws the system into any area.  A click on a component is a SPOT_PART. */
 void map_show(struct frame_context *frame, struct canvas *canvas, struct rect area,
               const struct map_options *options);
-/* Returns the rows that map_draw uses of an area with `columns` and `max_rows`. Faults and
+/* Returns the rows that map_show uses of an area with `columns` and `max_rows`. Faults and
  * changing numbers do not change it. */
 int map_height(struct frame_context *frame, int columns, int max_rows,
                const struct map_options *options);

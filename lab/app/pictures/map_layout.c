@@ -11,13 +11,13 @@ enum { MIN_WIRE = 3, MAX_LINES = 3, WITHOUT_CLIENTS = 16 /* Extends enum topolog
 
 struct map_node *map_node_of(struct map *map, uint32_t id)
 {
-    const struct part *part = look_part_id(map->look, id);
-    struct map_node *node = part ? &map->nodes[part - map->look->parts] : NULL;
-    return node && node->part ? node : NULL;
+    const struct part *component = look_part_id(map->snapshot, id);
+    struct map_node *node = component ? &map->nodes[component - map->snapshot->parts] : NULL;
+    return node && node->component ? node : NULL;
 }
 
 /* Among equally urgent nodes the selection's neighbors win, so that a long list scrolls. */
-bool map_is_kept(struct map_node *const *nodes, int count, int index, int kept)
+bool map_is_among_most_urgent(struct map_node *const *nodes, int count, int index, int kept_count)
 {
     int center = 0, ahead = 0;
     for (int i = 0; i < count; i++)
@@ -27,40 +27,41 @@ bool map_is_kept(struct map_node *const *nodes, int count, int index, int kept)
         int more_urgent = nodes[i]->urgency - nodes[index]->urgency;
         ahead += more_urgent ? more_urgent > 0 : nearer ? nearer > 0 : i < index;
     }
-    return ahead < kept;
+    return ahead < kept_count;
 }
 
 /* Returns the number of clients that it left out. */
-static int groups_take(struct map *map, unsigned folds)
+static int build_groups(struct map *map, unsigned folds)
 {
     static struct topology topology;
     bool skipped[LOOK_PARTS];
-    int all = 0;
+    int total = 0;
     map->folds = folds;
-    for (uint32_t i = 0; i < map->look->part_count; i++) {
+    for (uint32_t i = 0; i < map->snapshot->part_count; i++) {
         const struct map_node *node = &map->nodes[i];
-        skipped[i] = !node->part || (folds & WITHOUT_CLIENTS && part_is_user(node->part) &&
-                                     !node->candidate && !node->box.selected);
-        all += node->part != NULL;
+        skipped[i] =
+            !node->component || (folds & WITHOUT_CLIENTS && part_is_user(node->component) &&
+                                 !node->candidate && !node->box.selected);
+        total += node->component != NULL;
         map->nodes[i].area = (struct rect){0};
     }
-    topology_take(&topology, map->look, folds, skipped);
+    topology_build(&topology, map->snapshot, folds, skipped);
     map->count = topology.count, map->lanes = topology.lanes, map->tiers = topology.tiers;
     map->group_count = 0;
     for (int i = 0; i < map->count; i++) {
         struct map_node *node = map->order[i] =
-            &map->nodes[topology.nodes[i].part - map->look->parts];
+            &map->nodes[topology.nodes[i].component - map->snapshot->parts];
         node->lane = topology.nodes[i].lane, node->tier = topology.nodes[i].tier;
         if (i == 0 || map->order[i - 1]->lane != node->lane ||
             map->order[i - 1]->tier != node->tier)
             map->groups[map->group_count++] = (struct map_group){.nodes = &map->order[i]};
         map->groups[map->group_count - 1].count++;
     }
-    return all - map->count;
+    return total - map->count;
 }
 
 /* Hands out one unit at a time, so that all entries approach their preferred sizes evenly. */
-static void grow(int *sizes, const int *preferred, int count, int *spare)
+static void grow_sizes(int *sizes, const int *preferred, int count, int *spare)
 {
     for (int before = -1; *spare > 0 && *spare != before;) {
         before = *spare;
@@ -86,11 +87,12 @@ static int distribute_map_columns(struct map *map, int columns)
             const struct map_node *node = group->nodes[i];
             int name = ui_width(node->box.title), at = 2 * node->tier;
             sizes[at] = ui_max(sizes[at], map->framed ? ui_max(name + 6, 13) : name + 2);
-            preferred[at] = ui_max(preferred[at], map->framed ? node->wish_columns : name + 13);
+            preferred[at] =
+                ui_max(preferred[at], map->framed ? node->preferred_columns : name + 13);
             if (group->count > 1 && at > 0) /* Its wires branch. */
                 preferred[at - 1] = 7;
             else if (at > 0 && group > map->groups && group[-1].count > 1 &&
-                     node->part->family == node->part->id)
+                     node->component->family == node->component->id)
                 preferred[at - 1] = ui_max(preferred[at - 1], 6); /* They merge. */
         }
     for (int i = 0; i < count; i++)
@@ -101,7 +103,7 @@ static int distribute_map_columns(struct map *map, int columns)
     for (size_t round = 0; round < sizeof limits / sizeof *limits; round++) {
         for (int i = 0; i < count; i++)
             preferred[i] = ui_max(preferred[i], limits[round][i % 2]);
-        grow(sizes, preferred, count, &spare);
+        grow_sizes(sizes, preferred, count, &spare);
     }
     for (int i = 0; i < map->tiers; i++) {
         map->columns[i] = sizes[2 * i];
@@ -120,7 +122,8 @@ static int distribute_map_columns(struct map *map, int columns)
 
 /* Sets each lane's preferred height to `rows_each` rows per component of its longest tier plus
  * `extra`, and returns the sum. */
-static int compute_preferred_lane_rows(const struct map *map, int each, int extra, int *preferred)
+static int compute_preferred_lane_rows(const struct map *map, int rows_each, int extra,
+                                       int *preferred)
 {
     int sum = 0;
     for (int i = 0; i < map->lanes; i++)
@@ -128,7 +131,7 @@ static int compute_preferred_lane_rows(const struct map *map, int each, int extr
     for (const struct map_group *group = map->groups; group < map->groups + map->group_count;
          group++) {
         int *lane_rows = &preferred[group->nodes[0]->lane];
-        *lane_rows = ui_max(*lane_rows, group->count * each + extra);
+        *lane_rows = ui_max(*lane_rows, group->count * rows_each + extra);
     }
     for (int i = 0; i < map->lanes; i++)
         sum += preferred[i];
@@ -136,14 +139,14 @@ static int compute_preferred_lane_rows(const struct map *map, int each, int extr
 }
 
 /* Gives one row to each of the lanes that have the most urgent components. */
-static void lanes_keep(const struct map *map, int *lanes, int *spare)
+static void keep_urgent_lanes(const struct map *map, int *lanes, int *spare)
 {
     struct map_node *leaders[LOOK_PARTS];
     for (int i = map->count - 1, lane = -1; i >= 0; lane = map->order[i--]->lane)
         if (map->order[i]->lane != lane || map->order[i]->urgency >= leaders[lane]->urgency)
             leaders[map->order[i]->lane] = map->order[i];
     for (int i = 0; i < map->lanes; i++)
-        lanes[i] = map_is_kept(leaders, map->lanes, i, *spare);
+        lanes[i] = map_is_among_most_urgent(leaders, map->lanes, i, *spare);
     *spare = ui_max(0, *spare - map->lanes);
 }
 
@@ -155,8 +158,8 @@ static int distribute_lane_rows(const struct map *map, int rows, int *lanes, int
         int preferred_total = compute_preferred_lane_rows(map, 1, 0, preferred);
         spare =
             rows - (preferred_total > rows && rows > 1); /* The last row counts the hidden ones. */
-        lanes_keep(map, lanes, &spare);
-        grow(lanes, preferred, map->lanes, &spare);
+        keep_urgent_lanes(map, lanes, &spare);
+        grow_sizes(lanes, preferred, map->lanes, &spare);
         return preferred_total + map->lanes - 1 <= rows;
     }
     for (*box_rows = MAX_LINES + 2; *box_rows >= 4; --*box_rows)
@@ -170,49 +173,51 @@ static int distribute_lane_rows(const struct map *map, int rows, int *lanes, int
     static const int steps[][2] = {{1, 2}, {3, 0}, {4, 0}};
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         compute_preferred_lane_rows(map, steps[i][0], steps[i][1], preferred);
-        grow(lanes, preferred, map->lanes, &spare);
+        grow_sizes(lanes, preferred, map->lanes, &spare);
     }
     return 0;
 }
 
 /* Returns the group's detail: 10 for each line of each box up to two, and 5 for each row. */
-static int group_size(const struct map *map, struct map_group *group, int rows, int box_rows)
+static int size_group(const struct map *map, struct map_group *group, int rows, int box_rows)
 {
-    int each = map->framed ? ui_min(rows / group->count, box_rows) : 0, frame = 2 * map->framed;
-    if (each < 3) {
-        group->shown = ui_min(group->count, rows - frame);
-        group->area.rows = group->shown + frame;
-        return 5 * group->shown;
+    int rows_each = map->framed ? ui_min(rows / group->count, box_rows) : 0,
+        frame = 2 * map->framed;
+    if (rows_each < 3) {
+        group->visible_count = ui_min(group->count, rows - frame);
+        group->area.rows = group->visible_count + frame;
+        return 5 * group->visible_count;
     }
-    group->box_rows = each;
-    group->gap = (each + 1) * group->count - 1 <= rows;
-    group->shown = group->count;
-    group->area.rows = (each + group->gap) * group->count - group->gap;
-    return 10 * ui_min(each - 2, 2) * group->count;
+    group->box_rows = rows_each;
+    group->gap = (rows_each + 1) * group->count - 1 <= rows;
+    group->visible_count = group->count;
+    group->area.rows = (rows_each + group->gap) * group->count - group->gap;
+    return 10 * ui_min(rows_each - 2, 2) * group->count;
 }
 
 /* Returns the mean row of the wires that lead to the group, or else `fallback`. */
 static int callers_row(struct map *map, const struct map_group *group, int fallback)
 {
     int sum = 0, count = 0;
-    for (uint32_t i = 0; i < map->look->call_count; i++) {
-        const struct map_node *to = map_node_of(map, map->look->calls[i].to),
+    for (uint32_t i = 0; i < map->snapshot->call_count; i++) {
+        const struct map_node *to = map_node_of(map, map->snapshot->calls[i].to),
                               *first = group->nodes[0];
-        const struct map_node *from = map_node_of(map, map->look->calls[i].from);
+        const struct map_node *from = map_node_of(map, map->snapshot->calls[i].from);
         if (to && from && from->area.rows && to->lane == first->lane && to->tier == first->tier &&
             from->tier == to->tier - 1)
             sum += from->wire_row, count++;
     }
     for (int i = 0; count == 0 && i < map->count; i++) /* A promoted replica has no wire. */
-        if (map->order[i]->part->id == group->nodes[0]->part->family && map->order[i]->area.rows)
+        if (map->order[i]->component->id == group->nodes[0]->component->family &&
+            map->order[i]->area.rows)
             return map->order[i]->wire_row;
     return count ? sum / count : fallback;
 }
 
-static void group_place(struct map *map, struct map_group *group, int top, int rows)
+static void place_group(struct map *map, struct map_group *group, int top, int rows)
 {
     struct rect *area = &group->area;
-    int middle = (area->rows - 1) / 2, each = group->box_rows;
+    int middle = (area->rows - 1) / 2, rows_each = group->box_rows;
     int row = callers_row(map, group, top + (rows - 1) / 2) - middle;
     if (map->folds & FOLD_CLIENT && group->count > 1) /* The stacks line up with the client's. */
         row = top;
@@ -220,10 +225,10 @@ static void group_place(struct map *map, struct map_group *group, int top, int r
     for (int i = 0; i < group->count; i++) {
         struct map_node *node = group->nodes[i];
         int inset = 2 * map->framed;
-        if (each)
-            node->area =
-                (struct rect){row + i * (each + group->gap), area->column, each, area->columns};
-        else if (map_is_kept(group->nodes, group->count, i, group->shown))
+        if (rows_each)
+            node->area = (struct rect){row + i * (rows_each + group->gap), area->column, rows_each,
+                                       area->columns};
+        else if (map_is_among_most_urgent(group->nodes, group->count, i, group->visible_count))
             node->area = (struct rect){map->framed + row++, area->column + inset, 1,
                                        area->columns - 2 * inset};
         node->wire_row = node->area.row + (node->area.rows - 1) / 2;
@@ -231,44 +236,45 @@ static void group_place(struct map *map, struct map_group *group, int top, int r
 }
 
 /* Returns the mean detail of the components, or -1 if the lanes do not fit. */
-static int distribute_map_rows(struct map *map, int max_rows, bool place)
+static int distribute_map_rows(struct map *map, int max_rows, bool should_place)
 {
     int lanes[LOOK_PARTS], used[LOOK_PARTS] = {0}, box_rows = 0, detail = 0;
     int gap = distribute_lane_rows(map, max_rows, lanes, &box_rows);
     if (gap < 0)
         return -1;
-    map->rows = map->hidden = 0;
+    map->rows = map->hidden_count = 0;
     struct map_group *end = map->groups + map->group_count;
     for (struct map_group *group = map->groups; group < end; group++) {
         int lane = group->nodes[0]->lane;
-        detail += group_size(map, group, lanes[lane], box_rows);
+        detail += size_group(map, group, lanes[lane], box_rows);
         used[lane] = ui_max(used[lane], group->area.rows);
-        map->hidden += group->count - group->shown;
+        map->hidden_count += group->count - group->visible_count;
     }
     for (struct map_group *group = map->groups; group < end; group++) {
         int lane = group->nodes[0]->lane;
-        if (place)
-            group_place(map, group, map->rows, used[lane]);
+        if (should_place)
+            place_group(map, group, map->rows, used[lane]);
         if (group + 1 == end || group[1].nodes[0]->lane != lane)
             map->rows += used[lane] + (group + 1 < end ? gap : 0);
     }
-    map->rows = ui_min(max_rows, map->rows + (!map->framed && map->hidden));
+    map->rows = ui_min(max_rows, map->rows + (!map->framed && map->hidden_count));
     return detail / map->count;
 }
 
 /* --- Choosing an arrangement ------------------------------------------------------------------ */
 
 /* Returns a score, which is 0 for an arrangement that does not fit. */
-static int arrange(struct map *map, unsigned folds, int columns, int max_rows, bool place)
+static int try_arrangement(struct map *map, unsigned folds, int columns, int max_rows,
+                           bool should_place)
 {
-    int skipped = groups_take(map, folds);
+    int skipped = build_groups(map, folds);
     int width = map->count && skipped <= 2 ? distribute_map_columns(map, columns) : 0;
-    int detail = width ? distribute_map_rows(map, max_rows, place) : -1;
+    int detail = width ? distribute_map_rows(map, max_rows, should_place) : -1;
     if (detail < 0 || (folds & FOLD_ALL && !map->groups[0].box_rows) ||
         (folds & FOLD_CLIENT && !map->groups[0].box_rows))
         return 0;
     int score = 200 + 2 * detail + width + 15 * map->framed;
-    score -= map->hidden ? 40 + 60 * map->hidden / map->count : 0;
+    score -= map->hidden_count ? 40 + 60 * map->hidden_count / map->count : 0;
     return score - (folds & WITHOUT_CLIENTS ? 45 : 0) - (folds & FOLD_ALL ? 25 : 0) -
            (folds & FOLD_CLIENT ? 4 : 0) - (folds & FOLD_REPLICAS ? 3 : 0);
 }
@@ -290,13 +296,13 @@ void map_layout(struct map *map, int columns, int max_rows)
     int best_score = 0;
     for (size_t i = 0; i < 2 * count; i++) {
         map->framed = i < count;
-        int score = arrange(map, choices[i % count], columns, max_rows, false);
-        if (score > best_score && !(map->options->marks && map->hidden))
+        int score = try_arrangement(map, choices[i % count], columns, max_rows, false);
+        if (score > best_score && !(map->options->marks && map->hidden_count))
             best = i, best_score = score;
     }
     map->framed = best < count;
     map->names_only = best_score == 0;
-    arrange(map, choices[best % count], columns, max_rows, !map->names_only);
+    try_arrangement(map, choices[best % count], columns, max_rows, !map->names_only);
     if (map->names_only)
         map->rows = map->count ? max_rows : 0;
 }

@@ -7,13 +7,13 @@
 #include "lab/app/view/blocked_components.h"
 
 struct map_node {
-    const struct part *part;
+    const struct part *component;
     struct ui_box box;      /* Its meter is drawn above its lines. */
     const char *long_label; /* Replaces the meter's label in a wide box. */
     int urgency;            /* If not every component fits, the most urgent ones are shown. */
-    int wish_columns;
+    int preferred_columns;
     bool candidate, name_only, active;
-    bool warns; /* Its first line is a warning. */
+    bool has_warning; /* Its first line is a warning. */
     int lane, tier;
     struct rect area; /* Its box or its row; empty if it is not shown. */
     int wire_row;
@@ -22,14 +22,14 @@ struct map_node {
 /* The components of one tier in one lane. */
 struct map_group {
     struct map_node **nodes;
-    int count, shown;
+    int count, visible_count;
     int box_rows, gap; /* `box_rows` is 0 if each component has only a row. */
     struct rect area;
 };
 
 struct map {
-    struct frame_context *stage;
-    const struct look *look;
+    struct frame_context *frame;
+    const struct look *snapshot;
     const struct map_options *options;
     /* Indexed like the snapshot's components. A host's node has no component. */
     struct map_node nodes[LOOK_PARTS];
@@ -38,7 +38,7 @@ struct map {
     int count, group_count, lanes, tiers;
     int columns[LOOK_PARTS],
         wires[LOOK_PARTS]; /* The widths of each tier and of the gap after it. */
-    int rows, hidden;
+    int rows, hidden_count;
     unsigned folds;
     bool framed;
     bool names_only; /* The tiers do not fit side by side, so the names form a paragraph. */
@@ -46,9 +46,9 @@ struct map {
 
 /* A box that is being filled. */
 struct map_box {
-    struct frame_context *stage;
-    const struct look *look;
-    const struct part *part;
+    struct frame_context *frame;
+    const struct look *snapshot;
+    const struct part *component;
     struct map_node *node;
     enum language language;
     bool is_concise; /* As in struct map_options. */
@@ -56,18 +56,18 @@ struct map_box {
 
 /* Adds the box's state, its meter and its lines. */
 void map_box_fill(const struct map_box *box, const struct map_options *options,
-                  const struct needs *needs);
+                  const struct needs *dependencies);
 
-int map_count_clients(const struct look *look);
+int map_count_clients(const struct look *snapshot);
 /* Returns the component that the box's component replicates, or NULL. */
 const struct part *map_find_primary(const struct map_box *box);
 
 /* Fills `nodes` from the first three members of the map. */
-void map_nodes_take(struct map *map);
+void map_build_nodes(struct map *map);
 /* Chooses the arrangement that shows the most, and places the components in it. */
 void map_layout(struct map *map, int columns, int max_rows);
 /* Whether the node is one of the `kept_count` most urgent ones. */
-bool map_is_kept(struct map_node *const *nodes, int count, int index, int kept);
+bool map_is_among_most_urgent(struct map_node *const *nodes, int count, int index, int kept_count);
 /* NULL if the component is not in the diagram. */
 struct map_node *map_node_of(struct map *map, uint32_t id);
 
@@ -76,15 +76,15 @@ void map_wires_annotate(struct map *map);
 void map_wires_draw(struct map *map, struct canvas *canvas);
 
 /* Adds a line in which `value` replaces the # (map_lines.c). */
-void map_line_add(const struct map_box *box, enum style style, const char *value, const char *words,
-                  const char *short_words);
+void map_add_line(const struct map_box *box, enum style style, const char *value,
+                  const char *format, const char *short_format);
 /* The same for a line that screens may want to hide or replace, such as a rate. */
-void map_topic_add(const struct map_box *box, enum ui_topic topic, enum style style,
-                   const char *value, const char *words, const char *short_words);
+void map_add_topic_line(const struct map_box *box, enum ui_topic topic, enum style style,
+                        const char *value, const char *format, const char *short_format);
 /* Adds either the warnings or the other lines that come straight from a metric. */
-void map_metrics_add(const struct map_box *box, bool warnings);
+void map_add_metric_lines(const struct map_box *box, bool warnings);
 /* Adds the setting that matters most, such as the persistence mode (map_settings.c). */
 void map_add_main_setting(const struct map_box *box);
-const char *map_value_words(const struct map_box *box, const struct value *value);
+const char *map_format_value(const struct map_box *box, const struct value *value);
 
 #endif

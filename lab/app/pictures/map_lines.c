@@ -9,20 +9,21 @@
 /* --- Lines ------------------------------------------------------------------------------------ */
 
 /* Replaces the # in `format` with the value, or else styles the whole text. */
-static const char *with_value(const struct map_box *box, const char *words, enum style style,
-                              const char *value)
+static const char *format_line(const struct map_box *box, const char *format, enum style style,
+                               const char *value)
 {
-    const char *marker = words ? strchr(words, '#') : NULL;
+    const char *marker = format ? strchr(format, '#') : NULL;
     if (!marker)
-        return words ? frame_context_print(box->stage, UI_STYLED("%s"), UI_LETTER(style), words)
-                     : NULL;
+        return format ? frame_context_print(box->frame, UI_STYLED("%s"), UI_LETTER(style), format)
+                      : NULL;
     const char *rest = marker + 1;
     int noun = rest[0] == ' ' ? 1 + (int)strcspn(rest + 1, " /") : 0; /* "1 key" has no s. */
     bool singular = strcmp(value, "1") == 0 && noun && rest[noun - 1] == 's';
     bool ends_in_y = singular && noun > 3 && strncmp(rest + noun - 3, "ies", 3) == 0;
-    return frame_context_print(box->stage, "%.*s" UI_STYLED("%s") "%.*s%s%s", (int)(marker - words),
-                               words, UI_LETTER(style), value, noun - (ends_in_y ? 3 : singular),
-                               rest, ends_in_y ? "y" : "", rest + noun);
+    return frame_context_print(box->frame, "%.*s" UI_STYLED("%s") "%.*s%s%s",
+                               (int)(marker - format), format, UI_LETTER(style), value,
+                               noun - (ends_in_y ? 3 : singular), rest, ends_in_y ? "y" : "",
+                               rest + noun);
 }
 
 static int line_count(const struct ui_box *box)
@@ -33,24 +34,24 @@ static int line_count(const struct ui_box *box)
     return count;
 }
 
-void map_topic_add(const struct map_box *box, enum ui_topic topic, enum style style,
-                   const char *value, const char *words, const char *short_words)
+void map_add_topic_line(const struct map_box *box, enum ui_topic topic, enum style style,
+                        const char *value, const char *format, const char *short_format)
 {
     struct ui_box *to = &box->node->box;
     int at = line_count(to);
     if (at == UI_BOX_LINES)
         return;
     to->topics[at] = topic;
-    to->lines[at] = with_value(box, words, style, value);
-    to->short_lines[at] = with_value(box, short_words, style, value);
+    to->lines[at] = format_line(box, format, style, value);
+    to->short_lines[at] = format_line(box, short_format, style, value);
     if (at == 0)
-        box->node->warns = style == STYLE_WARN || style == STYLE_BAD;
+        box->node->has_warning = style == STYLE_WARN || style == STYLE_BAD;
 }
 
-void map_line_add(const struct map_box *box, enum style style, const char *value, const char *words,
-                  const char *short_words)
+void map_add_line(const struct map_box *box, enum style style, const char *value,
+                  const char *format, const char *short_format)
 {
-    map_topic_add(box, UI_TOPIC_OTHER, style, value, words, short_words);
+    map_add_topic_line(box, UI_TOPIC_OTHER, style, value, format, short_format);
 }
 
 /* --- Facts that come directly from a metric --------------------------------------------------- */
@@ -59,12 +60,12 @@ void map_line_add(const struct map_box *box, enum style style, const char *value
 #define SQL      KIND_POSTGRES /* This also covers MySQL and MariaDB. */
 
 /* A fact appears once its value reaches `min`. Warnings come before a box's other lines. */
-static const struct fact_row {
+static const struct fact_definition {
     enum kind_id kind;
     const char *metric; /* With a leading /, it is a counter's growth per second. */
     enum style style;
     int64_t min;
-    const char *words[LANGUAGES], *short_words[LANGUAGES];
+    const char *format[LANGUAGES], *short_format[LANGUAGES];
 } facts[] = {
     {KIND_SERVER, "oom", STYLE_BAD, 1, {"OutOfMemoryError", "OutOfMemoryError"}, {"OOM", "OOM"}},
     {KIND_SERVER,
@@ -189,17 +190,17 @@ static const struct fact_row {
 };
 
 /* A duration has three digits, as in the status bar. */
-const char *map_value_words(const struct map_box *box, const struct value *value)
+const char *map_format_value(const struct map_box *box, const struct value *value)
 {
     double ms = (double)value->number / (double)MS_NS;
     if (value->unit == UNIT_DURATION && ms >= 0.1 && ms < 999000)
         return ms < 999.5
-                   ? frame_context_print(box->stage, "%.*f ms", (ms < 9.995) + (ms < 99.95), ms)
-                   : frame_context_print(box->stage, tr(box->language, "%.3g s", "%.3g초"),
+                   ? frame_context_print(box->frame, "%.*f ms", (ms < 9.995) + (ms < 99.95), ms)
+                   : frame_context_print(box->frame, tr(box->language, "%.3g s", "%.3g초"),
                                          ms / 1000);
     return value->unit == UNIT_DURATION || value->unit == UNIT_SIZE
-               ? frame_context_value(box->stage, value->unit, value->number)
-               : frame_context_count(box->stage, value->number);
+               ? frame_context_value(box->frame, value->unit, value->number)
+               : frame_context_count(box->frame, value->number);
 }
 
 static enum ui_topic metric_topic(const struct kind *kind, const char *name)
@@ -212,122 +213,126 @@ static enum ui_topic metric_topic(const struct kind *kind, const char *name)
 }
 
 /* Lets Fix compare a red or amber count. */
-static void amount_add(const struct map_box *box, const struct fact_row *fact, const char *line,
-                       int64_t count)
+static void record_amount(const struct map_box *box, const struct fact_definition *fact,
+                          const char *line, int64_t count)
 {
-    const char *words = fact->words[box->language], *marker = strchr(words, '#');
-    if (!box->stage->bare || !marker || (fact->style != STYLE_WARN && fact->style != STYLE_BAD))
+    const char *words = fact->format[box->language], *marker = strchr(words, '#');
+    if (!box->frame->undecorated || !marker ||
+        (fact->style != STYLE_WARN && fact->style != STYLE_BAD))
         return;
     const char *format =
-        frame_context_print(box->stage, "%.*s%%s%s", (int)(marker - words), words, marker + 1);
+        frame_context_print(box->frame, "%.*s%%s%s", (int)(marker - words), words, marker + 1);
     frame_context_amount_add(
-        box->stage, &(struct amount){line, fact->metric, format, count, fact->style, true});
+        box->frame, &(struct amount){line, fact->metric, format, count, fact->style, true});
 }
 
 /* Whether the server's CPU is saturated while another server's is not. */
 static bool is_hot_spot(const struct map_box *box)
 {
-    const struct look *look = box->look;
-    bool is_saturated = false, has_idler_peer = false;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+    const struct look *snapshot = box->snapshot;
+    bool is_saturated = false, has_unsaturated_peer = false;
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
         const struct part *host =
-            part->kind == KIND_SERVER ? look_part_id(look, part->machine) : NULL;
+            component->kind == KIND_SERVER ? look_part_id(snapshot, component->machine) : NULL;
         const bool is_busy =
             host && ui_utilization_style(host->percent[RESOURCE_CPU], 100) == STYLE_BAD;
-        is_saturated |= is_busy && part == box->part;
-        has_idler_peer |= host && !is_busy && part->up;
+        is_saturated |= is_busy && component == box->component;
+        has_unsaturated_peer |= host && !is_busy && component->up;
     }
-    return is_saturated && has_idler_peer && !look->status.hidden[STATUS_CAPACITY];
+    return is_saturated && has_unsaturated_peer && !snapshot->status.hidden[STATUS_CAPACITY];
 }
 
-static void fact_add(const struct map_box *box, const struct fact_row *fact)
+static void add_fact(const struct map_box *box, const struct fact_definition *fact)
 {
     const char *value = UI_HIDDEN;
     enum ui_topic topic = UI_TOPIC_RATE;
     int64_t count = 0;
     if (fact->metric[0] == '/') {
         struct track track;
-        if (!track_named(box->look, box->part, fact->metric + 1, &track) || !track.known ||
-            track.now < fact->min)
+        if (!track_named(box->snapshot, box->component, fact->metric + 1, &track) || !track.known ||
+            track.current < fact->min)
             return;
-        count = track.now;
-        value = frame_context_count(box->stage, count);
+        count = track.current;
+        value = frame_context_count(box->frame, count);
     } else {
-        const struct figure *figure = look_figure_of(box->look, box->part, fact->metric);
+        const struct figure *figure = look_figure_of(box->snapshot, box->component, fact->metric);
         if (!figure || !figure->known ||
             (figure->hidden ? fact->min > 0 : figure->value.number < fact->min))
             return;
-        if (fact->kind == KIND_SERVER && box->look->now_ns == 0 && fact->style == STYLE_BAD)
+        if (fact->kind == KIND_SERVER && box->snapshot->now_ns == 0 && fact->style == STYLE_BAD)
             return; /* It has had no time to subscribe. */
-        topic = metric_topic(catalog[box->part->kind], fact->metric);
+        topic = metric_topic(catalog[box->component->kind], fact->metric);
         count = !figure->hidden && figure->value.unit == UNIT_COUNT ? figure->value.number : 0;
         if (!figure->hidden)
-            value = map_value_words(box, &figure->value);
+            value = map_format_value(box, &figure->value);
     }
     int at = line_count(&box->node->box);
-    map_topic_add(box,
-                  fact->style == STYLE_BAD && fact->kind == KIND_CLIENT ? UI_TOPIC_TOTAL : topic,
-                  fact->style, value, fact->words[box->language], fact->short_words[box->language]);
+    map_add_topic_line(
+        box, fact->style == STYLE_BAD && fact->kind == KIND_CLIENT ? UI_TOPIC_TOTAL : topic,
+        fact->style, value, fact->format[box->language], fact->short_format[box->language]);
     /* With one row each, the reader compares the servers' CPU, which also explains this queue. */
     if (at == 0 && strcmp(fact->metric, "queued") == 0 && is_hot_spot(box))
-        box->node->warns = false;
+        box->node->has_warning = false;
     if (count > 0 && at < UI_BOX_LINES)
-        amount_add(box, fact, box->node->box.lines[at], count);
+        record_amount(box, fact, box->node->box.lines[at], count);
 }
 
 /* Whether messages wait for a worker that has finished none lately. */
 static bool is_stalled_worker(const struct map_box *box)
 {
     struct track done;
-    return box->part->kind == KIND_WORKER && look_number(box->look, box->part, "lag") > 0 &&
-           track_named(box->look, box->part, "done+done_twice", &done) && done.known &&
-           done.now == 0;
+    return box->component->kind == KIND_WORKER &&
+           look_number(box->snapshot, box->component, "lag") > 0 &&
+           track_named(box->snapshot, box->component, "done+done_twice", &done) && done.known &&
+           done.current == 0;
 }
 
 /* Whether the sandbox leaves the fact to its status bar, another box or the inspector. */
-static bool is_left_out(const struct map_box *box, const struct fact_row *fact)
+static bool is_left_out(const struct map_box *box, const struct fact_definition *fact)
 {
     static const struct {
         enum kind_id kind;
         const char *metric;
-    } repeats[] = {{KIND_CLIENT, "last_latency_p99"},
-                   {KIND_CLIENT, "sent"},
-                   {KIND_BALANCER, "/requests"},
-                   {KIND_BALANCER, "connections"},
-                   {KIND_STORE, "/total_commands_processed"},
-                   {KIND_STORE, "used_memory"},
-                   {KIND_SENTINEL, "sentinels"}};
+    } duplicates[] = {{KIND_CLIENT, "last_latency_p99"},
+                      {KIND_CLIENT, "sent"},
+                      {KIND_BALANCER, "/requests"},
+                      {KIND_BALANCER, "connections"},
+                      {KIND_STORE, "/total_commands_processed"},
+                      {KIND_STORE, "used_memory"},
+                      {KIND_SENTINEL, "sentinels"}};
     if (!box->is_concise)
         return false;
     /* The status bar adds up all clients, so it repeats the failures only of a single one. */
     if (fact->kind == KIND_CLIENT && strcmp(fact->metric, "failed") == 0)
-        return map_count_clients(box->look) == 1;
+        return map_count_clients(box->snapshot) == 1;
     if (fact->kind == KIND_SERVER && fact->metric[0] == '/')
-        return look_setting(box->look, box->part, "websocket") != 0;
+        return look_setting(box->snapshot, box->component, "websocket") != 0;
     if (fact->kind == KIND_STORE && strcmp(fact->metric, "keys") == 0)
         return map_find_primary(box) != NULL;
-    for (size_t i = 0; i < sizeof repeats / sizeof *repeats; i++)
-        if (repeats[i].kind == fact->kind && strcmp(repeats[i].metric, fact->metric) == 0)
+    for (size_t i = 0; i < sizeof duplicates / sizeof *duplicates; i++)
+        if (duplicates[i].kind == fact->kind && strcmp(duplicates[i].metric, fact->metric) == 0)
             return true;
     return false;
 }
 
 /* The warnings are the rows up to the first client row, which counts the failures. */
-void map_metrics_add(const struct map_box *box, bool warnings)
+void map_add_metric_lines(const struct map_box *box, bool warnings)
 {
-    unsigned kind = sql_is_database(box->part->kind) ? SQL
-                    : box->part->kind == KIND_ASG    ? KIND_HPA
-                                                     : box->part->kind;
+    unsigned kind = sql_is_database(box->component->kind) ? SQL
+                    : box->component->kind == KIND_ASG    ? KIND_HPA
+                                                          : box->component->kind;
     bool is_warning = true;
-    for (const struct fact_row *fact = facts; fact < facts + sizeof facts / sizeof *facts; fact++) {
-        struct fact_row row = *fact;
+    for (const struct fact_definition *fact = facts; fact < facts + sizeof facts / sizeof *facts;
+         fact++) {
+        struct fact_definition row = *fact;
         /* In a group, a worker has only one line, which would otherwise hide its backlog. */
         const bool is_stall = strcmp(row.metric, "lag") == 0 && is_stalled_worker(box);
         if (is_stall)
             row.style = STYLE_WARN;
         if ((is_warning || is_stall) == warnings && (row.kind == kind || row.kind == ANY_KIND) &&
             !is_left_out(box, &row))
-            fact_add(box, &row);
+            add_fact(box, &row);
         is_warning = is_warning && fact->kind != KIND_CLIENT;
     }
 }

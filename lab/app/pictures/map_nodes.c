@@ -15,9 +15,9 @@ static bool is_nginx(const struct map_box *box)
     static const char *const settings[] = {"limit_req", "limit_conn", "max_fails",
                                            "proxy_next_upstream"};
     for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
-        if (look_setting(box->look, box->part, settings[i]))
+        if (look_setting(box->snapshot, box->component, settings[i]))
             return true;
-    const uint64_t connections = look_setting(box->look, box->part, "worker_connections");
+    const uint64_t connections = look_setting(box->snapshot, box->component, "worker_connections");
     return connections != 0 && connections != UINT64_MAX;
 }
 
@@ -36,103 +36,106 @@ static const char *kind_label(const struct map_box *box)
                                                      [KIND_ENDPOINT] = "DNS",
                                                      [KIND_HPA] = "HPA",
                                                      [KIND_ASG] = "ASG"};
-    const char *stack = server_stack_name(look_setting(box->look, box->part, "stack"));
-    if (box->part->kind == KIND_SERVER)
+    const char *stack = server_stack_name(look_setting(box->snapshot, box->component, "stack"));
+    if (box->component->kind == KIND_SERVER)
         return stack ? stack : tr(box->language, "server", "서버");
-    if (box->part->kind == KIND_BALANCER && is_nginx(box))
+    if (box->component->kind == KIND_BALANCER && is_nginx(box))
         return "nginx";
-    if (box->part->kind == KIND_WORKER)
+    if (box->component->kind == KIND_WORKER)
         return tr(box->language, "worker", "워커");
-    return part_is_user(box->part)     ? NULL
-           : products[box->part->kind] ? products[box->part->kind]
-                                       : catalog[box->part->kind]->name;
+    return part_is_user(box->component)     ? NULL
+           : products[box->component->kind] ? products[box->component->kind]
+                                            : catalog[box->component->kind]->name;
 }
 
 /* Whether requests pass through the component now. If that is hidden or not counted, it is
  * assumed that they do. */
 static bool is_active(const struct map_box *box, unsigned side)
 {
-    const struct over_time *rows = catalog[box->part->kind]->over_time;
+    const struct over_time *rows = catalog[box->component->kind]->over_time;
     struct track track;
-    if (box->part->hides || box->part->stays || !rows)
+    if (box->component->hides || box->component->stays || !rows)
         return true;
-    if (box->part->kind == KIND_CLIENT)
-        return frame_context_client_is_active(box->stage, side, box->part);
+    if (box->component->kind == KIND_CLIENT)
+        return frame_context_client_is_active(box->frame, side, box->component);
     /* These kinds do not count traffic on connections that are already open. */
-    if (box->part->kind == KIND_BALANCER || box->part->kind == KIND_ENDPOINT)
-        return box->look->status.response != STATUS_IDLE;
-    if (sql_is_database(box->part->kind))
-        return look_number(box->look, box->part, "throughput") > 0;
+    if (box->component->kind == KIND_BALANCER || box->component->kind == KIND_ENDPOINT)
+        return box->snapshot->status.response != STATUS_IDLE;
+    if (sql_is_database(box->component->kind))
+        return look_number(box->snapshot, box->component, "throughput") > 0;
     for (unsigned i = 0; rows[i].metric; i++)
-        if (track_of(box->look, box->part, i, &track) && track.grows && track.known)
+        if (track_of(box->snapshot, box->component, i, &track) && track.grows && track.known)
             /* Each replica sends its master one command a second. */
-            return track.now > 2 * look_number(box->look, box->part, "connected_replicas") ||
-                   look_number(box->look, box->part, "deliveries");
+            return track.current >
+                       2 * look_number(box->snapshot, box->component, "connected_replicas") ||
+                   look_number(box->snapshot, box->component, "deliveries");
     return true;
 }
 
-static void marks_apply(const struct map_box *box, const struct map_marks *marks)
+static void apply_marks(const struct map_box *box, const struct map_marks *marks)
 {
     struct ui_box *to = &box->node->box;
     for (unsigned i = 0; marks && i < marks->count; i++) {
-        if (strcmp(marks->names[i], box->part->name) != 0)
+        if (strcmp(marks->names[i], box->component->name) != 0)
             continue;
         box->node->candidate = true;
         to->selected = (int)i == marks->cursor;
-        to->title = frame_context_print(box->stage, "%s %s", marks->marked >> i & 1 ? "■" : "○",
-                                        box->part->name);
+        to->title = frame_context_print(box->frame, "%s %s", marks->marked >> i & 1 ? "■" : "○",
+                                        box->component->name);
         to->border = marks->marked >> i & 1 ? STYLE_YOU : to->border;
     }
 }
 
-static void node_take(const struct map_box *box, const struct map_options *options,
-                      const struct needs *needs)
+static void build_node(const struct map_box *box, const struct map_options *options,
+                       const struct needs *dependencies)
 {
-    const struct part *part = box->part, *host = look_part_id(box->look, part->machine);
+    const struct part *component = box->component,
+                      *host = look_part_id(box->snapshot, component->machine);
     const char *selected = options->selected ? options->selected : "";
     struct map_node *node = box->node;
     struct ui_box *to = &node->box;
-    const char *label = box->stage->label ? box->stage->label(box->stage->model, part->name) : NULL;
-    *to = (struct ui_box){.title = label ? label : part->name,
-                          .component = part->name,
+    const char *label =
+        box->frame->label ? box->frame->label(box->frame->model, component->name) : NULL;
+    *to = (struct ui_box){.title = label ? label : component->name,
+                          .component = component->name,
                           .tag = kind_label(box),
-                          .selected = strcmp(selected, part->name) == 0 ||
+                          .selected = strcmp(selected, component->name) == 0 ||
                                       (host && strcmp(selected, host->name) == 0)};
-    bool is_spof = options->is_spof && options->is_spof(box->stage, part);
-    if (is_spof && part->up && !part->paused)
-        map_line_add(box, STYLE_WARN, NULL, "SPOF", NULL);
+    bool is_spof = options->is_spof && options->is_spof(box->frame, component);
+    if (is_spof && component->up && !component->paused)
+        map_add_line(box, STYLE_WARN, NULL, "SPOF", NULL);
     if (!node->name_only)
-        map_box_fill(box, options, needs);
+        map_box_fill(box, options, dependencies);
     node->active = is_active(box, options->side);
-    marks_apply(box, options->marks);
+    apply_marks(box, options->marks);
     if (options->edit)
-        options->edit(options->user, box->stage, part, to);
+        options->edit(options->user, box->frame, component, to);
     node->urgency = to->selected ? 3 : to->state ? 2 : to->border || node->candidate || is_spof;
-    bool is_replica = part_keeps(part) && part->family != part->id;
-    node->wish_columns =
+    bool is_replica = part_keeps(component) && component->family != component->id;
+    node->preferred_columns =
         ui_max(ui_width(to->title) + (is_replica || !to->tag ? 6 : ui_width(to->tag) + 9),
-               part->kind == KIND_SERVER          ? 22
-               : part_is_user(part) || is_replica ? 16
-               : part->kind == KIND_BALANCER      ? 18
-                                                  : 20);
+               component->kind == KIND_SERVER          ? 22
+               : part_is_user(component) || is_replica ? 16
+               : component->kind == KIND_BALANCER      ? 18
+                                                       : 20);
 }
 
-void map_nodes_take(struct map *map)
+void map_build_nodes(struct map *map)
 {
-    static struct needs needs;
+    static struct needs dependencies;
     const struct map_options *options = map->options;
-    needs_take(&needs, map->look);
-    for (uint32_t i = 0; i < map->look->part_count; i++) {
-        const struct part *part = &map->look->parts[i];
-        enum map_knowledge knowledge = catalog[part->kind]->role == ROLE_GROUND ? MAP_UNKNOWN
-                                       : options->knowledge
-                                           ? options->knowledge(options->user, part)
-                                           : MAP_KNOWN;
-        map->nodes[i] = (struct map_node){.part = knowledge == MAP_UNKNOWN ? NULL : part,
-                                          .name_only = knowledge == MAP_NAME_ONLY};
-        if (knowledge != MAP_UNKNOWN)
-            node_take(&(struct map_box){map->stage, map->look, part, &map->nodes[i],
-                                        map->stage->model->language, options->is_concise},
-                      options, &needs);
+    dependencies_build(&dependencies, map->snapshot);
+    for (uint32_t i = 0; i < map->snapshot->part_count; i++) {
+        const struct part *component = &map->snapshot->parts[i];
+        enum map_knowledge visibility = catalog[component->kind]->role == ROLE_GROUND ? MAP_HIDDEN
+                                        : options->knowledge
+                                            ? options->knowledge(options->user, component)
+                                            : MAP_VISIBLE;
+        map->nodes[i] = (struct map_node){.component = visibility == MAP_HIDDEN ? NULL : component,
+                                          .name_only = visibility == MAP_NAME_ONLY};
+        if (visibility != MAP_HIDDEN)
+            build_node(&(struct map_box){map->frame, map->snapshot, component, &map->nodes[i],
+                                         map->frame->model->language, options->is_concise},
+                       options, &dependencies);
     }
 }

@@ -15,18 +15,18 @@ static enum ui_wire_state state_of(const struct look_call *call, const struct ma
                                    const struct map_node *to)
 {
     if (from->name_only || to->name_only)
-        return WIRE_STILL;
+        return WIRE_IDLE;
     if (from->box.state || (!call->used && !call->copies))
         return WIRE_UNUSED;
     if (to->box.state || call->cut)
         return WIRE_FAILING;
     if (to->box.border == STYLE_WARN && !call->copies)
         return WIRE_WAITING;
-    return from->active && (to->active || call->copies) ? WIRE_FLOWING : WIRE_STILL;
+    return from->active && (to->active || call->copies) ? WIRE_FLOWING : WIRE_IDLE;
 }
 
 /* Returns false if one of the call's ends is not shown. */
-static bool wire_take(struct map *map, const struct look_call *call, struct map_wire *wire)
+static bool make_wire(struct map *map, const struct look_call *call, struct map_wire *wire)
 {
     *wire =
         (struct map_wire){.from = map_node_of(map, call->from), .to = map_node_of(map, call->to)};
@@ -51,11 +51,11 @@ static bool crosses_working_wire(struct map *map, const struct map_wire *failing
     bool crosses = false;
     if (failing->state != WIRE_FAILING || failing->to->tier != failing->from->tier + 1 ||
         failing->from->area.rows == 1 ||
-        ui_width(failing->to->part->name) + 7 > failing->from->area.columns)
+        ui_width(failing->to->component->name) + 7 > failing->from->area.columns)
         return false; /* The caller's box could not name the target instead. */
-    for (uint32_t i = 0; i < map->look->call_count; i++) {
+    for (uint32_t i = 0; i < map->snapshot->call_count; i++) {
         struct map_wire other;
-        if (!wire_take(map, &map->look->calls[i], &other) || other.state == WIRE_UNUSED ||
+        if (!make_wire(map, &map->snapshot->calls[i], &other) || other.state == WIRE_UNUSED ||
             other.state == WIRE_FAILING || other.from->tier != failing->from->tier ||
             other.to->tier != failing->to->tier)
             continue;
@@ -78,9 +78,9 @@ static bool is_named_in_box(struct map *map, const struct map_wire *wire)
 /* A dashed wire to a failed target would be mistaken for the failing call that a box names. */
 static bool is_drawn_in_gap(struct map *map, const struct map_wire *wire)
 {
-    for (uint32_t i = 0; wire->state == WIRE_UNUSED && i < map->look->call_count; i++) {
+    for (uint32_t i = 0; wire->state == WIRE_UNUSED && i < map->snapshot->call_count; i++) {
         struct map_wire other;
-        if (wire_take(map, &map->look->calls[i], &other) && other.to == wire->to &&
+        if (make_wire(map, &map->snapshot->calls[i], &other) && other.to == wire->to &&
             crosses_working_wire(map, &other))
             return false;
     }
@@ -89,24 +89,24 @@ static bool is_drawn_in_gap(struct map *map, const struct map_wire *wire)
 
 void map_wires_annotate(struct map *map)
 {
-    for (uint32_t i = 0; i < map->look->call_count; i++) {
+    for (uint32_t i = 0; i < map->snapshot->call_count; i++) {
         struct map_wire wire;
-        if (!wire_take(map, &map->look->calls[i], &wire) || map->look->calls[i].copies ||
+        if (!make_wire(map, &map->snapshot->calls[i], &wire) || map->snapshot->calls[i].copies ||
             !is_named_in_box(map, &wire))
             continue;
         struct ui_box *box = &wire.from->box;
         const char *note = frame_context_print(
-            map->stage, "%s%s%s %s", box->legend ? box->legend : "", box->legend ? " " : "",
-            wire.state == WIRE_FAILING         ? UI_BAD_BOLD("×")
-            : map->look->calls[i].subscription ? "←"
-                                               : "→",
-            wire.to->part->name);
+            map->frame, "%s%s%s %s", box->legend ? box->legend : "", box->legend ? " " : "",
+            wire.state == WIRE_FAILING             ? UI_BAD_BOLD("×")
+            : map->snapshot->calls[i].subscription ? "←"
+                                                   : "→",
+            wire.to->component->name);
         if (ui_width(note) + 5 <= wire.from->area.columns)
             box->legend = note;
     }
 }
 
-static void vertical_draw(struct canvas *canvas, const struct map_wire *wire)
+static void draw_vertical_wire(struct canvas *canvas, const struct map_wire *wire)
 {
     bool down = wire->from->area.row < wire->to->area.row;
     const struct rect *upper = down ? &wire->from->area : &wire->to->area;
@@ -129,45 +129,45 @@ struct gap {
     uint8_t *cells; /* The directions in which each cell's line leaves it. */
 };
 
-static void bundles_take(struct gap *gap)
+static void assign_bundles(struct gap *gap)
 {
     for (struct map_wire *wire = gap->wires; wire < gap->wires + gap->count; wire++) {
         wire->bundle = (int)(wire - gap->wires);
         for (struct map_wire *other = gap->wires; other < wire; other++) {
             int from = wire->bundle, to = other->bundle;
-            bool touch = other->from == wire->from || other->to == wire->to ||
-                         other->from->wire_row == wire->to->wire_row ||
-                         other->to->wire_row == wire->from->wire_row;
-            if (from == to || !touch)
+            bool is_touching = other->from == wire->from || other->to == wire->to ||
+                               other->from->wire_row == wire->to->wire_row ||
+                               other->to->wire_row == wire->from->wire_row;
+            if (from == to || !is_touching)
                 continue;
-            for (struct map_wire *each = gap->wires; each <= wire; each++)
-                each->bundle = each->bundle == from ? to : each->bundle;
+            for (struct map_wire *member = gap->wires; member <= wire; member++)
+                member->bundle = member->bundle == from ? to : member->bundle;
         }
     }
 }
 
 /* Returns the column of the wire's vertical line. Bundles of one lane get different ones if they
  * can. */
-static int turn_of(const struct gap *gap, const struct map_wire *wire)
+static int bend_column(const struct gap *gap, const struct map_wire *wire)
 {
-    int turn = gap->columns < 7 ? (gap->columns - 1) / 3 : (gap->columns - 3) / 2;
+    int bend = gap->columns < 7 ? (gap->columns - 1) / 3 : (gap->columns - 3) / 2;
     for (int i = 0; i < wire->bundle; i++)
         if (gap->wires[i].bundle == i && gap->wires[i].from->lane == wire->from->lane)
-            turn += turn + 3 < gap->columns ? 2 : 0;
-    return turn;
+            bend += bend + 3 < gap->columns ? 2 : 0;
+    return bend;
 }
 
 /* Adds a path that goes right to the column `bend`, up or down, and right again. */
-static void path_add(struct gap *gap, int from_row, int to_row, int turn)
+static void add_path(struct gap *gap, int from_row, int to_row, int bend)
 {
-    for (int i = 0; i <= turn; i++)
-        gap->cells[from_row * gap->columns + i] |= i < turn ? LEFT | RIGHT : LEFT;
+    for (int i = 0; i <= bend; i++)
+        gap->cells[from_row * gap->columns + i] |= i < bend ? LEFT | RIGHT : LEFT;
     for (int row = ui_min(from_row, to_row); row < ui_max(from_row, to_row); row++) {
-        gap->cells[row * gap->columns + turn] |= DOWN;
-        gap->cells[(row + 1) * gap->columns + turn] |= UP;
+        gap->cells[row * gap->columns + bend] |= DOWN;
+        gap->cells[(row + 1) * gap->columns + bend] |= UP;
     }
-    for (int i = turn; i < gap->columns; i++)
-        gap->cells[to_row * gap->columns + i] |= i > turn ? LEFT | RIGHT : RIGHT;
+    for (int i = bend; i < gap->columns; i++)
+        gap->cells[to_row * gap->columns + i] |= i > bend ? LEFT | RIGHT : RIGHT;
 }
 
 /* Returns the most active state of the wires that start at `from` or end at `to`. */
@@ -175,7 +175,7 @@ static enum ui_wire_state state_at(const struct gap *gap, const struct map_node 
                                    const struct map_node *to)
 {
     static const int rank[] = {[WIRE_UNUSED] = 1,
-                               [WIRE_STILL] = 2,
+                               [WIRE_IDLE] = 2,
                                [WIRE_FAILING] = 3,
                                [WIRE_WAITING] = 4,
                                [WIRE_FLOWING] = 5};
@@ -186,27 +186,27 @@ static enum ui_wire_state state_at(const struct gap *gap, const struct map_node 
     return state;
 }
 
-static void ends_draw(const struct gap *gap, const struct map_wire *wire, struct canvas *canvas,
-                      unsigned beat)
+static void draw_wire_ends(const struct gap *gap, const struct map_wire *wire,
+                           struct canvas *canvas, unsigned beat)
 {
-    int turn = turn_of(gap, wire), from = wire->from->wire_row, to = wire->to->wire_row;
-    int start = gap->cells[to * gap->columns + turn] == (LEFT | RIGHT) ? 0 : turn + 1;
-    enum ui_wire_state leaving = state_at(gap, wire->from, NULL);
+    int bend = bend_column(gap, wire), from = wire->from->wire_row, to = wire->to->wire_row;
+    int start = gap->cells[to * gap->columns + bend] == (LEFT | RIGHT) ? 0 : bend + 1;
+    enum ui_wire_state outbound_state = state_at(gap, wire->from, NULL);
     ui_wire(canvas, to, gap->column + start, gap->columns - start,
-            &(struct ui_wire){.state = state_at(gap, NULL, wire->to), .beat = beat});
-    if (turn == 0 || gap->cells[from * gap->columns + turn] == (LEFT | RIGHT))
+            &(struct ui_wire){.state = state_at(gap, NULL, wire->to), .animation_step = beat});
+    if (bend == 0 || gap->cells[from * gap->columns + bend] == (LEFT | RIGHT))
         return;
-    if (leaving == WIRE_UNUSED || leaving == WIRE_FAILING)
-        ui_repeat(canvas, from, gap->column, turn, STYLE_LINE, "╌");
-    else if (leaving == WIRE_FLOWING && turn > 1)
-        ui_text(canvas, from, gap->column + (int)((beat + 1) % (unsigned)turn), 0, STYLE_FLOW, "●");
-    if (leaving == WIRE_FAILING) /* The far end may show another caller's traffic. */
+    if (outbound_state == WIRE_UNUSED || outbound_state == WIRE_FAILING)
+        ui_repeat(canvas, from, gap->column, bend, STYLE_LINE, "╌");
+    else if (outbound_state == WIRE_FLOWING && bend > 1)
+        ui_text(canvas, from, gap->column + (int)((beat + 1) % (unsigned)bend), 0, STYLE_FLOW, "●");
+    if (outbound_state == WIRE_FAILING) /* The far end may show another caller's traffic. */
         for (const struct map_wire *other = gap->wires; other < gap->wires + gap->count; other++)
             if (other->from == wire->from && other->state == WIRE_FAILING && !other->to->box.state)
-                ui_text(canvas, from, gap->column + turn - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
+                ui_text(canvas, from, gap->column + bend - 1, 0, STYLE_BAD | STYLE_BOLD, "×");
 }
 
-static void gap_draw(struct map *map, struct gap *gap, struct canvas *canvas)
+static void draw_gap(struct map *map, struct gap *gap, struct canvas *canvas)
 {
     static const char *const glyphs[16] = {"",  "─", "─", "─", "│", "╯", "╰", "┴",
                                            "│", "╮", "╭", "┬", "│", "┤", "├", "┼"};
@@ -215,14 +215,14 @@ static void gap_draw(struct map *map, struct gap *gap, struct canvas *canvas)
     gap->cells = calloc((size_t)canvas->rows, (size_t)gap->columns);
     if (!gap->cells)
         return;
-    bundles_take(gap);
+    assign_bundles(gap);
     for (const struct map_wire *wire = gap->wires; wire < gap->wires + gap->count; wire++)
-        path_add(gap, wire->from->wire_row, wire->to->wire_row, turn_of(gap, wire));
+        add_path(gap, wire->from->wire_row, wire->to->wire_row, bend_column(gap, wire));
     for (int i = 0; i < canvas->rows * gap->columns; i++)
         canvas_write(canvas, i / gap->columns, gap->column + i % gap->columns, 0, STYLE_LINE,
                      glyphs[gap->cells[i]]);
     for (const struct map_wire *wire = gap->wires; wire < gap->wires + gap->count; wire++)
-        ends_draw(gap, wire, canvas, map->stage->beat);
+        draw_wire_ends(gap, wire, canvas, map->frame->animation_tick);
     free(gap->cells);
 }
 
@@ -234,15 +234,15 @@ void map_wires_draw(struct map *map, struct canvas *canvas)
         gap.column = column + map->columns[tier];
         gap.columns = map->wires[tier];
         column = gap.column + gap.columns;
-        for (uint32_t i = 0; i < map->look->call_count; i++) {
+        for (uint32_t i = 0; i < map->snapshot->call_count; i++) {
             struct map_wire *wire = &gap.wires[gap.count];
-            if (!wire_take(map, &map->look->calls[i], wire) || wire->from->tier != tier)
+            if (!make_wire(map, &map->snapshot->calls[i], wire) || wire->from->tier != tier)
                 continue;
             if (is_vertical(wire))
-                vertical_draw(canvas, wire);
+                draw_vertical_wire(canvas, wire);
             gap.count += is_drawn_in_gap(map, wire);
         }
         if (gap.count)
-            gap_draw(map, &gap, canvas);
+            draw_gap(map, &gap, canvas);
     }
 }

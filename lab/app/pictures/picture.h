@@ -20,10 +20,10 @@
 const struct picture *picture_named(const char *view);
 
 /* Whether the question's answer is this form of this metric, of any component and variant. */
-static inline bool stage_asks_for(const struct frame_context *frame, const char *name,
-                                  enum metric_form form)
+static inline bool question_asks_for(const struct frame_context *frame, const char *name,
+                                     enum metric_form form)
 {
-    const struct question *question = frame->now.question;
+    const struct question *question = frame->current.question;
     return question && question->metric.form == form && strcmp(question->metric.name, name) == 0;
 }
 

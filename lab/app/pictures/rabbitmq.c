@@ -12,31 +12,31 @@ static int64_t dotted_message_count(int64_t messages)
 }
 
 struct broker {
-    const struct look *look;
+    const struct look *snapshot;
     const struct part *client, *queue, *worker;
     bool restarting; /* The process runs, but it does not deliver messages yet. */
     int64_t queued;
 };
 
-static int64_t queue_length(const struct look *look, const struct part *queue)
+static int64_t queue_length(const struct look *snapshot, const struct part *queue)
 {
-    return look_number(look, queue, "ready") + look_number(look, queue, "unacked");
+    return look_number(snapshot, queue, "ready") + look_number(snapshot, queue, "unacked");
 }
 
 static bool read_broker(const struct frame_context *frame, unsigned side, struct broker *broker)
 {
-    const struct look *look = frame->looks[side];
-    *broker = (struct broker){.look = look,
-                              .client = frame_context_user(frame, side),
-                              .queue = chain_first(look, KIND_RABBITMQ),
-                              .worker = chain_first(look, KIND_WORKER)};
+    const struct look *snapshot = frame->looks[side];
+    *broker = (struct broker){.snapshot = snapshot,
+                              .client = frame_context_client(frame, side),
+                              .queue = chain_first(snapshot, KIND_RABBITMQ),
+                              .worker = chain_first(snapshot, KIND_WORKER)};
     if (!broker->client || !broker->queue)
         return false;
-    const struct figure *oldest = look_figure_of(look, broker->worker, "oldest");
+    const struct figure *oldest = look_figure_of(snapshot, broker->worker, "oldest");
     broker->restarting =
         broker->queue->up && broker->queue->stopped_ns > 0 &&
-        (oldest ? !oldest->known : look_number(look, broker->client, "unreachable") > 0);
-    broker->queued = queue_length(look, broker->queue);
+        (oldest ? !oldest->known : look_number(snapshot, broker->client, "unreachable") > 0);
+    broker->queued = queue_length(snapshot, broker->queue);
     return true;
 }
 
@@ -55,20 +55,20 @@ static struct ui_node broker_node(struct frame_context *frame, unsigned side,
 static struct ui_node worker_node(struct frame_context *frame, unsigned side,
                                   const struct broker *broker)
 {
-    const struct look *look = broker->look;
+    const struct look *snapshot = broker->snapshot;
     const struct part *worker = broker->worker;
     struct ui_node node =
         chain_node(frame, side, worker, "worker", chain_tr(frame, "worker", "워커"), 20);
     bool is_running = !node.box.state && broker->queue->up;
-    int64_t rate = is_running ? chain_rate(look, worker, "done+done_twice") : 0;
+    int64_t rate = is_running ? chain_rate(snapshot, worker, "done+done_twice") : 0;
     node.wire = chain_wire(frame, side, worker,
-                           is_running && (rate > 0 || look_number(look, worker, "busy") > 0));
+                           is_running && (rate > 0 || look_number(snapshot, worker, "busy") > 0));
     node.drop_order = 1;
     if (!worker->up &&
-        look_part_id(look, worker->machine)->up) /* Lessons also stop it on purpose. */
+        look_part_id(snapshot, worker->machine)->up) /* Lessons also stop it on purpose. */
         node.box.state = chain_tr(frame, "STOPPED", "중지됨");
     if (is_running &&
-        metric_is_hidden(look, worker, "done_twice")) { /* That hides its rate, too. */
+        metric_is_hidden(snapshot, worker, "done_twice")) { /* That hides its rate, too. */
         node.box.lines[0] = node.wire.state == WIRE_FLOWING ? chain_tr(frame, "sending", "발송 중")
                                                             : chain_tr(frame, "idle", "대기 중");
         return node;
@@ -88,11 +88,12 @@ struct storage {
 static struct storage read_storage(const struct frame_context *frame, unsigned side,
                                    const struct broker *broker)
 {
-    bool is_unavailable = (!broker->queue->up || broker->restarting) && frame->before[side];
-    const struct look *look = is_unavailable ? frame->before[side] : broker->look;
-    const struct part *queue = look_part(look, broker->queue->name);
-    int64_t queued = queue_length(look, queue), memory = look_number(look, queue, "at_risk_kill");
-    int64_t lost = broker->look->status.values[STATUS_LOST];
+    bool is_unavailable = (!broker->queue->up || broker->restarting) && frame->pre_fault[side];
+    const struct look *snapshot = is_unavailable ? frame->pre_fault[side] : broker->snapshot;
+    const struct part *queue = look_part(snapshot, broker->queue->name);
+    int64_t queued = queue_length(snapshot, queue),
+            memory = look_number(snapshot, queue, "at_risk_kill");
+    int64_t lost = broker->snapshot->status.values[STATUS_LOST];
     memory = is_unavailable ? lost : memory;
     memory = memory < queued ? memory : queued;
     return (struct storage){
@@ -141,7 +142,7 @@ static void draw_orders(struct frame_context *frame, unsigned side, struct canva
             frame_context_amount(frame, STYLE_BAD, storage.lost, "%s lost", "%s건 유실");
         storage.lost = 0;
     }
-    if (frame->open) {
+    if (frame->unanswered) {
         /* Showing that some messages are not on disk yet would reveal the answer. */
         queue->lines[0] =
             frame_context_amount(frame, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
@@ -155,10 +156,10 @@ static void draw_orders(struct frame_context *frame, unsigned side, struct canva
     ui_chain(canvas, ui_whole(canvas), nodes + first, (broker.worker ? 3 : 2) - first);
 }
 
-static bool count_orders(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_orders(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
     struct broker broker;
-    if (!stage_asks_for(frame, "acked_lost", METRIC_NOW) || !read_broker(frame, side, &broker))
+    if (!question_asks_for(frame, "acked_lost", METRIC_NOW) || !read_broker(frame, side, &broker))
         return false;
     struct storage storage = read_storage(frame, side, &broker);
     *tally = chain_count_loss(frame, storage.lost || broker.queue->stopped_ns > 0, storage.memory,
@@ -170,11 +171,11 @@ static bool count_orders(struct frame_context *frame, unsigned side, struct tall
 
 static struct ui_node customers_node(struct frame_context *frame, const struct broker *broker)
 {
-    const struct look *look = broker->look;
-    int64_t twice = look_number(look, broker->client, "done_twice");
-    int64_t once = look_number(look, broker->client, "done") - twice;
+    const struct look *snapshot = broker->snapshot;
+    int64_t twice = look_number(snapshot, broker->client, "done_twice");
+    int64_t once = look_number(snapshot, broker->client, "done") - twice;
     enum style style =
-        metric_is_hidden(look, broker->client, "done_twice") ? STYLE_YOU : STYLE_WARN;
+        metric_is_hidden(snapshot, broker->client, "done_twice") ? STYLE_YOU : STYLE_WARN;
     struct ui_node node = {
         .box = {.title = chain_tr(frame, "customers", "고객"), .name = "customers"}, .columns = 36};
     node.box.lines[0] =
@@ -190,23 +191,24 @@ static struct ui_node customers_node(struct frame_context *frame, const struct b
 static void show_single_orders(struct frame_context *frame, const struct broker *broker,
                                struct ui_node nodes[3])
 {
-    const struct look *look = broker->look;
-    int64_t unacked = look_number(look, broker->queue, "unacked");
+    const struct look *snapshot = broker->snapshot;
+    int64_t unacked = look_number(snapshot, broker->queue, "unacked");
     if (unacked && unacked == broker->queued)
         nodes[0].box.lines[0] =
             frame_context_amount(frame, STYLE_STRONG, unacked, "%s unacked", "%s건 ack 전");
     nodes[0].box.dots.capacity = nodes[2].box.dots.capacity =
-        consumers_count_messages(look, broker->client);
+        consumers_count_messages(snapshot, broker->client);
     nodes[1].box.short_lines[0] = NULL;
     nodes[1].box.lines[0] = nodes[1].box.state ? ""
-                            : look_number(look, broker->worker, "busy")
+                            : look_number(snapshot, broker->worker, "busy")
                                 ? chain_tr(frame, "sending", "발송 중")
                                 : chain_tr(frame, "idle", "대기 중");
-    if (!frame->open)
+    if (!frame->unanswered)
         return;
     /* A count of customers with two emails would suggest that there will be some. */
-    nodes[2].box.lines[0] = frame_context_amount(
-        frame, STYLE_STRONG, look_number(look, broker->client, "done"), "%s emails", "메일 %s통");
+    nodes[2].box.lines[0] =
+        frame_context_amount(frame, STYLE_STRONG, look_number(snapshot, broker->client, "done"),
+                             "%s emails", "메일 %s통");
     nodes[2].box.lines[1] = nodes[2].box.short_lines[0] = NULL;
 }
 
@@ -217,34 +219,35 @@ static void draw_mails(struct frame_context *frame, unsigned side, struct canvas
         picture_map.draw(frame, side, canvas);
         return;
     }
-    const struct look *look = broker.look;
+    const struct look *snapshot = broker.snapshot;
     struct ui_node nodes[] = {broker_node(frame, side, &broker), worker_node(frame, side, &broker),
                               customers_node(frame, &broker)};
     struct ui_box *queue = &nodes[0].box;
-    int64_t orders = look_number(look, broker.client, "acked");
-    int64_t repeats = broker.queued - (orders - look_number(look, broker.client, "done"));
-    int64_t total = consumers_count_messages(look, broker.client);
+    int64_t orders = look_number(snapshot, broker.client, "acked");
+    int64_t redeliveries = broker.queued - (orders - look_number(snapshot, broker.client, "done"));
+    int64_t total = consumers_count_messages(snapshot, broker.client);
     bool is_few = total > 0 && total < MIN_DOTTED;
     /* Acks and confirms in flight make a few orders look as if they had been sent already. */
-    int64_t in_flight = look_number(look, broker.client, "in_flight") +
-                        (is_few ? 0 : look_number(look, broker.queue, "unacked"));
-    if (frame->open || repeats <= in_flight)
-        repeats = 0;
+    int64_t in_flight = look_number(snapshot, broker.client, "in_flight") +
+                        (is_few ? 0 : look_number(snapshot, broker.queue, "unacked"));
+    if (frame->unanswered || redeliveries <= in_flight)
+        redeliveries = 0;
     if (queue->state) {
         queue->lines[0] = chain_tr(frame, "not available", "사용 불가");
     } else {
         queue->lines[0] =
             frame_context_amount(frame, STYLE_STRONG, broker.queued, "%s queued", "%s건 대기");
         queue->lines[1] =
-            frame->open || repeats == 0
+            frame->unanswered || redeliveries == 0
                 ? ""
-                : frame_context_amount(frame, STYLE_WARN, repeats, "%s of them sent before",
+                : frame_context_amount(frame, STYLE_WARN, redeliveries, "%s of them sent before",
                                        "그중 %s건은 이미 발송");
-        queue->short_lines[1] = repeats ? frame_context_amount(frame, STYLE_WARN, repeats,
-                                                               "%s of them sent", "그중 %s건 발송")
-                                        : "";
-        queue->dots.groups[0] = (struct ui_dot_group){repeats, STYLE_WARN};
-        queue->dots.groups[1] = (struct ui_dot_group){broker.queued - repeats, STYLE_FLOW};
+        queue->short_lines[1] = redeliveries
+                                    ? frame_context_amount(frame, STYLE_WARN, redeliveries,
+                                                           "%s of them sent", "그중 %s건 발송")
+                                    : "";
+        queue->dots.groups[0] = (struct ui_dot_group){redeliveries, STYLE_WARN};
+        queue->dots.groups[1] = (struct ui_dot_group){broker.queued - redeliveries, STYLE_FLOW};
     }
     if (canvas->rows > 4) /* A single row of dots has no room for the lines that explain it. */
         queue->dots.capacity = nodes[2].box.dots.capacity =
@@ -255,12 +258,13 @@ static void draw_mails(struct frame_context *frame, unsigned side, struct canvas
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
-static bool count_mails(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_mails(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
-    int64_t twice = look_number(frame->looks[side], frame_context_user(frame, side), "done_twice");
-    *tally = (struct tally){
-        .known = true, .number = twice, .words = "", .style = twice ? STYLE_WARN : STYLE_FLOW};
-    return stage_asks_for(frame, "done_twice", METRIC_NOW);
+    int64_t twice =
+        look_number(frame->looks[side], frame_context_client(frame, side), "done_twice");
+    *tally = (struct running_count){
+        .known = true, .number = twice, .label = "", .style = twice ? STYLE_WARN : STYLE_FLOW};
+    return question_asks_for(frame, "done_twice", METRIC_NOW);
 }
 
 /* `view: queue` suits either broker. */

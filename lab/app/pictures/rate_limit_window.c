@@ -18,9 +18,9 @@
 #define WINDOW_BURST_NS     (2 * SECOND_NS) /* A label gives the duration of a burst only. */
 
 struct window_plot {
-    struct frame_context *stage;
+    struct frame_context *frame;
     struct canvas *canvas;
-    const struct look *look;
+    const struct look *snapshot;
     const struct request_log *log;
     uint64_t start_ns, span_ns, tick_ns;
     int first_expiry; /* Earlier ones have scrolled out of the plot. */
@@ -35,7 +35,7 @@ struct window_column {
 
 static uint32_t passed_count(const struct logged_client *client)
 {
-    return client->counts[RESULT_PASSED] + client->counts[RESULT_DELAYED];
+    return client->counts[RESULT_SUCCEEDED] + client->counts[RESULT_DELAYED];
 }
 
 static uint32_t stopped_count(const struct logged_client *client)
@@ -60,12 +60,12 @@ static bool window_has_stopped(const struct request_log *log)
 
 /* The plot starts at a tick before the first burst, and zooms out in steps as time passes.
  * Explore has a fixed scale instead. */
-static void window_range_choose(struct window_plot *plot)
+static void choose_window_range(struct window_plot *plot)
 {
     static const uint64_t spans[] = {4, 6, 8, 12, 16, 20};
-    const struct frame_context *stage = plot->stage;
-    uint64_t now_ns = stage->exploring ? stage->span_ns : plot->look->now_ns;
-    uint64_t first_ns = stage->exploring ? 0 : now_ns;
+    const struct frame_context *frame = plot->frame;
+    uint64_t now_ns = frame->exploring ? frame->span_ns : plot->snapshot->now_ns;
+    uint64_t first_ns = frame->exploring ? 0 : now_ns;
     for (int i = plot->log->client_count; i-- > 0;)
         if (is_plotted(&plot->log->clients[i]))
             first_ns = plot->log->clients[i].first_ns;
@@ -81,7 +81,7 @@ static void window_range_choose(struct window_plot *plot)
 }
 
 /* The plot follows the requests and not the clock, so that traffic that has ended stays in view. */
-static void window_scroll(struct window_plot *plot)
+static void scroll_window(struct window_plot *plot)
 {
     const struct request_log *log = plot->log;
     if (log->last_ns <= plot->start_ns + plot->span_ns)
@@ -100,7 +100,7 @@ static int window_column_at(const struct window_plot *plot, uint64_t time_ns)
     return ui_min((int)(offset_ns * (uint64_t)columns / plot->span_ns), columns - 1);
 }
 
-static struct window_column window_column_read(const struct window_plot *plot, int column)
+static struct window_column read_window_column(const struct window_plot *plot, int column)
 {
     struct window_column sums = {0};
     uint64_t bin_ns = request_log_bin_ns(plot->log), columns = (uint64_t)plot->canvas->columns;
@@ -139,17 +139,17 @@ static int window_bar_steps(uint64_t value, uint64_t max, int steps)
     return (int)(((value * (uint64_t)steps) + max - 1) / max);
 }
 
-static void window_bars_draw(const struct window_plot *plot)
+static void draw_window_bars(const struct window_plot *plot)
 {
     static const char *const eighths[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
     struct canvas *canvas = plot->canvas;
     uint64_t max = WINDOW_MIN_SCALE;
     for (int column = 0; column < canvas->columns; column++) {
-        struct window_column sums = window_column_read(plot, column);
+        struct window_column sums = read_window_column(plot, column);
         max = sums.passed + sums.stopped > max ? sums.passed + sums.stopped : max;
     }
     for (int column = 0; column < canvas->columns; column++) {
-        struct window_column sums = window_column_read(plot, column);
+        struct window_column sums = read_window_column(plot, column);
         int up = window_bar_steps(sums.passed, max, 8 * plot->rows_above);
         int down = window_bar_steps(sums.stopped, max, 2 * plot->rows_below);
         for (int i = 0; 8 * i < up; i++)
@@ -163,7 +163,7 @@ static void window_bars_draw(const struct window_plot *plot)
     }
 }
 
-static void window_axis_draw(const struct window_plot *plot)
+static void draw_window_axis(const struct window_plot *plot)
 {
     struct canvas *canvas = plot->canvas;
     uint64_t step_ns = plot->tick_ns;
@@ -173,14 +173,14 @@ static void window_axis_draw(const struct window_plot *plot)
     for (uint64_t offset_ns = 0; offset_ns < plot->span_ns; offset_ns += step_ns) {
         char time[24];
         int column = window_column_at(plot, plot->start_ns + offset_ns);
-        ui_format_time(time, sizeof time, plot->start_ns + offset_ns, plot->stage->model->language);
+        ui_format_time(time, sizeof time, plot->start_ns + offset_ns, plot->frame->model->language);
         if (column + ui_width(time) + 3 <= canvas->columns)
             ui_printf(canvas, plot->axis_row, column, 0, STYLE_MUTED, UI_LINE("┼") " %s ", time);
     }
 }
 
 /* Each expiry is a vertical line. */
-static void window_expiries_draw(const struct window_plot *plot)
+static void draw_expiries(const struct window_plot *plot)
 {
     struct canvas *canvas = plot->canvas;
     int top = 1, rows = plot->below_row + plot->rows_below - top;
@@ -190,8 +190,8 @@ static void window_expiries_draw(const struct window_plot *plot)
             if (row < plot->axis_row || row >= plot->below_row)
                 ui_text(canvas, row, column, 0, STYLE_STRONG, "│");
         if (i == plot->first_expiry)
-            ui_parts_add(canvas, (struct rect){top, ui_max(column - 2, 0), rows, 3}, "expiry",
-                         NULL);
+            ui_regions_add(canvas, (struct rect){top, ui_max(column - 2, 0), rows, 3}, "expiry",
+                           NULL);
     }
 }
 
@@ -204,9 +204,9 @@ static bool window_cells_are_blank(const struct canvas *canvas, int row, int col
 }
 
 /* Labels the first line that has room on its left, beside the totals or else between the bars. */
-static void window_expiry_label_draw(const struct window_plot *plot)
+static void draw_expiry_label(const struct window_plot *plot)
 {
-    struct frame_context *stage = plot->stage;
+    struct frame_context *frame = plot->frame;
     for (int row = 0; row < 2; row++) {
         const char *label = PRINT("key expires %s", "키 만료 %s", row ? "" : "▼");
         for (int i = plot->first_expiry; i < plot->log->expiry_count; i++) {
@@ -219,47 +219,50 @@ static void window_expiry_label_draw(const struct window_plot *plot)
     }
 }
 
-static const char *passed_label(struct frame_context *stage, const struct logged_client *client,
+static const char *passed_label(struct frame_context *frame, const struct logged_client *client,
                                 int room)
 {
-    const char *count = styled_count(stage, passed_count(client), STYLE_FLOW);
-    const char *brief = PRINT("%s passed", "%s건 통과", count);
+    const char *count = styled_count(frame, passed_count(client), STYLE_FLOW);
+    const char *short_text = PRINT("%s passed", "%s건 통과", count);
     if (!passed_count(client))
-        return UI_FIT(room, brief, count);
-    uint64_t span_ns = client->last_passed_ns - client->first_passed_ns;
+        return UI_FIT(room, short_text, count);
+    uint64_t span_ns = client->last_success_ns - client->first_success_ns;
     int decimals = span_ns < 50 * MS_NS ? 3 : 1;
-    const char *whole =
+    const char *long_text =
         client->counts[RESULT_DELAYED]
-            ? PRINT("%s, waited up to " UI_WARN("%s"), "%s, 최대 " UI_WARN("%s") " 대기", brief,
+            ? PRINT("%s, waited up to " UI_WARN("%s"), "%s, 최대 " UI_WARN("%s") " 대기",
+                    short_text,
                     PRINT("%.1f s", "%.1f초", (double)client->max_latency_ns / SECOND_NS))
-        : span_ns > WINDOW_BURST_NS ? brief
-                                    : PRINT("%s in %.*f s", "%s (%.*f초 동안)", brief, decimals,
-                                            (double)span_ns / SECOND_NS);
-    return UI_FIT(room, whole, brief, count);
+        : span_ns > WINDOW_BURST_NS ? short_text
+                                    : PRINT("%s in %.*f s", "%s (%.*f초 동안)", short_text,
+                                            decimals, (double)span_ns / SECOND_NS);
+    return UI_FIT(room, long_text, short_text, count);
 }
 
-static const char *stopped_label(struct frame_context *stage, const struct logged_client *client,
+static const char *stopped_label(struct frame_context *frame, const struct logged_client *client,
                                  int room)
 {
     uint32_t unsent = client->counts[RESULT_UNSENT], errors = stopped_count(client) - unsent;
-    const char *count = styled_count(stage, errors, STYLE_BAD);
-    const char *brief = client->counts[RESULT_FAILED] ? PRINT("%s failed", "%s건 실패", count)
-                                                      : PRINT("%s rejected", "%s건 거절", count);
+    const char *count = styled_count(frame, errors, STYLE_BAD);
+    const char *short_text = client->counts[RESULT_FAILED]
+                                 ? PRINT("%s failed", "%s건 실패", count)
+                                 : PRINT("%s rejected", "%s건 거절", count);
     if (!unsent)
-        return UI_FIT(room, brief, count);
-    const char *kept =
-        PRINT("%s not sent", "%s건 보내지 않음", styled_count(stage, unsent, STYLE_WARN));
-    return UI_FIT(room, frame_context_print(stage, "%s, %s", brief, kept), errors ? brief : kept);
+        return UI_FIT(room, short_text, count);
+    const char *unsent_text =
+        PRINT("%s not sent", "%s건 보내지 않음", styled_count(frame, unsent, STYLE_WARN));
+    return UI_FIT(room, frame_context_print(frame, "%s, %s", short_text, unsent_text),
+                  errors ? short_text : unsent_text);
 }
 
-static const char *window_client_prefix(struct frame_context *stage, const struct part *client)
+static const char *window_client_prefix(struct frame_context *frame, const struct part *client)
 {
-    const char *label = stage->label ? stage->label(stage->model, client->name) : NULL;
-    return frame_context_print(stage, "%s: ", label ? label : client->name);
+    const char *label = frame->label ? frame->label(frame->model, client->name) : NULL;
+    return frame_context_print(frame, "%s: ", label ? label : client->name);
 }
 
 /* Each client's totals start where its requests do, unless the previous label needs the room. */
-static void window_labels_draw(const struct window_plot *plot, int row, bool passed)
+static void draw_client_totals(const struct window_plot *plot, int row, bool passed)
 {
     const struct logged_client *clients[REQUEST_LOG_CLIENTS];
     int count = 0, free_column = 0, columns = plot->canvas->columns;
@@ -268,15 +271,16 @@ static void window_labels_draw(const struct window_plot *plot, int row, bool pas
             clients[count++] = &plot->log->clients[i];
     for (int i = 0; i < count; i++) {
         const struct logged_client *client = clients[i];
-        const struct part *part = look_part_id(plot->look, client->id);
-        const char *name = count > 1 && part ? window_client_prefix(plot->stage, part) : "";
+        const struct part *component = look_part_id(plot->snapshot, client->id);
+        const char *name =
+            count > 1 && component ? window_client_prefix(plot->frame, component) : "";
         int room = (columns - free_column - (2 * (count - i - 1))) / (count - i);
         name = UI_FIT(room - ui_width(passed ? "000 passed" : "000 rejected"), name);
         const char *label =
-            (passed ? passed_label : stopped_label)(plot->stage, client, room - ui_width(name));
+            (passed ? passed_label : stopped_label)(plot->frame, client, room - ui_width(name));
         int width = ui_width(name) + ui_width(label);
         uint64_t from_ns =
-            passed && passed_count(client) ? client->first_passed_ns : client->first_ns;
+            passed && passed_count(client) ? client->first_success_ns : client->first_ns;
         int column = ui_min(window_column_at(plot, from_ns), free_column + room - width);
         if (*label)
             free_column = 2 + ui_printf(plot->canvas, row, ui_max(column, free_column), 0,
@@ -285,22 +289,22 @@ static void window_labels_draw(const struct window_plot *plot, int row, bool pas
 }
 
 /* Explore has the totals in its table, so it counts each window here if all have room for that. */
-static bool window_counts_each(const struct window_plot *plot)
+static bool can_label_each_window(const struct window_plot *plot)
 {
     const struct request_log *log = plot->log;
-    bool counts_each = plot->stage->exploring && log->expiry_count > plot->first_expiry;
+    bool labels_each_window = plot->frame->exploring && log->expiry_count > plot->first_expiry;
     /* Only the totals distinguish a rejection from a timeout, or from a request that was not
      * sent. */
     for (int i = plot->first_expiry; i <= log->expiry_count; i++)
-        counts_each =
-            counts_each && !log->windows[i][RESULT_FAILED] && !log->windows[i][RESULT_UNSENT];
+        labels_each_window = labels_each_window && !log->windows[i][RESULT_FAILED] &&
+                             !log->windows[i][RESULT_UNSENT];
     for (int i = plot->first_expiry, start = plot->first_expiry ? -WINDOW_MIN_COLUMNS : 0;
          i < log->expiry_count; i++) {
         int end = window_column_at(plot, log->expiries_ns[i]);
-        counts_each = counts_each && end - start >= WINDOW_MIN_COLUMNS;
+        labels_each_window = labels_each_window && end - start >= WINDOW_MIN_COLUMNS;
         start = end;
     }
-    return counts_each;
+    return labels_each_window;
 }
 
 /* Leaves out a client that is not plotted, so that the windows add up to the table's totals. */
@@ -318,17 +322,17 @@ static struct logged_client window_read_counts(const struct request_log *log, in
     return window;
 }
 
-static void window_counts_draw(const struct window_plot *plot, int row, bool passed)
+static void draw_window_counts(const struct window_plot *plot, int row, bool passed)
 {
-    struct frame_context *stage = plot->stage;
+    struct frame_context *frame = plot->frame;
     const struct request_log *log = plot->log;
     int first_label_end = 0;
     for (int i = plot->first_expiry, column = 0; i <= log->expiry_count; i++) {
         const struct logged_client window = window_read_counts(log, i);
         int end = i < log->expiry_count ? window_column_at(plot, log->expiries_ns[i])
                                         : plot->canvas->columns;
-        const char *count = passed ? styled_count(stage, passed_count(&window), STYLE_FLOW)
-                                   : styled_count(stage, stopped_count(&window), STYLE_BAD);
+        const char *count = passed ? styled_count(frame, passed_count(&window), STYLE_FLOW)
+                                   : styled_count(frame, stopped_count(&window), STYLE_BAD);
         const char *label = passed ? PRINT("%s passed", "%s건 통과", count)
                                    : PRINT("%s rejected", "%s건 거절", count);
         /* Only the first of many windows needs the word, which may replace the next count. */
@@ -345,11 +349,11 @@ static void window_counts_draw(const struct window_plot *plot, int row, bool pas
 }
 
 /* A callout points at the columns that have bars, from the first to the last. */
-static void window_parts_add(const struct window_plot *plot, bool passed)
+static void add_callout_area(const struct window_plot *plot, bool passed)
 {
     int first = -1, last = 0;
     for (int column = 0; column < plot->canvas->columns; column++) {
-        struct window_column sums = window_column_read(plot, column);
+        struct window_column sums = read_window_column(plot, column);
         if (!(passed ? sums.passed : sums.stopped))
             continue;
         first = first < 0 ? column : first;
@@ -359,47 +363,48 @@ static void window_parts_add(const struct window_plot *plot, bool passed)
     /* Both areas reach the last row, so that no callout separates the bars from their axis. */
     int top = passed ? 0 : plot->below_row;
     struct rect area = {top, first, plot->below_row + plot->rows_below + 1 - top, last - first + 1};
-    ui_parts_add(plot->canvas, area, passed ? "passed" : "rejected", NULL);
+    ui_regions_add(plot->canvas, area, passed ? "passed" : "rejected", NULL);
 }
 
-static void window_question_draw(struct frame_context *stage, unsigned side, struct canvas *canvas,
-                                 const struct endpoints *ends)
+static void draw_window_question(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                                 const struct endpoints *endpoints)
 {
     struct ui_node nodes[] = {
-        {.box = endpoint_box(stage, side, ends->client, NULL, SAY("client", "클라이언트")),
+        {.box = endpoint_box(frame, side, endpoints->client, NULL, SAY("client", "클라이언트")),
          .columns = 30,
          .drop_order = 1},
-        {.box = endpoint_box(stage, side, ends->server, NULL, SAY("rate limiter", "처리율 제한")),
+        {.box =
+             endpoint_box(frame, side, endpoints->server, NULL, SAY("rate limiter", "처리율 제한")),
          .columns = 30}};
     nodes[0].box.lines[0] = SAY("one user", "사용자 1명");
-    if (look_setting(ends->look, ends->client, "people") != 1)
-        nodes[0].box.lines[0] = ends->client->name;
+    if (look_setting(endpoints->snapshot, endpoints->client, "people") != 1)
+        nodes[0].box.lines[0] = endpoints->client->name;
     nodes[1].box.lines[0] = SAY(UI_HIDDEN " passed", UI_HIDDEN "건 통과");
     nodes[1].box.lines[1] = SAY(UI_HIDDEN " rejected", UI_HIDDEN "건 거절");
-    nodes[1].wire =
-        (struct ui_wire){endpoints_are_busy(ends) ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
+    nodes[1].wire = (struct ui_wire){endpoints_are_busy(endpoints) ? WIRE_FLOWING : WIRE_IDLE,
+                                     .animation_step = frame->animation_tick};
     ui_chain(canvas, ui_whole(canvas), nodes, 2);
 }
 
-static void window_draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_window(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    struct endpoints ends;
-    if (!endpoints_or_default(stage, side, canvas, &ends))
+    struct endpoints endpoints;
+    if (!endpoints_find_or_draw_map(frame, side, canvas, &endpoints))
         return;
-    struct window_plot plot = {.stage = stage,
+    struct window_plot plot = {.frame = frame,
                                .canvas = canvas,
-                               .look = ends.look,
-                               .log = stage->recorded
-                                          ? stage->requests
-                                          : request_log_of(stage->model, stage->variants[side])};
-    if (stage->open || !plot.log) {
-        window_question_draw(stage, side, canvas, &ends);
+                               .snapshot = endpoints.snapshot,
+                               .log = frame->recorded
+                                          ? frame->requests
+                                          : request_log_of(frame->model, frame->variants[side])};
+    if (frame->unanswered || !plot.log) {
+        draw_window_question(frame, side, canvas, &endpoints);
         return;
     }
-    window_range_choose(&plot);
-    if (stage->exploring) {
-        window_scroll(&plot);
-        ui_parts_add(canvas, ui_whole(canvas), NULL, ends.server->name);
+    choose_window_range(&plot);
+    if (frame->exploring) {
+        scroll_window(&plot);
+        ui_regions_add(canvas, ui_whole(canvas), NULL, endpoints.server->name);
     }
     bool has_axis = canvas->rows >= WINDOW_MIN_ROWS;
     int bar_rows = ui_max(canvas->rows - 2 - has_axis, 0);
@@ -408,27 +413,30 @@ static void window_draw(struct frame_context *stage, unsigned side, struct canva
     plot.axis_row = 1 + plot.rows_above;
     plot.below_row = plot.axis_row + has_axis;
     if (has_axis)
-        window_axis_draw(&plot);
-    window_bars_draw(&plot);
-    bool counts_each = window_counts_each(&plot);
+        draw_window_axis(&plot);
+    draw_window_bars(&plot);
+    bool labels_each_window = can_label_each_window(&plot);
     /* Many narrow windows are clearer without their lines. */
-    bool has_lines = bar_rows && (counts_each || plot.log->expiry_count - plot.first_expiry <= 2);
+    bool has_lines =
+        bar_rows && (labels_each_window || plot.log->expiry_count - plot.first_expiry <= 2);
     if (has_lines)
-        window_expiries_draw(&plot);
+        draw_expiries(&plot);
     /* A wide column may hold most of a burst, which a line must not hide. */
-    if (!counts_each && plot.span_ns > (uint64_t)canvas->columns * 100 * MS_NS)
-        window_bars_draw(&plot);
-    (counts_each ? window_counts_draw : window_labels_draw)(&plot, 0, true);
+    if (!labels_each_window && plot.span_ns > (uint64_t)canvas->columns * 100 * MS_NS)
+        draw_window_bars(&plot);
+    (labels_each_window ? draw_window_counts : draw_client_totals)(&plot, 0, true);
     if (has_lines)
-        window_expiry_label_draw(&plot);
+        draw_expiry_label(&plot);
     /* In Why, a callout below "0 rejected" would seem to point at that label. */
-    bool omits_zero = stage->bare && !stage->recorded && !window_has_stopped(plot.log);
+    bool omits_zero = frame->undecorated && !frame->recorded && !window_has_stopped(plot.log);
     if (canvas->rows > 1 && !omits_zero)
-        (counts_each ? window_counts_draw
-                     : window_labels_draw)(&plot, plot.below_row + plot.rows_below, false);
-    window_parts_add(&plot, true);
-    window_parts_add(&plot, false);
+        (labels_each_window ? draw_window_counts
+                            : draw_client_totals)(&plot, plot.below_row + plot.rows_below, false);
+    add_callout_area(&plot, true);
+    add_callout_area(&plot, false);
 }
 
-const struct picture picture_window = {
-    .name = "window", .draw = window_draw, .records = RECORDS_REQUESTS, .has_time_axis = true};
+const struct picture picture_window = {.name = "window",
+                                       .draw = draw_window,
+                                       .required_records = RECORDS_REQUESTS,
+                                       .has_time_axis = true};

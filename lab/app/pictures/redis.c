@@ -26,60 +26,61 @@ const char *redis_dot_unit(struct frame_context *frame)
     return LOCALIZED(frame, " %s", "%s", word_unit(frame->model->language, frame->unit));
 }
 
-const struct part *redis_first_master(const struct look *look)
+const struct part *redis_first_master(const struct look *snapshot)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part_keeps(part) && part->family == part->id)
-            return part;
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (part_keeps(component) && component->family == component->id)
+            return component;
     return NULL;
 }
 
-bool redis_has_role(const struct look *look, const struct part *server, const char *role)
+bool redis_has_role(const struct look *snapshot, const struct part *server, const char *role)
 {
-    const struct figure *figure = look_figure_of(look, server, "role");
+    const struct figure *figure = look_figure_of(snapshot, server, "role");
     return server->up && figure && figure->known && !figure->hidden &&
            strcmp(figure->value.words, role) == 0;
 }
 
-bool redis_is_cluster_down(const struct look *look, const struct part *server)
+bool redis_is_cluster_down(const struct look *snapshot, const struct part *server)
 {
-    const struct figure *state = look_figure_of(look, server, "cluster_state");
-    return server->up && look_setting(look, server, "cluster-enabled") && state && state->known &&
-           !state->hidden && state->value.number == 0;
+    const struct figure *state = look_figure_of(snapshot, server, "cluster_state");
+    return server->up && look_setting(snapshot, server, "cluster-enabled") && state &&
+           state->known && !state->hidden && state->value.number == 0;
 }
 
 /* Client buffers count as used memory and come and go, so the last percent is treated as full. */
-bool redis_is_out_of_memory(const struct look *look, const struct part *server)
+bool redis_is_out_of_memory(const struct look *snapshot, const struct part *server)
 {
-    int64_t max_bytes = (int64_t)look_setting(look, server, "maxmemory");
-    return !look_number(look, server, "evicted_keys") && max_bytes > 0 &&
-           look_number(look, server, "used_memory") >= max_bytes / 100 * 99;
+    int64_t max_bytes = (int64_t)look_setting(snapshot, server, "maxmemory");
+    return !look_number(snapshot, server, "evicted_keys") && max_bytes > 0 &&
+           look_number(snapshot, server, "used_memory") >= max_bytes / 100 * 99;
 }
 
-static const char *client_number(struct frame_context *frame, const struct look *look,
+static const char *client_number(struct frame_context *frame, const struct look *snapshot,
                                  const struct part *client, const char *metric, enum style style)
 {
-    const struct figure *figure = look_figure_of(look, client, metric);
+    const struct figure *figure = look_figure_of(snapshot, client, metric);
     if (figure && figure->hidden)
         return UI_HIDDEN;
     return frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style),
-                               frame_context_count(frame, look_number(look, client, metric)));
+                               frame_context_count(frame, look_number(snapshot, client, metric)));
 }
 
 /* Returns the rate, or the failures while no request succeeds. */
 static const char *client_note(struct frame_context *frame, unsigned side,
                                const struct part *client)
 {
-    const struct look *look = frame->looks[side];
-    int64_t failed = look_number(look, client, "failed");
+    const struct look *snapshot = frame->looks[side];
+    int64_t failed = look_number(snapshot, client, "failed");
     bool idle = failed == 0 && !frame_context_client_is_active(frame, side, client);
     if (idle || frame_context_client_is_served(frame, side, client))
         return LOCALIZED(frame, "%s OK/s", "초당 성공 %s건",
-                         client_number(frame, look, client, "throughput", STYLE_MUTED));
+                         client_number(frame, snapshot, client, "throughput", STYLE_MUTED));
     if (failed == 0) /* The last second's rate still counts the replies from before the fault. */
         return tr(frame->model->language, UI_WARN("no response"), UI_WARN("응답 없음"));
-    const char *number = client_number(frame, look, client, "failed", STYLE_BAD);
-    return failed == look_number(look, client, "timed_out")
+    const char *number = client_number(frame, snapshot, client, "failed", STYLE_BAD);
+    return failed == look_number(snapshot, client, "timed_out")
                ? LOCALIZED(frame, "%s timed out", "타임아웃 %s건", number)
                : LOCALIZED(frame, "%s failed", "실패 %s건", number);
 }
@@ -91,21 +92,22 @@ struct ui_node redis_client_node(struct frame_context *frame, unsigned side,
     if (!client)
         return node;
     const char *acked = client_number(frame, frame->looks[side], client, "acked", STYLE_STRONG);
-    node.box = (struct ui_box){
-        .title = strcmp(client->name, "orders") == 0
-                     ? tr(frame->model->language, "order app", "주문 앱")
-                     : client->name,
-        .name = "client",
-        .component = client->name,
-        .tag = canvas->columns >= 100 && !frame->bare ? frame_context_machine(frame, side, client)
-                                                      : NULL,
-        .lines = {LOCALIZED(frame, "%s acknowledged", "성공 응답 %s건", acked)}};
+    node.box =
+        (struct ui_box){.title = strcmp(client->name, "orders") == 0
+                                     ? tr(frame->model->language, "order app", "주문 앱")
+                                     : client->name,
+                        .name = "client",
+                        .component = client->name,
+                        .tag = canvas->columns >= 100 && !frame->undecorated
+                                   ? frame_context_machine(frame, side, client)
+                                   : NULL,
+                        .lines = {LOCALIZED(frame, "%s acknowledged", "성공 응답 %s건", acked)}};
     int64_t failed = look_number(frame->looks[side], client, "failed");
-    if (frame->open) /* The answer could often be copied from a total. */
+    if (frame->unanswered) /* The answer could often be copied from a total. */
         node.box.lines[0] =
             LOCALIZED(frame, "%s OK/s", "초당 성공 %s건",
                       client_number(frame, frame->looks[side], client, "throughput", STYLE_STRONG));
-    else if (frame->bare) /* Fix compares the failures, whether or not they have ended. */
+    else if (frame->undecorated) /* Fix compares the failures, whether or not they have ended. */
         node.box.lines[1] =
             failed ? frame_context_amount(frame, STYLE_BAD, failed, "%s failed", "실패 %s건")
                    : NULL;
@@ -118,7 +120,7 @@ struct ui_node redis_client_node(struct frame_context *frame, unsigned side,
 struct ui_wire redis_request_wire(struct frame_context *frame, unsigned side,
                                   const struct part *client, const struct part *server)
 {
-    struct ui_wire wire = {.beat = frame->beat};
+    struct ui_wire wire = {.animation_step = frame->animation_tick};
     if (!client || !frame_context_client_is_active(frame, side, client))
         return wire;
     /* A running host refuses connections to a dead process, but a dead host sends no reply. */
@@ -155,12 +157,14 @@ void redis_draw_row(struct canvas *canvas, struct ui_node *nodes, int count)
 
 static void draw_copies(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     const struct picture *picture = &picture_map;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part->kind == KIND_SENTINEL)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (component->kind == KIND_SENTINEL)
             picture = &picture_sentinels;
-        else if (part->kind == KIND_STORE && look_setting(look, part, "cluster-enabled"))
+        else if (component->kind == KIND_STORE &&
+                 look_setting(snapshot, component, "cluster-enabled"))
             picture = &picture_slots;
     picture->draw(frame, side, canvas);
 }

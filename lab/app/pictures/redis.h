@@ -20,12 +20,12 @@ const char *redis_dot_unit(struct frame_context *frame);
 
 /* Returns the first master of the scenario, even if it has since been replaced, or NULL if there
  * is none. */
-const struct part *redis_first_master(const struct look *look);
-bool redis_has_role(const struct look *look, const struct part *server, const char *role);
+const struct part *redis_first_master(const struct look *snapshot);
+bool redis_has_role(const struct look *snapshot, const struct part *server, const char *role);
 /* Whether a running cluster node replies CLUSTERDOWN.  It is false while a question hides that. */
-bool redis_is_cluster_down(const struct look *look, const struct part *server);
+bool redis_is_cluster_down(const struct look *snapshot, const struct part *server);
 /* Whether it has reached `maxmemory` and evicts nothing, so that it rejects writes. */
-bool redis_is_out_of_memory(const struct look *look, const struct part *server);
+bool redis_is_out_of_memory(const struct look *snapshot, const struct part *server);
 
 /* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
 struct ui_node redis_client_node(struct frame_context *frame, unsigned side,

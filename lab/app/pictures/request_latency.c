@@ -19,14 +19,14 @@ struct requests {
     uint64_t round_trip_ns;
 };
 
-static struct request *request_add(struct requests *requests, const struct wire_segment *wire)
+static struct request *add_request(struct requests *requests, const struct wire_segment *wire)
 {
     struct request *request = &requests->ring[requests->count++ % MAX_REQUESTS];
     *request = (struct request){.connection = wire->connection, .start_ns = wire->time_ns};
     return request;
 }
 
-static struct request *request_pending(struct requests *requests, handle connection)
+static struct request *find_pending_request(struct requests *requests, handle connection)
 {
     for (int i = 0; i < ui_min(requests->count, MAX_REQUESTS); i++)
         if (requests->ring[i].connection == connection && !requests->ring[i].end_ns)
@@ -34,19 +34,19 @@ static struct request *request_pending(struct requests *requests, handle connect
     return NULL;
 }
 
-static struct requests requests_read(const struct ladder_side *capture)
+static struct requests read_requests(const struct ladder_side *capture)
 {
     struct requests requests = {.count = 0};
     for (uint32_t i = 0; capture && i < capture->record.count; i++) {
         const struct ladder_segment *segment = ladder_at(&capture->record, i);
         const struct wire_segment *wire = &segment->wire;
-        struct request *request = request_pending(&requests, wire->connection);
+        struct request *request = find_pending_request(&requests, wire->connection);
         if (!requests.round_trip_ns && wire->arrival_ns > wire->time_ns)
             requests.round_trip_ns = 2 * (wire->arrival_ns - wire->time_ns);
         if (wire->opener && !wire->again && (wire->flags & WIRE_SYN)) {
-            request_add(&requests, wire);
+            add_request(&requests, wire);
         } else if (wire->opener && segment->begins) {
-            request = request ? request : request_add(&requests, wire);
+            request = request ? request : add_request(&requests, wire);
             request->sent_ns = request->sent_ns ? request->sent_ns : wire->time_ns;
         } else if (!wire->opener && segment->ends && request && segment->fate == WIRE_ARRIVED) {
             request->end_ns = segment->settled_ns;
@@ -63,7 +63,7 @@ static int track_cells(const struct requests *requests, int track, uint64_t time
     return cells < (uint64_t)track ? (int)cells : track;
 }
 
-static void request_draw(struct canvas *canvas, int row, const struct requests *requests, int index,
+static void draw_request(struct canvas *canvas, int row, const struct requests *requests, int index,
                          uint64_t now_ns)
 {
     const struct request *request = &requests->ring[index % MAX_REQUESTS];
@@ -75,9 +75,9 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
     int handshake = track_cells(requests, track,
                                 (request->sent_ns ? request->sent_ns : end_ns) - request->start_ns);
     int total = track_cells(requests, track, end_ns - request->start_ns);
-    ui_parts_add(canvas, (struct rect){row, column, 1, handshake}, "handshake", NULL);
-    ui_parts_add(canvas, (struct rect){row, column + handshake, 1, total - handshake}, "request",
-                 NULL);
+    ui_regions_add(canvas, (struct rect){row, column, 1, handshake}, "handshake", NULL);
+    ui_regions_add(canvas, (struct rect){row, column + handshake, 1, total - handshake}, "request",
+                   NULL);
     if (column)
         ui_printf(canvas, row, 0, 0, STYLE_MUTED, "GET %d", index + 1);
     ui_repeat(canvas, row, column, handshake, STYLE_WARN, canvas->flat ? "▒" : "━");
@@ -88,17 +88,17 @@ static void request_draw(struct canvas *canvas, int row, const struct requests *
             UI_FIT(canvas->columns - column - total - 1, value));
 }
 
-static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_request_latency(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    struct endpoints ends;
-    if (!endpoints_or_default(stage, side, canvas, &ends))
+    struct endpoints endpoints;
+    if (!endpoints_find_or_draw_map(frame, side, canvas, &endpoints))
         return;
-    if (stage->open) {
-        endpoints_draw_question(stage, side, canvas, &ends,
+    if (frame->unanswered) {
+        endpoints_draw_question(frame, side, canvas, &endpoints,
                                 SAY(UI_HIDDEN " ms per request", "요청당 " UI_HIDDEN " ms"));
         return;
     }
-    struct requests requests = requests_read(endpoints_capture(stage, side));
+    struct requests requests = read_requests(endpoints_capture(frame, side));
     int rows = ui_min(ui_min(requests.count, MAX_REQUESTS), canvas->rows - 1);
     const char *legend =
         PRINT(UI_WARN("%s") " handshake   " UI_FLOW("━━") " request",
@@ -110,7 +110,9 @@ static void draw(struct frame_context *stage, unsigned side, struct canvas *canv
                 UI_FIT(canvas->columns, SAY(UI_WARN("handshake") " " UI_FLOW("request"),
                                             UI_WARN("핸드셰이크") " " UI_FLOW("요청"))));
     for (int i = 0; i < rows; i++)
-        request_draw(canvas, 1 + i, &requests, requests.count - rows + i, ends.look->now_ns);
+        draw_request(canvas, 1 + i, &requests, requests.count - rows + i,
+                     endpoints.snapshot->now_ns);
 }
 
-const struct picture picture_stairs = {.name = "stairs", .draw = draw, .records = RECORDS_WIRE};
+const struct picture picture_stairs = {
+    .name = "stairs", .draw = draw_request_latency, .required_records = RECORDS_WIRE};

@@ -16,7 +16,7 @@
 #define SPOF_MARKS_FAULT_NS (30 * SECOND_NS)
 
 struct spof_marks {
-    char *recipe; /* The system that is searched. It is NULL while the marks are off. */
+    char *script; /* The system that is searched. It is NULL while the marks are off. */
     struct spof *result;
     struct spof_search *search; /* NULL once it has ended. */
     struct spof_options options;
@@ -32,7 +32,7 @@ static struct spof_marks *get_spof_marks(const struct model *model)
 
 bool spof_marks_are_enabled(const struct model *model)
 {
-    return get_spof_marks(model)->recipe != NULL;
+    return get_spof_marks(model)->script != NULL;
 }
 
 void spof_marks_clear(struct model *model)
@@ -41,7 +41,7 @@ void spof_marks_clear(struct model *model)
     if (marks->search)
         spof_search_close(marks->search);
     free(marks->result);
-    free(marks->recipe);
+    free(marks->script);
     *marks = (struct spof_marks){0};
     model->redraw = true;
 }
@@ -50,25 +50,25 @@ void spof_marks_start_search(struct model *model)
 {
     struct spof_marks *marks = get_spof_marks(model);
     spof_marks_clear(model);
-    marks->recipe = world_writer_write(model->session, twins_focus(model), true);
+    marks->script = world_writer_write(model->session, twins_focus(model), true);
     marks->result = xcalloc(1, sizeof *marks->result);
     marks->options = (struct spof_options){.language = model->language,
                                            .file = model->file,
                                            .settle_ns = SPOF_SETTLE_NS,
                                            .taken_ns = SPOF_MARKS_FAULT_NS};
-    marks->search = spof_search_open(marks->result, marks->recipe, strlen(marks->recipe),
+    marks->search = spof_search_open(marks->result, marks->script, strlen(marks->script),
                                      &marks->options, &marks->error);
     marks->has_failed = !marks->search;
 }
 
-void spof_marks_restart_search_if_edited(struct model *model)
+void spof_marks_refresh(struct model *model)
 {
     if (!spof_marks_are_enabled(model))
         return;
-    char *recipe = world_writer_write(model->session, twins_focus(model), true);
-    if (strcmp(recipe, get_spof_marks(model)->recipe) != 0)
+    char *script = world_writer_write(model->session, twins_focus(model), true);
+    if (strcmp(script, get_spof_marks(model)->script) != 0)
         spof_marks_start_search(model);
-    free(recipe);
+    free(script);
 }
 
 bool spof_marks_advance_search(struct model *model)
@@ -78,7 +78,7 @@ bool spof_marks_advance_search(struct model *model)
     /* Other screens, such as Find the limit, need the time for their own work. */
     if (!marks->search || !(model->screen->shows & SHOWS_WORLD))
         return false;
-    assert(marks->recipe && marks->result && !marks->has_failed);
+    assert(marks->script && marks->result && !marks->has_failed);
     spof_search_runs(marks->search, &done_before);
     enum spof_step step = spof_search_step(marks->search, TASK_EVENTS, &marks->error);
     spof_search_runs(marks->search, &done);
@@ -94,7 +94,7 @@ bool spof_marks_advance_search(struct model *model)
 bool spof_marks_include_component(const struct model *model, const char *name)
 {
     const struct spof_marks *marks = get_spof_marks(model);
-    if (!marks->recipe || marks->search || marks->has_failed)
+    if (!marks->script || marks->search || marks->has_failed)
         return false;
     for (uint32_t i = 0; i < marks->result->count; i++)
         if (strcmp(marks->result->parts[i].name, name) == 0)
@@ -121,8 +121,8 @@ void spof_marks_append_status(struct text *to, const struct model *model)
                         "이 시스템에는 단일 장애 지점이 없습니다."));
     } else {
         text_add(to, tr(language, "Single points of failure (SPOF)", "단일 장애 지점(SPOF)"));
-        for (uint32_t i = 0, named = 0; i < result->count; i++)
+        for (uint32_t i = 0, listed = 0; i < result->count; i++)
             if (result->parts[i].spof)
-                text_printf(to, "%s%s", named++ ? ", " : ": ", result->parts[i].name);
+                text_printf(to, "%s%s", listed++ ? ", " : ": ", result->parts[i].name);
     }
 }

@@ -12,7 +12,7 @@ bool spof_marks_are_enabled(const struct model *model);
 void spof_marks_start_search(struct model *model);
 void spof_marks_clear(struct model *model);
 /* Searches again if the system has been edited since the search began. */
-void spof_marks_restart_search_if_edited(struct model *model);
+void spof_marks_refresh(struct model *model);
 /* Does one slice of the search. Returns true while more is due. */
 bool spof_marks_advance_search(struct model *model);
 

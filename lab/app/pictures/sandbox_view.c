@@ -11,12 +11,12 @@
 #include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/minmax.h"
 
-enum { KEPT_PICTURE_ROWS = 13 };
+enum { INHERITED_PICTURE_ROWS = 13 };
 
 struct sandbox_view {
-    struct kept_picture kept; /* Its picture is NULL if there is only the diagram. */
+    struct inherited_picture inherited; /* Its picture is NULL if there is only the diagram. */
     bool shows_diagram;
-    uint32_t part_count; /* The count at the last snapshot. */
+    uint32_t component_count; /* The count at the last snapshot. */
 };
 
 static struct sandbox_view *get_sandbox_view(const struct model *model)
@@ -28,17 +28,19 @@ static struct sandbox_view *get_sandbox_view(const struct model *model)
 static bool is_inherited_picture_shown(const struct model *model)
 {
     const struct sandbox_view *view = get_sandbox_view(model);
-    return view->kept.picture && !view->shows_diagram;
+    return view->inherited.picture && !view->shows_diagram;
 }
 
-void sandbox_inherit_picture(struct model *model, const struct kept_picture *kept)
+void sandbox_inherit_picture(struct model *model, const struct inherited_picture *inherited)
 {
     /* These pictures show a question's command or its variants, which the sandbox does not have. */
-    bool needs_question = kept->picture == &picture_keys || kept->picture == &picture_protocols ||
-                          kept->picture == &picture_traffic;
-    if (kept->picture == &picture_map || needs_question || model->say)
+    bool needs_question = inherited->picture == &picture_keys ||
+                          inherited->picture == &picture_protocols ||
+                          inherited->picture == &picture_traffic;
+    if (inherited->picture == &picture_map || needs_question || model->say)
         return;
-    *get_sandbox_view(model) = (struct sandbox_view){*kept, .part_count = model->look.part_count};
+    *get_sandbox_view(model) =
+        (struct sandbox_view){*inherited, .component_count = model->look.part_count};
     model_look(model); /* The recording has to begin before the clock moves. */
 }
 
@@ -55,22 +57,22 @@ void sandbox_update_view_after_edit(struct model *model)
     for (uint32_t i = 0; i < model->look.part_count; i++)
         count += catalog[model->look.parts[i].kind]->role != ROLE_GROUND;
     /* A picture has no room for a new component. */
-    view->shows_diagram |= count > view->part_count;
-    view->part_count = count;
-    spof_marks_restart_search_if_edited(model);
+    view->shows_diagram |= count > view->component_count;
+    view->component_count = count;
+    spof_marks_refresh(model);
 }
 
 unsigned sandbox_get_recording_flags(const struct model *model)
 {
-    const struct picture *picture = get_sandbox_view(model)->kept.picture;
-    return picture ? picture->records : 0;
+    const struct picture *picture = get_sandbox_view(model)->inherited.picture;
+    return picture ? picture->required_records : 0;
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static bool is_marked_spof(const struct frame_context *frame, const struct part *part)
+static bool is_marked_spof(const struct frame_context *frame, const struct part *component)
 {
-    return spof_marks_include_component(frame->model, part->name);
+    return spof_marks_include_component(frame->model, component->name);
 }
 
 static struct map_options make_diagram_options(const struct map_options *options)
@@ -87,7 +89,7 @@ int sandbox_measure_system_height(struct frame_context *frame, int columns, int 
     const struct map_options diagram = make_diagram_options(options);
     int note_rows = spof_marks_are_enabled(frame->model);
     if (is_inherited_picture_shown(frame->model))
-        return ui_min(max_rows, KEPT_PICTURE_ROWS);
+        return ui_min(max_rows, INHERITED_PICTURE_ROWS);
     return map_height(frame, columns, max_rows - note_rows, &diagram) + note_rows;
 }
 
@@ -103,26 +105,27 @@ static void draw_inherited_picture(struct frame_context *frame, struct canvas *c
                                    struct rect area, const char *selected)
 {
     static struct ui_parts parts; /* It is too large for the web page's stack. */
-    const struct kept_picture *kept = &get_sandbox_view(frame->model)->kept;
-    assert(kept->picture);
+    const struct inherited_picture *inherited = &get_sandbox_view(frame->model)->inherited;
+    assert(inherited->picture);
     const struct picture *picture = frame->picture;
     const char *unit = frame->unit;
-    struct canvas part;
-    if (!ui_part_begin(&part, canvas, area))
+    struct canvas subcanvas;
+    if (!ui_part_begin(&subcanvas, canvas, area))
         return;
     parts = (struct ui_parts){.edit = highlight_box_if_selected, .user = (void *)&selected};
-    part.parts = &parts;
-    frame->picture = kept->picture;
-    frame->unit = kept->unit ? kept->unit : unit;
-    frame->exploring = kept->exploring;
+    subcanvas.parts = &parts;
+    frame->picture = inherited->picture;
+    frame->unit = inherited->unit ? inherited->unit : unit;
+    frame->exploring = inherited->exploring;
     /* The sandbox keeps running after the experiment's end, so a time axis has to grow. A
      * picture of packets extends its own axis, and only as far as there are packets. */
-    bool grows = kept->span_ns && !(kept->picture->records & RECORDS_WIRE);
-    frame->span_ns = grows ? max_u64(kept->span_ns, frame->looks[0]->now_ns) : kept->span_ns;
-    frame->max_at_risk = kept->max_at_risk;
-    picture_draw_stage(frame, &part);
-    ui_part_end(&part, canvas, area);
-    for (const struct ui_part *box = parts.list; box < parts.list + parts.count; box++) {
+    bool grows = inherited->span_ns && !(inherited->picture->required_records & RECORDS_WIRE);
+    frame->span_ns =
+        grows ? max_u64(inherited->span_ns, frame->looks[0]->now_ns) : inherited->span_ns;
+    frame->max_at_risk = inherited->max_at_risk;
+    picture_draw_frame(frame, &subcanvas);
+    ui_part_end(&subcanvas, canvas, area);
+    for (const struct ui_region *box = parts.list; box < parts.list + parts.count; box++) {
         const struct part *component =
             box->box.component ? look_part(frame->looks[0], box->box.component) : NULL;
         if (component)
@@ -161,7 +164,7 @@ static bool is_single_system_shown(const struct model *model)
 
 static bool has_inherited_picture(const struct model *model)
 {
-    return get_sandbox_view(model)->kept.picture && is_single_system_shown(model);
+    return get_sandbox_view(model)->inherited.picture && is_single_system_shown(model);
 }
 
 static void toggle_picture_and_diagram(struct model *model)
@@ -170,9 +173,9 @@ static void toggle_picture_and_diagram(struct model *model)
     model->redraw = true;
 }
 
-static const char *get_view_toggle_label(const struct model *model, uint32_t scroll_most)
+static const char *get_view_toggle_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return is_inherited_picture_shown(model) ? NULL : tr(model->language, "picture", "그림");
 }
 

@@ -9,7 +9,7 @@
 #include "lab/app/pictures/map.h"
 
 /* A picture, and the members of struct frame_context that make it appear as it did before. */
-struct kept_picture {
+struct inherited_picture {
     const struct picture *picture;
     const char *unit; /* A string that outlives the lesson, or NULL. */
     bool exploring;
@@ -18,13 +18,13 @@ struct kept_picture {
 };
 
 /* Call it once the sandbox is shown. The picture is kept until the system is closed. */
-void sandbox_inherit_picture(struct model *model, const struct kept_picture *kept);
+void sandbox_inherit_picture(struct model *model, const struct inherited_picture *inherited);
 void sandbox_reset_view(struct model *model);
 /* Updates the view after the system may have been edited. */
 void sandbox_update_view_after_edit(struct model *model);
 unsigned sandbox_get_recording_flags(const struct model *model); /* For struct screen. */
 
-/* These replace map_height and map_draw. */
+/* These replace map_height and map_show. */
 int sandbox_measure_system_height(struct frame_context *frame, int columns, int max_rows,
                                   const struct map_options *options);
 void sandbox_draw_system(struct frame_context *frame, struct canvas *canvas, struct rect area,

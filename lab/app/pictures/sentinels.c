@@ -14,22 +14,23 @@ struct group {
     int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
 };
 
-static struct group group_of(const struct frame_context *frame, unsigned side)
+static struct group read_sentinel_group(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = frame->looks[side];
-    struct group group = {.first_master = redis_first_master(look)};
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        group.sentinels += part->kind == KIND_SENTINEL;
-        if (part->kind != KIND_SENTINEL || frame_context_is_dead(frame, side, part))
+    const struct look *snapshot = frame->looks[side];
+    struct group group = {.first_master = redis_first_master(snapshot)};
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        group.sentinels += component->kind == KIND_SENTINEL;
+        if (component->kind != KIND_SENTINEL || frame_context_is_dead(frame, side, component))
             continue;
-        const struct figure *name = look_figure_of(look, part, "master");
+        const struct figure *name = look_figure_of(snapshot, component, "master");
         const struct part *master =
-            name->known && !name->hidden ? look_part(look, name->value.words) : NULL;
-        int64_t silence_ns = look_number(look, part, "silence");
+            name->known && !name->hidden ? look_part(snapshot, name->value.words) : NULL;
+        int64_t silence_ns = look_number(snapshot, component, "silence");
         group.running++;
-        group.suspecting += look_number(look, part, "sdown") != 0;
+        group.suspecting += look_number(snapshot, component, "sdown") != 0;
         group.silence_ns = silence_ns > group.silence_ns ? silence_ns : group.silence_ns;
-        group.timeout_ns = frame_context_setting(frame, side, part, "down-after-milliseconds");
+        group.timeout_ns = frame_context_setting(frame, side, component, "down-after-milliseconds");
         if (master && master != group.first_master)
             group.new_master = master;
     }
@@ -88,24 +89,25 @@ static struct ui_node sentinels_node(struct frame_context *frame, unsigned side,
 static struct ui_box replicas_box(struct frame_context *frame, unsigned side,
                                   const struct part *master)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     enum language language = frame->model->language;
-    struct ui_box box = {.title = master == redis_first_master(look)
+    struct ui_box box = {.title = master == redis_first_master(snapshot)
                                       ? tr(language, "replicas", "레플리카")
                                       : tr(language, "other nodes", "다른 Redis 노드"),
                          .name = "replicas"};
     int count = 0;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (!part_keeps(part) || part == master || count == UI_BOX_LINES)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        if (!part_keeps(component) || component == master || count == UI_BOX_LINES)
             continue;
-        const char *state = frame_context_state(frame, side, part);
+        const char *state = frame_context_state(frame, side, component);
         const char *note = state ? frame_context_print(frame, UI_BAD("%s"), state)
-                           : !redis_has_role(look, part, "master") ? ""
-                           : part == redis_first_master(look)
+                           : !redis_has_role(snapshot, component, "master") ? ""
+                           : component == redis_first_master(snapshot)
                                ? tr(language, UI_WARN("master"), UI_WARN("마스터"))
                                : tr(language, UI_WARN("promoted"), UI_WARN("승격됨"));
-        box.lines[count++] = frame_context_print(frame, UI_TEXT("%s") " %s",
-                                                 frame_context_machine(frame, side, part), note);
+        box.lines[count++] = frame_context_print(
+            frame, UI_TEXT("%s") " %s", frame_context_machine(frame, side, component), note);
     }
     return box;
 }
@@ -115,9 +117,9 @@ static void draw_failover(struct frame_context *frame, unsigned side, struct can
     if (frame->exploring && failover_draw_master_and_replica(frame, canvas))
         return;
     enum language language = frame->model->language;
-    struct group group = group_of(frame, side);
+    struct group group = read_sentinel_group(frame, side);
     const struct part *master = group.new_master ? group.new_master : group.first_master;
-    const struct part *client = frame_context_user(frame, side);
+    const struct part *client = frame_context_client(frame, side);
     if (!master) {
         picture_map.draw(frame, side, canvas);
         return;
@@ -131,7 +133,8 @@ static void draw_failover(struct frame_context *frame, unsigned side, struct can
                                               : tr(language, "master", "마스터")),
          .columns = wide ? 20 : 18,
          .drop_order = 1},
-        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING, .beat = frame->beat},
+        {.wire = {.state = down ? WIRE_UNUSED : WIRE_FLOWING,
+                  .animation_step = frame->animation_tick},
          .box = replicas_box(frame, side, master),
          .columns = 20},
         sentinels_node(frame, side, &group)};
@@ -147,31 +150,35 @@ static void draw_failover(struct frame_context *frame, unsigned side, struct can
 /* --- view: masters ---------------------------------------------------------------------------- */
 
 /* Returns the writes that only the old master has, or that it discarded when it was demoted. */
-static int64_t diverged_writes(const struct look *look, const struct group *group, bool *demoted)
+static int64_t diverged_writes(const struct look *snapshot, const struct group *group,
+                               bool *demoted)
 {
-    *demoted = group->new_master && redis_has_role(look, group->first_master, "replica");
-    return *demoted            ? look->status.values[STATUS_LOST]
-           : group->new_master ? look_number(look, group->first_master, "at_risk_disk")
+    *demoted = group->new_master && redis_has_role(snapshot, group->first_master, "replica");
+    return *demoted            ? snapshot->status.values[STATUS_LOST]
+           : group->new_master ? look_number(snapshot, group->first_master, "at_risk_disk")
                                : 0;
 }
 
-static const struct part *fixed_address_client(const struct look *look, const struct part *master)
+static const struct part *fixed_address_client(const struct look *snapshot,
+                                               const struct part *master)
 {
     const struct part *client = NULL;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part_is_user(part) && part->to == master->id)
-            client = part;
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (part_is_user(component) && component->to == master->id)
+            client = component;
     return client;
 }
 
 static struct ui_node old_master_node(struct frame_context *frame, unsigned side,
                                       const struct group *group)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     enum language language = frame->model->language;
-    const struct part *master = group->first_master, *client = fixed_address_client(look, master);
+    const struct part *master = group->first_master,
+                      *client = fixed_address_client(snapshot, master);
     bool demoted;
-    int64_t writes = diverged_writes(look, group, &demoted);
+    int64_t writes = diverged_writes(snapshot, group, &demoted);
     struct ui_node node = {.wire = redis_request_wire(frame, side, client, master),
                            .box = endpoint_box(frame, side, master, "old-master",
                                                group->new_master
@@ -181,7 +188,7 @@ static struct ui_node old_master_node(struct frame_context *frame, unsigned side
     const char **lines = node.box.lines;
     node.box.tag = NULL;
     bool rejects = demoted || frame_context_setting(frame, side, master, "min-replicas-to-write") >
-                                  look_number(look, master, "min_slaves_good_slaves");
+                                  look_number(snapshot, master, "min_slaves_good_slaves");
     if (node.box.state) {
         lines[0] = tr(language, "no response", "응답 없음");
     } else if (writes > 0) {
@@ -209,7 +216,7 @@ static struct ui_node old_master_node(struct frame_context *frame, unsigned side
 static void draw_masters(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     enum language language = frame->model->language;
-    struct group group = group_of(frame, side);
+    struct group group = read_sentinel_group(frame, side);
     if (!group.first_master) {
         picture_map.draw(frame, side, canvas);
         return;
@@ -230,7 +237,7 @@ static void draw_masters(struct frame_context *frame, unsigned side, struct canv
                            : group.new_master    ? WIRE_NONE
                                                  : WIRE_UNUSED,
                   .leftward = demoted,
-                  .beat = frame->beat},
+                  .animation_step = frame->animation_tick},
          .box = replicas_box(frame, side, group.first_master),
          .columns = 16,
          .drop_order = 1}};
@@ -244,25 +251,26 @@ static void draw_masters(struct frame_context *frame, unsigned side, struct canv
     redis_draw_row(canvas, nodes + !has_client, 2 + has_client);
 }
 
-static bool count_diverged(struct frame_context *frame, unsigned side, struct tally *tally)
+static bool count_diverged(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
-    struct group group = group_of(frame, side);
+    struct group group = read_sentinel_group(frame, side);
     bool demoted;
     int64_t writes = diverged_writes(frame->looks[side], &group, &demoted);
     enum language language = frame->model->language;
     const char *unit = word_counted(language, frame->unit, writes);
-    *tally = (struct tally){.known = true,
-                            .number = writes,
-                            .words = demoted ? LOCALIZED(frame, "%s lost", "%s 유실", unit)
-                                             : LOCALIZED(frame, "%s at risk", "%s 유실 위험", unit),
-                            .style = writes == 0 ? STYLE_FLOW
-                                     : demoted   ? STYLE_BAD
-                                                 : STYLE_WARN,
-                            .provisional = !demoted};
+    *tally = (struct running_count){
+        .known = true,
+        .number = writes,
+        .label = demoted ? LOCALIZED(frame, "%s lost", "%s 유실", unit)
+                         : LOCALIZED(frame, "%s at risk", "%s 유실 위험", unit),
+        .style = writes == 0 ? STYLE_FLOW
+                 : demoted   ? STYLE_BAD
+                             : STYLE_WARN,
+        .provisional = !demoted};
     return true;
 }
 
 const struct picture picture_sentinels = {
-    .name = "sentinels", .draw = draw_failover, .machines = true};
+    .name = "sentinels", .draw = draw_failover, .uses_host_names = true};
 const struct picture picture_masters = {
-    .name = "masters", .draw = draw_masters, .count = count_diverged, .machines = true};
+    .name = "masters", .draw = draw_masters, .count = count_diverged, .uses_host_names = true};

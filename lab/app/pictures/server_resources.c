@@ -5,9 +5,9 @@
 #include "lab/course/lesson/lesson.h"
 
 static const struct server_resource {
-    enum server_wall wall;
-    const char *metric; /* A question that hides this metric hides the resource. */
-    bool of_host, rare; /* A rare one is shown only when it is nearly used up. */
+    enum server_wall limit_kind;
+    const char *metric;           /* A question that hides this metric hides the resource. */
+    bool is_host_metric, is_rare; /* A rare one is shown only when it is nearly used up. */
     struct words label;
     int priority[2]; /* Without and with requests.  It is fixed, so compared servers match. */
 } resources[WALLS] = {
@@ -21,84 +21,89 @@ static const struct server_resource {
 };
 
 struct system {
-    const struct look *look;
+    const struct look *snapshot;
     const struct part *users, *server;
     bool has_requests; /* Otherwise the users only hold their connections. */
 };
 
 /* Whether the question's command will make the users send messages. */
-static bool will_send(const struct frame_context *stage)
+static bool will_send(const struct frame_context *frame)
 {
-    const struct command *command = stage->now.question ? &stage->now.question->fault : NULL;
+    const struct command *command =
+        frame->current.question ? &frame->current.question->fault : NULL;
     for (unsigned i = 0; command && i < command->count; i++)
         if (strncmp(command_word(command, i), "send=", strlen("send=")) == 0)
             return true;
     return false;
 }
 
-static bool system_find(const struct frame_context *stage, unsigned side, struct system *system)
+static bool find_system(const struct frame_context *frame, unsigned side, struct system *system)
 {
-    const struct look *look = stage->looks[side];
-    const struct part *users =
-        look->crowd.client ? look_part_id(look, look->crowd.client) : look_user(look);
-    const struct part *server = look->walls.server ? look_part_id(look, look->walls.server) : NULL;
+    const struct look *snapshot = frame->looks[side];
+    const struct part *users = snapshot->crowd.client
+                                   ? look_part_id(snapshot, snapshot->crowd.client)
+                                   : look_user(snapshot);
+    const struct part *server =
+        snapshot->walls.server ? look_part_id(snapshot, snapshot->walls.server) : NULL;
     if (!users || !server)
         return false;
-    *system = (struct system){look, users, server,
-                              !users->stays || look_setting(look, users, "send") ||
-                                  look_setting(look, server, "external") || will_send(stage)};
+    *system = (struct system){snapshot, users, server,
+                              !users->stays || look_setting(snapshot, users, "send") ||
+                                  look_setting(snapshot, server, "external") || will_send(frame)};
     return true;
 }
 
 static bool is_out_of_memory(const struct system *system)
 {
-    return look_number(system->look, system->server, "oom") > 0 &&
-           system->look->walls.of[WALL_HEAP].full;
+    return look_number(system->snapshot, system->server, "oom") > 0 &&
+           system->snapshot->walls.of[WALL_HEAP].full;
 }
 
 /* --- The meters ------------------------------------------------------------------------------- */
 
 /* Memory is in the unit of its limit, as in -Xmx. */
-static const char *usage_text(struct frame_context *stage, const struct wall_use *use,
+static const char *usage_text(struct frame_context *frame, const struct wall_use *use,
                               bool with_limit)
 {
     if (use->unit == UNIT_PERCENT)
-        return frame_context_print(stage, "%d%%",
+        return frame_context_print(frame, "%d%%",
                                    (int)((use->used + PERCENT_ONE / 2) / PERCENT_ONE));
-    const char *used = frame_context_count(stage, (int64_t)use->used), *unit = "";
-    const char *limit = frame_context_count(stage, (int64_t)use->limit);
+    const char *used = frame_context_count(frame, (int64_t)use->used), *unit = "";
+    const char *limit = frame_context_count(frame, (int64_t)use->limit);
     if (use->unit == UNIT_SIZE) {
         bool gibibytes = use->limit >> 30;
         double size = gibibytes ? 1 << 30 : 1 << 20;
         int decimals = !gibibytes ? 0 : (double)use->used < size / 20 ? 2 : 1;
-        used = frame_context_print(stage, "%.*f", decimals, (double)use->used / size);
-        limit = frame_context_print(stage, "%.4g", (double)use->limit / size);
+        used = frame_context_print(frame, "%.*f", decimals, (double)use->used / size);
+        limit = frame_context_print(frame, "%.4g", (double)use->limit / size);
         unit = gibibytes ? " GiB" : " MiB";
     }
     return with_limit ? PRINT("%s of %s%s", "%s / %s%s", used, limit, unit)
-                      : frame_context_print(stage, "%s%s", used, unit);
+                      : frame_context_print(frame, "%s%s", used, unit);
 }
 
 /* Hidden resources have the highest priority, and nearly exhausted ones come next. */
-static int meters_collect(struct frame_context *stage, const struct system *system, int columns,
+static int collect_meters(struct frame_context *frame, const struct system *system, int columns,
                           struct ui_meter *meters, int *priorities)
 {
-    const struct look *look = system->look;
+    const struct look *snapshot = system->snapshot;
     bool wide = columns >= 28;
     /* A limit is left out if it would leave no room for the bars. */
     int count = 0, value_columns = ui_max(11, columns - (system->has_requests ? 13 : 18));
     for (const struct server_resource *resource = resources; resource < resources + WALLS;
          resource++) {
-        struct wall_use use = look->walls.of[resource->wall];
-        bool hidden = metric_is_hidden(
-            look, resource->of_host ? look_part_id(look, system->server->machine) : system->server,
-            resource->metric);
-        bool connections = resource->wall == WALL_CONNECTIONS;
+        struct wall_use use = snapshot->walls.of[resource->limit_kind];
+        bool hidden = metric_is_hidden(snapshot,
+                                       resource->is_host_metric
+                                           ? look_part_id(snapshot, system->server->machine)
+                                           : system->server,
+                                       resource->metric);
+        bool connections = resource->limit_kind == WALL_CONNECTIONS;
         /* The heap's meter misses the memory of compression. */
-        bool matters = use.used >= use.limit / 20 * 19 ||
-                       (resource->wall == WALL_RAM && !system->has_requests &&
-                        look_number(look, system->server, "native_memory") > 0);
-        if (use.limit == UINT64_MAX || (resource->rare && (hidden || !matters)))
+        bool is_relevant = use.used >= use.limit / 20 * 19 ||
+                           (resource->limit_kind == WALL_RAM && !system->has_requests &&
+                            look_number(snapshot, system->server, "native_memory") > 0);
+        if (use.limit == UINT64_MAX || (resource->is_rare && (hidden || !is_relevant)))
             continue;
         /* A server that has run out of memory does no work, which must not read as spare capacity.
          */
@@ -110,18 +115,18 @@ static int meters_collect(struct frame_context *stage, const struct system *syst
         /* The server is half a round trip ahead of its users, and both counts are on the screen. */
         if (connections && system->users->stays && !use.full &&
             system->users->to == system->server->id)
-            use.used = (uint64_t)look_number(look, system->users, "connections");
+            use.used = (uint64_t)look_number(snapshot, system->users, "connections");
         /* Only a blocking driver blocks a loop.  Its other work shows in the CPU meter. */
-        bool loops = resource->wall == WALL_THREADS && look->walls.loops;
-        if (loops && !look_setting(look, system->server, "external_blocks"))
+        bool loops = resource->limit_kind == WALL_THREADS && snapshot->walls.loops;
+        if (loops && !look_setting(snapshot, system->server, "external_blocks"))
             use.used = 0;
         /* The limit would reveal how few event loops there are. */
-        hidden = hidden || (loops && stage->open);
+        hidden = hidden || (loops && frame->unanswered);
         bool exhausted = (double)use.used >= 0.95 * (double)use.limit;
-        if (resource->wall == WALL_THREADS && !system->has_requests && !exhausted && !hidden)
+        if (resource->limit_kind == WALL_THREADS && !system->has_requests && !exhausted && !hidden)
             continue;
-        const char *long_value = usage_text(stage, &use, wide),
-                   *short_value = usage_text(stage, &use, false);
+        const char *long_value = usage_text(frame, &use, wide),
+                   *short_value = usage_text(frame, &use, false);
         if (loops) {
             long_value = PRINT("%s blocked", "%s 블로킹", long_value);
             short_value = PRINT("%s blocked", "%s개 블로킹", short_value);
@@ -129,8 +134,8 @@ static int meters_collect(struct frame_context *stage, const struct system *syst
         priorities[count] =
             hidden ? 20 : resource->priority[system->has_requests] + (exhausted ? 10 : 0);
         meters[count++] = (struct ui_meter){
-            .label = loops && !stage->open ? SAY("loops", "루프")
-                                           : frame_context_translate(stage, &resource->label),
+            .label = loops && !frame->unanswered ? SAY("loops", "루프")
+                                                 : frame_context_translate(frame, &resource->label),
             .value = hidden ? UI_HIDDEN : UI_FIT(value_columns, long_value, short_value),
             .used = hidden ? 0 : (int64_t)use.used,
             .total = (int64_t)use.limit,
@@ -140,7 +145,7 @@ static int meters_collect(struct frame_context *stage, const struct system *syst
 }
 
 /* Lists the hidden resources as text, because showing only some would point at the answer. */
-static void hidden_list_draw(struct canvas *canvas, struct rect area, const struct ui_meter *meters,
+static void draw_hidden_list(struct canvas *canvas, struct rect area, const struct ui_meter *meters,
                              int count)
 {
     int row = area.row, column = area.column;
@@ -158,25 +163,25 @@ static void hidden_list_draw(struct canvas *canvas, struct rect area, const stru
 
 /* The meters keep their order, and those with the lowest priority are dropped if not all of them
  * fit. */
-static void meters_draw(struct frame_context *stage, const struct system *system,
+static void draw_meters(struct frame_context *frame, const struct system *system,
                         struct canvas *canvas, struct rect area)
 {
     struct ui_meter meters[WALLS];
     int priorities[WALLS];
-    int count = meters_collect(stage, system, area.columns, meters, priorities), labels = 0,
+    int count = collect_meters(frame, system, area.columns, meters, priorities), labels = 0,
         values = 0;
     int hidden = 0;
     for (int i = 0; i < count; i++)
         hidden += meters[i].hidden;
     if (hidden > area.rows && area.rows > 0) {
-        hidden_list_draw(canvas, area, meters, count);
+        draw_hidden_list(canvas, area, meters, count);
         return;
     }
     for (; count > ui_max(0, area.rows); count--) {
-        int victim = 0;
+        int lowest = 0;
         for (int i = 1; i < count; i++)
-            victim = priorities[i] <= priorities[victim] ? i : victim;
-        for (int i = victim; i + 1 < count; i++)
+            lowest = priorities[i] <= priorities[lowest] ? i : lowest;
+        for (int i = lowest; i + 1 < count; i++)
             meters[i] = meters[i + 1], priorities[i] = priorities[i + 1];
     }
     for (int i = 0; i < count; i++) {
@@ -192,16 +197,16 @@ static void meters_draw(struct frame_context *stage, const struct system *system
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
-static struct ui_node server_node(struct frame_context *stage, unsigned side,
+static struct ui_node server_node(struct frame_context *frame, unsigned side,
                                   const struct system *system)
 {
-    const struct look *look = system->look;
-    const struct wall_use *use = look->walls.of;
+    const struct look *snapshot = system->snapshot;
+    const struct wall_use *use = snapshot->walls.of;
     struct ui_node node = {
-        .box = endpoint_box(stage, side, system->server, "server", SAY("server", "서버")),
+        .box = endpoint_box(frame, side, system->server, "server", SAY("server", "서버")),
         .columns = 46,
         .extra_rows = 4};
-    if (!node.box.state && !stage->open)
+    if (!node.box.state && !frame->unanswered)
         node.box.state = is_out_of_memory(system)     ? "OutOfMemoryError"
                          : use[WALL_CONNECTIONS].full ? SAY("NOT ACCEPTING", "수락 중단")
                          : use[WALL_THREADS].full     ? SAY("SATURATED", "포화")
@@ -213,43 +218,44 @@ static struct ui_node server_node(struct frame_context *stage, unsigned side,
 /* Every user is "connecting" for a moment, which does not count as waiting. */
 static int64_t users_waiting(const struct system *system)
 {
-    bool stuck = look_number(system->look, system->users, "waits") > (int64_t)SECOND_NS / 10;
-    return stuck ? look_number(system->look, system->users, "connecting") : 0;
+    bool stuck = look_number(system->snapshot, system->users, "waits") > (int64_t)SECOND_NS / 10;
+    return stuck ? look_number(system->snapshot, system->users, "connecting") : 0;
 }
 
 /* Returns the box for the users of a server that gets no requests: connected, still trying, or
  * timed out. */
-static struct ui_node connecting_users(struct frame_context *stage, const struct system *system,
-                                       bool tall)
+static struct ui_node connecting_users_node(struct frame_context *frame,
+                                            const struct system *system, bool tall)
 {
-    const struct look *look = system->look;
+    const struct look *snapshot = system->snapshot;
     const struct part *users = system->users;
-    const char *connected = metric_text(stage, look, users, "connections", STYLE_STRONG);
-    const char *failed = metric_text(stage, look, users, "gave_up", STYLE_BAD);
+    const char *connected = metric_text(frame, snapshot, users, "connections", STYLE_STRONG);
+    const char *failed = metric_text(frame, snapshot, users, "gave_up", STYLE_BAD);
     bool stuck = users_waiting(system) > 0;
     struct ui_node node = {
         .box = {.title = SAY("users", "사용자"), .name = "users", .component = users->name},
         .columns = 25,
         .drop_order = 1};
     node.box.lines[0] = PRINT("%s connected", "접속 %s명", connected);
-    node.box.lines[1] = stuck ? metric_amount(stage, look, users, "connecting", STYLE_WARN,
+    node.box.lines[1] = stuck ? metric_amount(frame, snapshot, users, "connecting", STYLE_WARN,
                                               "%s waiting", "대기 %s명")
                               : "";
-    if (look_number(look, users, "gave_up")) {
-        bool were_dropped =
-            look_number(look, users, "gave_up") > look_number(look, users, "connect_failures");
+    if (look_number(snapshot, users, "gave_up")) {
+        bool were_dropped = look_number(snapshot, users, "gave_up") >
+                            look_number(snapshot, users, "connect_failures");
         node.box.lines[1 + stuck] = were_dropped
-                                        ? metric_amount(stage, look, users, "gave_up", STYLE_BAD,
-                                                        "%s offline", "접속 불가 %s명")
-                                        : metric_amount(stage, look, users, "gave_up", STYLE_BAD,
-                                                        "%s timed out", "타임아웃 %s명");
+                                        ? metric_amount(frame, snapshot, users, "gave_up",
+                                                        STYLE_BAD, "%s offline", "접속 불가 %s명")
+                                        : metric_amount(frame, snapshot, users, "gave_up",
+                                                        STYLE_BAD, "%s timed out", "타임아웃 %s명");
         node.box.short_lines[1 + stuck] = PRINT("%s failed", "실패 %s명", failed);
     }
     /* A WebSocket client reports one user even before its users start to arrive. */
-    if (stage->open) {
-        int64_t came = look->crowd.came > 1 ? (int64_t)look->crowd.came : 0;
-        node.box.lines[1] = PRINT("%s arrived", "도착 %s명", frame_context_count(stage, came));
-    } else if (tall && !stage->bare) {
+    if (frame->unanswered) {
+        int64_t arrived =
+            snapshot->crowd.started_count > 1 ? (int64_t)snapshot->crowd.started_count : 0;
+        node.box.lines[1] = PRINT("%s arrived", "도착 %s명", frame_context_count(frame, arrived));
+    } else if (tall && !frame->undecorated) {
         node.box.lines[2] = node.box.lines[2] ? node.box.lines[2] : "";
         node.extra_rows = 4;
     }
@@ -257,51 +263,52 @@ static struct ui_node connecting_users(struct frame_context *stage, const struct
 }
 
 /* The kernel has completed these handshakes, but the server has not accepted the connections. */
-static struct ui_node backlog_node(struct frame_context *stage, const struct system *system,
+static struct ui_node backlog_node(struct frame_context *frame, const struct system *system,
                                    bool tall)
 {
-    const struct look *look = system->look;
+    const struct look *snapshot = system->snapshot;
     int64_t queued =
-        look_number(look, look_part_id(look, system->server->machine), "tcp_established") -
-        look_number(look, system->server, "connections");
+        look_number(snapshot, look_part_id(snapshot, system->server->machine), "tcp_established") -
+        look_number(snapshot, system->server, "connections");
     struct ui_node node = {
         .box = {.title = SAY("accept backlog", "accept 백로그"), .name = "queue"},
         .columns = 21,
         .drop_order = 2};
-    node.hidden = stage->open || !look->walls.of[WALL_CONNECTIONS].full;
+    node.hidden = frame->unanswered || !snapshot->walls.of[WALL_CONNECTIONS].full;
     queued = node.hidden ? 0 : queued;
-    node.box.lines[0] = frame_context_amount(stage, STYLE_WARN, queued, "%s queued", "%s개 대기");
+    node.box.lines[0] = frame_context_amount(frame, STYLE_WARN, queued, "%s queued", "%s개 대기");
     node.box.border = queued > 0 ? STYLE_WARN : STYLE_TEXT;
     node.extra_rows = tall ? UI_MAX_DOT_ROWS : 0;
     node.box.dots.groups[0] = (struct ui_dot_group){queued, STYLE_WARN};
     return node;
 }
 
-static int connections_chain(struct frame_context *stage, unsigned side,
-                             const struct system *system, bool tall, struct ui_node *nodes)
+static int build_connections_chain(struct frame_context *frame, unsigned side,
+                                   const struct system *system, bool tall, struct ui_node *nodes)
 {
-    const struct look *look = system->look;
-    bool arriving = look->crowd.came < look_setting(look, system->users, "connections");
-    bool waiting = look_number(look, system->users, "connecting") > 0;
-    struct ui_node server = server_node(stage, side, system);
+    const struct look *snapshot = system->snapshot;
+    bool arriving =
+        snapshot->crowd.started_count < look_setting(snapshot, system->users, "connections");
+    bool waiting = look_number(snapshot, system->users, "connecting") > 0;
+    struct ui_node server = server_node(frame, side, system);
     server.wire = (struct ui_wire){server.box.state ? waiting ? WIRE_WAITING : WIRE_FAILING
                                    : arriving       ? WIRE_FLOWING
-                                                    : WIRE_STILL,
-                                   .beat = stage->beat};
+                                                    : WIRE_IDLE,
+                                   .animation_step = frame->animation_tick};
     /* An idle connection takes no CPU time, so a busy CPU needs explaining. */
-    if (arriving && !server.box.state && !stage->open &&
-        look->walls.of[WALL_CPU].used > look->walls.of[WALL_CPU].limit / 10)
+    if (arriving && !server.box.state && !frame->unanswered &&
+        snapshot->walls.of[WALL_CPU].used > snapshot->walls.of[WALL_CPU].limit / 10)
         server.box.legend = SAY("CPU: new connections", "CPU: 새 연결 처리");
-    nodes[0] = connecting_users(stage, system, tall);
+    nodes[0] = connecting_users_node(frame, system, tall);
     if (frame_context_is_split(
-            stage)) { /* Half of the screen has no room for dots or the backlog. */
+            frame)) { /* Half of the screen has no room for dots or the backlog. */
         nodes[0].columns = 20;
-        if (!stage->open && !tall && !server.box.legend) /* The users' box may not fit. */
+        if (!frame->unanswered && !tall && !server.box.legend) /* The users' box may not fit. */
             server.box.legend = nodes[0].box.lines[0];
         nodes[1] = server;
         return 2;
     }
-    nodes[1] = backlog_node(stage, system, tall);
+    nodes[1] = backlog_node(frame, system, tall);
     nodes[1].wire = server.wire;
     if (!nodes[1].hidden)
         server.wire.state = WIRE_UNUSED;
@@ -309,141 +316,146 @@ static int connections_chain(struct frame_context *stage, unsigned side,
     return 3;
 }
 
-static int requests_chain(struct frame_context *stage, unsigned side, const struct system *system,
-                          bool tall, struct ui_node *nodes)
+static int build_requests_chain(struct frame_context *frame, unsigned side,
+                                const struct system *system, bool tall, struct ui_node *nodes)
 {
-    const struct look *look = system->look;
-    int64_t users = look_number(look, system->users, "connections");
+    const struct look *snapshot = system->snapshot;
+    int64_t users = look_number(snapshot, system->users, "connections");
     int64_t rate = system->users->stays
-                       ? users * (int64_t)(look_setting(look, system->users, "send") / 1000) /
+                       ? users * (int64_t)(look_setting(snapshot, system->users, "send") / 1000) /
                              (int64_t)(RATE_ONE / 1000)
-                       : frame_context_offered_load(look, system->users);
-    int64_t queued = look_number(look, system->server, "queued");
-    int64_t query_ns = frame_context_setting(stage, side, system->server, "external");
-    struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_STILL, .beat = stage->beat};
+                       : frame_context_offered_load(snapshot, system->users);
+    int64_t queued = look_number(snapshot, system->server, "queued");
+    int64_t query_ns = frame_context_setting(frame, side, system->server, "external");
+    struct ui_wire flow = {rate ? WIRE_FLOWING : WIRE_IDLE,
+                           .animation_step = frame->animation_tick};
     nodes[0] = (struct ui_node){
         .box = {.title = SAY("users", "사용자"), .name = "users", .component = system->users->name},
         .columns = 21,
         .drop_order = 3};
     nodes[0].box.lines[0] =
-        PRINT("%s connected", "접속 %s명", styled_count(stage, users, STYLE_STRONG));
+        PRINT("%s connected", "접속 %s명", styled_count(frame, users, STYLE_STRONG));
     nodes[0].box.short_lines[0] =
-        PRINT("%s online", "%s명", styled_count(stage, users, STYLE_STRONG));
+        PRINT("%s online", "%s명", styled_count(frame, users, STYLE_STRONG));
     nodes[0].box.lines[1] =
-        frame_context_print(stage, "%s/s", styled_count(stage, rate, STYLE_STRONG));
+        frame_context_print(frame, "%s/s", styled_count(frame, rate, STYLE_STRONG));
     nodes[1] = (struct ui_node){
         flow, {.title = SAY("queue", "큐"), .name = "queue"}, .columns = 21, .drop_order = 1};
-    const char *count = metric_text(stage, look, system->server, "queued", STYLE_WARN);
-    nodes[1].box.lines[0] =
-        metric_amount(stage, look, system->server, "queued", STYLE_WARN, "%s waiting", "대기 %s건");
+    const char *count = metric_text(frame, snapshot, system->server, "queued", STYLE_WARN);
+    nodes[1].box.lines[0] = metric_amount(frame, snapshot, system->server, "queued", STYLE_WARN,
+                                          "%s waiting", "대기 %s건");
     /* Showing that requests wait in a queue would reveal the answer. */
-    nodes[1].hidden = stage->open;
-    bool hidden = metric_is_hidden(look, system->server, "queued");
+    nodes[1].hidden = frame->unanswered;
+    bool hidden = metric_is_hidden(snapshot, system->server, "queued");
     nodes[1].box.short_lines[0] = PRINT("%s", "%s건", count);
     /* The queue holds one message per WebSocket, so it stops growing before the backlog does. */
     if (system->users->stays && !hidden && queued &&
-        queued + look_number(look, system->server, "threads_busy") >= users)
+        queued + look_number(snapshot, system->server, "threads_busy") >= users)
         nodes[1].box.lines[1] = SAY("more in sockets", "+ 소켓 버퍼");
     /* The grid holds a second's requests, and half of the screen has no room for its legend. */
-    if (!hidden && tall && !frame_context_is_split(stage))
+    if (!hidden && tall && !frame_context_is_split(frame))
         nodes[1].box.dots = (struct ui_dots){{{queued, STYLE_WARN}},
                                              queued > rate ? queued
                                              : rate > 1000 ? rate
                                                            : 1000,
                                              SAY(" waiting", "건"),
                                              false};
-    nodes[2] = server_node(stage, side, system);
+    nodes[2] = server_node(frame, side, system);
     nodes[2].columns = 36;
     /* The handshakes keep the server busy before the first message, which needs explaining. */
     if (system->users->stays && !rate &&
-        users < (int64_t)look_setting(look, system->users, "connections")) {
+        users < (int64_t)look_setting(snapshot, system->users, "connections")) {
         nodes[0].box.lines[1] = SAY("more connecting", "추가 접속 중");
-        nodes[2].box.tag = stage->open ? NULL : SAY("users connecting", "접속 처리 중");
+        nodes[2].box.tag = frame->unanswered ? NULL : SAY("users connecting", "접속 처리 중");
     }
     nodes[2].wire = queued ? (struct ui_wire){.state = WIRE_WAITING} : flow;
     nodes[3] =
         (struct ui_node){flow, {.title = "DB", .name = "database"}, .columns = 15, .drop_order = 4};
     nodes[3].box.lines[0] = frame_context_print(
-        stage, UI_STRONG("%s"), frame_context_value(stage, UNIT_DURATION, query_ns));
+        frame, UI_STRONG("%s"), frame_context_value(frame, UNIT_DURATION, query_ns));
     nodes[3].box.lines[1] = SAY("per query", "쿼리 시간");
     nodes[3].hidden = !query_ns; /* Its columns stay free, because the queries may start later. */
-    return query_ns || (!rate && will_send(stage)) ? 4 : 3;
+    return query_ns || (!rate && will_send(frame)) ? 4 : 3;
 }
 
-static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_server_resources(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct system system;
     struct ui_node nodes[4];
-    if (!system_find(stage, side, &system)) {
-        picture_map.draw(stage, side, canvas);
+    if (!find_system(frame, side, &system)) {
+        picture_map.draw(frame, side, canvas);
         return;
     }
     if (canvas->columns < ENDPOINTS_MIN_COLUMNS) {
-        meters_draw(stage, &system, canvas, ui_whole(canvas));
+        draw_meters(frame, &system, canvas, ui_whole(canvas));
         return;
     }
     int count = system.has_requests
-                    ? requests_chain(stage, side, &system, canvas->rows >= 5, nodes)
-                    : connections_chain(stage, side, &system, canvas->rows >= 7, nodes);
+                    ? build_requests_chain(frame, side, &system, canvas->rows >= 5, nodes)
+                    : build_connections_chain(frame, side, &system, canvas->rows >= 7, nodes);
     struct ui_node *server = &nodes[system.has_requests ? 2 : count - 1];
     /* A blank line reserves the width of the meters, which are drawn over it. */
     server->box.lines[0] = "                            ";
     server->extra_rows--;
     /* Half of the screen cannot explain why a queue of WebSocket messages stops growing. */
-    if (system.has_requests && system.users->stays && frame_context_is_split(stage)) {
+    if (system.has_requests && system.users->stays && frame_context_is_split(frame)) {
         nodes[1] = nodes[2];
         server = &nodes[1];
         count = 2;
     }
     ui_chain(canvas, ui_whole(canvas), nodes, count);
-    struct rect inside = {server->area.row + 1, server->free.column, server->area.rows - 2,
-                          server->free.columns};
-    if (!frame_context_is_dead(stage, side, system.server))
-        meters_draw(stage, &system, canvas, inside);
+    struct rect inside = {server->area.row + 1, server->free_area.column, server->area.rows - 2,
+                          server->free_area.columns};
+    if (!frame_context_is_dead(frame, side, system.server))
+        draw_meters(frame, &system, canvas, inside);
     if (!system.has_requests && count == 3) /* The kernel queues one more than the backlog. */
-        limit_dots_draw(
-            stage, canvas, &nodes[1],
+        draw_limit_dots(
+            frame, canvas, &nodes[1],
             (struct ui_dots){{nodes[1].box.dots.groups[0]},
-                             (int64_t)look_setting(system.look, system.server, "acceptCount") + 1,
+                             (int64_t)look_setting(system.snapshot, system.server, "acceptCount") +
+                                 1,
                              NULL,
                              true});
     if (!system.has_requests && nodes[0].extra_rows)
-        limit_dots_draw(
-            stage, canvas, &nodes[0],
-            (struct ui_dots){{{look_number(system.look, system.users, "connections"), STYLE_FLOW},
-                              {look_number(system.look, system.users, "gave_up"), STYLE_BAD},
-                              {users_waiting(&system), STYLE_WARN}},
-                             (int64_t)look_setting(system.look, system.users, "connections"),
-                             SAY(" users", "명"),
-                             true});
+        draw_limit_dots(
+            frame, canvas, &nodes[0],
+            (struct ui_dots){
+                {{look_number(system.snapshot, system.users, "connections"), STYLE_FLOW},
+                 {look_number(system.snapshot, system.users, "gave_up"), STYLE_BAD},
+                 {users_waiting(&system), STYLE_WARN}},
+                (int64_t)look_setting(system.snapshot, system.users, "connections"),
+                SAY(" users", "명"),
+                true});
 }
 
 /* A choice is about the users who are connected, or about the threads that their requests hold. */
-static bool count(struct frame_context *stage, unsigned side, struct tally *tally)
+static bool count(struct frame_context *frame, unsigned side, struct running_count *tally)
 {
     struct system system;
-    if (!system_find(stage, side, &system))
+    if (!find_system(frame, side, &system))
         return false;
-    if (stage->now.question->form != QUESTION_CHOICE) {
-        *tally = (struct tally){.known = true,
-                                .number = look_number(system.look, system.users, "connections"),
-                                .words = "",
-                                .style = STYLE_BAD};
-        return !frame_context_is_split(stage) && is_out_of_memory(&system) &&
-               stage_asks_for(stage, "connections", METRIC_NOW) &&
-               strcmp(stage->now.question->metric.owner, system.users->name) == 0;
+    if (frame->current.question->form != QUESTION_CHOICE) {
+        *tally = (struct running_count){
+            .known = true,
+            .number = look_number(system.snapshot, system.users, "connections"),
+            .label = "",
+            .style = STYLE_BAD};
+        return !frame_context_is_split(frame) && is_out_of_memory(&system) &&
+               question_asks_for(frame, "connections", METRIC_NOW) &&
+               strcmp(frame->current.question->metric.owner, system.users->name) == 0;
     }
     const struct wall_use *use =
-        &system.look->walls.of[system.has_requests ? WALL_THREADS : WALL_CONNECTIONS];
-    *tally = (struct tally){
+        &system.snapshot->walls.of[system.has_requests ? WALL_THREADS : WALL_CONNECTIONS];
+    *tally = (struct running_count){
         .known = true,
         .number = system.has_requests ? (int64_t)use->used
-                                      : look_number(system.look, system.users, "connections"),
-        .words = system.has_requests ? SAY("threads busy", "개 스레드 사용 중")
+                                      : look_number(system.snapshot, system.users, "connections"),
+        .label = system.has_requests ? SAY("threads busy", "개 스레드 사용 중")
                                      : SAY("users connected", "명 접속"),
         .style = use->full || is_out_of_memory(&system) ? STYLE_BAD : STYLE_FLOW};
     return true;
 }
 
-const struct picture picture_walls = {.name = "walls", .draw = draw, .count = count};
-const struct picture picture_server = {.name = "server", .draw = draw};
+const struct picture picture_walls = {
+    .name = "walls", .draw = draw_server_resources, .count = count};
+const struct picture picture_server = {.name = "server", .draw = draw_server_resources};

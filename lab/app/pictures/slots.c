@@ -20,64 +20,66 @@ struct shard {
 };
 
 /* Describes the shard that started with this master.  A promoted replica takes its place. */
-static struct shard shard_of(struct frame_context *stage, unsigned side, const struct part *first)
+static struct shard shard_of(struct frame_context *frame, unsigned side, const struct part *first)
 {
-    const struct look *look = stage->looks[side];
-    enum language language = stage->model->language;
+    const struct look *snapshot = frame->looks[side];
+    enum language language = frame->model->language;
     const struct part *master = first, *replica = NULL;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (part->family != first->family || !part->up)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        if (component->family != first->family || !component->up)
             continue;
-        if (redis_has_role(look, part, "master") && !redis_has_role(look, first, "master"))
-            master = part;
-        else if (part != first || redis_has_role(look, part, "replica"))
-            replica = part;
+        if (redis_has_role(snapshot, component, "master") &&
+            !redis_has_role(snapshot, first, "master"))
+            master = component;
+        else if (component != first || redis_has_role(snapshot, component, "replica"))
+            replica = component;
     }
-    const char *down = frame_context_state(stage, side, master);
+    const char *down_state = frame_context_state(frame, side, master);
     struct shard shard = {.name = master->name,
-                          .state = down,
-                          .down = down != NULL,
-                          .clustered = look_setting(look, master, "cluster-enabled") != 0,
-                          .keys = look_number(look, master, "keys"),
-                          .used_bytes = look_number(look, master, "used_memory"),
-                          .max_bytes = (int64_t)look_setting(look, master, "maxmemory")};
+                          .state = down_state,
+                          .down = down_state != NULL,
+                          .clustered = look_setting(snapshot, master, "cluster-enabled") != 0,
+                          .keys = look_number(snapshot, master, "keys"),
+                          .used_bytes = look_number(snapshot, master, "used_memory"),
+                          .max_bytes = (int64_t)look_setting(snapshot, master, "maxmemory")};
     if (master->slot_count)
         shard.slots = PRINT("slots %d-%d", "슬롯 %d-%d", master->first_slot,
                             master->first_slot + master->slot_count - 1);
-    if (!down && redis_is_cluster_down(look, master))
+    if (!down_state && redis_is_cluster_down(snapshot, master))
         shard.state = "CLUSTERDOWN";
-    else if (!down && redis_is_out_of_memory(look, master))
+    else if (!down_state && redis_is_out_of_memory(snapshot, master))
         shard.state = "OOM";
-    shard.rejects = !down && shard.state;
-    shard.status = down            ? frame_context_print(stage, UI_BAD_BOLD("%s"), down)
-                   : shard.rejects ? frame_context_print(stage, UI_WARN_BOLD("%s"), shard.state)
+    shard.rejects = !down_state && shard.state;
+    shard.status = down_state      ? frame_context_print(frame, UI_BAD_BOLD("%s"), down_state)
+                   : shard.rejects ? frame_context_print(frame, UI_WARN_BOLD("%s"), shard.state)
                                    : tr(language, UI_TEXT("serving"), UI_TEXT("정상 응답"));
     if (master != first && !replica)
-        shard.note = LOCALIZED(stage, UI_GOOD("replaced %s"), UI_GOOD("%s 대체"), first->name);
+        shard.note = LOCALIZED(frame, UI_GOOD("replaced %s"), UI_GOOD("%s 대체"), first->name);
     else if (replica)
-        shard.note = LOCALIZED(stage, "replica %s", "레플리카 %s", replica->name);
+        shard.note = LOCALIZED(frame, "replica %s", "레플리카 %s", replica->name);
     else if (shard.clustered)
         shard.note = tr(language, UI_WARN("no replica"), UI_WARN("레플리카 없음"));
     return shard;
 }
 
-static const char *shard_format_keys(struct frame_context *stage, const struct shard *shard)
+static const char *shard_format_keys(struct frame_context *frame, const struct shard *shard)
 {
-    return PRINT("%s keys", "키 %s개", redis_number(stage, STYLE_STRONG, shard->keys));
+    return PRINT("%s keys", "키 %s개", redis_number(frame, STYLE_STRONG, shard->keys));
 }
 
-static struct ui_meter shard_make_meter(struct frame_context *stage, const struct shard *shard)
+static struct ui_meter shard_make_meter(struct frame_context *frame, const struct shard *shard)
 {
     int64_t used = shard->used_bytes < shard->max_bytes ? shard->used_bytes : shard->max_bytes;
     int percent = (int)((200 * used / shard->max_bytes + 1) / 2);
     return (struct ui_meter){.label = SAY("memory", "메모리"),
-                             .value = frame_context_print(stage, "%d%%", percent),
+                             .value = frame_context_print(frame, "%d%%", percent),
                              .value_columns = ui_width("100%"),
                              .used = used,
                              .total = shard->max_bytes};
 }
 
-static struct ui_box shard_make_box(struct frame_context *stage, const struct shard *shard)
+static struct ui_box shard_make_box(struct frame_context *frame, const struct shard *shard)
 {
     struct ui_box box = {
         .title = shard->name,
@@ -87,23 +89,23 @@ static struct ui_box shard_make_box(struct frame_context *stage, const struct sh
         .border = shard->down      ? STYLE_BAD
                   : shard->rejects ? STYLE_WARN
                                    : STYLE_TEXT,
-        .lines = {stage->open && !shard->state ? NULL : shard->status, shard->note}};
+        .lines = {frame->unanswered && !shard->state ? NULL : shard->status, shard->note}};
     if (!shard->max_bytes)
         return box;
     box.state = shard->state;
     box.legend = shard->note;
-    box.lines[0] = shard->down ? SAY("no response", "응답 없음") : shard_format_keys(stage, shard);
+    box.lines[0] = shard->down ? SAY("no response", "응답 없음") : shard_format_keys(frame, shard);
     box.lines[1] = NULL;
     if (shard->down)
         return box;
-    box.meter = shard_make_meter(stage, shard);
-    const char *limit = frame_context_value(stage, UNIT_BYTES, shard->max_bytes);
-    box.lines[1] = shard->slots ? shard->slots : frame_context_print(stage, "maxmemory %s", limit);
+    box.meter = shard_make_meter(frame, shard);
+    const char *limit = frame_context_value(frame, UNIT_BYTES, shard->max_bytes);
+    box.lines[1] = shard->slots ? shard->slots : frame_context_print(frame, "maxmemory %s", limit);
     return box;
 }
 
 /* A shard with a meter has its note on a second row, if there is room for one. */
-static void draw_rows(struct frame_context *stage, const struct shard *shards, int count,
+static void draw_rows(struct frame_context *frame, const struct shard *shards, int count,
                       struct canvas *canvas)
 {
     int pitch = shards[0].max_bytes && canvas->rows >= 2 * count ? 2 : 1;
@@ -112,15 +114,16 @@ static void draw_rows(struct frame_context *stage, const struct shard *shards, i
         const struct shard *shard = &shards[i];
         int row = top + i * pitch;
         bool has_meter = shard->max_bytes && !shard->down;
-        if (stage->exploring)
-            ui_parts_add(canvas, (struct rect){row, 0, pitch, canvas->columns}, NULL, shard->name);
+        if (frame->exploring)
+            ui_regions_add(canvas, (struct rect){row, 0, pitch, canvas->columns}, NULL,
+                           shard->name);
         ui_wire(canvas, row, 0, wire,
                 &(struct ui_wire){.state = shard->state ? WIRE_FAILING : WIRE_FLOWING,
-                                  .beat = stage->beat});
+                                  .animation_step = frame->animation_tick});
         int column = ui_text_ellipsis(canvas, row, wire + 1, 0, STYLE_STRONG, shard->name) + 1;
         const char *status =
             has_meter && !shard->rejects
-                ? frame_context_print(stage, " %s", shard_format_keys(stage, shard))
+                ? frame_context_print(frame, " %s", shard_format_keys(frame, shard))
                 : shard->status;
         ui_text(canvas, row, column, 0, STYLE_TEXT, UI_FIT(canvas->columns - column, status));
         int note_column = column + (pitch == 2 ? 1 : ui_width("CLUSTERDOWN  "));
@@ -129,7 +132,7 @@ static void draw_rows(struct frame_context *stage, const struct shard *shards, i
                     UI_FIT(canvas->columns - note_column, shard->note));
         if (!has_meter)
             continue;
-        struct ui_meter meter = shard_make_meter(stage, shard);
+        struct ui_meter meter = shard_make_meter(frame, shard);
         column += ui_width("CLUSTERDOWN ");
         ui_meter(canvas, row, column, ui_min(canvas->columns - column, MAX_BOX_COLUMNS), &meter);
     }
@@ -137,26 +140,27 @@ static void draw_rows(struct frame_context *stage, const struct shard *shards, i
 
 /* The client is a label above a bus that leads to every box.  If no shard serves, the last second's
  * successes are from before the outage, so they are left out. */
-static void draw_client(struct frame_context *stage, unsigned side, struct canvas *canvas, int row,
+static void draw_client(struct frame_context *frame, unsigned side, struct canvas *canvas, int row,
                         int left, int right, bool is_served)
 {
-    const struct system_status *status = &stage->looks[side]->status;
-    struct ui_node client = redis_client_node(stage, side, frame_context_user(stage, side), canvas);
-    const char *rate = redis_number(stage, STYLE_STRONG, status->values[STATUS_THROUGHPUT]);
+    const struct system_status *status = &frame->looks[side]->status;
+    struct ui_node client =
+        redis_client_node(frame, side, frame_context_client(frame, side), canvas);
+    const char *rate = redis_number(frame, STYLE_STRONG, status->values[STATUS_THROUGHPUT]);
     if (client.box.title && (!is_served || status->hidden[STATUS_THROUGHPUT]))
         ui_center(canvas, row, 0, left + right + 1, STYLE_STRONG, client.box.title);
     else if (client.box.title)
         ui_center(
             canvas, row, 0, left + right + 1, STYLE_MUTED,
             UI_FIT(canvas->columns,
-                   LOCALIZED(stage, UI_STRONG("%s") "  %s succeeded in the last second",
+                   LOCALIZED(frame, UI_STRONG("%s") "  %s succeeded in the last second",
                              UI_STRONG("%s") "  최근 1초 동안 %s건 성공", client.box.title, rate),
-                   LOCALIZED(stage, UI_STRONG("%s") "  %s OK/s", UI_STRONG("%s") "  초당 성공 %s건",
+                   LOCALIZED(frame, UI_STRONG("%s") "  %s OK/s", UI_STRONG("%s") "  초당 성공 %s건",
                              client.box.title, rate)));
     ui_repeat(canvas, row + 1, left, right - left, STYLE_LINE, "─");
 }
 
-static void draw_boxes(struct frame_context *stage, unsigned side, const struct shard *shards,
+static void draw_boxes(struct frame_context *frame, unsigned side, const struct shard *shards,
                        int count, struct canvas *canvas)
 {
     int pitch = ui_min((canvas->columns + 1) / count, MAX_BOX_COLUMNS + 4);
@@ -169,12 +173,12 @@ static void draw_boxes(struct frame_context *stage, unsigned side, const struct 
     for (int i = 0; i < count; i++)
         is_served = is_served || !(shards[i].down || shards[i].rejects);
     if (has_bus)
-        draw_client(stage, side, canvas, top - BUS_ROWS, middle, middle + pitch * (count - 1),
+        draw_client(frame, side, canvas, top - BUS_ROWS, middle, middle + pitch * (count - 1),
                     is_served);
     for (int i = 0; i < count; i++) {
         const struct shard *shard = &shards[i];
         bool fails = shard->down || shard->rejects;
-        struct ui_box box = shard_make_box(stage, shard);
+        struct ui_box box = shard_make_box(frame, shard);
         ui_box(canvas, (struct rect){top, left + i * pitch, rows, columns}, &box);
         if (!has_bus)
             continue;
@@ -187,23 +191,24 @@ static void draw_boxes(struct frame_context *stage, unsigned side, const struct 
     }
 }
 
-static void draw(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_slots(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *snapshot = frame->looks[side];
     struct shard shards[MAX_SHARDS];
     int count = 0;
-    if (stage->exploring && slot_bar_draw_cluster(stage, canvas))
+    if (frame->exploring && slot_bar_draw_cluster(frame, canvas))
         return;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part_keeps(part) && part->family == part->id && count < MAX_SHARDS)
-            shards[count++] = shard_of(stage, side, part);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (part_keeps(component) && component->family == component->id && count < MAX_SHARDS)
+            shards[count++] = shard_of(frame, side, component);
     int min_columns = count && shards[0].max_bytes ? MIN_MEMORY_BOX_COLUMNS : MIN_BOX_COLUMNS;
     if (count == 0)
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
     else if (canvas->rows >= BOX_ROWS && canvas->columns > count * (min_columns + 1))
-        draw_boxes(stage, side, shards, count, canvas);
+        draw_boxes(frame, side, shards, count, canvas);
     else
-        draw_rows(stage, shards, count, canvas);
+        draw_rows(frame, shards, count, canvas);
 }
 
-const struct picture picture_slots = {.name = "slots", .draw = draw};
+const struct picture picture_slots = {.name = "slots", .draw = draw_slots};

@@ -18,7 +18,7 @@ struct zone {
 
 struct layout {
     struct zone zones[MAX_ZONES];
-    int count, max_lines, all[ROLES], running[ROLES];
+    int count, max_lines, total[ROLES], running[ROLES];
     int shards; /* Each shard of a Redis Cluster has one vote, which its master casts. */
 };
 
@@ -40,94 +40,98 @@ static struct zone *zone_named(struct layout *layout, const char *name)
 
 /* A server that is down keeps the role that it had at the fault. */
 static enum member_role role_of(const struct frame_context *frame, unsigned side,
-                                const struct part *part)
+                                const struct part *component)
 {
-    const struct look *look = frame->looks[side];
-    if (!part_keeps(part))
-        return part->kind == KIND_SENTINEL ? SENTINELS : OTHERS;
-    const struct part *then =
-        frame->before[side] ? look_part(frame->before[side], part->name) : NULL;
-    if (part->up)
-        return redis_has_role(look, part, "master") ? MASTERS : REPLICAS;
-    if (then && then->up)
-        return redis_has_role(frame->before[side], then, "master") ? MASTERS : REPLICAS;
-    return part->family == part->id ? MASTERS : REPLICAS;
+    const struct look *snapshot = frame->looks[side];
+    if (!part_keeps(component))
+        return component->kind == KIND_SENTINEL ? SENTINELS : OTHERS;
+    const struct part *before_fault =
+        frame->pre_fault[side] ? look_part(frame->pre_fault[side], component->name) : NULL;
+    if (component->up)
+        return redis_has_role(snapshot, component, "master") ? MASTERS : REPLICAS;
+    if (before_fault && before_fault->up)
+        return redis_has_role(frame->pre_fault[side], before_fault, "master") ? MASTERS : REPLICAS;
+    return component->family == component->id ? MASTERS : REPLICAS;
 }
 
-static void layout_take(struct frame_context *frame, unsigned side, struct layout *layout)
+static void build_zone_layout(struct frame_context *frame, unsigned side, struct layout *layout)
 {
     static const struct words names[ROLES] = {{{"master ", "마스터 "}},
                                               {{"Sentinel ", "Sentinel "}},
                                               {{"replica ", "레플리카 "}},
                                               {{"", ""}}};
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     *layout = (struct layout){0};
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        const struct part *host = look_part_id(look, part->machine);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        const struct part *host = look_part_id(snapshot, component->machine);
         struct zone *zone =
-            host && host != part && host->zone[0] ? zone_named(layout, host->zone) : NULL;
+            host && host != component && host->zone[0] ? zone_named(layout, host->zone) : NULL;
         if (!zone)
             continue;
-        enum member_role role = role_of(frame, side, part);
-        bool down = frame_context_is_dead(frame, side, part);
+        enum member_role role = role_of(frame, side, component);
+        bool down = frame_context_is_dead(frame, side, component);
         const char **members = &zone->members[role];
         zone->powered = zone->powered || host->up;
         zone->lines += !*members;
         layout->max_lines = ui_max(layout->max_lines, zone->lines);
-        zone->rejects = zone->rejects || (role == MASTERS && redis_is_cluster_down(look, part));
-        layout->shards += part->family == part->id && look_setting(look, part, "cluster-enabled");
-        layout->all[role]++;
+        zone->rejects =
+            zone->rejects || (role == MASTERS && redis_is_cluster_down(snapshot, component));
+        layout->shards += component->family == component->id &&
+                          look_setting(snapshot, component, "cluster-enabled");
+        layout->total[role]++;
         layout->running[role] += !down;
         *members = frame_context_print(
             frame, "%s%s%s" UI_STYLED("%s"),
             *members ? *members : frame_context_translate(frame, &names[role]), *members ? " " : "",
-            part_is_user(part) ? tr(frame->model->language, "app ", "앱 ") : "",
-            UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), part->name);
+            part_is_user(component) ? tr(frame->model->language, "app ", "앱 ") : "",
+            UI_LETTER(down ? STYLE_BAD : STYLE_STRONG), component->name);
     }
 }
 
 static const char *format_master_majority(struct frame_context *frame, const struct layout *layout)
 {
-    int all = layout->shards, running = ui_min(layout->running[MASTERS], all);
-    if (layout->running[MASTERS] == layout->all[MASTERS])
+    int total = layout->shards, running = ui_min(layout->running[MASTERS], total);
+    if (layout->running[MASTERS] == layout->total[MASTERS])
         return NULL;
-    if (running == all)
+    if (running == total)
         return LOCALIZED(frame, UI_GOOD("✓ all %d shards have a master"),
-                         UI_GOOD("✓ 샤드 %d개 모두 마스터 있음"), all);
-    return 2 * running > all ? LOCALIZED(frame, UI_WARN("%d of %d masters: a majority"),
-                                         UI_WARN("마스터 %d/%d대: 과반"), running, all)
-                             : LOCALIZED(frame, UI_BAD("× %d of %d masters: no majority"),
-                                         UI_BAD("× 마스터 %d/%d대: 과반 미달"), running, all);
+                         UI_GOOD("✓ 샤드 %d개 모두 마스터 있음"), total);
+    return 2 * running > total ? LOCALIZED(frame, UI_WARN("%d of %d masters: a majority"),
+                                           UI_WARN("마스터 %d/%d대: 과반"), running, total)
+                               : LOCALIZED(frame, UI_BAD("× %d of %d masters: no majority"),
+                                           UI_BAD("× 마스터 %d/%d대: 과반 미달"), running, total);
 }
 
 static const char *majority_line(struct frame_context *frame, const struct layout *layout)
 {
     if (layout->shards > 0)
         return format_master_majority(frame, layout);
-    int all = layout->all[SENTINELS], running = layout->running[SENTINELS];
-    if (running == all)
+    int total = layout->total[SENTINELS], running = layout->running[SENTINELS];
+    if (running == total)
         return NULL;
-    return 2 * running > all ? LOCALIZED(frame, UI_GOOD("✓ %d of %d Sentinels: a majority"),
-                                         UI_GOOD("✓ Sentinel %d/%d대: 과반"), running, all)
-                             : LOCALIZED(frame, UI_BAD("× %d of %d Sentinels: no majority"),
-                                         UI_BAD("× Sentinel %d/%d대: 과반 미달"), running, all);
+    return 2 * running > total ? LOCALIZED(frame, UI_GOOD("✓ %d of %d Sentinels: a majority"),
+                                           UI_GOOD("✓ Sentinel %d/%d대: 과반"), running, total)
+                               : LOCALIZED(frame, UI_BAD("× %d of %d Sentinels: no majority"),
+                                           UI_BAD("× Sentinel %d/%d대: 과반 미달"), running, total);
 }
 
 /* A callout about a component points at its zone. */
-static void members_name(const struct look *look, const struct zone *zone,
-                         const struct canvas *canvas, struct rect area)
+static void register_zone_members(const struct look *snapshot, const struct zone *zone,
+                                  const struct canvas *canvas, struct rect area)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        const struct part *host = look_part_id(look, part->machine);
-        if (host && host != part && strcmp(host->zone, zone->name) == 0)
-            ui_parts_add(canvas, area, NULL, part->name);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        const struct part *host = look_part_id(snapshot, component->machine);
+        if (host && host != component && strcmp(host->zone, zone->name) == 0)
+            ui_regions_add(canvas, area, NULL, component->name);
     }
 }
 
-static void draw(struct frame_context *frame, unsigned side, struct canvas *canvas)
+static void draw_zones(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct layout layout;
-    layout_take(frame, side, &layout);
+    build_zone_layout(frame, side, &layout);
     if (layout.count == 0) {
         picture_map.draw(frame, side, canvas);
         return;
@@ -135,7 +139,7 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
     int pitch = ui_min((canvas->columns + 1) / layout.count, 36);
     int rows = ui_min(canvas->rows, ROLES + 2), top = ui_max(0, canvas->rows - rows - 1) / 2;
     bool line_above =
-        frame->bare && pitch > MIN_BOX_COLUMNS; /* The callouts are below the boxes. */
+        frame->undecorated && pitch > MIN_BOX_COLUMNS; /* The callouts are below the boxes. */
     if (line_above) {
         top = canvas->rows > layout.max_lines + 2;
         rows = ui_min(canvas->rows, layout.max_lines + 2);
@@ -156,7 +160,7 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
         if (pitch > MIN_BOX_COLUMNS) {
             struct rect area = {top, left + i * pitch, rows, pitch - 1};
             ui_box(canvas, area, &box);
-            members_name(frame->looks[side], zone, canvas, area);
+            register_zone_members(frame->looks[side], zone, canvas, area);
             continue;
         }
         int column = ui_text_ellipsis(canvas, top + i, 0, 0, STYLE_STRONG, box.title) + 2;
@@ -172,4 +176,4 @@ static void draw(struct frame_context *frame, unsigned side, struct canvas *canv
               UI_FIT(canvas->columns, majority_line(frame, &layout)));
 }
 
-const struct picture picture_zones = {.name = "zones", .draw = draw};
+const struct picture picture_zones = {.name = "zones", .draw = draw_zones};

@@ -15,8 +15,8 @@
 struct printer {
     struct oncall *oncall;
     enum language language;
-    uint32_t said;     /* The number of the incident's messages that have been printed. */
-    char figures[400]; /* The graphs' values as they were last printed. */
+    uint32_t printed_count; /* The number of the incident's messages that have been printed. */
+    char figures[400];      /* The graphs' values as they were last printed. */
 };
 
 bool plain_on_call_read(const char *prompt, char *line, size_t bytes)
@@ -24,20 +24,20 @@ bool plain_on_call_read(const char *prompt, char *line, size_t bytes)
     return stdin_prompt(prompt, line, bytes) && !lab_is_quit_command(line);
 }
 
-void plain_on_call_part(const struct oncall *oncall, enum incident_part part)
+void plain_on_call_print_section(const struct oncall *oncall, enum incident_section section)
 {
-    char words[PART_BYTES];
-    oncall_part_add(oncall, &TEXT_CLEARED(words), part);
-    printf("%s", words);
+    char buffer[PART_BYTES];
+    oncall_section_add(oncall, &TEXT_CLEARED(buffer), section);
+    printf("%s", buffer);
 }
 
 /* --- Graphs and alerts ------------------------------------------------------------------------ */
 
 static void print_incident_clock(uint64_t time_ns)
 {
-    char when[32];
-    clock_add(&TEXT(when), time_ns, 0);
-    printf("%s  ", when);
+    char time_text[32];
+    clock_add(&TEXT(time_text), time_ns, 0);
+    printf("%s  ", time_text);
 }
 
 static void append_graph_values(struct printer *printer, struct text *to)
@@ -45,9 +45,9 @@ static void append_graph_values(struct printer *printer, struct text *to)
     struct oncall_graph graphs[ONCALL_GRAPHS];
     uint32_t count = oncall_graphs(printer->oncall, graphs);
     for (uint32_t i = 0; i < count; i++) {
-        text_printf(to, "%s%u %s ", i ? ", " : "", i + 1, graphs[i].words);
+        text_printf(to, "%s%u %s ", i ? ", " : "", i + 1, graphs[i].title);
         if (graphs[i].known)
-            oncall_figure_add(to, &graphs[i], graphs[i].number);
+            oncall_graph_value_add(to, &graphs[i], graphs[i].number);
         else
             text_add(to, tr(printer->language, "no data", "데이터 없음"));
     }
@@ -68,23 +68,23 @@ static void print_graph_values(struct printer *printer, bool always)
 
 static void print_incident_alerts(const struct printer *printer)
 {
-    char words[PART_BYTES] = "";
-    oncall_alerts_add(printer->oncall, &TEXT(words));
-    printf("%s", words);
+    char buffer[PART_BYTES] = "";
+    oncall_alerts_add(printer->oncall, &TEXT(buffer));
+    printf("%s", buffer);
 }
 
 /* --- The page --------------------------------------------------------------------------------- */
 
 static void print_command_durations(const struct printer *printer)
 {
-    struct oncall_price prices[MAX_COMMAND_DURATIONS];
-    uint32_t count = oncall_prices(printer->oncall, prices, MAX_COMMAND_DURATIONS);
+    struct oncall_delay durations[MAX_COMMAND_DURATIONS];
+    uint32_t count = oncall_list_delays(printer->oncall, durations, MAX_COMMAND_DURATIONS);
     printf("%s\n", tr(printer->language, "How long changes take", "변경에 걸리는 시간"));
     for (uint32_t i = 0; i < count; i++) {
         char time[40] = "";
         struct text text = TEXT(time);
-        oncall_price_add(printer->oncall, &text, &prices[i]);
-        printf("  %s: %s\n", time, prices[i].commands);
+        oncall_delay_add(printer->oncall, &text, &durations[i]);
+        printf("  %s: %s\n", time, durations[i].commands);
     }
 }
 
@@ -96,18 +96,18 @@ static void print_incident_page(const struct printer *printer)
     printf("%s\n", oncall_incident(printer->oncall)->text[printer->language].title);
     if (oncall_page(printer->oncall, &alert))
         printf("%s  %s\n", alert.name, alert.condition);
-    plain_on_call_part(printer->oncall, INCIDENT_PAGE);
+    plain_on_call_print_section(printer->oncall, INCIDENT_PAGE);
     printf("\n%s\n", tr(printer->language, "Your service", "담당 서비스"));
-    plain_on_call_part(printer->oncall, INCIDENT_SERVICE);
+    plain_on_call_print_section(printer->oncall, INCIDENT_SERVICE);
     print_command_durations(printer);
 }
 
 static void print_group_roles(const struct printer *printer)
 {
     printf("%s\n", tr(printer->language, "Roles for a group", "그룹 실습 역할 분담"));
-    for (int role = 0; role < ONCALL_PEOPLE; role++)
+    for (int role = 0; role < ONCALL_ROLES; role++)
         printf("  %s: %s\n", oncall_role_name(printer->oncall, (enum oncall_role)role),
-               oncall_role_words(printer->oncall, (enum oncall_role)role));
+               oncall_role_task(printer->oncall, (enum oncall_role)role));
 }
 
 /* Prints the page and waits for its acknowledgment. Returns false if the user quit. */
@@ -122,8 +122,9 @@ static bool wait_for_page_ack(struct printer *printer)
         return false;
     oncall_acknowledge(printer->oncall);
     if (line[0] && oncall_classify_line(printer->oncall, "you", line) == ONCALL_LINE_COMMAND) {
-        oncall_type(printer->oncall, line); /* The user typed a command instead of just Enter. */
-        oncall_settle(printer->oncall);
+        oncall_submit_line(printer->oncall,
+                           line); /* The user typed a command instead of just Enter. */
+        oncall_advance_until_ready(printer->oncall);
     }
     return true;
 }
@@ -132,16 +133,17 @@ static bool wait_for_page_ack(struct printer *printer)
 
 static void print_new_incident_messages(struct printer *printer)
 {
-    for (; printer->said < oncall_said_count(printer->oncall); printer->said++) {
-        const struct oncall_said said = oncall_said(printer->oncall, printer->said);
-        if (said.kind == ONCALL_TYPED || said.kind == ONCALL_NOTE || said.kind == ONCALL_PAGED)
+    for (; printer->printed_count < oncall_entry_count(printer->oncall); printer->printed_count++) {
+        const struct oncall_entry message = oncall_entry(printer->oncall, printer->printed_count);
+        if (message.kind == ONCALL_TYPED || message.kind == ONCALL_NOTE ||
+            message.kind == ONCALL_PAGED)
             continue; /* These are already on the screen, or are printed with the page. */
-        if (said.kind == ONCALL_ANSWER || said.kind == ONCALL_REFUSED) {
-            printf("%s\n", said.words);
+        if (message.kind == ONCALL_OUTPUT || message.kind == ONCALL_REJECTED) {
+            printf("%s\n", message.text);
             continue;
         }
-        print_incident_clock(said.at_ns);
-        printf("%s\n", said.words);
+        print_incident_clock(message.at_ns);
+        printf("%s\n", message.text);
     }
 }
 
@@ -154,9 +156,9 @@ static bool prompt(struct printer *printer)
 {
     char line[LINE_BYTES];
     struct oncall *oncall = printer->oncall;
-    if (oncall_asks(oncall) == ONCALL_ASKS_BET)
+    if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
         print_graph_values(printer, true); /* The user answers with a graph's number. */
-    bool command = oncall_asks(oncall) == ONCALL_ASKS_COMMAND;
+    bool command = oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND;
     line[0] = 0;
     if (!plain_on_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
                             sizeof line) &&
@@ -173,10 +175,11 @@ static bool prompt(struct printer *printer)
             printf("%s\n",
                    tr(printer->language, "Enter prints the alerts and graphs, and `quit` exits.",
                       "Enter를 누르면 알림과 그래프를 출력하고, `quit`을 입력하면 종료합니다."));
-        oncall_type(oncall, command && strcmp(line, "?") == 0 ? "help" : line);
-        oncall_settle(oncall);
+        oncall_submit_line(oncall, command && strcmp(line, "?") == 0 ? "help" : line);
+        oncall_advance_until_ready(oncall);
         print_new_incident_messages(printer);
-        if (oncall_stage(oncall) == ONCALL_WORKING && oncall_asks(oncall) == ONCALL_ASKS_COMMAND)
+        if (oncall_stage(oncall) == ONCALL_WORKING &&
+            oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND)
             print_graph_values(printer, false);
     }
     return true;
@@ -186,27 +189,27 @@ static bool prompt(struct printer *printer)
 
 static int print_plain_incident_error(const struct printer *printer)
 {
-    char words[1024];
-    error_add(&TEXT_CLEARED(words), oncall_trouble(printer->oncall), printer->language);
-    printf("%s\n", words);
+    char buffer[1024];
+    error_add(&TEXT_CLEARED(buffer), oncall_script_error(printer->oncall), printer->language);
+    printf("%s\n", buffer);
     return 2;
 }
 
-int plain_call(struct oncall *oncall, const struct plain_player *player)
+int plain_on_call_run(struct oncall *oncall, const struct plain_player *player)
 {
-    const struct printer first = {.oncall = oncall, .language = player->language};
-    struct printer printer = first;
+    const struct printer initial = {.oncall = oncall, .language = player->language};
+    struct printer printer = initial;
     uint64_t started_ms = player->wall_ms();
     for (;;) {
-        oncall_settle(oncall);
+        oncall_advance_until_ready(oncall);
         print_new_incident_messages(&printer);
         enum oncall_stage stage = oncall_stage(oncall);
-        if (stage == ONCALL_BROKEN)
+        if (stage == ONCALL_SCRIPT_FAILED)
             return print_plain_incident_error(&printer);
-        if (stage == ONCALL_OVER) {
+        if (stage == ONCALL_RETROSPECTIVE) {
             if (!plain_on_call_retro(oncall, player, started_ms))
                 return 0;
-            printer = first;
+            printer = initial;
             started_ms = player->wall_ms();
         } else if (stage == ONCALL_RINGING) {
             if (!wait_for_page_ack(&printer))

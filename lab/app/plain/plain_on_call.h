@@ -14,12 +14,12 @@ struct plain_player {
 /* Plays the incident on standard input and output, and returns the exit status. The world's
  * clock advances only by the time that commands take and by `wait`, so the same input produces
  * the same output. */
-int plain_call(struct oncall *oncall, const struct plain_player *player);
+int plain_on_call_run(struct oncall *oncall, const struct plain_player *player);
 
 /* For internal use. Prints a prompt and reads a line. Returns false at the end of the input or
  * on `quit`. */
 bool plain_on_call_read(const char *prompt, char *line, size_t bytes);
-void plain_on_call_part(const struct oncall *oncall, enum incident_part part);
+void plain_on_call_print_section(const struct oncall *oncall, enum incident_section section);
 /* Runs the retrospective: the questions, the alternative responses and the root cause. Returns
  * true if the player retries the same incident. */
 bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,

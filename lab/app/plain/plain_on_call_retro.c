@@ -12,20 +12,20 @@
 
 /* Prints the timeline. With `faults_only`, it prints only the faults, which were hidden before
  * the questions. */
-static void print_retro_timeline(struct oncall *oncall, enum language language, bool faults)
+static void print_retro_timeline(struct oncall *oncall, enum language language, bool faults_only)
 {
-    static struct oncall_moment moments[MAX_RETRO_MOMENTS];
-    uint32_t count = oncall_moments(oncall, moments, MAX_RETRO_MOMENTS);
+    static struct oncall_timeline_entry moments[MAX_RETRO_MOMENTS];
+    uint32_t count = oncall_list_timeline(oncall, moments, MAX_RETRO_MOMENTS);
     for (uint32_t i = 0; i < count; i++) {
-        char when[24];
-        if (faults && !moments[i].fault)
+        char time_text[24];
+        if (faults_only && !moments[i].is_fault)
             continue;
-        oncall_since_add(&TEXT(when), moments[i].from_page_ns);
-        printf("%s  %s%s%s\n", when,
-               moments[i].words[0] ? moments[i].words
-                                   : tr(language, "(the fault, revealed after the three questions)",
-                                        "(장애 원인: 세 질문에 답하면 공개됩니다)"),
-               moments[i].found[0] ? "  " : "", moments[i].found);
+        oncall_relative_time_add(&TEXT(time_text), moments[i].from_page_ns);
+        printf("%s  %s%s%s\n", time_text,
+               moments[i].text[0] ? moments[i].text
+                                  : tr(language, "(the fault, revealed after the three questions)",
+                                       "(장애 원인: 세 질문에 답하면 공개됩니다)"),
+               moments[i].graph_change[0] ? "  " : "", moments[i].graph_change);
     }
 }
 
@@ -37,8 +37,8 @@ static bool ask_retro_questions(struct oncall *oncall, enum language language)
            tr(language,
               "Answer three questions before you see the root cause. Enter skips a question.",
               "근본 원인을 보기 전에 세 가지 질문에 답해 보세요. Enter를 누르면 건너뜁니다."));
-    while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS) {
-        uint32_t question = oncall_retro_asked(oncall);
+    while (oncall_retro_current_question(oncall) < ONCALL_QUESTIONS) {
+        uint32_t question = oncall_retro_current_question(oncall);
         if (!plain_on_call_read(oncall_retro_question(oncall, question), line, sizeof line))
             return false;
         oncall_retro_write(oncall, line);
@@ -46,36 +46,37 @@ static bool ask_retro_questions(struct oncall *oncall, enum language language)
     return true;
 }
 
-static void print_retro_losses(const char *words, const struct incident_losses *losses,
+static void print_retro_losses(const char *label, const struct incident_losses *losses,
                                enum language language)
 {
     char line[300] = "";
     oncall_losses_add(&TEXT(line), losses, language);
-    printf("%s: %s\n", words, line);
+    printf("%s: %s\n", label, line);
 }
 
 static void print_compared_responses(struct oncall *oncall, enum language language)
 {
-    struct oncall_way responses[MAX_RETRO_RESPONSES];
+    struct oncall_response responses[MAX_RETRO_RESPONSES];
     struct oncall_period periods[ONCALL_PERIODS];
-    char words[LINE_BYTES];
+    char buffer[LINE_BYTES];
     for (uint32_t i = 0, count = oncall_earlier_periods(oncall, periods); i < count; i++)
-        print_retro_losses(periods[i].words, &periods[i].losses, language);
-    oncall_compared_period_add(oncall, &TEXT(words));
-    printf("\n%s\n", words);
-    for (uint32_t i = 0, count = oncall_ways(oncall, responses, MAX_RETRO_RESPONSES); i < count;
-         i++) {
-        snprintf(words, sizeof words, "%s%s  %s%s%s%s", responses[i].yours ? "> " : "- ",
-                 responses[i].met ? tr(language, "pass", "통과") : tr(language, "fail", "실패"),
-                 responses[i].words, responses[i].refused ? " (" : "",
-                 responses[i].refused ? tr(language, "some commands failed at that point",
-                                           "그 시점에는 일부 명령이 실패함")
-                                      : "",
-                 responses[i].refused ? ")" : "");
-        print_retro_losses(words, &responses[i].losses, language);
-        oncall_missed_goals_add(oncall, &TEXT_CLEARED(words), &responses[i]);
-        if (*words)
-            printf("        %s\n", words);
+        print_retro_losses(periods[i].label, &periods[i].losses, language);
+    oncall_compared_period_add(oncall, &TEXT(buffer));
+    printf("\n%s\n", buffer);
+    for (uint32_t i = 0, count = oncall_list_responses(oncall, responses, MAX_RETRO_RESPONSES);
+         i < count; i++) {
+        snprintf(buffer, sizeof buffer, "%s%s  %s%s%s%s", responses[i].is_player ? "> " : "- ",
+                 responses[i].goals_met ? tr(language, "pass", "통과")
+                                        : tr(language, "fail", "실패"),
+                 responses[i].description, responses[i].command_failed ? " (" : "",
+                 responses[i].command_failed ? tr(language, "some commands failed at that point",
+                                                  "그 시점에는 일부 명령이 실패함")
+                                             : "",
+                 responses[i].command_failed ? ")" : "");
+        print_retro_losses(buffer, &responses[i].losses, language);
+        oncall_missed_goals_add(oncall, &TEXT_CLEARED(buffer), &responses[i]);
+        if (*buffer)
+            printf("        %s\n", buffer);
     }
     const struct incident *incident = oncall_incident(oncall);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
@@ -87,20 +88,20 @@ static void print_compared_responses(struct oncall *oncall, enum language langua
 
 static void print_retro_remarks(struct oncall *oncall)
 {
-    char words[4096];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[4096];
+    struct text text = TEXT_CLEARED(buffer);
     oncall_verdict_add(oncall, &text);
     text_add_char(&text, '\n');
     oncall_remarks_add(oncall, &text);
     oncall_credits_add(oncall, &text);
-    printf("%s", words);
+    printf("%s", buffer);
 }
 
 static void print_root_cause(const struct oncall *oncall, enum language language)
 {
-    for (size_t i = 0; i < ONCALL_OPENED; i++) {
-        printf("\n%s\n", oncall_opened[i].heading.in[language]);
-        plain_on_call_part(oncall, oncall_opened[i].part);
+    for (size_t i = 0; i < ONCALL_REVEALED_SECTIONS; i++) {
+        printf("\n%s\n", oncall_revealed_section[i].heading.in[language]);
+        plain_on_call_print_section(oncall, oncall_revealed_section[i].section);
     }
 }
 
@@ -122,7 +123,7 @@ static bool retry_incident(struct oncall *oncall, enum language language)
         return false;
     if (!lesson_guess_number(line, &failed))
         failed = -1;
-    return oncall_again(oncall, failed, &error);
+    return oncall_replay(oncall, failed, &error);
 }
 
 bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,
@@ -140,7 +141,7 @@ bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *playe
               "minute.",
               "첫 변경 시점부터 다른 대응 방법을 시뮬레이션합니다. 최대 1분 정도 걸립니다."));
     fflush(stdout);
-    while (oncall_retro_work(oncall, 0))
+    while (oncall_retro_step(oncall, 0))
         ;
     oncall_store_progress(oncall, player->progress, started_ms, player->wall_ms());
     printf("\n%s\n", tr(language, "The fault", "발생한 장애"));

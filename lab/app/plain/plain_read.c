@@ -17,7 +17,7 @@ void plain_say(const struct model *model, const struct words *word)
 #define EVERYWHERE (~(unsigned)PLAIN_MOVES_CLOCK)
 
 static const struct {
-    unsigned offers;
+    unsigned prompt_flags;
     const char *keys;
     struct words words;
 } rows[] = {
@@ -93,36 +93,38 @@ static const struct {
 void plain_help(const struct model *model, unsigned offers)
 {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        if (rows[i].offers & offers &&
-            !(offers & PLAIN_SERVING && rows[i].offers & PLAIN_MOVES_CLOCK))
+        if (rows[i].prompt_flags & offers &&
+            !(offers & PLAIN_SERVING && rows[i].prompt_flags & PLAIN_MOVES_CLOCK))
             printf("%-12s %s\n", rows[i].keys, rows[i].words.in[model->language]);
 }
 
-static bool is_keyword(const char *line, const char *word, const char *korean)
+static bool is_keyword(const char *line, const char *english, const char *korean)
 {
-    return strcmp(line, word) == 0 || strcmp(line, korean) == 0;
+    return strcmp(line, english) == 0 || strcmp(line, korean) == 0;
 }
 
 enum plain_way plain_read(struct model *model, char *line, size_t bytes, unsigned offers)
 {
-    bool commands = (offers & PLAIN_AT_COMMANDS) != 0;
+    bool accepts_commands = (offers & PLAIN_AT_COMMANDS) != 0;
     for (;;) {
         model->message[0] = 0;
-        if (!stdin_prompt(commands ? session_host(model->session) : "", line, bytes))
+        if (!stdin_prompt(accepts_commands ? session_host(model->session) : "", line, bytes))
             return PLAIN_OVER;
-        enum meaning meaning = app_answer_word(model, line);
-        if (meaning == MEANS_LEAVE || meaning == MEANS_HOME)
-            return meaning == MEANS_LEAVE ? PLAIN_OVER : PLAIN_HOME;
-        if (meaning == MEANS_LANGUAGE)
+        enum line_action action = app_match_keyword(model, line);
+        if (action == MEANS_LEAVE || action == MEANS_HOME)
+            return action == MEANS_LEAVE ? PLAIN_OVER : PLAIN_HOME;
+        if (action == LINE_ACTION_LANGUAGE)
             printf("%s\n", model->message);
-        else if (meaning == MEANS_HELP || (!commands && strcmp(line, "help") == 0))
+        else if (action == MEANS_HELP || (!accepts_commands && strcmp(line, "help") == 0))
             plain_help(model, offers);
         else if ((offers & PLAIN_IN_LESSON) && is_keyword(line, "back", "뒤로"))
             return PLAIN_BACK;
-        else if (!model->guide || !model->guide->answers(model, line, !(offers & PLAIN_TEXT)))
+        else if (!model->guide ||
+                 !model->guide->handle_plain_line(model, line, !(offers & PLAIN_TEXT)))
             break;
     }
-    if (commands && (is_keyword(line, "space", "스페이스") || is_keyword(line, "Space", "")))
+    if (accepts_commands &&
+        (is_keyword(line, "space", "스페이스") || is_keyword(line, "Space", "")))
         line[0] = 0; /* Lessons say "press Space" to continue, which is Enter here. */
     return PLAIN_LINE;
 }

@@ -6,8 +6,8 @@
 
 #include "lab/base/files/alloc.h"
 
-#define SATURATION    1.3 /* Term frequency saturation. */
-#define LENGTH_EFFECT 0.6 /* Document length normalization. */
+#define BM25_K1 1.3 /* Term frequency saturation. */
+#define BM25_B  0.6 /* Document length normalization. */
 
 struct insertion {
     struct bm25_index *index;
@@ -94,7 +94,7 @@ static size_t find_postings(const struct bm25_index *index, uint32_t token, size
     return high - low;
 }
 
-double bm25_get_rarity(const struct bm25_index *index, uint32_t token)
+double bm25_get_idf(const struct bm25_index *index, uint32_t token)
 {
     size_t first;
     double count = (double)find_postings(index, token, &first);
@@ -104,22 +104,22 @@ double bm25_get_rarity(const struct bm25_index *index, uint32_t token)
 void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabulary,
                 const struct token_set *query, struct bm25_match matches[BM25_DOCUMENTS])
 {
-    double total_worth = 0;
+    double total_weight = 0;
     memset(matches, 0, BM25_DOCUMENTS * sizeof *matches);
     for (const struct token *token = query->items; token < query->items + query->count; token++) {
         size_t first, count = find_postings(index, token->hash, &first);
-        double worth = token->weight * bm25_get_rarity(index, token->hash);
+        double term_weight = token->weight * bm25_get_idf(index, token->hash);
         if (count || find_postings(vocabulary, token->hash, &(size_t){0}))
-            total_worth += worth;
+            total_weight += term_weight;
         for (size_t i = first; i < first + count; i++) {
             const struct bm25_posting *posting = &index->postings[i];
             double relative_length = index->lengths[posting->document] / index->average_length;
-            double damping = SATURATION * (1 - LENGTH_EFFECT + LENGTH_EFFECT * relative_length);
+            double damping = BM25_K1 * (1 - BM25_B + BM25_B * relative_length);
             matches[posting->document].score +=
-                worth * posting->frequency * (SATURATION + 1) / (posting->frequency + damping);
-            matches[posting->document].coverage += worth;
+                term_weight * posting->frequency * (BM25_K1 + 1) / (posting->frequency + damping);
+            matches[posting->document].coverage += term_weight;
         }
     }
-    for (size_t i = 0; i < BM25_DOCUMENTS && total_worth > 0; i++)
-        matches[i].coverage /= total_worth;
+    for (size_t i = 0; i < BM25_DOCUMENTS && total_weight > 0; i++)
+        matches[i].coverage /= total_weight;
 }

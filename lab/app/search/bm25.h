@@ -30,7 +30,7 @@ void bm25_finish(struct bm25_index *index);
 void bm25_release(struct bm25_index *index);
 
 /* Returns the inverse document frequency. */
-double bm25_get_rarity(const struct bm25_index *index, uint32_t token);
+double bm25_get_idf(const struct bm25_index *index, uint32_t token);
 /* Every question has words that the lab never uses, so only those that `vocabulary` has count for
  * the coverage. */
 void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabulary,

@@ -117,14 +117,14 @@ void corpus_visit_answer(const struct corpus_visitor *visitor, const struct trad
                        WEIGHT_KEYWORD / (float)table->recommendation_count,
                        table->recommendation_count == 1);
     for (int i = 0; i < table->sentence_count; i++)
-        visitor->visit(visitor->user, table->answer[i].text.in[language], WEIGHT_KEYWORD,
-                       !table->answer[i].condition_count);
+        visitor->visit(visitor->user, table->answers[i].text.in[language], WEIGHT_KEYWORD,
+                       !table->answers[i].condition_count);
     visit_sentences(visitor, table->warning.in[language], WEIGHT_PROSE);
     for (int i = 0; i < table->caveat_count; i++)
         visit_sentences(visitor, table->caveats[i].in[language], WEIGHT_PROSE);
     for (int i = 0; i < table->option_count; i++) {
         visit_label(visitor, table->options[i].label.in[language], WEIGHT_KEYWORD);
-        visit_label(visitor, table->options[i].suits.in[language], WEIGHT_PROSE);
+        visit_label(visitor, table->options[i].use_case.in[language], WEIGHT_PROSE);
         if (language == LANGUAGE_EN)
             visit_label(visitor, table->options[i].settings, WEIGHT_PROSE);
     }

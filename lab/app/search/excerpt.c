@@ -21,7 +21,7 @@ static double score_sentence(const struct ranking *ranking, const char *sentence
     tokens_collect(&tokens, sentence, length);
     for (unsigned i = 0; i < ranking->query.count; i++)
         if (tokens_contain(&tokens, ranking->query.items[i].hash))
-            score += ranking->query.items[i].weight * ranking->rarities[i];
+            score += ranking->query.items[i].weight * ranking->idfs[i];
     return score;
 }
 

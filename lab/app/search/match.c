@@ -66,16 +66,16 @@ static int suffix_length(const char *at, const char *suffix)
 }
 
 /* Skips the endings of two words that differ only in number.  `last` ends their common stem. */
-static bool skip_plural(const char **one, const char **other, char last)
+static bool skip_plural(const char **first, const char **second, char last)
 {
     static const char *const forms[][2] = {
         {"'s", "s"}, {"'s", ""}, {"", "s"}, {"y", "ies"}, {"", "es"}};
     for (unsigned i = 0; i < (strchr("shx", last) ? 10u : 8u); i++) {
-        int a = suffix_length(*one, forms[i / 2][i % 2]);
-        int b = suffix_length(*other, forms[i / 2][1 - i % 2]);
+        int a = suffix_length(*first, forms[i / 2][i % 2]);
+        int b = suffix_length(*second, forms[i / 2][1 - i % 2]);
         if (a >= 0 && b >= 0) {
-            *one += a;
-            *other += b;
+            *first += a;
+            *second += b;
             return true;
         }
     }
@@ -102,9 +102,9 @@ static const char *match_at(const char *text, const char *phrase)
 {
     size_t stem = 0;
     for (char last = 0;;) {
-        bool differ = ascii_lower(*text) != ascii_lower(*phrase) ||
-                      (is_hangul(text) && strncmp(text, phrase, SYLLABLE_BYTES) != 0);
-        if (differ && stem > 0 &&
+        bool differs = ascii_lower(*text) != ascii_lower(*phrase) ||
+                       (is_hangul(text) && strncmp(text, phrase, SYLLABLE_BYTES) != 0);
+        if (differs && stem > 0 &&
             ((stem >= MIN_STEM && is_latin(last) && skip_plural(&text, &phrase, last)) ||
              skip_both_particles(&text, &phrase, stem)))
             stem = 0;

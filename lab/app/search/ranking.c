@@ -29,7 +29,7 @@
 /* In `keywords` and `prose`, the experiments that no lesson has follow the lessons. */
 struct search_indexes {
     struct bm25_index keywords, prose, answers, scenes;
-    uint64_t lessons_of[EXPERIMENTS_BUILT_IN_MAX]; /* One bit for each lesson that has it. */
+    uint64_t lesson_masks[EXPERIMENTS_BUILT_IN_MAX]; /* One bit for each lesson that has it. */
     uint32_t lesson_count;
 };
 
@@ -83,7 +83,7 @@ static void index_experiments(struct search_indexes *indexes,
 {
     for (uint32_t i = 0, answer = 0, scene = 0; i < experiments->searchable_count; i++) {
         const struct experiment *experiment = experiments->items[i];
-        uint64_t lessons = indexes->lessons_of[i];
+        uint64_t lessons = indexes->lesson_masks[i];
         uint32_t subject = lessons ? (uint32_t)__builtin_ctzll(lessons) : HOME_LESSONS + i;
         if (!lessons)
             corpus_visit_experiment_keywords(INTO(language, &indexes->keywords, subject),
@@ -119,7 +119,7 @@ static const struct search_indexes *get_indexes(struct model *model)
             index_lesson(indexes, lesson, i, language);
         for (uint32_t k = 0; lesson && k < experiments->searchable_count; k++)
             if (experiment_is_named_by_lesson(experiments->items[k], lesson))
-                indexes->lessons_of[k] |= UINT64_C(1) << i;
+                indexes->lesson_masks[k] |= UINT64_C(1) << i;
     }
     for (enum language language = 0; language < LANGUAGES; language++)
         index_experiments(indexes, experiments, language);
@@ -150,7 +150,7 @@ static void rank_lessons(struct ranking *ranking, const struct search_indexes *i
         double best_answer = -1;
         for (uint32_t i = 0, answer = 0; i < experiments->searchable_count; i++)
             for (int k = 0; k < questions_count(experiments->items[i]); k++, answer++)
-                if (indexes->lessons_of[i] >> lesson & 1 && answer < BM25_DOCUMENTS)
+                if (indexes->lesson_masks[i] >> lesson & 1 && answer < BM25_DOCUMENTS)
                     best_answer = fmax(best_answer, matches->answers[answer].score);
         ranking->lessons[lesson] = score_subject(matches, lesson, best_answer);
         ranking->keyword_scores[lesson] = matches->keywords[lesson].score;
@@ -192,7 +192,7 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
     memset(ranking, 0, sizeof *ranking);
     tokens_collect(&ranking->query, query, strlen(query));
     for (unsigned i = 0; i < ranking->query.count; i++)
-        ranking->rarities[i] = bm25_get_rarity(&indexes->prose, ranking->query.items[i].hash);
+        ranking->idfs[i] = bm25_get_idf(&indexes->prose, ranking->query.items[i].hash);
     bm25_score(&indexes->keywords, &indexes->keywords, &ranking->query, matches.keywords);
     bm25_score(&indexes->prose, &indexes->keywords, &ranking->query, matches.prose);
     bm25_score(&indexes->answers, &indexes->keywords, &ranking->query, matches.answers);
@@ -204,14 +204,14 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
         int scene_count = 1 + experiments->items[i]->scene_count;
         double inherited = UNTAUGHT_SHARE * score_subject(&matches, HOME_LESSONS + i, -1);
         for (uint32_t lesson = 0; lesson < indexes->lesson_count; lesson++)
-            if (indexes->lessons_of[i] >> lesson & 1)
+            if (indexes->lesson_masks[i] >> lesson & 1)
                 inherited = fmax(inherited, ranking->lessons[lesson]);
         if (answer + (uint32_t)answer_count > BM25_DOCUMENTS ||
             scene + (uint32_t)scene_count > BM25_DOCUMENTS)
             break;
         rank_answers(ranked, inherited, matches.answers + answer, answer_count);
         rank_scenes(ranked, inherited, matches.scenes + scene, scene_count);
-        if (!indexes->lessons_of[i])
+        if (!indexes->lesson_masks[i])
             ranked->score = inherited;
         ranking->best = fmax(ranking->best, inherited);
         answer += (uint32_t)answer_count;
@@ -221,10 +221,10 @@ void ranking_compute(struct ranking *ranking, struct model *model, const char *q
 
 bool ranking_is_subject(const struct ranking *ranking, uint32_t lesson)
 {
-    double worth = 0;
+    double total_idf = 0;
     for (unsigned i = 0; i < ranking->query.count; i++)
-        worth += ranking->query.items[i].weight * ranking->rarities[i];
-    double needed = fmax(SUBJECT_MIN, fmin(SUBJECT_CERTAIN, SUBJECT_SHARE * worth));
+        total_idf += ranking->query.items[i].weight * ranking->idfs[i];
+    double threshold = fmax(SUBJECT_MIN, fmin(SUBJECT_CERTAIN, SUBJECT_SHARE * total_idf));
     return ranking->keyword_scores[lesson] >= SUBJECT_KEYWORDS_MIN &&
-           ranking->lessons[lesson] >= needed;
+           ranking->lessons[lesson] >= threshold;
 }

@@ -5,8 +5,8 @@
 #include "lab/app/model/field.h"
 #include "lab/app/model/screens.h"
 
-#define FOUND_MAX         100
-#define FOUND_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
+#define FOUND_MAX          100
+#define SEARCH_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
 
 /* Results are sorted in this order, and then by score. The first three are ranked together. */
 enum found_kind {
@@ -39,7 +39,7 @@ struct found {
     bool is_not_simulated; /* Without it, a note leads to a world that shows the topic. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
-    bool more; /* Only the best SEARCH_RESULTS_MAX results were kept. */
+    bool more; /* Only the best FOUND_MAX results were kept. */
 };
 
 /* Returns the results that the screen shows. */

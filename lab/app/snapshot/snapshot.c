@@ -24,7 +24,7 @@ void model_look(struct model *model)
               model->session);
     struct text title = TEXT_CLEARED(model->look.title);
     session_title_add(model->session, model->language, &title);
-    NOTIFY_LISTENERS(model, looked, model);
+    NOTIFY_LISTENERS(model, on_snapshot, model);
     for (uint32_t i = 0; i < session_watched(model->session); i++) {
         const char *name = session_watched_name(model->session, i);
         struct metric_ref metric;
@@ -38,12 +38,12 @@ void model_look(struct model *model)
                 look_chart(&model->twins.looks[k], name, value.unit, hidden);
         }
     }
-    twins_look(model);
+    variants_take_snapshots(model);
     /* No key acts on a component here. */
     if ((model->screen->shows & SHOWS_ALONE) && !model->guide)
         model->selected[0] = 0;
     else if (!look_part(&model->look, model->selected))
-        system_begin(model);
+        diagram_select_default(model);
     ladders_look(model);
     rooms_look(model);
     request_logs_update(model);

@@ -17,7 +17,7 @@ struct listed_setting {
 
 struct settings {
     struct text text;
-    const struct look *look;
+    const struct look *snapshot;
     const struct world *world;
     unsigned side;
     struct listed_setting listed[MAX_LABEL_SETTINGS];
@@ -27,9 +27,9 @@ struct settings {
 /* Returns true if a preset such as stack=tomcat already implies this setting. */
 static bool is_implied(const struct settings *settings, const struct difference *difference)
 {
-    const struct part *part = look_part(settings->look, difference->owner);
-    unsigned row = (unsigned)(difference->parameter - difference->kind->parameters);
-    return part && figures_is_implied(settings->world, part, row);
+    const struct part *component = look_part(settings->snapshot, difference->owner);
+    unsigned index = (unsigned)(difference->parameter - difference->kind->parameters);
+    return component && figures_is_implied(settings->world, component, index);
 }
 
 static bool is_setting_listed(const struct settings *settings, const char *key, const char *value)
@@ -43,7 +43,7 @@ static bool is_setting_listed(const struct settings *settings, const char *key, 
 
 /* Appends a setting as redis.conf spells it: "appendonly yes". A setting that several components
  * share appears once. */
-static void setting_add(void *user, const struct difference *difference)
+static void append_setting(void *user, const struct difference *difference)
 {
     struct settings *settings = user;
     if (!difference->parameter)
@@ -67,15 +67,15 @@ static void append_command(void *user, const struct command *command, const char
         text_printf(text, "%s%s", text->used ? ", " : "", line);
 }
 
-void twins_differs_take(struct model *model, struct world *const worlds[2])
+void variants_build_labels(struct model *model, struct world *const worlds[2])
 {
     for (unsigned side = 0; side < 2; side++) {
         uint32_t variant = twins_variant(model, side);
         struct settings settings = {.text = TEXT_CLEARED(model->twins.differs[side]),
-                                    .look = &model->twins.looks[variant],
+                                    .snapshot = &model->twins.looks[variant],
                                     .world = worlds[side],
                                     .side = side};
-        differ_settings(worlds[0], worlds[1], setting_add, &settings);
+        differ_settings(worlds[0], worlds[1], append_setting, &settings);
         session_each_change(model->session, variant, append_command, &settings.text);
     }
 }

@@ -6,7 +6,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/session/snapshot/metric_history.h"
 
-static void charts_copy(struct look *to, const struct look *from)
+static void copy_charts(struct look *to, const struct look *from)
 {
     to->chart_count = from->chart_count;
     memcpy(to->charts, from->charts, sizeof to->charts);
@@ -15,17 +15,17 @@ static void charts_copy(struct look *to, const struct look *from)
 
 void twins_follow(struct model *model)
 {
-    struct twins *twins = &model->twins;
+    struct twins *comparison = &model->twins;
     bool forked = session_forked(model->session);
-    if (forked == twins->forked)
+    if (forked == comparison->forked)
         return;
-    twins->forked = forked;
-    twins->large = 0;
+    comparison->forked = forked;
+    comparison->large = 0;
     for (uint32_t i = 0; i < VARIANTS_MAX && forked; i++)
-        charts_copy(&twins->looks[i], &model->look);
+        copy_charts(&comparison->looks[i], &model->look);
     if (forked)
         return;
-    charts_copy(&model->look, &twins->looks[0]);
+    copy_charts(&model->look, &comparison->looks[0]);
     for (uint32_t i = 0; i < model->news_count; i++)
         model->news[i].variant = -1;
 }
@@ -35,29 +35,29 @@ static bool is_hidden(void *user, const char *metric)
     return session_hidden(user, metric);
 }
 
-static void differences_take(struct model *model)
+static void update_differences(struct model *model)
 {
-    struct twins *twins = &model->twins;
+    struct twins *comparison = &model->twins;
     struct world *worlds[2];
     for (unsigned side = 0; side < 2; side++) {
-        struct text text = TEXT(twins->change[side]);
+        struct text text = TEXT(comparison->change[side]);
         uint32_t i = twins_variant(model, side);
         worlds[side] = session_variant(model->session, i)->world;
-        twins->changes[side] = session_change(model->session, i, &text);
+        comparison->changes[side] = session_change(model->session, i, &text);
     }
-    twins_differs_take(model, worlds);
+    variants_build_labels(model, worlds);
 }
 
-void twins_look(struct model *model)
+void variants_take_snapshots(struct model *model)
 {
-    struct twins *twins = &model->twins;
+    struct twins *comparison = &model->twins;
     if (!twins_exist(model))
         return;
     for (uint32_t i = 0; i < session_variants(model->session); i++)
-        look_take(&twins->looks[i], session_variant(model->session, i)->world,
+        look_take(&comparison->looks[i], session_variant(model->session, i)->world,
                   session_hides(model->session) ? is_hidden : NULL, model->session);
-    differences_take(model);
-    charts_copy(&model->look, &twins->looks[twins_focus(model)]);
+    update_differences(model);
+    copy_charts(&model->look, &comparison->looks[twins_focus(model)]);
 }
 
 static int64_t read_current_metric_value(struct world *world, const struct metric_name *name)
@@ -75,29 +75,30 @@ void twins_sample(struct model *model)
     uint32_t count = session_forked(model->session) ? session_variants(model->session) : 0;
     twins_follow(model);
     for (uint32_t i = 0; i < count; i++) {
-        struct look *look = &model->twins.looks[i];
-        metric_history_sample(&look->tracks, session_variant(model->session, i)->world);
-        for (uint32_t k = 0; k < look->chart_count; k++)
-            look_sample(look, k, session_now(model->session),
+        struct look *snapshot = &model->twins.looks[i];
+        metric_history_sample(&snapshot->tracks, session_variant(model->session, i)->world);
+        for (uint32_t k = 0; k < snapshot->chart_count; k++)
+            look_sample(snapshot, k, session_now(model->session),
                         read_current_metric_value(session_variant(model->session, i)->world,
-                                                  &look->charts[k].metric));
+                                                  &snapshot->charts[k].metric));
     }
 }
 
 void twins_closed(struct model *model, uint32_t variant)
 {
-    struct look *looks = model->twins.looks;
-    uint32_t kept = 0;
-    look_release(&looks[variant]);
-    memmove(looks + variant, looks + variant + 1, (VARIANTS_MAX - 1 - variant) * sizeof *looks);
-    memset(&looks[VARIANTS_MAX - 1], 0, sizeof *looks);
+    struct look *snapshots = model->twins.looks;
+    uint32_t kept_count = 0;
+    look_release(&snapshots[variant]);
+    memmove(snapshots + variant, snapshots + variant + 1,
+            (VARIANTS_MAX - 1 - variant) * sizeof *snapshots);
+    memset(&snapshots[VARIANTS_MAX - 1], 0, sizeof *snapshots);
     for (uint32_t i = 0; i < model->news_count; i++) {
-        struct news news = model->news[i];
-        if (news.variant == (int)variant)
+        struct news event = model->news[i];
+        if (event.variant == (int)variant)
             continue;
-        news.variant -= news.variant > (int)variant;
-        model->news[kept++] = news;
+        event.variant -= event.variant > (int)variant;
+        model->news[kept_count++] = event;
     }
-    model->news_count = kept;
+    model->news_count = kept_count;
     model->twins.large = 0;
 }

@@ -6,9 +6,9 @@
 
 /* Updates the charts after the world was forked or became a single world again. */
 void twins_follow(struct model *model);
-void twins_look(struct model *model); /* Takes a snapshot of each variant. */
+void variants_take_snapshots(struct model *model); /* Takes a snapshot of each variant. */
 /* Builds the labels of A and B. Called when the snapshots are taken. */
-void twins_differs_take(struct model *model, struct world *const worlds[2]);
+void variants_build_labels(struct model *model, struct world *const worlds[2]);
 void twins_sample(struct model *model);
 void twins_closed(struct model *model, uint32_t variant);
 

@@ -3,23 +3,24 @@
 
 #include "lab/app/diagram/health.h"
 
-static uint16_t snapshot_component_index(const struct look *look, uint32_t id)
+static uint16_t snapshot_component_index(const struct look *snapshot, uint32_t id)
 {
-    const struct part *part = look_part_id(look, id);
-    return part ? (uint16_t)(part - look->parts) : LOOK_PARTS;
+    const struct part *component = look_part_id(snapshot, id);
+    return component ? (uint16_t)(component - snapshot->parts) : LOOK_PARTS;
 }
 
 /* A dependency is met if a target that requests currently go to is healthy. If no such target is
  * known, any healthy one is enough. */
-static bool is_dependency_met(const struct needs *needs, uint32_t need)
+static bool is_dependency_met(const struct needs *dependencies, uint32_t call_index)
 {
-    const struct look *look = needs->look;
+    const struct look *snapshot = dependencies->snapshot;
     bool any_used = false, used_healthy = false, any_healthy = false;
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct look_call *call = &look->calls[i];
-        if (needs->by[i] != needs->by[need] || call->need != look->calls[need].need)
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct look_call *call = &snapshot->calls[i];
+        if (dependencies->dependent[i] != dependencies->dependent[call_index] ||
+            call->need != snapshot->calls[call_index].need)
             continue;
-        bool healthy = !call->cut && !needs->broken[needs->of[i]];
+        bool healthy = !call->cut && !dependencies->broken[dependencies->dependency[i]];
         any_used = any_used || call->used;
         used_healthy = used_healthy || (call->used && healthy);
         any_healthy = any_healthy || healthy;
@@ -28,39 +29,46 @@ static bool is_dependency_met(const struct needs *needs, uint32_t need)
 }
 
 /* Returns the first call of a dependency that is not met, or -1. */
-static int find_unmet_dependency(const struct needs *needs, uint32_t part)
+static int find_unmet_dependency(const struct needs *dependencies, uint32_t component_index)
 {
-    for (uint32_t i = 0; i < needs->look->call_count; i++)
-        if (needs->by[i] == part && !needs->look->calls[i].optional && !is_dependency_met(needs, i))
+    for (uint32_t i = 0; i < dependencies->snapshot->call_count; i++)
+        if (dependencies->dependent[i] == component_index &&
+            !dependencies->snapshot->calls[i].optional && !is_dependency_met(dependencies, i))
             return (int)i;
     return -1;
 }
 
-void needs_take(struct needs *needs, const struct look *look)
+void dependencies_build(struct needs *dependencies, const struct look *snapshot)
 {
-    needs->look = look;
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct look_call *call = &look->calls[i];
-        needs->by[i] = snapshot_component_index(look, call->taken ? call->to : call->from);
-        needs->of[i] = snapshot_component_index(look, call->taken ? call->from : call->to);
-        if (call->copies || needs->of[i] == LOOK_PARTS)
-            needs->by[i] = LOOK_PARTS;
+    dependencies->snapshot = snapshot;
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct look_call *call = &snapshot->calls[i];
+        dependencies->dependent[i] =
+            snapshot_component_index(snapshot, call->taken ? call->to : call->from);
+        dependencies->dependency[i] =
+            snapshot_component_index(snapshot, call->taken ? call->from : call->to);
+        if (call->copies || dependencies->dependency[i] == LOOK_PARTS)
+            dependencies->dependent[i] = LOOK_PARTS;
     }
-    for (uint32_t i = 0; i < look->part_count; i++)
-        needs->broken[i] = health_of(look, &look->parts[i]) >= HEALTH_PAUSED;
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        dependencies->broken[i] = health_of(snapshot, &snapshot->parts[i]) >= HEALTH_PAUSED;
     for (bool changed = true; changed;) {
         changed = false;
-        for (uint32_t i = 0; i < look->part_count; i++)
-            if (!needs->broken[i] && find_unmet_dependency(needs, i) >= 0)
-                changed = needs->broken[i] = true;
+        for (uint32_t i = 0; i < snapshot->part_count; i++)
+            if (!dependencies->broken[i] && find_unmet_dependency(dependencies, i) >= 0)
+                changed = dependencies->broken[i] = true;
     }
 }
 
-const struct part *needs_missing(const struct needs *needs, const struct part *part)
+const struct part *dependencies_find_missing(const struct needs *dependencies,
+                                             const struct part *component)
 {
-    int call = find_unmet_dependency(needs, (uint32_t)(part - needs->look->parts));
-    const struct part *needed = call < 0 ? NULL : &needs->look->parts[needs->of[call]];
+    int call =
+        find_unmet_dependency(dependencies, (uint32_t)(component - dependencies->snapshot->parts));
+    const struct part *dependency =
+        call < 0 ? NULL : &dependencies->snapshot->parts[dependencies->dependency[call]];
     bool is_unavailable =
-        needed && (needs->look->calls[call].cut || health_of(needs->look, needed) >= HEALTH_PAUSED);
-    return is_unavailable ? needed : NULL;
+        dependency && (dependencies->snapshot->calls[call].cut ||
+                       health_of(dependencies->snapshot, dependency) >= HEALTH_PAUSED);
+    return is_unavailable ? dependency : NULL;
 }

@@ -8,16 +8,17 @@
 #include "lab/session/snapshot/look.h"
 
 struct needs {
-    const struct look *look;
+    const struct look *snapshot;
     bool broken[LOOK_PARTS]; /* The component is down or lacks a dependency. */
     /* For each call, the indexes of the dependent component and of its dependency. `dependent`
      * is LOOK_PARTS if the call is not a dependency. */
-    uint16_t by[LOOK_CALLS], of[LOOK_CALLS];
+    uint16_t dependent[LOOK_CALLS], dependency[LOOK_CALLS];
 };
-void needs_take(struct needs *needs, const struct look *look);
+void dependencies_build(struct needs *dependencies, const struct look *snapshot);
 
 /* Returns the component's missing dependency if that one is itself down or partitioned from it.
  * Returns NULL if nothing is missing, or if the dependency only lacks one of its own. */
-const struct part *needs_missing(const struct needs *needs, const struct part *part);
+const struct part *dependencies_find_missing(const struct needs *dependencies,
+                                             const struct part *component);
 
 #endif

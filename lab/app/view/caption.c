@@ -8,50 +8,51 @@
 #include "lab/app/view/status_bar.h"
 #include "sim/net/sql.h"
 
-#define TR(en, ko)       tr(stage->model->language, en, ko)
-#define SAY(en, ko, ...) frame_context_print(stage, TR(en, ko), __VA_ARGS__)
+#define TR(en, ko)       tr(frame->model->language, en, ko)
+#define SAY(en, ko, ...) frame_context_print(frame, TR(en, ko), __VA_ARGS__)
 
 /* Describes the latest component that stopped, or else a partition. Returns NULL if there is
  * neither. */
-static const char *fault_words(struct frame_context *stage, const struct look *look)
+static const char *describe_fault(struct frame_context *frame, const struct look *snapshot)
 {
     const struct part *latest = NULL;
     int stopped = 0;
     bool one_host = true;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (catalog[part->kind]->role == ROLE_GROUND || part->awaited ||
-            health_of(look, part) < HEALTH_PAUSED)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        if (catalog[component->kind]->role == ROLE_GROUND || component->awaited ||
+            health_of(snapshot, component) < HEALTH_PAUSED)
             continue;
         stopped++;
-        one_host = one_host && (!latest || latest->machine == part->machine);
-        latest = !latest || part->stopped_ns > latest->stopped_ns ? part : latest;
+        one_host = one_host && (!latest || latest->machine == component->machine);
+        latest = !latest || component->stopped_ns > latest->stopped_ns ? component : latest;
     }
-    for (uint32_t i = 0; !latest && i < look->call_count; i++) {
-        const struct part *from = look_part_id(look, look->calls[i].from),
-                          *to = look_part_id(look, look->calls[i].to);
-        if (look->calls[i].cut && from && to)
+    for (uint32_t i = 0; !latest && i < snapshot->call_count; i++) {
+        const struct part *from = look_part_id(snapshot, snapshot->calls[i].from),
+                          *to = look_part_id(snapshot, snapshot->calls[i].to);
+        if (snapshot->calls[i].cut && from && to)
             return SAY("The network between %s and %s is partitioned.",
                        "%s, %s 사이의 네트워크가 단절되었습니다.", from->name, to->name);
     }
     if (!latest)
         return NULL;
-    const char *age = frame_context_age(stage, look->now_ns - latest->stopped_ns);
-    enum health health = health_of(look, latest);
+    const char *age = frame_context_age(frame, snapshot->now_ns - latest->stopped_ns);
+    enum health health = health_of(snapshot, latest);
     const char *name = latest->name;
-    if (stopped > 1 && health == HEALTH_POWER && one_host)
-        name = look_part_id(look, latest->machine)->name;
+    if (stopped > 1 && health == HEALTH_NO_POWER && one_host)
+        name = look_part_id(snapshot, latest->machine)->name;
     else if (stopped > 1)
         return SAY("%d components are down. The last to stop was %s.",
                    "구성 요소 %d개가 중단되었습니다(마지막 중단: %s).", stopped, name);
     if (latest->destroyed)
         return SAY("The host of %s was destroyed.", "%s의 호스트가 파괴되었습니다.", latest->name);
-    if (look->now_ns - latest->stopped_ns < 100 * MS_NS)
-        return health == HEALTH_POWER
+    if (snapshot->now_ns - latest->stopped_ns < 100 * MS_NS)
+        return health == HEALTH_NO_POWER
                    ? SAY("%s just lost power.", "방금 %s의 전원이 차단되었습니다.", name)
                : health == HEALTH_DOWN
                    ? SAY("%s just went down.", "방금 %s 프로세스가 종료되었습니다.", name)
                    : SAY("%s was just frozen.", "방금 %s 프로세스가 프리즈되었습니다.", name);
-    return health == HEALTH_POWER
+    return health == HEALTH_NO_POWER
                ? SAY("%s lost power %s ago.", "%s의 전원이 %s 전에 차단되었습니다.", name, age)
            : health == HEALTH_DOWN
                ? SAY("%s has been down for %s.", "%s 프로세스가 %s째 다운 상태입니다.", name, age)
@@ -59,20 +60,21 @@ static const char *fault_words(struct frame_context *stage, const struct look *l
                      age);
 }
 
-static const struct system_status *second_ago(const struct look *look)
+static const struct system_status *status_second_ago(const struct look *snapshot)
 {
     static const struct system_status start;
-    uint32_t count = look->now_ns > SECOND_NS
-                         ? status_history_until(&look->tracks.status, look->now_ns - SECOND_NS)
-                         : 0;
-    return count ? &look->tracks.status.samples[count - 1] : &start;
+    uint32_t count =
+        snapshot->now_ns > SECOND_NS
+            ? status_history_until(&snapshot->tracks.status, snapshot->now_ns - SECOND_NS)
+            : 0;
+    return count ? &snapshot->tracks.status.samples[count - 1] : &start;
 }
 
 /* Describes what is going wrong for the clients now. Returns NULL if nothing is, or if that is
  * hidden. */
-static const char *harm_words(struct frame_context *stage, const struct look *look)
+static const char *describe_client_impact(struct frame_context *frame, const struct look *snapshot)
 {
-    const struct system_status *status = &look->status;
+    const struct system_status *status = &snapshot->status;
     if (status->hidden[STATUS_FAILURES] || status->hidden[STATUS_LATENCY] ||
         status->hidden[STATUS_THROUGHPUT])
         return NULL;
@@ -80,12 +82,15 @@ static const char *harm_words(struct frame_context *stage, const struct look *lo
         return TR("Every request is failing.", "모든 요청이 실패하고 있습니다.");
     if (status->response == STATUS_NO_RESPONSE)
         return TR("Clients are getting no response.", "클라이언트가 응답을 받지 못하고 있습니다.");
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part->kind == KIND_CLIENT && part->dark && !part->hides && !part->stays &&
-            status->values[STATUS_THROUGHPUT] > 0 && !look_number(look, part, "throughput"))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (component->kind == KIND_CLIENT && component->dark && !component->hides &&
+            !component->stays && status->values[STATUS_THROUGHPUT] > 0 &&
+            !look_number(snapshot, component, "throughput"))
             return SAY("All requests from %s fail; other clients succeed.",
-                       "%s의 요청은 모두 실패하지만 다른 요청은 성공합니다.", part->name);
-    int64_t failed = status->values[STATUS_FAILURES] - second_ago(look)->values[STATUS_FAILURES];
+                       "%s의 요청은 모두 실패하지만 다른 요청은 성공합니다.", component->name);
+    int64_t failed =
+        status->values[STATUS_FAILURES] - status_second_ago(snapshot)->values[STATUS_FAILURES];
     if (failed == 1)
         return TR("One request just failed.", "방금 요청 1건이 실패했습니다.");
     /* `failed` may cover up to two seconds, so the last second's rates must agree. */
@@ -96,7 +101,7 @@ static const char *harm_words(struct frame_context *stage, const struct look *lo
         return TR("Some requests are failing.", "일부 요청이 실패하고 있습니다.");
     if (status->response != STATUS_RESPONDING)
         return NULL;
-    const struct status_bar bar = status_bar_of(stage);
+    const struct status_bar bar = status_bar_of(frame);
     if (status_style(&bar, status, STATUS_THROUGHPUT) != STYLE_STRONG)
         return status->lost_unit == STATUS_DELIVERIES
                    ? TR("Some messages are late or missing.",
@@ -109,28 +114,29 @@ static const char *harm_words(struct frame_context *stage, const struct look *lo
 }
 
 /* A host with a single process goes by the name of that process. */
-static const char *busiest_name(const struct look *look)
+static const char *busiest_name(const struct look *snapshot)
 {
-    const struct part *busiest = look_part_id(look, look->status.busiest), *hosted = NULL;
+    const struct part *busiest = look_part_id(snapshot, snapshot->status.busiest), *hosted = NULL;
     int count = 0;
-    for (const struct part *part = look->parts; busiest && part < look->parts + look->part_count;
-         part++)
-        if (part != busiest && part->machine == busiest->id)
-            hosted = part, count++;
+    for (const struct part *component = snapshot->parts;
+         busiest && component < snapshot->parts + snapshot->part_count; component++)
+        if (component != busiest && component->machine == busiest->id)
+            hosted = component, count++;
     return count == 1 ? hosted->name : busiest ? busiest->name : NULL;
 }
 
 /* Sets `saturated` if the busiest resource has been saturated for a second, which excludes short
  * bursts. */
-static const char *capacity_words(struct frame_context *stage, const struct look *look,
+static const char *capacity_words(struct frame_context *frame, const struct look *snapshot,
                                   bool *saturated)
 {
-    const struct system_status *status = &look->status;
-    const char *name = status->hidden[STATUS_CAPACITY] ? NULL : busiest_name(look);
+    const struct system_status *status = &snapshot->status;
+    const char *name = status->hidden[STATUS_CAPACITY] ? NULL : busiest_name(snapshot);
     const char *resource =
-        resource_label(status->resource, status->peer_kind, stage->model->language);
+        resource_label(status->resource, status->peer_kind, frame->model->language);
     int percent = (int)status->values[STATUS_CAPACITY];
-    *saturated = name && percent >= 98 && second_ago(look)->values[STATUS_CAPACITY] >= 90;
+    *saturated =
+        name && percent >= 98 && status_second_ago(snapshot)->values[STATUS_CAPACITY] >= 90;
     if (!name || percent == 0)
         return NULL;
     if (*saturated)
@@ -141,20 +147,22 @@ static const char *capacity_words(struct frame_context *stage, const struct look
 }
 
 /* Returns the database of a server whose cache is down; NULL if there is none. */
-static const struct part *uncached_database(const struct look *look)
+static const struct part *uncached_database(const struct look *snapshot)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
         const struct part *cache = NULL, *database = NULL;
-        if (part->kind != KIND_SERVER || !look_setting(look, part, "cache"))
+        if (component->kind != KIND_SERVER || !look_setting(snapshot, component, "cache"))
             continue;
-        for (const struct look_call *call = look->calls; call < look->calls + look->call_count;
-             call++) {
-            const struct part *to = call->from == part->id ? look_part_id(look, call->to) : NULL;
+        for (const struct look_call *call = snapshot->calls;
+             call < snapshot->calls + snapshot->call_count; call++) {
+            const struct part *to =
+                call->from == component->id ? look_part_id(snapshot, call->to) : NULL;
             if (to && to->kind == KIND_STORE && !to->awaited && (!to->up || to->paused))
                 cache = to;
             else if (to && sql_is_database(to->kind) && to->up && !to->hides &&
-                     (!database || look_number(look, to, "throughput") >
-                                       look_number(look, database, "throughput")))
+                     (!database || look_number(snapshot, to, "throughput") >
+                                       look_number(snapshot, database, "throughput")))
                 database = to;
         }
         if (cache && database)
@@ -164,24 +172,24 @@ static const struct part *uncached_database(const struct look *look)
 }
 
 /* Clients may not notice that a cache is down, but the database does. */
-static const char *uncached_words(struct frame_context *stage, const struct look *look)
+static const char *describe_cache_bypass(struct frame_context *frame, const struct look *snapshot)
 {
-    const struct part *database = uncached_database(look);
-    if (!database || look->status.hidden[STATUS_CAPACITY])
+    const struct part *database = uncached_database(snapshot);
+    if (!database || snapshot->status.hidden[STATUS_CAPACITY])
         return NULL;
     return SAY("Without the cache, reads go to %s.", "캐시가 없어 조회는 %s에서 처리합니다.",
                database->name);
 }
 
-static const char *loss_words(struct frame_context *stage, const struct system_status *status)
+static const char *describe_loss(struct frame_context *frame, const struct system_status *status)
 {
     if (status->hidden[STATUS_LOST] || !status->values[STATUS_LOST])
         return NULL;
-    const char *count = frame_context_count(stage, status->values[STATUS_LOST]);
+    const char *count = frame_context_count(frame, status->values[STATUS_LOST]);
     if (status_is_wrong(status))
         return SAY("Wrong data so far: %s%s.", "지금까지의 정합성 오류: %s%s.", count,
-                   status_wrong_words(status->lost_unit, status->values[STATUS_LOST], false,
-                                      stage->model->language));
+                   status_wrong_suffix(status->lost_unit, status->values[STATUS_LOST], false,
+                                       frame->model->language));
     return status->lost_unit == STATUS_WRITES
                ? SAY("Acknowledged writes lost so far: %s.",
                      "성공 응답을 받은 쓰기 %s건이 유실되었습니다.", count)
@@ -191,13 +199,13 @@ static const char *loss_words(struct frame_context *stage, const struct system_s
                : SAY("Deliveries lost so far: %s.", "메시지 전달 %s건이 유실되었습니다.", count);
 }
 
-static const char *calm_words(struct frame_context *stage, const struct look *look)
+static const char *describe_healthy_state(struct frame_context *frame, const struct look *snapshot)
 {
-    const struct system_status *status = &look->status;
+    const struct system_status *status = &snapshot->status;
     bool has_client = false;
-    for (uint32_t i = 0; i < look->part_count; i++)
-        has_client = has_client || part_is_user(&look->parts[i]);
-    if (!look_has_process(look))
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        has_client = has_client || part_is_user(&snapshot->parts[i]);
+    if (!look_has_process(snapshot))
         return TR("The system has no components yet.", "아직 구성 요소가 없습니다.");
     if (!has_client)
         return TR("The system has no client, so it gets no traffic.",
@@ -210,7 +218,7 @@ static const char *calm_words(struct frame_context *stage, const struct look *lo
                   "요청은 성공하지만 데이터 정합성이 깨졌습니다.");
     if (status->response == STATUS_RESPONDING)
         return TR("Requests are succeeding.", "요청이 정상적으로 처리되고 있습니다.");
-    if (look->now_ns == 0)
+    if (snapshot->now_ns == 0)
         return TR("The system is ready to run.", "시스템을 실행할 준비가 되었습니다.");
     return status->response == STATUS_IDLE
                ? TR("No requests are in flight.", "진행 중인 요청이 없습니다.")
@@ -218,22 +226,24 @@ static const char *calm_words(struct frame_context *stage, const struct look *lo
 }
 
 /* Lists the sentences by importance, and fills two lines with as many as fit. */
-struct system_caption caption_of_system(struct frame_context *stage, unsigned side, int columns,
+struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss)
 {
-    const struct look *look = stage->looks[side];
-    struct finding finding = finding_most_urgent(stage, side);
+    const struct look *snapshot = frame->looks[side];
+    struct finding finding = finding_most_urgent(frame, side);
     bool saturated;
-    const char *fault = fault_words(stage, look), *harm = harm_words(stage, look);
-    const char *capacity = capacity_words(stage, look, &saturated);
+    const char *fault = describe_fault(frame, snapshot),
+               *impact = describe_client_impact(frame, snapshot);
+    const char *capacity = capacity_words(frame, snapshot, &saturated);
     /* The last second's successes say nothing about a fault that is younger than that. */
     bool settled = true;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        settled = settled &&
-                  ((part->up && !part->paused) || look->now_ns - part->stopped_ns >= SECOND_NS);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        settled = settled && ((component->up && !component->paused) ||
+                              snapshot->now_ns - component->stopped_ns >= SECOND_NS);
     /* A resource with spare capacity is not worth mentioning, and the status bar already names
      * it. */
-    if (look->status.values[STATUS_CAPACITY] < 80)
+    if (snapshot->status.values[STATUS_CAPACITY] < 80)
         capacity = NULL;
     const char *lead = fault;
     if (fault && finding.advice && ui_width(fault) + ui_width(finding.fact) >= columns &&
@@ -243,12 +253,12 @@ struct system_caption caption_of_system(struct frame_context *stage, unsigned si
                                finding.fact,
                                finding.advice,
                                saturated && !finding.fact ? capacity : NULL,
-                               harm,
-                               harm || finding.advice || finding.suggestion.action || !settled
+                               impact,
+                               impact || finding.advice || finding.suggestion.action || !settled
                                    ? NULL
-                                   : calm_words(stage, look),
-                               harm || !settled ? NULL : uncached_words(stage, look),
-                               with_loss ? loss_words(stage, &look->status) : NULL,
+                                   : describe_healthy_state(frame, snapshot),
+                               impact || !settled ? NULL : describe_cache_bypass(frame, snapshot),
+                               with_loss ? describe_loss(frame, &snapshot->status) : NULL,
                                saturated || fault || finding.fact ? NULL : capacity};
     const char *lines[2] = {"", ""};
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
@@ -257,7 +267,7 @@ struct system_caption caption_of_system(struct frame_context *stage, unsigned si
         const char **line = &lines[lines[0][0] && !joins_fault];
         if (sentences[i] && ui_width(*line) + !!(*line)[0] + ui_width(sentences[i]) <= columns)
             *line =
-                frame_context_print(stage, "%s%s%s", *line, (*line)[0] ? " " : "", sentences[i]);
+                frame_context_print(frame, "%s%s%s", *line, (*line)[0] ? " " : "", sentences[i]);
     }
     return (struct system_caption){lines[0], lines[1]};
 }

@@ -12,7 +12,7 @@
 struct system_caption {
     const char *headline, *detail;
 };
-struct system_caption caption_of_system(struct frame_context *stage, unsigned side, int columns,
+struct system_caption caption_of_system(struct frame_context *frame, unsigned side, int columns,
                                         bool with_loss);
 
 #endif

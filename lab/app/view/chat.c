@@ -14,47 +14,48 @@
 
 /* The widths of the table's columns. For a skipped line, the reason spans the last two columns. */
 struct table {
-    int line, who, reading;
+    int line, speaker, parsed;
     int spacing; /* Blank rows between two lines. */
 };
 
-static const char *chat_text_or_default(const struct model *model, const struct words *words,
+static const char *chat_text_or_default(const struct model *model, const struct words *text,
                                         const char *en, const char *ko)
 {
-    const char *own = model_say(model, words);
-    return own ? own : tr(model->language, en, ko);
+    const char *custom = model_say(model, text);
+    return custom ? custom : tr(model->language, en, ko);
 }
 
-static const char *chat_speaker_name(const struct paste_preview *step, const struct chat_said *said)
+static const char *chat_speaker_name(const struct paste_preview *preview,
+                                     const struct chat_entry *entry)
 {
-    if (!step->reader->people || said->person < 0)
-        return step->reader->people ? said->name : "";
-    return said->name[0] ? said->name : chat_default_name((uint32_t)said->person);
+    if (!preview->reader->list_participants || entry->person < 0)
+        return preview->reader->list_participants ? entry->name : "";
+    return entry->name[0] ? entry->name : chat_default_name((uint32_t)entry->person);
 }
 
-static struct table measure(const struct model *model, int columns)
+static struct table measure_table(const struct model *model, int columns)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    struct table table = {.who = 4, .reading = 0};
+    const struct paste_preview *preview = paste_preview_of(model);
+    struct table table = {.speaker = 4, .parsed = 0};
     int reason = 0;
-    for (uint32_t i = 0; i < step->chat.count; i++) {
-        const struct chat_said *said = &step->said[i];
-        if (said->taken) {
-            table.who = ui_max(table.who, ui_width(chat_speaker_name(step, said)));
-            table.reading = ui_max(table.reading, ui_width(said->shown));
+    for (uint32_t i = 0; i < preview->chat.count; i++) {
+        const struct chat_entry *entry = &preview->entries[i];
+        if (entry->is_accepted) {
+            table.speaker = ui_max(table.speaker, ui_width(chat_speaker_name(preview, entry)));
+            table.parsed = ui_max(table.parsed, ui_width(entry->summary));
         } else {
-            reason = ui_max(reason, ui_width(said->shown));
+            reason = ui_max(reason, ui_width(entry->summary));
         }
     }
-    table.who = ui_min(table.who, MAX_NAME_COLUMNS) + 2;
-    table.reading = ui_min(ui_max(table.reading, reason - table.who), columns * 2 / 5);
-    table.line = columns - table.who - table.reading - 4;
+    table.speaker = ui_min(table.speaker, MAX_NAME_COLUMNS) + 2;
+    table.parsed = ui_min(ui_max(table.parsed, reason - table.speaker), columns * 2 / 5);
+    table.line = columns - table.speaker - table.parsed - 4;
     return table;
 }
 
 /* Draws the parsed value, right-aligned if it fits in one row. Returns the number of rows used. */
-static int draw_reading(struct canvas *canvas, int row, int columns, enum style style,
-                        const char *text)
+static int draw_parsed_value(struct canvas *canvas, int row, int columns, enum style style,
+                             const char *text)
 {
     if (ui_width(text) > columns)
         return ui_paragraph(canvas, (struct rect){row, canvas->columns - columns, 99, columns}, 0,
@@ -67,28 +68,30 @@ static int draw_reading(struct canvas *canvas, int row, int columns, enum style 
 static int draw_line(const struct model *model, struct canvas *canvas, const struct table *table,
                      int row, uint32_t index)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    const struct chat_said *said = &step->said[index];
-    const struct chat_line *source = &step->chat.lines[index];
+    const struct paste_preview *preview = paste_preview_of(model);
+    const struct chat_entry *entry = &preview->entries[index];
+    const struct chat_line *source = &preview->chat.lines[index];
     char line[CHAT_NAME_BYTES + CHAT_TEXT_BYTES + 2];
-    int who = table->line + 4;
-    enum style style = said->taken || said->joined || said->unclear ? STYLE_TEXT : STYLE_MUTED;
+    int speaker_column = table->line + 4;
+    enum style style =
+        entry->is_accepted || entry->joined || entry->unclear ? STYLE_TEXT : STYLE_MUTED;
     snprintf(line, sizeof line, "%s%s%s", source->name, source->name[0] ? ": " : "", source->text);
     int rows = ui_paragraph(canvas, (struct rect){row, 3, 99, table->line}, 0,
-                            index == step->selected ? STYLE_STRONG : style, line);
-    if (said->taken) {
+                            index == preview->selected ? STYLE_STRONG : style, line);
+    if (entry->is_accepted) {
         ui_text(canvas, row, 1, 0, STYLE_GOOD, "✓");
-        ui_text_ellipsis(canvas, row, who, who + table->who - 1, STYLE_STRONG,
-                         chat_speaker_name(step, said));
-        return ui_max(
-            rows, draw_reading(canvas, row, table->reading, STYLE_YOU | STYLE_BOLD, said->shown));
+        ui_text_ellipsis(canvas, row, speaker_column, speaker_column + table->speaker - 1,
+                         STYLE_STRONG, chat_speaker_name(preview, entry));
+        return ui_max(rows, draw_parsed_value(canvas, row, table->parsed, STYLE_YOU | STYLE_BOLD,
+                                              entry->summary));
     }
     ui_text(canvas, row, 1, 0, STYLE_TEXT,
-            said->unclear  ? UI_WARN_BOLD("?")
-            : said->joined ? UI_GOOD("+")
-                           : "");
-    return ui_max(rows, draw_reading(canvas, row, table->who + table->reading,
-                                     said->unclear ? STYLE_WARN : STYLE_MUTED, said->shown));
+            entry->unclear  ? UI_WARN_BOLD("?")
+            : entry->joined ? UI_GOOD("+")
+                            : "");
+    return ui_max(rows,
+                  draw_parsed_value(canvas, row, table->speaker + table->parsed,
+                                    entry->unclear ? STYLE_WARN : STYLE_MUTED, entry->summary));
 }
 
 /* The total height of the lines, and the position and height of the selected line. */
@@ -100,15 +103,16 @@ struct extent {
 static struct extent draw_lines(const struct model *model, struct canvas *canvas,
                                 const struct table *table, int top, int selected_rows)
 {
-    const struct paste_preview *step = paste_preview_of(model);
+    const struct paste_preview *preview = paste_preview_of(model);
     struct extent extent = {0};
     int row = top;
-    for (uint32_t i = 0; i < step->chat.count; i++) {
-        if (i == step->selected && selected_rows)
+    for (uint32_t i = 0; i < preview->chat.count; i++) {
+        if (i == preview->selected && selected_rows)
             ui_selection(canvas, (struct rect){row, 0, selected_rows, canvas->columns});
         int rows = draw_line(model, canvas, table, row, i);
-        canvas_spot(canvas, row, 0, rows, canvas->columns, spot_row((int)i - (int)step->selected));
-        if (i == step->selected)
+        canvas_spot(canvas, row, 0, rows, canvas->columns,
+                    spot_row((int)i - (int)preview->selected));
+        if (i == preview->selected)
             extent = (struct extent){.selected_row = row - top, .selected_rows = rows};
         row += rows + table->spacing;
     }
@@ -130,20 +134,20 @@ static struct extent measure_lines(const struct model *model, const struct canva
 /* Draws the actions for the selected line, or the text field while the line is being corrected. */
 static void draw_line_tools(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    const struct chat_said *said = &step->said[step->selected];
+    const struct paste_preview *preview = paste_preview_of(model);
+    const struct chat_entry *entry = &preview->entries[preview->selected];
     enum language language = model->language;
-    if (step->correcting) {
-        text_field_draw(canvas, area, &step->field);
+    if (preview->correcting) {
+        text_field_draw(canvas, area, &preview->field);
         return;
     }
     const char *join =
-        said->continues ? tr(language, "split", "나누기") : tr(language, "join", "합치기");
-    const char *const tools[][2] = {{"Space", said->taken || said->joined
+        entry->is_continuation ? tr(language, "split", "나누기") : tr(language, "join", "합치기");
+    const char *const tools[][2] = {{"Space", entry->is_accepted || entry->joined
                                                   ? tr(language, "skip", "제외")
                                                   : tr(language, "use", "사용")},
                                     {"c", tr(language, "correct", "고치기")},
-                                    {"j", paste_edit_can_join(step) ? join : NULL}};
+                                    {"j", paste_edit_can_join(preview) ? join : NULL}};
     int column = area.column;
     for (size_t i = 0; i < sizeof tools / sizeof *tools && tools[i][1]; i++) {
         int end = ui_printf(canvas, area.row, column, area.column + area.columns, STYLE_TEXT,
@@ -165,19 +169,19 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
     int total = extent.rows;
     int centered = extent.selected_row - ui_max(0, lines.rows - extent.selected_rows) / 2;
     int first = ui_max(0, ui_min(centered, total - lines.rows));
-    struct canvas part;
+    struct canvas subcanvas;
     ui_text(canvas, area.row, area.column + 3, 0, STYLE_MUTED,
             tr(model->language, "CHAT LINE", "채팅 내용"));
-    if (reader->people)
+    if (reader->list_participants)
         ui_text(canvas, area.row, area.column + table->line + 4, 0, STYLE_MUTED,
                 tr(model->language, "WHO", "이름"));
     ui_right(canvas, area.row, area.column + area.columns, STYLE_MUTED,
-             UI_FIT(table->reading, heading));
+             UI_FIT(table->parsed, heading));
     ui_rule(canvas, area.row + 1, area.column, area.columns);
-    if (!ui_part_begin(&part, canvas, lines))
+    if (!ui_part_begin(&subcanvas, canvas, lines))
         return;
-    draw_lines(model, &part, table, -first, extent.selected_rows);
-    ui_part_end(&part, canvas, lines);
+    draw_lines(model, &subcanvas, table, -first, extent.selected_rows);
+    ui_part_end(&subcanvas, canvas, lines);
     ui_scrollbar(canvas, lines.row, area.column + area.columns, lines.rows, first, lines.rows,
                  total);
 }
@@ -186,20 +190,20 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
  * if necessary. */
 static void draw_name_question(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    static const char *const digits[CHAT_PEOPLE] = {"1", "2", "3", "4"};
-    const struct paste_preview *step = paste_preview_of(model);
+    static const char *const digits[CHAT_MAX_PARTICIPANTS] = {"1", "2", "3", "4"};
+    const struct paste_preview *preview = paste_preview_of(model);
     char question[CHAT_NAME_BYTES + 160];
     int row = area.row + 1, column = area.column, end = area.column + area.columns;
     snprintf(question, sizeof question,
              tr(model->language, UI_STRONG("Who is %s?") " Your answer is remembered.",
                 UI_STRONG("%s 님은 누구인가요?") " 한 번 고르면 기억합니다."),
-             step->unknown);
+             preview->unknown_name);
     ui_text_ellipsis(canvas, area.row, column, end, STYLE_TEXT, question);
-    for (uint32_t i = 0; i <= step->people_count; i++) {
+    for (uint32_t i = 0; i <= preview->participant_count; i++) {
         struct ui_button button = {.key = "0", .label = tr(model->language, "Ignore", "무시")};
-        if (i < step->people_count) {
-            const char *name = step->people[step->offered[i]];
-            button.primary = i == 0 && step->likely;
+        if (i < preview->participant_count) {
+            const char *name = preview->participants[preview->candidates[i]];
+            button.primary = i == 0 && preview->has_likely_match;
             button.key = button.primary ? "Enter" : digits[i];
             button.label = name[0] ? name : tr(model->language, "Somebody else", "다른 사람");
         }
@@ -236,11 +240,12 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
 
 static const char *chat_legend(const struct model *model)
 {
-    const struct paste_preview *step = paste_preview_of(model);
-    if (step->unknown[0])
+    const struct paste_preview *preview = paste_preview_of(model);
+    if (preview->unknown_name[0])
         return tr(model->language, UI_YOU("Esc") " discard", UI_YOU("Esc") " 버리기");
-    for (uint32_t i = 0; !step->correcting && i < step->chat.count; i++)
-        if (step->chat.lines[i].name[0] && paste_preview_remembers(model, step->chat.lines[i].name))
+    for (uint32_t i = 0; !preview->correcting && i < preview->chat.count; i++)
+        if (preview->chat.lines[i].name[0] &&
+            paste_preview_has_alias(model, preview->chat.lines[i].name))
             return tr(model->language, UI_YOU("e") " change who is who",
                       UI_YOU("e") " 이름 다시 연결");
     return NULL;
@@ -248,22 +253,22 @@ static const char *chat_legend(const struct model *model)
 
 void view_chat(const struct model *model, struct canvas *canvas)
 {
-    const struct paste_preview *step = paste_preview_of(model);
+    const struct paste_preview *preview = paste_preview_of(model);
     int columns = ui_min(OVERLAY_COLUMNS, canvas->columns - 2);
     int inside = columns - (canvas->large ? 8 : 4);
     int margin = canvas->large, chrome_rows = 10 + 2 * margin, max_rows = canvas->rows - 2;
-    struct table table = measure(model, inside);
+    struct table table = measure_table(model, inside);
     struct extent extent = measure_lines(model, canvas, &table, inside);
-    if (canvas->large && extent.rows + (int)step->chat.count + chrome_rows <= max_rows) {
+    if (canvas->large && extent.rows + (int)preview->chat.count + chrome_rows <= max_rows) {
         table.spacing = 1;
         extent = measure_lines(model, canvas, &table, inside);
     }
     uint32_t used = 0;
-    for (uint32_t i = 0; i < step->chat.count; i++)
-        used += step->said[i].taken || step->said[i].joined;
+    for (uint32_t i = 0; i < preview->chat.count; i++)
+        used += preview->entries[i].is_accepted || preview->entries[i].joined;
     char tag[80];
     snprintf(tag, sizeof tag, tr(model->language, "%u used, %u skipped", "%u줄 사용, %u줄 제외"),
-             used, step->chat.count - used);
+             used, preview->chat.count - used);
     int rows = ui_min(extent.rows + chrome_rows, max_rows);
     struct rect box = {(canvas->rows - rows) / 2, (canvas->columns - columns) / 2, rows, columns};
     const char *legend = chat_legend(model);
@@ -274,15 +279,15 @@ void view_chat(const struct model *model, struct canvas *canvas)
                            .legend = legend});
     if (legend)
         canvas_spot(canvas, box.row + rows - 1, box.column + columns - 3 - ui_width(legend), 1,
-                    ui_width(legend), spot_key(step->unknown[0] ? "Esc" : "e"));
+                    ui_width(legend), spot_key(preview->unknown_name[0] ? "Esc" : "e"));
     draw_table(model, canvas,
                (struct rect){area.row + margin, area.column, rows - chrome_rows + 2, area.columns},
                &table, extent);
-    struct rect foot = {area.row + area.rows - 3 - margin, area.column, 3, area.columns};
-    if (step->unknown[0]) {
-        draw_name_question(model, canvas, foot);
+    struct rect footer = {area.row + area.rows - 3 - margin, area.column, 3, area.columns};
+    if (preview->unknown_name[0]) {
+        draw_name_question(model, canvas, footer);
         return;
     }
-    draw_line_tools(model, canvas, (struct rect){foot.row - 1, area.column, 1, area.columns});
-    draw_buttons(model, canvas, foot, used);
+    draw_line_tools(model, canvas, (struct rect){footer.row - 1, area.column, 1, area.columns});
+    draw_buttons(model, canvas, footer, used);
 }

@@ -18,7 +18,7 @@ void chrome_prompt(const struct model *model, struct canvas *canvas, int row, in
 
 /* `max_scroll` is the maximum scroll offset of the screen underneath, which determines the
  * available keys. */
-void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scroll_most);
+void chrome_help(const struct model *model, struct canvas *canvas, uint32_t max_scroll);
 void chrome_menu(const struct model *model, struct canvas *canvas);
 /* Draws a command's output as an overlay. Returns false without drawing if the output needs the
  * full screen width. */
@@ -27,11 +27,11 @@ void chrome_wide_answer(const struct model *model, struct canvas *canvas);
 
 /* Collects the keys that are currently available. If several actions use the same key, only the
  * first is kept. */
-void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most);
+void chrome_keys(struct actions *actions, const struct model *model, uint32_t max_scroll);
 /* Returns the key's display name, such as "↑↓", "←" or "Del". */
 const char *chrome_key_name(const struct action *action);
 /* Draws "KEY label" as a button without a fill, and returns the column after it. */
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,
-                    const char *words);
+                    const char *label);
 
 #endif

@@ -10,8 +10,8 @@ enum {
     NUMBER_COLUMNS = 3,
     SPRING_COLUMNS = 16,
     MEAN_COLUMNS = 9,
-    COUNT_COLUMNS = 5,    /* A count alone, with the gap before it. */
-    WORDS_COLUMNS = 23,   /* A count, a dot and the reason. */
+    COUNT_COLUMNS = 5,          /* A count alone, with the gap before it. */
+    REQUEST_LABEL_COLUMNS = 23, /* A count, a dot and the reason. */
     REQUEST_COLUMNS = 40, /* A wider column would only move the mean time further from its line. */
     REASON_COLUMNS = 11,
     MAX_DOTS = 8,
@@ -29,9 +29,10 @@ const char *code_title(struct frame_context *frame, const struct code_listing *l
 {
     const char *owners = "";
     for (uint32_t i = 0; i < listing->owner_count; i++) {
-        const struct part *part = look_part_id(frame->looks[0], listing->owners[i]);
-        if (part && i < 2)
-            owners = frame_context_print(frame, "%s%s%s", owners, *owners ? ", " : "", part->name);
+        const struct part *component = look_part_id(frame->looks[0], listing->owners[i]);
+        if (component && i < 2)
+            owners =
+                frame_context_print(frame, "%s%s%s", owners, *owners ? ", " : "", component->name);
     }
     if (listing->owner_count > 2)
         owners = frame_context_print(frame, "%s, ...", owners);
@@ -39,28 +40,29 @@ const char *code_title(struct frame_context *frame, const struct code_listing *l
                                listing->name);
 }
 
-static bool runs_in(const struct code_box *box, const struct part *part)
+static bool runs_in(const struct code_box *box, const struct part *component)
 {
     for (int i = 0; i < box->count; i++)
-        if (code_runs_in(box->rows[i].listing, part->id))
+        if (code_runs_in(box->rows[i].listing, component->id))
             return true;
     return false;
 }
 
 const char *code_footer(struct frame_context *frame, const struct code_box *box)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *snapshot = frame->looks[0];
     const char *footer = "";
     int64_t queued = 0;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (!runs_in(box, part))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        if (!runs_in(box, component))
             continue;
-        const char *state = frame_context_state(frame, 0, part);
-        const struct part *other = look_part(frame->looks[box->sides - 1], part->name);
-        queued += look_number(look, part, "queued");
+        const char *state = frame_context_state(frame, 0, component);
+        const struct part *other = look_part(frame->looks[box->sides - 1], component->name);
+        queued += look_number(snapshot, component, "queued");
         if (state && other && frame_context_state(frame, box->sides - 1, other))
             footer = frame_context_print(frame, "%s%s" UI_BAD_BOLD("%s %s"), footer,
-                                         *footer ? ", " : "", part->name, state);
+                                         *footer ? ", " : "", component->name, state);
     }
     if (*footer || !queued || box->sides > 1)
         return footer;
@@ -96,7 +98,7 @@ static struct layout measure(const struct code_box *box)
             if (!line)
                 continue;
             /* A loop always has room for its iterations, so that the columns never move. */
-            int loop = line->loops ? 5 : 0;
+            int loop = line->is_loop ? 5 : 0;
             layout.text = ui_max(layout.text, ui_width(line->text) + loop);
             layout.min_requests_width =
                 ui_max(layout.min_requests_width, ui_width(GROUPED(line->anomalies)) + 2);
@@ -138,7 +140,7 @@ static struct layout lay_out(const struct code_box *box, bool large, int columns
     struct layout layout = measure(box);
     int sides = (int)box->sides, room = columns - fixed_columns(&layout);
     int min_requests_width =
-        sides * (columns >= 100 && sides > 1 ? WORDS_COLUMNS : layout.min_requests_width);
+        sides * (columns >= 100 && sides > 1 ? REQUEST_LABEL_COLUMNS : layout.min_requests_width);
     layout.number = room - min_requests_width >= NUMBER_COLUMNS || box->selected || columns >= 60
                         ? NUMBER_COLUMNS
                         : 0;
@@ -146,11 +148,12 @@ static struct layout lay_out(const struct code_box *box, bool large, int columns
     room -= layout.number;
     layout.text -= ui_max(0, min_requests_width - room);
     room = ui_max(room, min_requests_width);
-    layout.mean =
-        !box->omits_means && room >= sides * (WORDS_COLUMNS + MEAN_COLUMNS) ? MEAN_COLUMNS : 0;
+    layout.mean = !box->omits_means && room >= sides * (REQUEST_LABEL_COLUMNS + MEAN_COLUMNS)
+                      ? MEAN_COLUMNS
+                      : 0;
     room -= sides * layout.mean;
     layout.spring =
-        large && sides == 1 && room >= WORDS_COLUMNS + SPRING_COLUMNS ? SPRING_COLUMNS : 0;
+        large && sides == 1 && room >= REQUEST_LABEL_COLUMNS + SPRING_COLUMNS ? SPRING_COLUMNS : 0;
     room -= layout.spring;
     layout.requests = ui_min(room / sides, REQUEST_COLUMNS);
     layout.text += ui_min(room - sides * layout.requests, 4);
@@ -183,7 +186,7 @@ static const char *code_anomaly_noun(const struct frame_context *frame,
 {
     static const struct {
         const char *singular, *plural, *ko;
-    } nouns[ANOMALY_KINDS] = {
+    } nouns[ANOMALY_KIND_COUNT] = {
         [ANOMALY_LOST_UPDATE] = {"lost update", "lost updates", "갱신 유실"},
         [ANOMALY_DUPLICATED] = {"duplicate", "duplicates", "중복 처리"},
         [ANOMALY_DUPLICATE_ROW] = {"duplicate", "duplicates", "중복 처리"},
@@ -207,16 +210,16 @@ const char *code_anomaly_text(struct frame_context *frame, const struct code_lin
 
 /* Draws a line's anomaly count. Its noun takes priority over the request count, and the text may
  * extend left as far as `free_from`. Returns whether the noun fits. */
-static bool anomalies_draw(struct frame_context *frame, struct canvas *canvas, int row,
+static bool draw_anomalies(struct frame_context *frame, struct canvas *canvas, int row,
                            int free_from, int column, const struct layout *layout,
                            const struct code_line *line, bool is_repeated)
 {
     int64_t count = (int64_t)line->anomalies;
     const char *number =
         frame_context_print(frame, UI_BAD_BOLD("%s"), frame_context_count(frame, count));
-    const char *words =
+    const char *label =
         frame_context_print(frame, "× %s", code_anomaly_text(frame, line, count, number));
-    int end = column + layout->requests, at = column + 1 + layout->count, width = ui_width(words);
+    int end = column + layout->requests, at = column + 1 + layout->count, width = ui_width(label);
     if (width >= end - free_from) {
         if (!is_repeated)
             ui_text(canvas, row, column + 1, 0, STYLE_BAD,
@@ -225,19 +228,19 @@ static bool anomalies_draw(struct frame_context *frame, struct canvas *canvas, i
         return false;
     }
     if (line->view.requests && at + 3 + width <= end) {
-        bool waits = line->view.requests > 2 * line->view.waiting[RUN_WAIT_NONE];
-        ui_right(canvas, row, at, waits ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG,
+        bool is_waiting = line->view.requests > 2 * line->view.waiting[RUN_WAIT_NONE];
+        ui_right(canvas, row, at, is_waiting ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG,
                  GROUPED(line->view.requests));
         /* Without a dot between them, the two counts would read as a product. */
         for (uint32_t shown = 0; shown < line->view.requests && at + 3 + width <= end;
              shown += layout->per_dot)
-            at = ui_text(canvas, row, at + 1, 0, waits ? STYLE_WARN : STYLE_FLOW, "●");
+            at = ui_text(canvas, row, at + 1, 0, is_waiting ? STYLE_WARN : STYLE_FLOW, "●");
     }
-    ui_text(canvas, row, ui_min(at + 1, end - width), 0, STYLE_BAD, words);
+    ui_text(canvas, row, ui_min(at + 1, end - width), 0, STYLE_BAD, label);
     return true;
 }
 
-static void requests_draw(struct frame_context *frame, struct canvas *canvas, int row, int column,
+static void draw_requests(struct frame_context *frame, struct canvas *canvas, int row, int column,
                           const struct layout *layout, const struct code_line *line)
 {
     static const struct words reasons[RUN_WAITS_COUNT] = {
@@ -260,22 +263,22 @@ static void requests_draw(struct frame_context *frame, struct canvas *canvas, in
     if (!requests)
         return;
     ui_right(canvas, row, at, reason ? STYLE_WARN | STYLE_BOLD : STYLE_STRONG, GROUPED(requests));
-    const char *words = reasons[reason].in[frame->model->language];
+    const char *label = reasons[reason].in[frame->model->language];
     if (running)
-        words = UI_FIT(
+        label = UI_FIT(
             end - at - 1,
             frame_context_print(frame, code_translate(frame, "%s, %u running", "%s, %u건 실행 중"),
-                                words, running),
-            words);
+                                label, running),
+            label);
     for (int i = 0; i < (int)dots && i < ui_max(1, layout->dots) &&
-                    at + 3 + ui_width(UI_FIT(end - at - 1, words)) <= end;
+                    at + 3 + ui_width(UI_FIT(end - at - 1, label)) <= end;
          i++)
         at = ui_text(canvas, row, at + 1, 0, reason ? STYLE_WARN : STYLE_FLOW, "●");
     at += at + 1 < end;
-    ui_text(canvas, row, at, 0, STYLE_MUTED, UI_FIT(end - at, words));
+    ui_text(canvas, row, at, 0, STYLE_MUTED, UI_FIT(end - at, label));
 }
 
-static void mean_draw(const struct frame_context *frame, struct canvas *canvas, int row, int end,
+static void draw_mean(const struct frame_context *frame, struct canvas *canvas, int row, int end,
                       const struct line_view *view)
 {
     char time[32];
@@ -339,15 +342,15 @@ static void row_draw(struct frame_context *frame, struct canvas *canvas, struct 
         if (row->lines[side] && row->lines[side]->anomalies) {
             int free_from = box->sides > 1 || layout->spring ? column : ui_min(end + 1, column);
             bool shown =
-                anomalies_draw(frame, canvas, at.row, free_from, column, layout, row->lines[side],
-                               code_consumer_repeats(box, index, side, layout->rows));
+                draw_anomalies(frame, canvas, at.row, free_from, column, layout, row->lines[side],
+                               code_is_count_repeated(box, index, side, layout->rows));
             record_legend_noun(nouns, code_anomaly_noun(frame, row->lines[side], 0), shown);
         } else if (row->lines[side]) {
-            requests_draw(frame, canvas, at.row, column, layout, row->lines[side]);
+            draw_requests(frame, canvas, at.row, column, layout, row->lines[side]);
         }
         column += layout->requests + layout->mean;
         if (row->lines[side] && layout->mean)
-            mean_draw(frame, canvas, at.row,
+            draw_mean(frame, canvas, at.row,
                       box->sides > 1 ? column - 1 : at.column + at.columns - layout->padding,
                       &row->lines[side]->view);
     }
@@ -386,8 +389,9 @@ void code_heading_draw(struct frame_context *frame, struct canvas *canvas, struc
 
 /* Facts that are the same in both cases appear once, and those that are wider than their columns
  * share one label.  Returns false if each case shows its own. */
-static bool shared_facts_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                              const struct code_box *box, const struct layout *layout, int foot)
+static bool draw_shared_facts(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                              const struct code_box *box, const struct layout *layout,
+                              int footer_end)
 {
     const char *const *a = box->legends[0], *const *b = box->legends[1];
     int last = 1, end = area.column + area.columns - 2;
@@ -399,37 +403,37 @@ static bool shared_facts_draw(struct frame_context *frame, struct canvas *canvas
     if (!same &&
         ui_max(ui_width(a[last]), ui_width(b[last])) + 2 <= layout->requests + layout->mean)
         return false;
-    code_border_label(canvas, area.row + area.rows - 1, foot, end, !same, STYLE_MUTED,
-                      same ? ui_fit(end - foot - 2, a + 1, CODE_FACTS)
+    code_border_label(canvas, area.row + area.rows - 1, footer_end, end, !same, STYLE_MUTED,
+                      same ? ui_fit(end - footer_end - 2, a + 1, CODE_FACTS)
                            : frame_context_print(frame, "%s | %s", a[last], b[last]));
     return true;
 }
 
 /* Labels each case's columns, starting at column `from`. `footer_end` is the column where the
  * footer ends. */
-static void cases_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                       const struct code_box *box, const struct layout *layout, int from, int foot,
-                       bool named)
+static void draw_cases(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       const struct code_box *box, const struct layout *layout, int from,
+                       int footer_end, bool names_fit)
 {
-    bool shared = shared_facts_draw(frame, canvas, area, box, layout, foot);
+    bool shared = draw_shared_facts(frame, canvas, area, box, layout, footer_end);
     int bottom = area.row + area.rows - 1;
     for (unsigned side = 0; side < box->sides; side++, from += layout->requests + layout->mean) {
         int to = ui_min(from + layout->requests + layout->mean, area.column + area.columns - 1);
         int name = code_border_label(canvas, area.row, from, to, false, STYLE_STRONG,
-                                     named ? frame->cases[side] : "");
-        if (layout->mean && named)
+                                     names_fit ? frame->case_names[side] : "");
+        if (layout->mean && names_fit)
             code_border_label(canvas, area.row, name, to, true, STYLE_MUTED,
                               UI_FIT(to - name - 2,
                                      code_translate(frame, "mean since 0 s", "0초부터의 평균"),
                                      code_translate(frame, "mean time", "평균 시간")));
         if (!shared)
             code_border_label(
-                canvas, bottom, ui_max(from, foot), to, false, STYLE_MUTED,
-                ui_fit(to - ui_max(from, foot) - 2, box->legends[side], CODE_FACTS + 1));
+                canvas, bottom, ui_max(from, footer_end), to, false, STYLE_MUTED,
+                ui_fit(to - ui_max(from, footer_end) - 2, box->legends[side], CODE_FACTS + 1));
     }
 }
 
-static void borders_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+static void draw_borders(struct frame_context *frame, struct canvas *canvas, struct rect area,
                          const struct code_box *box, const struct layout *layout,
                          const char *nouns[MAX_NOUNS])
 {
@@ -438,33 +442,35 @@ static void borders_draw(struct frame_context *frame, struct canvas *canvas, str
     int requests = spring + layout->spring, below = box->count - box->first - (area.rows - 2);
     const struct code_listing *listing = box->rows[box->first].listing;
     /* Names that are wider than their columns share one label, in the order of the columns. */
-    bool named = ui_max(ui_width(frame->cases[0]), ui_width(frame->cases[1])) + 2 <=
-                 layout->requests + layout->mean;
+    bool names_fit = ui_max(ui_width(frame->case_names[0]), ui_width(frame->case_names[1])) + 2 <=
+                     layout->requests + layout->mean;
     int names =
         box->sides == 1 ? end
-        : named         ? requests
-                : code_border_label(canvas, area.row, area.column + 1, end + 1, true, STYLE_STRONG,
-                                    UI_FIT(area.columns - 4,
-                                           frame_context_print(frame, "%s | %s", frame->cases[0],
-                                                               frame->cases[1]),
-                                           "A | B"));
+        : names_fit
+            ? requests
+            : code_border_label(canvas, area.row, area.column + 1, end + 1, true, STYLE_STRONG,
+                                UI_FIT(area.columns - 4,
+                                       frame_context_print(frame, "%s | %s", frame->case_names[0],
+                                                           frame->case_names[1]),
+                                       "A | B"));
     int top = code_border_label(
         canvas, area.row, area.column + 2, end, false, STYLE_STRONG,
         UI_FIT(names - area.column - 4, code_title(frame, listing), listing->name));
-    int foot = area.column + 2;
+    int footer_end = area.column + 2;
     if (below > 0 || box->first)
-        foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED,
-                                 code_hidden_lines(frame, box, below)) +
-               1;
-    foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED, box->footer);
+        footer_end = code_border_label(canvas, bottom, footer_end, end, false, STYLE_MUTED,
+                                       code_hidden_lines(frame, box, below)) +
+                     1;
+    footer_end =
+        code_border_label(canvas, bottom, footer_end, end, false, STYLE_MUTED, box->footer);
     const char *legend = "";
     for (int i = 0; i < MAX_NOUNS && nouns[i]; i++)
         if (*nouns[i])
             legend =
                 frame_context_print(frame, "%s%s%s", legend, *legend ? ", " : "× = ", nouns[i]);
-    foot = code_border_label(canvas, bottom, foot, end, false, STYLE_MUTED, legend);
+    footer_end = code_border_label(canvas, bottom, footer_end, end, false, STYLE_MUTED, legend);
     if (box->sides > 1) {
-        cases_draw(frame, canvas, area, box, layout, requests, foot, named);
+        draw_cases(frame, canvas, area, box, layout, requests, footer_end, names_fit);
         return;
     }
     if (layout->spring && top <= spring)
@@ -473,7 +479,7 @@ static void borders_draw(struct frame_context *frame, struct canvas *canvas, str
     int limit =
         code_border_label(canvas, area.row, top, end, true, STYLE_MUTED,
                           layout->mean ? code_translate(frame, "mean time", "평균 시간") : "");
-    bool is_narrow = layout->requests < WORDS_COLUMNS;
+    bool is_narrow = layout->requests < REQUEST_LABEL_COLUMNS;
     int from = is_narrow ? top + 1 : ui_max(top + 1, requests);
     code_border_label(canvas, area.row, from, limit, is_narrow, STYLE_MUTED,
                       UI_FIT(limit - from - 2,
@@ -482,10 +488,11 @@ static void borders_draw(struct frame_context *frame, struct canvas *canvas, str
     const char *scale =
         frame_context_print(frame, code_translate(frame, "● = up to %s requests", "● = 최대 %s건"),
                             frame_context_count(frame, layout->per_dot));
-    code_border_label(canvas, bottom, foot + 1, end, true, STYLE_MUTED,
-                      box->legends[0][0] ? ui_fit(end - foot - 3, box->legends[0], CODE_FACTS + 1)
-                      : layout->per_dot > 1 && !frame->bare ? scale
-                                                            : "");
+    code_border_label(canvas, bottom, footer_end + 1, end, true, STYLE_MUTED,
+                      box->legends[0][0]
+                          ? ui_fit(end - footer_end - 3, box->legends[0], CODE_FACTS + 1)
+                      : layout->per_dot > 1 && !frame->undecorated ? scale
+                                                                   : "");
 }
 
 void code_box_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
@@ -505,5 +512,5 @@ void code_box_draw(struct frame_context *frame, struct canvas *canvas, struct re
         else
             code_heading_draw(frame, canvas, line, box->rows[i].listing);
     }
-    borders_draw(frame, canvas, area, box, &layout, nouns);
+    draw_borders(frame, canvas, area, box, &layout, nouns);
 }

@@ -39,7 +39,7 @@ static inline const struct code_line *code_row_line(const struct code_row *row)
 }
 
 /* Returns NULL if no running route has this name. */
-const struct code_listing *code_listing_named(const struct look *look, const char *name);
+const struct code_listing *code_listing_named(const struct look *snapshot, const char *name);
 /* Appends a route.  `other` is the same route in the second case; either may be NULL. */
 void code_box_add(struct code_box *box, const struct code_listing *listing,
                   const struct code_listing *other);
@@ -71,7 +71,7 @@ const char *code_anomaly_text(struct frame_context *frame, const struct code_lin
 /* Returns whether the row counts duplicate events and a later row among the `visible` rows has
  * the same number of duplicate rows. In that case, the first count can be omitted if its noun
  * does not fit. */
-bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible);
+bool code_is_count_repeated(const struct code_box *box, int index, unsigned side, int visible);
 /* Returns a scroll hint such as "↓ 3 more". It counts the lines above if there are none `below`. */
 const char *code_hidden_lines(struct frame_context *frame, const struct code_box *box, int below);
 /* Draws a label on a border between columns `from` and `to`, aligned left or right. Returns the
@@ -86,10 +86,10 @@ void code_heading_draw(struct frame_context *frame, struct canvas *canvas, struc
 
 /* These functions use the layout of the Guess step if `frame->open` is set, and the layout of
  * the Fix step otherwise. */
-int code_still_columns(const struct frame_context *frame, const struct code_box *box);
-void code_still_wrap(const struct frame_context *frame, struct code_box *box, int columns);
-void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                     const struct code_box *box);
+int code_static_columns(const struct frame_context *frame, const struct code_box *box);
+void code_static_wrap(const struct frame_context *frame, struct code_box *box, int columns);
+void code_static_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                      const struct code_box *box);
 /* Returns whether the line is new, or has moved, since `frame->baseline`. */
 bool code_row_is_changed(const struct frame_context *frame, const struct code_row *row);
 /* Rewrites a listing that has `is_synchronized_method` set as a Java method. This form does not

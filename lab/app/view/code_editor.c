@@ -53,13 +53,13 @@ static void editor_help_init(struct help *help, struct frame_context *frame,
     const struct model *model = frame->model;
     const char *text = modes[code_editor_of(model)->mode].text.in[model->language];
     struct plan plan;
-    code_editor_plan(model, &plan);
+    code_editor_build_plan(model, &plan);
     help->commands =
         frame_context_print(frame, "%.*s", (int)plan.used - (plan.used > 0), plan.lines);
     help->text = text ? text : "";
     help->choices.count = 0;
     if (code_editor_of(model)->mode > CODE_MOVING)
-        code_choices_take(&help->choices, subject, code_editor_of(model)->mode);
+        code_choices_build(&help->choices, subject, code_editor_of(model)->mode);
     if (code_editor_of(model)->mode == CODE_BROWSING && !code_editor_of(model)->host->reruns)
         help->commands = code_editor_last_edit(model);
 }
@@ -92,7 +92,7 @@ static void buttons_draw(const struct model *model, struct canvas *canvas, struc
         ui_button(canvas, line.row, column, &second);
 }
 
-static void help_draw(const struct model *model, struct canvas *canvas, struct rect area,
+static void draw_help(const struct model *model, struct canvas *canvas, struct rect area,
                       const struct help *help)
 {
     bool padded = canvas->large && area.rows >= help_rows(help, area.columns) + 2;
@@ -120,7 +120,7 @@ static void help_draw(const struct model *model, struct canvas *canvas, struct r
 /* --- The lines -------------------------------------------------------------------------------- */
 
 /* Returns the selected line.  While a line moves, the listing shows it in its new place. */
-static int editor_listing_build(struct code_listing *listing, const struct model *model,
+static int build_editor_listing(struct code_listing *listing, const struct model *model,
                                 const struct code_subject *subject)
 {
     const struct code_editor *editor = code_editor_of(model);
@@ -130,7 +130,7 @@ static int editor_listing_build(struct code_listing *listing, const struct model
         code_listing_print(listing, subject->world, &moved);
         return (int)editor->cursor;
     }
-    code_listing_take(listing, subject->world, subject->stored);
+    code_listing_take(listing, subject->world, subject->definition_ref);
     if (!subject->definition->route)
         listing->owners[listing->owner_count++] = editor->process;
     return (int)subject->line;
@@ -173,9 +173,9 @@ static void lines_draw(struct frame_context *frame, struct canvas *canvas, struc
         const struct code_line *line = &listing->lines[i];
         struct rect at =
             live_take_rows(&area, ui_min(area.rows, wrapped_rows(listing, i, i + 1, area.columns)));
-        const char *note = line->begins  ? tr(model->language, "transaction", "트랜잭션")
-                           : line->locks ? tr(model->language, "lock", "락")
-                                         : "";
+        const char *note = line->opens_transaction ? tr(model->language, "transaction", "트랜잭션")
+                           : line->opens_lock      ? tr(model->language, "lock", "락")
+                                                   : "";
         if (i == selected)
             ui_selection(canvas, at);
         if (i == selected && code_editor_of(model)->mode == CODE_MOVING)
@@ -199,7 +199,7 @@ static void lines_draw(struct frame_context *frame, struct canvas *canvas, struc
 }
 
 /* Arrow buttons select and move a line, so that the code keeps one row for each line. */
-static void phone_buttons_draw(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_phone_buttons(const struct model *model, struct canvas *canvas, struct rect area)
 {
     enum language language = model->language;
     struct ui_button buttons[] = {{"Up", "↑", .columns = TAP_COLUMNS},
@@ -220,7 +220,7 @@ static void phone_buttons_draw(const struct model *model, struct canvas *canvas,
     buttons_draw(model, canvas, area, true);
 }
 
-static void phone_choices_draw(const struct model *model, struct canvas *canvas, struct rect area,
+static void draw_phone_choices(const struct model *model, struct canvas *canvas, struct rect area,
                                const struct code_choices *choices)
 {
     int count = (int)choices->count, selected = (int)code_editor_of(model)->cursor;
@@ -239,15 +239,16 @@ static void phone_choices_draw(const struct model *model, struct canvas *canvas,
     }
 }
 
-static void phone_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                       const struct code_listing *listing, int selected, const struct help *help)
+static void draw_phone_editor(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                              const struct code_listing *listing, int selected,
+                              const struct help *help)
 {
-    phone_buttons_draw(frame->model, canvas, live_take_last_rows(&area, 2 * TAP_ROWS));
+    draw_phone_buttons(frame->model, canvas, live_take_last_rows(&area, 2 * TAP_ROWS));
     int choice_rows = TAP_ROWS * (int)help->choices.count;
     int rows = ui_min(ui_max(MIN_LINES, area.rows - choice_rows),
                       wrapped_rows(listing, 0, (int)listing->line_count, area.columns));
     lines_draw(frame, canvas, live_take_rows(&area, rows), listing, selected);
-    phone_choices_draw(frame->model, canvas, area, &help->choices);
+    draw_phone_choices(frame->model, canvas, area, &help->choices);
     if (ui_paragraph_rows(area.columns, help->text) < area.rows) {
         live_take_rows(&area, 1);
         ui_paragraph(canvas, area, 0, STYLE_TEXT, help->text);
@@ -260,7 +261,7 @@ void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, s
     struct code_subject subject = code_subject(model);
     struct code_listing listing;
     struct help help;
-    int selected = editor_listing_build(&listing, model, &subject);
+    int selected = build_editor_listing(&listing, model, &subject);
     const char *title = modes[code_editor_of(model)->mode].title.in[model->language];
     const char *tag = code_title(frame, &listing), *position = route_position(frame, &subject);
     editor_help_init(&help, frame, &subject);
@@ -269,7 +270,7 @@ void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, s
                    frame_context_print(frame, "%s%s%s", tag, *position ? ", " : "", position));
         live_take_rows(&area, 1);
         if (canvas->phone) {
-            phone_draw(frame, canvas, area, &listing, selected, &help);
+            draw_phone_editor(frame, canvas, area, &listing, selected, &help);
             return;
         }
         int rows = ui_max(MIN_LINES, area.rows - help_rows(&help, area.columns));
@@ -280,7 +281,7 @@ void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, s
             &listing, selected);
         live_take_rows(&area, area.rows > help_rows(&help, area.columns));
         area.rows = ui_min(area.rows, help_rows(&help, area.columns) + 2);
-        help_draw(model, canvas, area, &help);
+        draw_help(model, canvas, area, &help);
         return;
     }
     area = ui_frame(canvas, area, 3, &(struct ui_frame){title, tag, position, STYLE_YOU});
@@ -290,7 +291,7 @@ void code_editor_card_draw(struct frame_context *frame, struct canvas *canvas, s
                              area.columns - PANEL_COLUMNS - 2},
                &listing, selected);
     area.columns = PANEL_COLUMNS;
-    help_draw(model, canvas, area, &help);
+    draw_help(model, canvas, area, &help);
 }
 
 void code_editor_live_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
@@ -301,7 +302,7 @@ void code_editor_live_draw(struct frame_context *frame, struct canvas *canvas, s
     struct code_listing listing;
     struct code_box box = {.sides = 1, .legends = {{route_position(frame, &subject)}}};
     struct help help;
-    box.selected = 1 + editor_listing_build(&listing, model, &subject);
+    box.selected = 1 + build_editor_listing(&listing, model, &subject);
     box.legends[0][0] = subject.route_count > 1 ? box.legends[0][0] : NULL;
     code_box_add(&box, &listing, NULL);
     code_box_wrap(&box, ui_min(area.columns, PAGE_TEXT_COLUMNS));
@@ -325,7 +326,7 @@ void code_editor_live_draw(struct frame_context *frame, struct canvas *canvas, s
                    ? tr(model->language, "restarts the system at 0 s", "0초부터 다시 실행")
                    : tr(model->language, "applies from the next request", "다음 요청부터 적용"));
     live_take_rows(&area, 1);
-    help_draw(model, canvas,
+    draw_help(model, canvas,
               (struct rect){area.row, area.column, ui_min(area.rows, below + 3), top.columns},
               &help);
 }

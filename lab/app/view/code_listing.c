@@ -16,7 +16,7 @@ enum {
 };
 
 /* Column widths. An omitted column has width 0. */
-struct still_layout {
+struct static_layout {
     int padding, number, lanes, lock, mark, text, spring;
 };
 
@@ -29,17 +29,18 @@ static const struct code_listing *baseline_listing(const struct frame_context *f
 }
 
 /* Returns a bit for each line that is not in the longest common subsequence of the listings. */
-static uint32_t lines_changed(const struct code_listing *now, const struct code_listing *before)
+static uint32_t find_changed_lines(const struct code_listing *current,
+                                   const struct code_listing *before)
 {
     uint8_t common[CODE_LINES + 1][CODE_LINES + 1] = {{0}};
     uint32_t changed = 0, count = before ? before->line_count : 0;
-    for (uint32_t i = now->line_count; i-- > 0;)
+    for (uint32_t i = current->line_count; i-- > 0;)
         for (uint32_t k = count; k-- > 0;)
-            common[i][k] = (uint8_t)(strcmp(now->lines[i].text, before->lines[k].text) == 0
+            common[i][k] = (uint8_t)(strcmp(current->lines[i].text, before->lines[k].text) == 0
                                          ? common[i + 1][k + 1] + 1
                                          : ui_max(common[i + 1][k], common[i][k + 1]));
-    for (uint32_t i = 0, k = 0; i < now->line_count;) {
-        if (k < count && strcmp(now->lines[i].text, before->lines[k].text) == 0) {
+    for (uint32_t i = 0, k = 0; i < current->line_count;) {
+        if (k < count && strcmp(current->lines[i].text, before->lines[k].text) == 0) {
             i++;
             k++;
         } else if (k < count && common[i][k + 1] >= common[i + 1][k]) {
@@ -54,7 +55,7 @@ static uint32_t lines_changed(const struct code_listing *now, const struct code_
 bool code_row_is_changed(const struct frame_context *frame, const struct code_row *row)
 {
     return frame->baseline && row->lines[0] &&
-           lines_changed(row->listing, baseline_listing(frame, row->listing)) >>
+           find_changed_lines(row->listing, baseline_listing(frame, row->listing)) >>
                    (row->lines[0] - row->listing->lines) &
                1;
 }
@@ -85,13 +86,13 @@ static const struct code_line *corresponding_line(const struct code_listing *lis
 static const char *anomaly_note(struct frame_context *frame, const struct code_row *row)
 {
     const struct code_listing *before = baseline_listing(frame, row->listing);
-    const struct code_line *line = row->lines[0], *named = line;
+    const struct code_line *line = row->lines[0], *source_line = line;
     int64_t count = (int64_t)line->anomalies, old_count = 0;
     for (uint32_t i = 0; before && i < before->line_count; i++)
         if (before->lines[i].anomalies &&
             corresponding_line(row->listing, &before->lines[i]) == line) {
-            named = &before->lines[i];
-            old_count += (int64_t)named->anomalies;
+            source_line = &before->lines[i];
+            old_count += (int64_t)source_line->anomalies;
         }
     if (!count && !old_count)
         return line->view.iterations
@@ -104,7 +105,7 @@ static const char *anomaly_note(struct frame_context *frame, const struct code_r
     if (old_count && old_count != count)
         number =
             frame_context_print(frame, "%s → %s", frame_context_count(frame, old_count), number);
-    return code_anomaly_text(frame, named, count, number);
+    return code_anomaly_text(frame, source_line, count, number);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -114,8 +115,8 @@ static const char *anomaly_note(struct frame_context *frame, const struct code_r
 static bool shows_lock(const struct frame_context *frame, const struct code_row *row)
 {
     const struct code_listing *before = baseline_listing(frame, row->listing);
-    return !frame->open && code_row_line(row)->holds_lock &&
-           (row->listing->asks_for_lock || (before && before->asks_for_lock));
+    return !frame->unanswered && code_row_line(row)->holds_lock &&
+           (row->listing->has_explicit_lock || (before && before->has_explicit_lock));
 }
 
 /* Fills in a row's brackets and returns the number of lanes used. The Fix step marks locks with
@@ -127,7 +128,7 @@ static int fill_row_margin(const struct frame_context *frame, const struct code_
     int lanes = 0, used = 0;
     for (int lane = 0; lane < CODE_LANES; lane++) {
         uint8_t bracket = line->brackets[lane];
-        if (!frame->open && (!bracket || line->lock_lanes >> lane & 1))
+        if (!frame->unanswered && (!bracket || line->lock_lanes >> lane & 1))
             continue;
         if (row->from)
             bracket = bracket && bracket != BRACKET_CLOSES ? BRACKET_CONTINUES : BRACKET_NONE;
@@ -137,21 +138,21 @@ static int fill_row_margin(const struct frame_context *frame, const struct code_
     return used;
 }
 
-static int margin_columns(const struct still_layout *layout)
+static int margin_columns(const struct static_layout *layout)
 {
     return 1 + layout->padding + layout->number + layout->lanes + (layout->lanes > 0) +
            layout->lock + layout->mark;
 }
 
-static int still_columns(const struct still_layout *layout)
+static int static_columns(const struct static_layout *layout)
 {
     return margin_columns(layout) + layout->text + layout->spring + layout->padding + 1;
 }
 
-static struct still_layout still_measure(const struct frame_context *frame,
-                                         const struct code_box *box)
+static struct static_layout measure_static(const struct frame_context *frame,
+                                           const struct code_box *box)
 {
-    struct still_layout layout = {.padding = LISTING_PADDING};
+    struct static_layout layout = {.padding = LISTING_PADDING};
     for (const struct code_row *row = box->rows; row < box->rows + box->count; row++) {
         const struct code_line *line = code_row_line(row);
         if (!line)
@@ -160,9 +161,9 @@ static struct still_layout still_measure(const struct frame_context *frame,
         layout.text = ui_max(layout.text, ui_width(line->text));
         if (box->sides > 1 && (!row->lines[0] || !row->lines[1]))
             layout.mark = 2;
-        if (frame->open && !box->unnumbered)
+        if (frame->unanswered && !box->unnumbered)
             layout.number = LISTING_NUMBER_COLUMNS;
-        if (frame->open && line->spring[frame->model->language][0])
+        if (frame->unanswered && line->spring[frame->model->language][0])
             layout.spring = LISTING_SPRING_COLUMNS;
         if (shows_lock(frame, row))
             layout.lock = 2;
@@ -172,38 +173,38 @@ static struct still_layout still_measure(const struct frame_context *frame,
 
 /* If the box is too narrow, this drops the padding, then the Spring column, then the line
  * numbers. After that, lines wrap. */
-static struct still_layout still_lay_out(const struct frame_context *frame,
-                                         const struct code_box *box, int columns)
+static struct static_layout lay_out_static(const struct frame_context *frame,
+                                           const struct code_box *box, int columns)
 {
-    struct still_layout layout = still_measure(frame, box);
-    if (still_columns(&layout) > columns)
+    struct static_layout layout = measure_static(frame, box);
+    if (static_columns(&layout) > columns)
         layout.padding = 1;
-    if (still_columns(&layout) > columns)
+    if (static_columns(&layout) > columns)
         layout.spring = 0;
-    if (still_columns(&layout) > columns)
+    if (static_columns(&layout) > columns)
         layout.number = 0;
-    int spare = columns - still_columns(&layout);
+    int spare = columns - static_columns(&layout);
     layout.text += layout.spring ? ui_min(spare, 4) : spare;
     return layout;
 }
 
-int code_still_columns(const struct frame_context *frame, const struct code_box *box)
+int code_static_columns(const struct frame_context *frame, const struct code_box *box)
 {
-    struct still_layout layout = still_measure(frame, box);
-    return still_columns(&layout);
+    struct static_layout layout = measure_static(frame, box);
+    return static_columns(&layout);
 }
 
-void code_still_wrap(const struct frame_context *frame, struct code_box *box, int columns)
+void code_static_wrap(const struct frame_context *frame, struct code_box *box, int columns)
 {
-    code_box_wrap_at(box, still_lay_out(frame, box, columns).text);
+    code_box_wrap_at(box, lay_out_static(frame, box, columns).text);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Returns the line's note if it has no room beside the line, and otherwise "". */
-static const char *still_row_draw(struct frame_context *frame, struct canvas *canvas,
-                                  struct rect at, const struct still_layout *layout,
-                                  const struct code_row *row)
+static const char *draw_static_row(struct frame_context *frame, struct canvas *canvas,
+                                   struct rect at, const struct static_layout *layout,
+                                   const struct code_row *row)
 {
     const struct code_line *line = code_row_line(row);
     struct code_line margin = {0};
@@ -227,7 +228,7 @@ static const char *still_row_draw(struct frame_context *frame, struct canvas *ca
     if (layout->spring && !row->from)
         ui_text(canvas, at.row, column + layout->text + 2, 0, STYLE_MUTED,
                 line->spring[frame->model->language]);
-    const char *note = frame->open || row->bytes ? "" : anomaly_note(frame, row);
+    const char *note = frame->unanswered || row->bytes ? "" : anomaly_note(frame, row);
     int start = ui_min(ui_max(end + 3, column + LISTING_NOTE_COLUMN), right - ui_width(note));
     if (start <= end)
         return note;
@@ -235,8 +236,8 @@ static const char *still_row_draw(struct frame_context *frame, struct canvas *ca
     return "";
 }
 
-static void still_top_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                           const struct code_box *box, const struct still_layout *layout)
+static void draw_top_border(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                            const struct code_box *box, const struct static_layout *layout)
 {
     const struct code_listing *listing = box->rows[box->first].listing;
     int end = area.column + area.columns - 2;
@@ -250,9 +251,9 @@ static void still_top_draw(struct frame_context *frame, struct canvas *canvas, s
 }
 
 /* Draws the labels of the bottom border in order of importance. */
-static void still_bottom_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                              const struct code_box *box, const struct still_layout *layout,
-                              const char *note)
+static void draw_bottom_border(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                               const struct code_box *box, const struct static_layout *layout,
+                               const char *note)
 {
     enum language language = frame->model->language;
     int row = area.row + area.rows - 1, below = box->count - box->first - (area.rows - 2);
@@ -269,12 +270,12 @@ static void still_bottom_draw(struct frame_context *frame, struct canvas *canvas
             canvas, row, from, to, true, STYLE_MUTED,
             UI_FIT(to - from - 2,
                    frame_context_print(frame, UI_STRONG("-") " %s  " UI_STRONG("+") " %s",
-                                       frame->cases[0], frame->cases[1]),
-                   frame_context_print(frame, UI_STRONG("+") " %s", frame->cases[1])));
+                                       frame->case_names[0], frame->case_names[1]),
+                   frame_context_print(frame, UI_STRONG("+") " %s", frame->case_names[1])));
     /* If no route requests a lock explicitly, the bar marks the row lock of a write. */
     bool asks_for_lock = false;
     for (int i = 0; i < box->count; i++)
-        asks_for_lock |= box->rows[i].listing->asks_for_lock;
+        asks_for_lock |= box->rows[i].listing->has_explicit_lock;
     if (layout->lock)
         to = code_border_label(
             canvas, row, from, to, true, STYLE_MUTED,
@@ -285,10 +286,10 @@ static void still_bottom_draw(struct frame_context *frame, struct canvas *canvas
                       ui_fit(to - from - 2, box->legends[0], CODE_FACTS + 1));
 }
 
-void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                     const struct code_box *box)
+void code_static_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                      const struct code_box *box)
 {
-    struct still_layout layout = still_lay_out(frame, box, area.columns);
+    struct static_layout layout = lay_out_static(frame, box, area.columns);
     struct rect line = ui_frame(canvas, area, 0, &(struct ui_frame){0});
     const char *note = "";
     if (line.rows <= 0 || !box->count)
@@ -296,14 +297,14 @@ void code_still_draw(struct frame_context *frame, struct canvas *canvas, struct 
     for (int i = box->first; i < ui_min(box->count, box->first + area.rows - 2); i++, line.row++) {
         const char *left_over = "";
         if (code_row_line(&box->rows[i]))
-            left_over = still_row_draw(frame, canvas, line, &layout, &box->rows[i]);
+            left_over = draw_static_row(frame, canvas, line, &layout, &box->rows[i]);
         else
             code_heading_draw(frame, canvas, line, box->rows[i].listing);
-        if (!note[0] && !code_consumer_repeats(box, i, 0, area.rows - 2))
+        if (!note[0] && !code_is_count_repeated(box, i, 0, area.rows - 2))
             note = left_over;
     }
-    still_top_draw(frame, canvas, area, box, &layout);
-    still_bottom_draw(frame, canvas, area, box, &layout, note);
+    draw_top_border(frame, canvas, area, box, &layout);
+    draw_bottom_border(frame, canvas, area, box, &layout, note);
 }
 
 /* --- Formatting a listing as a Java method ---------------------------------------------------- */

@@ -4,11 +4,11 @@
 #include "lab/app/view/code.h"
 #include "sim/ledger/anomalies.h"
 
-const struct code_listing *code_listing_named(const struct look *look, const char *name)
+const struct code_listing *code_listing_named(const struct look *snapshot, const char *name)
 {
-    for (uint32_t i = 0; i < look->code.listing_count; i++)
-        if (strcmp(look->code.listings[i].name, name) == 0)
-            return &look->code.listings[i];
+    for (uint32_t i = 0; i < snapshot->code.listing_count; i++)
+        if (strcmp(snapshot->code.listings[i].name, name) == 0)
+            return &snapshot->code.listings[i];
     return NULL;
 }
 
@@ -36,16 +36,17 @@ void code_box_add(struct code_box *box, const struct code_listing *listing,
 {
     static const struct code_listing empty;
     const struct code_listing *a = listing ? listing : &empty, *b = other ? other : &empty;
-    const struct code_listing *named = listing ? listing : other;
+    const struct code_listing *route = listing ? listing : other;
     if (box->count)
-        box->rows[box->count++] = (struct code_row){.listing = named};
+        box->rows[box->count++] = (struct code_row){.listing = route};
     for (uint32_t i = 0, k = 0; i < a->line_count || k < b->line_count;) {
-        bool both = i < a->line_count && k < b->line_count;
-        bool same = both && strcmp(a->lines[i].text, b->lines[k].text) == 0;
-        bool added = both ? !has_line(a, i, b->lines[k].text) && has_line(b, k, a->lines[i].text)
-                          : i == a->line_count;
+        bool both_remain = i < a->line_count && k < b->line_count;
+        bool same = both_remain && strcmp(a->lines[i].text, b->lines[k].text) == 0;
+        bool added = both_remain
+                         ? !has_line(a, i, b->lines[k].text) && has_line(b, k, a->lines[i].text)
+                         : i == a->line_count;
         struct code_row *row = &box->rows[box->count++];
-        *row = (struct code_row){.listing = named};
+        *row = (struct code_row){.listing = route};
         row->lines[0] = added ? NULL : &a->lines[i++];
         row->lines[1] = added || same ? &b->lines[k++] : NULL;
         /* After an inserted line, a shared line must not repeat that line's number. */
@@ -74,7 +75,7 @@ void code_box_wrap_at(struct code_box *box, int width)
     }
 }
 
-bool code_consumer_repeats(const struct code_box *box, int index, unsigned side, int visible)
+bool code_is_count_repeated(const struct code_box *box, int index, unsigned side, int visible)
 {
     const struct code_line *line = box->rows[index].lines[side];
     if (!line || !line->anomalies || line->anomaly != ANOMALY_DUPLICATE_EVENT)

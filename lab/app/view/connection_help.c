@@ -16,8 +16,8 @@
 
 static const char *const clients[SNIPPETS] = {"Shell", "Spring Boot", "Node", "Python"};
 
-static void format_connect_snippet(char to[SNIPPET_BYTES], const struct part *part, unsigned port,
-                                   unsigned index)
+static void format_connect_snippet(char to[SNIPPET_BYTES], const struct part *component,
+                                   unsigned port, unsigned index)
 {
     static const char *const affixes[2][SNIPPETS][2] = {
         {{"redis-cli -p ", ""},
@@ -28,23 +28,24 @@ static void format_connect_snippet(char to[SNIPPET_BYTES], const struct part *pa
          {"spring.data.redis.sentinel.nodes=127.0.0.1:", ""},
          {"sentinels: [{ host: '127.0.0.1', port: ", " }]"},
          {"redis.Sentinel([('127.0.0.1', ", ")])"}}};
-    const char *const *text = affixes[part->kind == KIND_SENTINEL][index];
+    const char *const *text = affixes[component->kind == KIND_SENTINEL][index];
     snprintf(to, SNIPPET_BYTES, "%s%u%s", text[0], port, text[1]);
 }
 
-bool connect_applies(const struct model *model, const struct part *part)
+bool connect_applies(const struct model *model, const struct part *component)
 {
-    return part && (part->kind == KIND_STORE || part->kind == KIND_SENTINEL) && model->hear &&
-           !serve_unavailable_reason(model->language);
+    return component && (component->kind == KIND_STORE || component->kind == KIND_SENTINEL) &&
+           model->hear && !serve_unavailable_reason(model->language);
 }
 
-unsigned connect_port(const struct model *model, const struct part *part)
+unsigned connect_port(const struct model *model, const struct part *component)
 {
-    return part && model->ports_open ? external_ports_port(model_world(model), part->id) : 0;
+    return component && model->ports_open ? external_ports_port(model_world(model), component->id)
+                                          : 0;
 }
 
-static void offer_draw(struct canvas *canvas, struct rect inside, enum language language,
-                       bool running)
+static void draw_port_offer(struct canvas *canvas, struct rect inside, enum language language,
+                            bool running)
 {
     bool padded = inside.rows >= 7;
     inside.row += padded;
@@ -59,10 +60,10 @@ static void offer_draw(struct canvas *canvas, struct rect inside, enum language 
 }
 
 void connect_draw(struct canvas *canvas, struct rect area, const struct model *model,
-                  const struct part *part)
+                  const struct part *component)
 {
     enum language language = model->language;
-    unsigned port = connect_port(model, part);
+    unsigned port = connect_port(model, component);
     struct ui_frame frame = {.title = tr(language, "Connect", "접속 방법")};
     if (port) {
         frame.tag = tr(language, "point your app at this port", "앱을 이 포트에 연결하세요");
@@ -71,7 +72,7 @@ void connect_draw(struct canvas *canvas, struct rect area, const struct model *m
     area.rows = ui_min(area.rows, CONNECT_ROWS);
     struct rect inside = ui_frame(canvas, area, canvas->large ? 3 : 1, &frame);
     if (!port) {
-        offer_draw(canvas, inside, language, part && part->up && !part->paused);
+        draw_port_offer(canvas, inside, language, component && component->up && !component->paused);
         return;
     }
     int pitch = inside.rows >= 2 * SNIPPETS - 1 ? 2 : 1;
@@ -79,7 +80,7 @@ void connect_draw(struct canvas *canvas, struct rect area, const struct model *m
     for (unsigned i = 0; i < SNIPPETS; i++, row += pitch) {
         char line[SNIPPET_BYTES], digit[] = {(char)('1' + i), 0};
         int end = inside.column + inside.columns;
-        format_connect_snippet(line, part, port, i);
+        format_connect_snippet(line, component, port, i);
         ui_printf(canvas, row, inside.column, end, STYLE_MUTED, UI_YOU("%s") "  %s", digit,
                   clients[i]);
         ui_text(canvas, row, inside.column + 3 + LABEL_COLUMNS, end, STYLE_CODE, line);
@@ -87,26 +88,26 @@ void connect_draw(struct canvas *canvas, struct rect area, const struct model *m
     }
 }
 
-static const struct part *selected(const struct model *model)
+static const struct part *selected_component(const struct model *model)
 {
     return look_part(&model->look, model->selected);
 }
 
 static bool has_port(const struct model *model)
 {
-    return connect_port(model, selected(model)) != 0;
+    return connect_port(model, selected_component(model)) != 0;
 }
 
 static bool can_open(const struct model *model)
 {
-    return !model->ports_open && connect_applies(model, selected(model));
+    return !model->ports_open && connect_applies(model, selected_component(model));
 }
 
 static bool copy_line(struct model *model, const struct key *key)
 {
     char line[SNIPPET_BYTES];
-    format_connect_snippet(line, selected(model), connect_port(model, selected(model)),
-                           key->letter - '1');
+    format_connect_snippet(line, selected_component(model),
+                           connect_port(model, selected_component(model)), key->letter - '1');
     host_copy(line);
     model_tell(model, tr(model->language, "Copied: %s", "복사했습니다: %s"), line);
     return true;

@@ -10,12 +10,12 @@
 
 /* Returns whether a port can be opened for the component in this environment. `component` may be
  * NULL. */
-bool connect_applies(const struct model *model, const struct part *part);
+bool connect_applies(const struct model *model, const struct part *component);
 /* Returns the component's open port, or 0 if it has none. */
-unsigned connect_port(const struct model *model, const struct part *part);
+unsigned connect_port(const struct model *model, const struct part *component);
 /* Draws a framed card at the top of the area.  Without an open port, it offers to open one. */
 void connect_draw(struct canvas *canvas, struct rect area, const struct model *model,
-                  const struct part *part);
+                  const struct part *component);
 
 /* Key bindings for model->selected: Enter opens the ports or shows the app, and 1-4 copy a line. */
 extern const struct action connect_keys[];

@@ -10,7 +10,7 @@ static const char *format_fault_sentence_subject(struct frame_context *frame,
                                                  const struct fault_result *result)
 {
     static const struct {
-        enum trace_id what;
+        enum trace_id trace;
         struct words subject;
     } subjects[] = {{TRACE_POWER_CUT, {{"This power cut", "이번 전원 차단으로"}}},
                     {TRACE_KILLED, {{"This kill -9", "이번 kill -9로"}}},
@@ -20,20 +20,19 @@ static const char *format_fault_sentence_subject(struct frame_context *frame,
                     {TRACE_OOM_KILL, {{"This OOM kill", "이번 OOM 강제 종료로"}}},
                     {TRACE_DESTROYED, {{"This host failure", "이번 호스트 파괴로"}}}};
     enum language language = frame->model->language;
-    if (result->faults > 1)
+    if (result->fault_count > 1)
         return frame_context_print(
             frame, tr(language, "These %u overlapping faults", "겹친 장애 %u건으로"),
-            result->faults);
+            result->fault_count);
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
-        if (subjects[i].what == result->what)
+        if (subjects[i].trace == result->trace)
             return subjects[i].subject.in[language];
     return tr(language, "This fault", "이번 장애로");
 }
 
 /* Ends a sentence with the previous fault's figure, unless that is FAULT_UNKNOWN. */
-static const char *end_sentence_with_previous_value(struct frame_context *frame,
-                                                    const char *sentence, int64_t previous,
-                                                    const char *unit)
+static const char *end_with_previous(struct frame_context *frame, const char *sentence,
+                                     int64_t previous, const char *unit)
 {
     if (previous == FAULT_UNKNOWN)
         return frame_context_print(frame, "%s.", sentence);
@@ -42,22 +41,23 @@ static const char *end_sentence_with_previous_value(struct frame_context *frame,
         frame_context_count(frame, previous), unit);
 }
 
-static bool has_acknowledged_writes(const struct look *look)
+static bool has_acknowledged_writes(const struct look *snapshot)
 {
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (look->parts[i].kept.acked > 0)
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kept.acked > 0)
             return true;
     return false;
 }
 
 /* A promotion or a healed partition may still reveal a loss. */
-static bool is_recovery_pending(const struct look *look)
+static bool is_recovery_pending(const struct look *snapshot)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part_keeps(part) && (!part->up || part->paused))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (part_keeps(component) && (!component->up || component->paused))
             return true;
-    for (uint32_t i = 0; i < look->call_count; i++)
-        if (look->calls[i].cut)
+    for (uint32_t i = 0; i < snapshot->call_count; i++)
+        if (snapshot->calls[i].cut)
             return true;
     return false;
 }
@@ -71,11 +71,12 @@ static const char *format_loss_sentence(struct frame_context *frame,
         [STATUS_WRITES] = {"writes", "write", "쓰기"},
         [STATUS_MESSAGES] = {"messages", "message", "메시지"},
         [STATUS_DELIVERIES] = {"deliveries", "delivery", "메시지 전달"}};
-    const struct look *look = frame->looks[0];
+    const struct look *snapshot = frame->looks[0];
     enum language language = frame->model->language;
-    if (look->status.hidden[STATUS_LOST] || result->lost == FAULT_UNKNOWN ||
+    if (snapshot->status.hidden[STATUS_LOST] || result->lost == FAULT_UNKNOWN ||
         result->lost_unit >= STATUS_LOST_UPDATES ||
-        (!result->lost && result->lost_unit != STATUS_DELIVERIES && !has_acknowledged_writes(look)))
+        (!result->lost && result->lost_unit != STATUS_DELIVERIES &&
+         !has_acknowledged_writes(snapshot)))
         return NULL;
     const char *subject = format_fault_sentence_subject(frame, result);
     const char *unit = units[result->lost_unit][language == LANGUAGE_KO ? 2 : result->lost == 1];
@@ -86,7 +87,7 @@ static const char *format_loss_sentence(struct frame_context *frame,
         sentence = frame_context_print(frame, "%s %s %s건이 유실되었습니다", subject, unit, count);
     else if (result->lost)
         sentence = frame_context_print(frame, "%s lost %s %s", subject, count, unit);
-    else if (is_recovery_pending(look))
+    else if (is_recovery_pending(snapshot))
         sentence = frame_context_print(
             frame, tr(language, "%s lost no %s so far", "%s 유실된 %s: 현재까지 0건"), subject,
             unit);
@@ -94,17 +95,18 @@ static const char *format_loss_sentence(struct frame_context *frame,
         sentence = frame_context_print(frame, tr(language, "%s lost no %s", "%s 유실된 %s: 0건"),
                                        subject, unit);
     bool comparable = previous && (previous->lost_unit == result->lost_unit || !previous->lost);
-    return end_sentence_with_previous_value(
-        frame, sentence, comparable ? previous->lost : FAULT_UNKNOWN, tr(language, "", "건"));
+    return end_with_previous(frame, sentence, comparable ? previous->lost : FAULT_UNKNOWN,
+                             tr(language, "", "건"));
 }
 
 static bool is_downtime_hidden(const struct frame_context *frame)
 {
-    const struct look *look = frame->looks[0];
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part_is_user(part) && metric_is_hidden(look, part, "dark"))
+    const struct look *snapshot = frame->looks[0];
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (part_is_user(component) && metric_is_hidden(snapshot, component, "dark"))
             return true;
-    return look->status.hidden[STATUS_FAILURES] || look->status.hidden[STATUS_THROUGHPUT] ||
+    return snapshot->status.hidden[STATUS_FAILURES] || snapshot->status.hidden[STATUS_THROUGHPUT] ||
            session_hidden(frame->model->session, "world.dark");
 }
 
@@ -122,9 +124,9 @@ static const char *format_downtime_sentence(struct frame_context *frame,
                   tr(language, "%s caused %s s of downtime", "%s 발생한 다운타임은 %s초입니다"),
                   format_fault_sentence_subject(frame, result), seconds)
             : frame_context_print(frame, tr(language, "Downtime: %s s", "다운타임: %s초"), seconds);
-    return end_sentence_with_previous_value(
-        frame, sentence, previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
-        tr(language, " s", "초"));
+    return end_with_previous(frame, sentence,
+                             previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
+                             tr(language, " s", "초"));
 }
 
 static const char *format_failed_requests_sentence(struct frame_context *frame,
@@ -134,7 +136,7 @@ static const char *format_failed_requests_sentence(struct frame_context *frame,
     enum language language = frame->model->language;
     if (frame->looks[0]->status.hidden[STATUS_FAILURES] || result->failed == FAULT_UNKNOWN)
         return "";
-    return end_sentence_with_previous_value(
+    return end_with_previous(
         frame,
         frame_context_print(frame, tr(language, "Failed requests: %s", "실패한 요청: %s건"),
                             frame_context_count(frame, result->failed)),
@@ -145,16 +147,16 @@ struct fault_report format_fault_report(struct frame_context *frame, int columns
 {
     struct fault_result results[2];
     int count = compute_latest_fault_results(results, frame->looks[0], frame->variants[0],
-                                             frame->news, frame->news_count);
+                                             frame->events, frame->event_count);
     if (count == 0 || results[0].is_outdated || !look_user(frame->looks[0]))
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;
     const char *loss = format_loss_sentence(frame, results, previous);
     /* A chat counts as down only while its users are disconnected, so reporting zero downtime
      * would seem to contradict its lost messages. */
-    bool misleads =
+    bool would_mislead =
         results[0].lost_unit == STATUS_DELIVERIES && results[0].down_ns < (int64_t)SECOND_NS;
-    const char *downtime = misleads || is_downtime_hidden(frame)
+    const char *downtime = would_mislead || is_downtime_hidden(frame)
                                ? NULL
                                : format_downtime_sentence(frame, results, previous, !loss);
     const char *failures = format_failed_requests_sentence(frame, results, previous);

@@ -25,14 +25,14 @@ void frame_context_init(struct frame_context *frame, const struct model *model)
     memset(frame, 0, offsetof(struct frame_context, amounts));
     frame->model = model;
     frame->sides = 1;
-    frame->news = model->news;
-    frame->news_count = model->news_count;
+    frame->events = model->news;
+    frame->event_count = model->news_count;
     frame->looks[0] = &model->look;
-    frame->cases[0] = frame->cases[1] = "";
+    frame->case_names[0] = frame->case_names[1] = "";
     frame->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
-    frame->before[0] = pre_fault_get_snapshot(
+    frame->pre_fault[0] = pre_fault_get_snapshot(
         pre_fault_of(model), twins_exist(model) && frame->variants[0] == twins_variant(model, 1));
-    frame->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
+    frame->animation_tick = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
     frame->picture = &no_picture;
     frame->unit = figures_unit(model);
 }
@@ -46,13 +46,13 @@ void frame_context_init_comparison(struct frame_context *frame)
     for (unsigned side = 0; side < frame->sides; side++) {
         uint32_t variant = twins_variant(model, side);
         frame->variants[side] = variant;
-        frame->before[side] = pre_fault_get_snapshot(pre_fault_of(model), side);
+        frame->pre_fault[side] = pre_fault_get_snapshot(pre_fault_of(model), side);
         frame->looks[side] = &model->twins.looks[variant];
-        frame->cases[side] = session_variant(model->session, variant)->name;
+        frame->case_names[side] = session_variant(model->session, variant)->name;
     }
 }
 
-bool frame_context_figure(const struct frame_context *frame, const char *name, struct value *value)
+bool frame_context_metric(const struct frame_context *frame, const char *name, struct value *value)
 {
     const struct model *model = frame->model;
     char qualified[LINE_BYTES];
@@ -62,13 +62,13 @@ bool frame_context_figure(const struct frame_context *frame, const char *name, s
 
 const char *frame_context_print(struct frame_context *frame, const char *format, ...)
 {
-    char *at = frame->words + frame->used;
-    size_t room = sizeof frame->words - frame->used;
+    char *at = frame->strings + frame->used;
+    size_t available = sizeof frame->strings - frame->used;
     va_list arguments;
     va_start(arguments, format);
-    int length = vsnprintf(at, room, format, arguments);
+    int length = vsnprintf(at, available, format, arguments);
     va_end(arguments);
-    if (length < 0 || (size_t)length + 1 > room)
+    if (length < 0 || (size_t)length + 1 > available)
         return "";
     frame->used += (size_t)length + 1;
     return at;
@@ -78,7 +78,7 @@ void frame_context_rewind(struct frame_context *frame, size_t used)
 {
     frame->used = used;
     while (frame->amount_count &&
-           frame->amounts[frame->amount_count - 1].text >= frame->words + used)
+           frame->amounts[frame->amount_count - 1].text >= frame->strings + used)
         frame->amount_count--;
 }
 
@@ -117,54 +117,55 @@ const struct amount *frame_context_amount_of(const struct frame_context *frame, 
     return NULL;
 }
 
-const char *frame_context_translate(const struct frame_context *frame, const struct words *word)
+const char *frame_context_translate(const struct frame_context *frame,
+                                    const struct words *translations)
 {
-    return model_say(frame->model, word);
+    return model_say(frame->model, translations);
 }
 
 const char *frame_context_count(struct frame_context *frame, int64_t number)
 {
-    char words[40];
-    figures_add_count(&TEXT_CLEARED(words), number);
-    return frame_context_print(frame, "%s", words);
+    char buffer[40];
+    figures_add_count(&TEXT_CLEARED(buffer), number);
+    return frame_context_print(frame, "%s", buffer);
 }
 
 const char *frame_context_value(struct frame_context *frame, enum unit unit, int64_t number)
 {
-    char words[40];
-    figures_add_value(&TEXT_CLEARED(words), frame->model,
+    char buffer[40];
+    figures_add_value(&TEXT_CLEARED(buffer), frame->model,
                       &(struct value){.unit = unit, .number = number});
-    return frame_context_print(frame, "%s", words);
+    return frame_context_print(frame, "%s", buffer);
 }
 
 const char *frame_context_age(struct frame_context *frame, uint64_t age_ns)
 {
-    char words[32];
+    char buffer[32];
     uint64_t step_ns = age_ns >= 600 * SECOND_NS  ? 60 * SECOND_NS
                        : age_ns >= 10 * SECOND_NS ? SECOND_NS
                                                   : 100 * MS_NS;
-    ui_format_time(words, sizeof words, age_ns / step_ns * step_ns, frame->model->language);
-    return frame_context_print(frame, "%s", words);
+    ui_format_time(buffer, sizeof buffer, age_ns / step_ns * step_ns, frame->model->language);
+    return frame_context_print(frame, "%s", buffer);
 }
 
 /* --- Components ------------------------------------------------------------------------------- */
 
-const struct part *frame_context_user(const struct frame_context *frame, unsigned side)
+const struct part *frame_context_client(const struct frame_context *frame, unsigned side)
 {
     return look_user(frame->looks[side]);
 }
 
-const struct part *frame_context_store(const struct frame_context *frame, unsigned side)
+const struct part *frame_context_data_store(const struct frame_context *frame, unsigned side)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     const struct part *first = NULL;
-    for (uint32_t i = 0; i < look->part_count; i++) {
-        const struct part *part = &look->parts[i];
-        if (!part_keeps(part))
+    for (uint32_t i = 0; i < snapshot->part_count; i++) {
+        const struct part *component = &snapshot->parts[i];
+        if (!part_keeps(component))
             continue;
-        if (part->kept.acked)
-            return part;
-        first = first ? first : part;
+        if (component->kept.acked)
+            return component;
+        first = first ? first : component;
     }
     return first;
 }
@@ -175,42 +176,43 @@ struct writes frame_context_writes(const struct frame_context *frame, unsigned s
 }
 
 bool frame_context_is_dead(const struct frame_context *frame, unsigned side,
-                           const struct part *part)
+                           const struct part *component)
 {
-    return frame_context_state(frame, side, part) != NULL;
+    return frame_context_state(frame, side, component) != NULL;
 }
 
 const char *frame_context_state(const struct frame_context *frame, unsigned side,
-                                const struct part *part)
+                                const struct part *component)
 {
-    const struct part *machine = part ? look_part_id(frame->looks[side], part->machine) : NULL;
-    if (!part || (part->up && !part->paused && (!machine || machine->up)))
+    const struct part *host =
+        component ? look_part_id(frame->looks[side], component->machine) : NULL;
+    if (!component || (component->up && !component->paused && (!host || host->up)))
         return NULL;
-    return machine && !machine->up ? tr(frame->model->language, "NO POWER", "전원 없음")
-           : !part->up             ? tr(frame->model->language, "DOWN", "다운")
-                                   : tr(frame->model->language, "FROZEN", "멈춤");
+    return host && !host->up ? tr(frame->model->language, "NO POWER", "전원 없음")
+           : !component->up  ? tr(frame->model->language, "DOWN", "다운")
+                             : tr(frame->model->language, "FROZEN", "멈춤");
 }
 
-bool frame_context_has_news(const struct frame_context *frame, unsigned side,
-                            const struct news *news)
+bool frame_context_has_event(const struct frame_context *frame, unsigned side,
+                             const struct news *event)
 {
-    return side < frame->sides && news->time_ns <= frame->looks[side]->now_ns &&
-           (news->variant < 0 || (uint32_t)news->variant == frame->variants[side]);
+    return side < frame->sides && event->time_ns <= frame->looks[side]->now_ns &&
+           (event->variant < 0 || (uint32_t)event->variant == frame->variants[side]);
 }
 
 bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
-                              const struct part *part)
+                              const struct part *component)
 {
-    const struct part *machine = look_part_id(frame->looks[side], part->machine);
+    const struct part *host = look_part_id(frame->looks[side], component->machine);
     /* At the instant of the fault, its event has not been recorded yet. */
-    if (machine && !machine->up)
+    if (host && !host->up)
         return true;
-    for (uint32_t i = frame->news_count; machine && i-- > 0;) {
-        const struct news *news = &frame->news[i];
-        if (!frame_context_has_news(frame, side, news) ||
-            !(trace_roles(news->what) & TRACE_IS_FAULT))
+    for (uint32_t i = frame->event_count; host && i-- > 0;) {
+        const struct news *event = &frame->events[i];
+        if (!frame_context_has_event(frame, side, event) ||
+            !(trace_roles(event->what) & TRACE_IS_FAULT))
             continue;
-        return strcmp(news->who, machine->name) == 0;
+        return strcmp(event->who, host->name) == 0;
     }
     return false;
 }
@@ -218,9 +220,9 @@ bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
 bool frame_context_is_cut(const struct frame_context *frame, unsigned side, const struct part *a,
                           const struct part *b)
 {
-    const struct look *look = frame->looks[side];
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct look_call *call = &look->calls[i];
+    const struct look *snapshot = frame->looks[side];
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        const struct look_call *call = &snapshot->calls[i];
         if (call->cut && ((call->from == a->id && call->to == b->id) ||
                           (call->from == b->id && call->to == a->id)))
             return true;
@@ -229,26 +231,27 @@ bool frame_context_is_cut(const struct frame_context *frame, unsigned side, cons
 }
 
 int64_t frame_context_setting(const struct frame_context *frame, unsigned side,
-                              const struct part *part, const char *parameter)
+                              const struct part *component, const char *parameter)
 {
-    int row = parameter_find(catalog[part->kind], parameter);
-    int64_t number = (int64_t)look_setting(frame->looks[side], part, parameter);
-    bool ms = row >= 0 && catalog[part->kind]->parameters[row].unit == UNIT_MS;
-    return ms ? number * (int64_t)MS_NS : number;
+    int index = parameter_find(catalog[component->kind], parameter);
+    int64_t number = (int64_t)look_setting(frame->looks[side], component, parameter);
+    bool is_ms = index >= 0 && catalog[component->kind]->parameters[index].unit == UNIT_MS;
+    return is_ms ? number * (int64_t)MS_NS : number;
 }
 
 const char *frame_context_machine(const struct frame_context *frame, unsigned side,
-                                  const struct part *part)
+                                  const struct part *component)
 {
-    const struct part *machine = part ? look_part_id(frame->looks[side], part->machine) : NULL;
-    return machine ? machine->name : "";
+    const struct part *host =
+        component ? look_part_id(frame->looks[side], component->machine) : NULL;
+    return host ? host->name : "";
 }
 
 const char *frame_context_display_name(const struct frame_context *frame, const char *name)
 {
-    const struct part *part = look_part(frame->looks[0], name);
-    bool machine = frame->picture->machines && part && part_keeps(part);
-    return machine ? frame_context_machine(frame, 0, part) : name;
+    const struct part *component = look_part(frame->looks[0], name);
+    bool host = frame->picture->uses_host_names && component && part_keeps(component);
+    return host ? frame_context_machine(frame, 0, component) : name;
 }
 
 const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns)
@@ -257,58 +260,61 @@ const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns)
     return frame_context_print(frame, "%d.%d", (int)(tenths / 10), (int)(tenths % 10));
 }
 
-int64_t frame_context_offered_load(const struct look *look, const struct part *user)
+int64_t frame_context_offered_load(const struct look *snapshot, const struct part *client)
 {
-    int64_t due = look_number(look, user, "due");
-    return look_number(look, user, "sent") > due ? due : look_number(look, user, "throughput");
+    int64_t due = look_number(snapshot, client, "due");
+    return look_number(snapshot, client, "sent") > due
+               ? due
+               : look_number(snapshot, client, "throughput");
 }
 
 bool frame_context_client_is_active(const struct frame_context *frame, unsigned side,
-                                    const struct part *user)
+                                    const struct part *client)
 {
-    const struct look *look = frame->looks[side];
-    const struct figure *due = look_figure_of(look, user, "due");
-    uint64_t sent = (uint64_t)look_number(look, user, "sent");
+    const struct look *snapshot = frame->looks[side];
+    const struct figure *due = look_figure_of(snapshot, client, "due");
+    uint64_t sent = (uint64_t)look_number(snapshot, client, "sent");
     bool idle = due && due->known && due->value.number == 0;
-    bool ended = sent >= look_setting(look, user, "count");
-    return look_number(look, user, "in_flight") > 0 || (sent > 0 && !idle && !ended);
+    bool ended = sent >= look_setting(snapshot, client, "count");
+    return look_number(snapshot, client, "in_flight") > 0 || (sent > 0 && !idle && !ended);
 }
 
-static bool snapshot_component_is_running(const struct look *look, const struct part *part)
+static bool snapshot_component_is_running(const struct look *snapshot, const struct part *component)
 {
-    const struct part *machine = part ? look_part_id(look, part->machine) : NULL;
-    return !part || (part->up && !part->paused && (!machine || machine->up));
+    const struct part *host = component ? look_part_id(snapshot, component->machine) : NULL;
+    return !component || (component->up && !component->paused && (!host || host->up));
 }
 
 /* Returns whether any component that the client calls is running, or true if it calls none. The
  * throughput of the last second would reveal an outage too late. */
 static bool frame_context_has_running_target(const struct frame_context *frame, unsigned side,
-                                             const struct part *user)
+                                             const struct part *client)
 {
-    const struct look *look = frame->looks[side];
-    bool calls = false;
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        if (look->calls[i].from != user->id)
+    const struct look *snapshot = frame->looks[side];
+    bool has_target = false;
+    for (uint32_t i = 0; i < snapshot->call_count; i++) {
+        if (snapshot->calls[i].from != client->id)
             continue;
-        if (snapshot_component_is_running(look, look_part_id(look, look->calls[i].to)))
+        if (snapshot_component_is_running(snapshot, look_part_id(snapshot, snapshot->calls[i].to)))
             return true;
-        calls = true;
+        has_target = true;
     }
-    return !calls;
+    return !has_target;
 }
 
 bool frame_context_client_is_served(const struct frame_context *frame, unsigned side,
-                                    const struct part *user)
+                                    const struct part *client)
 {
-    const struct look *look = frame->looks[side];
-    const struct figure *throughput_figure = look_figure_of(look, user, "throughput");
-    int64_t waiting = look_number(look, user, "in_flight");
+    const struct look *snapshot = frame->looks[side];
+    const struct figure *throughput_figure = look_figure_of(snapshot, client, "throughput");
+    int64_t waiting = look_number(snapshot, client, "in_flight");
     /* The throughput is hidden because the learner is guessing it. */
     if (throughput_figure && throughput_figure->hidden)
         return true;
-    if (!frame_context_has_running_target(frame, side, user))
+    if (!frame_context_has_running_target(frame, side, client))
         return false;
-    return look_number(look, user, "throughput") > 0 ||
-           !frame_context_client_is_active(frame, side, user) ||
-           look_number(look, user, "sent") == waiting; /* The first requests are still in flight. */
+    return look_number(snapshot, client, "throughput") > 0 ||
+           !frame_context_client_is_active(frame, side, client) ||
+           look_number(snapshot, client, "sent") ==
+               waiting; /* The first requests are still in flight. */
 }

@@ -16,9 +16,9 @@
 
 struct question;
 /* A question shown on the screen. Only screens that ask questions fill this in. */
-struct asked {
+struct shown_question {
     const struct question *question; /* NULL if there is no question. */
-    uint32_t at;                     /* The question's index in the lesson. */
+    uint32_t index;                  /* The question's index in the lesson. */
 };
 
 /* The number shown in a line of a box, recorded so that the Fix step can compare it with the "No
@@ -41,12 +41,13 @@ struct frame_context {
     const struct model *model;
     const struct look *looks[FRAME_CONTEXT_SIDES];
     /* Snapshots taken just before the last fault, or NULL if there has been no fault. */
-    const struct look *before[FRAME_CONTEXT_SIDES];
-    const char *cases[FRAME_CONTEXT_SIDES]; /* The name of each case, or "" if there is only one. */
+    const struct look *pre_fault[FRAME_CONTEXT_SIDES];
+    const char
+        *case_names[FRAME_CONTEXT_SIDES]; /* The name of each case, or "" if there is only one. */
     uint32_t variants[FRAME_CONTEXT_SIDES];
     unsigned sides;
-    const struct news *news; /* The events so far, of all cases. */
-    uint32_t news_count;
+    const struct news *events; /* The events so far, of all cases. */
+    uint32_t event_count;
     /* The frame shows a snapshot of another run, so the model's session does not apply to it. */
     bool recorded;
     /* The table in which that run's goal expects `goal_rows` rows, or NULL. */
@@ -55,13 +56,13 @@ struct frame_context {
     const struct ladder_side *capture;  /* The packets of that run, or NULL. */
     const struct request_log *requests; /* The requests of that run, or NULL. */
     /* The question for each case. With a single case, it is the current question. */
-    struct asked asks[FRAME_CONTEXT_SIDES];
-    struct asked now;  /* The current question, or else the one that was asked first. */
-    bool open;         /* A question in this part of the lesson is still unanswered. */
-    bool ended;        /* The screen shows the result of a run that has ended. */
+    struct shown_question questions[FRAME_CONTEXT_SIDES];
+    struct shown_question current; /* The current question, or else the one that was asked first. */
+    bool unanswered;               /* A question in this part of the lesson is still unanswered. */
+    bool ended;                    /* The screen shows the result of a run that has ended. */
     uint64_t fault_ns; /* The time of the question's fault, or 0 if there is no question. */
     /* The animation counter that moves the dots. It is 0 while the clock is paused. */
-    unsigned beat;
+    unsigned animation_tick;
     const struct picture *picture;
     const char *unit; /* The noun for what is counted, such as "orders". */
     /* Returns a lesson's name for a table or a key, or NULL.  May be NULL. */
@@ -76,14 +77,14 @@ struct frame_context {
     unsigned selected;
     const char *detail; /* The part of the view that a tour reveals, or NULL. */
     /* The modes of picture_modes.h set these three while they draw. */
-    bool bare;  /* Host tags, dot legends and footers are left out. */
-    bool alone; /* One case has the whole width, even if there are two. */
+    bool undecorated; /* Host tags, dot legends and footers are left out. */
+    bool full_width;  /* One case has the whole width, even if there are two. */
     const struct frame_context
         *baseline; /* The frame that the picture is compared with, or NULL. */
     size_t used;
     int amount_count;
     struct amount amounts[FRAME_CONTEXT_AMOUNTS];
-    char words[FRAME_CONTEXT_BYTES];
+    char strings[FRAME_CONTEXT_BYTES];
 };
 
 /* Initializes the context with a single case, no question and no picture. */
@@ -95,7 +96,7 @@ void frame_context_init_comparison(struct frame_context *frame);
 /* Reads a metric that belongs to no component of the snapshot, such as "world.dark",
  * "b:db.rows.since" or "shop.pool_active.peak". Returns false if the metric is hidden or has no
  * value, if the frame is recorded, or if there is no session, as on the home screen. */
-bool frame_context_figure(const struct frame_context *frame, const char *name, struct value *value);
+bool frame_context_metric(const struct frame_context *frame, const char *name, struct value *value);
 
 /* Formats a string that is valid for the lifetime of the context. Returns "" if the buffer is
  * full. */
@@ -110,7 +111,8 @@ const char *frame_context_amount(struct frame_context *frame, enum style style, 
 void frame_context_amount_add(struct frame_context *frame, const struct amount *amount);
 /* Returns the amount whose text is this exact pointer, or NULL. */
 const struct amount *frame_context_amount_of(const struct frame_context *frame, const char *line);
-const char *frame_context_translate(const struct frame_context *frame, const struct words *word);
+const char *frame_context_translate(const struct frame_context *frame,
+                                    const struct words *translations);
 /* Formats a count, as in "39,370". */
 const char *frame_context_count(struct frame_context *frame, int64_t number);
 /* Formats an age, rounded down, as in "3.5 s", "12 s" or "10 min". */
@@ -121,50 +123,50 @@ const char *frame_context_value(struct frame_context *frame, enum unit unit, int
 /* Whether each of two cases has only half of the width. */
 static inline bool frame_context_is_split(const struct frame_context *frame)
 {
-    return frame->sides > 1 && !frame->alone;
+    return frame->sides > 1 && !frame->full_width;
 }
 
 /* --- Finding components by role, so that a picture works for any system of its type ----------- */
 
-const struct part *frame_context_user(const struct frame_context *frame, unsigned side);
+const struct part *frame_context_client(const struct frame_context *frame, unsigned side);
 /* Returns the first data store that has acknowledged writes, or else the first data store. */
-const struct part *frame_context_store(const struct frame_context *frame, unsigned side);
+const struct part *frame_context_data_store(const struct frame_context *frame, unsigned side);
 /* Returns the outcome of the writes to all data stores. `gone` counts a loss from the moment of
  * the fault. */
 struct writes frame_context_writes(const struct frame_context *frame, unsigned side);
 /* Returns whether the component is down, frozen or without power. */
 bool frame_context_is_dead(const struct frame_context *frame, unsigned side,
-                           const struct part *part);
+                           const struct part *component);
 /* Returns "NO POWER", "DOWN" or "FROZEN", or NULL if the component is running. */
 const char *frame_context_state(const struct frame_context *frame, unsigned side,
-                                const struct part *part);
+                                const struct part *component);
 /* Returns whether the event has already happened in this case. */
-bool frame_context_has_news(const struct frame_context *frame, unsigned side,
-                            const struct news *news);
+bool frame_context_has_event(const struct frame_context *frame, unsigned side,
+                             const struct news *event);
 /* Returns whether the last fault cut the power to the component's host, rather than only
  * stopping the process. */
 bool frame_context_lost_power(const struct frame_context *frame, unsigned side,
-                              const struct part *part);
+                              const struct part *component);
 /* Returns whether the network link between the hosts of the two components is cut. */
 bool frame_context_is_cut(const struct frame_context *frame, unsigned side, const struct part *a,
                           const struct part *b);
 /* Returns the value of a component's parameter. Durations are in ns. */
 int64_t frame_context_setting(const struct frame_context *frame, unsigned side,
-                              const struct part *part, const char *parameter);
+                              const struct part *component, const char *parameter);
 /* Returns the name of the component's host, which is how data stores are usually referred to. */
 const char *frame_context_machine(const struct frame_context *frame, unsigned side,
-                                  const struct part *part);
+                                  const struct part *component);
 /* Returns the name under which a component appears in the events beside this picture. */
 const char *frame_context_display_name(const struct frame_context *frame, const char *name);
 const char *frame_context_seconds(struct frame_context *frame, int64_t time_ns);
 /* Returns a client's offered load per second. Until the client has sent a second's worth of
  * requests, it returns the throughput instead. */
-int64_t frame_context_offered_load(const struct look *look, const struct part *user);
+int64_t frame_context_offered_load(const struct look *snapshot, const struct part *client);
 /* Returns whether the client is still sending requests or has requests in flight. */
 bool frame_context_client_is_active(const struct frame_context *frame, unsigned side,
-                                    const struct part *user);
+                                    const struct part *client);
 /* Returns whether the client's requests are succeeding. */
 bool frame_context_client_is_served(const struct frame_context *frame, unsigned side,
-                                    const struct part *user);
+                                    const struct part *client);
 
 #endif

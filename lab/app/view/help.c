@@ -14,7 +14,7 @@ enum { MAX_HELP_COLUMNS = 98, MAX_HELP_ROWS = 160, GROUP_GAP = 3, MAX_ENTRIES = 
 
 struct help_entry {
     char name[32];
-    const char *words;
+    const char *description;
     const char *key; /* The key that a click presses. May be NULL. */
 };
 
@@ -25,7 +25,7 @@ struct group {
 };
 
 struct glossary_row {
-    const char *name[LANGUAGES], *words[LANGUAGES];
+    const char *name[LANGUAGES], *description[LANGUAGES];
 };
 
 #define SYMBOL(styled, en, ko)                                                                     \
@@ -52,7 +52,7 @@ static const struct glossary_row list_symbols[] = {
     {{0}, {0}}};
 
 /* These texts give the period that each field covers, which the status bar itself does not show. */
-static const struct words status_meanings[STATUS_FIELDS] = {
+static const struct words status_descriptions[STATUS_FIELDS] = {
     [STATUS_LOST] = {{"Acknowledged writes that no longer exist, in total",
                       "성공 응답을 받았지만 사라진 쓰기 (누적)"}},
     [STATUS_FAILURES] = {{"Requests that ended in an error or a timeout, in total",
@@ -69,7 +69,8 @@ static void fill_status_group(struct group *group, enum language language)
     group->title = tr(language, "Status bar", "상태 표시줄");
     group->count = STATUS_FIELDS;
     for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        group->entries[field] = (struct help_entry){.words = status_meanings[field].in[language]};
+        group->entries[field] =
+            (struct help_entry){.description = status_descriptions[field].in[language]};
         text_add(&TEXT(group->entries[field].name), status_label(field, language));
     }
 }
@@ -80,13 +81,13 @@ static void fill_glossary_group(struct group *group, const char *title,
     group->title = title;
     for (group->count = 0; rows->name[0]; rows++) {
         struct help_entry *entry = &group->entries[group->count++];
-        *entry = (struct help_entry){.words = rows->words[language]};
+        *entry = (struct help_entry){.description = rows->description[language]};
         text_add(&TEXT(entry->name), rows->name[language]);
     }
 }
 
-static void fill_key_group(struct group *group, const struct model *model, enum key_group which,
-                           uint32_t scroll_most)
+static void fill_key_group(struct group *group, const struct model *model, enum key_group group_id,
+                           uint32_t max_scroll)
 {
     static const char *const titles[KEY_GROUPS][LANGUAGES] = {
         [KEYS_SCREEN] = {"This screen", "이 화면"}, [KEYS_BREAK] = {"Break", "장애 주입"},
@@ -94,18 +95,18 @@ static void fill_key_group(struct group *group, const struct model *model, enum 
         [KEYS_ANALYZE] = {"Analyze", "분석"},       [KEYS_MEETING] = {"Study group", "스터디 모임"},
         [KEYS_GENERAL] = {"General", "공통"}};
     struct actions keys;
-    chrome_keys(&keys, model, scroll_most);
-    group->title = titles[which][model->language];
+    chrome_keys(&keys, model, max_scroll);
+    group->title = titles[group_id][model->language];
     group->count = 0;
     for (const struct action *key = keys.rows; key < keys.rows + keys.count; key++) {
-        if (key->group != which || strcmp(key->label, "?") == 0)
+        if (key->group != group_id || strcmp(key->label, "?") == 0)
             continue;
         const char *name = chrome_key_name(key);
-        bool capital = name[0] >= 'A' && name[0] <= 'Z' && !name[1];
+        bool is_uppercase = name[0] >= 'A' && name[0] <= 'Z' && !name[1];
         struct help_entry *entry = &group->entries[group->count++];
-        *entry =
-            (struct help_entry){.words = action_words(model, key, scroll_most), .key = key->label};
-        text_printf(&TEXT(entry->name), UI_YOU("%s%s"), capital ? "Shift-" : "", name);
+        *entry = (struct help_entry){.description = action_words(model, key, max_scroll),
+                                     .key = key->label};
+        text_printf(&TEXT(entry->name), UI_YOU("%s%s"), is_uppercase ? "Shift-" : "", name);
     }
 }
 
@@ -121,9 +122,9 @@ static int draw_group(struct canvas *canvas, int row, int column, int columns,
          entry++) {
         int padding = canvas->phone && entry->key; /* A touch target needs three rows. */
         row += padding;
-        struct rect words = {row, column + indent, MAX_HELP_ROWS, columns - indent};
+        struct rect text_area = {row, column + indent, MAX_HELP_ROWS, columns - indent};
         ui_text(canvas, row, column, 0, STYLE_MUTED, entry->name);
-        int rows = ui_max(1, ui_paragraph(canvas, words, 0, STYLE_TEXT, entry->words));
+        int rows = ui_max(1, ui_paragraph(canvas, text_area, 0, STYLE_TEXT, entry->description));
         if (entry->key)
             canvas_spot(canvas, row - padding, column, rows + 2 * padding, columns,
                         spot_key(entry->key));
@@ -133,17 +134,17 @@ static int draw_group(struct canvas *canvas, int row, int column, int columns,
 }
 
 /* Draws the help groups, adding each to the shortest column. Returns the number of rows. */
-static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t scroll_most)
+static int draw_help_sheet(const struct model *model, struct canvas *sheet, uint32_t max_scroll)
 {
     enum language language = model->language;
     bool has_list = model->screen->shows & SHOWS_LESSONS;
     int count = sheet->phone ? 1 : sheet->large ? 3 : 2, ends[3] = {0};
     int columns = (sheet->columns - (count - 1) * GROUP_GAP) / count;
     struct group group;
-    for (int which = 0; which <= KEY_GROUPS; which++) {
+    for (int group_id = 0; group_id <= KEY_GROUPS; group_id++) {
         int shortest = 0;
-        if (which < KEY_GROUPS)
-            fill_key_group(&group, model, (enum key_group)which, scroll_most);
+        if (group_id < KEY_GROUPS)
+            fill_key_group(&group, model, (enum key_group)group_id, max_scroll);
         else
             fill_glossary_group(&group, tr(language, "Symbols", "기호"),
                                 has_list ? list_symbols : picture_symbols, language);
@@ -202,12 +203,12 @@ static struct rect open_overlay(const struct model *model, struct canvas *canvas
          model->overlay == OVERLAY_HELP && !canvas->phone}};
     int row = area.row + area.rows - 1, end = area.column + area.columns - 2;
     for (size_t i = 0; i < sizeof hints / sizeof *hints; i++) {
-        const char *words = hints[i].key.words[model->language];
-        int width = ui_width(chrome_key_name(&hints[i].key)) + ui_width(words) + 3;
+        const char *label = hints[i].key.words[model->language];
+        int width = ui_width(chrome_key_name(&hints[i].key)) + ui_width(label) + 3;
         if (!hints[i].shown || end - width <= area.column)
             continue;
         canvas_fill(canvas, row, end -= width, 1, width, STYLE_BASE);
-        chrome_key_hint(canvas, row, end + 1, &hints[i].key, words);
+        chrome_key_hint(canvas, row, end + 1, &hints[i].key, label);
     }
     inside = (struct rect){inside.row + padding, inside.column, visible, columns};
     if (rows > visible)
@@ -221,13 +222,13 @@ static int first_row(const struct model *model, const struct canvas *canvas)
     return (int)(model->scroll < canvas->scroll_most ? model->scroll : canvas->scroll_most);
 }
 
-void chrome_help(const struct model *model, struct canvas *canvas, uint32_t scroll_most)
+void chrome_help(const struct model *model, struct canvas *canvas, uint32_t max_scroll)
 {
     struct canvas sheet;
     int columns = ui_min(max_inner_columns(canvas), MAX_HELP_COLUMNS);
     if (!ui_part_begin(&sheet, canvas, (struct rect){0, 0, MAX_HELP_ROWS, columns}))
         return;
-    int rows = ui_min(draw_help_sheet(model, &sheet, scroll_most), MAX_HELP_ROWS);
+    int rows = ui_min(draw_help_sheet(model, &sheet, max_scroll), MAX_HELP_ROWS);
     struct rect inside =
         open_overlay(model, canvas, rows, columns, tr(model->language, "Keys", "단축키"));
     struct canvas window = sheet;
@@ -251,19 +252,19 @@ void chrome_menu(const struct model *model, struct canvas *canvas)
     if (model->screen->list_menu)
         count = (int)model->screen->list_menu(model, rows);
     /* A long menu drops the padding of its buttons so that its last rows still fit. */
-    int pitch = ui_max(1, ui_min(3, (canvas->rows - 6) / ui_max(count, 1))), columns = 34;
+    int row_step = ui_max(1, ui_min(3, (canvas->rows - 6) / ui_max(count, 1))), columns = 34;
     for (int i = 0; i < count; i++)
         columns = ui_max(
             columns,
             ui_button_width(canvas, &(struct ui_button){.key = rows[i].label,
                                                         .label = rows[i].words[model->language]}));
     struct rect inside =
-        open_overlay(model, canvas, pitch * count, ui_min(max_inner_columns(canvas), columns),
+        open_overlay(model, canvas, row_step * count, ui_min(max_inner_columns(canvas), columns),
                      tr(model->language, "Menu", "메뉴"));
-    for (int i = 0; i < count && pitch * (i + 1) <= inside.rows; i++)
-        ui_button(canvas, inside.row + pitch * i + (pitch > 1), inside.column,
+    for (int i = 0; i < count && row_step * (i + 1) <= inside.rows; i++)
+        ui_button(canvas, inside.row + row_step * i + (row_step > 1), inside.column,
                   &(struct ui_button){rows[i].label, rows[i].words[model->language],
-                                      .padded = pitch == 3, .columns = inside.columns});
+                                      .padded = row_step == 3, .columns = inside.columns});
 }
 
 static int longest_line(const char *text)
@@ -295,16 +296,17 @@ static void draw_chat_link(const struct model *model, struct canvas *canvas, con
 bool chrome_answer(const struct model *model, struct canvas *canvas)
 {
     const char *link = linked_run_in_answer(model);
-    if (share_text_link_shown(model)) {
+    if (share_text_visible_link(model)) {
         if ((int)strlen(link) > max_inner_columns(canvas))
             return false;
         draw_chat_link(model, canvas, link);
         return true;
     }
-    int longest = longest_line(model->answer), room = max_inner_columns(canvas);
-    if ((longest > room && longest < canvas->columns - 1) || (link && longest_line(link) > room))
+    int longest = longest_line(model->answer), available = max_inner_columns(canvas);
+    if ((longest > available && longest < canvas->columns - 1) ||
+        (link && longest_line(link) > available))
         return false;
-    int columns = ui_min(room, ui_max(longest, ui_max(40, ui_width(model->last_command))));
+    int columns = ui_min(available, ui_max(longest, ui_max(40, ui_width(model->last_command))));
     struct rect inside = open_overlay(model, canvas, ui_paragraph_rows(columns, model->answer),
                                       columns, model->last_command);
     ui_paragraph(canvas, inside, first_row(model, canvas), STYLE_TEXT, model->answer);

@@ -7,18 +7,19 @@
 /* The counts include the help key. */
 enum { MAX_KEYS = 9, MAX_KEYS_WIDE = 13, WIDE_COLUMNS = 200 };
 
-void chrome_keys(struct actions *actions, const struct model *model, uint32_t scroll_most)
+void chrome_keys(struct actions *actions, const struct model *model, uint32_t max_scroll)
 {
-    unsigned kept = 0;
-    actions_listed(actions, model, scroll_most);
+    unsigned unique_count = 0;
+    actions_collect_listed(actions, model, max_scroll);
     for (unsigned i = 0; i < actions->count; i++) {
         unsigned earlier = 0;
-        while (earlier < kept && strcmp(actions->rows[earlier].label, actions->rows[i].label) != 0)
+        while (earlier < unique_count &&
+               strcmp(actions->rows[earlier].label, actions->rows[i].label) != 0)
             earlier++;
-        if (earlier == kept)
-            actions->rows[kept++] = actions->rows[i];
+        if (earlier == unique_count)
+            actions->rows[unique_count++] = actions->rows[i];
     }
-    actions->count = kept;
+    actions->count = unique_count;
 }
 
 const char *chrome_key_name(const struct action *action)
@@ -33,13 +34,13 @@ const char *chrome_key_name(const struct action *action)
 }
 
 int chrome_key_hint(struct canvas *canvas, int row, int column, const struct action *action,
-                    const char *words)
+                    const char *label)
 {
     int end = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, chrome_key_name(action));
     if (end == column) /* Without a key, the label itself is the instruction. */
-        end = ui_text(canvas, row, column, 0, STYLE_YOU, words);
+        end = ui_text(canvas, row, column, 0, STYLE_YOU, label);
     else
-        end = ui_text(canvas, row, end + 1, 0, STYLE_MUTED, words);
+        end = ui_text(canvas, row, end + 1, 0, STYLE_MUTED, label);
     canvas_spot(canvas, row - canvas->phone, column, canvas->phone ? 3 : 1, end - column,
                 spot_key(action->label));
     /* A hint for two keys has a separate click target for each. */
@@ -111,7 +112,7 @@ static void add_sandbox_keys(struct key_line *line, const struct model *model, i
 
 static void draw_keys(const struct model *model, struct canvas *canvas, struct rect body)
 {
-    int column = button_end(canvas, body.column), kept = column > body.column ? column : 0;
+    int column = button_end(canvas, body.column), clear_from = column > body.column ? column : 0;
     bool is_sandbox =
         model_place(model) == screen_named(model, "world") && model->overlay == OVERLAY_NONE;
     bool wide = canvas->columns >= WIDE_COLUMNS;
@@ -137,14 +138,14 @@ static void draw_keys(const struct model *model, struct canvas *canvas, struct r
     if (wide || !is_sandbox)
         add_keys(&line, IF_ROOM, NULL);
     int row = canvas->rows - 1;
-    canvas_fill(canvas, row, kept, 1, canvas->columns - kept, STYLE_BASE);
+    canvas_fill(canvas, row, clear_from, 1, canvas->columns - clear_from, STYLE_BASE);
     for (unsigned i = 0; i < line.keys.count; i++) {
         const struct action *key = &line.keys.rows[i];
-        const char *words = action_words(model, key, canvas->scroll_most);
+        const char *label = action_words(model, key, canvas->scroll_most);
         if (line.shown[i] && strcmp(key->label, "?") == 0)
-            chrome_key_hint(canvas, row, body.column + body.columns - line.widths[i], key, words);
+            chrome_key_hint(canvas, row, body.column + body.columns - line.widths[i], key, label);
         else if (line.shown[i])
-            column = chrome_key_hint(canvas, row, column, key, words) + line.gap;
+            column = chrome_key_hint(canvas, row, column, key, label) + line.gap;
     }
 }
 
@@ -208,7 +209,8 @@ void chrome_foot(const struct model *model, struct canvas *canvas)
                      STYLE_STRONG, message);
     }
     if (prompt) {
-        ui_slab(canvas, (struct rect){end - 1, body.column, 1, body.columns}, STYLE_SURFACE, false);
+        ui_fill_panel(canvas, (struct rect){end - 1, body.column, 1, body.columns}, STYLE_SURFACE,
+                      false);
         chrome_prompt(model, canvas, end - 1, body.column + 1);
     }
     if (!canvas->phone)

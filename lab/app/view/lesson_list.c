@@ -14,9 +14,9 @@ enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };
 enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 2 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
-static const char *other_view_label(const struct model *model, uint32_t scroll_most)
+static const char *other_view_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     bool large = model->columns >= CANVAS_LARGE_COLUMNS;
     if (home_of(model)->by_chapter)
         return tr(model->language, large ? "list by topic" : "topics",
@@ -86,16 +86,16 @@ struct rect home_body(const struct canvas *canvas)
     return (struct rect){body.row, body.column + spare / 2, body.rows, body.columns - spare};
 }
 
-/* A wide screen shows the topic, the title and the hook (a one-line teaser) in one row. A narrow
- * screen shows the hook below the selected title, and a phone shows it below every title. */
+/* A wide screen shows the topic, the title and the one-line teaser in one row. A narrow screen
+ * shows the teaser below the selected title, and a phone shows it below every title. */
 enum list_form { LIST_WIDE, LIST_NARROW, LIST_PHONE };
 
 struct item {
-    const char *topic, *mark, *title, *hook, *note;
+    const char *topic, *mark, *title, *teaser, *note;
     const struct chapter *chapter; /* May be NULL. */
     bool starts_topic, empty;      /* An empty chapter has one row, which cannot be selected. */
     bool is_experiment;
-    int hook_rows;
+    int teaser_rows;
     int lessons_before; /* The number of selectable rows above this item. */
 };
 
@@ -103,9 +103,9 @@ struct layout {
     enum list_form form;
     struct rect area; /* Excludes the scrollbar and the last row. */
     struct item items[MAX_ITEMS];
-    bool ruled;          /* There is room for a rule between the topics of a wide list. */
+    bool has_rules;      /* There is room for a rule between the topics of a wide list. */
     int count, selected; /* `selected` is -1 if no row is selected. */
-    int lessons, topic_columns;
+    int lesson_count, topic_columns;
     bool by_chapter, has_experiments;
 };
 
@@ -121,24 +121,24 @@ static int text_columns(const struct layout *layout)
     return layout->area.column + layout->area.columns - text_column(layout);
 }
 
-/* On a phone the hook keeps a margin inside the selected row's fill. */
-static int hook_columns(const struct layout *layout)
+/* On a phone the teaser keeps a margin inside the selected row's fill. */
+static int teaser_columns(const struct layout *layout)
 {
     return text_columns(layout) - (layout->form == LIST_PHONE);
 }
 
 static void add_item(struct layout *layout, struct item item, bool selected)
 {
-    const struct item *before = layout->count ? &layout->items[layout->count - 1] : NULL;
+    const struct item *previous = layout->count ? &layout->items[layout->count - 1] : NULL;
     item.starts_topic =
-        !before || before->chapter != item.chapter || strcmp(before->topic, item.topic) != 0;
-    item.lessons_before = layout->lessons;
-    layout->lessons += !item.empty;
-    /* On a phone the hook also makes the row high enough for a finger. */
-    bool shows_hook = layout->form == LIST_PHONE ||
-                      (layout->form == LIST_NARROW && selected && !item.is_experiment);
-    if (!item.empty && shows_hook)
-        item.hook_rows = ui_min(3, ui_paragraph_rows(hook_columns(layout), item.hook));
+        !previous || previous->chapter != item.chapter || strcmp(previous->topic, item.topic) != 0;
+    item.lessons_before = layout->lesson_count;
+    layout->lesson_count += !item.empty;
+    /* On a phone the teaser also makes the row high enough for a finger. */
+    bool shows_teaser = layout->form == LIST_PHONE ||
+                        (layout->form == LIST_NARROW && selected && !item.is_experiment);
+    if (!item.empty && shows_teaser)
+        item.teaser_rows = ui_min(3, ui_paragraph_rows(teaser_columns(layout), item.teaser));
     if (selected)
         layout->selected = layout->count;
     layout->items[layout->count++] = item;
@@ -161,19 +161,19 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
     for (uint32_t i = 0; i < experiments->count; i++) {
         const struct experiment *experiment = experiments->items[i];
         item.title = experiment->title.in[language];
-        item.hook = questions_count(experiment)
-                        ? questions_get_table(experiment, 0)->question.in[language]
-                        : "";
-        /* A narrow row fits either the title or the hook. It shows the hook, because the card
-         * already shows the title. */
-        if (layout->form == LIST_NARROW && item.hook[0])
-            item.title = item.hook;
+        item.teaser = questions_count(experiment)
+                          ? questions_get_table(experiment, 0)->question.in[language]
+                          : "";
+        /* A narrow row fits either the title or the teaser. It shows the teaser, because the
+         * card already shows the title. */
+        if (layout->form == LIST_NARROW && item.teaser[0])
+            item.title = item.teaser;
         add_item(layout, item, selected == HOME_FIRST_EXPERIMENT + i);
     }
     item.mark = UI_LINE("?");
     item.title = tr(language, "All questions", "모든 질문");
-    item.hook = tr(language, "Choose a question, and get its answer.",
-                   "질문을 고르면 바로 답을 보여 줍니다.");
+    item.teaser = tr(language, "Choose a question, and get its answer.",
+                     "질문을 고르면 바로 답을 보여 줍니다.");
     if (experiments->count)
         add_item(layout, item, selected == HOME_ALL_QUESTIONS);
     layout->has_experiments = experiments->count > 0;
@@ -188,7 +188,7 @@ static void collect_list_items(struct layout *layout, const struct model *model,
         add_item(layout,
                  (struct item){tr(language, "Study group", "스터디 모임"), UI_YOU("●"),
                                tr(language, "Unfinished meeting", "끝나지 않은 모임"),
-                               .hook = list->meeting},
+                               .teaser = list->meeting},
                  list->selected == HOME_MEETING);
     if (list->has_experiments)
         add_experiments(layout, model, list->selected);
@@ -199,14 +199,14 @@ static void collect_list_items(struct layout *layout, const struct model *model,
         uint32_t i = rows[row].lesson;
         struct item item = {.mark = "",
                             .title = tr(language, "No lesson yet", "아직 강의 없음"),
-                            .hook = "",
+                            .teaser = "",
                             .empty = i == HOME_NO_LESSON};
         if (!item.empty) {
             const struct lesson_text *text = &home->lessons[i]->text[language];
             item = (struct item){.topic = topic_of(home, i, language),
                                  .mark = list->marks[i] ? list->marks[i] : UI_LINE("○"),
                                  .title = text->title,
-                                 .hook = list->hooks[i] ? list->hooks[i] : text->asks,
+                                 .teaser = list->teasers[i] ? list->teasers[i] : text->asks,
                                  .note = list->notes[i]};
         }
         if (rows[row].chapter) {
@@ -232,14 +232,14 @@ static int heading_rows(const struct layout *layout, int index, int first)
     bool starts_topic = layout->items[index].starts_topic;
     if (layout->form == LIST_WIDE)
         return starts_topic && index > first
-                   ? 1 + 2 * layout->ruled + name_wraps(layout, index - 1, first)
+                   ? 1 + 2 * layout->has_rules + name_wraps(layout, index - 1, first)
                    : 0;
     return starts_topic || index == first ? 1 + (layout->form == LIST_PHONE) : 0;
 }
 
 static int item_rows(const struct layout *layout, int index, int first)
 {
-    return heading_rows(layout, index, first) + 1 + layout->items[index].hook_rows +
+    return heading_rows(layout, index, first) + 1 + layout->items[index].teaser_rows +
            (layout->form == LIST_PHONE);
 }
 
@@ -280,12 +280,12 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
          phone = layout->form == LIST_PHONE;
     int column = text_column(layout), end = column + text_columns(layout);
     struct rect area = {row, layout->area.column + (wide ? layout->topic_columns : 0),
-                        1 + item->hook_rows, 0};
-    enum style hook_style = selected ? STYLE_TEXT : STYLE_MUTED;
+                        1 + item->teaser_rows, 0};
+    enum style teaser_style = selected ? STYLE_TEXT : STYLE_MUTED;
     area.columns = end - area.column;
     if (selected) {
         struct spot above = canvas_spot_at(canvas, row - 1, area.column);
-        ui_slab(canvas, area, STYLE_SURFACE, phone);
+        ui_fill_panel(canvas, area, STYLE_SURFACE, phone);
         ui_selection(canvas, area);
         /* The highlight's upper edge cleared a row of the previous item's click target, so
          * restore it. */
@@ -293,9 +293,9 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
             canvas_spot(canvas, row - 1, area.column, 1, area.columns, above);
     }
     ui_text(canvas, row, column - 2, 0, STYLE_TEXT, item->mark);
-    int hook_column = column + TITLE_COLUMNS + 3 - layout->by_chapter,
-        title_end = wide ? hook_column - 2 : end;
-    int used = wide ? hook_column + HOOK_COLUMNS : column + ui_width(item->title);
+    int teaser_column = column + TITLE_COLUMNS + 3 - layout->by_chapter,
+        title_end = wide ? teaser_column - 2 : end;
+    int used = wide ? teaser_column + HOOK_COLUMNS : column + ui_width(item->title);
     if (item->note && used + 2 + ui_width(item->note) < end)
         end = ui_right(canvas, row, end - 1, STYLE_MUTED, item->note) - 1;
     ui_text_ellipsis(canvas, row, column, title_end,
@@ -306,10 +306,11 @@ static void draw_item(struct canvas *canvas, const struct layout *layout, int in
     if (item->empty)
         return;
     if (wide)
-        ui_text_ellipsis(canvas, row, hook_column, end, hook_style, item->hook);
+        ui_text_ellipsis(canvas, row, teaser_column, end, teaser_style, item->teaser);
     else
-        ui_paragraph(canvas, (struct rect){row + 1, column, item->hook_rows, hook_columns(layout)},
-                     0, hook_style, item->hook);
+        ui_paragraph(canvas,
+                     (struct rect){row + 1, column, item->teaser_rows, teaser_columns(layout)}, 0,
+                     teaser_style, item->teaser);
     canvas_spot(
         canvas, row, area.column, area.rows + phone, area.columns,
         spot_row(item->lessons_before - layout->items[ui_max(0, layout->selected)].lessons_before));
@@ -416,8 +417,8 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
     layout.by_chapter = by_chapter;
     layout.topic_columns = by_chapter ? CHAPTER_COLUMNS : TOPIC_COLUMNS;
     collect_list_items(&layout, model, list);
-    layout.ruled = wide;
-    layout.ruled = wide && visible_end(&layout, 0) == layout.count;
+    layout.has_rules = wide;
+    layout.has_rules = wide && visible_end(&layout, 0) == layout.count;
     /* Use the blank row above the legend if that makes the whole list fit. */
     layout.area.rows += wide;
     layout.area.rows -= wide && visible_end(&layout, 0) < layout.count;
@@ -427,7 +428,7 @@ void lesson_list_draw(const struct model *model, struct canvas *canvas, int top,
         int above = heading_rows(&layout, i, first);
         if (item->starts_topic || i == first)
             draw_topic(canvas, &layout, item, wide ? row + above : row);
-        if (layout.ruled && above)
+        if (layout.has_rules && above)
             ui_rule(canvas, row + above - 2, body.column, layout.area.columns);
         draw_item(canvas, &layout, i, row + above);
     }

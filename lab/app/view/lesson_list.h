@@ -29,7 +29,7 @@ struct lesson_list {
     /* Explains the mark at the right end of the row, on screens under 120 columns. May be NULL. */
     const char *notes[HOME_LESSONS];
     /* The one-line teaser for each lesson. NULL selects the lesson's own. */
-    const char *hooks[HOME_LESSONS];
+    const char *teasers[HOME_LESSONS];
     /* Explains the marks in the last row, on screens of 120 columns or more. May be NULL. */
     const char *legend;
     const char *meeting;  /* The teaser for the HOME_MEETING row above the lessons. May be NULL. */

@@ -15,11 +15,11 @@
 
 struct rect live_take_rows(struct rect *area, int rows)
 {
-    struct rect taken = *area;
-    taken.rows = ui_max(0, ui_min(rows, area->rows));
-    area->row += taken.rows;
-    area->rows -= taken.rows;
-    return taken;
+    struct rect top = *area;
+    top.rows = ui_max(0, ui_min(rows, area->rows));
+    area->row += top.rows;
+    area->rows -= top.rows;
+    return top;
 }
 
 struct rect live_take_last_rows(struct rect *area, int rows)
@@ -52,9 +52,9 @@ static const char *speed_label(struct frame_context *frame)
 {
     const struct drive *drive = &frame->model->drive;
     enum language language = frame->model->language;
-    char speed[24], reached[24];
+    char speed[24], actual_speed[24];
     text_add_decimal(&TEXT(speed), (int64_t)drive_speed(drive), 3);
-    text_add_decimal(&TEXT(reached), (int64_t)(drive_behind(drive) + 99) / 100, 1);
+    text_add_decimal(&TEXT(actual_speed), (int64_t)(drive_behind(drive) + 99) / 100, 1);
     if (!drive_moving(drive))
         return drive_speed(drive) == 1000
                    ? tr(language, "paused", "일시 정지")
@@ -64,7 +64,7 @@ static const char *speed_label(struct frame_context *frame)
         return tr(language, "skipping", "건너뛰는 중");
     if (drive_behind(drive))
         return frame_context_print(frame, tr(language, "%s× (actual %s×)", "%s배속 (실제 %s배)"),
-                                   speed, reached);
+                                   speed, actual_speed);
     return frame_context_print(frame, tr(language, "%s× speed", "%s배속"), speed);
 }
 
@@ -84,17 +84,17 @@ const char *live_clock(struct frame_context *frame)
 static const char *cost_label(struct frame_context *frame, int columns)
 {
     enum language language = frame->model->language;
-    const struct prices *prices = prices_used();
-    struct cost cost = cost_of_look(prices, frame->looks[0]);
+    const struct prices *prices = prices_get();
+    struct cost cost = cost_of_snapshot(prices, frame->looks[0]);
     char money[48];
-    if (!prices->count || cost.machines == cost.too_large)
+    if (!prices->count || cost.machine_count == cost.too_large_count)
         return "";
     if (language == LANGUAGE_KO)
-        money_add_won(&TEXT(money), cost.month.won, language);
+        money_add_won(&TEXT(money), cost.monthly.won, language);
     else
-        money_add_dollars(&TEXT(money), cost.month.cents);
+        money_add_dollars(&TEXT(money), cost.monthly.cents);
     const char *sum = frame_context_print(frame,
-                                          cost.too_large || frame->looks[0]->omitted_hosts
+                                          cost.too_large_count || frame->looks[0]->omitted_hosts
                                               ? tr(language, "over %s/month", "월 %s 이상")
                                               : tr(language, "%s/month", "월 %s"),
                                           money);
@@ -119,9 +119,10 @@ struct rect live_header(struct frame_context *frame, struct canvas *canvas,
                         const struct live_header *header)
 {
     const char *clock = live_clock(frame), *note = header->note ? header->note : file_note(frame);
-    int room = page_body(canvas).columns - ui_width(clock) - ui_width(note) -
-               ui_max(20, ui_width(header->title) + 3) - (canvas->large ? 15 : 6);
-    const char *right = header->cost ? cost_label(frame, room) : UI_FIT(room, header->right);
+    int available = page_body(canvas).columns - ui_width(clock) - ui_width(note) -
+                    ui_max(20, ui_width(header->title) + 3) - (canvas->large ? 15 : 6);
+    const char *right =
+        header->cost ? cost_label(frame, available) : UI_FIT(available, header->right);
     return page_header(
         canvas,
         &(struct page_header){.title = header->title,
@@ -133,7 +134,7 @@ struct rect live_header(struct frame_context *frame, struct canvas *canvas,
 /* --- The caption ------------------------------------------------------------------------------ */
 
 /* Returns the length of the text without its last sentence. */
-static int without_last_sentence(const char *text, int length)
+static int trim_last_sentence(const char *text, int length)
 {
     for (length -= 2; length > 0; length--)
         if (text[length - 1] == '.' && (text[length] == ' ' || text[length] == '\n'))
@@ -150,7 +151,7 @@ void live_caption(struct canvas *canvas, struct rect *body, const char *headline
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     headline = headline ? headline : "";
     detail = detail ? detail : "";
-    for (int length = (int)strlen(detail);; length = without_last_sentence(detail, length)) {
+    for (int length = (int)strlen(detail);; length = trim_last_sentence(detail, length)) {
         text_printf(&TEXT(text), UI_STRONG("%s") "%s%.*s", headline,
                     *headline && length ? "\n" : "", length, detail);
         if (ui_paragraph_rows(area.columns, text) > CAPTION_ROWS)
@@ -194,7 +195,7 @@ void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct r
     const char *name = frame_context_print(frame, "%s%s", variant, model->selected);
     int row = area.row + (area.rows - 1) / 2;
     int column = ui_badge(canvas, row, area.column, STYLE_YOU, name) + 2;
-    int room = area.column + area.columns - column;
+    int available = area.column + area.columns - column;
     for (int i = 0; i < FAULT_KEYS; i++) {
         enum fault_key key = priority[i];
         bool applies = fault_key_applies(model, key);
@@ -206,9 +207,9 @@ void live_fault_bar(struct frame_context *frame, struct canvas *canvas, struct r
             button.label = tr(model->language, button.label, "단절");
         bool is_rare = key == FAULT_KEY_TERMINATE || key == FAULT_KEY_FREEZE;
         if ((!applies && !canvas->large) || (is_rare && area.columns < 98) ||
-            ui_button_width(canvas, &button) > room)
+            ui_button_width(canvas, &button) > available)
             continue;
-        room -= ui_button_width(canvas, &button) + 1;
+        available -= ui_button_width(canvas, &button) + 1;
         buttons[key] = button;
     }
     for (int i = 0; i < FAULT_KEYS; i++)
@@ -226,7 +227,7 @@ struct status_bar live_status(struct frame_context *frame, struct ui_marker mark
     uint64_t window_ns = WINDOW_NS * (speed < 5 ? 1 : speed / 2), step_ns = window_ns / 6;
     bar.end_ns = now_ns <= window_ns ? window_ns : (now_ns + step_ns - 1) / step_ns * step_ns;
     bar.start_ns = bar.end_ns - window_ns;
-    bar.component_names = true;
+    bar.shows_component_names = true;
     bar.events = markers;
     bar.event_count = live_markers(frame, bar.start_ns, markers);
     return bar;
@@ -250,9 +251,9 @@ void live_status_bar(struct frame_context *frame, struct canvas *canvas, struct 
 
 int live_utilization(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *snapshot = frame->looks[0];
     enum language language = frame->model->language;
-    const struct system_status *status = &look->status;
+    const struct system_status *status = &snapshot->status;
     if (area.rows < 2 || status->hidden[STATUS_CAPACITY] || !status->busiest)
         return 0;
     ui_heading(canvas, area.row, area.column, area.columns, tr(language, "Utilization", "사용률"),
@@ -266,12 +267,12 @@ int live_utilization(struct frame_context *frame, struct canvas *canvas, struct 
         const char *label =
             UI_FIT(area.columns - 12,
                    frame_context_print(frame, "%s %s",
-                                       status_component_name(look, resource->component), name),
+                                       status_component_name(snapshot, resource->component), name),
                    name);
-        int same = 0; /* Redis reports its one core, and its host reports all cores. */
-        while (same < count && strcmp(meters[same].label, label) != 0)
-            same++;
-        if (same == count)
+        int existing = 0; /* Redis reports its one core, and its host reports all cores. */
+        while (existing < count && strcmp(meters[existing].label, label) != 0)
+            existing++;
+        if (existing == count)
             meters[count++] =
                 (struct ui_meter){label, frame_context_print(frame, "%u%%", resource->percent),
                                   resource->percent, 100, .value_columns = 4};

@@ -67,17 +67,17 @@ int live_utilization(struct frame_context *frame, struct canvas *canvas, struct 
 struct live_event {
     uint64_t time_ns;
     /* `source` starts with "A " or "B " if only one variant had the event. */
-    const char *who, *what;
-    const char *command;    /* The command that caused it, or "". */
-    enum style style;       /* STYLE_BAD, STYLE_WARN, STYLE_GOOD or STYLE_TEXT. */
+    const char *source, *description;
+    const char *command; /* The command that caused it, or "". */
+    enum style style;    /* STYLE_BAD, STYLE_WARN, STYLE_GOOD or STYLE_TEXT. */
 };
 /* Lists at most `max` events up to the present, the newest first, and returns their number. */
 int live_events_collect(struct frame_context *frame, struct live_event *events, int max);
 /* Draws the newest events, folding repeats into one line and omitting startup events. `heading`
  * adds the heading "Events" if there are any, and `log_key` adds the hint that `l` opens the
  * full log. Returns the number of rows used. */
-int live_events(struct frame_context *frame, struct canvas *canvas, struct rect area, bool heading,
-                bool log_key);
+int live_events_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                     bool heading, bool log_key);
 /* Collects the latest faults and commands since `start_ns` as markers for a chart or a timeline.
  * Returns their number. */
 int live_markers(struct frame_context *frame, uint64_t start_ns,

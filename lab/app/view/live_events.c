@@ -8,42 +8,45 @@
 
 #include "lab/app/clock/drive.h"
 
-#define QUIET_NS     (5 * SECOND_NS) /* Failures that are closer together count as one period. */
-#define STARTUP_NS   (SECOND_NS / 2)
-#define BUSY_PERCENT 80
-#define BUSY_SAMPLES 6
-#define CALM_PERCENT 70
+#define QUIET_NS          (5 * SECOND_NS) /* Failures that are closer together count as one period. */
+#define STARTUP_NS        (SECOND_NS / 2)
+#define BUSY_PERCENT      80
+#define BUSY_SAMPLES      6
+#define RECOVERED_PERCENT 70
 
 /* The editor reconfigures a component by removing it and starting it again in the same instant. */
-static bool coincides_with(const struct model *model, const struct news *news, enum trace_id what)
+static bool coincides_with(const struct model *model, const struct news *record,
+                           enum trace_id trace_id)
 {
     for (const struct news *other = model->news; other < model->news + model->news_count; other++)
-        if (other->time_ns == news->time_ns && other->what == what &&
-            other->variant == news->variant && (other > news) == (what == TRACE_STARTED) &&
-            strcmp(other->who, news->who) == 0)
+        if (other->time_ns == record->time_ns && other->what == trace_id &&
+            other->variant == record->variant && (other > record) == (trace_id == TRACE_STARTED) &&
+            strcmp(other->who, record->who) == 0)
             return true;
     return false;
 }
 
 /* Events that would reveal the answer to an unanswered question are hidden. */
-static bool is_visible(const struct frame_context *frame, const struct news *news)
+static bool is_visible(const struct frame_context *frame, const struct news *record)
 {
-    const struct part *part = look_part(frame->looks[0], news->who);
-    if (news->what == TRACE_REMOVED && coincides_with(frame->model, news, TRACE_STARTED))
+    const struct part *component = look_part(frame->looks[0], record->who);
+    if (record->what == TRACE_REMOVED && coincides_with(frame->model, record, TRACE_STARTED))
         return false;
-    return (frame_context_has_news(frame, 0, news) || frame_context_has_news(frame, 1, news)) &&
-           (!(trace_roles(news->what) & TRACE_IS_TOLD) || !part || !part->hides);
+    return (frame_context_has_event(frame, 0, record) ||
+            frame_context_has_event(frame, 1, record)) &&
+           (!(trace_roles(record->what) & TRACE_IS_TOLD) || !component || !component->hides);
 }
 
 /* Searches the events of the same instant, in the direction `step`, for the same event. */
 static const struct news *duplicate_of(const struct frame_context *frame, uint32_t index, int step)
 {
     const struct model *model = frame->model;
-    const struct news *news = &model->news[index];
+    const struct news *record = &model->news[index];
     for (int i = (int)index + step;
-         i >= 0 && i < (int)model->news_count && model->news[i].time_ns == news->time_ns; i += step)
-        if (model->news[i].what == news->what && strcmp(model->news[i].who, news->who) == 0 &&
-            strcmp(model->news[i].whom, news->whom) == 0 && is_visible(frame, &model->news[i]))
+         i >= 0 && i < (int)model->news_count && model->news[i].time_ns == record->time_ns;
+         i += step)
+        if (model->news[i].what == record->what && strcmp(model->news[i].who, record->who) == 0 &&
+            strcmp(model->news[i].whom, record->whom) == 0 && is_visible(frame, &model->news[i]))
             return &model->news[i];
     return NULL;
 }
@@ -53,32 +56,33 @@ static const char *side_prefix(const struct frame_context *frame, unsigned side)
     return frame->sides == 1 ? "" : side ? "B " : "A ";
 }
 
-static enum style event_style_of(const struct news *news)
+static enum style event_style_of(const struct news *record)
 {
-    if (trace_roles(news->what) & TRACE_IS_FAULT || news->what == TRACE_HEAP_FULL ||
-        news->what == TRACE_LOST || news->what == TRACE_MESSAGES_LOST ||
-        news->what == TRACE_LOG_CUT)
+    if (trace_roles(record->what) & TRACE_IS_FAULT || record->what == TRACE_HEAP_FULL ||
+        record->what == TRACE_LOST || record->what == TRACE_MESSAGES_LOST ||
+        record->what == TRACE_LOG_CUT)
         return STYLE_BAD;
-    return news->what == TRACE_READY ? STYLE_GOOD : STYLE_TEXT;
+    return record->what == TRACE_READY ? STYLE_GOOD : STYLE_TEXT;
 }
 
 static struct live_event event_of(struct frame_context *frame, uint32_t index)
 {
-    const struct news *news = &frame->model->news[index], *other = duplicate_of(frame, index, -1);
-    bool is_shared = news->variant < 0 || (other && other->variant != news->variant);
+    const struct news *record = &frame->model->news[index], *other = duplicate_of(frame, index, -1);
+    bool is_shared = record->variant < 0 || (other && other->variant != record->variant);
     const char *side =
-        is_shared ? "" : side_prefix(frame, (uint32_t)news->variant != frame->variants[0]);
-    const struct part *part = look_part(frame->looks[0], news->who);
-    const char *who = part ? status_component_name(frame->looks[0], part->id) : news->who;
-    char what[160];
-    drive_news_add(&TEXT(what), frame->model, news, news->whom);
-    if (news->what == TRACE_STARTED && coincides_with(frame->model, news, TRACE_REMOVED))
+        is_shared ? "" : side_prefix(frame, (uint32_t)record->variant != frame->variants[0]);
+    const struct part *component = look_part(frame->looks[0], record->who);
+    const char *source =
+        component ? status_component_name(frame->looks[0], component->id) : record->who;
+    char description[160];
+    drive_news_add(&TEXT(description), frame->model, record, record->whom);
+    if (record->what == TRACE_STARTED && coincides_with(frame->model, record, TRACE_REMOVED))
         text_printf(
-            &TEXT(what), "%s",
+            &TEXT(description), "%s",
             tr(frame->model->language, "restarted to apply a change", "변경 적용을 위해 재시작"));
-    return (struct live_event){news->time_ns, frame_context_print(frame, "%s%s", side, who),
-                               frame_context_print(frame, "%s", what), news->did,
-                               event_style_of(news)};
+    return (struct live_event){record->time_ns, frame_context_print(frame, "%s%s", side, source),
+                               frame_context_print(frame, "%s", description), record->did,
+                               event_style_of(record)};
 }
 
 struct event_list {
@@ -102,26 +106,27 @@ static void event_list_insert(struct event_list *list, struct live_event event)
 
 static void add_failure_periods(struct frame_context *frame, unsigned side, struct event_list *list)
 {
-    const struct look *look = frame->looks[side];
-    const struct status_history *history = &look->tracks.status;
+    const struct look *snapshot = frame->looks[side];
+    const struct status_history *history = &snapshot->tracks.status;
     enum language language = frame->model->language;
-    const struct part *user = NULL;
-    unsigned users = 0;
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (part_is_user(&look->parts[i]) && (look->parts[i].hides || look->parts[i].stays ||
-                                              look_number(look, &look->parts[i], "failed")))
-            user = &look->parts[i], users++;
-    const char *who =
-        frame_context_print(frame, "%s%s", side_prefix(frame, side),
-                            users == 1 ? user->name : tr(language, "clients", "클라이언트"));
+    const struct part *client = NULL;
+    unsigned client_count = 0;
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (part_is_user(&snapshot->parts[i]) &&
+            (snapshot->parts[i].hides || snapshot->parts[i].stays ||
+             look_number(snapshot, &snapshot->parts[i], "failed")))
+            client = &snapshot->parts[i], client_count++;
+    const char *source = frame_context_print(
+        frame, "%s%s", side_prefix(frame, side),
+        client_count == 1 ? client->name : tr(language, "clients", "클라이언트"));
     uint64_t last_ns = 0;
-    for (uint32_t i = 0, count = status_history_until(history, look->now_ns); i < count; i++) {
+    for (uint32_t i = 0, count = status_history_until(history, snapshot->now_ns); i < count; i++) {
         const struct system_status *sample = &history->samples[i];
         int64_t failed =
             sample->values[STATUS_FAILURES] - (i ? sample[-1].values[STATUS_FAILURES] : 0);
         if (failed > 0) {
             if (!last_ns)
-                event_list_insert(list, (struct live_event){sample->now_ns, who,
+                event_list_insert(list, (struct live_event){sample->now_ns, source,
                                                             tr(language, "requests began to fail",
                                                                "요청 실패 시작"),
                                                             "", STYLE_WARN});
@@ -129,7 +134,7 @@ static void add_failure_periods(struct frame_context *frame, unsigned side, stru
         } else if (last_ns && sample->now_ns >= last_ns + QUIET_NS &&
                    sample->response == STATUS_RESPONDING) {
             event_list_insert(
-                list, (struct live_event){sample->now_ns, who,
+                list, (struct live_event){sample->now_ns, source,
                                           tr(language, "no failures for 5 s", "5초간 실패 없음"),
                                           "", STYLE_GOOD});
             last_ns = 0;
@@ -141,17 +146,17 @@ static void add_failure_periods(struct frame_context *frame, unsigned side, stru
  * several consecutive samples. */
 static void add_busy_periods(struct frame_context *frame, unsigned side, struct event_list *list)
 {
-    const struct look *look = frame->looks[side];
-    const struct status_history *history = &look->tracks.status;
+    const struct look *snapshot = frame->looks[side];
+    const struct status_history *history = &snapshot->tracks.status;
     enum language language = frame->model->language;
     uint64_t last_ns = 0;
-    for (uint32_t i = 0, streak = 0, count = status_history_until(history, look->now_ns); i < count;
-         i++) {
+    for (uint32_t i = 0, streak = 0, count = status_history_until(history, snapshot->now_ns);
+         i < count; i++) {
         const struct system_status *sample = &history->samples[i];
-        bool was_calm = !last_ns || sample->now_ns > last_ns + QUIET_NS;
+        bool was_idle = !last_ns || sample->now_ns > last_ns + QUIET_NS;
         streak = sample->values[STATUS_CAPACITY] >= BUSY_PERCENT ? streak + 1 : 0;
-        bool starts = was_calm && streak >= BUSY_SAMPLES && look_part_id(look, sample->busiest);
-        if (starts || (!was_calm && sample->values[STATUS_CAPACITY] >= CALM_PERCENT))
+        bool starts = was_idle && streak >= BUSY_SAMPLES && look_part_id(snapshot, sample->busiest);
+        if (starts || (!was_idle && sample->values[STATUS_CAPACITY] >= RECOVERED_PERCENT))
             last_ns = sample->now_ns;
         if (starts)
             event_list_insert(
@@ -159,7 +164,7 @@ static void add_busy_periods(struct frame_context *frame, unsigned side, struct 
                 (struct live_event){
                     sample[1 - BUSY_SAMPLES].now_ns,
                     frame_context_print(frame, "%s%s", side_prefix(frame, side),
-                                        status_component_name(look, sample->busiest)),
+                                        status_component_name(snapshot, sample->busiest)),
                     frame_context_print(frame, tr(language, "%s above 80%%", "%s 사용률 80%% 초과"),
                                         resource_name(sample->resource, language)),
                     "", STYLE_WARN});
@@ -167,20 +172,20 @@ static void add_busy_periods(struct frame_context *frame, unsigned side, struct 
 }
 
 /* Commands and faults are never folded, and they end a run of repeats. */
-static bool is_routine(const struct news *news)
+static bool is_routine(const struct news *record)
 {
-    return !news->did[0] && !(trace_roles(news->what) & TRACE_IS_FAULT);
+    return !record->did[0] && !(trace_roles(record->what) & TRACE_IS_FAULT);
 }
 
 /* Counts the earlier repeats of an event, and marks them in `folded`. */
 static int fold_repeats(const struct frame_context *frame, uint32_t index, bool folded[NEWS_KEPT])
 {
-    const struct news *all = frame->model->news, *news = &all[index];
+    const struct news *records = frame->model->news, *record = &records[index];
     int count = 0;
-    for (uint32_t i = index; is_routine(news) && i-- > 0 && is_routine(&all[i]);) {
-        if (all[i].what != news->what || all[i].variant != news->variant ||
-            strcmp(all[i].who, news->who) != 0 || strcmp(all[i].whom, news->whom) != 0 ||
-            duplicate_of(frame, i, 1))
+    for (uint32_t i = index; is_routine(record) && i-- > 0 && is_routine(&records[i]);) {
+        if (records[i].what != record->what || records[i].variant != record->variant ||
+            strcmp(records[i].who, record->who) != 0 ||
+            strcmp(records[i].whom, record->whom) != 0 || duplicate_of(frame, i, 1))
             continue;
         folded[i] = true;
         count++;
@@ -195,17 +200,19 @@ static int list_events(struct frame_context *frame, struct live_event *events, i
     struct event_list list = {events, 0, max};
     bool folded[NEWS_KEPT] = {0};
     for (uint32_t i = model->news_count; i-- > 0 && list.count < max;) {
-        const struct news *news = &model->news[i];
-        bool is_startup = news->time_ns < STARTUP_NS && is_routine(news) &&
-                          news->what != TRACE_REFUSED_START && event_style_of(news) != STYLE_BAD;
-        if (folded[i] || (brief && is_startup) || !is_visible(frame, news) ||
+        const struct news *record = &model->news[i];
+        bool is_startup = record->time_ns < STARTUP_NS && is_routine(record) &&
+                          record->what != TRACE_REFUSED_START &&
+                          event_style_of(record) != STYLE_BAD;
+        if (folded[i] || (brief && is_startup) || !is_visible(frame, record) ||
             duplicate_of(frame, i, 1))
             continue;
         struct live_event event = event_of(frame, i);
         int repeats = brief ? fold_repeats(frame, i, folded) : 0;
         if (repeats)
-            event.what = frame_context_print(
-                frame, tr(model->language, "%s (%d times)", "%s(%d회)"), event.what, repeats + 1);
+            event.description =
+                frame_context_print(frame, tr(model->language, "%s (%d times)", "%s(%d회)"),
+                                    event.description, repeats + 1);
         events[list.count++] = event;
     }
     for (unsigned side = 0; side < frame->sides; side++) {
@@ -222,8 +229,8 @@ int live_events_collect(struct frame_context *frame, struct live_event *events, 
     return list_events(frame, events, max, false);
 }
 
-int live_events(struct frame_context *frame, struct canvas *canvas, struct rect area, bool heading,
-                bool log_key)
+int live_events_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                     bool heading, bool log_key)
 {
     enum language language = frame->model->language;
     struct live_event events[LIVE_EVENTS_MAX];
@@ -245,14 +252,14 @@ int live_events(struct frame_context *frame, struct canvas *canvas, struct rect 
     for (int i = 0; i < count && row < area.row + area.rows; i++) {
         const char *text =
             frame_context_print(frame, UI_STYLED("%s") ": %s", UI_LETTER(events[i].style),
-                                events[i].who, events[i].what);
-        struct rect words = {row, area.column + indent + 2, area.row + area.rows - row,
-                             area.columns - indent - 2};
-        if (ui_paragraph_rows(words.columns, text) > words.rows)
+                                events[i].source, events[i].description);
+        struct rect text_area = {row, area.column + indent + 2, area.row + area.rows - row,
+                                 area.columns - indent - 2};
+        if (ui_paragraph_rows(text_area.columns, text) > text_area.rows)
             break;
         ui_right(canvas, row, area.column + indent, STYLE_MUTED,
                  live_time(frame, events[i].time_ns));
-        row += ui_paragraph(canvas, words, 0, STYLE_MUTED, text);
+        row += ui_paragraph(canvas, text_area, 0, STYLE_MUTED, text);
     }
     return row - area.row;
 }
@@ -263,26 +270,28 @@ int live_markers(struct frame_context *frame, uint64_t start_ns,
     const struct model *model = frame->model;
     int count = 0;
     for (uint32_t i = 0; i < model->news_count; i++) {
-        const struct news *news = &model->news[i];
-        bool is_fault = trace_roles(news->what) & TRACE_IS_FAULT;
-        bool is_building = strcmp(news->verb, "add") == 0 || news->what == TRACE_REMOVED;
-        if (is_building || !is_visible(frame, news) || news->time_ns < start_ns ||
-            news->time_ns == 0 || !(is_fault || news->did[0]) ||
-            (count && markers[count - 1].at == (int64_t)news->time_ns))
+        const struct news *record = &model->news[i];
+        bool is_fault = trace_roles(record->what) & TRACE_IS_FAULT;
+        bool is_edit = strcmp(record->verb, "add") == 0 || record->what == TRACE_REMOVED;
+        if (is_edit || !is_visible(frame, record) || record->time_ns < start_ns ||
+            record->time_ns == 0 || !(is_fault || record->did[0]) ||
+            (count && markers[count - 1].at == (int64_t)record->time_ns))
             continue;
         if (count == UI_MAX_MARKERS)
             memmove(markers, markers + 1, (size_t)--count * sizeof *markers);
         struct live_event event = event_of(frame, i);
-        const char *description = frame_context_print(frame, "%s: %s", event.who, event.what);
-        const char *label = news->did[0] ? news->did : description;
+        const char *description =
+            frame_context_print(frame, "%s: %s", event.source, event.description);
+        const char *label = record->did[0] ? record->did : description;
         /* A command names the host, which the diagram does not show if it has one process. */
-        const struct part *part = look_part(frame->looks[0], news->who);
-        bool renamed =
-            part && strcmp(status_component_name(frame->looks[0], part->id), news->who) != 0;
+        const struct part *component = look_part(frame->looks[0], record->who);
+        bool renamed = component && strcmp(status_component_name(frame->looks[0], component->id),
+                                           record->who) != 0;
         markers[count++] = (struct ui_marker){
-            (int64_t)news->time_ns,
+            (int64_t)record->time_ns,
             frame_context_print(frame, UI_MUTED("%s"), renamed ? description : label),
-            frame_context_print(frame, UI_MUTED("%s"), news->did[0] ? news->verb : event.who),
+            frame_context_print(frame, UI_MUTED("%s"),
+                                record->did[0] ? record->verb : event.source),
             is_fault ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT};
     }
     return count;

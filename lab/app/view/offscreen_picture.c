@@ -13,9 +13,9 @@ static void side_draw(struct frame_context *frame, unsigned side, struct canvas 
     frame->picture->draw(frame, side, canvas);
 }
 
-void picture_draw_stage(struct frame_context *frame, struct canvas *canvas)
+void picture_draw_frame(struct frame_context *frame, struct canvas *canvas)
 {
-    if (frame->sides == 1 || frame->picture->whole) {
+    if (frame->sides == 1 || frame->picture->draws_all_cases) {
         side_draw(frame, 0, canvas);
         return;
     }
@@ -23,19 +23,19 @@ void picture_draw_stage(struct frame_context *frame, struct canvas *canvas)
     int half = (canvas->columns - (canvas->large ? 4 : 2)) / 2;
     for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++) {
         struct rect area = {1, side ? canvas->columns - half : 0, canvas->rows - 1, half};
-        struct canvas part;
-        ui_heading(canvas, 0, area.column, half, frame->cases[side], NULL);
-        if (!ui_part_begin(&part, canvas, area))
+        struct canvas subcanvas;
+        ui_heading(canvas, 0, area.column, half, frame->case_names[side], NULL);
+        if (!ui_part_begin(&subcanvas, canvas, area))
             continue;
-        side_draw(frame, side, &part);
-        ui_part_end(&part, canvas, area);
+        side_draw(frame, side, &subcanvas);
+        ui_part_end(&subcanvas, canvas, area);
     }
 }
 
 /* --- Off-screen drawing ----------------------------------------------------------------------- */
 
 /* Boxes are centered in their rows, which may leave more than one blank row below the headings. */
-static void headings_lower(struct canvas *canvas)
+static void lower_headings(struct canvas *canvas)
 {
     int row = 0;
     while (row + 3 < canvas->rows && canvas_is_blank(canvas, row + 1, 0) &&
@@ -49,46 +49,47 @@ static void headings_lower(struct canvas *canvas)
     }
 }
 
-bool offscreen_draw(struct offscreen *sketch, struct frame_context *frame, unsigned side,
-                    const struct canvas *like, int rows, int columns)
+bool offscreen_draw(struct offscreen *offscreen, struct frame_context *frame, unsigned side,
+                    const struct canvas *reference, int rows, int columns)
 {
-    struct canvas *canvas = &sketch->canvas;
-    offscreen_release(sketch);
-    if (!ui_part_begin(canvas, like, (struct rect){0, 0, rows, columns}))
+    struct canvas *canvas = &offscreen->canvas;
+    offscreen_release(offscreen);
+    if (!ui_part_begin(canvas, reference, (struct rect){0, 0, rows, columns}))
         return false;
-    canvas->parts = &sketch->parts;
+    canvas->parts = &offscreen->elements;
     canvas->origin_row = canvas->origin_column = 0;
-    frame->bare = true;
-    frame->alone = side != OFFSCREEN_ALL_SIDES;
-    if (frame->alone)
+    frame->undecorated = true;
+    frame->full_width = side != OFFSCREEN_ALL_SIDES;
+    if (frame->full_width)
         side_draw(frame, side, canvas);
     else
-        picture_draw_stage(frame, canvas);
-    frame->bare = frame->alone = false;
-    if (side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole)
-        headings_lower(canvas);
-    sketch->bottom = rows;
-    while (sketch->bottom > 0 && canvas_is_blank(canvas, sketch->bottom - 1, 0))
-        sketch->bottom--;
-    while (sketch->top < sketch->bottom && canvas_is_blank(canvas, sketch->top, 0))
-        sketch->top++;
+        picture_draw_frame(frame, canvas);
+    frame->undecorated = frame->full_width = false;
+    if (side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->draws_all_cases)
+        lower_headings(canvas);
+    offscreen->bottom = rows;
+    while (offscreen->bottom > 0 && canvas_is_blank(canvas, offscreen->bottom - 1, 0))
+        offscreen->bottom--;
+    while (offscreen->top < offscreen->bottom && canvas_is_blank(canvas, offscreen->top, 0))
+        offscreen->top++;
     return true;
 }
 
-void offscreen_release(struct offscreen *sketch)
+void offscreen_release(struct offscreen *offscreen)
 {
-    canvas_release(&sketch->canvas);
-    sketch->parts.count = sketch->top = sketch->bottom = 0;
+    canvas_release(&offscreen->canvas);
+    offscreen->elements.count = offscreen->top = offscreen->bottom = 0;
 }
 
 int offscreen_rows(const struct frame_context *frame, unsigned side, int columns, int available)
 {
-    bool headings = side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->whole;
+    bool headings =
+        side == OFFSCREEN_ALL_SIDES && frame->sides > 1 && !frame->picture->draws_all_cases;
     return ui_min(available, frame->picture->rows ? frame->picture->rows(frame, columns)
                                                   : PICTURE_MAX_ROWS + headings);
 }
 
-static void cell_dim(struct cell *cell)
+static void dim_cell(struct cell *cell)
 {
     if (cell->style == STYLE_BAD || cell->style == STYLE_LINE || cell->style == STYLE_RAISED ||
         cell->background != STYLE_BASE)
@@ -99,23 +100,24 @@ static void cell_dim(struct cell *cell)
     cell->bold = false;
 }
 
-void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count)
+void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *highlights,
+                   int count)
 {
     for (int row = area.row; row < ui_min(area.row + area.rows, canvas->rows); row++)
         for (int column = area.column; column < ui_min(area.column + area.columns, canvas->columns);
              column++) {
             bool keep = false;
             for (int i = 0; i < count; i++)
-                keep = keep || ui_rect_contains(kept[i], row, column);
+                keep = keep || ui_rect_contains(highlights[i], row, column);
             if (!keep)
-                cell_dim(&canvas->cells[row * canvas->columns + column]);
+                dim_cell(&canvas->cells[row * canvas->columns + column]);
         }
 }
 
-void offscreen_copy(const struct offscreen *sketch, int first, int end, struct canvas *canvas,
+void offscreen_copy(const struct offscreen *offscreen, int first, int end, struct canvas *canvas,
                     struct rect area)
 {
-    struct canvas rows = sketch->canvas;
+    struct canvas rows = offscreen->canvas;
     rows.rows = ui_min(ui_min(end, rows.rows) - first, area.rows);
     if (rows.rows < 1)
         return;
@@ -124,10 +126,10 @@ void offscreen_copy(const struct offscreen *sketch, int first, int end, struct c
     canvas->scroll_most = rows.scroll_most ? rows.scroll_most : canvas->scroll_most;
 }
 
-bool offscreen_has_boxes(const struct offscreen *sketch)
+bool offscreen_has_boxes(const struct offscreen *offscreen)
 {
-    for (int i = 0; i < sketch->parts.count; i++)
-        if (sketch->parts.list[i].is_box)
+    for (int i = 0; i < offscreen->elements.count; i++)
+        if (offscreen->elements.list[i].is_box)
             return true;
     return false;
 }
@@ -200,10 +202,10 @@ int offscreen_row_draw(struct frame_context *frame, struct canvas *canvas, struc
         title =
             UI_FIT(area.columns,
                    frame_context_print(frame, "%s " UI_BAD_BOLD("%s"), title, box->state), title);
-    int end = area.column + area.columns, room = area.columns - ui_width(title) - 1;
+    int end = area.column + area.columns, available = area.columns - ui_width(title) - 1;
     int count = box_lines(frame, box, area.columns - 2, lines);
     /* If the first line does not fit beside the title, it gets its own row. */
-    int first = count && ui_width(lines[0]) > room;
+    int first = count && ui_width(lines[0]) > available;
     count = detailed ? count : ui_min(count, 1);
     if (!canvas || area.rows < 1)
         return ui_max(1, first + count);
@@ -244,39 +246,39 @@ static bool boxes_look_alike(const struct ui_box *a, const struct ui_box *b)
 
 bool picture_cases_look_alike(struct frame_context *frame)
 {
-    static struct offscreen sketches[FRAME_CONTEXT_SIDES]; /* Static because they are too large for
-                                                              the web build's stack. */
-    const struct ui_parts *left = &sketches[0].parts, *right = &sketches[1].parts;
+    static struct offscreen offscreens[FRAME_CONTEXT_SIDES]; /* Static because they are too large
+                                                              for the web build's stack. */
+    const struct ui_parts *left = &offscreens[0].elements, *right = &offscreens[1].elements;
     size_t used = frame->used;
-    bool alike = frame->sides == FRAME_CONTEXT_SIDES && !frame->picture->whole;
+    bool alike = frame->sides == FRAME_CONTEXT_SIDES && !frame->picture->draws_all_cases;
     for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
         alike =
-            alike && offscreen_draw(&sketches[side], frame, side, &(struct canvas){.large = true},
+            alike && offscreen_draw(&offscreens[side], frame, side, &(struct canvas){.large = true},
                                     PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
-    alike = alike && offscreen_has_boxes(&sketches[0]) && left->count == right->count;
+    alike = alike && offscreen_has_boxes(&offscreens[0]) && left->count == right->count;
     for (int i = 0; alike && i < left->count; i++)
         alike = boxes_look_alike(&left->list[i].box, &right->list[i].box);
     for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++)
-        offscreen_release(&sketches[side]);
+        offscreen_release(&offscreens[side]);
     frame_context_rewind(frame, used);
     return alike;
 }
 
-static int guess_draw(struct frame_context *frame, const struct canvas *like, struct canvas *canvas,
-                      struct rect area)
+static int guess_draw(struct frame_context *frame, const struct canvas *reference,
+                      struct canvas *canvas, struct rect area)
 {
-    static struct offscreen sketch;
+    static struct offscreen offscreen;
     size_t used = frame->used;
-    bool was_open = frame->open;
-    frame->open = true;
+    bool was_unanswered = frame->unanswered;
+    frame->unanswered = true;
     unsigned side = picture_cases_look_alike(frame) ? 0 : OFFSCREEN_ALL_SIDES;
-    offscreen_draw(&sketch, frame, side, like, offscreen_rows(frame, side, area.columns, area.rows),
-                   area.columns);
-    int rows = sketch.bottom - sketch.top;
+    offscreen_draw(&offscreen, frame, side, reference,
+                   offscreen_rows(frame, side, area.columns, area.rows), area.columns);
+    int rows = offscreen.bottom - offscreen.top;
     if (canvas)
-        offscreen_copy(&sketch, sketch.top, sketch.bottom, canvas, area);
-    offscreen_release(&sketch);
-    frame->open = was_open;
+        offscreen_copy(&offscreen, offscreen.top, offscreen.bottom, canvas, area);
+    offscreen_release(&offscreen);
+    frame->unanswered = was_unanswered;
     frame_context_rewind(frame, used);
     return rows;
 }

@@ -15,26 +15,27 @@
 struct offscreen {
     struct canvas canvas;
     /* Each element's group is its side. Set `edit` before calling offscreen_draw. */
-    struct ui_parts parts;
+    struct ui_parts elements;
     int top, bottom; /* The first row that is not blank, and the row after the last one. */
 };
 
 /* Draws one side, or all sides with their headings, into `rows` by `columns` cells with the
  * display settings of `reference`. `offscreen` must be zeroed or previously drawn. Returns false
  * if allocation fails. */
-bool offscreen_draw(struct offscreen *sketch, struct frame_context *frame, unsigned side,
-                    const struct canvas *like, int rows, int columns);
-void offscreen_release(struct offscreen *sketch);
+bool offscreen_draw(struct offscreen *offscreen, struct frame_context *frame, unsigned side,
+                    const struct canvas *reference, int rows, int columns);
+void offscreen_release(struct offscreen *offscreen);
 /* Returns the number of rows that a picture gets if `available` rows are free. */
 int offscreen_rows(const struct frame_context *frame, unsigned side, int columns, int available);
 
 /* Turns the cells of `area` grey, except red ones and those in one of the `highlights`. */
-void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count);
+void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *highlights,
+                   int count);
 /* Copies the rows from `first` up to `end` to the top of `area`, as many as fit. */
-void offscreen_copy(const struct offscreen *sketch, int first, int end, struct canvas *canvas,
+void offscreen_copy(const struct offscreen *offscreen, int first, int end, struct canvas *canvas,
                     struct rect area);
 
-bool offscreen_has_boxes(const struct offscreen *sketch);
+bool offscreen_has_boxes(const struct offscreen *offscreen);
 /* Whether one of the box's amounts is red or amber, or is compared with one that was. */
 bool offscreen_box_has_alarm(const struct frame_context *frame, const struct ui_box *box);
 bool offscreen_meter_has_alarm(const struct ui_meter *meter);

@@ -22,11 +22,11 @@ struct rect page_center_body(struct rect body)
 
 static bool shows_key(const struct page_header *header, int index)
 {
-    return !header->steps && header->tabs[index].key && index != header->current &&
+    return !header->has_steps && header->tabs[index].key && index != header->current &&
            ui_width(header->tabs[index].key) == 1;
 }
 
-static bool are_steps_crowded(const struct canvas *canvas, const struct page_header *header)
+static bool steps_overflow(const struct canvas *canvas, const struct page_header *header)
 {
     int needed = ui_width(header->title) + ui_width(header->note) + 4;
     for (int i = 0; i < header->tab_count; i++)
@@ -38,19 +38,19 @@ static bool are_steps_crowded(const struct canvas *canvas, const struct page_hea
  */
 static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_header *header)
 {
-    const char *gap = !header->steps                      ? "   "
-                      : canvas->large                     ? "  ›  "
-                      : are_steps_crowded(canvas, header) ? "›"
-                                                          : " › ";
+    const char *gap = !header->has_steps               ? "   "
+                      : canvas->large                  ? "  ›  "
+                      : steps_overflow(canvas, header) ? "›"
+                                                       : " › ";
     int start = end + ui_width(gap);
     for (int i = 0; i < header->tab_count; i++)
         start -= ui_width(header->tabs[i].label) + 2 * shows_key(header, i) + ui_width(gap);
     int column = start = ui_max(0, start);
     for (int i = 0; i < header->tab_count; i++) {
         const struct page_tab *tab = &header->tabs[i];
-        enum style style = i == header->current                   ? STYLE_YOU | STYLE_BOLD
-                           : header->steps && i > header->current ? STYLE_MUTED
-                                                                  : STYLE_TEXT;
+        enum style style = i == header->current                       ? STYLE_YOU | STYLE_BOLD
+                           : header->has_steps && i > header->current ? STYLE_MUTED
+                                                                      : STYLE_TEXT;
         int first = column;
         if (shows_key(header, i))
             column = ui_text(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, tab->key) + 1;
@@ -71,7 +71,7 @@ static int draw_tabs(struct canvas *canvas, int row, int end, const struct page_
 struct rect page_header(struct canvas *canvas, const struct page_header *header)
 {
     struct rect body = page_body(canvas);
-    int tab_row = canvas->phone, row = canvas->phone && !header->steps;
+    int tab_row = canvas->phone, row = canvas->phone && !header->has_steps;
     int end = body.column + body.columns;
     ui_rule(canvas, tab_row + 1, body.column, body.columns);
     int tabs = header->tab_count ? draw_tabs(canvas, tab_row, end, header) : end;
@@ -99,7 +99,8 @@ struct rect page_header(struct canvas *canvas, const struct page_header *header)
     return body;
 }
 
-void page_window(struct canvas *canvas, struct rect area, const struct canvas *content, int first)
+void page_draw_window(struct canvas *canvas, struct rect area, const struct canvas *content,
+                      int first)
 {
     struct canvas window = *content;
     window.cells += (ptrdiff_t)first * content->columns;

@@ -31,13 +31,14 @@ struct page_header {
     const char *right; /* In place of tabs. */
     const struct page_tab *tabs;
     int tab_count, current;
-    bool steps; /* The tabs are steps in order, and get their own row on a phone. */
+    bool has_steps; /* The tabs are steps in order, and get their own row on a phone. */
 };
 /* Draws the header, and returns page_body. */
 struct rect page_header(struct canvas *canvas, const struct page_header *header);
 
 /* Shows content that is taller than the area, from its row `first` on. */
-void page_window(struct canvas *canvas, struct rect area, const struct canvas *content, int first);
+void page_draw_window(struct canvas *canvas, struct rect area, const struct canvas *content,
+                      int first);
 /* Draws a phone's scroll button at the end of a row of buttons, and shortens that row. */
 void page_scroll_button(struct canvas *canvas, struct rect *buttons, const char *key, bool at_end);
 

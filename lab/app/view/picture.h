@@ -9,13 +9,13 @@
 #include "lab/tui/canvas/canvas.h"
 
 /* The large running number that is compared with the learner's guesses. */
-struct tally {
+struct running_count {
     bool known;
     int64_t number; /* In the question's unit. */
     /* The label of the number, with its unit, such as "orders at risk". If it is empty, the
      * question's `label=` or its unit is shown. If the number is not known, this gives the
      * reason. */
-    const char *words;
+    const char *label;
     /* The style of the number and the bar. 0 selects the style of healthy traffic. */
     enum style style;
     /* The number temporarily counts something else, so this struct's label overrides the
@@ -23,9 +23,9 @@ struct tally {
     bool provisional;
 };
 
-static inline struct tally tally_none(const char *why)
+static inline struct running_count running_count_unknown(const char *reason)
 {
-    return (struct tally){.words = why};
+    return (struct running_count){.label = reason};
 }
 
 struct picture {
@@ -33,13 +33,14 @@ struct picture {
     void (*draw)(struct frame_context *frame, unsigned side, struct canvas *canvas);
     /* Computes the running number. If this is NULL or returns false, the metric that answers the
      * question is used. */
-    bool (*count)(struct frame_context *frame, unsigned side, struct tally *tally);
+    bool (*count)(struct frame_context *frame, unsigned side, struct running_count *running_count);
     const char *unit; /* The unit of the "lost" count, if it differs from the question's unit. */
-    bool whole;       /* The picture draws both cases itself. */
+    bool draws_all_cases; /* The picture draws both cases itself. */
     /* The picture and the events beside it refer to data stores by their host names. */
-    bool machines;
-    unsigned records;   /* The data that must be recorded for this picture, such as RECORDS_WIRE. */
-    bool has_time_axis; /* The Explore step draws no timeline below this picture. */
+    bool uses_host_names;
+    unsigned required_records; /* The data that must be recorded for this picture, such as
+                                  RECORDS_WIRE. */
+    bool has_time_axis;        /* The Explore step draws no timeline below this picture. */
     /* Returns how many items the learner can select in Explore (frame->selected). May be NULL. */
     unsigned (*count_items)(const struct frame_context *frame);
     /* Returns the number of rows needed by a picture that cannot omit detail. May be NULL. */
@@ -47,6 +48,6 @@ struct picture {
 };
 
 /* Draws frame->picture on the whole canvas. Two cases get a half and a heading each. */
-void picture_draw_stage(struct frame_context *frame, struct canvas *canvas);
+void picture_draw_frame(struct frame_context *frame, struct canvas *canvas);
 
 #endif

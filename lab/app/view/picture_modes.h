@@ -28,7 +28,7 @@ bool picture_cases_look_alike(struct frame_context *frame);
 
 struct picture_callout {
     const char *variant; /* The case's name in the world file.  NULL or "" names no case. */
-    const char *part;    /* A component, or a part of this view in views.def. */
+    const char *target;  /* A component, or a part of this view in views.def. */
     const char *text;    /* It may have the styles of lesson prose. */
 };
 

@@ -13,10 +13,10 @@ static const char *prompt_first_visible(const struct canvas *canvas, int column,
 {
     char before[FIELD_BYTES];
     const char *text = field->text, *at = before;
-    int room = canvas->columns - column - 1;
+    int available = canvas->columns - column - 1;
     memcpy(before, field->text, field->cursor);
     before[field->cursor] = 0;
-    while (*at && canvas_width(at) > room) {
+    while (*at && canvas_width(at) > available) {
         do {
             at++;
             text++;
@@ -36,7 +36,8 @@ static void draw_field(struct canvas *canvas, int row, int column, const struct 
 }
 
 /* Highlights the word that an error refers to, unless the line has scrolled. */
-static void draw_wrong_word(const struct model *model, struct canvas *canvas, int row, int column)
+static void highlight_error_word(const struct model *model, struct canvas *canvas, int row,
+                                 int column)
 {
     const struct field *field = &model->field;
     int cursor;
@@ -45,7 +46,7 @@ static void draw_wrong_word(const struct model *model, struct canvas *canvas, in
         prompt_first_visible(canvas, column, field, &cursor) != field->text)
         return;
     const char *at = field->text;
-    for (uint32_t left = model->wrong - 1; *at && left; left--) {
+    for (uint32_t remaining = model->wrong - 1; *at && remaining; remaining--) {
         do {
             at++;
         } while (((unsigned char)*at & 0xc0) == 0x80);
@@ -67,5 +68,5 @@ void chrome_prompt(const struct model *model, struct canvas *canvas, int row, in
                               session_host(model->session));
     column = canvas_write(canvas, row, column, 0, STYLE_YOU | STYLE_BOLD, label ? ">" : ":") + 1;
     draw_field(canvas, row, column, &model->field);
-    draw_wrong_word(model, canvas, row, column);
+    highlight_error_word(model, canvas, row, column);
 }

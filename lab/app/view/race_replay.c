@@ -35,34 +35,34 @@ void collision_view_open(struct collision_view *view, struct session *session, u
     view->loaded = false;
     for (uint32_t i = 0, found = 1; found != 0 && view->count < ANOMALY_PAIRS_MAX; i++) {
         found = 0;
-        for (uint32_t k = 0; k < 2 * ANOMALY_KINDS * variants; k++) {
-            const uint32_t variant = k % variants, kind = k / variants % ANOMALY_KINDS;
-            const bool is_first_pass = k < ANOMALY_KINDS * variants;
+        for (uint32_t k = 0; k < 2 * ANOMALY_KIND_COUNT * variants; k++) {
+            const uint32_t variant = k % variants, kind = k / variants % ANOMALY_KIND_COUNT;
+            const bool is_first_pass = k < ANOMALY_KIND_COUNT * variants;
             if ((mask >> variant & 1) && (first_kinds >> kind & 1) == is_first_pass &&
                 view->count < ANOMALY_PAIRS_MAX &&
                 race_replay_list(session_variant(session, variant)->world, 0, kind, pairs) > i) {
-                view->pairs[view->count++] = (struct collision_pair){variant, pairs[i]};
+                view->pairs[view->count++] = (struct race_view_pair){variant, pairs[i]};
                 found++;
             }
         }
     }
 }
 
-void collision_view_step(struct collision_view *view, int by)
+void collision_view_step(struct collision_view *view, int direction)
 {
     view->loaded &= view->count < 2;
     if (view->count != 0)
-        view->index = (view->index + (by < 0 ? view->count - 1 : 1)) % view->count;
+        view->index = (view->index + (direction < 0 ? view->count - 1 : 1)) % view->count;
 }
 
-static void rewrite_rows_as_commands(struct race_replay *collision, const struct model *model,
-                                     collision_label *label)
+static void rewrite_rows_as_commands(struct race_replay *replay, const struct model *model,
+                                     race_label_callback *label)
 {
-    struct race_replay_row *end = collision->rows + collision->row_count;
+    struct race_replay_row *end = replay->rows + replay->row_count;
     bool has_column = false;
-    for (const struct race_replay_row *row = collision->rows; row < end; row++)
+    for (const struct race_replay_row *row = replay->rows; row < end; row++)
         has_column |= code_column_name(model, label, &row->command) != NULL;
-    for (struct race_replay_row *row = collision->rows; has_column && row < end; row++) {
+    for (struct race_replay_row *row = replay->rows; has_column && row < end; row++) {
         size_t prefix = (size_t)row->step.variable_at + row->step.variable_bytes;
         if (!row->code[0])
             continue;
@@ -73,21 +73,21 @@ static void rewrite_rows_as_commands(struct race_replay *collision, const struct
 }
 
 const struct race_replay *collision_view_read(struct collision_view *view,
-                                              const struct model *model, collision_label *label)
+                                              const struct model *model, race_label_callback *label)
 {
-    const struct collision_pair *pair = &view->pairs[view->index];
+    const struct race_view_pair *pair = &view->pairs[view->index];
     const struct world *world = session_variant(model->session, pair->variant)->world;
     const char *name = label && pair->anomaly.table && pair->anomaly.kind == ANOMALY_LOST_UPDATE
                            ? label(model, component_at(world, pair->anomaly.table)->name)
                            : NULL;
     if (view->loaded && view->language == model->language)
-        return &view->collision;
-    if (!race_replay_read(model->session, pair->variant, &pair->anomaly, name, &view->collision))
-        view->collision = (struct race_replay){0};
-    rewrite_rows_as_commands(&view->collision, model, label);
+        return &view->replay;
+    if (!race_replay_read(model->session, pair->variant, &pair->anomaly, name, &view->replay))
+        view->replay = (struct race_replay){0};
+    rewrite_rows_as_commands(&view->replay, model, label);
     view->loaded = true;
     view->language = model->language;
-    return &view->collision;
+    return &view->replay;
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
@@ -110,51 +110,52 @@ struct layout {
 
 /* Ranks a row so that the least important rows can be omitted first. Rows after the anomaly rank
  * lowest, because they cannot have caused it. */
-static int replay_row_importance(const struct race_replay *collision,
+static int replay_row_importance(const struct race_replay *replay,
                                  const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
-    bool matters = false;
-    for (const struct race_replay_row *later = row; later < collision->rows + collision->row_count;
+    bool precedes_anomaly = false;
+    for (const struct race_replay_row *later = row; later < replay->rows + replay->row_count;
          later++)
-        matters |= later->wrong;
-    if (row->wrong || !matters)
-        return row->wrong ? 6 : 0;
+        precedes_anomaly |= later->is_anomaly;
+    if (row->is_anomaly || !precedes_anomaly)
+        return row->is_anomaly ? 6 : 0;
     if (step_class_of(type) == STEP_CLASS_QUEUE)
         return 4;
     if (row->side == RACE_REPLAY_BETWEEN || row->tone == NOTE_FAILURE ||
-        (collision->kind == ANOMALY_DEADLOCK && row->tone == NOTE_WAITS))
+        (replay->kind == ANOMALY_DEADLOCK && row->tone == NOTE_WAITING))
         return 5;
     if (row->arrow != ARROW_ABSENT)
-        return collision->kind == ANOMALY_DEADLOCK && row->arrow == ARROW_WRITE ? 3 : 4;
-    if (collision->kind == ANOMALY_LOST_UPDATE && row->side == RACE_REPLAY_B && type == STEP_UPDATE)
+        return replay->kind == ANOMALY_DEADLOCK && row->arrow == ARROW_WRITE ? 3 : 4;
+    if (replay->kind == ANOMALY_LOST_UPDATE && row->side == RACE_REPLAY_B && type == STEP_UPDATE)
         return 3;
     if (step_class_of(type) == STEP_CLASS_LOCK || type == STEP_ABSENT)
         /* The lock passes to the waiting request. */
-        return 2 + (type == STEP_UNLOCK && row->bars[!row->side] == BAR_WAITS);
+        return 2 + (type == STEP_UNLOCK && row->bars[!row->side] == BAR_WAITING);
     return 1 + (row->tone != NOTE_PLAIN);
 }
 
-const char *collision_code_fit(struct race_replay_row *row, int columns)
+const char *race_view_fit_code(struct race_replay_row *row, int columns)
 {
     char *variable = row->code + row->step.variable_at, *space;
     const char *step = variable + row->step.variable_bytes;
     if (ui_width(row->code) > columns)
         memmove(variable, step, strlen(step) + 1);
-    for (unsigned left = row->step.option_count;
-         left != 0 && ui_width(row->code) > columns && (space = strrchr(row->code, ' ')); left--)
+    for (unsigned remaining = row->step.option_count;
+         remaining != 0 && ui_width(row->code) > columns && (space = strrchr(row->code, ' '));
+         remaining--)
         *space = 0;
     return row->code;
 }
 
-static void row_text_add(struct text *text, const struct layout *layout,
-                         const struct race_replay_row *row)
+static void append_row_text(struct text *text, const struct layout *layout,
+                            const struct race_replay_row *row)
 {
     static const enum style tones[] = {STYLE_MUTED, STYLE_STRONG, STYLE_WARN, STYLE_GOOD,
                                        STYLE_BAD | STYLE_BOLD};
     const int columns = layout->text_columns[row->side] - 2 * layout->stacked;
     struct race_replay_row copy = *row;
-    const char *code = collision_code_fit(&copy, columns), *note = row->note;
+    const char *code = race_view_fit_code(&copy, columns), *note = row->note;
     const bool fits = ui_width(code) + 2 + ui_width(note) <= columns;
     /* The arrow already shows the value that was read, so the note does not need another line. */
     if (!fits && !layout->stacked && row->arrow_replaces_note && row->tone == NOTE_VALUE)
@@ -171,78 +172,78 @@ static void row_text_add(struct text *text, const struct layout *layout,
 }
 
 /* Simultaneous steps of A and B share a line. With `join`, so do consecutive plain steps. */
-static void line_append(struct layout *layout, const struct race_replay_row *row, bool joins)
+static void line_append(struct layout *layout, const struct race_replay_row *row, bool join)
 {
     char text[TEXT_BYTES];
-    row_text_add(&TEXT(text), layout, row);
+    append_row_text(&TEXT(text), layout, row);
     struct line *line = &layout->lines[ui_max(0, layout->count - 1)];
     const struct race_replay_row *last = layout->count ? line->row : NULL;
     const int columns = layout->text_columns[row->side];
-    char *own = line->texts[row->side];
-    const bool shares = last && !layout->stacked && last->side != RACE_REPLAY_BETWEEN &&
-                        row->side != RACE_REPLAY_BETWEEN && last->arrow == ARROW_ABSENT;
-    joins = joins && shares && last->side == row->side && !last->note[0] && row->code[0] &&
-            (row->arrow == ARROW_ABSENT || row->time_ns == last->time_ns) &&
-            ui_width(own) + 2 + ui_width(text) <= columns && !strchr(text, '\n');
-    if (!joins && !(shares && !own[0] && last->time_ns == row->time_ns)) {
+    char *side_text = line->texts[row->side];
+    const bool can_share = last && !layout->stacked && last->side != RACE_REPLAY_BETWEEN &&
+                           row->side != RACE_REPLAY_BETWEEN && last->arrow == ARROW_ABSENT;
+    join = join && can_share && last->side == row->side && !last->note[0] && row->code[0] &&
+           (row->arrow == ARROW_ABSENT || row->time_ns == last->time_ns) &&
+           ui_width(side_text) + 2 + ui_width(text) <= columns && !strchr(text, '\n');
+    if (!join && !(can_share && !side_text[0] && last->time_ns == row->time_ns)) {
         line = &layout->lines[layout->count++];
         *line = (struct line){.bars = {row->bars[0], row->bars[1]}};
-        own = line->texts[row->side];
-    } else if (!joins) {
+        side_text = line->texts[row->side];
+    } else if (!join) {
         line->bars[row->side] = row->bars[row->side];
     }
     line->row = row;
-    snprintf(own + strlen(own), TEXT_BYTES - strlen(own), "%s%.400s", joins ? ", " : "", text);
+    snprintf(side_text + strlen(side_text), TEXT_BYTES - strlen(side_text), "%s%.400s",
+             join ? ", " : "", text);
     layout->height -= line->height;
-    line->height = ui_max(line->height, ui_paragraph_rows(columns, own));
+    line->height = ui_max(line->height, ui_paragraph_rows(columns, side_text));
     layout->height += line->height;
 }
 
-static void lay_out(struct layout *layout, const struct race_replay *collision, int columns,
-                    int rows)
+static void lay_out(struct layout *layout, const struct race_replay *replay, int columns, int rows)
 {
     bool omitted[RACE_REPLAY_ROWS_MAX] = {0};
-    int middle = ui_width(collision->shared_title) + 2;
-    for (uint32_t i = 0; i < collision->row_count; i++)
-        middle = ui_max(middle, ui_width(collision->rows[i].shared) + 6);
+    int middle = ui_width(replay->shared_title) + 2;
+    for (uint32_t i = 0; i < replay->row_count; i++)
+        middle = ui_max(middle, ui_width(replay->rows[i].shared) + 6);
     layout->stacked = columns < STACKED_COLUMNS;
     layout->indent = columns < 100 ? 3 : 4;
     layout->middle_columns = ui_min(ui_max(middle, columns / 7), columns / 4);
     layout->box_columns = (columns - TIME_COLUMNS - layout->middle_columns) /
-                          (collision->sides[RACE_REPLAY_B].title[0] ? 2 : 1);
+                          (replay->sides[RACE_REPLAY_B].title[0] ? 2 : 1);
     layout->box_columns = ui_min(layout->box_columns, 56);
     layout->text_columns[RACE_REPLAY_A] = layout->text_columns[RACE_REPLAY_B] =
         layout->stacked ? columns - TIME_COLUMNS - 3 : layout->box_columns - layout->indent - 1;
     layout->text_columns[RACE_REPLAY_BETWEEN] = columns - TIME_COLUMNS - (layout->stacked ? 3 : 10);
-    for (int pass = 0; pass <= (int)collision->row_count + 1; pass++) {
-        const struct race_replay_row *minor = NULL;
+    for (int pass = 0; pass <= (int)replay->row_count + 1; pass++) {
+        const struct race_replay_row *least_important = NULL;
         layout->count = 0;
         layout->omitted = ui_max(0, pass - 1);
         layout->height = layout->stacked ? 4 : 2;
-        for (uint32_t i = 0; i < collision->row_count; i++) {
+        for (uint32_t i = 0; i < replay->row_count; i++) {
             if (omitted[i])
                 continue;
-            line_append(layout, &collision->rows[i], pass > 0);
-            if (!minor || replay_row_importance(collision, &collision->rows[i]) <=
-                              replay_row_importance(collision, minor))
-                minor = &collision->rows[i];
+            line_append(layout, &replay->rows[i], pass > 0);
+            if (!least_important || replay_row_importance(replay, &replay->rows[i]) <=
+                                        replay_row_importance(replay, least_important))
+                least_important = &replay->rows[i];
         }
-        if (layout->height <= rows || !minor)
+        if (layout->height <= rows || !least_important)
             return;
-        omitted[minor - collision->rows] = pass > 0;
+        omitted[least_important - replay->rows] = pass > 0;
     }
 }
 
-int collision_rows(const struct race_replay *collision, int columns, int max_rows)
+int race_view_rows(const struct race_replay *replay, int columns, int max_rows)
 {
     struct layout layout;
-    lay_out(&layout, collision, columns, max_rows);
+    lay_out(&layout, replay, columns, max_rows);
     return layout.height;
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-void collision_arrow_draw(struct canvas *canvas, struct rect area,
+void race_view_draw_arrow(struct canvas *canvas, struct rect area,
                           const struct race_replay_row *row, bool red)
 {
     const enum style style = red ? STYLE_BAD : STYLE_LINE;
@@ -257,40 +258,40 @@ void collision_arrow_draw(struct canvas *canvas, struct rect area,
                      red ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT, row->shared);
 }
 
-const char *collision_own_fault(const struct race_replay *collision,
-                                const struct race_replay_row *row, int side)
+const char *race_view_own_fault(const struct race_replay *replay, const struct race_replay_row *row,
+                                int side)
 {
-    const char *process = collision->sides[side].process;
-    const bool own = row->fault.process[0] && collision->sides[1].title[0] &&
-                     strcmp(process, collision->sides[!side].process) != 0 &&
-                     strcmp(process, row->fault.process) == 0;
-    return own ? row->fault.words : NULL;
+    const char *process = replay->sides[side].process;
+    const bool is_own = row->fault.process[0] && replay->sides[1].title[0] &&
+                        strcmp(process, replay->sides[!side].process) != 0 &&
+                        strcmp(process, row->fault.process) == 0;
+    return is_own ? row->fault.description : NULL;
 }
 
 static void line_draw(struct canvas *canvas, struct rect area, const struct layout *layout,
-                      const struct race_replay *collision, const struct line *line)
+                      const struct race_replay *replay, const struct line *line)
 {
     static const char *const bars[] = {"", UI_LINE("│"), UI_FLOW("┃"), UI_WARN("┊")};
     const struct rect middle = {area.row, area.column + layout->box_columns, 1,
                                 layout->middle_columns};
-    const int lefts[] = {area.column, middle.column + middle.columns};
+    const int left_columns[] = {area.column, middle.column + middle.columns};
     const char *between = line->texts[RACE_REPLAY_BETWEEN];
     for (int i = 0; !layout->stacked && i < line->height; i++)
         if (i > 0 || line->row->arrow == ARROW_ABSENT)
             ui_text(canvas, area.row + i, middle.column + middle.columns / 2, 0, STYLE_LINE, "┊");
     if (!layout->stacked && line->row->arrow != ARROW_ABSENT)
-        collision_arrow_draw(canvas, middle, line->row, line->row->wrong);
+        race_view_draw_arrow(canvas, middle, line->row, line->row->is_anomaly);
     for (int side = 0; side <= RACE_REPLAY_BETWEEN; side++) {
-        int column = layout->stacked ? area.column + 3 : lefts[side % 2] + layout->indent;
+        int column = layout->stacked ? area.column + 3 : left_columns[side % 2] + layout->indent;
         for (int i = 0; side != RACE_REPLAY_BETWEEN && i < line->height; i++)
             ui_text(canvas, area.row + i, layout->stacked ? area.column + side : column - 2, 0,
                     STYLE_TEXT,
-                    line->bars[side] == BAR_RUNS && layout->indent < 4 && !layout->stacked
+                    line->bars[side] == BAR_RUNNING && layout->indent < 4 && !layout->stacked
                         ? ""
                         : bars[line->bars[side]]);
         const char *fault = side == RACE_REPLAY_BETWEEN || layout->stacked
                                 ? NULL
-                                : collision_own_fault(collision, line->row, side);
+                                : race_view_own_fault(replay, line->row, side);
         if (fault && ui_width(fault) <= layout->text_columns[side]) {
             ui_text(canvas, area.row, column, 0, STYLE_WARN | STYLE_BOLD, fault);
             between = "";
@@ -298,7 +299,7 @@ static void line_draw(struct canvas *canvas, struct rect area, const struct layo
         if (side == RACE_REPLAY_BETWEEN && !*between)
             break;
         if (side == RACE_REPLAY_BETWEEN && !layout->stacked) {
-            const int end = lefts[1] + (line->bars[1] ? layout->indent - 2 : 0);
+            const int end = left_columns[1] + (line->bars[1] ? layout->indent - 2 : 0);
             ui_repeat(canvas, area.row, column, end - column, STYLE_LINE, "─");
             const int width = ui_min(ui_width(between), layout->text_columns[side]);
             column = ui_max(column,
@@ -312,8 +313,8 @@ static void line_draw(struct canvas *canvas, struct rect area, const struct layo
 }
 
 /* Draws the titles and the legend, and returns the first row for the steps. */
-static int frames_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                       const struct layout *layout, const struct race_replay *collision)
+static int draw_frames(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       const struct layout *layout, const struct race_replay *replay)
 {
     const enum language language = frame->model->language;
     unsigned bars = 0;
@@ -326,28 +327,27 @@ static int frames_draw(struct frame_context *frame, struct canvas *canvas, struc
                 ? tr(language, UI_FLOW("┃") " holds lock", UI_FLOW("┃") " 락 보유")
                 : "",
             (bars >> BAR_HOLDS_LOCK) == 3 ? "  " : "",
-            bars >> BAR_WAITS ? tr(language, UI_WARN("┊") " waits", UI_WARN("┊") " 대기") : ""),
+            bars >> BAR_WAITING ? tr(language, UI_WARN("┊") " waits", UI_WARN("┊") " 대기") : ""),
         layout->omitted
             ? frame_context_print(
                   frame,
                   tr(language, layout->stacked ? "%d omitted" : "steps omitted: %d", "%d단계 생략"),
                   layout->omitted)
             : ""};
-    for (int side = 0; side < 2 && collision->sides[side].title[0]; side++) {
-        const char *process = collision->sides[side].process;
-        const char *legend = legends[collision->sides[1].title[0] ? side : layout->omitted != 0];
+    for (int side = 0; side < 2 && replay->sides[side].title[0]; side++) {
+        const char *process = replay->sides[side].process;
+        const char *legend = legends[replay->sides[1].title[0] ? side : layout->omitted != 0];
         const char *tag = frame_context_print(
             frame, tr(language, layout->indent > 3 ? "on %s" : "%s", "%s"), process);
-        const char *name = collision->sides[side].title;
-        if (!layout->stacked && strcmp(process, collision->sides[!side].process) != 0 &&
+        const char *name = replay->sides[side].title;
+        if (!layout->stacked && strcmp(process, replay->sides[!side].process) != 0 &&
             ui_width(name) + ui_width(tag) + 9 > layout->box_columns)
             /* The process name takes priority over the request's title. */
             name = frame_context_print(frame, "%c", 'A' + side);
         if (layout->stacked)
-            ui_text_ellipsis(canvas, area.row + side, area.column, area.column + area.columns,
-                             STYLE_STRONG,
-                             frame_context_print(frame, "%s  " UI_MUTED("%s"),
-                                                 collision->sides[side].title, tag));
+            ui_text_ellipsis(
+                canvas, area.row + side, area.column, area.column + area.columns, STYLE_STRONG,
+                frame_context_print(frame, "%s  " UI_MUTED("%s"), replay->sides[side].title, tag));
         else
             ui_frame(canvas,
                      (struct rect){area.row,
@@ -356,7 +356,7 @@ static int frames_draw(struct frame_context *frame, struct canvas *canvas, struc
                                    layout->height, layout->box_columns},
                      0, &(struct ui_frame){name, tag, *legend ? legend : NULL, STYLE_LINE});
     }
-    const char *title = collision->shared_title;
+    const char *title = replay->shared_title;
     if (layout->stacked) {
         ui_text_ellipsis(canvas, area.row + 2, area.column + TIME_COLUMNS,
                          area.column + area.columns, STYLE_MUTED,
@@ -373,16 +373,16 @@ static int frames_draw(struct frame_context *frame, struct canvas *canvas, struc
     return area.row + 1;
 }
 
-void collision_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                    const struct race_replay *collision)
+void race_view_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                    const struct race_replay *replay)
 {
     struct layout layout;
-    lay_out(&layout, collision, area.columns, area.rows);
+    lay_out(&layout, replay, area.columns, area.rows);
     if (layout.count == 0)
         return;
     const bool in_seconds = layout.lines[layout.count - 1].row->time_ns >= SECOND_NS;
     const int time_end = area.column + TIME_COLUMNS - 1;
-    struct rect rest = {frames_draw(frame, canvas, area, &layout, collision), time_end + 1, 0,
+    struct rect rest = {draw_frames(frame, canvas, area, &layout, replay), time_end + 1, 0,
                         area.columns - TIME_COLUMNS};
     char time[24] = "", previous[24];
     ui_right(canvas, rest.row - 1, time_end, STYLE_MUTED,
@@ -391,14 +391,14 @@ void collision_draw(struct frame_context *frame, struct canvas *canvas, struct r
         memcpy(previous, time, sizeof time);
         /* Times in seconds use the run's clock, but times in milliseconds are relative to the
          * first step. */
-        const uint64_t time_ns = line->row->time_ns + (in_seconds ? collision->start_ns : 0);
+        const uint64_t time_ns = line->row->time_ns + (in_seconds ? replay->start_ns : 0);
         text_add_fixed(&TEXT(time), (int64_t)(time_ns / (in_seconds ? MS_NS : MS_NS / 10)),
                        in_seconds ? 3 : 1);
         time[TIME_COLUMNS - 1] = 0;
-        if (line->row->wrong || strcmp(time, previous) != 0)
+        if (line->row->is_anomaly || strcmp(time, previous) != 0)
             ui_right(canvas, rest.row, time_end,
-                     line->row->wrong ? STYLE_BAD | STYLE_BOLD : STYLE_MUTED, time);
-        line_draw(canvas, rest, &layout, collision, line);
+                     line->row->is_anomaly ? STYLE_BAD | STYLE_BOLD : STYLE_MUTED, time);
+        line_draw(canvas, rest, &layout, replay, line);
         rest.row += line->height;
     }
 }

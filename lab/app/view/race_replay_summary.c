@@ -34,7 +34,7 @@ struct summary_step {
 
 struct summary_layout {
     struct frame_context *frame;
-    const struct race_replay *collision;
+    const struct race_replay *replay;
     bool stacked, greyed, all_found;
     int padding, indent, box_columns, middle_columns, text_columns, rows, count;
     struct summary_step steps[RACE_REPLAY_ROWS_MAX];
@@ -42,13 +42,14 @@ struct summary_layout {
 
 /* --- Choosing the steps ----------------------------------------------------------------------- */
 
-static enum rank rank_of(const struct race_replay *collision, const struct race_replay_row *row)
+static enum rank rank_of(const struct race_replay *replay, const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
-    const bool is_deadlock = collision->kind == ANOMALY_DEADLOCK;
-    if (row->wrong) /* A wrong row that belongs to neither request is only a later consequence. */
+    const bool is_deadlock = replay->kind == ANOMALY_DEADLOCK;
+    if (row->is_anomaly) /* A wrong row that belongs to neither request is only a later consequence.
+                          */
         return row->side == RACE_REPLAY_BETWEEN ? RANK_HIDDEN : RANK_REQUIRED;
-    if (row->tone == NOTE_FAILURE || (is_deadlock && row->tone == NOTE_WAITS))
+    if (row->tone == NOTE_FAILURE || (is_deadlock && row->tone == NOTE_WAITING))
         return RANK_FAILURE;
     if (row->side == RACE_REPLAY_BETWEEN)
         return row->tone == NOTE_PLAIN ? RANK_HIDDEN : RANK_EVENT;
@@ -61,8 +62,7 @@ static enum rank rank_of(const struct race_replay *collision, const struct race_
     if (step_class_of(type) == STEP_CLASS_LOCK)
         return RANK_LOCK;
     const bool writes_shared =
-        type == STEP_UPDATE ||
-        (type == STEP_INSERT && collision->kind == ANOMALY_ROW_WITHOUT_EVENT);
+        type == STEP_UPDATE || (type == STEP_INSERT && replay->kind == ANOMALY_ROW_WITHOUT_EVENT);
     return writes_shared ? RANK_UPDATE : RANK_HIDDEN;
 }
 
@@ -76,7 +76,7 @@ static void join_outcome(struct summary_layout *layout, struct summary_step *out
     for (struct summary_step *start = outcome; start-- > layout->steps;) {
         if (start->row.side != side)
             continue;
-        if (start->row.tone != NOTE_WAITS || (start->callout && outcome->callout))
+        if (start->row.tone != NOTE_WAITING || (start->callout && outcome->callout))
             return;
         memcpy(outcome->row.code, start->row.code, sizeof outcome->row.code);
         outcome->row.step = start->row.step;
@@ -90,13 +90,13 @@ static void join_outcome(struct summary_layout *layout, struct summary_step *out
 }
 
 /* A fault of one request's process is shown as a step of that request. */
-static void move_own_fault(const struct race_replay *collision, struct race_replay_row *row)
+static void move_own_fault(const struct race_replay *replay, struct race_replay_row *row)
 {
     for (int side = 0; row->side == RACE_REPLAY_BETWEEN && side < 2; side++) {
-        const char *words = collision_own_fault(collision, row, side);
-        if (!words)
+        const char *description = race_view_own_fault(replay, row, side);
+        if (!description)
             continue;
-        text_add(&TEXT_CLEARED(row->note), words);
+        text_add(&TEXT_CLEARED(row->note), description);
         row->side = (enum race_replay_side)side;
     }
 }
@@ -111,27 +111,27 @@ static void hide_repeated(struct summary_layout *layout, struct summary_step *st
         if (step->row.side == RACE_REPLAY_BETWEEN && !step->callout &&
             strcmp(other->row.note, step->row.note) == 0)
             step->rank = RANK_HIDDEN;
-        if (step->row.wrong && other->row.tone == NOTE_WAITS && !other->callout &&
+        if (step->row.is_anomaly && other->row.tone == NOTE_WAITING && !other->callout &&
             other->row.code[0] && strcmp(other->row.code, step->row.code) == 0)
             other->rank = RANK_HIDDEN;
     }
 }
 
-static void choose_steps(struct summary_layout *layout, const struct collision_summary *summary)
+static void choose_steps(struct summary_layout *layout, const struct race_summary *summary)
 {
-    const struct race_replay *collision = summary->collision;
-    int last_wrong = layout->count = (int)collision->row_count;
+    const struct race_replay *replay = summary->replay;
+    int last_wrong = layout->count = (int)replay->row_count;
     for (int i = 0; i < layout->count; i++) {
-        const struct race_replay_row *row = &collision->rows[i];
+        const struct race_replay_row *row = &replay->rows[i];
         struct summary_step *step = &layout->steps[i];
         *step = (struct summary_step){.row = *row, .bars_after = {row->bars[0], row->bars[1]}};
         if (row->step.type == STEP_UNLOCK && i + 1 < layout->count)
             step->bars_after[row->side] = row[1].bars[row->side];
-        last_wrong = row->wrong ? i : last_wrong;
+        last_wrong = row->is_anomaly ? i : last_wrong;
     }
     layout->all_found = true;
     for (int i = 0; i < summary->callout_count; i++) {
-        const int index = race_replay_find_row(collision, summary->callouts[i].part);
+        const int index = race_replay_find_row(replay, summary->callouts[i].target);
         layout->all_found = layout->all_found && index >= 0 && !layout->steps[index].callout;
         if (index >= 0)
             layout->steps[index].callout = &summary->callouts[i];
@@ -142,18 +142,18 @@ static void choose_steps(struct summary_layout *layout, const struct collision_s
         /* Nothing after the anomaly can have caused it. */
         step->rank = step->callout    ? RANK_REQUIRED
                      : i > last_wrong ? RANK_HIDDEN
-                                      : rank_of(collision, &step->row);
+                                      : rank_of(replay, &step->row);
         hide_repeated(layout, step);
     }
     for (int i = 0; i < layout->count; i++)
-        move_own_fault(collision, &layout->steps[i].row);
+        move_own_fault(replay, &layout->steps[i].row);
 }
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 static bool is_red(const struct race_replay_row *row)
 {
-    return row->wrong || row->tone == NOTE_FAILURE;
+    return row->is_anomaly || row->tone == NOTE_FAILURE;
 }
 
 static const char *step_note(const struct summary_layout *layout, const struct race_replay_row *row)
@@ -163,9 +163,9 @@ static const char *step_note(const struct summary_layout *layout, const struct r
         const bool is_redundant = is_red(row) ? layout->greyed : row->arrow_replaces_note;
         return is_redundant && !layout->stacked ? "" : row->note;
     }
-    const bool matters = is_red(row) || !row->code[0] || row->tone == NOTE_VALUE ||
-                         (row->tone == NOTE_WAITS && row->step.type != STEP_COMMIT);
-    return matters ? row->note : "";
+    const bool is_relevant = is_red(row) || !row->code[0] || row->tone == NOTE_VALUE ||
+                             (row->tone == NOTE_WAITING && row->step.type != STEP_COMMIT);
+    return is_relevant ? row->note : "";
 }
 
 static const char *step_text(const struct summary_layout *layout, const struct summary_step *step)
@@ -175,14 +175,14 @@ static const char *step_text(const struct summary_layout *layout, const struct s
     for (; !step->callout && row.step.option_count && (space = strrchr(row.code, ' '));
          row.step.option_count--)
         *space = 0;
-    const char *code = collision_code_fit(&row, layout->text_columns);
+    const char *code = race_view_fit_code(&row, layout->text_columns);
     const char *note = step_note(layout, &row);
     const enum style plain = step->callout    ? STYLE_STRONG
                              : layout->greyed ? STYLE_MUTED
                                               : STYLE_CODE;
     const enum style note_style = is_red(&row)                ? STYLE_BAD
                                   : step->callout && !code[0] ? STYLE_STRONG
-                                  : row.tone == NOTE_WAITS    ? STYLE_WARN
+                                  : row.tone == NOTE_WAITING  ? STYLE_WARN
                                                               : STYLE_MUTED;
     if (layout->stacked && row.arrow == ARROW_WRITE)
         code = frame_context_print(layout->frame, "%s " UI_TEXT("→ %s"), code, row.shared);
@@ -205,9 +205,9 @@ static int place_steps(struct summary_layout *layout)
     for (struct summary_step *step = layout->steps; step < layout->steps + layout->count; step++) {
         if (step->rank == RANK_HIDDEN)
             continue;
-        const bool spans = layout->stacked || step->row.side == RACE_REPLAY_BETWEEN;
+        const bool spans_both = layout->stacked || step->row.side == RACE_REPLAY_BETWEEN;
         const int side = step->row.side == RACE_REPLAY_B;
-        step->top = ui_max(next, spans ? ui_max(free_from[0], free_from[1]) : free_from[side]);
+        step->top = ui_max(next, spans_both ? ui_max(free_from[0], free_from[1]) : free_from[side]);
         next = step->top + step->text_rows;
         free_from[side] = next;
         if (step->callout)
@@ -220,8 +220,8 @@ static int place_steps(struct summary_layout *layout)
 
 static void assign_columns(struct summary_layout *layout, const struct canvas *canvas, int columns)
 {
-    const struct race_replay *collision = layout->collision;
-    int middle = ui_width(collision->shared_title) + 2;
+    const struct race_replay *replay = layout->replay;
+    int middle = ui_width(replay->shared_title) + 2;
     for (int i = 0; i < layout->count; i++)
         if (layout->steps[i].rank != RANK_HIDDEN)
             middle = ui_max(middle, ui_width(layout->steps[i].row.shared) + 6);
@@ -230,7 +230,7 @@ static void assign_columns(struct summary_layout *layout, const struct canvas *c
     layout->indent = layout->stacked ? STACKED_INDENT : canvas->large ? 5 : 3;
     layout->middle_columns = canvas->large ? ui_max(middle, 22) : middle;
     layout->box_columns = (columns - layout->middle_columns) / 2;
-    if (collision->sides[RACE_REPLAY_B].title[0])
+    if (replay->sides[RACE_REPLAY_B].title[0])
         layout->middle_columns = columns - 2 * layout->box_columns;
     else
         layout->box_columns = ui_min(columns - layout->middle_columns, 56);
@@ -250,12 +250,12 @@ static struct summary_step *lowest_ranked_step(struct summary_layout *layout)
 
 static struct summary_layout *summary_lay_out(struct frame_context *frame,
                                               const struct canvas *canvas, struct rect area,
-                                              const struct collision_summary *summary)
+                                              const struct race_summary *summary)
 {
     /* Static because it is too large for the web build's stack. */
     static struct summary_layout layout;
     layout.frame = frame;
-    layout.collision = summary->collision;
+    layout.replay = summary->replay;
     layout.greyed = summary->callout_count > 0;
     choose_steps(&layout, summary);
     assign_columns(&layout, canvas, area.columns);
@@ -275,9 +275,8 @@ static struct summary_layout *summary_lay_out(struct frame_context *frame,
     return &layout;
 }
 
-struct callout_layout collision_summary_rows(struct frame_context *frame,
-                                             const struct canvas *canvas, struct rect area,
-                                             const struct collision_summary *summary)
+struct callout_layout race_summary_rows(struct frame_context *frame, const struct canvas *canvas,
+                                        struct rect area, const struct race_summary *summary)
 {
     const size_t used = frame->used;
     const struct summary_layout *layout = summary_lay_out(frame, canvas, area, summary);
@@ -297,17 +296,17 @@ static int box_column(const struct summary_layout *layout, enum race_replay_side
 
 static void draw_boxes(const struct summary_layout *layout, struct canvas *canvas)
 {
-    const struct race_replay *collision = layout->collision;
+    const struct race_replay *replay = layout->replay;
     const enum language language = layout->frame->model->language;
-    const bool is_pair = collision->sides[RACE_REPLAY_B].title[0] != 0;
+    const bool is_pair = replay->sides[RACE_REPLAY_B].title[0] != 0;
     /* The processes are part of the cause only if they differ. */
-    const bool names_processes =
-        is_pair && strcmp(collision->sides[0].process, collision->sides[1].process) != 0;
+    const bool shows_processes =
+        is_pair && strcmp(replay->sides[0].process, replay->sides[1].process) != 0;
     for (int side = 0; side <= is_pair; side++) {
         const char *title = !is_pair
                                 ? tr(language, "request", "요청")
                                 : frame_context_print(layout->frame,
-                                                      side && collision->is_retry
+                                                      side && replay->is_retry
                                                           ? tr(language, "retry %c", "재시도 %c")
                                                           : tr(language, "request %c", "요청 %c"),
                                                       'A' + side);
@@ -315,11 +314,11 @@ static void draw_boxes(const struct summary_layout *layout, struct canvas *canva
                  (struct rect){0, box_column(layout, (enum race_replay_side)side), layout->rows,
                                layout->box_columns},
                  0,
-                 &(struct ui_frame){title, names_processes ? collision->sides[side].process : NULL,
+                 &(struct ui_frame){title, shows_processes ? replay->sides[side].process : NULL,
                                     NULL, STYLE_LINE});
     }
     ui_center(canvas, 0, layout->box_columns, layout->middle_columns, STYLE_MUTED,
-              collision->shared_title);
+              replay->shared_title);
     for (int row = 1 + layout->padding; row < layout->rows - 1 - layout->padding; row++)
         ui_text(canvas, row, layout->box_columns + layout->middle_columns / 2, 0, STYLE_LINE, "┊");
 }
@@ -370,7 +369,7 @@ static void draw_step(const struct summary_layout *layout, struct canvas *canvas
     }
     if (layout->stacked)
         return;
-    if (row->side == RACE_REPLAY_BETWEEN && layout->collision->sides[RACE_REPLAY_B].title[0]) {
+    if (row->side == RACE_REPLAY_BETWEEN && layout->replay->sides[RACE_REPLAY_B].title[0]) {
         /* The rule leads into the other box, because the event concerns both requests. */
         const int from =
             step->text_rows > 1 ? layout->box_columns : column + ui_width(step->text) + 1;
@@ -378,7 +377,7 @@ static void draw_step(const struct summary_layout *layout, struct canvas *canvas
                   "─");
     }
     if (row->arrow != ARROW_ABSENT)
-        collision_arrow_draw(
+        race_view_draw_arrow(
             canvas, (struct rect){step->top, layout->box_columns, 1, layout->middle_columns}, row,
             is_red(row));
 }
@@ -394,7 +393,7 @@ static void draw_other_updates(const struct summary_layout *layout, struct canva
         if (step->rank == RANK_HIDDEN)
             continue;
         const struct race_replay_row *row = &step->row;
-        if (arrow && row->arrow == ARROW_READ && !row->wrong &&
+        if (arrow && row->arrow == ARROW_READ && !row->is_anomaly &&
             strcmp(row->shared, arrow->row.shared) != 0 &&
             (previous->top < step->top - 1 ||
              (previous != arrow && previous->row.side != RACE_REPLAY_BETWEEN)))
@@ -405,31 +404,31 @@ static void draw_other_updates(const struct summary_layout *layout, struct canva
     }
 }
 
-void collision_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                            const struct collision_summary *summary)
+void race_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       const struct race_summary *summary)
 {
     const struct summary_layout *layout = summary_lay_out(frame, canvas, area, summary);
-    struct canvas part;
+    struct canvas subcanvas;
     int number = 0;
     area.rows = ui_min(area.rows, layout->rows);
-    if (!ui_part_begin(&part, canvas, area))
+    if (!ui_part_begin(&subcanvas, canvas, area))
         return;
     if (layout->stacked) {
-        ui_heading(&part, 0, 0, area.columns, NULL,
-                   frame_context_print(frame, "→ %s", layout->collision->shared_title));
+        ui_heading(&subcanvas, 0, 0, area.columns, NULL,
+                   frame_context_print(frame, "→ %s", layout->replay->shared_title));
     } else {
-        draw_boxes(layout, &part);
-        draw_side_bar(layout, &part, RACE_REPLAY_A);
-        draw_side_bar(layout, &part, RACE_REPLAY_B);
-        if (layout->collision->kind == ANOMALY_LOST_UPDATE)
-            draw_other_updates(layout, &part);
+        draw_boxes(layout, &subcanvas);
+        draw_side_bar(layout, &subcanvas, RACE_REPLAY_A);
+        draw_side_bar(layout, &subcanvas, RACE_REPLAY_B);
+        if (layout->replay->kind == ANOMALY_LOST_UPDATE)
+            draw_other_updates(layout, &subcanvas);
     }
     for (const struct summary_step *step = layout->steps; step < layout->steps + layout->count;
          step++) {
         if (step->rank != RANK_HIDDEN)
-            draw_step(layout, &part, step);
+            draw_step(layout, &subcanvas, step);
         if (step->callout)
-            draw_callout(layout, &part, step, ++number);
+            draw_callout(layout, &subcanvas, step, ++number);
     }
-    ui_part_end(&part, canvas, area);
+    ui_part_end(&subcanvas, canvas, area);
 }

@@ -9,8 +9,8 @@
 #include "lab/app/view/picture_modes.h"
 #include "lab/session/race_replay/race_replay.h"
 
-struct collision_summary {
-    const struct race_replay *collision;
+struct race_summary {
+    const struct race_replay *replay;
     /* Each callout's `target` is a name that race_replay_find_row() accepts. */
     const struct picture_callout *callouts;
     int callout_count;
@@ -18,10 +18,9 @@ struct collision_summary {
 
 /* Both functions omit minor steps to fit the area. The returned height exceeds the area if the
  * required steps alone do not fit. */
-struct callout_layout collision_summary_rows(struct frame_context *frame,
-                                             const struct canvas *canvas, struct rect area,
-                                             const struct collision_summary *summary);
-void collision_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                            const struct collision_summary *summary);
+struct callout_layout race_summary_rows(struct frame_context *frame, const struct canvas *canvas,
+                                        struct rect area, const struct race_summary *summary);
+void race_summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                       const struct race_summary *summary);
 
 #endif

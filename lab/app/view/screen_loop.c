@@ -64,7 +64,7 @@ static void on_key(void *user, const struct key *key)
     if (model->redraw && update_needs_layout(model, key))
         model->scroll_most = view_render(model, &screen->canvas);
     if (!open_pasted_link(screen, key))
-        mouse_or_key(model, &screen->canvas, key);
+        mouse_handle_input(model, &screen->canvas, key);
     after_update(screen);
     if (host_is_page() && !model->asking && !task_is_on(model))
         host_unsaved(building_is_unsaved(model));
@@ -104,10 +104,10 @@ static void on_interrupted(void *user)
 static void on_request(void *user, const char *request)
 {
     struct screen_loop *screen = user;
-    struct command words;
-    if (!language_split(&words, request, 0, &(struct error){0}))
-        words.count = 0;
-    const char *name = command_word(&words, 0), *argument = command_word(&words, 1);
+    struct command command;
+    if (!language_split(&command, request, 0, &(struct error){0}))
+        command.count = 0;
+    const char *name = command_word(&command, 0), *argument = command_word(&command, 1);
     if (request[0] == '#' && screen->go)
         screen->go(&screen->model, request);
     else if (strcmp(name, "theme") == 0)
@@ -195,9 +195,9 @@ bool screen_loop_open(struct screen_loop *screen, struct screen_options options)
         return false;
     enum screen_error error = screen_open(&options);
     if (error != SCREEN_OPENED) {
-        char why[300];
-        screen_error_text(error, screen->model.language, why, sizeof why);
-        fprintf(stderr, "outage: %s\n", why);
+        char reason[300];
+        screen_error_text(error, screen->model.language, reason, sizeof reason);
+        fprintf(stderr, "outage: %s\n", reason);
         loop_close(screen->loop);
         return false;
     }

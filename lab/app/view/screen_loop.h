@@ -28,7 +28,7 @@ struct screen_loop {
 
 /* Returns false if the terminal cannot be used. */
 bool screen_loop_open(struct screen_loop *screen, struct screen_options options);
-/* Runs the loop, closes it and returns the exit status. In the web build, it calls `on_end` but
+/* Runs the loop, closes it and returns the exit status. In the web build, it calls `ended` but
  * never returns. */
 int screen_loop_run(struct screen_loop *screen);
 void screen_loop_close(void *user);

@@ -40,10 +40,10 @@ enum form_use { ALWAYS, IF_WRONG, IF_STACKED };
 
 /* The forms that the fields can take, in order of priority. A value gets the width of its
  * `sample`, regardless of its current value. The case names get their width at NAMES_ENTRY. */
-#define NAME_TURN       STATUS_FIELDS
-#define PHONE_NAME_TURN (STATUS_FIELDS + 1)
+#define NAMES_ENTRY       STATUS_FIELDS
+#define PHONE_NAMES_ENTRY (STATUS_FIELDS + 1)
 static const struct form {
-    int field; /* An enum status_field, NAME_TURN or PHONE_NAME_TURN. */
+    int field; /* An enum status_field, NAMES_ENTRY or PHONE_NAMES_ENTRY. */
     enum label_length label;
     struct words sample;
     enum form_use use;
@@ -52,11 +52,11 @@ static const struct form {
     {STATUS_LATENCY, SHORT_LABEL, {{"no response", "응답 없음"}}, ALWAYS},
     {STATUS_CAPACITY, SHORT_LABEL, {{"100%", "100%"}}, ALWAYS},
     {STATUS_FAILURES, SHORT_LABEL, {{"00,000", "00,000"}}, ALWAYS},
-    {NAME_TURN, KEEP_LABEL, {{NULL, NULL}}, ALWAYS},
+    {NAMES_ENTRY, KEEP_LABEL, {{NULL, NULL}}, ALWAYS},
     {STATUS_LATENCY, FULL_LABEL, {{NULL, NULL}}, ALWAYS},
     {STATUS_CAPACITY, FULL_LABEL, {{NULL, NULL}}, ALWAYS},
     {STATUS_THROUGHPUT, SHORT_LABEL, {{"00,000/s", "00,000/s"}}, ALWAYS},
-    {PHONE_NAME_TURN, KEEP_LABEL, {{NULL, NULL}}, ALWAYS},
+    {PHONE_NAMES_ENTRY, KEEP_LABEL, {{NULL, NULL}}, ALWAYS},
     {STATUS_LOST, KEEP_LABEL, {{"000 lost updates", "000건(중복 처리)"}}, IF_WRONG},
     {STATUS_CAPACITY, KEEP_LABEL, {{"100% threads", "100% 커넥션 풀"}}, ALWAYS},
     {STATUS_THROUGHPUT, KEEP_LABEL, {{"0,000 of 0,000/s", "0,000/s (유입 0,000)"}}, ALWAYS},
@@ -92,10 +92,10 @@ const char *status_bar_lost_label(const struct status_bar *bar)
 /* A publisher's latency ends at the broker, so it excludes the time in the queue. */
 static bool only_publishes(const struct status_bar *bar)
 {
-    const struct look *look = bar->stage ? bar->stage->looks[0] : NULL;
-    for (uint32_t i = 0; look && i < look->part_count; i++) {
-        const struct part *target = look_part_id(look, look->parts[i].to);
-        if (look->parts[i].kind == KIND_CLIENT && target && !catalog[target->kind]->hands_out)
+    const struct look *snapshot = bar->frame ? bar->frame->looks[0] : NULL;
+    for (uint32_t i = 0; snapshot && i < snapshot->part_count; i++) {
+        const struct part *target = look_part_id(snapshot, snapshot->parts[i].to);
+        if (snapshot->parts[i].kind == KIND_CLIENT && target && !catalog[target->kind]->hands_out)
             return false;
     }
     return bar->cases[0].status->lost_unit == STATUS_MESSAGES;
@@ -104,9 +104,9 @@ static bool only_publishes(const struct status_bar *bar)
 /* Only a route can produce incorrect data, so other systems need no room for the "wrong" label. */
 static bool may_be_wrong(const struct status_bar *bar)
 {
-    const struct look *look = bar->stage ? bar->stage->looks[0] : NULL;
-    for (uint32_t i = 0; look && i < look->part_count; i++)
-        if (look->parts[i].kind == KIND_ROUTE)
+    const struct look *snapshot = bar->frame ? bar->frame->looks[0] : NULL;
+    for (uint32_t i = 0; snapshot && i < snapshot->part_count; i++)
+        if (snapshot->parts[i].kind == KIND_ROUTE)
             return true;
     return bar->wrong_unit || status_is_wrong(bar->cases[0].status);
 }
@@ -129,27 +129,27 @@ static const char *label_of(const struct status_bar *bar, enum status_field fiel
 
 /* Returns the unit of incorrect data that the question asks about, so that its label is shown
  * even while the count is 0. */
-static enum status_unit asked_wrong_unit(const struct question *question)
+static enum status_unit question_wrong_unit(const struct question *question)
 {
-    enum status_unit asked = 0;
+    enum status_unit result = 0;
     for (unsigned i = 0; question && question->hides[i]; i++) {
         const struct metric_name hidden = metric_name_of(question->hides[i]);
         for (enum status_unit unit = STATUS_LOST_UPDATES; unit < STATUS_UNITS; unit++)
-            asked = strcmp(hidden.name, wrong_metrics[unit]) == 0 ? unit : asked;
+            result = strcmp(hidden.name, anomaly_metric_names[unit]) == 0 ? unit : result;
     }
-    return asked;
+    return result;
 }
 
 struct status_bar status_bar_of(const struct frame_context *frame)
 {
     struct status_bar bar = {.language = frame->model->language,
                              .case_count = frame->sides > 1 ? 2 : 1,
-                             .stage = frame,
-                             .paused = frame->beat == 0,
-                             .wrong_unit = asked_wrong_unit(frame->now.question)};
+                             .frame = frame,
+                             .paused = frame->animation_tick == 0,
+                             .wrong_unit = question_wrong_unit(frame->current.question)};
     for (unsigned i = 0; i < bar.case_count; i++)
         bar.cases[i] = (struct status_case){&frame->looks[i]->status,
-                                            &frame->looks[i]->tracks.status, frame->cases[i]};
+                                            &frame->looks[i]->tracks.status, frame->case_names[i]};
     /* A question may also count seconds or connections, which are never the unit of lost data. */
     if (frame->unit &&
         (strcmp(frame->unit, "orders") == 0 || strcmp(frame->unit, "messages") == 0) &&
@@ -161,32 +161,32 @@ struct status_bar status_bar_of(const struct frame_context *frame)
 /* --- The layout ------------------------------------------------------------------------------- */
 
 /* `fields` has a bit for each field that may appear, and `name_columns` is 0 without names. */
-static struct ui_band_layout lay_out(const struct status_bar *bar, unsigned fields,
-                                     int name_columns, int columns)
+static struct ui_status_layout lay_out(const struct status_bar *bar, unsigned fields,
+                                       int name_columns, int columns)
 {
-    struct ui_band_form wanted[FORMS + 1];
+    struct ui_status_form candidates[FORMS + 1];
     int count = 0;
     if (name_columns)
-        wanted[count++] =
-            (struct ui_band_form){NAME_FIELD, "", ui_min(name_columns, MIN_NAME_COLUMNS)};
+        candidates[count++] =
+            (struct ui_status_form){NAME_FIELD, "", ui_min(name_columns, MIN_NAME_COLUMNS)};
     for (const struct form *form = forms; form < forms + FORMS; form++) {
         bool applies =
             form->use == ALWAYS || (form->use == IF_WRONG ? may_be_wrong(bar) : !bar->one_row);
         /* On a phone, both fields must be placed before the case names get more width. */
-        if (form->field == (fields == ALL_FIELDS ? NAME_TURN : PHONE_NAME_TURN))
-            wanted[count++] = (struct ui_band_form){NAME_FIELD, NULL, name_columns};
+        if (form->field == (fields == ALL_FIELDS ? NAMES_ENTRY : PHONE_NAMES_ENTRY))
+            candidates[count++] = (struct ui_status_form){NAME_FIELD, NULL, name_columns};
         else if (applies && (fields >> form->field & 1))
-            wanted[count++] = (struct ui_band_form){
+            candidates[count++] = (struct ui_status_form){
                 NAME_FIELD + 1 + form->field,
                 form->label == KEEP_LABEL
                     ? NULL
                     : label_of(bar, (enum status_field)form->field, form->label),
                 ui_width(form->sample.in[bar->language])};
     }
-    return ui_band_lay_out(wanted, count, columns, bar->one_row);
+    return ui_status_lay_out(candidates, count, columns, bar->one_row);
 }
 
-static bool got_worse(const struct status_bar *bar, enum status_field field)
+static bool is_unhealthy(const struct status_bar *bar, enum status_field field)
 {
     for (unsigned i = 0; i < bar->case_count; i++)
         if (status_style(bar, bar->cases[i].status, field) != STYLE_STRONG)
@@ -196,24 +196,24 @@ static bool got_worse(const struct status_bar *bar, enum status_field field)
 
 /* A phone shows the first two unhealthy fields, and fills any remaining slots with latency and
  * throughput. If the case names leave room for only one field, it shows the first. */
-static struct ui_band_layout lay_out_phone(const struct status_bar *bar, int name_columns,
-                                           int columns)
+static struct ui_status_layout lay_out_phone(const struct status_bar *bar, int name_columns,
+                                             int columns)
 {
-    static const enum status_field worse[] = {STATUS_LOST, STATUS_FAILURES, STATUS_THROUGHPUT,
-                                              STATUS_CAPACITY, STATUS_LATENCY};
-    enum status_field shown[STATUS_FIELDS + PHONE_FIELDS];
+    static const enum status_field priority[] = {STATUS_LOST, STATUS_FAILURES, STATUS_THROUGHPUT,
+                                                 STATUS_CAPACITY, STATUS_LATENCY};
+    enum status_field fields[STATUS_FIELDS + PHONE_FIELDS];
     int count = 0;
     for (int i = 0; i < STATUS_FIELDS; i++)
-        if (got_worse(bar, worse[i]))
-            shown[count++] = worse[i];
-    if (!got_worse(bar, STATUS_LATENCY))
-        shown[count++] = STATUS_LATENCY;
-    shown[count] = STATUS_THROUGHPUT;
-    struct ui_band_layout both =
-        lay_out(bar, 1U << shown[0] | 1U << shown[1], name_columns, columns);
-    return both.fields[NAME_FIELD + 1 + shown[0]].label
+        if (is_unhealthy(bar, priority[i]))
+            fields[count++] = priority[i];
+    if (!is_unhealthy(bar, STATUS_LATENCY))
+        fields[count++] = STATUS_LATENCY;
+    fields[count] = STATUS_THROUGHPUT;
+    struct ui_status_layout both =
+        lay_out(bar, 1U << fields[0] | 1U << fields[1], name_columns, columns);
+    return both.fields[NAME_FIELD + 1 + fields[0]].label
                ? both
-               : lay_out(bar, 1U << shown[0], name_columns, columns);
+               : lay_out(bar, 1U << fields[0], name_columns, columns);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -242,25 +242,25 @@ static void draw_field(struct canvas *canvas, struct rect area, const struct sta
 }
 
 static void draw_fields(struct canvas *canvas, struct rect area, const struct status_bar *bar,
-                        bool named)
+                        bool show_names)
 {
-    int names = 0;
-    for (unsigned i = 0; named && i < bar->case_count; i++)
-        names = ui_max(names, ui_min(ui_width(bar->cases[i].name), MAX_NAME_COLUMNS));
-    struct ui_band_layout layout = area.columns < MIN_WIDE_COLUMNS
-                                       ? lay_out_phone(bar, names, area.columns)
-                                       : lay_out(bar, ALL_FIELDS, names, area.columns);
-    for (unsigned i = 0; names && i < bar->case_count; i++)
+    int name_columns = 0;
+    for (unsigned i = 0; show_names && i < bar->case_count; i++)
+        name_columns = ui_max(name_columns, ui_min(ui_width(bar->cases[i].name), MAX_NAME_COLUMNS));
+    struct ui_status_layout layout = area.columns < MIN_WIDE_COLUMNS
+                                         ? lay_out_phone(bar, name_columns, area.columns)
+                                         : lay_out(bar, ALL_FIELDS, name_columns, area.columns);
+    for (unsigned i = 0; name_columns && i < bar->case_count; i++)
         ui_text_ellipsis(canvas, area.row + !bar->one_row + (int)i, area.column,
                          area.column + layout.fields[NAME_FIELD].columns, STYLE_TEXT,
                          bar->cases[i].name);
     for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        const struct ui_band_column *place = &layout.fields[NAME_FIELD + 1 + field];
-        if (place->label)
+        const struct ui_status_column *slot = &layout.fields[NAME_FIELD + 1 + field];
+        if (slot->label)
             draw_field(
                 canvas,
-                (struct rect){area.row, area.column + place->column, area.rows, place->columns},
-                bar, field, field == STATUS_LOST ? status_bar_lost_label(bar) : place->label);
+                (struct rect){area.row, area.column + slot->column, area.rows, slot->columns}, bar,
+                field, field == STATUS_LOST ? status_bar_lost_label(bar) : slot->label);
     }
 }
 
@@ -271,12 +271,12 @@ int status_bar_line_rows(const struct canvas *screen, unsigned case_count)
 
 void status_bar_draw(struct canvas *screen, struct rect area, const struct status_bar *bar)
 {
-    struct status_bar shown = *bar;
+    struct status_bar visible_bar = *bar;
     int rows = !bar->one_row + (int)bar->case_count, end = area.row + area.rows;
     bool wide = area.columns >= MIN_BAND_COLUMNS;
     if (area.rows < rows) {
-        shown.cases[0] = bar->cases[bar->main_case];
-        shown.case_count = 1;
+        visible_bar.cases[0] = bar->cases[bar->main_case];
+        visible_bar.case_count = 1;
         rows = !bar->one_row + 1;
     }
     if (!bar->one_row && wide && area.rows >= STATUS_CHART_ROWS && bar->case_count <= 2) {
@@ -284,12 +284,12 @@ void status_bar_draw(struct canvas *screen, struct rect area, const struct statu
     } else if (wide && area.rows >= rows + 2) {
         rows = bar->one_row ? rows : ui_max(rows, ui_min(area.rows, STATUS_BAND_ROWS) - 2);
         struct rect band = {end - rows - 1, area.column, rows, area.columns};
-        ui_slab(screen, band, STYLE_BAND, true);
+        ui_fill_panel(screen, band, STYLE_BAND, true);
         draw_fields(screen, (struct rect){band.row, band.column + 3, rows, band.columns - 6},
-                    &shown, bar->case_count > 1);
+                    &visible_bar, bar->case_count > 1);
     } else if (area.rows >= rows) {
         canvas_fill(screen, end - rows, area.column - 1, rows, area.columns + 2, STYLE_BAND);
-        draw_fields(screen, (struct rect){end - rows, area.column, rows, area.columns}, &shown,
-                    bar->case_count > 1);
+        draw_fields(screen, (struct rect){end - rows, area.column, rows, area.columns},
+                    &visible_bar, bar->case_count > 1);
     }
 }

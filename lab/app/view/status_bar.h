@@ -30,11 +30,11 @@ struct status_bar {
     bool one_row;
     bool paused; /* The picture shows a single instant, so the utilization is instantaneous too. */
     bool measuring; /* The last second began before an event, so its throughput is withheld. */
-    const struct frame_context *stage; /* If it is set, components are named as in its picture. */
+    const struct frame_context *frame; /* If it is set, components are named as in its picture. */
     const char *lost_unit;       /* "orders" or "messages". NULL selects the system's own unit. */
     enum status_unit wrong_unit; /* If it is set, a zero appears as "wrong" in this unit. */
     uint64_t latency_goal_ns;    /* 0 means 200 ms. */
-    bool component_names;        /* Requires `frame`. Shows "web-1 CPU" rather than "server CPU". */
+    bool shows_component_names;  /* Requires `frame`. Shows "web-1 CPU" rather than "server CPU". */
     uint64_t start_ns;           /* Sparklines and charts begin here. */
     /* Only the charts of a tall screen use these.  An `end_ns` of 0 means the present. */
     uint64_t end_ns;
@@ -67,11 +67,11 @@ void status_chart_draw(struct canvas *canvas, struct rect area, const struct sta
 /* Appends a latency as the bar shows it, with three significant digits: "1.04 s". */
 void status_duration_add(struct text *to, int64_t time_ns, enum language language);
 /* Returns the text that follows a count of incorrect data, such as " lost updates". */
-const char *status_wrong_words(enum status_unit unit, int64_t count, bool brief,
-                               enum language language);
+const char *status_wrong_suffix(enum status_unit unit, int64_t count, bool brief,
+                                enum language language);
 /* Returns the display name of a resource's owner. A host that runs a single process is shown
  * under that process's name. */
-const char *status_component_name(const struct look *look, uint32_t id);
+const char *status_component_name(const struct look *snapshot, uint32_t id);
 
 /* --- Internal to the status bar's source files ------------------------------------------------ */
 

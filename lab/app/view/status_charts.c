@@ -108,15 +108,15 @@ struct axis_format {
 static void format_gridline(char *to, size_t bytes, int64_t value, const void *user)
 {
     const struct axis_format *format = user;
-    char words[32];
+    char label[32];
     if (format->field == STATUS_LATENCY)
-        ui_format_time(words, sizeof words, (uint64_t)value, format->language);
+        ui_format_time(label, sizeof label, (uint64_t)value, format->language);
     else
-        snprintf(words, sizeof words, "%s%s", GROUPED((uint64_t)value),
+        snprintf(label, sizeof label, "%s%s", GROUPED((uint64_t)value),
                  format->field == STATUS_CAPACITY ? "%"
                  : format->field == STATUS_LOST   ? ""
                                                   : "/s");
-    snprintf(to, bytes, "%*s%s", ui_max(0, GUTTER - ui_width(words)), "", words);
+    snprintf(to, bytes, "%*s%s", ui_max(0, GUTTER - ui_width(label)), "", label);
 }
 
 static uint64_t end_of(const struct status_bar *bar)
@@ -128,8 +128,8 @@ static uint64_t end_of(const struct status_bar *bar)
 /* The highest value of either case, and the number of points at which the field was unhealthy. */
 struct extent {
     int64_t max;
-    int unhealthy;
-    bool any;
+    int unhealthy_points;
+    bool has_data;
 };
 
 static struct extent extent_of(const struct status_bar *bar, enum status_field field)
@@ -143,15 +143,15 @@ static struct extent extent_of(const struct status_bar *bar, enum status_field f
             field == STATUS_THROUGHPUT ? series.series.max * 2 / 3 + 1 : series.series.max;
         extent.max = max > extent.max ? max : extent.max;
         for (int i = 0; i < series.series.count; i++) {
-            extent.any = extent.any || series.values[i] > 0;
-            extent.unhealthy += series.styles[i] != STYLE_FLOW;
+            extent.has_data = extent.has_data || series.values[i] > 0;
+            extent.unhealthy_points += series.styles[i] != STYLE_FLOW;
         }
     }
     return extent;
 }
 
-static void field_chart(struct canvas *canvas, struct rect plot, const struct status_bar *bar,
-                        unsigned side, enum status_field field, int64_t max, bool labelled)
+static void draw_field_chart(struct canvas *canvas, struct rect plot, const struct status_bar *bar,
+                             unsigned side, enum status_field field, int64_t max, bool labelled)
 {
     /* With three intervals between the gridlines, a percentage would go up to 120. */
     if (field == STATUS_CAPACITY && plot.rows > 5 && (plot.rows - 2) % 3 == 0)
@@ -165,7 +165,7 @@ static void field_chart(struct canvas *canvas, struct rect plot, const struct st
     series.series.max = max;
     /* In the sandbox, a full bar would be read as a latency, although nothing was measured. */
     bool unmeasured[STATUS_POINTS_MAX] = {false};
-    for (int i = 0; bar->component_names && i < series.series.count; i++) {
+    for (int i = 0; bar->shows_component_names && i < series.series.count; i++) {
         unmeasured[i] = series.values[i] == INT64_MAX;
         series.values[i] = unmeasured[i] ? UI_NO_VALUE : series.values[i];
     }
@@ -196,48 +196,48 @@ static void field_chart(struct canvas *canvas, struct rect plot, const struct st
 void status_chart_draw(struct canvas *canvas, struct rect area, const struct status_bar *bar,
                        unsigned side, enum status_field field, bool labelled)
 {
-    field_chart(canvas, area, bar, side, field, extent_of(bar, field).max, labelled);
+    draw_field_chart(canvas, area, bar, side, field, extent_of(bar, field).max, labelled);
 }
 
 /* Distributes the rows among the fields. A field that stayed at zero gets one line of text, and
  * the field that was unhealthy the longest gets a taller chart. */
 static void distribute_chart_rows(int rows[STATUS_FIELDS],
                                   const struct extent extents[STATUS_FIELDS], int available,
-                                  bool fills)
+                                  bool fill_available)
 {
     int worst = STATUS_LATENCY;
     for (int i = 0; i < STATUS_FIELDS; i++) {
-        rows[i] = extents[i].any ? MIN_ROWS : 1;
+        rows[i] = extents[i].has_data ? MIN_ROWS : 1;
         available -= rows[i] + 1;
-        worst = extents[i].unhealthy > extents[worst].unhealthy ? i : worst;
+        worst = extents[i].unhealthy_points > extents[worst].unhealthy_points ? i : worst;
     }
     for (int i = -2; i < STATUS_FIELDS && available >= 2; i++) {
         int field = i < 0 ? worst : i;
-        if (extents[field].any && (i < 0 || field != worst)) {
+        if (extents[field].has_data && (i < 0 || field != worst)) {
             rows[field] += 2;
             available -= 2;
         }
     }
     /* The sandbox gives its charts more rows than a lesson does. */
-    for (int i = 0; fills && i < 3 * STATUS_FIELDS && available >= 2; i++) {
-        int added = 2 * extents[i % STATUS_FIELDS].any;
+    for (int i = 0; fill_available && i < 3 * STATUS_FIELDS && available >= 2; i++) {
+        int added = 2 * extents[i % STATUS_FIELDS].has_data;
         rows[i % STATUS_FIELDS] += added;
         available -= added;
     }
 }
 
-static void case_charts(struct canvas *canvas, struct rect area, const struct status_bar *bar,
-                        unsigned side, const struct extent extents[STATUS_FIELDS])
+static void draw_case_charts(struct canvas *canvas, struct rect area, const struct status_bar *bar,
+                             unsigned side, const struct extent extents[STATUS_FIELDS])
 {
     int rows[STATUS_FIELDS], row = area.row + 1, last = -1;
     ui_heading(canvas, area.row, area.column, area.columns,
                bar->case_count > 1 ? bar->cases[side].name
                                    : tr(bar->language, "Status over time", "시간에 따른 상태"),
                NULL);
-    distribute_chart_rows(rows, extents, area.rows - 1, bar->component_names);
+    distribute_chart_rows(rows, extents, area.rows - 1, bar->shows_component_names);
     for (int i = 0; i < STATUS_FIELDS; row += rows[i++] + 1) {
         enum status_field field = (enum status_field)i;
-        bool charted = extents[i].any;
+        bool charted = extents[i].has_data;
         int end = ui_text(canvas, row, area.column, 0, STYLE_MUTED,
                           field == STATUS_LOST ? status_bar_lost_label(bar)
                                                : status_label(field, bar->language));
@@ -248,10 +248,10 @@ static void case_charts(struct canvas *canvas, struct rect area, const struct st
             continue;
         if (last >= 0) /* Only the last chart keeps its time labels. */
             canvas_fill(canvas, last, area.column, 1, area.columns, STYLE_BASE);
-        field_chart(canvas,
-                    (struct rect){row, area.column + LABEL_COLUMNS, rows[i] + 1,
-                                  area.columns - LABEL_COLUMNS},
-                    bar, side, field, extents[i].max, last < 0);
+        draw_field_chart(canvas,
+                         (struct rect){row, area.column + LABEL_COLUMNS, rows[i] + 1,
+                                       area.columns - LABEL_COLUMNS},
+                         bar, side, field, extents[i].max, last < 0);
         last = row + rows[i];
     }
 }
@@ -266,10 +266,10 @@ void status_charts_draw(struct canvas *canvas, struct rect area, const struct st
     for (int i = 0; i < STATUS_FIELDS; i++)
         extents[i] = extent_of(bar, (enum status_field)i);
     for (unsigned side = 0; side < bar->case_count; side++)
-        case_charts(canvas,
-                    (struct rect){area.row, area.column + (int)side * (area.columns - columns),
-                                  area.rows, columns},
-                    bar, side, extents);
+        draw_case_charts(canvas,
+                         (struct rect){area.row, area.column + (int)side * (area.columns - columns),
+                                       area.rows, columns},
+                         bar, side, extents);
 }
 
 int status_bar_rows(const struct canvas *screen)

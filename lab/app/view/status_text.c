@@ -15,11 +15,11 @@ enum status_unit status_bar_wrong_unit(const struct status_bar *bar,
                                          : bar->wrong_unit;
 }
 
-const char *status_wrong_words(enum status_unit unit, int64_t count, bool brief,
-                               enum language language)
+const char *status_wrong_suffix(enum status_unit unit, int64_t count, bool brief,
+                                enum language language)
 {
     /* English has a plural, a singular and a brief form, and Korean a full and a brief one. */
-    static const char *const words[STATUS_UNITS][5] = {
+    static const char *const suffixes[STATUS_UNITS][5] = {
         [STATUS_LOST_UPDATES] = {" lost updates", " lost update", " updates", "건(갱신 유실)",
                                  "건"},
         [STATUS_DUPLICATES] = {" duplicates", " duplicate", " repeats", "건(중복 처리)",
@@ -31,16 +31,16 @@ const char *status_wrong_words(enum status_unit unit, int64_t count, bool brief,
                                        "건(행 없는 이벤트)", "건"},
         [STATUS_LOCK_OVERLAPS] = {" lock overlaps", " lock overlap", " overlaps",
                                   "건(락 중복 획득)", "건"}};
-    return words[unit][language == LANGUAGE_KO ? 3 + brief : count == 1 ? 1 : 2 * brief];
+    return suffixes[unit][language == LANGUAGE_KO ? 3 + brief : count == 1 ? 1 : 2 * brief];
 }
 
-const char *status_component_name(const struct look *look, uint32_t id)
+const char *status_component_name(const struct look *snapshot, uint32_t id)
 {
-    const struct part *owner = look_part_id(look, id), *hosted = NULL;
+    const struct part *owner = look_part_id(snapshot, id), *hosted = NULL;
     unsigned processes = 0;
-    for (uint32_t i = 0; i < look->part_count; i++)
-        if (look->parts[i].machine == id && look->parts[i].id != id)
-            hosted = &look->parts[i], processes++;
+    for (uint32_t i = 0; i < snapshot->part_count; i++)
+        if (snapshot->parts[i].machine == id && snapshot->parts[i].id != id)
+            hosted = &snapshot->parts[i], processes++;
     return processes == 1 ? hosted->name : owner ? owner->name : "";
 }
 

@@ -7,12 +7,12 @@
 #include "lab/app/view/picture.h"
 #include "lab/tui/ui/diagram.h"
 
-#define MAX_LENGTHS 6
-#define WORDS_BYTES 160
+#define MAX_FORMS  6
+#define FORM_BYTES 160
 
 bool status_bar_counts_updates(const struct status_bar *bar)
 {
-    return bar->stage && bar->stage->looks[0]->crowd.location;
+    return bar->frame && bar->frame->looks[0]->crowd.is_location;
 }
 
 /* --- Styles ----------------------------------------------------------------------------------- */
@@ -31,7 +31,8 @@ static bool is_below_load(const struct system_status *status)
 /* Returns whether throughput is below the offered load. A short stall delays some responses into
  * the next second, so unless requests fail or are slow, the shortfall must also have existed a
  * second earlier. */
-static bool falls_short(const struct system_status *status, const struct status_history *history)
+static bool has_throughput_shortfall(const struct system_status *status,
+                                     const struct status_history *history)
 {
     if (status->response != STATUS_RESPONDING)
         return status->response > STATUS_RESPONDING && status->offered > 0;
@@ -63,8 +64,9 @@ enum style status_sample_style(const struct status_bar *bar, const struct system
     if (field == STATUS_LATENCY)
         return (uint64_t)value >= STATUS_SLOW_NS(goal_ns) ? STYLE_WARN : STYLE_STRONG;
     if (field == STATUS_THROUGHPUT)
-        return falls_short(status, history) && !status_bar_counts_updates(bar) ? STYLE_WARN
-                                                                               : STYLE_STRONG;
+        return has_throughput_shortfall(status, history) && !status_bar_counts_updates(bar)
+                   ? STYLE_WARN
+                   : STYLE_STRONG;
     if (field != STATUS_CAPACITY)
         return value > 0 ? STYLE_BAD : STYLE_STRONG;
     enum style style = ui_utilization_style(value, 100);
@@ -98,64 +100,64 @@ enum style status_style(const struct status_bar *bar, const struct system_status
 /* --- Text ------------------------------------------------------------------------------------- */
 
 /* A value formatted in several lengths, the longest first. The text after the number is muted. */
-struct value_words {
-    char lengths[MAX_LENGTHS][WORDS_BYTES];
+struct value_forms {
+    char texts[MAX_FORMS][FORM_BYTES];
     int count;
     int columns; /* The width available for the value. */
     enum style style;
 };
 
-__attribute__((format(printf, 2, 3))) static void add_length(struct value_words *words,
-                                                             const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void add_form(struct value_forms *forms,
+                                                           const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    if (words->count < MAX_LENGTHS)
-        vsnprintf(words->lengths[words->count++], WORDS_BYTES, format, arguments);
+    if (forms->count < MAX_FORMS)
+        vsnprintf(forms->texts[forms->count++], FORM_BYTES, format, arguments);
     va_end(arguments);
 }
 
 /* Adds the exact count, followed by abbreviated forms for when it does not fit. */
-static void add_count(struct value_words *words, int64_t count, const char *unit,
+static void add_count(struct value_forms *forms, int64_t count, const char *unit,
                       enum language language)
 {
     static const struct {
         int64_t size[LANGUAGES];
         struct words suffix;
     } steps[] = {{{1000, 10000}, {{"k", "만"}}}, {{1000000, 100000000}, {{"M", "억"}}}};
-    add_length(words, "%s%s", GROUPED((uint64_t)count), unit);
+    add_form(forms, "%s%s", GROUPED((uint64_t)count), unit);
     for (size_t i = 0; i < sizeof steps / sizeof *steps && count >= steps[i].size[language]; i++)
-        add_length(words, "%lld%s%s", (long long)(count / steps[i].size[language]),
-                   steps[i].suffix.in[language], unit);
+        add_form(forms, "%lld%s%s", (long long)(count / steps[i].size[language]),
+                 steps[i].suffix.in[language], unit);
 }
 
-static void total_words(struct value_words *words, const struct status_bar *bar,
-                        const struct system_status *status, enum status_field field)
+static void format_total(struct value_forms *forms, const struct status_bar *bar,
+                         const struct system_status *status, enum status_field field)
 {
     static const char *const units[] = {[STATUS_WRITES] = "writes",
                                         [STATUS_MESSAGES] = "messages",
                                         [STATUS_DELIVERIES] = "deliveries"};
     enum language language = bar->language;
     int64_t count = status->values[field];
-    enum status_unit wrong = field == STATUS_LOST ? status_bar_wrong_unit(bar, status) : 0;
-    for (int brief = 0; wrong && brief <= 1; brief++)
-        add_length(words, "%s" UI_MUTED("%s"), GROUPED((uint64_t)count),
-                   status_wrong_words(wrong, count, brief, language));
+    enum status_unit wrong_unit = field == STATUS_LOST ? status_bar_wrong_unit(bar, status) : 0;
+    for (int brief = 0; wrong_unit && brief <= 1; brief++)
+        add_form(forms, "%s" UI_MUTED("%s"), GROUPED((uint64_t)count),
+                 status_wrong_suffix(wrong_unit, count, brief, language));
     const char *unit = field == STATUS_FAILURES ? "requests"
-                       : wrong                  ? ""
+                       : wrong_unit             ? ""
                        : bar->lost_unit         ? bar->lost_unit
                                                 : units[status->lost_unit];
     /* The unit is shown only if it fits beside a five-digit count, so that it does not vanish as
      * the count grows. */
-    if (!wrong && !bar->one_row &&
-        ui_width("00,000 ") + ui_width(tr(language, unit, "건")) <= words->columns)
-        add_length(words, "%s" UI_MUTED("%s%s"), GROUPED((uint64_t)count), tr(language, " ", ""),
-                   tr(language, word_counted(LANGUAGE_EN, unit, count), "건"));
-    add_count(words, count, "", language);
+    if (!wrong_unit && !bar->one_row &&
+        ui_width("00,000 ") + ui_width(tr(language, unit, "건")) <= forms->columns)
+        add_form(forms, "%s" UI_MUTED("%s%s"), GROUPED((uint64_t)count), tr(language, " ", ""),
+                 tr(language, word_counted(LANGUAGE_EN, unit, count), "건"));
+    add_count(forms, count, "", language);
 }
 
-static void latency_words(struct value_words *words, const struct status_bar *bar,
-                          const struct system_status *status)
+static void format_latency(struct value_forms *forms, const struct status_bar *bar,
+                           const struct system_status *status)
 {
     static const struct words states[] = {[STATUS_IDLE] = {{"no requests", "요청 없음"}},
                                           [STATUS_WAITING] = {{"waiting", "응답 대기"}},
@@ -164,80 +166,79 @@ static void latency_words(struct value_words *words, const struct status_bar *ba
     enum language language = bar->language;
     char time[32];
     if (status->response != STATUS_RESPONDING) {
-        add_length(words, "%s", states[status->response].in[language]);
-        words->style = status->response <= STATUS_WAITING ? STYLE_MUTED : words->style;
+        add_form(forms, "%s", states[status->response].in[language]);
+        forms->style = status->response <= STATUS_WAITING ? STYLE_MUTED : forms->style;
         return;
     }
     status_duration_add(&TEXT(time), status->values[STATUS_LATENCY], language);
     if (status_bar_counts_updates(bar)) {
-        add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "if shown", "(표시된 것만)"));
+        add_form(forms, "%s " UI_MUTED("%s"), time, tr(language, "if shown", "(표시된 것만)"));
     } else if (status->failing && !status->hidden[STATUS_FAILURES]) {
         /* While requests are failing, the p99 of the successful ones must not be mistaken for
          * that of all requests. */
-        add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "of successes", "(성공 요청)"));
-        add_length(words, "%s " UI_MUTED("%s"), time, tr(language, "success", "(성공)"));
+        add_form(forms, "%s " UI_MUTED("%s"), time, tr(language, "of successes", "(성공 요청)"));
+        add_form(forms, "%s " UI_MUTED("%s"), time, tr(language, "success", "(성공)"));
     }
-    add_length(words, "%s", time);
+    add_form(forms, "%s", time);
 }
 
-static void throughput_words(struct value_words *words, const struct status_bar *bar,
-                             const struct system_status *status)
+static void format_throughput(struct value_forms *forms, const struct status_bar *bar,
+                              const struct system_status *status)
 {
     enum language language = bar->language;
     int64_t successful = status->values[STATUS_THROUGHPUT];
     const struct grouped_digits rate = grouped_digits((uint64_t)successful),
                                 offered = grouped_digits((uint64_t)status->offered);
-    bool is_short = words->style != STYLE_STRONG && status->offered > successful;
+    bool is_short = forms->style != STYLE_STRONG && status->offered > successful;
     if (is_short && status->retrying)
-        add_length(words,
-                   tr(language, "%s" UI_MUTED(" of %s new/s"), "%s/s" UI_MUTED(" (신규 %s)")),
-                   rate.digits, offered.digits);
+        add_form(forms, tr(language, "%s" UI_MUTED(" of %s new/s"), "%s/s" UI_MUTED(" (신규 %s)")),
+                 rate.digits, offered.digits);
     if (is_short && language == LANGUAGE_EN) /* The Korean form below already names the load. */
-        add_length(words, "%s/s" UI_MUTED(" (%s %s)"), rate.digits, offered.digits,
-                   status->lost_unit == STATUS_DELIVERIES ? "due" : "sent");
+        add_form(forms, "%s/s" UI_MUTED(" (%s %s)"), rate.digits, offered.digits,
+                 status->lost_unit == STATUS_DELIVERIES ? "due" : "sent");
     if (is_short)
-        add_length(words, tr(language, "%s" UI_MUTED(" of %s/s"), "%s/s" UI_MUTED(" (유입 %s)")),
-                   rate.digits, offered.digits);
+        add_form(forms, tr(language, "%s" UI_MUTED(" of %s/s"), "%s/s" UI_MUTED(" (유입 %s)")),
+                 rate.digits, offered.digits);
     else if (status->retrying && successful > status->offered)
-        add_length(words, "%s/s " UI_MUTED("%s"), rate.digits,
-                   UI_FIT(words->columns - ui_width(rate.digits) - ui_width("/s "),
-                          tr(language, "with retries", "(재시도 포함)"),
-                          tr(language, "+ retries", "(재시도)")));
+        add_form(forms, "%s/s " UI_MUTED("%s"), rate.digits,
+                 UI_FIT(forms->columns - ui_width(rate.digits) - ui_width("/s "),
+                        tr(language, "with retries", "(재시도 포함)"),
+                        tr(language, "+ retries", "(재시도)")));
     /* Published messages are not necessarily consumed. */
     else if (status->lost_unit == STATUS_MESSAGES)
-        add_length(words, "%s/s " UI_MUTED("%s"), rate.digits, tr(language, "published", "발행"));
-    add_count(words, successful, "/s", language);
+        add_form(forms, "%s/s " UI_MUTED("%s"), rate.digits, tr(language, "published", "발행"));
+    add_count(forms, successful, "/s", language);
 }
 
 static const char *owner_name(const struct status_bar *bar, const struct system_status *status,
                               const struct status_peak *peak)
 {
     const char *name = peak->owner.in[bar->language];
-    for (unsigned i = 0; bar->component_names && i < bar->stage->sides; i++)
-        if (status == &bar->stage->looks[i]->status)
-            return status_component_name(bar->stage->looks[i], peak->component);
-    return bar->stage ? frame_context_display_name(bar->stage, name) : name;
+    for (unsigned i = 0; bar->shows_component_names && i < bar->frame->sides; i++)
+        if (status == &bar->frame->looks[i]->status)
+            return status_component_name(bar->frame->looks[i], peak->component);
+    return bar->frame ? frame_context_display_name(bar->frame, name) : name;
 }
 
 /* Korean puts the name before the amount. `owner` may be empty. */
-static void add_utilization(struct value_words *words, enum language language, const char *percent,
+static void add_utilization(struct value_forms *forms, enum language language, const char *percent,
                             const char *owner, const char *resource)
 {
     const char *gap = owner[0] ? " " : "";
     if (language == LANGUAGE_KO)
-        add_length(words, UI_MUTED("%s%s%s ") "%s", owner, gap, resource, percent);
+        add_form(forms, UI_MUTED("%s%s%s ") "%s", owner, gap, resource, percent);
     else
-        add_length(words, "%s" UI_MUTED(" %s%s%s"), percent, owner, gap, resource);
+        add_form(forms, "%s" UI_MUTED(" %s%s%s"), percent, owner, gap, resource);
 }
 
-static void capacity_words(struct value_words *words, const struct status_bar *bar,
-                           const struct system_status *status)
+static void format_capacity(struct value_forms *forms, const struct status_bar *bar,
+                            const struct system_status *status)
 {
     const struct status_peak peak = peak_of(bar, status);
     char percent[16];
     if (peak.component == 0) {
-        add_length(words, "-");
-        words->style = STYLE_MUTED;
+        add_form(forms, "-");
+        forms->style = STYLE_MUTED;
         return;
     }
     bool is_tiny = peak.percent == 0 && status->values[STATUS_THROUGHPUT] > 0;
@@ -245,52 +246,52 @@ static void capacity_words(struct value_words *words, const struct status_bar *b
     const char *owner = owner_name(bar, status, &peak);
     const char *brief = resource_abbreviation(peak.type, bar->language);
     if (peak.percent > 0) { /* When everything is idle, no component is the busiest. */
-        add_utilization(words, bar->language, percent, owner,
+        add_utilization(forms, bar->language, percent, owner,
                         resource_label(peak.type, peak.peer_kind, bar->language));
         /* "connections" is clearer than its abbreviation, so the owner is dropped first. */
-        if (peak.type == RESOURCE_CONNECTIONS && !bar->component_names)
-            add_utilization(words, bar->language, percent, "",
+        if (peak.type == RESOURCE_CONNECTIONS && !bar->shows_component_names)
+            add_utilization(forms, bar->language, percent, "",
                             resource_name(peak.type, bar->language));
         else
-            add_utilization(words, bar->language, percent, owner, brief);
+            add_utilization(forms, bar->language, percent, owner, brief);
     }
     /* Without its owner, the resource would seem to belong to the selected component. A lesson
      * has no selection, so it keeps the resource instead. */
-    add_utilization(words, bar->language, percent, "",
-                    bar->component_names && peak.percent > 0 ? owner : brief);
-    add_length(words, "%s", percent);
+    add_utilization(forms, bar->language, percent, "",
+                    bar->shows_component_names && peak.percent > 0 ? owner : brief);
+    add_form(forms, "%s", percent);
 }
 
-static void hidden_words(struct value_words *words, const struct status_bar *bar)
+static void format_hidden(struct value_forms *forms, const struct status_bar *bar)
 {
-    bool asked_later = bar->stage && !bar->stage->open;
+    bool asked_later = bar->frame && !bar->frame->unanswered;
     if (!bar->one_row)
-        add_length(words, UI_HIDDEN " " UI_MUTED("%s"),
-                   asked_later ? tr(bar->language, "asked later", "이후 질문")
-                               : tr(bar->language, "shown later", "나중에 공개"));
-    add_length(words, UI_HIDDEN);
+        add_form(forms, UI_HIDDEN " " UI_MUTED("%s"),
+                 asked_later ? tr(bar->language, "asked later", "이후 질문")
+                             : tr(bar->language, "shown later", "나중에 공개"));
+    add_form(forms, UI_HIDDEN);
 }
 
-static void format_status_value(struct value_words *words, const struct status_bar *bar,
+static void format_status_value(struct value_forms *forms, const struct status_bar *bar,
                                 const struct system_status *status, enum status_field field)
 {
     bool is_rate = field == STATUS_THROUGHPUT ||
                    (field == STATUS_LATENCY && status->response == STATUS_RESPONDING);
-    words->style = status_style(bar, status, field);
+    forms->style = status_style(bar, status, field);
     if (status->hidden[field]) {
-        hidden_words(words, bar);
+        format_hidden(forms, bar);
     } else if (bar->measuring && is_rate) {
-        add_length(words, "%s", tr(bar->language, "measuring", "측정 중"));
-        add_length(words, "-");
-        words->style = STYLE_MUTED;
+        add_form(forms, "%s", tr(bar->language, "measuring", "측정 중"));
+        add_form(forms, "-");
+        forms->style = STYLE_MUTED;
     } else if (field == STATUS_LATENCY) {
-        latency_words(words, bar, status);
+        format_latency(forms, bar, status);
     } else if (field == STATUS_THROUGHPUT) {
-        throughput_words(words, bar, status);
+        format_throughput(forms, bar, status);
     } else if (field == STATUS_CAPACITY) {
-        capacity_words(words, bar, status);
+        format_capacity(forms, bar, status);
     } else {
-        total_words(words, bar, status, field);
+        format_total(forms, bar, status, field);
     }
 }
 
@@ -298,13 +299,13 @@ int status_value_draw(struct canvas *canvas, int row, int column, int columns,
                       const struct status_bar *bar, const struct system_status *status,
                       enum status_field field)
 {
-    struct value_words words = {.columns = columns};
-    int length = 0;
-    format_status_value(&words, bar, status, field);
-    while (length + 1 < words.count && ui_width(words.lengths[length]) > columns)
-        length++;
-    enum style style = words.style == STYLE_STRONG  ? STYLE_TEXT
-                       : words.style == STYLE_MUTED ? STYLE_MUTED
-                                                    : words.style | STYLE_BOLD;
-    return ui_text(canvas, row, column, column + columns, style, words.lengths[length]);
+    struct value_forms forms = {.columns = columns};
+    int form = 0;
+    format_status_value(&forms, bar, status, field);
+    while (form + 1 < forms.count && ui_width(forms.texts[form]) > columns)
+        form++;
+    enum style style = forms.style == STYLE_STRONG  ? STYLE_TEXT
+                       : forms.style == STYLE_MUTED ? STYLE_MUTED
+                                                    : forms.style | STYLE_BOLD;
+    return ui_text(canvas, row, column, column + columns, style, forms.texts[form]);
 }

@@ -13,8 +13,8 @@
 
 struct folder {
     char path[2048];
-    char part[2056];
-    bool made; /* The folder did not exist before folder_open. */
+    char staging_path[2056];
+    bool created; /* The folder did not exist before folder_open. */
 };
 
 /* Checks whether an export may be written to `path`, without leaving any changes. Returns false

@@ -2,10 +2,10 @@
 #include "lab/base/files/grow.h"
 #include "lab/base/files/alloc.h"
 
-void *array_grow(void *array, uint32_t count, uint32_t *limit, size_t item_bytes)
+void *array_grow(void *array, uint32_t count, uint32_t *capacity, size_t item_bytes)
 {
-    if (count < *limit)
+    if (count < *capacity)
         return array;
-    *limit = *limit ? *limit * 2 : 16;
-    return xrealloc(array, *limit * item_bytes);
+    *capacity = *capacity ? *capacity * 2 : 16;
+    return xrealloc(array, *capacity * item_bytes);
 }

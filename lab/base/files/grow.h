@@ -7,6 +7,6 @@
 
 /* Ensures room for one more item, doubling `*capacity` if necessary. Returns the array, which
  * may have moved. Aborts if allocation fails. */
-void *array_grow(void *array, uint32_t count, uint32_t *limit, size_t item_bytes);
+void *array_grow(void *array, uint32_t count, uint32_t *capacity, size_t item_bytes);
 
 #endif

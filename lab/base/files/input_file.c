@@ -21,11 +21,11 @@ static int file_open(const char *path)
     int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (file < 0 || fstat(file, &file_status) != 0)
         return file;
-    struct pollfd first = {.fd = file, .events = POLLIN};
+    struct pollfd poll_fd = {.fd = file, .events = POLLIN};
     int reason = S_ISDIR(file_status.st_mode) ? EISDIR : 0;
     /* A /dev/fd/N pipe already has a writer, so it gets no timeout. */
     if (S_ISFIFO(file_status.st_mode) && strncmp(path, "/dev/", 5) != 0 &&
-        poll(&first, 1, FIFO_TIMEOUT_MS) == 0)
+        poll(&poll_fd, 1, FIFO_TIMEOUT_MS) == 0)
         reason = ETIMEDOUT;
     if (reason == 0 && fcntl(file, F_SETFL, 0) == 0)
         return file;
@@ -47,19 +47,19 @@ static char *read_all(int file, size_t (*max_bytes)(const char *beginning), size
     char *text = malloc(capacity);
     *bytes = 0;
     while (text) {
-        ssize_t got = read(file, text + *bytes, READ_CHUNK_BYTES);
-        if (got < 0 && errno == EINTR)
+        ssize_t bytes_read = read(file, text + *bytes, READ_CHUNK_BYTES);
+        if (bytes_read < 0 && errno == EINTR)
             continue;
-        if (got < 0)
+        if (bytes_read < 0)
             return free_and_set_errno(text, errno);
-        size_t seen = *bytes < 2 ? 0 : *bytes - 2;
-        *bytes += (size_t)got;
+        size_t scan_from = *bytes < 2 ? 0 : *bytes - 2;
+        *bytes += (size_t)bytes_read;
         text[*bytes] = 0;
         if (*bytes > max_bytes(text)) {
             *bytes = max_bytes(text);
             return free_and_set_errno(text, EFBIG);
         }
-        if (got == 0 || memmem(text + seen, *bytes - seen, "\0\0", 3))
+        if (bytes_read == 0 || memmem(text + scan_from, *bytes - scan_from, "\0\0", 3))
             return text;
         if (*bytes + READ_CHUNK_BYTES < capacity)
             continue;

@@ -12,8 +12,8 @@ uint64_t memory_address_space_left(void)
     struct rlimit limit;
     if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY)
         return UINT64_MAX;
-    uint64_t taken = memory_address_space_used();
-    return limit.rlim_cur > taken ? limit.rlim_cur - taken : 0;
+    uint64_t used_bytes = memory_address_space_used();
+    return limit.rlim_cur > used_bytes ? limit.rlim_cur - used_bytes : 0;
 }
 
 void *memory_reserve(uint64_t bytes)

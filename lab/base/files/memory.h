@@ -24,6 +24,6 @@ bool memory_has_room_for(uint64_t bytes);
 
 /* Returns whether memory is so low that the kernel will soon kill a process. Sets `used_bytes`
  * to the memory that this process uses. */
-bool memory_is_low(uint64_t *taken);
+bool memory_is_low(uint64_t *used_bytes);
 
 #endif

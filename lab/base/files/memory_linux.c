@@ -8,16 +8,16 @@
 
 /* Returns a column of /proc/self/statm in bytes. Column 0 is the virtual size, and column 1 is
  * the resident set size. */
-static uint64_t read_statm_bytes(unsigned which)
+static uint64_t read_statm_bytes(unsigned column)
 {
     unsigned long pages[2] = {0, 0};
     FILE *file = fopen("/proc/self/statm", "r");
     if (!file)
         return 0;
     if (fscanf(file, "%lu %lu", &pages[0], &pages[1]) != 2)
-        pages[which] = 0;
+        pages[column] = 0;
     fclose(file);
-    return (uint64_t)pages[which] * (uint64_t)sysconf(_SC_PAGESIZE);
+    return (uint64_t)pages[column] * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
 uint64_t memory_address_space_used(void)
@@ -33,9 +33,9 @@ static uint64_t read_number_file(const char *path)
     FILE *file = fopen(path, "r");
     if (!file)
         return UINT64_MAX;
-    bool read = fscanf(file, "%llu", &number) == 1;
+    bool parsed = fscanf(file, "%llu", &number) == 1;
     fclose(file);
-    return read ? number : UINT64_MAX;
+    return parsed ? number : UINT64_MAX;
 }
 
 /* Returns the container's memory limit from cgroup v2, or else from cgroup v1. */
@@ -50,22 +50,22 @@ static uint64_t container_memory_limit(void)
 static uint64_t system_available_bytes(void)
 {
     char line[128];
-    unsigned long long kilobytes, left = 0;
+    unsigned long long kilobytes, available_kb = 0;
     FILE *file = fopen("/proc/meminfo", "r");
     if (!file)
         return UINT64_MAX;
     while (fgets(line, sizeof line, file))
         if (sscanf(line, "MemAvailable: %llu", &kilobytes) == 1 ||
             sscanf(line, "SwapFree: %llu", &kilobytes) == 1)
-            left += kilobytes;
+            available_kb += kilobytes;
     fclose(file);
-    return left ? left * 1024 : UINT64_MAX;
+    return available_kb ? available_kb * 1024 : UINT64_MAX;
 }
 
-bool memory_is_low(uint64_t *taken)
+bool memory_is_low(uint64_t *used_bytes)
 {
     uint64_t limit = container_memory_limit();
-    *taken = read_statm_bytes(1);
-    return (limit != UINT64_MAX && *taken > limit - limit / 16) ||
+    *used_bytes = read_statm_bytes(1);
+    return (limit != UINT64_MAX && *used_bytes > limit - limit / 16) ||
            system_available_bytes() < MIN_AVAILABLE_BYTES;
 }

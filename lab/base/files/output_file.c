@@ -29,8 +29,8 @@ static bool set_output_error(struct error *error, const struct error_code *id, c
 void output_files_remove(void)
 {
     for (const struct output_file *output = open_outputs; output; output = output->next)
-        if (output->part)
-            unlink(output->part);
+        if (output->temp_path)
+            unlink(output->temp_path);
 }
 
 static void on_fatal_signal(int number)
@@ -73,7 +73,7 @@ static int descriptor_of(const char *path)
     return -1;
 }
 
-static size_t folder_bytes(const char *path)
+static size_t dirname_length(const char *path)
 {
     const char *slash = strrchr(path, '/');
     return slash ? (size_t)(slash + 1 - path) : 0;
@@ -81,34 +81,35 @@ static size_t folder_bytes(const char *path)
 
 /* Follows the symbolic links of the last path component, including a dangling one. Returns false
  * and sets errno on failure. */
-static bool resolve_destination(char place[PATH_MAX], const char *path)
+static bool resolve_destination(char destination[PATH_MAX], const char *path)
 {
     char to[PATH_MAX], next[PATH_MAX];
     if (strlen(path) >= PATH_MAX) {
         errno = ENAMETOOLONG;
         return false;
     }
-    strcpy(place, path);
+    strcpy(destination, path);
     for (unsigned i = 0; i < MAX_SYMLINK_HOPS; i++) {
-        ssize_t bytes = descriptor_of(place) < 0 ? readlink(place, to, sizeof to - 1) : -1;
+        ssize_t bytes =
+            descriptor_of(destination) < 0 ? readlink(destination, to, sizeof to - 1) : -1;
         if (bytes < 0)
             return true;
         to[bytes] = 0;
-        int folder = to[0] == '/' ? 0 : (int)folder_bytes(place);
-        if (snprintf(next, sizeof next, "%.*s%s", folder, place, to) >= (int)sizeof next) {
+        int folder = to[0] == '/' ? 0 : (int)dirname_length(destination);
+        if (snprintf(next, sizeof next, "%.*s%s", folder, destination, to) >= (int)sizeof next) {
             errno = ENAMETOOLONG;
             return false;
         }
-        strcpy(place, next);
+        strcpy(destination, next);
     }
     errno = ELOOP;
     return false;
 }
 
-static void folder_stat(const char *place, struct stat *file_status)
+static void stat_parent_folder(const char *destination, struct stat *file_status)
 {
     char folder[PATH_MAX];
-    snprintf(folder, sizeof folder, "%.*s.", (int)folder_bytes(place), place);
+    snprintf(folder, sizeof folder, "%.*s.", (int)dirname_length(destination), destination);
     if (stat(folder, file_status) != 0)
         memset(file_status, 0, sizeof *file_status);
 }
@@ -123,7 +124,7 @@ static bool is_same_inode(const struct stat *a, const struct stat *b)
 static bool is_destination_in_use(const struct output_file *output, const struct stat *existing)
 {
     struct stat file_status;
-    const char *name = output->place + folder_bytes(output->place);
+    const char *name = output->destination + dirname_length(output->destination);
     if (existing && fstat(STDOUT_FILENO, &file_status) == 0 &&
         is_same_inode(&file_status, existing))
         return true;
@@ -131,9 +132,10 @@ static bool is_destination_in_use(const struct output_file *output, const struct
         if (!other->own)
             continue;
         if (existing
-                ? stat(other->place, &file_status) == 0 && is_same_inode(&file_status, existing)
+                ? stat(other->destination, &file_status) == 0 &&
+                      is_same_inode(&file_status, existing)
                 : is_same_inode(&other->folder, &output->folder) &&
-                      strcmp(other->place + folder_bytes(other->place), name) == 0)
+                      strcmp(other->destination + dirname_length(other->destination), name) == 0)
             return true;
     }
     return false;
@@ -154,30 +156,30 @@ static bool is_input(const char *input, const struct stat *existing)
 /* Creates a temporary file with an unused name beside the destination. */
 static FILE *open_temporary_file(struct output_file *output, const struct stat *existing)
 {
-    size_t room = strlen(output->place) + 16;
-    char *part = malloc(room);
+    size_t size = strlen(output->destination) + 16;
+    char *temp_path = malloc(size);
     int file = -1;
-    for (unsigned i = 1; part && file < 0 && i <= MAX_TEMPORARY_NAMES; i++) {
-        snprintf(part, room, i > 1 ? "%s.part-%u" : "%s.part", output->place, i);
-        file = open(part, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    for (unsigned i = 1; temp_path && file < 0 && i <= MAX_TEMPORARY_NAMES; i++) {
+        snprintf(temp_path, size, i > 1 ? "%s.part-%u" : "%s.part", output->destination, i);
+        file = open(temp_path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
         if (file < 0 && errno != EEXIST)
             break;
     }
     /* The file must keep its owner and mode. If that is impossible, the caller falls back to
      * overwriting it in place. */
-    bool alike =
+    bool is_usable =
         file >= 0 && (!existing || ((fchown(file, existing->st_uid, existing->st_gid) == 0) &&
                                     fchmod(file, existing->st_mode & 07777) == 0));
-    if (alike) {
-        output->part = part;
+    if (is_usable) {
+        output->temp_path = temp_path;
         return fdopen(file, "w+");
     }
     int reason = errno;
     if (file >= 0) {
-        unlink(part);
+        unlink(temp_path);
         close(file);
     }
-    free(part);
+    free(temp_path);
     errno = reason;
     return NULL;
 }
@@ -185,7 +187,7 @@ static FILE *open_temporary_file(struct output_file *output, const struct stat *
 static FILE *file_open(struct output_file *output, const struct stat *existing)
 {
     output->own = true;
-    if (existing && access(output->place, W_OK) != 0)
+    if (existing && access(output->destination, W_OK) != 0)
         return NULL;
     FILE *file = existing && existing->st_nlink > 1 ? NULL : open_temporary_file(output, existing);
     return file || !existing ? file : tmpfile();
@@ -193,15 +195,15 @@ static FILE *file_open(struct output_file *output, const struct stat *existing)
 
 static FILE *descriptor_open(int descriptor)
 {
-    int copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
-    return copy < 0 ? NULL : fdopen(copy, "w");
+    int duplicate = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
+    return duplicate < 0 ? NULL : fdopen(duplicate, "w");
 }
 
 static struct output_file *free_output(struct output_file *output)
 {
     free(output->path);
-    free(output->place);
-    free(output->part);
+    free(output->destination);
+    free(output->temp_path);
     free(output);
     return NULL;
 }
@@ -214,16 +216,16 @@ static void register_output(struct output_file *output)
 
 static struct output_file *alloc_output(const char *path, struct error *error)
 {
-    char place[PATH_MAX];
+    char destination[PATH_MAX];
     struct output_file *output = xcalloc(1, sizeof *output);
     errno = EINVAL;
-    if (strcmp(path, "-") == 0 || !resolve_destination(place, path)) {
+    if (strcmp(path, "-") == 0 || !resolve_destination(destination, path)) {
         set_output_error(error, ERROR_NO_OUTPUT_FILE, path, errno);
         return free_output(output);
     }
     output->path = xstrdup(path);
-    output->place = xstrdup(place);
-    folder_stat(place, &output->folder);
+    output->destination = xstrdup(destination);
+    stat_parent_folder(destination, &output->folder);
     return output;
 }
 
@@ -233,19 +235,20 @@ struct output_file *output_file_open(const char *path, const char *input, struct
     struct output_file *output = alloc_output(path, error);
     if (!output)
         return NULL;
-    int descriptor = descriptor_of(output->place);
-    bool exists = stat(output->place, &file_status) == 0;
+    int descriptor = descriptor_of(output->destination);
+    bool exists = stat(output->destination, &file_status) == 0;
     bool is_file = descriptor < 0 && (!exists || S_ISREG(file_status.st_mode));
     const struct stat *existing = exists ? &file_status : NULL;
     if (is_file && (is_input(input, existing) || is_destination_in_use(output, existing))) {
-        bool read = is_input(input, existing);
-        set_output_error(error, read ? ERROR_OUTPUT_IS_INPUT : ERROR_OUTPUT_TWICE, path, 0);
+        bool overwrites_input = is_input(input, existing);
+        set_output_error(error, overwrites_input ? ERROR_OUTPUT_IS_INPUT : ERROR_OUTPUT_TWICE, path,
+                         0);
         return free_output(output);
     }
     install_cleanup_handlers();
     output->stream = descriptor >= 0 ? descriptor_open(descriptor)
                      : is_file       ? file_open(output, existing)
-                                     : fopen(output->place, "w");
+                                     : fopen(output->destination, "w");
     if (!output->stream) {
         set_output_error(error, ERROR_NO_OUTPUT_FILE, path, errno);
         return free_output(output);
@@ -270,16 +273,16 @@ struct output_file *output_file_new(const char *path, struct error *error)
 
 /* Copies the data to a destination that cannot be replaced by renaming, because it has several
  * hard links, belongs to another user or is a mount point. */
-static bool copy(FILE *from, const char *to)
+static bool copy_stream(FILE *from, const char *to)
 {
     char bytes[16384];
-    size_t got;
+    size_t bytes_read;
     FILE *file = fopen(to, "w");
     if (!file)
         return false;
     rewind(from);
-    while ((got = fread(bytes, 1, sizeof bytes, from)) > 0)
-        fwrite(bytes, 1, got, file);
+    while ((bytes_read = fread(bytes, 1, sizeof bytes, from)) > 0)
+        fwrite(bytes, 1, bytes_read, file);
     bool written = !ferror(from) && !ferror(file) && fflush(file) == 0;
     int reason = errno;
     written = fclose(file) == 0 && written;
@@ -289,28 +292,28 @@ static bool copy(FILE *from, const char *to)
 
 static bool move_to_destination(struct output_file *output)
 {
-    if (!output->part)
-        return copy(output->stream, output->place);
+    if (!output->temp_path)
+        return copy_stream(output->stream, output->destination);
     if (fsync(fileno(output->stream)) != 0 && errno != EINVAL)
         return false;
-    if (rename(output->part, output->place) == 0) {
-        free(output->part);
-        output->part = NULL;
+    if (rename(output->temp_path, output->destination) == 0) {
+        free(output->temp_path);
+        output->temp_path = NULL;
         return true;
     }
-    return (errno == EBUSY || errno == EXDEV) && copy(output->stream, output->place);
+    return (errno == EBUSY || errno == EXDEV) && copy_stream(output->stream, output->destination);
 }
 
 /* Flushes the stream and returns whether all data was written. The errno of an earlier write
  * error is lost by now, so one more write is attempted to reproduce it. */
 static bool flush_output_stream(FILE *stream)
 {
-    bool good = !ferror(stream);
+    bool ok = !ferror(stream);
     clearerr(stream);
     errno = 0;
-    if (!good)
+    if (!ok)
         putc('\n', stream);
-    return fflush(stream) == 0 && good;
+    return fflush(stream) == 0 && ok;
 }
 
 bool output_file_commit(struct output_file *output, struct error *error)
@@ -328,8 +331,8 @@ void output_file_discard(struct output_file *output)
     struct output_file **at = &open_outputs;
     if (!output)
         return;
-    if (output->part)
-        unlink(output->part);
+    if (output->temp_path)
+        unlink(output->temp_path);
     while (*at != output)
         at = &(*at)->next;
     *at = output->next;

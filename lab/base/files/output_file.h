@@ -20,10 +20,10 @@ struct output_file {
     bool own;
     /* The remaining members are private. */
     /* `path` is as given, and `destination` is the path after following symbolic links. */
-    char *path, *place;
+    char *path, *destination;
     /* The temporary file beside the destination. NULL for a device, or if the data will be
      * copied. */
-    char *part;
+    char *temp_path;
     struct stat folder; /* The destination's parent folder. */
     struct output_file *next;
 };

@@ -12,9 +12,9 @@
  * folder. */
 void program_path(char *path, size_t bytes)
 {
-    char started[2 * PATH_MAX], real[PATH_MAX];
-    uint32_t room = sizeof started;
-    if (_NSGetExecutablePath(started, &room) != 0 || !realpath(started, real))
+    char launch_path[2 * PATH_MAX], real[PATH_MAX];
+    uint32_t size = sizeof launch_path;
+    if (_NSGetExecutablePath(launch_path, &size) != 0 || !realpath(launch_path, real))
         real[0] = 0;
     snprintf(path, bytes, "%s", real);
 }

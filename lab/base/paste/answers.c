@@ -14,7 +14,7 @@
 #define MAX_EXTRA_WORDS 4
 #define COUNT(list)     (sizeof(list) / sizeof *(list))
 
-static bool is_among(const char *word, size_t bytes, const char *const *list, size_t count)
+static bool is_in_list(const char *word, size_t bytes, const char *const *list, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         if (strlen(list[i]) == bytes && strncasecmp(word, list[i], bytes) == 0)
@@ -39,12 +39,12 @@ static bool is_letter_or_digit_code(ucs4_t code_point)
 static void trim_non_word_characters(char *text)
 {
     size_t first = 0, end = 0;
-    for (size_t at = 0, all = strlen(text); at < all;) {
+    for (size_t at = 0, length = strlen(text); at < length;) {
         ucs4_t code_point;
-        size_t bytes = (size_t)u8_mbtouc(&code_point, (const uint8_t *)text + at, all - at);
-        bool of_number =
+        size_t bytes = (size_t)u8_mbtouc(&code_point, (const uint8_t *)text + at, length - at);
+        bool starts_number =
             (code_point == '-' || code_point == '.') && text[at + 1] >= '0' && text[at + 1] <= '9';
-        if (is_letter_or_digit_code(code_point) || code_point == '%' || of_number) {
+        if (is_letter_or_digit_code(code_point) || code_point == '%' || starts_number) {
             first = end ? first : at;
             end = at + bytes;
         }
@@ -56,47 +56,47 @@ static void trim_non_word_characters(char *text)
 
 bool chat_is_small_talk(const char *text)
 {
-    static const char *const talk[] = {"ok",
-                                       "okay",
-                                       "lol",
-                                       "haha",
-                                       "hahaha",
-                                       "hmm",
-                                       "wow",
-                                       "yes",
-                                       "yeah",
-                                       "wait",
-                                       "thanks",
-                                       "hi",
-                                       "hello",
-                                       "네",
-                                       "넵",
-                                       "넹",
-                                       "응",
-                                       "음",
-                                       "흠",
-                                       "오",
-                                       "와",
-                                       "헐",
-                                       "아",
-                                       "하하",
-                                       "잠깐",
-                                       "잠깐만",
-                                       "잠깐만요",
-                                       "잠시만요",
-                                       "안녕하세요",
-                                       "감사합니다",
-                                       "사진",
-                                       "이모티콘",
-                                       "Photo",
-                                       "Emoticons",
-                                       "edited",
-                                       "수정됨",
-                                       "삭제된 메시지입니다"};
+    static const char *const small_talk[] = {"ok",
+                                             "okay",
+                                             "lol",
+                                             "haha",
+                                             "hahaha",
+                                             "hmm",
+                                             "wow",
+                                             "yes",
+                                             "yeah",
+                                             "wait",
+                                             "thanks",
+                                             "hi",
+                                             "hello",
+                                             "네",
+                                             "넵",
+                                             "넹",
+                                             "응",
+                                             "음",
+                                             "흠",
+                                             "오",
+                                             "와",
+                                             "헐",
+                                             "아",
+                                             "하하",
+                                             "잠깐",
+                                             "잠깐만",
+                                             "잠깐만요",
+                                             "잠시만요",
+                                             "안녕하세요",
+                                             "감사합니다",
+                                             "사진",
+                                             "이모티콘",
+                                             "Photo",
+                                             "Emoticons",
+                                             "edited",
+                                             "수정됨",
+                                             "삭제된 메시지입니다"};
     char word[CHAT_TEXT_BYTES];
     snprintf(word, sizeof word, "%s", text);
     trim_non_word_characters(word);
-    return !word[0] || is_among(word, strlen(word), talk, COUNT(talk));
+    return !word[0] || is_in_list(word, strlen(word), small_talk, COUNT(small_talk));
 }
 
 static void normalize_chat_name(char to[CHAT_NAME_BYTES], const char *name)
@@ -108,10 +108,10 @@ static void normalize_chat_name(char to[CHAT_NAME_BYTES], const char *name)
     to[used] = 0;
 }
 
-int chat_names_alike(const char *one, const char *other)
+int chat_name_similarity(const char *name, const char *other)
 {
     char a[CHAT_NAME_BYTES], b[CHAT_NAME_BYTES];
-    normalize_chat_name(a, one);
+    normalize_chat_name(a, name);
     normalize_chat_name(b, other);
     if (a[0] && strcmp(a, b) == 0)
         return 2;
@@ -125,11 +125,11 @@ static bool strip_answer_suffix(char *text)
                                           "정도",   "이상",   "으로", "로",       "일듯",    "인듯",
                                           "일",     "이",     "ish",  "죠",       "은",      "는",
                                           "에",     "이라고", "일걸", "일것같아", "일거같아"};
-    size_t all = strlen(text);
+    size_t length = strlen(text);
     for (size_t i = 0; i < COUNT(endings); i++) {
         size_t bytes = strlen(endings[i]);
-        if (all > bytes && strcmp(text + all - bytes, endings[i]) == 0) {
-            text[all - bytes] = 0;
+        if (length > bytes && strcmp(text + length - bytes, endings[i]) == 0) {
+            text[length - bytes] = 0;
             trim_non_word_characters(text);
             return true;
         }
@@ -137,7 +137,7 @@ static bool strip_answer_suffix(char *text)
     return false;
 }
 
-static bool span_is_answer(const char *from, const char *end, chat_answer_predicate *reads,
+static bool span_is_answer(const char *from, const char *end, chat_answer_predicate *is_answer,
                            void *user, char *to)
 {
     snprintf(to, CHAT_TEXT_BYTES, "%.*s", (int)(end - from), from);
@@ -145,14 +145,14 @@ static bool span_is_answer(const char *from, const char *end, chat_answer_predic
     if (strncmp(to, "약", strlen("약")) == 0 || strncmp(to, "한", strlen("한")) == 0)
         memmove(to, to + strlen("약"), strlen(to) - strlen("약") + 1);
     do {
-        if (to[0] && to[0] != ' ' && reads(user, to))
+        if (to[0] && to[0] != ' ' && is_answer(user, to))
             return true;
     } while (strip_answer_suffix(to));
     return false;
 }
 
-bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
-                 char to[CHAT_TEXT_BYTES])
+bool chat_extract_answer(const char *text, chat_answer_predicate *is_answer, void *user,
+                         char to[CHAT_TEXT_BYTES])
 {
     static const char *const correction_words[] = {"아니", "말고",     "정정",
                                                    "no",   "actually", "sorry"};
@@ -167,7 +167,7 @@ bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
     }
     for (unsigned first = 0; first < count;) {
         unsigned end = count;
-        while (end > first && !span_is_answer(starts[first], ends[end - 1], reads, user, span))
+        while (end > first && !span_is_answer(starts[first], ends[end - 1], is_answer, user, span))
             end--;
         if (end > first) {
             memcpy(to, span, strlen(span) + 1);
@@ -175,8 +175,8 @@ bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
             first = end;
             continue;
         }
-        if (is_among(starts[first], strcspn(starts[first], " ,.!"), correction_words,
-                     COUNT(correction_words)))
+        if (is_in_list(starts[first], strcspn(starts[first], " ,.!"), correction_words,
+                       COUNT(correction_words)))
             found = 0;
         extra_words++;
         first++;
@@ -187,8 +187,8 @@ bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
 /* Returns the index of the choice that the word names, or -1. */
 static int choice_of(const char *word, int count)
 {
-    int at = word[0] >= '1' && word[0] <= '9' ? word[0] - '1' : (word[0] | 0x20) - 'a';
-    return at >= 0 && at < count && (!word[1] || strcmp(word + 1, "번") == 0) ? at : -1;
+    int index = word[0] >= '1' && word[0] <= '9' ? word[0] - '1' : (word[0] | 0x20) - 'a';
+    return index >= 0 && index < count && (!word[1] || strcmp(word + 1, "번") == 0) ? index : -1;
 }
 
 static bool accepts_choice(void *user, const char *words)
@@ -208,7 +208,7 @@ static int hangul_choice(const char *text)
         const char *rest = text + strlen(letters[i]);
         size_t length = strcspn(rest, "?!.");
         if (!rest[length + strspn(rest + length, "?!.")] &&
-            is_among(rest, length, endings, COUNT(endings)))
+            is_in_list(rest, length, endings, COUNT(endings)))
             return (int)i;
     }
     return -1;
@@ -230,13 +230,13 @@ bool chat_keeps_guess(const char *text)
     snprintf(words, sizeof words, "%s", text);
     trim_non_word_characters(words);
     do {
-        if (is_among(words, strlen(words), phrases, COUNT(phrases)))
+        if (is_in_list(words, strlen(words), phrases, COUNT(phrases)))
             return true;
     } while (strip_answer_suffix(words));
     return false;
 }
 
-int chat_choice(const char *text, int count)
+int chat_parse_choice(const char *text, int count)
 {
     char word[CHAT_TEXT_BYTES];
     int typed = hangul_choice(text);
@@ -246,10 +246,10 @@ int chat_choice(const char *text, int count)
     if (article && (article[2 + (article != text)] | 0x20) >= 'a' &&
         (article[2 + (article != text)] | 0x20) <= 'z')
         return -1; /* The "a" is an article, as in "wait a second". */
-    return chat_answer(text, accepts_choice, &count, word) ? choice_of(word, count) : -1;
+    return chat_extract_answer(text, accepts_choice, &count, word) ? choice_of(word, count) : -1;
 }
 
-void chat_split_leading_name(struct chat_line *line, chat_answer_predicate *reads, void *user)
+void chat_split_leading_name(struct chat_line *line, chat_answer_predicate *is_answer, void *user)
 {
     static const char *const non_name_words[] = {
         "한",       "약",    "대략",     "대충", "아마", "저는", "전",   "나는",  "난",
@@ -263,8 +263,9 @@ void chat_split_leading_name(struct chat_line *line, chat_answer_predicate *read
     memcpy(word, line->text, bytes);
     word[bytes] = 0;
     if (strpbrk(word, "0123456789,") ||
-        is_among(word, bytes, non_name_words, COUNT(non_name_words)) || chat_is_small_talk(word) ||
-        reads(user, word) || !chat_answer(line->text + bytes, reads, user, answer))
+        is_in_list(word, bytes, non_name_words, COUNT(non_name_words)) ||
+        chat_is_small_talk(word) || is_answer(user, word) ||
+        !chat_extract_answer(line->text + bytes, is_answer, user, answer))
         return;
     memcpy(line->name, word, bytes + 1);
     memmove(line->text, line->text + bytes + 1, strlen(line->text + bytes));

@@ -18,13 +18,13 @@
 /* Returns false if the text was truncated. It never splits a UTF-8 character. */
 static bool copy_utf8_bounded(char *to, size_t size, const char *from, size_t bytes)
 {
-    bool whole = bytes < size;
-    if (!whole)
+    bool fits = bytes < size;
+    if (!fits)
         for (bytes = size - 1; bytes && ((unsigned char)from[bytes] & 0xc0) == 0x80;)
             bytes--;
     memcpy(to, from, bytes);
     to[bytes] = 0;
-    return whole;
+    return fits;
 }
 
 static bool is_blank(ucs4_t code_point)
@@ -75,23 +75,23 @@ static const char *read_normalized_line(const char *at, const char *end, char li
 }
 
 /* The final NUL counts too, so that a name cannot run into the text after it. */
-static uint64_t hash(uint64_t sum, const char *text)
+static uint64_t hash_string(uint64_t sum, const char *text)
 {
     return hash_add_bytes(sum, text, strlen(text) + 1);
 }
 
 /* The author and time of the message that is being parsed. */
-struct writer {
+struct author {
     char name[CHAT_NAME_BYTES], clock[16];
     bool after_text; /* The previous line had no header. */
     bool quoted;     /* The message is a row of a CSV file. */
 };
 
-static void add_chat_line(struct chat *chat, const struct writer *writer, const char *text,
+static void add_chat_line(struct chat *chat, const struct author *author, const char *text,
                           bool shares_line)
 {
     size_t bytes = strlen(text);
-    bytes -= writer->quoted && bytes && text[bytes - 1] == '"';
+    bytes -= author->quoted && bytes && text[bytes - 1] == '"';
     if (!bytes)
         return;
     if (chat->count == CHAT_LINES) {
@@ -99,73 +99,73 @@ static void add_chat_line(struct chat *chat, const struct writer *writer, const 
         return;
     }
     struct chat_line *line = &chat->lines[chat->count];
-    memcpy(line->name, writer->name, sizeof line->name);
-    line->cut = !copy_utf8_bounded(line->text, sizeof line->text, text, bytes);
-    line->timed = writer->clock[0];
+    memcpy(line->name, author->name, sizeof line->name);
+    line->truncated = !copy_utf8_bounded(line->text, sizeof line->text, text, bytes);
+    line->has_timestamp = author->clock[0];
     line->shares_line = shares_line;
-    line->mark = hash(hash(hash(HASH_START, line->name), writer->clock), text);
+    line->hash = hash_string(hash_string(hash_string(HASH_START, line->name), author->clock), text);
     /* Distinguish a message repeated within the same minute. */
-    for (uint32_t i = 0; line->timed && i < chat->count; i++)
-        line->mark += chat->lines[i].mark == line->mark;
+    for (uint32_t i = 0; line->has_timestamp && i < chat->count; i++)
+        line->hash += chat->lines[i].hash == line->hash;
     chat->count++;
 }
 
 /* Adds a message, split into questions if requested. Text after the last question is its
  * background, and stays with it. */
-static void add_chat_message(struct chat *chat, const struct writer *writer, const char *text)
+static void add_chat_message(struct chat *chat, const struct author *author, const char *text)
 {
     const char *rest = text, *end;
     while (chat->splits_questions && (end = strstr(rest, "? ")) && strchr(end + 1, '?')) {
         char question[RAW_BYTES];
         copy_utf8_bounded(question, sizeof question, rest, (size_t)(end + 1 - rest));
-        add_chat_line(chat, writer, question, rest != text);
+        add_chat_line(chat, author, question, rest != text);
         rest = end + 2;
     }
-    add_chat_line(chat, writer, rest, rest != text);
+    add_chat_line(chat, author, rest, rest != text);
 }
 
 /* Meet, and Discord in a browser, put the name on one line and the time on the next. */
-static void use_previous_line_as_name(struct chat *chat, struct writer *writer)
+static void use_previous_line_as_name(struct chat *chat, struct author *author)
 {
     const char *last = chat->count ? chat->lines[chat->count - 1].text : "";
-    if (!writer->after_text || !head_may_be_name(last, last + strlen(last)))
+    if (!author->after_text || !may_be_author_name(last, last + strlen(last)))
         return;
-    copy_utf8_bounded(writer->name, sizeof writer->name, last, strlen(last));
+    copy_utf8_bounded(author->name, sizeof author->name, last, strlen(last));
     chat->count--;
 }
 
-static void parse_chat_line(struct chat *chat, struct writer *writer, const char *line,
-                            struct head head)
+static void parse_chat_line(struct chat *chat, struct author *author, const char *line,
+                            struct message_header header)
 {
-    if (head.kind == HEAD_NOTICE) {
+    if (header.kind == HEADER_NOTICE) {
         chat->notices++;
-        *writer = (struct writer){0};
+        *author = (struct author){0};
         return;
     }
     /* After a timestamped header, all lines belong to that author, even one such as "fine:
      * host-b1". */
-    if (head.kind == HEAD_NAME && writer->clock[0] && head.text[0])
-        head = (struct head){.text = line};
-    if (head.kind == HEAD_TIME && head.half_day)
-        use_previous_line_as_name(chat, writer);
-    if (head.kind == HEAD_NAME || head.kind == HEAD_TIMED) {
-        *writer = (struct writer){.quoted = head.name > line && head.name[-1] == '"'};
-        copy_utf8_bounded(writer->name, sizeof writer->name, head.name,
-                          (size_t)(head.name_end - head.name));
+    if (header.kind == HEADER_NAME && author->clock[0] && header.text[0])
+        header = (struct message_header){.text = line};
+    if (header.kind == HEADER_TIME && header.has_meridiem)
+        use_previous_line_as_name(chat, author);
+    if (header.kind == HEADER_NAME || header.kind == HEADER_NAME_AND_TIME) {
+        *author = (struct author){.quoted = header.name > line && header.name[-1] == '"'};
+        copy_utf8_bounded(author->name, sizeof author->name, header.name,
+                          (size_t)(header.name_end - header.name));
     }
-    if (head.kind == HEAD_TIME || head.kind == HEAD_TIMED)
-        copy_utf8_bounded(writer->clock, sizeof writer->clock, head.clock,
-                          (size_t)(head.clock_end - head.clock));
-    add_chat_message(chat, writer, head.text);
-    if (head.kind == HEAD_NAME && head.text[0])
-        *writer = (struct writer){0};
-    writer->after_text = head.kind == HEAD_NONE;
+    if (header.kind == HEADER_TIME || header.kind == HEADER_NAME_AND_TIME)
+        copy_utf8_bounded(author->clock, sizeof author->clock, header.clock,
+                          (size_t)(header.clock_end - header.clock));
+    add_chat_message(chat, author, header.text);
+    if (header.kind == HEADER_NAME && header.text[0])
+        *author = (struct author){0};
+    author->after_text = header.kind == HEADER_NONE;
 }
 
 void chat_read(struct chat *chat, const char *bytes, size_t count, const char *const *names,
                uint32_t name_count)
 {
-    struct writer writer = {0};
+    struct author author = {0};
     char line[RAW_BYTES];
     chat->count = chat->notices = 0;
     chat->too_many = false;
@@ -173,19 +173,19 @@ void chat_read(struct chat *chat, const char *bytes, size_t count, const char *c
         bytes = read_normalized_line(bytes, end, line);
         const char *from = line + (strncmp(line, "— ", strlen("— ")) == 0 ? strlen("— ") : 0);
         if (from[0] && strcmp(from, "—") != 0)
-            parse_chat_line(chat, &writer, from, head_read(from, names, name_count));
+            parse_chat_line(chat, &author, from, message_header_parse(from, names, name_count));
     }
 }
 
 bool chat_is_pasted(const char *bytes, size_t count)
 {
     char line[RAW_BYTES];
-    unsigned named = 0;
+    unsigned name_lines = 0;
     for (const char *end = bytes + count; bytes < end;) {
         bytes = read_normalized_line(bytes, end, line);
-        struct head head = head_read(line, NULL, 0);
-        named += head.kind == HEAD_NAME;
-        if (head.kind == HEAD_TIMED || head.kind == HEAD_NOTICE || named > 1)
+        struct message_header header = message_header_parse(line, NULL, 0);
+        name_lines += header.kind == HEADER_NAME;
+        if (header.kind == HEADER_NAME_AND_TIME || header.kind == HEADER_NOTICE || name_lines > 1)
             return true;
     }
     return false;

@@ -15,9 +15,9 @@
 struct chat_line {
     char name[CHAT_NAME_BYTES]; /* The author as the chat shows it, or "" if there is none. */
     char text[CHAT_TEXT_BYTES]; /* Never empty. */
-    uint64_t mark;              /* A hash of the author, the time and the text. */
-    bool timed;                 /* The chat program included a timestamp. */
-    bool cut;                   /* The line was truncated to fit `text`. */
+    uint64_t hash;              /* A hash of the author, the time and the text. */
+    bool has_timestamp;         /* The chat program included a timestamp. */
+    bool truncated;             /* The line was truncated to fit `text`. */
     bool shares_line;           /* It followed another question in the same line. */
 };
 
@@ -40,17 +40,17 @@ bool chat_is_pasted(const char *bytes, size_t count);
 bool chat_is_small_talk(const char *text); /* For example, "ㅋㅋ", "ok" or a smiley. */
 /* Returns 2 if the names are not empty and are equal apart from ASCII case and spaces, 1 if both
  * have at least 3 bytes and one contains the other (김민수, 민수), and 0 otherwise. */
-int chat_names_alike(const char *one, const char *other);
+int chat_name_similarity(const char *name, const char *other);
 
 /* chat_extract_answer finds the answer in a message: "한 4만?" gives "4만", and "about 2s" gives
  * "2s". The `is_answer` callback decides whether a span of words is an answer. Returns false
  * unless the message has exactly one answer. */
 typedef bool chat_answer_predicate(void *user, const char *words);
-bool chat_answer(const char *text, chat_answer_predicate *reads, void *user,
-                 char to[CHAT_TEXT_BYTES]);
+bool chat_extract_answer(const char *text, chat_answer_predicate *is_answer, void *user,
+                         char to[CHAT_TEXT_BYTES]);
 /* Returns the 0-based index of the one of `count` choices that the text names, or -1. Accepted
  * forms include "b", "B요", "2번", "(b)" and "ㅠ" (the b key with Korean input on). */
-int chat_choice(const char *text, int count);
+int chat_parse_choice(const char *text, int count);
 /* Returns true if the writer keeps an earlier guess: "same", "그대로요". */
 bool chat_keeps_guess(const char *text);
 

@@ -177,10 +177,10 @@ static void apply_corrections(struct phrase *phrase)
             at += strlen(markers[i]);
             const char *rest = at;
             struct phrase word;
-            bool says_more = false;
+            bool has_more = false;
             while (next_word(&rest, &word))
-                says_more = says_more || !is_suffix(word.text);
-            if (says_more)
+                has_more = has_more || !is_suffix(word.text);
+            if (has_more)
                 memset(phrase->text, ' ', (size_t)(at - phrase->text));
         }
     }
@@ -257,11 +257,11 @@ static bool to_stem(char *word)
         word[strspn(word, "0123456789.")] = 0;
         return word[1] != 0;
     }
-    size_t min = is_letter(word[0]) ? 2 : 2 * SYLLABLE_BYTES;
+    size_t min_bytes = is_letter(word[0]) ? 2 : 2 * SYLLABLE_BYTES;
     if (is_listed(word + (bytes < SYLLABLE_BYTES ? bytes : SYLLABLE_BYTES), "이 을 은 이나 ",
                   false))
-        min = strcmp(word, "같은") == 0 ? min : SYLLABLE_BYTES;
-    for (size_t end = min; end < bytes; end++) {
+        min_bytes = strcmp(word, "같은") == 0 ? min_bytes : SYLLABLE_BYTES;
+    for (size_t end = min_bytes; end < bytes; end++) {
         bool inflected = end >= 4 && inflection_bytes(word + end) == bytes - end;
         if (inflected || is_suffix(word + end) || is_listed(word + end, alternatives, false)) {
             word[end] = 0;
@@ -277,7 +277,8 @@ static int label_index(const char *word, unsigned count, bool letters)
     size_t digits = strspn(word, "0123456789");
     unsigned number = 0;
     if (letters && word[0] > 'a' && word[0] < (char)('a' + count) && is_suffix(word + 1))
-        return word[0] - 'a'; /* A lone "a" may be the article, which chat_choice() decides. */
+        return word[0] -
+               'a'; /* A lone "a" may be the article, which chat_parse_choice() decides. */
     for (size_t i = 0; i < digits && digits <= 2; i++)
         number = (number * 10) + (unsigned)(word[i] - '0');
     /* A counter makes it an amount: "2명". */
@@ -297,60 +298,60 @@ struct reading {
     unsigned leftovers;
 };
 
-static void begin_choice_matching(struct reading *reading, const char *const *choices,
+static void begin_choice_matching(struct reading *matcher, const char *const *choices,
                                   unsigned count)
 {
-    reading->count = count < CHAT_MAX_CHOICES ? count : CHAT_MAX_CHOICES;
-    reading->candidates = (UINT32_C(1) << reading->count) - 1;
-    for (unsigned i = 0; i < reading->count; i++)
-        reading->choices[i] = normalize(choices[i], ' ');
-    erase_hedges(&reading->rest);
+    matcher->count = count < CHAT_MAX_CHOICES ? count : CHAT_MAX_CHOICES;
+    matcher->candidates = (UINT32_C(1) << matcher->count) - 1;
+    for (unsigned i = 0; i < matcher->count; i++)
+        matcher->choices[i] = normalize(choices[i], ' ');
+    erase_hedges(&matcher->rest);
 }
 
 /* Longer texts go first, so that "cache-2" is not read as "cache". */
-static void match_texts(struct reading *reading)
+static void match_texts(struct reading *matcher)
 {
     for (size_t bytes = CHAT_TEXT_BYTES; bytes-- > 1;) {
-        for (unsigned i = 0; i < reading->count; i++) {
-            const char *text = reading->choices[i].text;
+        for (unsigned i = 0; i < matcher->count; i++) {
+            const char *text = matcher->choices[i].text;
             if (strlen(text) != bytes)
                 continue;
             text +=
                 starts_with(text, "약 ") || starts_with(text, "about ") ? strcspn(text, " ") : 0;
-            struct phrase rest = reading->rest;
+            struct phrase rest = matcher->rest;
             if (!erase(&rest, text))
                 continue;
-            reading->named |= UINT32_C(1) << i;
-            reading->by_text = true;
+            matcher->named |= UINT32_C(1) << i;
+            matcher->by_text = true;
             /* A choice such as "2" stays in the message, where it may also be a label. */
-            if (label_index(text, reading->count, false) < 0)
-                reading->rest = rest;
+            if (label_index(text, matcher->count, false) < 0)
+                matcher->rest = rest;
         }
     }
 }
 
-static void match_words(struct reading *reading)
+static void match_words(struct reading *matcher)
 {
     struct phrase word;
-    for (unsigned i = 0; i < reading->count; i++) {
-        for (const char *cursor = reading->choices[i].text; next_word(&cursor, &word);) {
-            if (!to_stem(word.text) || !erase(&reading->rest, word.text))
+    for (unsigned i = 0; i < matcher->count; i++) {
+        for (const char *cursor = matcher->choices[i].text; next_word(&cursor, &word);) {
+            if (!to_stem(word.text) || !erase(&matcher->rest, word.text))
                 continue;
-            reading->by_word = true;
-            for (unsigned other = 0; other < reading->count; other++) {
-                struct phrase choice = reading->choices[other];
+            matcher->by_word = true;
+            for (unsigned other = 0; other < matcher->count; other++) {
+                struct phrase choice = matcher->choices[other];
                 if (other != i && !erase(&choice, word.text))
-                    reading->candidates &= ~(UINT32_C(1) << other);
+                    matcher->candidates &= ~(UINT32_C(1) << other);
             }
         }
     }
 }
 
 /* Splits "1번이랑4번" before each number that follows a syllable. */
-static void match_labels(struct reading *reading, bool letters)
+static void match_labels(struct reading *matcher, bool letters)
 {
     struct phrase word;
-    for (const char *cursor = reading->rest.text; next_word(&cursor, &word);) {
+    for (const char *cursor = matcher->rest.text; next_word(&cursor, &word);) {
         for (size_t i = 1; word.text[i]; i++) {
             if (is_digit(word.text[i]) && (word.text[i - 1] & 0x80)) {
                 cursor -= strlen(word.text + i);
@@ -358,23 +359,23 @@ static void match_labels(struct reading *reading, bool letters)
                 break;
             }
         }
-        int index = label_index(word.text, reading->count, letters);
+        int index = label_index(word.text, matcher->count, letters);
         if (index >= 0)
-            reading->named |= UINT32_C(1) << (unsigned)index;
+            matcher->named |= UINT32_C(1) << (unsigned)index;
         else
-            reading->leftovers += !is_filler(word.text) && !is_negation(word.text);
+            matcher->leftovers += !is_filler(word.text) && !is_negation(word.text);
     }
 }
 
 /* "첫 번째만" and "only the first" rule out a choice that has all of another's words and more. */
-static uint32_t find_shortest_choice(const struct reading *reading, uint32_t candidates)
+static uint32_t find_shortest_choice(const struct reading *matcher, uint32_t candidates)
 {
     uint32_t shortest = candidates;
-    for (unsigned i = 0; i < reading->count; i++) {
-        for (unsigned other = 0; other < reading->count && candidates >> i & 1; other++) {
-            struct phrase longer = reading->choices[other], word;
-            bool has_all = strlen(longer.text) > strlen(reading->choices[i].text);
-            for (const char *cursor = reading->choices[i].text; next_word(&cursor, &word);)
+    for (unsigned i = 0; i < matcher->count; i++) {
+        for (unsigned other = 0; other < matcher->count && candidates >> i & 1; other++) {
+            struct phrase longer = matcher->choices[other], word;
+            bool has_all = strlen(longer.text) > strlen(matcher->choices[i].text);
+            for (const char *cursor = matcher->choices[i].text; next_word(&cursor, &word);)
                 has_all = has_all && strstr(longer.text, word.text);
             shortest &= ~((uint32_t)has_all << other);
         }
@@ -406,33 +407,34 @@ bool chat_means_none(const char *message)
 enum chat_match chat_match_choice(const char *message, const char *const *choices, unsigned count,
                                   unsigned *index)
 {
-    struct reading reading = {.rest = normalize(message, ' ')};
-    if (has_word(reading.rest.text, question_words, true))
+    struct reading matcher = {.rest = normalize(message, ' ')};
+    if (has_word(matcher.rest.text, question_words, true))
         return CHAT_NO_MATCH;
-    apply_corrections(&reading.rest);
-    begin_choice_matching(&reading, choices, count);
-    unsigned negations = count_negations(reading.rest.text);
-    match_texts(&reading);
-    match_words(&reading);
-    match_labels(&reading, true);
-    int letter = reading.named || reading.by_word ? -1 : chat_choice(message, (int)reading.count);
-    reading.named |= letter >= 0 ? UINT32_C(1) << (unsigned)letter : 0;
-    if (!reading.named && !reading.by_word)
+    apply_corrections(&matcher.rest);
+    begin_choice_matching(&matcher, choices, count);
+    unsigned negations = count_negations(matcher.rest.text);
+    match_texts(&matcher);
+    match_words(&matcher);
+    match_labels(&matcher, true);
+    int letter =
+        matcher.named || matcher.by_word ? -1 : chat_parse_choice(message, (int)matcher.count);
+    matcher.named |= letter >= 0 ? UINT32_C(1) << (unsigned)letter : 0;
+    if (!matcher.named && !matcher.by_word)
         return CHAT_NO_MATCH;
-    uint32_t found = reading.named ? reading.named : reading.candidates;
-    if (!reading.named && found &&
-        (strstr(reading.rest.text, "만") || has_word(reading.rest.text, "only just ", false)))
-        found = find_shortest_choice(&reading, found);
-    if (!(found & reading.candidates) || (found & (found - 1)))
+    uint32_t found = matcher.named ? matcher.named : matcher.candidates;
+    if (!matcher.named && found &&
+        (strstr(matcher.rest.text, "만") || has_word(matcher.rest.text, "only just ", false)))
+        found = find_shortest_choice(&matcher, found);
+    if (!(found & matcher.candidates) || (found & (found - 1)))
         return CHAT_UNCLEAR;
     for (*index = 0; !(found >> *index & 1);)
         ++*index;
-    const char *choice = reading.choices[*index].text;
-    unsigned expected = reading.by_text || reading.by_word ? count_negations(choice) : 0;
-    bool undecided = has_word(reading.rest.text, alternatives, false) &&
-                     (reading.named || strstr(reading.rest.text, "아니면"));
+    const char *choice = matcher.choices[*index].text;
+    unsigned expected = matcher.by_text || matcher.by_word ? count_negations(choice) : 0;
+    bool undecided = has_word(matcher.rest.text, alternatives, false) &&
+                     (matcher.named || strstr(matcher.rest.text, "아니면"));
     return negations != expected || undecided ||
-                   reading.leftovers > (reading.named ? MAX_LEFTOVERS : 0)
+                   matcher.leftovers > (matcher.named ? MAX_LEFTOVERS : 0)
                ? CHAT_UNCLEAR
                : CHAT_MATCH;
 }
@@ -440,26 +442,26 @@ enum chat_match chat_match_choice(const char *message, const char *const *choice
 enum chat_match chat_match_components(const char *message, const char *const *names, unsigned count,
                                       int64_t *bits)
 {
-    static const char *const spoken[][2] = {{"lb", "로드밸런서"}, {"lb", "load balancer"},
-                                            {"lb", "엘비"},       {"cache", "캐시"},
-                                            {"db", "디비"},       {"redis", "레디스"}};
-    struct reading reading = {.rest = normalize(message, ',')};
-    if (has_word(reading.rest.text, question_words, true))
+    static const char *const aliases[][2] = {{"lb", "로드밸런서"}, {"lb", "load balancer"},
+                                             {"lb", "엘비"},       {"cache", "캐시"},
+                                             {"db", "디비"},       {"redis", "레디스"}};
+    struct reading matcher = {.rest = normalize(message, ',')};
+    if (has_word(matcher.rest.text, question_words, true))
         return CHAT_NO_MATCH;
-    begin_choice_matching(&reading, names, count);
-    bool negated = count_negations(reading.rest.text) > 0;
-    match_texts(&reading);
+    begin_choice_matching(&matcher, names, count);
+    bool negated = count_negations(matcher.rest.text) > 0;
+    match_texts(&matcher);
     /* "캐시 2" may be cache-2, so a name in Hangul counts only in a message without numbers. */
-    bool has_numbers = strpbrk(reading.rest.text, "0123456789") != NULL;
-    for (size_t k = 0; !has_numbers && k < sizeof spoken / sizeof *spoken; k++)
-        for (unsigned i = 0; i < reading.count; i++)
-            if (strcmp(names[i], spoken[k][0]) == 0 && erase(&reading.rest, spoken[k][1]))
-                reading.named |= UINT32_C(1) << i;
-    match_labels(&reading, false);
-    *bits = reading.named;
-    if (!reading.named)
+    bool has_numbers = strpbrk(matcher.rest.text, "0123456789") != NULL;
+    for (size_t k = 0; !has_numbers && k < sizeof aliases / sizeof *aliases; k++)
+        for (unsigned i = 0; i < matcher.count; i++)
+            if (strcmp(names[i], aliases[k][0]) == 0 && erase(&matcher.rest, aliases[k][1]))
+                matcher.named |= UINT32_C(1) << i;
+    match_labels(&matcher, false);
+    *bits = matcher.named;
+    if (!matcher.named)
         return CHAT_NO_MATCH;
-    return negated || reading.leftovers ? CHAT_UNCLEAR : CHAT_MATCH;
+    return negated || matcher.leftovers ? CHAT_UNCLEAR : CHAT_MATCH;
 }
 
 bool chat_is_addition(const char *message)
@@ -467,9 +469,10 @@ bool chat_is_addition(const char *message)
     const struct phrase phrase = normalize(message, ' ');
     struct phrase word;
     for (const char *cursor = phrase.text; next_word(&cursor, &word);) {
-        const char *also = strstr(word.text, "도");
+        const char *also_particle = strstr(word.text, "도");
         if (is_listed(word.text, "also too plus 그리고 또 추가 ", true) ||
-            (also && is_suffix(also) && !is_listed(word.text, "저도 나도 아마도 ", true)))
+            (also_particle && is_suffix(also_particle) &&
+             !is_listed(word.text, "저도 나도 아마도 ", true)))
             return true;
     }
     return starts_with(phrase.text, "and ") || message[0] == '+';

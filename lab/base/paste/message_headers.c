@@ -11,7 +11,7 @@
 #define NAME_WORDS 3
 
 static const char *const meridiem_words[] = {"AM", "PM", "오전", "오후", NULL};
-static const char *const days[] = {
+static const char *const date_words[] = {
     "Today",    "Yesterday", "at",     "오늘",   "어제",   "January",   "February",  "March",
     "April",    "May",       "June",   "July",   "August", "September", "October",   "November",
     "December", "Jan",       "Feb",    "Mar",    "Apr",    "Jun",       "Jul",       "Aug",
@@ -75,14 +75,14 @@ static size_t clock_bytes(const char *at)
 }
 
 /* Returns the end of a date, and sets `parts` to the count of its numbers and words. */
-static const char *date_end(const char *at, unsigned *parts)
+static const char *skip_date(const char *at, unsigned *parts)
 {
     static const char *const units[] = {"년", "월", "일", ".", "/", "-", NULL};
     for (*parts = 0; !clock_bytes(at); ++*parts) {
         size_t bytes = strspn(at, DIGITS), unit = match_header_word(at + bytes, units);
         if (bytes > 4 || (bytes && !unit && !*parts))
             break;
-        bytes = bytes ? bytes + unit : match_header_word(at, days);
+        bytes = bytes ? bytes + unit : match_header_word(at, date_words);
         if (!bytes)
             break;
         at += bytes + strspn(at + bytes, ", ");
@@ -92,11 +92,11 @@ static const char *date_end(const char *at, unsigned *parts)
 
 /* Parses a time, which may follow a date and be in brackets. Returns the position after it, or
  * NULL if there is no time. */
-static const char *time_end(const char *at, struct head *head)
+static const char *parse_time(const char *at, struct message_header *header)
 {
     unsigned parts;
     bool bracket = *at == '[';
-    at = date_end(at + bracket, &parts);
+    at = skip_date(at + bracket, &parts);
     size_t before = match_header_word(at, meridiem_words);
     at += before + strspn(at + before, " ");
     const char *clock = at, *end = at + clock_bytes(at);
@@ -106,20 +106,20 @@ static const char *time_end(const char *at, struct head *head)
     at = after ? end + blank + after : end;
     if (bracket && *at++ != ']')
         return NULL;
-    head->clock = clock;
-    head->clock_end = end;
-    head->half_day = !bracket && (before || after);
+    header->clock = clock;
+    header->clock_end = end;
+    header->has_meridiem = !bracket && (before || after);
     return at;
 }
 
 static bool is_date_line(const char *line)
 {
     unsigned parts;
-    const char *end = date_end(line + strspn(line, "- "), &parts);
+    const char *end = skip_date(line + strspn(line, "- "), &parts);
     return !end[strspn(end, "- ")] && parts >= 3 && strstr(line, "20");
 }
 
-bool head_may_be_name(const char *from, const char *end)
+bool may_be_author_name(const char *from, const char *end)
 {
     unsigned words = 1;
     for (const char *at = from; at < end; at++) {
@@ -131,21 +131,21 @@ bool head_may_be_name(const char *from, const char *end)
            (is_letter(*from) || (unsigned char)*from >= 0x80);
 }
 
-static struct head header_with_name(struct head head, const char *name, const char *end,
-                                    const char *text)
+static struct message_header header_with_name(struct message_header header, const char *name,
+                                              const char *end, const char *text)
 {
     while (end > name && end[-1] == ' ')
         end--;
-    head.kind = head.clock ? HEAD_TIMED : HEAD_NAME;
-    head.name = name;
-    head.name_end = end;
-    head.text = text + strspn(text, " ");
-    return head;
+    header.kind = header.clock ? HEADER_NAME_AND_TIME : HEADER_NAME;
+    header.name = name;
+    header.name_end = end;
+    header.text = text + strspn(text, " ");
+    return header;
 }
 
 /* Parses "From Minsu to Everyone", or a name alone, from the text up to `end`. */
-static struct head parse_addressed_header(struct head head, const char *at, const char *end,
-                                          const char *text)
+static struct message_header parse_addressed_header(struct message_header header, const char *at,
+                                                    const char *end, const char *text)
 {
     at += match_header_word(at, sender_markers);
     for (const char *const *to = recipient_markers; *to; to++) {
@@ -153,26 +153,29 @@ static struct head parse_addressed_header(struct head head, const char *at, cons
         if (found && found > at && found < end)
             end = found;
     }
-    return header_with_name(head, at, end > at ? end : at, text);
+    return header_with_name(header, at, end > at ? end : at, text);
 }
 
 /* Parses a line that starts with a time. This covers KakaoTalk exports, Zoom's chat file, and a
  * time alone between the messages of one author. */
-static struct head parse_time_first_header(struct head head, const char *line, const char *at)
+static struct message_header parse_time_first_header(struct message_header header, const char *line,
+                                                     const char *at)
 {
-    struct head second = {0};
+    struct message_header second = {0};
     bool comma = *at == ',';
     const char *quoted = strstr(at, "\",\""), *colon = strchr(at, ':');
     if (comma && at[1] == '"' && quoted && quoted > at + 1)
-        return header_with_name(head, at + 2, quoted, quoted + 3);
-    if (comma && time_end(at + 1, &second)) /* Meet's file has a start and an end time. */
-        return (struct head){.kind = HEAD_NOTICE, .text = ""};
+        return header_with_name(header, at + 2, quoted, quoted + 3);
+    if (comma && parse_time(at + 1, &second)) /* Meet's file has a start and an end time. */
+        return (struct message_header){.kind = HEADER_NOTICE, .text = ""};
     at += strspn(at, ", ");
-    if (colon && colon > at && (*line != '[' || head_may_be_name(at, colon)))
-        return parse_addressed_header(head, at, colon, colon + 1);
-    head.kind = comma || colon == at ? HEAD_NOTICE : !*at || *line == '[' ? HEAD_TIME : HEAD_NONE;
-    head.text = head.kind == HEAD_NONE ? line : at;
-    return head;
+    if (colon && colon > at && (*line != '[' || may_be_author_name(at, colon)))
+        return parse_addressed_header(header, at, colon, colon + 1);
+    header.kind = comma || colon == at   ? HEADER_NOTICE
+                  : !*at || *line == '[' ? HEADER_TIME
+                                         : HEADER_NONE;
+    header.text = header.kind == HEADER_NONE ? line : at;
+    return header;
 }
 
 /* Returns the length of the longest of `names` that the line starts with, or 0. */
@@ -191,49 +194,52 @@ static size_t known_name_bytes(const char *line, const char *const *names, uint3
 /* Parses a line that ends with a time: "minsu — Today at 3:21 PM", "minsu [3:21 PM]" or "Minsu
  * to Everyone 3:21 PM". An ordinary sentence may also end with a time, so a header needs
  * additional evidence. */
-static bool parse_time_last_header(const char *line, size_t known, struct head *head)
+static bool parse_time_last_header(const char *line, size_t known_name_length,
+                                   struct message_header *header)
 {
     static const char *const everyone[] = {" to Everyone", " to everyone", "모두에게", NULL};
     for (const char *at = strchr(line, ' '); at && at - line < 2L * CHAT_NAME_BYTES;
          at = strchr(at + 1, ' ')) {
-        struct head found = {0};
+        struct message_header found = {0};
         size_t dash = match_header_word(at + 1, (const char *const[]){"— ", "– ", NULL});
-        const char *end = time_end(at + 1 + dash, &found);
+        const char *end = parse_time(at + 1 + dash, &found);
         if (!end || *end)
             continue;
-        bool plain = head_may_be_name(line, at) && (found.half_day || at[1] == '[') &&
-                     strncmp(at + 1, "at ", 3) != 0;
+        bool is_plain_header = may_be_author_name(line, at) &&
+                               (found.has_meridiem || at[1] == '[') &&
+                               strncmp(at + 1, "at ", 3) != 0;
         if (find_header_word(line, everyone))
-            *head = parse_addressed_header(found, line, at, end);
-        else if (dash || (size_t)(at - line) == known || plain)
-            *head = header_with_name(found, line, at, end);
-        return head->kind != HEAD_NONE;
+            *header = parse_addressed_header(found, line, at, end);
+        else if (dash || (size_t)(at - line) == known_name_length || is_plain_header)
+            *header = header_with_name(found, line, at, end);
+        return header->kind != HEADER_NONE;
     }
     return false;
 }
 
-struct head head_read(const char *line, const char *const *names, uint32_t name_count)
+struct message_header message_header_parse(const char *line, const char *const *names,
+                                           uint32_t name_count)
 {
-    struct head head = {.text = line};
-    const char *close = *line == '[' ? strstr(line, "] [") : NULL, *at;
-    if (close && (at = time_end(close + 2, &head)) != NULL)
-        return header_with_name(head, line + 1, close, at);
-    if ((at = time_end(line, &head)) != NULL)
-        return parse_time_first_header(head, line, at);
+    struct message_header header = {.text = line};
+    const char *closing_bracket = *line == '[' ? strstr(line, "] [") : NULL, *at;
+    if (closing_bracket && (at = parse_time(closing_bracket + 2, &header)) != NULL)
+        return header_with_name(header, line + 1, closing_bracket, at);
+    if ((at = parse_time(line, &header)) != NULL)
+        return parse_time_first_header(header, line, at);
     if (is_date_line(line) || find_header_word(line, notices))
-        return (struct head){.kind = HEAD_NOTICE, .text = ""};
-    size_t known = known_name_bytes(line, names, name_count);
-    if (parse_time_last_header(line, known, &head))
-        return head;
+        return (struct message_header){.kind = HEADER_NOTICE, .text = ""};
+    size_t known_name_length = known_name_bytes(line, names, name_count);
+    if (parse_time_last_header(line, known_name_length, &header))
+        return header;
     const char *colon = strchr(line, ':');
     if (colon && match_header_word(line, sender_markers) &&
         find_header_word(line, recipient_markers))
-        return parse_addressed_header(head, line, colon, colon + 1);
-    if (known)
-        return header_with_name(head, line, line + known,
-                                line + known + strspn(line + known, " :"));
+        return parse_addressed_header(header, line, colon, colon + 1);
+    if (known_name_length)
+        return header_with_name(header, line, line + known_name_length,
+                                line + known_name_length + strspn(line + known_name_length, " :"));
     bool is_letter_name = colon == line + 1 && *line >= 'A' && *line <= 'D';
-    if (colon && colon[1] == ' ' && (is_letter_name || head_may_be_name(line, colon)))
-        return header_with_name(head, line, colon, colon + 1);
-    return head;
+    if (colon && colon[1] == ' ' && (is_letter_name || may_be_author_name(line, colon)))
+        return header_with_name(header, line, colon, colon + 1);
+    return header;
 }

@@ -8,7 +8,7 @@
 #define ELLIPSIS "..."
 
 /* Returns the length of a marker such as "- ", "[x] " or "1. ", but not of the number of "4 GB". */
-static size_t measure_marker(const char *text)
+static size_t marker_length(const char *text)
 {
     static const char *const markers[] = {"[ ]", "[x]", "[X]", "[]", "•", "◦",
                                           "▪",   "·",   "☐",   "☑",  "✅"};
@@ -56,16 +56,16 @@ void chat_line_tidy_question(struct chat_line *line)
 {
     char *text = line->text[0] == '|' ? pick_table_cell(line->text) : line->text;
     remove_bold_marks(text);
-    for (size_t marker; (marker = measure_marker(text)) > 0;)
+    for (size_t marker; (marker = marker_length(text)) > 0;)
         text += marker;
     size_t length = strlen(text);
     while (length && (text[length - 1] == ' ' || text[length - 1] == '|'))
         length--;
     memmove(line->text, text, length);
     line->text[length] = 0;
-    if (line->cut)
+    if (line->truncated)
         end_at_last_sentence(line->text);
-    line->cut = false;
+    line->truncated = false;
 }
 
 void chat_line_move_name_into_text(struct chat_line *line)
@@ -76,7 +76,7 @@ void chat_line_move_name_into_text(struct chat_line *line)
     text_add(&text, ": ");
     text_add(&text, line->text);
     memcpy(line->text, joined, sizeof joined);
-    line->cut |= text.cut;
+    line->truncated |= text.cut;
     line->name[0] = 0;
 }
 

@@ -7,14 +7,14 @@
 #include <string.h>
 #include <unistd.h>
 
-bool address_is_link(const char *word)
+bool address_is_link(const char *argument)
 {
-    const char *scheme = strstr(word, "://");
-    bool url = scheme && word + strspn(word, "abcdefghijklmnopqrstuvwxyz") == scheme;
-    return (word[0] == '#' || url) && access(word, F_OK) != 0;
+    const char *scheme = strstr(argument, "://");
+    bool is_url = scheme && argument + strspn(argument, "abcdefghijklmnopqrstuvwxyz") == scheme;
+    return (argument[0] == '#' || is_url) && access(argument, F_OK) != 0;
 }
 
-char address_byte(const char **at, const char *end)
+char address_decode_byte(const char **at, const char *end)
 {
     const char *first = (*at)++;
     if (*first != '%' || end - first < 3 || hex_digit(first[1]) < 0 || hex_digit(first[2]) < 0)
@@ -27,72 +27,72 @@ char address_byte(const char **at, const char *end)
 static const char *address_parameter_end(const char *at, const char *end, const char **next)
 {
     for (*next = at; *next < end; at = *next)
-        if (address_byte(next, end) == '&')
+        if (address_decode_byte(next, end) == '&')
             return at;
     return end;
 }
 
 static void parse_address_parameter(const char *at, const char *end, struct address *address)
 {
-    char words[ADDRESS_LIST_BYTES] = "";
-    for (size_t used = 0; at < end && used + 1 < sizeof words; used++) {
-        char byte = address_byte(&at, end);
-        words[used] = (char)(byte >= 'A' && byte <= 'Z' ? byte - 'A' + 'a' : byte ? byte : '.');
-        if (strcmp(words, "run=") == 0) {
+    char parameter[ADDRESS_LIST_BYTES] = "";
+    for (size_t used = 0; at < end && used + 1 < sizeof parameter; used++) {
+        char byte = address_decode_byte(&at, end);
+        parameter[used] = (char)(byte >= 'A' && byte <= 'Z' ? byte - 'A' + 'a' : byte ? byte : '.');
+        if (strcmp(parameter, "run=") == 0) {
             address->run = at;
             address->run_bytes = (size_t)(end - at);
             return;
         }
     }
-    bool ko = strcmp(words, "lang=ko") == 0;
-    if (ko || strcmp(words, "lang=en") == 0) {
-        address->language = ko ? LANGUAGE_KO : LANGUAGE_EN;
+    bool is_korean = strcmp(parameter, "lang=ko") == 0;
+    if (is_korean || strcmp(parameter, "lang=en") == 0) {
+        address->language = is_korean ? LANGUAGE_KO : LANGUAGE_EN;
         address->language_told = true;
-    } else if (strncmp(words, "meeting=", 8) == 0) {
+    } else if (strncmp(parameter, "meeting=", 8) == 0) {
         address->meets = true;
-        snprintf(address->lessons, sizeof address->lessons, "%s", words + 8);
-    } else if (strncmp(words, "explore=", 8) == 0) {
-        snprintf(address->explore, sizeof address->explore, "%s", words + 8);
-    } else if (strncmp(words, "compare=", 8) == 0) {
-        snprintf(address->compare, sizeof address->compare, "%.31s", words + 8);
-    } else if (strncmp(words, "v=", 2) == 0) {
-        int digits = (int)strspn(words + 2, "0123456789.");
+        snprintf(address->lessons, sizeof address->lessons, "%s", parameter + 8);
+    } else if (strncmp(parameter, "explore=", 8) == 0) {
+        snprintf(address->explore, sizeof address->explore, "%s", parameter + 8);
+    } else if (strncmp(parameter, "compare=", 8) == 0) {
+        snprintf(address->compare, sizeof address->compare, "%.31s", parameter + 8);
+    } else if (strncmp(parameter, "v=", 2) == 0) {
+        int digits = (int)strspn(parameter + 2, "0123456789.");
         /* Drop the period of a sentence that ends with the link. */
-        digits -= digits && words[1 + digits] == '.';
+        digits -= digits && parameter[1 + digits] == '.';
         snprintf(address->version, sizeof address->version, "%.*s", digits < 20 ? digits : 20,
-                 words + 2);
-    } else if (strncmp(words, "seed=", 5) == 0) {
-        address->seed = strtoull(words + 5, NULL, 10);
-    } else if (strncmp(words, "step=", 5) == 0) {
-        snprintf(address->step, sizeof address->step, "%.11s", words + 5);
-    } else if (strncmp(words, "list=", 5) == 0) {
-        snprintf(address->list, sizeof address->list, "%.11s", words + 5);
-    } else if (strncmp(words, "part=", 5) == 0) {
-        address->part = (uint32_t)strtoul(words + 5, NULL, 10);
-    } else if (strncmp(words, "question=", 9) == 0) {
-        address->question = (uint32_t)strtoul(words + 9, NULL, 10);
-    } else if (strncmp(words, "round=", 6) == 0) {
-        address->round = (uint32_t)strtoul(words + 6, NULL, 10);
-    } else if (strncmp(words, "stop=", 5) == 0) {
-        address->stop = (uint32_t)strtoul(words + 5, NULL, 10);
-    } else if (strcmp(words, "embed") == 0) {
+                 parameter + 2);
+    } else if (strncmp(parameter, "seed=", 5) == 0) {
+        address->seed = strtoull(parameter + 5, NULL, 10);
+    } else if (strncmp(parameter, "step=", 5) == 0) {
+        snprintf(address->step, sizeof address->step, "%.11s", parameter + 5);
+    } else if (strncmp(parameter, "list=", 5) == 0) {
+        snprintf(address->list, sizeof address->list, "%.11s", parameter + 5);
+    } else if (strncmp(parameter, "part=", 5) == 0) {
+        address->part = (uint32_t)strtoul(parameter + 5, NULL, 10);
+    } else if (strncmp(parameter, "question=", 9) == 0) {
+        address->question = (uint32_t)strtoul(parameter + 9, NULL, 10);
+    } else if (strncmp(parameter, "round=", 6) == 0) {
+        address->round = (uint32_t)strtoul(parameter + 6, NULL, 10);
+    } else if (strncmp(parameter, "stop=", 5) == 0) {
+        address->stop = (uint32_t)strtoul(parameter + 5, NULL, 10);
+    } else if (strcmp(parameter, "embed") == 0) {
         address->embed = true;
-    } else if (!address->name[0] && !strchr(words, '=')) {
-        memcpy(address->name, words, sizeof address->name - 1);
+    } else if (!address->name[0] && !strchr(parameter, '=')) {
+        memcpy(address->name, parameter, sizeof address->name - 1);
     }
 }
 
-void address_read(const char *word, struct address *address)
+void address_read(const char *link, struct address *address)
 {
-    const char *hash = strchr(word, '#'), *end = word + strlen(word), *next;
+    const char *hash = strchr(link, '#'), *end = link + strlen(link), *next;
     *address = (struct address){0};
     for (const char *at = hash ? hash + 1 : end; at < end; at = next)
         parse_address_parameter(at, address_parameter_end(at, end, &next), address);
 }
 
-char *address_content_path(const struct address *address, enum shelf *shelf)
+char *address_content_path(const struct address *address, enum shelf *category)
 {
-    return address->name[0] ? content_paths_look_up(address->name, shelf) : NULL;
+    return address->name[0] ? content_paths_look_up(address->name, category) : NULL;
 }
 
 bool address_extract(struct text *to, const char *pasted, size_t bytes)

@@ -33,17 +33,17 @@ struct address {
 };
 
 /* Returns whether the argument starts with `#` or is a full URL, and no file has that name. */
-bool address_is_link(const char *word);
+bool address_is_link(const char *argument);
 /* Appends the first address in pasted text, from its `#` on. Returns false if there is none. */
 bool address_extract(struct text *to, const char *pasted, size_t bytes);
 /* Parses an address. Unknown parameters are ignored, because websites add their own to links. */
-void address_read(const char *word, struct address *address);
+void address_read(const char *link, struct address *address);
 /* Decodes the next byte of percent-encoded text and advances *at, which must be before `end`. */
-char address_byte(const char **at, const char *end);
+char address_decode_byte(const char **at, const char *end);
 
 /* Returns the path of the lesson, world or incident that the address names, or NULL. The caller
  * frees it. */
-char *address_content_path(const struct address *address, enum shelf *shelf);
+char *address_content_path(const struct address *address, enum shelf *category);
 /* Appends the content name that is most similar to the word, if any is similar enough (names.c). */
 void content_paths_append_nearest(const char *word, struct text *name);
 

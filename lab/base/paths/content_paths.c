@@ -11,17 +11,18 @@
 #include "lab/base/files/program.h"
 
 #define MAX_PARENT_LEVELS 4 /* Test programs are this deep in the build folder. */
-#define MAX_SHELF_FOLDERS 4 /* Each category has one bundled folder and up to three user folders. */
-#define SUFFIX            ".lab"
+#define MAX_CATEGORY_FOLDERS                                                                       \
+    4 /* Each category has one bundled folder and up to three user folders. */
+#define SUFFIX ".lab"
 
 const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs",
                                             "experiments"};
-static const char *const variables[SHELVES] = {"OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS",
-                                               "OUTAGE_BRIEFS", "OUTAGE_EXPERIMENTS"};
+static const char *const environment_variables[SHELVES] = {
+    "OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS", "OUTAGE_BRIEFS", "OUTAGE_EXPERIMENTS"};
 
-bool shelf_has_files(enum shelf shelf)
+bool shelf_has_files(enum shelf category)
 {
-    return shelf == SHELF_WORLDS || shelf == SHELF_EXPERIMENTS;
+    return category == SHELF_WORLDS || category == SHELF_EXPERIMENTS;
 }
 
 static bool is_folder(const char *path)
@@ -33,21 +34,23 @@ static bool is_folder(const char *path)
 
 /* Finds DATA/lessons or the equivalent folder, and resolves symbolic links so that messages name
  * the checkout. */
-static bool find_shelf_folder(const char *data, enum shelf shelf, char path[CONTENT_PATH_BYTES])
+static bool find_category_folder(const char *data, enum shelf category,
+                                 char path[CONTENT_PATH_BYTES])
 {
     char folder[CONTENT_PATH_BYTES + 64];
-    snprintf(folder, sizeof folder, "%s/%s", data, shelf_folders[shelf]);
+    snprintf(folder, sizeof folder, "%s/%s", data, shelf_folders[category]);
     return is_folder(folder) && file_real_path(folder, path);
 }
 
-bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES])
+bool content_paths_home(enum shelf category, char path[CONTENT_PATH_BYTES])
 {
     char program[CONTENT_PATH_BYTES], data[CONTENT_PATH_BYTES + 16];
     const char *data_override = getenv("OUTAGE_DATA");
     /* The bundled experiments are stored with the lessons that use them. */
-    if (shelf == SHELF_EXPERIMENTS)
-        return content_paths_home(SHELF_LESSONS, data) && find_shelf_folder(data, shelf, path);
-    if (data_override && find_shelf_folder(data_override, shelf, path))
+    if (category == SHELF_EXPERIMENTS)
+        return content_paths_home(SHELF_LESSONS, data) &&
+               find_category_folder(data, category, path);
+    if (data_override && find_category_folder(data_override, category, path))
         return true;
     program_path(program, sizeof program);
     for (unsigned i = 0; i < MAX_PARENT_LEVELS; i++) {
@@ -56,10 +59,10 @@ bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES])
             break;
         *slash = 0;
         snprintf(data, sizeof data, "%s/share/outage", program);
-        if (find_shelf_folder(data, shelf, path))
+        if (find_category_folder(data, category, path))
             return true;
     }
-    return find_shelf_folder(BUILT_IN_ROOT, shelf, path);
+    return find_category_folder(BUILT_IN_ROOT, category, path);
 }
 
 bool content_paths_user_data(char path[CONTENT_PATH_BYTES])
@@ -75,13 +78,13 @@ bool content_paths_user_data(char path[CONTENT_PATH_BYTES])
 }
 
 struct folders {
-    char path[MAX_SHELF_FOLDERS]
+    char path[MAX_CATEGORY_FOLDERS]
              [CONTENT_PATH_BYTES]; /* The bundled folder is first, and is "" if missing. */
-    char real[MAX_SHELF_FOLDERS][CONTENT_PATH_BYTES];
+    char real[MAX_CATEGORY_FOLDERS][CONTENT_PATH_BYTES];
     unsigned count;
 };
 
-static void folder_add(struct folders *folders, const char *path)
+static void add_folder(struct folders *folders, const char *path)
 {
     char *real = folders->real[folders->count];
     if (!path || !is_folder(path) || !realpath(path, real))
@@ -92,18 +95,18 @@ static void folder_add(struct folders *folders, const char *path)
     snprintf(folders->path[folders->count++], CONTENT_PATH_BYTES, "%s", path);
 }
 
-static void folders_of(enum shelf shelf, struct folders *folders)
+static void collect_folders(enum shelf category, struct folders *folders)
 {
     char data[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES + 16];
     folders->count = 1;
-    if (!content_paths_home(shelf, folders->path[0]))
+    if (!content_paths_home(category, folders->path[0]))
         folders->path[0][0] = 0;
     memcpy(folders->real[0], folders->path[0], CONTENT_PATH_BYTES);
-    folder_add(folders, getenv(variables[shelf]));
-    folder_add(folders, shelf_folders[shelf]);
+    add_folder(folders, getenv(environment_variables[category]));
+    add_folder(folders, shelf_folders[category]);
     if (content_paths_user_data(data)) {
-        snprintf(path, sizeof path, "%s/%s", data, shelf_folders[shelf]);
-        folder_add(folders, path);
+        snprintf(path, sizeof path, "%s/%s", data, shelf_folders[category]);
+        add_folder(folders, path);
     }
 }
 
@@ -114,12 +117,12 @@ const char *content_paths_new_name(const char *name)
     return strcmp(name, "retry-storm.lab") == 0 ? "overload.lab" : NULL;
 }
 
-static bool belongs_to(enum shelf shelf, const char *name)
+static bool belongs_to(enum shelf category, const char *name)
 {
     size_t length = strlen(name), suffix = sizeof SUFFIX - 1;
-    if (shelf_has_files(shelf))
+    if (shelf_has_files(category))
         return name[0] != '.' && length > suffix && strcmp(name + length - suffix, SUFFIX) == 0;
-    if (shelf == SHELF_BRIEFS)
+    if (category == SHELF_BRIEFS)
         return name[0] != '.' && strcmp(name, "skeleton") != 0;
     return name[0] >= '0' && name[0] <= '9' && strchr(name, '-');
 }
@@ -131,7 +134,7 @@ static int compare_numbers(const void *a, const void *b)
     return x < y ? -1 : x > y ? 1 : strcmp(first, second);
 }
 
-struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count)
+struct content *content_paths_in(const char *folder, enum shelf category, uint32_t *count)
 {
     uint32_t found;
     char **names = folder_names(folder, &found);
@@ -142,7 +145,7 @@ struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t 
     for (uint32_t i = 0; items && i < found; i++) {
         char path[CONTENT_PATH_BYTES];
         snprintf(path, sizeof path, "%s/%s", folder, names[i]);
-        if (belongs_to(shelf, names[i]) && is_folder(path) != shelf_has_files(shelf) &&
+        if (belongs_to(category, names[i]) && is_folder(path) != shelf_has_files(category) &&
             (items[*count].path = strdup(path)))
             ++*count;
     }
@@ -157,35 +160,35 @@ void content_paths_free(struct content *items, uint32_t count)
     free(items);
 }
 
-static bool same_bytes(const char *a, const char *b)
+static bool files_are_equal(const char *a, const char *b)
 {
     char x[8192], y[8192];
     size_t bytes = 1;
-    FILE *one = file_open_read(a), *other = file_open_read(b);
-    bool same = one && other;
+    FILE *file_a = file_open_read(a), *file_b = file_open_read(b);
+    bool same = file_a && file_b;
     while (same && bytes) {
-        bytes = fread(x, 1, sizeof x, one);
-        same = fread(y, 1, sizeof y, other) == bytes && memcmp(x, y, bytes) == 0;
+        bytes = fread(x, 1, sizeof x, file_a);
+        same = fread(y, 1, sizeof y, file_b) == bytes && memcmp(x, y, bytes) == 0;
     }
-    if (one)
-        fclose(one);
-    if (other)
-        fclose(other);
+    if (file_a)
+        fclose(file_a);
+    if (file_b)
+        fclose(file_b);
     return same;
 }
 
 /* Returns whether an item is identical to the bundled one, as in a clone beside the installed
  * program. Such a copy is not listed separately. */
-static bool is_copy_of_bundled(const char *path, const char *home, enum shelf shelf)
+static bool is_copy_of_bundled(const char *path, const char *bundled_folder, enum shelf category)
 {
     static const char *const files[] = {"/world.lab", "/en.md", "/ko.md"};
     char a[CONTENT_PATH_BYTES + 16], b[2 * CONTENT_PATH_BYTES];
     const char *name = strrchr(path, '/');
-    for (unsigned i = 0; i < (shelf_has_files(shelf) ? 1 : 3); i++) {
-        const char *file = shelf_has_files(shelf) ? "" : files[i];
+    for (unsigned i = 0; i < (shelf_has_files(category) ? 1 : 3); i++) {
+        const char *file = shelf_has_files(category) ? "" : files[i];
         snprintf(a, sizeof a, "%s%s", path, file);
-        snprintf(b, sizeof b, "%s%s%s", home, name, file);
-        if (!same_bytes(a, b))
+        snprintf(b, sizeof b, "%s%s%s", bundled_folder, name, file);
+        if (!files_are_equal(a, b))
             return false;
     }
     return true;
@@ -193,11 +196,11 @@ static bool is_copy_of_bundled(const char *path, const char *home, enum shelf sh
 
 /* Any unrelated folder may be called `lessons`, so a subfolder counts only if it has a
  * world.lab. */
-static bool is_content_item(const char *path, enum shelf shelf)
+static bool is_content_item(const char *path, enum shelf category)
 {
     char world[CONTENT_PATH_BYTES + 16];
     snprintf(world, sizeof world, "%s/world.lab", path);
-    return shelf_has_files(shelf) || file_type_of(world) != FILE_TYPE_MISSING;
+    return shelf_has_files(category) || file_type_of(world) != FILE_TYPE_MISSING;
 }
 
 static bool is_number_taken(const struct content *items, uint32_t count, uint32_t number)
@@ -214,10 +217,10 @@ static bool is_number_taken(const struct content *items, uint32_t count, uint32_
 static void assign_numbers(struct content *items, uint32_t count)
 {
     uint32_t next = 1;
-    for (int own = 1; own >= 0; own--)
+    for (int user_owned = 1; user_owned >= 0; user_owned--)
         for (uint32_t i = 0; i < count; i++) {
             uint32_t number = (uint32_t)strtoul(strrchr(items[i].path, '/') + 1, NULL, 10);
-            if (items[i].own == own && !is_number_taken(items, count, number))
+            if (items[i].own == user_owned && !is_number_taken(items, count, number))
                 items[i].number = number;
             if (!items[i].own && number >= next)
                 next = number + 1;
@@ -230,33 +233,34 @@ static void assign_numbers(struct content *items, uint32_t count)
     }
 }
 
-struct content *content_paths_list(enum shelf shelf, uint32_t *count)
+struct content *content_paths_list(enum shelf category, uint32_t *count)
 {
     struct folders *folders = xmalloc(sizeof *folders);
     struct content *all = NULL;
     *count = 0;
-    folders_of(shelf, folders);
+    collect_folders(category, folders);
     for (unsigned i = 0; i < folders->count; i++) {
         uint32_t found = 0;
-        struct content *some = content_paths_in(folders->path[i], shelf, &found);
-        struct content *more = realloc(all, (*count + found + 1) * sizeof *all);
-        if (!more || !some)
+        struct content *folder_items = content_paths_in(folders->path[i], category, &found);
+        struct content *resized = realloc(all, (*count + found + 1) * sizeof *all);
+        if (!resized || !folder_items)
             abort();
-        all = more;
+        all = resized;
         for (uint32_t k = 0; k < found; k++) {
-            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_content_item(some[k].path, shelf)) ||
-                (i > 0 && is_copy_of_bundled(some[k].path, folders->path[0], shelf)) ||
-                (i == 0 && shelf == SHELF_WORLDS &&
-                 content_paths_new_name(strrchr(some[k].path, '/') + 1))) {
-                free(some[k].path);
+            if (((i > 0 || category == SHELF_BRIEFS) &&
+                 !is_content_item(folder_items[k].path, category)) ||
+                (i > 0 && is_copy_of_bundled(folder_items[k].path, folders->path[0], category)) ||
+                (i == 0 && category == SHELF_WORLDS &&
+                 content_paths_new_name(strrchr(folder_items[k].path, '/') + 1))) {
+                free(folder_items[k].path);
                 continue;
             }
-            some[k].own = i > 0;
-            all[(*count)++] = some[k];
+            folder_items[k].own = i > 0;
+            all[(*count)++] = folder_items[k];
         }
-        free(some);
+        free(folder_items);
     }
-    if (shelf == SHELF_LESSONS || shelf == SHELF_ON_CALL)
+    if (category == SHELF_LESSONS || category == SHELF_ON_CALL)
         assign_numbers(all, *count);
     free(folders);
     return all;

@@ -5,7 +5,7 @@
  * Bundled content is in share/outage beside the folder of the binary, so that an installation can
  * be moved as a whole. In a build folder, share/outage is a link to the checkout. $OUTAGE_DATA
  * takes precedence over that folder, and if neither exists, the built-in files are used. The user's
- * content is in $OUTAGE_LESSONS and similar variables, and in the `category_folders` of the current
+ * content is in $OUTAGE_LESSONS and similar variables, and in the `shelf_folders` of the current
  * folder and of $XDG_DATA_HOME/outage.
  */
 #ifndef LAB_BASE_PATHS_CONTENT_PATHS_H
@@ -23,7 +23,7 @@ enum shelf { SHELF_LESSONS, SHELF_ON_CALL, SHELF_WORLDS, SHELF_BRIEFS, SHELF_EXP
 /* The folder name of each category, such as "lessons". */
 extern const char *const shelf_folders[SHELVES];
 /* A world or an experiment is one file, and everything else is a folder. */
-bool shelf_has_files(enum shelf shelf);
+bool shelf_has_files(enum shelf category);
 
 /* A content item: the folder of a lesson or an incident (lessons/01-plug), or the file of a
  * world (worlds/one-redis.lab). The folder of a brief needs no number (briefs/shop-sessions). */
@@ -31,7 +31,7 @@ struct content {
     char *path;
     uint32_t number; /* The folder's number, unless one of the user's items already uses it. */
     bool own;        /* The item is the user's, rather than bundled. */
-    uint8_t topic;   /* The index + 1 into the topics of content_paths_sort, or 0 for no topic. */
+    uint8_t topic;   /* The index + 1 into the topics of content_paths_order, or 0 for no topic. */
 };
 
 #define MAX_TOPICS 32
@@ -57,12 +57,12 @@ struct book {
 
 /* Lists all items of a category: the bundled ones by number and name, and then the user's. The
  * caller frees the list. */
-struct content *content_paths_list(enum shelf shelf, uint32_t *count);
+struct content *content_paths_list(enum shelf category, uint32_t *count);
 /* Sorts such a list by the `order` file in the bundled folder. Each line is `English | Korean:
  * id id ...`, or only ids, which continue the previous topic. Items that the file does not name
  * follow in their original order. `topics` may be NULL; it receives the topics that have at
  * least one item. Returns the number of items that the file names. */
-uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
+uint32_t content_paths_order(enum shelf category, struct content *items, uint32_t count,
                              struct topics *topics);
 /* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and
  * `NUMBER English | Korean: id id ...`. A chapter may be empty, and chapters may share a lesson. */
@@ -70,11 +70,11 @@ void content_paths_book(const struct content *lessons, uint32_t count, struct bo
 /* Returns the new name of a built-in file that was renamed, or NULL. The old file is not listed. */
 const char *content_paths_new_name(const char *name);
 /* Lists the items in one folder. */
-struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count);
+struct content *content_paths_in(const char *folder, enum shelf category, uint32_t *count);
 void content_paths_free(struct content *items, uint32_t count);
 
 /* Finds the bundled folder of a category. Returns false if the program's data is missing. */
-bool content_paths_home(enum shelf shelf, char path[CONTENT_PATH_BYTES]);
+bool content_paths_home(enum shelf category, char path[CONTENT_PATH_BYTES]);
 /* Writes $XDG_DATA_HOME/outage, or else ~/.local/share/outage. Returns false if neither is
  * known. */
 bool content_paths_user_data(char path[CONTENT_PATH_BYTES]);
@@ -93,13 +93,13 @@ void content_id(const char *path, struct text *id);
  * lesson is named by 01-plug, plug, 1 or its id, a world by one-redis or one-redis.lab, and an
  * experiment by spof or spof.explore. The user's items take precedence, except for experiments,
  * because links and lessons refer to those by name. */
-char *content_paths_named(enum shelf shelf, const char *word);
-/* Like content_paths_named, but searches lessons, worlds, incidents, briefs and experiments, in
+char *content_paths_find(enum shelf category, const char *word);
+/* Like content_paths_find, but searches lessons, worlds, incidents, briefs and experiments, in
  * this order. */
-char *content_paths_look_up(const char *word, enum shelf *shelf);
+char *content_paths_look_up(const char *word, enum shelf *category);
 /* Appends a name for which content_paths_look_up() returns this item, or its path if other items
  * shadow it. Set `is_reserved` if its plain name means something else to the caller. */
-void content_paths_append_unique_name(struct text *to, enum shelf shelf, const char *path,
+void content_paths_append_unique_name(struct text *to, enum shelf category, const char *path,
                                       bool is_reserved);
 /* If the word matches several items, appends a note that says which one it opens and how to open
  * another, and returns true. */

@@ -46,8 +46,8 @@ void content_base_name(const char *path, struct text *name)
  * Spaces become hyphens, so that the id stays one word. */
 static void append_course_suffix(struct text *id, char *folder)
 {
-    for (unsigned shelf = 0; shelf < SHELVES; shelf++)
-        if (strcmp(path_base_name(folder), shelf_folders[shelf]) == 0) {
+    for (unsigned category = 0; category < SHELVES; category++)
+        if (strcmp(path_base_name(folder), shelf_folders[category]) == 0) {
             *strrchr(folder, '/') = 0;
             break;
         }
@@ -58,7 +58,7 @@ static void append_course_suffix(struct text *id, char *folder)
 
 void content_id(const char *path, struct text *id)
 {
-    char plain[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES];
+    char plain[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES], bundled_folder[CONTENT_PATH_BYTES];
     normalize_content_path(path, plain);
     text_add(id, path_base_name(plain));
     if (file_type_of(plain) != FILE_TYPE_FOLDER)
@@ -66,23 +66,24 @@ void content_id(const char *path, struct text *id)
     *(char *)(path_base_name(plain)) = 0;
     if (!file_real_path(plain[0] ? plain : ".", real))
         return;
-    for (unsigned shelf = 0; shelf < SHELVES; shelf++)
-        if (content_paths_home((enum shelf)shelf, home) && strcmp(home, real) == 0)
+    for (unsigned category = 0; category < SHELVES; category++)
+        if (content_paths_home((enum shelf)category, bundled_folder) &&
+            strcmp(bundled_folder, real) == 0)
             return;
     append_course_suffix(id, real);
 }
 
 static void short_name(const char *path, char name[NAME_LENGTH])
 {
-    const char *whole = path_base_name(path);
-    const char *dash = *whole >= '0' && *whole <= '9' ? strchr(whole, '-') : NULL;
-    size_t bytes = strlen(whole);
-    bool world = bytes > 4 && strcmp(whole + bytes - 4, ".lab") == 0;
-    if (world)
+    const char *base_name = path_base_name(path);
+    const char *dash = *base_name >= '0' && *base_name <= '9' ? strchr(base_name, '-') : NULL;
+    size_t bytes = strlen(base_name);
+    bool is_lab_file = bytes > 4 && strcmp(base_name + bytes - 4, ".lab") == 0;
+    if (is_lab_file)
         bytes -= 4;
     else if (dash)
-        bytes -= (size_t)(dash + 1 - whole);
-    snprintf(name, NAME_LENGTH, "%.*s", (int)bytes, world || !dash ? whole : dash + 1);
+        bytes -= (size_t)(dash + 1 - base_name);
+    snprintf(name, NAME_LENGTH, "%.*s", (int)bytes, is_lab_file || !dash ? base_name : dash + 1);
 }
 
 void content_short_name(const char *path, struct text *word)
@@ -105,9 +106,9 @@ static bool is_name_of_experiment(const char *word, const char *path)
 
 /* Ranks how well the word matches the item, or returns 0 if it does not match. A number or an id
  * ranks highest, followed by the name of a user's item and then the name of a bundled item. */
-static unsigned rank_name_match(const char *word, enum shelf shelf, const struct content *item)
+static unsigned rank_name_match(const char *word, enum shelf category, const struct content *item)
 {
-    if (shelf == SHELF_EXPERIMENTS)
+    if (category == SHELF_EXPERIMENTS)
         return is_name_of_experiment(word, item->path);
     char name[NAME_LENGTH], id[NAME_LENGTH], *end;
     struct text text = TEXT_CLEARED(id);
@@ -116,8 +117,8 @@ static unsigned rank_name_match(const char *word, enum shelf shelf, const struct
         return item->number && item->number == number ? 3 : 0;
     /* An id starts with the base name. Check that first, because computing the rest takes many
      * system calls. */
-    const char *last = path_base_name(item->path);
-    if ((item->number || strchr(word, '@')) && strncmp(word, last, strlen(last)) == 0)
+    const char *base_name = path_base_name(item->path);
+    if ((item->number || strchr(word, '@')) && strncmp(word, base_name, strlen(base_name)) == 0)
         content_id(item->path, &text);
     if (id[0] && strcmp(id, word) == 0)
         return 3;
@@ -128,14 +129,14 @@ static unsigned rank_name_match(const char *word, enum shelf shelf, const struct
            strcmp(path_base_name(item->path), content_paths_new_name(word)) == 0;
 }
 
-char *content_paths_named(enum shelf shelf, const char *word)
+char *content_paths_find(enum shelf category, const char *word)
 {
     uint32_t count;
-    struct content *items = content_paths_list(shelf, &count);
+    struct content *items = content_paths_list(category, &count);
     unsigned best = 0;
     char *path = NULL;
     for (uint32_t i = 0; i < count; i++) {
-        unsigned rank = rank_name_match(word, shelf, &items[i]);
+        unsigned rank = rank_name_match(word, category, &items[i]);
         if (rank <= best)
             continue;
         best = rank;
@@ -146,36 +147,36 @@ char *content_paths_named(enum shelf shelf, const char *word)
     return path;
 }
 
-char *content_paths_look_up(const char *word, enum shelf *shelf)
+char *content_paths_look_up(const char *word, enum shelf *category)
 {
     static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL, SHELF_BRIEFS,
                                        SHELF_EXPERIMENTS};
     char *found = NULL;
     for (unsigned i = 0; i < SHELVES && !found; i++) {
-        *shelf = order[i];
-        found = content_paths_named(order[i], word);
+        *category = order[i];
+        found = content_paths_find(order[i], word);
     }
     return found;
 }
 
 static bool name_opens_path(const char *name, const char *path)
 {
-    enum shelf shelf;
-    char *found = content_paths_look_up(name, &shelf);
+    enum shelf category;
+    char *found = content_paths_look_up(name, &category);
     bool opens = found && strcmp(found, path) == 0;
     free(found);
     return opens;
 }
 
-void content_paths_append_unique_name(struct text *to, enum shelf shelf, const char *path,
+void content_paths_append_unique_name(struct text *to, enum shelf category, const char *path,
                                       bool is_reserved)
 {
     char plain[NAME_LENGTH], qualified[NAME_LENGTH];
-    if (shelf_has_files(shelf))
+    if (shelf_has_files(category))
         short_name(path, plain);
     else
         content_base_name(path, &TEXT(plain));
-    if (shelf == SHELF_EXPERIMENTS)
+    if (category == SHELF_EXPERIMENTS)
         text_printf(&TEXT(qualified), "%s" EXPERIMENT_SUFFIX, plain);
     else
         content_id(path, &TEXT(qualified));
@@ -187,19 +188,19 @@ void content_paths_append_unique_name(struct text *to, enum shelf shelf, const c
 
 bool content_paths_collision(const char *word, enum language language, struct text *note)
 {
-    enum shelf chosen_shelf;
+    enum shelf chosen_category;
     /* A number is expected to name both a lesson and an incident. */
     bool is_number = !word[strspn(word, "0123456789")];
     char *chosen =
-        is_number || content_is_path(word) ? NULL : content_paths_look_up(word, &chosen_shelf);
+        is_number || content_is_path(word) ? NULL : content_paths_look_up(word, &chosen_category);
     bool collides = false;
-    for (unsigned shelf = 0; chosen && shelf < SHELVES && !collides; shelf++) {
+    for (unsigned category = 0; chosen && category < SHELVES && !collides; category++) {
         uint32_t count;
-        struct content *items = content_paths_list((enum shelf)shelf, &count);
+        struct content *items = content_paths_list((enum shelf)category, &count);
         for (uint32_t i = 0; i < count && !collides; i++) {
-            if (shelf == SHELF_EXPERIMENTS && !items[i].own)
+            if (category == SHELF_EXPERIMENTS && !items[i].own)
                 continue; /* Most bundled experiments deliberately share their lesson's name. */
-            collides = rank_name_match(word, (enum shelf)shelf, &items[i]) > 0 &&
+            collides = rank_name_match(word, (enum shelf)category, &items[i]) > 0 &&
                        strcmp(items[i].path, chosen) != 0;
             if (collides)
                 text_printf(
@@ -217,22 +218,22 @@ bool content_paths_collision(const char *word, enum language language, struct te
 }
 
 /* Finds the short name that is most similar to the word, or "" if none is similar. */
-static void nearest_name(const char *word, char near[NAME_LENGTH])
+static void nearest_name(const char *word, char nearest[NAME_LENGTH])
 {
     unsigned distance = 99;
-    near[0] = 0;
-    for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
+    nearest[0] = 0;
+    for (unsigned category = 0; category < SHELVES; category++) {
         uint32_t count;
-        struct content *items = content_paths_list((enum shelf)shelf, &count);
+        struct content *items = content_paths_list((enum shelf)category, &count);
         for (uint32_t i = 0; i < count; i++) {
             char name[NAME_LENGTH];
             const char *best = NULL;
             short_name(items[i].path, name);
             nearest_try(word, name, &best, &distance);
-            if (!shelf_has_files((enum shelf)shelf))
+            if (!shelf_has_files((enum shelf)category))
                 nearest_try(word, path_base_name(items[i].path), &best, &distance);
             if (best)
-                snprintf(near, NAME_LENGTH, "%s", best);
+                snprintf(nearest, NAME_LENGTH, "%s", best);
         }
         content_paths_free(items, count);
     }
@@ -240,9 +241,9 @@ static void nearest_name(const char *word, char near[NAME_LENGTH])
 
 void content_paths_append_nearest(const char *word, struct text *name)
 {
-    char near[NAME_LENGTH];
-    nearest_name(word, near);
-    text_add(name, near);
+    char nearest[NAME_LENGTH];
+    nearest_name(word, nearest);
+    text_add(name, nearest);
 }
 
 bool content_is_path(const char *word)
@@ -257,8 +258,9 @@ bool content_is_path(const char *word)
 
 void content_expand_tilde(const char *word, char path[CONTENT_PATH_BYTES])
 {
-    const char *home = strncmp(word, "~/", 2) == 0 ? getenv("HOME") : NULL;
-    snprintf(path, CONTENT_PATH_BYTES, "%s%s", home ? home : "", home ? word + 1 : word);
+    const char *home_folder = strncmp(word, "~/", 2) == 0 ? getenv("HOME") : NULL;
+    snprintf(path, CONTENT_PATH_BYTES, "%s%s", home_folder ? home_folder : "",
+             home_folder ? word + 1 : word);
 }
 
 char *content_paths_find_versioned_world(const char *word)
@@ -269,7 +271,7 @@ char *content_paths_find_versioned_world(const char *word)
         return NULL;
     text_add_bytes(&TEXT(lesson), word, (size_t)(version - word));
     char *world =
-        content_is_path(lesson) ? strdup(lesson) : content_paths_named(SHELF_LESSONS, lesson);
+        content_is_path(lesson) ? strdup(lesson) : content_paths_find(SHELF_LESSONS, lesson);
     if (world && file_type_of(world) == FILE_TYPE_FOLDER)
         text_printf(&TEXT(path), "%s/world-%s.lab", world, version + 1);
     else if (world && strcmp(path_base_name(world), "world.lab") == 0)
@@ -281,9 +283,9 @@ char *content_paths_find_versioned_world(const char *word)
 
 bool content_exists(const char *word)
 {
-    enum shelf shelf;
+    enum shelf category;
     char *path = file_type_of(word) != FILE_TYPE_MISSING ? strdup(word)
-                                                         : content_paths_look_up(word, &shelf);
+                                                         : content_paths_look_up(word, &category);
     if (!path)
         path = content_paths_find_versioned_world(word);
     free(path);
@@ -300,13 +302,13 @@ static char *world_file_in_folder(const char *folder)
 
 /* Returns whether the path's parent is a category's folder, as in `lessons/slots`, whose real
  * name is 06-slots. */
-static bool is_in_shelf_folder(const char *word)
+static bool is_in_category_folder(const char *word)
 {
     const char *name = path_base_name(word);
-    for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
-        size_t bytes = strlen(shelf_folders[shelf]);
+    for (unsigned category = 0; category < SHELVES; category++) {
+        size_t bytes = strlen(shelf_folders[category]);
         if (name > word + bytes && name[-1] == '/' &&
-            strncmp(name - 1 - bytes, shelf_folders[shelf], bytes) == 0)
+            strncmp(name - 1 - bytes, shelf_folders[category], bytes) == 0)
             return true;
     }
     return false;
@@ -317,13 +319,13 @@ static bool is_in_shelf_folder(const char *word)
  * suggested. */
 static char *set_not_found_error(const char *word, int reason, struct error *error)
 {
-    char near[NAME_LENGTH] = "";
-    bool name = !strpbrk(word, "/.");
-    if (name || is_in_shelf_folder(word))
-        nearest_name(path_base_name(word), near);
-    if (near[0])
-        error_set(error, ERROR_UNKNOWN_PLACE, 0, word, near);
-    else if (name && reason == ENOENT)
+    char nearest[NAME_LENGTH] = "";
+    bool is_name = !strpbrk(word, "/.");
+    if (is_name || is_in_category_folder(word))
+        nearest_name(path_base_name(word), nearest);
+    if (nearest[0])
+        error_set(error, ERROR_UNKNOWN_PLACE, 0, word, nearest);
+    else if (is_name && reason == ENOENT)
         error_set(error, ERROR_NO_PLACE, 0, word);
     else
         error_set(error, ERROR_NO_FILE, 0, word, strerror(reason));
@@ -332,17 +334,17 @@ static char *set_not_found_error(const char *word, int reason, struct error *err
 
 char *content_paths_world(const char *word, struct error *error)
 {
-    enum shelf shelf;
-    bool folder = file_type_of(word) == FILE_TYPE_FOLDER;
-    int reason = folder ? EISDIR : errno;
+    enum shelf category;
+    bool is_folder = file_type_of(word) == FILE_TYPE_FOLDER;
+    int reason = is_folder ? EISDIR : errno;
     if (content_is_path(word))
-        return folder ? world_file_in_folder(word) : strdup(word);
-    char *item = strchr(word, '/') ? NULL : content_paths_look_up(word, &shelf);
+        return is_folder ? world_file_in_folder(word) : strdup(word);
+    char *item = strchr(word, '/') ? NULL : content_paths_look_up(word, &category);
     if (!item) {
         char *versioned = content_paths_find_versioned_world(word);
         return versioned ? versioned : set_not_found_error(word, reason, error);
     }
-    char *path = shelf_has_files(shelf) ? strdup(item) : world_file_in_folder(item);
+    char *path = shelf_has_files(category) ? strdup(item) : world_file_in_folder(item);
     free(item);
     return path;
 }

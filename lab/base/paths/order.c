@@ -17,12 +17,12 @@ static size_t order_file_max_bytes(const char *beginning)
 
 /* Returns the index of the bundled item with this short name, searching from `first`. Returns
  * `count` if there is none. */
-static uint32_t find_bundled_item(const struct content *places, uint32_t first, uint32_t count,
+static uint32_t find_bundled_item(const struct content *items, uint32_t first, uint32_t count,
                                   const char *name)
 {
-    for (uint32_t i = first; i < count && !places[i].own; i++) {
+    for (uint32_t i = first; i < count && !items[i].own; i++) {
         char word[CONTENT_PATH_BYTES];
-        content_short_name(places[i].path, &TEXT_CLEARED(word));
+        content_short_name(items[i].path, &TEXT_CLEARED(word));
         if (strcmp(word, name) == 0)
             return i;
     }
@@ -30,7 +30,7 @@ static uint32_t find_bundled_item(const struct content *places, uint32_t first, 
 }
 
 struct ordering {
-    struct content *places;
+    struct content *items;
     uint32_t count, placed;
     struct topics *topics;
     char *heading; /* The current topic, until its first item is found. */
@@ -64,18 +64,18 @@ static void add_topic(struct topics *topics, const char *heading)
 
 static void place_next(struct ordering *ordering, const char *id)
 {
-    struct content *places = ordering->places;
-    uint32_t index = find_bundled_item(places, ordering->placed, ordering->count, id);
+    struct content *items = ordering->items;
+    uint32_t index = find_bundled_item(items, ordering->placed, ordering->count, id);
     if (index == ordering->count)
         return;
     if (ordering->heading)
         add_topic(ordering->topics, ordering->heading);
     ordering->heading = NULL;
-    struct content next = places[index];
+    struct content next = items[index];
     next.topic = (uint8_t)ordering->topics->count;
-    memmove(&places[ordering->placed + 1], &places[ordering->placed],
-            (index - ordering->placed) * sizeof *places);
-    places[ordering->placed++] = next;
+    memmove(&items[ordering->placed + 1], &items[ordering->placed],
+            (index - ordering->placed) * sizeof *items);
+    items[ordering->placed++] = next;
 }
 
 static void read_line(struct ordering *ordering, char *line)
@@ -93,23 +93,23 @@ static void read_line(struct ordering *ordering, char *line)
 }
 
 /* Returns NULL if the bundled folder has no such file. The caller frees the text. */
-static char *read_index(enum shelf shelf, const char *name)
+static char *read_index(enum shelf category, const char *name)
 {
     char folder[CONTENT_PATH_BYTES], path[CONTENT_PATH_BYTES + sizeof "/order"];
     size_t bytes;
-    if (!content_paths_home(shelf, folder))
+    if (!content_paths_home(category, folder))
         return NULL;
     snprintf(path, sizeof path, "%s/%s", folder, name);
     return input_file_read(path, order_file_max_bytes, &bytes);
 }
 
-uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
+uint32_t content_paths_order(enum shelf category, struct content *items, uint32_t count,
                              struct topics *topics)
 {
-    char *order = read_index(shelf, "order"), *rest = order;
+    char *order = read_index(category, "order"), *rest = order;
     struct topics unused;
     struct ordering ordering = {
-        .places = places, .count = count, .topics = topics ? topics : &unused};
+        .items = items, .count = count, .topics = topics ? topics : &unused};
     ordering.topics->count = 0;
     while (rest)
         read_line(&ordering, strsep(&rest, "\r\n"));

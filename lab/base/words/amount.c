@@ -7,7 +7,7 @@
 #include "sim/engine/ascii.h"
 
 static const struct {
-    const char *words;
+    const char *text;
     int64_t scale;
 } scales[] = {
     {"백", 100}, {"천", 1000},   {"만", 10000},  {"억", 100000000}, {"k", 1000},
@@ -63,102 +63,102 @@ size_t amount_match_word(const char *at, const char *word)
 }
 
 /* Returns the unit of this kind that the text starts with, or NULL. */
-static const struct amount_unit *unit_at(const char *at, enum unit kept)
+static const struct amount_unit *unit_at(const char *at, enum unit kind)
 {
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-        if (units[i].kept == kept && amount_match_word(at, units[i].words))
+        if (units[i].kept == kind && amount_match_word(at, units[i].text))
             return &units[i];
     return NULL;
 }
 
 /* Reads digits with commas and a fraction, and returns their length in bytes. */
-static size_t digits_read(const char *words, int64_t *thousandths)
+static size_t read_digits(const char *text, int64_t *thousandths)
 {
     size_t n = 0;
     int64_t whole = 0, fraction = 0, scale = 1000;
-    bool any = false, point = false;
-    for (; (words[n] >= '0' && words[n] <= '9') || words[n] == ',' || words[n] == '.'; n++) {
-        if (words[n] == ',')
+    bool has_digits = false, has_point = false;
+    for (; (text[n] >= '0' && text[n] <= '9') || text[n] == ',' || text[n] == '.'; n++) {
+        if (text[n] == ',')
             continue;
-        if (words[n] == '.') {
-            if (point)
+        if (text[n] == '.') {
+            if (has_point)
                 return 0;
-            point = true;
+            has_point = true;
             continue;
         }
-        any = true;
-        if (!point && whole < INT64_MAX / 100000)
-            whole = whole * 10 + (words[n] - '0');
-        else if (point && scale > 1)
-            fraction += (words[n] - '0') * (scale /= 10);
+        has_digits = true;
+        if (!has_point && whole < INT64_MAX / 100000)
+            whole = whole * 10 + (text[n] - '0');
+        else if (has_point && scale > 1)
+            fraction += (text[n] - '0') * (scale /= 10);
     }
-    if (!any)
+    if (!has_digits)
         return 0;
     *thousandths = whole * 1000 + fraction;
     return n;
 }
 
-bool amount_read_number(const char **at, enum unit kept, amount_wide *number)
+bool amount_read_number(const char **at, enum unit kind, amount_wide *number)
 {
-    amount_wide sum = 0, part = 0;
+    amount_wide sum = 0, subtotal = 0;
     int64_t last_scale = INT64_MAX;
-    bool any = false;
-    const char *words = *at + strspn(*at, " ");
-    while (*words) {
+    bool has_digits = false;
+    const char *text = *at + strspn(*at, " ");
+    while (*text) {
         int64_t thousandths = 1000; /* 천 alone means a thousand. */
-        size_t n = digits_read(words, &thousandths);
+        size_t n = read_digits(text, &thousandths);
         int64_t scale = 1;
-        const char *behind = words + n + strspn(words + n, " ");
-        for (unsigned i = 0; i < sizeof scales / sizeof scales[0] && !unit_at(behind, kept); i++)
-            if ((n || (unsigned char)scales[i].words[0] >= 0x80) &&
-                strncmp(behind, scales[i].words, strlen(scales[i].words)) == 0 &&
-                !(ascii_is_letter(behind[0]) && ascii_is_letter(behind[1]))) {
+        const char *suffix = text + n + strspn(text + n, " ");
+        for (unsigned i = 0; i < sizeof scales / sizeof scales[0] && !unit_at(suffix, kind); i++)
+            if ((n || (unsigned char)scales[i].text[0] >= 0x80) &&
+                strncmp(suffix, scales[i].text, strlen(scales[i].text)) == 0 &&
+                !(ascii_is_letter(suffix[0]) && ascii_is_letter(suffix[1]))) {
                 scale = scales[i].scale;
-                behind += strlen(scales[i].words);
+                suffix += strlen(scales[i].text);
                 break;
             }
         if (!n && scale == 1)
             break;
-        any = true;
-        if (scale >= 10000 && scale < 1000000000 && part && scale > last_scale) {
-            sum += (part + (n ? thousandths : 0)) * scale; /* As in 3천5백만. */
-            part = 0;
+        has_digits = true;
+        if (scale >= 10000 && scale < 1000000000 && subtotal && scale > last_scale) {
+            sum += (subtotal + (n ? thousandths : 0)) * scale; /* As in 3천5백만. */
+            subtotal = 0;
         } else if (scale >= 10000) {
             sum += (amount_wide)thousandths * scale;
         } else {
-            part += (amount_wide)thousandths * scale;
+            subtotal += (amount_wide)thousandths * scale;
         }
         last_scale = scale;
-        words = behind + strspn(behind, " ");
-        if (scale == 1 || sum + part > INT64_MAX)
+        text = suffix + strspn(suffix, " ");
+        if (scale == 1 || sum + subtotal > INT64_MAX)
             break;
     }
-    *at = words;
-    *number = sum + part;
-    return any && *number <= INT64_MAX;
+    *at = text;
+    *number = sum + subtotal;
+    return has_digits && *number <= INT64_MAX;
 }
 
-const struct amount_unit *amount_find_unit(const char *words)
+const struct amount_unit *amount_find_unit(const char *text)
 {
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-        if (strcmp(units[i].words, words) == 0)
+        if (strcmp(units[i].text, text) == 0)
             return &units[i];
     return NULL;
 }
 
 bool amount_read_with_units(const char **at, const struct amount_unit *implied, amount_wide *sum)
 {
-    const enum unit kept = implied ? implied->kept : UNIT_COUNT;
+    const enum unit kind = implied ? implied->kept : UNIT_COUNT;
     const struct amount_unit *unit;
     *sum = 0;
     do {
         amount_wide thousandths;
-        if (!amount_read_number(at, kept, &thousandths))
+        if (!amount_read_number(at, kind, &thousandths))
             return false;
         int64_t scale = implied ? implied->scale : 1;
-        if ((unit = unit_at(*at, kept))) {
+        if ((unit = unit_at(*at, kind))) {
             scale = unit->scale;
-            *at += amount_match_word(*at, unit->words);
+            *at += amount_match_word(*at, unit->text);
         }
         *at += strspn(*at, " ");
         *sum += thousandths * scale;

@@ -7,20 +7,20 @@
 __extension__ typedef __int128 amount_wide;
 
 struct amount_unit {
-    const char *words;
+    const char *text;
     enum unit kept;
     int64_t scale; /* In nanoseconds, bytes or thousandths of a percent. */
 };
 
 /* Returns the unit with exactly this spelling, or NULL. */
-const struct amount_unit *amount_find_unit(const char *words);
+const struct amount_unit *amount_find_unit(const char *text);
 /* Returns the word's length if the text starts with that whole word in any case, or else 0. */
 size_t amount_match_word(const char *at, const char *word);
 
 /* Both functions return the value in thousandths, and advance `*at` past the parsed text. The
  * first stops at a unit of the given `kind`, so that 5m is five minutes in a duration but five
  * million in a count. */
-bool amount_read_number(const char **at, enum unit kept, amount_wide *number);
+bool amount_read_number(const char **at, enum unit kind, amount_wide *number);
 /* A number without a unit has the `implied` one, which is NULL for a count. */
 bool amount_read_with_units(const char **at, const struct amount_unit *implied, amount_wide *sum);
 

@@ -27,7 +27,7 @@ struct escaper {
 
 /* --- Characters ------------------------------------------------------------------------------- */
 
-static bool is_character_in_set(char c, const char *set)
+static bool is_in_set(char c, const char *set)
 {
     return c != 0 && strchr(set, c) != NULL;
 }
@@ -36,7 +36,7 @@ static bool is_character_in_set(char c, const char *set)
  */
 static size_t append_printable_character(struct text *to, const char *at)
 {
-    size_t bytes = is_character_in_set(*at, "\t\n") ? 1 : printable_bytes(at);
+    size_t bytes = is_in_set(*at, "\t\n") ? 1 : printable_bytes(at);
     text_add_bytes(to, bytes ? at : "?", bytes ? bytes : 1);
     return bytes ? bytes : 1;
 }
@@ -46,13 +46,13 @@ static size_t append_printable_character(struct text *to, const char *at)
 static bool is_word_character(const char *at)
 {
     ucs4_t code = 0;
-    return is_character_in_set(*at, ALPHANUMERIC) ||
+    return is_in_set(*at, ALPHANUMERIC) ||
            (u8_strmbtouc(&code, (const uint8_t *)at) > 0 && code >= 0xAC00 && code <= 0xD7A3);
 }
 
 static bool follows_word_character(const struct escaper *escaper, const char *at)
 {
-    return (at > escaper->start && is_character_in_set(at[-1], ALPHANUMERIC)) ||
+    return (at > escaper->start && is_in_set(at[-1], ALPHANUMERIC)) ||
            (at - escaper->start >= 3 && (at[-1] & 0x80) && (at[-3] & 0x80) &&
             is_word_character(at - 3));
 }
@@ -70,7 +70,7 @@ static ucs4_t find_whitespace_to_encode(const struct escaper *escaper, const cha
 {
     ucs4_t code = 0;
     int bytes = u8_strmbtouc(&code, (const uint8_t *)at);
-    if (bytes <= 0 || !(is_character_in_set(*at, " \t\n") || is_unicode_space(code)))
+    if (bytes <= 0 || !(is_in_set(*at, " \t\n") || is_unicode_space(code)))
         return 0;
     if (*at == '\n')
         return is_soft_break(escaper, at) ? 0 : code;
@@ -90,15 +90,14 @@ static const char *find_block_marker(const char *line)
 {
     size_t digits = strspn(line, DIGITS);
     const char *after = line + (*line == '#' ? strspn(line, "#") : digits + (line[digits] != 0));
-    bool ends_word = *after == 0 || is_character_in_set(*after, " \t\n");
+    bool ends_word = *after == 0 || is_in_set(*after, " \t\n");
     if (digits > 0)
-        return is_character_in_set(line[digits], ".)") && ends_word ? line + digits : NULL;
+        return is_in_set(line[digits], ".)") && ends_word ? line + digits : NULL;
     bool is_rule = strspn(line, "-=_*|: \t") == strcspn(line, "\n");
     bool is_task_or_alert = *line == '[' && line[1] && (line[1] == '!' || line[2] == ']');
-    bool is_marker =
-        (is_character_in_set(*line, "-+*#") && ends_word) || is_character_in_set(*line, "><") ||
-        (is_rule && is_character_in_set(*line, "-=_*|:")) || strncmp(line, "~~~", 3) == 0 ||
-        is_task_or_alert || (*line == '[' && strstr(line, "]:"));
+    bool is_marker = (is_in_set(*line, "-+*#") && ends_word) || is_in_set(*line, "><") ||
+                     (is_rule && is_in_set(*line, "-=_*|:")) || strncmp(line, "~~~", 3) == 0 ||
+                     is_task_or_alert || (*line == '[' && strstr(line, "]:"));
     return is_marker ? line : NULL;
 }
 
@@ -110,17 +109,17 @@ struct delimiter_run {
 /* Reads the run of `*`, `_` or `~` around `at`.  When in doubt, it can both open and close. */
 static struct delimiter_run read_delimiter_run(const struct escaper *escaper, const char *at)
 {
-    assert(is_character_in_set(*at, DELIMITERS));
+    assert(is_in_set(*at, DELIMITERS));
     const char *first = at, *end = at;
     while (first > escaper->start && first[-1] == *at)
         first--;
     while (*end == *at)
         end++;
-    bool is_part = escaper->context == MARKDOWN_INLINE;
+    bool is_inline = escaper->context == MARKDOWN_INLINE;
     struct delimiter_run run = {
         .end = end,
-        .can_open = *end ? !is_literal_space(escaper, end) : is_part,
-        .can_close = first > escaper->start ? !is_literal_space(escaper, first - 1) : is_part};
+        .can_open = *end ? !is_literal_space(escaper, end) : is_inline,
+        .can_close = first > escaper->start ? !is_literal_space(escaper, first - 1) : is_inline};
     if (*at == '_' && follows_word_character(escaper, first) && is_word_character(end))
         run.can_open = run.can_close = false;
     return run;
@@ -144,7 +143,7 @@ static bool has_delimiter_pair(const struct escaper *escaper, char delimiter)
 
 static bool needs_backslash(const struct escaper *escaper, const char *at)
 {
-    bool is_part = escaper->context == MARKDOWN_INLINE;
+    bool is_inline = escaper->context == MARKDOWN_INLINE;
     if (at == escaper->block_marker)
         return true;
     switch (*at) {
@@ -160,20 +159,20 @@ static bool needs_backslash(const struct escaper *escaper, const char *at)
                escaper->has_pair[strchr(DELIMITERS, *at) - DELIMITERS];
     }
     case '[':
-        return is_part || strstr(at, "](") != NULL;
+        return is_inline || strstr(at, "](") != NULL;
     case ']':
-        return is_part;
+        return is_inline;
     case '^': /* After the `[` of a link, it would start a footnote. */
-        return is_part && at == escaper->start;
+        return is_inline && at == escaper->start;
     case '<':
-        return !is_literal_space(escaper, at + 1) && (is_part || strchr(at, '>') != NULL);
+        return !is_literal_space(escaper, at + 1) && (is_inline || strchr(at, '>') != NULL);
     case '&':
         return at[1] != ';' && at[1 + strspn(at + 1, "#" ALPHANUMERIC)] == ';';
     case '|':
-        return is_part || escaper->context == MARKDOWN_CELL;
+        return is_inline || escaper->context == MARKDOWN_CELL;
     case '#': /* A heading loses a final run of these. */
         return escaper->context == MARKDOWN_HEADING && at[strspn(at, "#")] == 0 &&
-               (at == escaper->start || is_character_in_set(at[-1], " \t"));
+               (at == escaper->start || is_in_set(at[-1], " \t"));
     default:
         return false;
     }
@@ -195,7 +194,7 @@ static bool is_start_of_unsafe_autolink(const struct escaper *escaper, const cha
 
 /* --- Code and links --------------------------------------------------------------------------- */
 
-static size_t measure_longest_backtick_run(const char *code, const char *end)
+static size_t longest_backtick_run(const char *code, const char *end)
 {
     size_t longest = 0;
     for (size_t run = 0; code < end; code++) {
@@ -208,8 +207,7 @@ static size_t measure_longest_backtick_run(const char *code, const char *end)
 /* A parser removes one space from each end of a code span that has both and is not blank. */
 static bool code_span_loses_end_spaces(const char *code, const char *end)
 {
-    return is_character_in_set(*code, " \n") && is_character_in_set(end[-1], " \n") &&
-           code + strspn(code, " \n") < end;
+    return is_in_set(*code, " \n") && is_in_set(end[-1], " \n") && code + strspn(code, " \n") < end;
 }
 
 static void append_escaped_code_span(struct text *to, const char *code, const char *end,
@@ -218,7 +216,7 @@ static void append_escaped_code_span(struct text *to, const char *code, const ch
     assert(code <= end);
     if (code == end)
         return;
-    size_t backticks = measure_longest_backtick_run(code, end) + 1;
+    size_t backticks = longest_backtick_run(code, end) + 1;
     bool is_padded = *code == '`' || end[-1] == '`' || code_span_loses_end_spaces(code, end);
     text_add_repeated(to, '`', backticks);
     text_add(to, is_padded ? " " : "");
@@ -255,10 +253,10 @@ static const char *append_authored_code_span(const struct escaper *escaper, cons
     return NULL;
 }
 
-static void append_percent_encoded(struct text *to, const char *string, const char *kept)
+static void append_percent_encoded(struct text *to, const char *string, const char *allowed)
 {
     for (const char *at = string; *at;) {
-        if (is_character_in_set(*at, kept) || ((*at & 0x80) && is_word_character(at)))
+        if (is_in_set(*at, allowed) || ((*at & 0x80) && is_word_character(at)))
             at += append_printable_character(to, at);
         else
             text_printf(to, "%%%02X", (unsigned char)*at++);
@@ -340,7 +338,7 @@ static void write_backticks(FILE *file, size_t count)
 
 void markdown_write_fence(FILE *file, const char *language, const char *code)
 {
-    size_t bytes = strlen(code), longest = measure_longest_backtick_run(code, code + bytes);
+    size_t bytes = strlen(code), longest = longest_backtick_run(code, code + bytes);
     size_t backticks = longest < 3 ? 3 : longest + 1;
     write_backticks(file, backticks);
     fprintf(file, "%s\n", language[strspn(language, ALPHANUMERIC "+#._-")] ? "" : language);

@@ -14,7 +14,7 @@ void markdown_table_end_row(struct markdown_table *table)
     text_add(table->text, "|\n");
     if (table->row_count++ == 0) {
         for (int i = 0; i < table->cell_count; i++)
-            text_add(table->text, i > 0 && i <= table->figure_count ? "| ---: " : "| --- ");
+            text_add(table->text, i > 0 && i <= table->numeric_columns ? "| ---: " : "| --- ");
         text_add(table->text, "|\n");
     }
     table->cell_count = 0;

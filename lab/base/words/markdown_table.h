@@ -6,7 +6,7 @@
 
 struct markdown_table {
     struct text *text;
-    int figure_count; /* The number of right-aligned columns after the first. */
+    int numeric_columns; /* The number of right-aligned columns after the first. */
     int row_count, cell_count;
 };
 

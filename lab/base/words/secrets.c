@@ -7,7 +7,7 @@
 #include "lab/base/words/words.h"
 
 /* Returns the length without the value.  `separator` gets the size of the `=` or `:` before it. */
-static size_t value_find(const char *name, size_t *separator)
+static size_t find_value_start(const char *name, size_t *separator)
 {
     /* The space after these names may be missing altogether. */
     static const char *const secrets[] = {"requirepass", "masterauth", "auth-pass",
@@ -30,13 +30,13 @@ static size_t value_find(const char *name, size_t *separator)
 
 void name_without_value_append(struct text *text, const char *name)
 {
-    size_t separator, bytes = value_find(name, &separator);
+    size_t separator, bytes = find_value_start(name, &separator);
     text_add_bytes(text, name, bytes + separator);
     text_add(text, name[bytes + separator] ? "..." : "");
 }
 
 size_t name_length(const char *name)
 {
-    size_t separator, bytes = value_find(name, &separator), word = strcspn(name, " \t");
+    size_t separator, bytes = find_value_start(name, &separator), word = strcspn(name, " \t");
     return word < bytes ? word : bytes;
 }

@@ -7,10 +7,10 @@
 struct verb_words {
     const char *verb;
     /* Every fault and recovery has these three. A command that is not an event has none of them. */
-    struct words label;  /* Names the event on a timeline: "Power cut". */
-    struct words past;   /* Reports the event; {0} is its target: "{0} lost power". */
-    struct words button; /* Starts the event in a lesson: "Cut the power". */
-    struct words action; /* Names the command in a list of actions: "cut the power". */
+    struct words label;      /* Names the event on a timeline: "Power cut". */
+    struct words past_tense; /* Reports the event; {0} is its target: "{0} lost power". */
+    struct words button;     /* Starts the event in a lesson: "Cut the power". */
+    struct words action;     /* Names the command in a list of actions: "cut the power". */
 
     /* A verb with a summary is in the faults menu, which runs it with these arguments. */
     struct words menu; /* Its name in that menu, if the label does not fit there. */

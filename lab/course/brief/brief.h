@@ -5,7 +5,7 @@
  * A brief is stored in briefs/NAME/{en.md,ko.md,world.lab}, with its reference designs beside it
  * (docs/contributing/briefs.md). A design is the text of a world. Each trial runs the design
  * followed by the trial's commands. The design passes if it is within the budget and every
- * requirement (a `need`) is met in every run.
+ * requirement (a `requirement`) is met in every run.
  */
 #ifndef LAB_COURSE_BRIEF_BRIEF_H
 #define LAB_COURSE_BRIEF_BRIEF_H
@@ -13,14 +13,15 @@
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/session.h"
 
-#define BRIEF_TRIALS   12
-#define BRIEF_NEEDS    24
-#define BRIEF_MACHINES 24 /* The maximum number of hosts in a design. */
-#define BRIEF_PARTS    48
-#define BRIEF_SECONDS  3600 /* The maximum duration of a trial. */
+#define BRIEF_MAX_TRIALS       12
+#define BRIEF_MAX_REQUIREMENTS 24
+#define BRIEF_MAX_HOSTS        24 /* The maximum number of hosts in a design. */
+#define BRIEF_MAX_COMPONENTS   48
+#define BRIEF_MAX_SECONDS      3600 /* The maximum duration of a trial. */
 
 /* The section headings. The content of a section is text[language].blocks[SECTION], and the
- * hints are the BLOCK_ITEMs of their section. Trials and `cheaper` are not stored as blocks. */
+ * hints are the BLOCK_ITEMs of their section. Trials and `cheaper_design` are not stored as blocks.
+ */
 enum brief_section {
     SECTION_BRIEF,
     SECTION_TRIALS,
@@ -32,24 +33,25 @@ enum brief_section {
 
 enum brief_each { EACH_ONCE, EACH_MACHINE, EACH_SERVER, EACH_KIND };
 
-struct brief_need {
-    char *words[LANGUAGES];
-    char *miss[LANGUAGES]; /* The explanation shown if the requirement fails, or NULL. */
-    char *metrics;         /* As written, such as a.b+c.d, *.b or a.b.peak. */
-    char *value;           /* The threshold, such as 200ms. */
-    uint16_t operator;     /* An enum condition_operator. */
+struct brief_requirement {
+    char *description[LANGUAGES];
+    char *failure_text[LANGUAGES]; /* The explanation shown if the requirement fails, or NULL. */
+    char *metrics;                 /* As written, such as a.b+c.d, *.b or a.b.peak. */
+    char *threshold;               /* The threshold, such as 200ms. */
+    uint16_t operator;             /* An enum condition_operator. */
     uint32_t trial;
     uint32_t line; /* The line number in en.md. */
     /* The time of the preceding `mark` (or 0), and the time at which the requirement is checked. */
-    uint64_t from_ns, when_ns;
+    uint64_t from_ns, check_ns;
 };
 
 struct brief_trial {
     char *title[LANGUAGES];
     enum brief_each each;
     char kind[16]; /* The value of each=, such as server, worker or database. */
-    /* The commands without the `need` and `miss` lines. EACH is not substituted yet. */
-    char *lines;
+    /* The commands without the `requirement` and `failure_text` lines. EACH is not substituted yet.
+     */
+    char *commands;
     uint32_t line;
     uint64_t end_ns;
 };
@@ -59,16 +61,18 @@ struct brief {
     char *folder;
     char *world; /* The text of world.lab. */
     uint32_t minutes;
-    uint64_t budget;  /* Per month, in won or in cents. */
-    char currency[4]; /* "KRW" or "USD". */
-    char *yours;   /* The space-separated settings of the given clients that a design may change. */
-    char *given;   /* Additional components and settings that a design must not change, or "". */
-    char *gives;   /* The names of all given components and their hosts. */
-    char *cheaper; /* The file name of a reference design in `folder`, or NULL. */
+    uint64_t budget;         /* Per month, in won or in cents. */
+    char currency[4];        /* "KRW" or "USD". */
+    char *editable_settings; /* The space-separated settings of the given clients that a design may
+                                change. */
+    char
+        *fixed_names; /* Additional components and settings that a design must not change, or "". */
+    char *provided_names; /* The names of all given components and their hosts. */
+    char *cheaper_design; /* The file name of a reference design in `folder`, or NULL. */
     struct lesson_text text[LANGUAGES]; /* The title, the teaser (`asks`) and the blocks. */
-    struct brief_trial trials[BRIEF_TRIALS];
-    struct brief_need needs[BRIEF_NEEDS];
-    uint32_t trial_count, need_count;
+    struct brief_trial trials[BRIEF_MAX_TRIALS];
+    struct brief_requirement requirements[BRIEF_MAX_REQUIREMENTS];
+    uint32_t trial_count, requirement_count;
 };
 
 static inline bool brief_is_in_won(const struct brief *brief)
@@ -78,9 +82,9 @@ static inline bool brief_is_in_won(const struct brief *brief)
 
 bool brief_is_folder(const char *path);
 /* Returns the folder that a path or a name refers to, or NULL. The caller frees it. */
-char *brief_find(const char *word);
+char *brief_find(const char *name);
 /* On failure, returns NULL and writes "FILE:LINE:COLUMN: ..." to `error_text`. */
-struct brief *brief_open(const char *folder, enum language language, struct text *why);
+struct brief *brief_open(const char *folder, enum language language, struct text *error_text);
 void brief_close(struct brief *brief);
 /* Returns the text of a reference design in the brief's folder, such as brief->cheaper_design,
  * or NULL if it does not exist. The caller frees it. */
@@ -94,31 +98,31 @@ bool brief_provides(const struct brief *brief, const char *name);
 /* Builds the design and checks it against the brief's constraints. On failure, returns false and
  * writes the reason to `error_text`. */
 bool brief_allows(const struct brief *brief, const char *text, enum language language,
-                  struct text *why);
+                  struct text *error_text);
 
 /* --- Trials ----------------------------------------------------------------------------------- */
 
 /* One run of a trial, with one component substituted for EACH. */
 struct brief_run {
     uint32_t trial;
-    char part[NAME_BYTES]; /* "" for EACH_ONCE. */
+    char component[NAME_BYTES]; /* "" for EACH_ONCE. */
     /* The latest fault and its target, such as power-cut and redis-1, or "" if there is none
      * yet. */
-    char fault[24], broken[NAME_BYTES];
+    char fault[24], fault_target[NAME_BYTES];
     uint64_t fault_ns; /* When that verb first ran. */
     uint64_t now_ns, end_ns;
     bool done;
     /* The second since which a requirement has been failing, or TIME_NEVER. The requirement may
      * still recover until the run is done. */
-    uint64_t broke_ns;
+    uint64_t failing_since_ns;
 };
 
 struct brief_finding {
     bool done; /* All runs of the requirement's trial have finished. */
-    bool held;
+    bool passed;
     bool known; /* False if the metric had no value, in which case the requirement fails. */
     /* The value in the first failing run, or else the worst value of all runs. */
-    struct value found;
+    struct value measured;
     uint64_t since_ns; /* TIME_NEVER if the requirement passed. */
     uint32_t run;      /* The index of the failing run. */
 };
@@ -126,20 +130,22 @@ struct brief_finding {
 struct brief_result {
     bool done, passed;
     uint64_t cost; /* Per month, in the brief's currency. */
-    uint32_t machines;
-    char too_large[NAME_BYTES]; /* A host that is too large to have a price, or "". */
+    uint32_t host_count;
+    char unpriced_host[NAME_BYTES]; /* A host that is too large to have a price, or "". */
     /* The first host without a process, and the first server whose heap exceeds the RAM of its
      * host.  Each is "" if there is none. */
     char unused_host[NAME_BYTES], oversized_heap[NAME_BYTES];
     bool within_budget;
-    uint32_t held, of; /* The number of passed and of all requirements, including the budget. */
-    struct brief_finding needs[BRIEF_NEEDS];           /* Indexed like brief->requirements. */
-    struct brief_run runs[BRIEF_TRIALS * BRIEF_PARTS]; /* Ordered by trial. */
+    uint32_t passed_count,
+        total_count; /* The number of passed and of all requirements, including the budget. */
+    struct brief_finding
+        requirements[BRIEF_MAX_REQUIREMENTS]; /* Indexed like brief->requirements. */
+    struct brief_run runs[BRIEF_MAX_TRIALS * BRIEF_MAX_COMPONENTS]; /* Ordered by trial. */
     uint32_t run_count;
     /* Why a client cannot start and how to fix it, or "" if all can start. */
-    char unfit[LANGUAGES][400];
+    char client_error[LANGUAGES][400];
     /* The first line of the design that was ignored because it injects a fault, or 0. */
-    uint32_t left_out;
+    uint32_t ignored_line;
 };
 
 struct brief_options {
@@ -151,19 +157,21 @@ struct brief_options {
 
 /* Executes all runs in parallel. Returns false and writes the reason to `error_text` if the
  * design is rejected. */
-bool brief_try(const struct brief *brief, const char *design, const struct brief_options *options,
-               struct brief_result *result, struct text *why);
+bool brief_evaluate(const struct brief *brief, const char *design,
+                    const struct brief_options *options, struct brief_result *result,
+                    struct text *error_text);
 
 /* Executes the same runs sequentially, without threads, in slices of about `budget` events.
  * After opening, `result` has the cost and the list of runs, and each step updates it. The brief
  * and the result must stay valid until the close call, which is allowed at any time. The open
  * call returns NULL if the design is rejected. */
-enum brief_step { BRIEF_MORE, BRIEF_DONE, BRIEF_REFUSED };
-struct brief_trying *brief_trying_open(const struct brief *brief, const char *design,
-                                       const struct brief_options *options,
-                                       struct brief_result *result, struct text *why);
-enum brief_step brief_trying_step(struct brief_trying *trying, uint64_t budget, struct text *why);
-void brief_trying_close(struct brief_trying *trying);
+enum brief_step { BRIEF_MORE, BRIEF_DONE, BRIEF_REJECTED };
+struct brief_trying *brief_evaluation_open(const struct brief *brief, const char *design,
+                                           const struct brief_options *options,
+                                           struct brief_result *result, struct text *error_text);
+enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t budget,
+                                      struct text *error_text);
+void brief_evaluation_close(struct brief_trying *evaluation);
 
 /* Returns a world script that reproduces this run, or NULL if the design is rejected. The caller
  * frees it. */
@@ -172,31 +180,33 @@ char *brief_replay(const struct brief *brief, const char *design, const struct b
 /* Implements `outage check` for a brief. Passes each problem to `on_problem` as
  * "FILE:LINE:COLUMN: ...", and returns the number of problems. */
 uint32_t brief_check(const char *folder, unsigned seeds, enum language language,
-                     void (*say)(void *user, const char *line), void *user);
+                     void (*on_problem)(void *user, const char *line), void *user);
 
 /* --- Formatting results ----------------------------------------------------------------------- */
 
 /* Appends a summary, such as "6 of 7 requirements pass. The design costs 40,000 won a month for
  * 4 hosts." */
-void brief_sum_add(struct text *to, const struct brief *brief, const struct brief_result *result,
-                   enum language language);
+void brief_summary_add(struct text *to, const struct brief *brief,
+                       const struct brief_result *result, enum language language);
 /* Appends the budget, such as "At most 45,000 won a month". */
 void brief_budget_add(struct text *to, const struct brief *brief, enum language language);
 /* Appends a requirement's measured value, such as "800". */
 void brief_measured_add(struct text *to, const struct brief *brief,
-                        const struct brief_result *result, uint32_t need, enum language language);
+                        const struct brief_result *result, uint32_t requirement,
+                        enum language language);
 /* Like brief_measured_add, but for a table cell. In Korean, seconds and counts get their Korean
  * unit: 3초, 12건. */
 void brief_measured_cell_add(struct text *to, const struct brief *brief,
-                             const struct brief_result *result, uint32_t need,
+                             const struct brief_result *result, uint32_t requirement,
                              enum language language);
 /* Appends a requirement's result, such as "Sessions lost: 800. First detected at 31 s, after
  * redis-1 lost power." */
 void brief_finding_add(struct text *to, const struct brief *brief,
-                       const struct brief_result *result, uint32_t need, enum language language);
-/* Returns why the requirement failed, or NULL if no reason is given. This is the brief's `miss`
- * text, unless a client could not start at all. */
+                       const struct brief_result *result, uint32_t requirement,
+                       enum language language);
+/* Returns why the requirement failed, or NULL if no reason is given. This is the brief's
+ * `failure_text` text, unless a client could not start at all. */
 const char *brief_failure_reason(const struct brief *brief, const struct brief_result *result,
-                                 uint32_t need, enum language language);
+                                 uint32_t requirement, enum language language);
 
 #endif

@@ -24,24 +24,24 @@ static void design_inspect_host(const struct world *world, uint32_t host,
 }
 
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
-                 const struct saying *saying)
+                 const struct message_writer *writer)
 {
-    const struct prices *prices = prices_used();
+    const struct prices *prices = prices_get();
     if (prices->count == 0) {
-        text_add(saying->to, prices->trouble[saying->language]);
+        text_add(writer->to, prices->error_message[writer->language]);
         return false;
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
         if (design_is_given(brief, world, id))
             continue;
         const struct price *price = cost_of_machine(prices, world, id).price;
-        result->machines++;
+        result->host_count++;
         design_inspect_host(world, id, result);
         if (price)
-            result->cost += brief_is_in_won(brief) ? price->month.won : price->month.cents;
-        else if (!result->too_large[0])
-            memcpy(result->too_large, component_at(world, id)->name, NAME_BYTES);
+            result->cost += brief_is_in_won(brief) ? price->monthly.won : price->monthly.cents;
+        else if (!result->unpriced_host[0])
+            memcpy(result->unpriced_host, component_at(world, id)->name, NAME_BYTES);
     }
-    result->within_budget = !result->too_large[0] && result->cost <= brief->budget;
+    result->within_budget = !result->unpriced_host[0] && result->cost <= brief->budget;
     return true;
 }

@@ -16,7 +16,7 @@
 #define DESIGN_BYTES     262144
 #define MAX_DESIGN_LINES 1000 /* Counts only the lines that build the system. */
 
-enum line_use { LINE_BUILDS, LINE_QUERIES, LINE_INJECTS_FAULT, LINE_REFUSED };
+enum line_use { LINE_BUILDS, LINE_QUERIES, LINE_INJECTS_FAULT, LINE_REJECTED };
 
 unsigned brief_skip_schedule_words(const struct command *command)
 {
@@ -68,8 +68,8 @@ static bool is_one_way(const struct command *line)
 
 struct line_filter {
     const struct brief *brief;
-    const struct saying *saying;
-    bool own, ran;
+    const struct message_writer *writer;
+    bool is_brief_world, has_run;
     uint32_t lines;
 };
 
@@ -77,9 +77,9 @@ static enum line_use reject_design_line(const struct line_filter *line_filter,
                                         const struct command *line, const char *en, const char *ko,
                                         const char *word)
 {
-    brief_say_line(line_filter->saying, line->line);
-    SAY(line_filter->saying, en, ko, word);
-    return LINE_REFUSED;
+    brief_write_location(line_filter->writer, line->line);
+    WRITE_MESSAGE(line_filter->writer, en, ko, word);
+    return LINE_REJECTED;
 }
 
 static enum line_use line_use(const struct line_filter *line_filter, const struct command *line)
@@ -88,26 +88,28 @@ static enum line_use line_use(const struct line_filter *line_filter, const struc
     unsigned first = brief_skip_schedule_words(line);
     const char *verb = command_word(line, first);
     const struct lab_command *row = lab_command_find(verb);
-    bool changes = is_build_command(line, first) || word_is(line, first, "ramp");
-    if (!first && !line_filter->ran && is_build_command(line, 0))
+    bool changes_system = is_build_command(line, first) || word_is(line, first, "ramp");
+    if (!first && !line_filter->has_run && is_build_command(line, 0))
         return !is_one_way(line) || script_has_line(line_filter->brief->world, line)
                    ? LINE_BUILDS
                    : reject_design_line(line_filter, line, "the network is fixed by the brief",
                                         "네트워크는 과제에서 정한 조건입니다", NULL);
-    bool forks = row ? (row->flags & COMMAND_TIMED) && strcmp(verb, "run") != 0 : !verb_find(verb);
-    if (forks)
+    bool is_unsupported =
+        row ? (row->flags & COMMAND_TIMED) && strcmp(verb, "run") != 0 : !verb_find(verb);
+    if (is_unsupported)
         return reject_design_line(
             line_filter, line,
             "`{0}` is not allowed in a design, which describes a single system at startup",
             "설계에는 `{0}` 줄을 쓸 수 없습니다. 설계에는 시스템 하나의 초기 구성만 작성하세요",
             verb);
-    if (row && !changes)
+    if (row && !changes_system)
         return LINE_QUERIES;
-    if (!line_filter->own && refers_to_given_component(line_filter->brief, line, first, name))
+    if (!line_filter->is_brief_world &&
+        refers_to_given_component(line_filter->brief, line, first, name))
         return reject_design_line(line_filter, line,
                                   "{0} is fixed by the brief, so a design cannot modify it",
                                   "{0}: 과제에서 정한 조건이므로 설계에서 바꿀 수 없습니다", name);
-    if (changes)
+    if (changes_system)
         return reject_design_line(
             line_filter, line,
             "a design cannot change at run time; put `{0}` before the first run, without "
@@ -119,32 +121,32 @@ static enum line_use line_use(const struct line_filter *line_filter, const struc
 }
 
 /* Without a file, a column would refer to text that the user never sees. */
-static void report_design_error(const struct saying *saying, const struct command *line,
+static void report_design_error(const struct message_writer *writer, const struct command *line,
                                 const struct error *error)
 {
-    if (saying->file)
-        language_error(saying->to, saying->file, line, error, saying->language);
+    if (writer->file)
+        language_error(writer->to, writer->file, line, error, writer->language);
     else
-        error_add(saying->to, error, saying->language);
+        error_add(writer->to, error, writer->language);
 }
 
 /* Splits a line into words. For an invalid command, it reports the same error that a run would. */
-static bool line_split(struct command *line, const char *words, uint32_t number,
-                       const struct saying *saying)
+static bool split_design_line(struct command *line, const char *source, uint32_t number,
+                              const struct message_writer *writer)
 {
     struct error error = {0};
-    if (language_split(line, words, number, &error)) {
+    if (language_split(line, source, number, &error)) {
         const char *verb = command_word(line, brief_skip_schedule_words(line));
         if (!line->count || verb_find(verb) || lab_command_find(verb) || strchr(verb, ':'))
             return true;
-        const struct session_options options = {.language = saying->language};
-        struct session *session = session_open(words, strlen(words), &options, &error);
+        const struct session_options options = {.language = writer->language};
+        struct session *session = session_open(source, strlen(source), &options, &error);
         session_close(session);
         if (session)
             return true;
         error.line = number;
     }
-    report_design_error(saying, line, &error);
+    report_design_error(writer, line, &error);
     return false;
 }
 
@@ -158,10 +160,10 @@ static bool filter_design_lines(struct design *design, struct line_filter *line_
         char *next = text + bytes + (text[bytes] != 0);
         bytes -= bytes && text[bytes - 1] == '\r';
         text[bytes] = 0;
-        if (!line_split(&line, text, number, line_filter->saying))
+        if (!split_design_line(&line, text, number, line_filter->writer))
             return false;
         enum line_use use = line.count ? line_use(line_filter, &line) : LINE_BUILDS;
-        if (use == LINE_REFUSED)
+        if (use == LINE_REJECTED)
             return false;
         if (use == LINE_BUILDS) {
             memcpy(to, text, bytes);
@@ -169,65 +171,66 @@ static bool filter_design_lines(struct design *design, struct line_filter *line_
             line_filter->lines += line.count > 0;
         }
         *to++ = '\n';
-        if (use == LINE_INJECTS_FAULT && !design->left_out)
-            design->left_out = number;
-        design->seeded = design->seeded || word_is(&line, 0, "seed");
-        line_filter->ran = line_filter->ran || word_is(&line, 0, "run");
+        if (use == LINE_INJECTS_FAULT && !design->ignored_line)
+            design->ignored_line = number;
+        design->has_seed = design->has_seed || word_is(&line, 0, "seed");
+        line_filter->has_run = line_filter->has_run || word_is(&line, 0, "run");
         text = next;
     }
     return true;
 }
 
-static bool too_large(const struct saying *saying)
+static bool report_too_large(const struct message_writer *writer)
 {
-    return SAY(saying, "a design is limited to 24 hosts, 48 components, 1,000 lines and 256 KiB",
-               "설계의 한도는 호스트 24대, 구성 요소 48개이며 파일은 최대 1,000줄, 256 KiB입니다",
-               NULL);
+    return WRITE_MESSAGE(
+        writer, "a design is limited to 24 hosts, 48 components, 1,000 lines and 256 KiB",
+        "설계의 한도는 호스트 24대, 구성 요소 48개이며 파일은 최대 1,000줄, 256 KiB입니다", NULL);
 }
 
 static bool is_within_design_limits(const struct world *world)
 {
-    uint32_t machines = 0, parts = 0;
+    uint32_t hosts = 0, components = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        machines += component_at(world, id)->kind == KIND_MACHINE;
-        parts += component_is_process(world, id);
+        hosts += component_at(world, id)->kind == KIND_MACHINE;
+        components += component_is_process(world, id);
     }
-    return machines <= BRIEF_MACHINES && parts <= BRIEF_PARTS;
+    return hosts <= BRIEF_MAX_HOSTS && components <= BRIEF_MAX_COMPONENTS;
 }
 
-static bool design_build(struct design *design, const struct saying *saying)
+static bool design_build(struct design *design, const struct message_writer *writer)
 {
     const struct session_options options = {
-        .language = saying->language, .file = saying->file, .alone = true};
+        .language = writer->language, .file = writer->file, .alone = true};
     struct error error = {0};
     design->session = session_open(design->script, strlen(design->script), &options, &error);
     if (!design->session) {
-        report_design_error(saying, NULL, &error);
+        report_design_error(writer, NULL, &error);
         return false;
     }
     if (session_build(design->session) == SESSION_FAILED) {
-        report_design_error(saying, session_failed_command(design->session),
+        report_design_error(writer, session_failed_command(design->session),
                             session_error(design->session));
         return false;
     }
     design->world = session_variant(design->session, 0)->world;
-    return is_within_design_limits(design->world) || too_large(saying);
+    return is_within_design_limits(design->world) || report_too_large(writer);
 }
 
-bool design_open(struct design *design, const struct brief *brief, const char *text, bool own,
-                 const struct saying *saying)
+bool design_open(struct design *design, const struct brief *brief, const char *text,
+                 bool is_brief_world, const struct message_writer *writer)
 {
-    struct line_filter line_filter = {.brief = brief, .saying = saying, .own = own};
+    struct line_filter line_filter = {
+        .brief = brief, .writer = writer, .is_brief_world = is_brief_world};
     size_t bytes = strlen(text);
     *design = (struct design){0};
     if (bytes > DESIGN_BYTES)
-        return too_large(saying);
+        return report_too_large(writer);
     design->script = xcalloc(bytes + 2, 1);
-    char *copy = brief_copy(text);
-    bool sorted = filter_design_lines(design, &line_filter, copy);
+    char *copy = brief_strdup(text);
+    bool filtered = filter_design_lines(design, &line_filter, copy);
     free(copy);
-    return sorted && (line_filter.lines <= MAX_DESIGN_LINES || too_large(saying)) &&
-           design_build(design, saying);
+    return filtered && (line_filter.lines <= MAX_DESIGN_LINES || report_too_large(writer)) &&
+           design_build(design, writer);
 }
 
 void design_close(struct design *design)

@@ -30,29 +30,31 @@ static const struct {
     {RULE_STAYS_ON, "sessions calls gc"}};
 
 /* Prices cover only cores and memory, so these other host settings must match the brief's. */
-static const char hardware[] = "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
-                               "baseline-bandwidth network-credit cpu-speed";
+static const char hardware_settings[] =
+    "disk disk-bandwidth fsync disk-speed disk-queue flush bandwidth "
+    "baseline-bandwidth network-credit cpu-speed";
 
 /* A setting of a design's component, and the same setting of its baseline in world.lab. */
 struct pair {
-    const struct comparing *both;
-    uint32_t id, model; /* `baseline` is 0 if there is none. */
-    unsigned parameter, of_model;
+    const struct world_comparison *comparison;
+    uint32_t id, baseline; /* `baseline` is 0 if there is none. */
+    unsigned parameter, baseline_parameter;
     const struct parameter *row;
 };
 
 /* Returns whether world.lab sets the baseline's parameter explicitly, rather than through the
  * preset of a stack. */
-static bool is_set_explicitly(const struct pair *pair)
+static bool is_set_explicitly(const struct pair *setting)
 {
-    const struct world *given = pair->both->given;
+    const struct world *given = setting->comparison->given;
     uint64_t preset;
-    return pair->model && parameter_is_written(given, pair->model, pair->of_model) &&
-           !(design_preset(given, pair->model, pair->of_model, &preset) &&
-             preset == parameter_get(given, pair->model, pair->of_model));
+    return setting->baseline &&
+           parameter_is_written(given, setting->baseline, setting->baseline_parameter) &&
+           !(design_preset(given, setting->baseline, setting->baseline_parameter, &preset) &&
+             preset == parameter_get(given, setting->baseline, setting->baseline_parameter));
 }
 
-static uint64_t initial(const struct parameter *row)
+static uint64_t default_value(const struct parameter *row)
 {
     uint64_t value = 0;
     struct error error;
@@ -74,32 +76,34 @@ static uint64_t parameter_max_value(const struct world *world, uint32_t id, unsi
     return max_value;
 }
 
-static bool meets_bound(const struct pair *pair, enum rule rule)
+static bool meets_bound(const struct pair *setting, enum rule rule)
 {
-    char words[SETTING_BYTES] = "";
-    const struct comparing *both = pair->both;
-    uint64_t model =
-        pair->model ? parameter_max_value(both->given, pair->model, pair->of_model) : UINT64_MAX;
-    uint64_t bound = initial(pair->row),
-             value = parameter_max_value(both->design, pair->id, pair->parameter);
+    char bound_text[SETTING_BYTES] = "";
+    const struct world_comparison *comparison = setting->comparison;
+    uint64_t baseline =
+        setting->baseline
+            ? parameter_max_value(comparison->given, setting->baseline, setting->baseline_parameter)
+            : UINT64_MAX;
+    uint64_t bound = default_value(setting->row),
+             value = parameter_max_value(comparison->design, setting->id, setting->parameter);
     /* A value that `set NAME stack=` leaves over from the previous stack is also allowed. */
-    if (is_set_explicitly(pair) ||
-        (!design_preset(both->design, pair->id, pair->parameter, &bound) && rule == RULE_NO_LESS &&
-         model < bound))
-        bound = model;
+    if (is_set_explicitly(setting) ||
+        (!design_preset(comparison->design, setting->id, setting->parameter, &bound) &&
+         rule == RULE_NO_LESS && baseline < bound))
+        bound = baseline;
     if (rule == RULE_NO_LESS ? value >= bound : value <= bound)
         return true;
-    value_add_exact(&TEXT(words), bound, pair->row->unit, pair->row->named);
-    return design_report_mismatch(both, pair->id, pair->parameter, words);
+    value_add_exact(&TEXT(bound_text), bound, setting->row->unit, setting->row->named);
+    return design_report_mismatch(comparison, setting->id, setting->parameter, bound_text);
 }
 
 /* Counts the items in a list setting. For `calls`, a target that is reached through Sentinels
  * counts too. */
 static unsigned count_list_items(const struct world *world, uint32_t id, unsigned parameter)
 {
-    char words[SETTING_BYTES], word[NAME_BYTES];
+    char buffer[SETTING_BYTES], word[NAME_BYTES];
     const struct kind *kind = component_kind(world, id);
-    const char *list = design_setting(words, world, id, parameter);
+    const char *list = design_format_setting(buffer, world, id, parameter);
     int via = parameter_find(kind, "via");
     unsigned count = strcmp(kind->parameters[parameter].name, "calls") == 0 && via >= 0 &&
                      parameter_text(world, id, (unsigned)via)[0];
@@ -108,52 +112,60 @@ static unsigned count_list_items(const struct world *world, uint32_t id, unsigne
     return count;
 }
 
-static bool meets_rule(const struct pair *pair, enum rule rule)
+static bool meets_rule(const struct pair *setting, enum rule rule)
 {
-    char was[SETTING_BYTES], is[SETTING_BYTES];
-    const struct comparing *both = pair->both;
+    char required[SETTING_BYTES], actual[SETTING_BYTES];
+    const struct world_comparison *comparison = setting->comparison;
     if (rule == RULE_NO_LESS || rule == RULE_NO_MORE)
-        return meets_bound(pair, rule);
-    if (!pair->model || (rule == RULE_SAME_IF_EXPLICIT && !is_set_explicitly(pair)))
+        return meets_bound(setting, rule);
+    if (!setting->baseline || (rule == RULE_SAME_IF_EXPLICIT && !is_set_explicitly(setting)))
         return true;
-    design_setting(was, both->given, pair->model, pair->of_model);
+    design_format_setting(required, comparison->given, setting->baseline,
+                          setting->baseline_parameter);
     if (rule != RULE_STAYS_ON)
-        return strcmp(was, design_setting(is, both->design, pair->id, pair->parameter)) == 0 ||
-               design_report_mismatch(both, pair->id, pair->parameter, was);
-    return count_list_items(both->design, pair->id, pair->parameter) >=
-               count_list_items(both->given, pair->model, pair->of_model) ||
-           SAY(both->saying, "the brief requires {0}.{1}: you may replace {2}, but not remove it",
+        return strcmp(required, design_format_setting(actual, comparison->design, setting->id,
+                                                      setting->parameter)) == 0 ||
+               design_report_mismatch(comparison, setting->id, setting->parameter, required);
+    return count_list_items(comparison->design, setting->id, setting->parameter) >=
+               count_list_items(comparison->given, setting->baseline,
+                                setting->baseline_parameter) ||
+           WRITE_MESSAGE(
+               comparison->writer,
+               "the brief requires {0}.{1}: you may replace {2}, but not remove it",
                "{0}.{1} 설정은 과제에서 정한 조건입니다: {2} 항목은 교체할 수 있지만 삭제할 수는 "
                "없습니다",
-               component_at(both->design, pair->id)->name, pair->row->name, was);
+               component_at(comparison->design, setting->id)->name, setting->row->name, required);
 }
 
-static bool setting_meets_constraints(const struct pair *pair)
+static bool setting_meets_constraints(const struct pair *setting)
 {
-    const struct comparing *both = pair->both;
-    const char *key = pair->row->name, *of = component_kind(both->design, pair->id)->name;
-    bool machine = component_at(both->design, pair->id)->kind == KIND_MACHINE;
-    if (word_listed(key, both->brief->given))
-        return meets_rule(pair, RULE_SAME);
-    if (brief_allows_setting(both->brief, of, key) ||
-        (pair->model &&
-         brief_allows_setting(both->brief, component_at(both->given, pair->model)->name, key)))
+    const struct world_comparison *comparison = setting->comparison;
+    const char *key = setting->row->name,
+               *kind_name = component_kind(comparison->design, setting->id)->name;
+    bool is_host = component_at(comparison->design, setting->id)->kind == KIND_MACHINE;
+    if (word_listed(key, comparison->brief->fixed_names))
+        return meets_rule(setting, RULE_SAME);
+    if (brief_allows_setting(comparison->brief, kind_name, key) ||
+        (setting->baseline &&
+         brief_allows_setting(comparison->brief,
+                              component_at(comparison->given, setting->baseline)->name, key)))
         return true;
-    if (machine)
-        return !word_listed(key, hardware) || meets_rule(pair, RULE_SAME);
+    if (is_host)
+        return !word_listed(key, hardware_settings) || meets_rule(setting, RULE_SAME);
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         if (word_listed(key, rules[i].keys))
-            return meets_rule(pair, rules[i].rule);
+            return meets_rule(setting, rules[i].rule);
     return true;
 }
 
 /* Checks constraints such as `given: worker.work=200ms`, which can apply to a kind that
  * world.lab does not contain. */
-static bool meets_stated_constraints(const struct comparing *both, uint32_t id)
+static bool meets_stated_constraints(const struct world_comparison *comparison, uint32_t id)
 {
-    char word[SETTING_BYTES], is[SETTING_BYTES];
-    const struct kind *kind = component_kind(both->design, id);
-    for (const char *list = both->brief->given; text_list_next(&list, word, sizeof word);) {
+    char word[SETTING_BYTES], actual[SETTING_BYTES];
+    const struct kind *kind = component_kind(comparison->design, id);
+    for (const char *list = comparison->brief->fixed_names;
+         text_list_next(&list, word, sizeof word);) {
         char *dot = strchr(word, '.'), *value = strchr(word, '=');
         struct error error;
         uint64_t number;
@@ -161,93 +173,103 @@ static bool meets_stated_constraints(const struct comparing *both, uint32_t id)
             continue;
         *dot = *value++ = 0;
         int i = kind_is_called(kind, word) ? parameter_find(kind, dot + 1) : -1;
-        if (i < 0 || strcmp(value, design_setting(is, both->design, id, (unsigned)i)) == 0)
+        if (i < 0 ||
+            strcmp(value, design_format_setting(actual, comparison->design, id, (unsigned)i)) == 0)
             continue;
         const struct parameter *row = &kind->parameters[i];
         if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error) ||
-            number != parameter_max_value(both->design, id, (unsigned)i))
-            return design_report_mismatch(both, id, (unsigned)i, value);
+            number != parameter_max_value(comparison->design, id, (unsigned)i))
+            return design_report_mismatch(comparison, id, (unsigned)i, value);
     }
     return true;
 }
 
-static bool matches_model(const struct comparing *both, uint32_t id, uint32_t model)
+static bool matches_baseline(const struct world_comparison *comparison, uint32_t id,
+                             uint32_t baseline)
 {
-    const struct kind *kind = component_kind(both->design, id);
+    const struct kind *kind = component_kind(comparison->design, id);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         const struct parameter *row = &kind->parameters[i];
-        int of_model = model ? parameter_find(component_kind(both->given, model), row->name) : -1;
-        if (!setting_meets_constraints(
-                &(struct pair){both, id, of_model < 0 ? 0 : model, i, (unsigned)of_model, row}))
+        int baseline_parameter =
+            baseline ? parameter_find(component_kind(comparison->given, baseline), row->name) : -1;
+        if (!setting_meets_constraints(&(struct pair){comparison, id,
+                                                      baseline_parameter < 0 ? 0 : baseline, i,
+                                                      (unsigned)baseline_parameter, row}))
             return false;
     }
     return true;
 }
 
-static bool matches_model_silently(const struct comparing *both, uint32_t id, uint32_t model)
+static bool matches_baseline_silently(const struct world_comparison *comparison, uint32_t id,
+                                      uint32_t baseline)
 {
-    char nothing[1];
-    struct text text = TEXT(nothing);
-    const struct saying quiet = {&text, LANGUAGE_EN, NULL};
-    return matches_model(&(struct comparing){both->brief, both->given, both->design, &quiet}, id,
-                         model);
+    char discarded[1];
+    struct text text = TEXT(discarded);
+    const struct message_writer quiet = {&text, LANGUAGE_EN, NULL};
+    return matches_baseline(&(struct world_comparison){comparison->brief, comparison->given,
+                                                       comparison->design, &quiet},
+                            id, baseline);
 }
 
 /* Returns whether `baseline` can be the baseline for this component. Any database may replace
  * another. */
-static bool is_model(const struct comparing *both, uint32_t id, uint32_t model)
+static bool is_model(const struct world_comparison *comparison, uint32_t id, uint32_t baseline)
 {
-    const struct kind *a = component_kind(both->design, id),
-                      *b = component_kind(both->given, model);
+    const struct kind *a = component_kind(comparison->design, id),
+                      *b = component_kind(comparison->given, baseline);
     return (a == b || (parameter_find(a, "statement_cost") >= 0 &&
                        parameter_find(b, "statement_cost") >= 0)) &&
-           !design_is_given(both->brief, both->given, model);
+           !design_is_given(comparison->brief, comparison->given, baseline);
 }
 
-static bool component_meets_constraints(const struct comparing *both, uint32_t id)
+static bool component_meets_constraints(const struct world_comparison *comparison, uint32_t id)
 {
-    uint32_t first = 0, model = component_find(both->given, component_at(both->design, id)->name);
-    if (model && is_model(both, id, model))
-        return matches_model(both, id, model);
-    for (model = 0; (model = component_next(both->given, model, KIND_NONE)) != 0;) {
-        if (!is_model(both, id, model))
+    uint32_t first = 0, baseline = component_find(comparison->given,
+                                                  component_at(comparison->design, id)->name);
+    if (baseline && is_model(comparison, id, baseline))
+        return matches_baseline(comparison, id, baseline);
+    for (baseline = 0; (baseline = component_next(comparison->given, baseline, KIND_NONE)) != 0;) {
+        if (!is_model(comparison, id, baseline))
             continue;
-        if (matches_model_silently(both, id, model))
+        if (matches_baseline_silently(comparison, id, baseline))
             return true;
-        first = first ? first : model;
+        first = first ? first : baseline;
     }
-    return matches_model(both, id, first);
+    return matches_baseline(comparison, id, first);
 }
 
 /* Checks that some component of the design does the work of this server or worker in world.lab. */
-static bool work_is_done(const struct comparing *both, uint32_t model)
+static bool has_replacement(const struct world_comparison *comparison, uint32_t baseline)
 {
-    const struct component *part = component_at(both->given, model);
-    for (uint32_t id = 0; (id = component_next(both->design, id, (enum kind_id)part->kind)) != 0;)
-        if (!design_is_given(both->brief, both->design, id) &&
-            matches_model_silently(both, id, model))
+    const struct component *component = component_at(comparison->given, baseline);
+    for (uint32_t id = 0;
+         (id = component_next(comparison->design, id, (enum kind_id)component->kind)) != 0;)
+        if (!design_is_given(comparison->brief, comparison->design, id) &&
+            matches_baseline_silently(comparison, id, baseline))
             return true;
-    return SAY(both->saying,
-               "the brief requires {0} or a replacement for it, but the design has no matching {1} "
-               "component",
-               "이 과제에는 {0} 역할이 필요하지만, 이를 맡을 {1} 구성 요소가 설계에 없습니다",
-               part->name, component_kind(both->given, model)->name);
+    return WRITE_MESSAGE(
+        comparison->writer,
+        "the brief requires {0} or a replacement for it, but the design has no matching {1} "
+        "component",
+        "이 과제에는 {0} 역할이 필요하지만, 이를 맡을 {1} 구성 요소가 설계에 없습니다",
+        component->name, component_kind(comparison->given, baseline)->name);
 }
 
-bool design_check_performance(const struct comparing *both)
+bool design_check_performance(const struct world_comparison *comparison)
 {
-    const struct world *given = both->given, *design = both->design;
+    const struct world *given = comparison->given, *design = comparison->design;
     for (uint32_t id = 0; (id = component_next(design, id, KIND_NONE)) != 0;) {
-        bool part =
+        bool is_checked =
             component_is_process(design, id) || component_at(design, id)->kind == KIND_MACHINE;
-        if (part && !design_is_given(both->brief, design, id) &&
-            !(meets_stated_constraints(both, id) && component_meets_constraints(both, id)))
+        if (is_checked && !design_is_given(comparison->brief, design, id) &&
+            !(meets_stated_constraints(comparison, id) &&
+              component_meets_constraints(comparison, id)))
             return false;
     }
     for (uint32_t id = 0; (id = component_next(given, id, KIND_NONE)) != 0;) {
         unsigned kind = component_at(given, id)->kind;
         if ((kind == KIND_SERVER || kind == KIND_WORKER) &&
-            !design_is_given(both->brief, given, id) && !work_is_done(both, id))
+            !design_is_given(comparison->brief, given, id) && !has_replacement(comparison, id))
             return false;
     }
     return true;

@@ -1,6 +1,6 @@
 /*
  * Executes one run of a trial. Its requirements are sampled every simulated second, and the sample
- * at the time of the `need` line decides the result.
+ * at the time of the `requirement` line decides the result.
  */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
@@ -31,32 +31,33 @@ struct running_trial {
     struct world *world; /* NULL while the world is being built. */
     uint32_t design_lines;
     uint64_t sampled_ns, sampled_events;
-    struct watch watches[BRIEF_NEEDS];
+    struct watch watches[BRIEF_MAX_REQUIREMENTS];
 };
 
 /* Appends the text with a component's name substituted for EACH. */
-static void append_with_each_replaced(struct text *to, const char *words, const char *part)
+static void append_with_each_replaced(struct text *to, const char *source, const char *component)
 {
-    for (const char *each; (each = strstr(words, "EACH")) != NULL; words = each + strlen("EACH")) {
-        text_add_bytes(to, words, (size_t)(each - words));
-        text_add(to, part);
+    for (const char *each; (each = strstr(source, "EACH")) != NULL;
+         source = each + strlen("EACH")) {
+        text_add_bytes(to, source, (size_t)(each - source));
+        text_add(to, component);
     }
-    text_add(to, words);
+    text_add(to, source);
 }
 
 char *run_script(const struct brief *brief, const char *design, const struct brief_run *run)
 {
-    const char *lines = brief->trials[run->trial].lines;
+    const char *lines = brief->trials[run->trial].commands;
     size_t bytes = strlen(design) + strlen(lines) * (NAME_BYTES / 4) + 1;
     struct text script = {xcalloc(bytes, 1), bytes, 0, false};
     text_add(&script, design);
-    append_with_each_replaced(&script, lines, run->part);
+    append_with_each_replaced(&script, lines, run->component);
     return script.at;
 }
 
 /* --- Resolving the metrics of a requirement --------------------------------------------------- */
 
-static bool term_add(struct world *world, struct watch *watch, const char *name,
+static bool add_term(struct world *world, struct watch *watch, const char *name,
                      struct error *error)
 {
     struct metric_ref metric;
@@ -97,31 +98,33 @@ static bool add_wildcard_terms(struct world *world, struct watch *watch, const c
                                   metric_find(component_kind(world, id), metric) < 0))
             continue;
         TEXT_TEMPLATE(&TEXT_CLEARED(name), "{0}.{1}", component_at(world, id)->name, rest);
-        if (!term_add(world, watch, name, error))
+        if (!add_term(world, watch, name, error))
             return false;
     }
     return true;
 }
 
-static bool watch_read(struct running_trial *trial, const struct brief_need *need,
-                       struct watch *watch, struct error *error)
+static bool resolve_requirement(struct running_trial *trial,
+                                const struct brief_requirement *requirement, struct watch *watch,
+                                struct error *error)
 {
     char sum[COMMAND_BYTES] = "", *rest = NULL;
-    append_with_each_replaced(&TEXT(sum), need->metrics, trial->run->part);
+    append_with_each_replaced(&TEXT(sum), requirement->metrics, trial->run->component);
     for (char *term = strtok_r(sum, "+", &rest); term; term = strtok_r(NULL, "+", &rest))
         if (!(strncmp(term, "*.", 2) == 0 ? add_wildcard_terms(trial->world, watch, term + 2, error)
-                                          : term_add(trial->world, watch, term, error)))
+                                          : add_term(trial->world, watch, term, error)))
             return false;
-    watch->condition.operator= need->operator;
+    watch->condition.operator= requirement->operator;
     return !watch->count ||
-           language_number(need->value, watch->unit, &watch->condition.number, error);
+           language_number(requirement->threshold, watch->unit, &watch->condition.number, error);
 }
 
 /* --- Sampling --------------------------------------------------------------------------------- */
 
-bool need_is_worse(const struct brief_need *need, int64_t a, int64_t b)
+bool requirement_value_is_worse(const struct brief_requirement *requirement, int64_t a, int64_t b)
 {
-    return need->operator== OP_GREATER || need->operator== OP_GREATER_EQUAL ? a < b : a> b;
+    return requirement->operator== OP_GREATER || requirement->operator== OP_GREATER_EQUAL ? a < b
+                                                                                          : a> b;
 }
 
 static void sample_requirement(struct world *world, const struct watch *watch,
@@ -134,13 +137,14 @@ static void sample_requirement(struct world *world, const struct watch *watch,
             sum.number += value.number;
             known = true;
         }
-    if (!watch->peak || (known && (!finding->known || sum.number > finding->found.number))) {
-        finding->found = sum;
+    if (!watch->peak || (known && (!finding->known || sum.number > finding->measured.number))) {
+        finding->measured = sum;
         finding->known = known;
     }
-    finding->held = finding->known && condition_compare(finding->found.number,
-                                                        watch->condition.number, &watch->condition);
-    if (finding->held)
+    finding->passed =
+        finding->known &&
+        condition_compare(finding->measured.number, watch->condition.number, &watch->condition);
+    if (finding->passed)
         finding->since_ns = TIME_NEVER;
     else if (finding->since_ns == TIME_NEVER)
         finding->since_ns = world->now_ns;
@@ -153,20 +157,20 @@ static void sample_requirements(struct running_trial *trial)
         return;
     trial->sampled_ns = now_ns;
     trial->sampled_events = trial->world->events;
-    trial->run->broke_ns = TIME_NEVER;
-    for (uint32_t i = 0; i < trial->brief->need_count; i++) {
-        const struct brief_need *need = &trial->brief->needs[i];
-        if (need->trial != trial->run->trial)
+    trial->run->failing_since_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < trial->brief->requirement_count; i++) {
+        const struct brief_requirement *requirement = &trial->brief->requirements[i];
+        if (requirement->trial != trial->run->trial)
             continue;
-        if (now_ns > need->from_ns && now_ns <= need->when_ns)
+        if (now_ns > requirement->from_ns && now_ns <= requirement->check_ns)
             sample_requirement(trial->world, &trial->watches[i], &trial->findings[i]);
-        if (trial->findings[i].since_ns < trial->run->broke_ns)
-            trial->run->broke_ns = trial->findings[i].since_ns;
+        if (trial->findings[i].since_ns < trial->run->failing_since_ns)
+            trial->run->failing_since_ns = trial->findings[i].since_ns;
     }
 }
 
 /* Samples the requirements before the `mark` or `run` command that follows them. */
-static bool before_line(void *user, const struct command *command)
+static bool sample_before_command(void *user, const struct command *command)
 {
     struct running_trial *trial = user;
     if (trial->world && (word_is(command, 0, "mark") || word_is(command, 0, "run")))
@@ -174,11 +178,11 @@ static bool before_line(void *user, const struct command *command)
     return false;
 }
 
-static void acted(void *user, uint64_t time_ns, const struct command *command)
+static void record_fault(void *user, uint64_t time_ns, const struct command *command)
 {
     struct running_trial *trial = user;
     struct brief_run *run = trial->run;
-    const char *verb = command_word(command, 0), *part = command_word(command, 1);
+    const char *verb = command_word(command, 0), *target = command_word(command, 1);
     enum verb_effect effect = command_effect(command);
     if ((!trial->world && command->line <= trial->design_lines) || !verb_find(verb) ||
         (effect != EFFECT_FAULT && effect != EFFECT_CHANGE))
@@ -186,51 +190,52 @@ static void acted(void *user, uint64_t time_ns, const struct command *command)
     if (strcmp(run->fault, verb) != 0) /* The time must belong to the verb that is reported. */
         run->fault_ns = time_ns;
     text_add(&TEXT(run->fault), verb);
-    text_add(&TEXT(run->broken), run->part[0] ? run->part : part);
+    text_add(&TEXT(run->fault_target), run->component[0] ? run->component : target);
 }
 
 /* --- Running ---------------------------------------------------------------------------------- */
 
 static bool report_trial_error(const struct running_trial *trial, uint32_t line,
-                               const struct error *error, const struct saying *saying)
+                               const struct error *error, const struct message_writer *writer)
 {
-    const struct saying at = {saying->to, saying->language, trial->brief->text[LANGUAGE_EN].path};
-    brief_say_line(&at, line);
-    error_add(saying->to, error, saying->language);
+    const struct message_writer trial_writer = {writer->to, writer->language,
+                                                trial->brief->text[LANGUAGE_EN].path};
+    brief_write_location(&trial_writer, line);
+    error_add(writer->to, error, writer->language);
     return false;
 }
 
 static bool run_build(struct running_trial *trial, const char *script, uint64_t seed,
-                      const struct saying *saying)
+                      const struct message_writer *writer)
 {
     const struct brief *brief = trial->brief;
-    const struct session_options options = {.language = saying->language,
+    const struct session_options options = {.language = writer->language,
                                             .seed = seed,
                                             .alone = true,
-                                            .leaves_out = before_line,
+                                            .leaves_out = sample_before_command,
                                             .leaves_out_user = trial,
-                                            .output = {.user = trial, .acted = acted}};
+                                            .output = {.user = trial, .acted = record_fault}};
     uint32_t line = brief->trials[trial->run->trial].line;
     struct error error = {0};
     trial->session = session_open(script, strlen(script), &options, &error);
     if (!trial->session)
-        return report_trial_error(trial, line, &error, saying);
+        return report_trial_error(trial, line, &error, writer);
     if (session_build(trial->session) == SESSION_FAILED)
-        return report_trial_error(trial, line, session_error(trial->session), saying);
+        return report_trial_error(trial, line, session_error(trial->session), writer);
     trial->world = session_variant(trial->session, 0)->world;
-    for (uint32_t i = 0; i < brief->need_count; i++) {
-        if (brief->needs[i].trial != trial->run->trial)
+    for (uint32_t i = 0; i < brief->requirement_count; i++) {
+        if (brief->requirements[i].trial != trial->run->trial)
             continue;
         trial->findings[i] = (struct brief_finding){.since_ns = TIME_NEVER};
-        if (!watch_read(trial, &brief->needs[i], &trial->watches[i], &error))
-            return report_trial_error(trial, brief->needs[i].line, &error, saying);
+        if (!resolve_requirement(trial, &brief->requirements[i], &trial->watches[i], &error))
+            return report_trial_error(trial, brief->requirements[i].line, &error, writer);
     }
     return true;
 }
 
 struct running_trial *run_open(const struct brief *brief, const char *design, uint64_t seed,
                                struct brief_run *run, struct brief_finding *findings,
-                               const struct saying *saying)
+                               const struct message_writer *writer)
 {
     struct running_trial *trial = xcalloc(1, sizeof *trial);
     trial->brief = brief;
@@ -239,7 +244,7 @@ struct running_trial *run_open(const struct brief *brief, const char *design, ui
     for (const char *at = design; *at; at++)
         trial->design_lines += *at == '\n';
     char *script = run_script(brief, design, run);
-    bool built = run_build(trial, script, seed, saying);
+    bool built = run_build(trial, script, seed, writer);
     free(script);
     if (built)
         return trial;
@@ -256,7 +261,7 @@ static bool is_redundant_trial_command(const struct running_trial *trial)
     if (!id || !verb_find(command_word(command, 0)))
         return false;
     bool starts = command_effect(command) == EFFECT_RECOVERY &&
-                  verb_has(command_word(command, 0), VERB_STARTS);
+                  verb_has_flags(command_word(command, 0), VERB_STARTS);
     return starts || !component_at(trial->world, id)->up;
 }
 
@@ -266,24 +271,26 @@ static uint64_t next_sample_ns(const struct running_trial *trial)
     return next_ns < trial->run->end_ns ? next_ns : trial->run->end_ns;
 }
 
-enum brief_step run_step(struct running_trial *trial, uint64_t budget, const struct saying *saying)
+enum brief_step run_step(struct running_trial *trial, uint64_t budget,
+                         const struct message_writer *writer)
 {
     struct brief_run *run = trial->run;
-    const struct brief_trial *of = &trial->brief->trials[run->trial];
+    const struct brief_trial *definition = &trial->brief->trials[run->trial];
     bool reached_sample_time = session_advance(trial->session, next_sample_ns(trial), budget);
     run->now_ns = trial->world->now_ns;
     if (session_state(trial->session) == SESSION_FAILED && !is_redundant_trial_command(trial)) {
-        report_trial_error(trial, of->line, session_error(trial->session), saying);
-        return BRIEF_REFUSED;
+        report_trial_error(trial, definition->line, session_error(trial->session), writer);
+        return BRIEF_REJECTED;
     }
     if (trial->world->events - trial->sampled_events > MAX_EVENTS_PER_SECOND ||
         trial->world->events > MAX_EVENTS_PER_RUN) {
-        SAY(saying,
+        WRITE_MESSAGE(
+            writer,
             "trial \"{0}\" would take too long; check for a component that retries without a delay",
             "\"{0}\" 테스트가 너무 오래 걸립니다. 대기 없이 재시도를 반복하는 구성 요소가 있는지 "
             "확인하세요",
-            of->title[saying->language]);
-        return BRIEF_REFUSED;
+            definition->title[writer->language]);
+        return BRIEF_REJECTED;
     }
     if (reached_sample_time)
         sample_requirements(trial);

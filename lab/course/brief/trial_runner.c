@@ -7,11 +7,11 @@
 #include "lab/base/files/alloc.h"
 #include "lab/session/runner/runner.h"
 
-#define WHY_BYTES 512
+#define REASON_BYTES 512
 
 struct outcome {
-    struct brief_finding findings[BRIEF_NEEDS];
-    char why[WHY_BYTES]; /* The reason if the run was rejected. */
+    struct brief_finding findings[BRIEF_MAX_REQUIREMENTS];
+    char reason[REASON_BYTES]; /* The reason if the run was rejected. */
 };
 
 struct brief_worker {
@@ -27,7 +27,7 @@ struct brief_trying {
     char *script;
     struct outcome *outcomes; /* One for each run. */
     struct runner *runner;
-    const char *refusal; /* The reason for the first rejected run, or NULL. */
+    const char *rejection; /* The reason for the first rejected run, or NULL. */
 };
 
 static bool trial_targets_kind(const struct brief_trial *trial, const struct kind *kind)
@@ -37,103 +37,105 @@ static bool trial_targets_kind(const struct brief_trial *trial, const struct kin
     return kind_is_called(kind, trial->kind);
 }
 
-static void run_add(struct brief_result *result, const struct brief *brief, uint32_t trial,
-                    const char *part)
+static void add_run(struct brief_result *result, const struct brief *brief, uint32_t trial,
+                    const char *component)
 {
     struct brief_run *run = &result->runs[result->run_count++];
     *run = (struct brief_run){
-        .trial = trial, .end_ns = brief->trials[trial].end_ns, .broke_ns = TIME_NEVER};
-    snprintf(run->part, sizeof run->part, "%s", part);
+        .trial = trial, .end_ns = brief->trials[trial].end_ns, .failing_since_ns = TIME_NEVER};
+    snprintf(run->component, sizeof run->component, "%s", component);
 }
 
-static void runs_plan(struct brief_result *result, const struct brief *brief,
+static void plan_runs(struct brief_result *result, const struct brief *brief,
                       const struct world *world)
 {
     for (uint32_t i = 0; i < brief->trial_count; i++) {
         const struct brief_trial *trial = &brief->trials[i];
         if (trial->each == EACH_ONCE) {
-            run_add(result, brief, i, "");
+            add_run(result, brief, i, "");
             continue;
         }
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (trial_targets_kind(trial, component_kind(world, id)) &&
                 !design_is_given(brief, world, id))
-                run_add(result, brief, i, component_at(world, id)->name);
+                add_run(result, brief, i, component_at(world, id)->name);
     }
 }
 
 /* Combines a requirement's findings from all runs. If its trial has no component to test, the
  * requirement has no value and fails. */
-static struct brief_finding combine_findings(const struct brief_trying *trying, uint32_t need)
+static struct brief_finding combine_findings(const struct brief_trying *evaluation, uint32_t index)
 {
-    const struct brief_need *requirement = &trying->brief->needs[need];
-    const struct brief_result *result = trying->result;
-    struct brief_finding sum = {.since_ns = TIME_NEVER};
+    const struct brief_requirement *requirement = &evaluation->brief->requirements[index];
+    const struct brief_result *result = evaluation->result;
+    struct brief_finding combined = {.since_ns = TIME_NEVER};
     bool done = true, any = false;
     for (uint32_t i = 0; i < result->run_count; i++) {
-        const struct brief_finding *one = &trying->outcomes[i].findings[need];
+        const struct brief_finding *finding = &evaluation->outcomes[i].findings[index];
         if (result->runs[i].trial != requirement->trial)
             continue;
         done = done && result->runs[i].done;
         if (!result->runs[i].done ||
-            (any && (!sum.held || (one->held && !need_is_worse(requirement, one->found.number,
-                                                               sum.found.number)))))
+            (any &&
+             (!combined.passed ||
+              (finding->passed && !requirement_value_is_worse(requirement, finding->measured.number,
+                                                              combined.measured.number)))))
             continue;
-        sum = *one;
-        sum.run = i;
+        combined = *finding;
+        combined.run = i;
         any = true;
     }
-    sum.done = done;
-    return sum;
+    combined.done = done;
+    return combined;
 }
 
-static void result_sum(const struct brief_trying *trying)
+static void summarize_result(const struct brief_trying *evaluation)
 {
-    struct brief_result *result = trying->result;
+    struct brief_result *result = evaluation->result;
     result->done = true;
-    result->held = result->within_budget;
-    result->of = trying->brief->need_count + 1;
-    for (uint32_t i = 0; i < trying->brief->need_count; i++) {
-        result->needs[i] = combine_findings(trying, i);
-        result->done = result->done && result->needs[i].done;
-        result->held += result->needs[i].done && result->needs[i].held;
+    result->passed_count = result->within_budget;
+    result->total_count = evaluation->brief->requirement_count + 1;
+    for (uint32_t i = 0; i < evaluation->brief->requirement_count; i++) {
+        result->requirements[i] = combine_findings(evaluation, i);
+        result->done = result->done && result->requirements[i].done;
+        result->passed_count += result->requirements[i].done && result->requirements[i].passed;
     }
-    result->passed = result->held == result->of;
+    result->passed = result->passed_count == result->total_count;
 }
 
-struct brief_trying *brief_trying_open(const struct brief *brief, const char *design,
-                                       const struct brief_options *options,
-                                       struct brief_result *result, struct text *why)
+struct brief_trying *brief_evaluation_open(const struct brief *brief, const char *design,
+                                           const struct brief_options *options,
+                                           struct brief_result *result, struct text *error_text)
 {
-    const struct saying saying = {why, options->language, options->file};
+    const struct message_writer writer = {error_text, options->language, options->file};
     struct design built;
     memset(result, 0, sizeof *result);
-    if (!design_admit(&built, brief, design, &saying) ||
-        !design_cost(brief, built.world, result, &saying)) {
+    if (!design_validate(&built, brief, design, &writer) ||
+        !design_cost(brief, built.world, result, &writer)) {
         design_close(&built);
         return NULL;
     }
-    result->left_out = built.left_out;
+    result->ignored_line = built.ignored_line;
     design_find_startup_error(built.world, result);
-    runs_plan(result, brief, built.world);
-    struct brief_trying *trying = xcalloc(1, sizeof *trying);
-    trying->outcomes = xcalloc(result->run_count + 1, sizeof *trying->outcomes);
-    trying->brief = brief;
-    trying->result = result;
-    trying->language = options->language;
-    trying->seed = options->seed ? options->seed : built.seed;
-    trying->script = brief_copy(built.script);
+    plan_runs(result, brief, built.world);
+    struct brief_trying *evaluation = xcalloc(1, sizeof *evaluation);
+    evaluation->outcomes = xcalloc(result->run_count + 1, sizeof *evaluation->outcomes);
+    evaluation->brief = brief;
+    evaluation->result = result;
+    evaluation->language = options->language;
+    evaluation->seed = options->seed ? options->seed : built.seed;
+    evaluation->script = brief_strdup(built.script);
     design_close(&built);
-    result_sum(trying);
-    return trying;
+    summarize_result(evaluation);
+    return evaluation;
 }
 
 static bool trial_start(void *user, void *state, uint64_t index)
 {
-    const struct brief_trying *trying = user;
+    const struct brief_trying *evaluation = user;
     struct brief_worker *worker = state;
     worker->index = (uint32_t)index;
-    return index < trying->result->run_count;
+    return index < evaluation->result->run_count;
 }
 
 static void trial_release(void *state)
@@ -145,14 +147,15 @@ static void trial_release(void *state)
 
 static bool trial_step(void *user, void *state, uint64_t max_events)
 {
-    const struct brief_trying *trying = user;
+    const struct brief_trying *evaluation = user;
     struct brief_worker *worker = state;
-    struct outcome *outcome = &trying->outcomes[worker->index];
-    const struct saying saying = {&TEXT(outcome->why), trying->language, NULL};
+    struct outcome *outcome = &evaluation->outcomes[worker->index];
+    const struct message_writer writer = {&TEXT(outcome->reason), evaluation->language, NULL};
     if (!worker->trial)
-        worker->trial = run_open(trying->brief, trying->script, trying->seed,
-                                 &trying->result->runs[worker->index], outcome->findings, &saying);
-    if (worker->trial && run_step(worker->trial, max_events, &saying) == BRIEF_MORE)
+        worker->trial =
+            run_open(evaluation->brief, evaluation->script, evaluation->seed,
+                     &evaluation->result->runs[worker->index], outcome->findings, &writer);
+    if (worker->trial && run_step(worker->trial, max_events, &writer) == BRIEF_MORE)
         return false;
     trial_release(worker);
     return true;
@@ -160,11 +163,11 @@ static bool trial_step(void *user, void *state, uint64_t max_events)
 
 static bool trial_finish(void *user, void *state)
 {
-    struct brief_trying *trying = user;
+    struct brief_trying *evaluation = user;
     const struct brief_worker *worker = state;
-    bool done = trying->result->runs[worker->index].done;
+    bool done = evaluation->result->runs[worker->index].done;
     if (!done)
-        trying->refusal = trying->outcomes[worker->index].why;
+        evaluation->rejection = evaluation->outcomes[worker->index].reason;
     return done;
 }
 
@@ -175,61 +178,66 @@ static const struct runner_ops trial_ops = {.worker_bytes = sizeof(struct brief_
                                             .release = trial_release};
 
 /* Updates the result.  No step may be in progress, because steps write to the runs. */
-static enum brief_step update_brief_result(const struct brief_trying *trying, struct text *why)
+static enum brief_step update_brief_result(const struct brief_trying *evaluation,
+                                           struct text *error_text)
 {
-    if (trying->refusal) {
-        text_add(why, trying->refusal);
-        return BRIEF_REFUSED;
+    if (evaluation->rejection) {
+        text_add(error_text, evaluation->rejection);
+        return BRIEF_REJECTED;
     }
-    result_sum(trying);
-    return trying->result->done ? BRIEF_DONE : BRIEF_MORE;
+    summarize_result(evaluation);
+    return evaluation->result->done ? BRIEF_DONE : BRIEF_MORE;
 }
 
-enum brief_step brief_trying_step(struct brief_trying *trying, uint64_t budget, struct text *why)
+enum brief_step brief_evaluation_step(struct brief_trying *evaluation, uint64_t budget,
+                                      struct text *error_text)
 {
-    if (!trying->runner)
-        trying->runner = runner_open(&trial_ops, trying, 1);
-    runner_slice(trying->runner, budget ? budget : RUNNER_SLICE_EVENTS);
-    return update_brief_result(trying, why);
+    if (!evaluation->runner)
+        evaluation->runner = runner_open(&trial_ops, evaluation, 1);
+    runner_slice(evaluation->runner, budget ? budget : RUNNER_SLICE_EVENTS);
+    return update_brief_result(evaluation, error_text);
 }
 
-void brief_trying_close(struct brief_trying *trying)
+void brief_evaluation_close(struct brief_trying *evaluation)
 {
-    if (!trying)
+    if (!evaluation)
         return;
-    runner_close(trying->runner);
-    free(trying->outcomes);
-    free(trying->script);
-    free(trying);
+    runner_close(evaluation->runner);
+    free(evaluation->outcomes);
+    free(evaluation->script);
+    free(evaluation);
 }
 
-bool brief_try(const struct brief *brief, const char *design, const struct brief_options *options,
-               struct brief_result *result, struct text *why)
+bool brief_evaluate(const struct brief *brief, const char *design,
+                    const struct brief_options *options, struct brief_result *result,
+                    struct text *error_text)
 {
-    struct brief_trying *trying = brief_trying_open(brief, design, options, result, why);
-    if (!trying)
+    struct brief_trying *evaluation =
+        brief_evaluation_open(brief, design, options, result, error_text);
+    if (!evaluation)
         return false;
-    trying->runner = runner_open(&trial_ops, trying, options->jobs);
-    runner_run(trying->runner, NULL);
-    bool done = update_brief_result(trying, why) == BRIEF_DONE;
-    brief_trying_close(trying);
+    evaluation->runner = runner_open(&trial_ops, evaluation, options->jobs);
+    runner_run(evaluation->runner, NULL);
+    bool done = update_brief_result(evaluation, error_text) == BRIEF_DONE;
+    brief_evaluation_close(evaluation);
     return done;
 }
 
 char *brief_replay(const struct brief *brief, const char *design, const struct brief_run *run)
 {
-    char nothing[1], seed[32];
-    struct text why = TEXT(nothing);
+    char discarded[1], seed[32];
+    struct text error_text = TEXT(discarded);
     struct design built;
-    char *whole = NULL;
-    if (design_admit(&built, brief, design, &(struct saying){&why, LANGUAGE_EN, NULL})) {
+    char *replay = NULL;
+    if (design_validate(&built, brief, design,
+                        &(struct message_writer){&error_text, LANGUAGE_EN, NULL})) {
         char *script = run_script(brief, built.script, run);
         size_t bytes = strlen(script) + sizeof seed;
         snprintf(seed, sizeof seed, "seed %llu\n", (unsigned long long)built.seed);
-        whole = xmalloc(bytes);
-        snprintf(whole, bytes, "%s%s", built.seeded ? "" : seed, script);
+        replay = xmalloc(bytes);
+        snprintf(replay, bytes, "%s%s", built.has_seed ? "" : seed, script);
         free(script);
     }
     design_close(&built);
-    return whole;
+    return replay;
 }

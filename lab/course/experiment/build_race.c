@@ -149,7 +149,7 @@ static bool add_actions_as_race_moves(struct race *race, const struct experiment
         assert(race->move_count < RACE_MOVES);
         struct race_move *move = &race->moves[race->move_count++];
         *move = (struct race_move){.key = action->key[0],
-                                   .during = action->during,
+                                   .during_request = action->during,
                                    .condition = action->condition.text,
                                    .wait_ns = action->wait_ns,
                                    .line = action->line};

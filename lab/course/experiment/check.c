@@ -24,7 +24,7 @@ struct experiment_check {
     uint32_t lines[MAX_MISTAKES];
     uint32_t count, warned_lines[MAX_MISTAKES], warning_count;
     struct caption_check captions;
-    uint32_t states; /* The number of states that the sweep runs. */
+    uint32_t state_count; /* The number of states that the sweep runs. */
     /* Each metric, condition and action must be valid under at least one value. The errors
      * record why it failed under the first value. */
     bool valid_probes[EXPERIMENT_PROBES], valid_conditions[EXPERIMENT_CONDITIONS];
@@ -48,14 +48,14 @@ static bool remember_line(uint32_t lines[MAX_MISTAKES], uint32_t *count, uint32_
 static void print_finding(const struct experiment_check *check, const char *prefix,
                           const struct error *error, const struct experiment_plan *plan)
 {
-    char line[MISTAKE_BYTES] = "", words[MISTAKE_BYTES] = "";
+    char line[MISTAKE_BYTES] = "", settings[MISTAKE_BYTES] = "";
     struct text text = TEXT(line);
     text_add(&text, prefix);
     experiment_append_error(&text, check->experiment, error, check->language);
     if (plan)
-        plan_append_settings_and_faults(&TEXT(words), check->experiment, plan, ' ');
-    if (words[0])
-        text_printf(&text, " (%s)", words + 1);
+        plan_append_settings_and_faults(&TEXT(settings), check->experiment, plan, ' ');
+    if (settings[0])
+        text_printf(&text, " (%s)", settings + 1);
     check->report(check->user, line);
 }
 
@@ -66,17 +66,16 @@ static void report_mistake(struct experiment_check *check, const struct error *e
         print_finding(check, "", error, plan);
 }
 
-static void keep_first_error(struct error *kept, const struct error *error, uint32_t line)
+static void keep_first_error(struct error *first, const struct error *error, uint32_t line)
 {
-    if (kept->id)
+    if (first->id)
         return;
-    *kept = *error;
-    kept->line = line;
-    kept->column = 1;
+    *first = *error;
+    first->line = line;
+    first->column = 1;
 }
 
-static void record_valid_metrics_conditions_and_actions(struct experiment_check *check,
-                                                        struct experiment_run *run)
+static void record_valid_definitions(struct experiment_check *check, struct experiment_run *run)
 {
     const struct experiment *experiment = check->experiment;
     const struct world *world = session_variant(run->session, 0)->world;
@@ -97,7 +96,7 @@ static void record_valid_metrics_conditions_and_actions(struct experiment_check 
     }
     for (int i = 0; i < experiment->action_count; i++)
         if (experiment_run_has_action_targets(run, i))
-            check->valid_actions |= bitset_make_single(i);
+            check->valid_actions |= bitset_of(i);
 }
 
 /* The caller closes the race's session. */
@@ -111,8 +110,7 @@ static bool build_race_or_report_error(struct experiment_check *check, struct ra
     return is_built;
 }
 
-static void check_run_plan_builds_system(struct experiment_check *check,
-                                         const struct experiment_plan *plan)
+static void check_plan_builds(struct experiment_check *check, const struct experiment_plan *plan)
 {
     struct experiment_run run = {.experiment = check->experiment, .plan = *plan};
     if (experiment_is_stepper(check->experiment)) {
@@ -121,12 +119,12 @@ static void check_run_plan_builds_system(struct experiment_check *check,
             check, &race, &(struct race_version){.plan = *plan, .actions = UINT32_MAX});
         run.session = race.start;
         if (is_built)
-            record_valid_metrics_conditions_and_actions(check, &run);
+            record_valid_definitions(check, &run);
         session_close(race.start);
         return;
     }
     if (experiment_run_open(&run, check->experiment, plan, (struct session_options){0}))
-        record_valid_metrics_conditions_and_actions(check, &run);
+        record_valid_definitions(check, &run);
     else
         report_mistake(check, &run.result.error, plan);
     session_close(run.session);
@@ -177,10 +175,10 @@ static void visit_each_setting_value(struct experiment_check *check,
     }
 }
 
-static void check_every_setting_value_builds(struct experiment_check *check)
+static void check_all_values_build(struct experiment_check *check)
 {
     const struct experiment *experiment = check->experiment;
-    visit_each_setting_value(check, check_run_plan_builds_system);
+    visit_each_setting_value(check, check_plan_builds);
     if (check->count)
         return;
     for (int i = 0; i < experiment->probe_count; i++)
@@ -194,20 +192,20 @@ static void check_every_setting_value_builds(struct experiment_check *check)
             report_unusable_action(check, i);
 }
 
-static void keep_first_error_message(void *why, const char *line)
+static void keep_first_error_message(void *error_text, const char *line)
 {
-    if (!((struct text *)why)->used)
-        text_add(why, line);
+    if (!((struct text *)error_text)->used)
+        text_add(error_text, line);
 }
 
 bool experiment_check_builds(const struct experiment *experiment, enum language language,
-                             struct text *why)
+                             struct text *error_text)
 {
     struct experiment_check check = {.experiment = experiment,
                                      .language = language,
                                      .report = keep_first_error_message,
-                                     .user = why};
-    check_every_setting_value_builds(&check);
+                                     .user = error_text};
+    check_all_values_build(&check);
     return check.count == 0;
 }
 
@@ -230,7 +228,7 @@ static struct order_counts search_all_execution_orders(struct experiment_check *
                                                        const struct experiment_plan *plan)
 {
     struct order_search *search = order_search_open(race, ORDER_SEARCH_LIMIT);
-    while (order_search_play_next_execution_order(search))
+    while (order_search_play_next(search))
         continue;
     const struct order_counts counts = *order_search_get_counts(search);
     order_search_close(search);
@@ -266,7 +264,8 @@ static void warn_unless_race_is_safe(const struct experiment_check *check,
     struct error error = {0};
     if (check->experiment->tour_count || counts->error.id || counts->verdict == RACE_SAFE)
         return;
-    error_set(&error, RACE_VERDICT_NOT_SAFE, 0, verdict_get_word(counts->verdict, check->language));
+    error_set(&error, RACE_VERDICT_NOT_SAFE, 0,
+              verdict_get_label(counts->verdict, check->language));
     error.line = check->experiment->invariants[0].condition.line;
     error.column = 1;
     print_finding(check, tr(check->language, "warning: ", "경고: "), &error, NULL);
@@ -335,13 +334,13 @@ static void check_tour_stop_expectations(struct experiment_check *check,
     struct error error = {0};
     for (int i = 0; i < stop->expect_count; i++) {
         struct value found = {0};
-        char shown[64] = "";
+        char measured[64] = "";
         bool holds = false;
-        if (session_holds(session, stop->expects[i].text, &holds, &found, &error)) {
-            value_add_screen(&TEXT(shown), &found);
-            error_set(&error, ERROR_EXPLORE_EXPECT, 0, stop->expects[i].text, shown);
+        if (session_holds(session, stop->expectations[i].text, &holds, &found, &error)) {
+            value_add_screen(&TEXT(measured), &found);
+            error_set(&error, ERROR_EXPLORE_EXPECT, 0, stop->expectations[i].text, measured);
         }
-        error.line = stop->expects[i].line;
+        error.line = stop->expectations[i].line;
         error.column = 1;
         if (!holds)
             report_mistake(check, &error, &stop->plan);
@@ -354,21 +353,21 @@ static void check_timed_tour_stop(struct experiment_check *check,
     struct experiment_run run;
     struct error error = {0};
     bool ran = run_plan_or_report_error(check, &stop->plan, &run);
-    if (ran && run.result.skipped && !error_set(&error, ERROR_EXPLORE_SKIPPED, 0, NULL))
+    if (ran && run.result.skipped_faults && !error_set(&error, ERROR_EXPLORE_SKIPPED, 0, NULL))
         report_tour_stop_error(check, stop, &error);
     if (ran)
         check_tour_stop_expectations(check, stop, run.session);
     session_close(run.session);
 }
 
-static void check_tour_stop_execution_order(struct experiment_check *check,
-                                            const struct experiment_stop *stop,
-                                            const struct race *race, const char *order)
+static void check_stop_execution_order(struct experiment_check *check,
+                                       const struct experiment_stop *stop, const struct race *race,
+                                       const char *order)
 {
     struct race_run *run = xcalloc(1, sizeof *run);
     struct error error = {0};
     race_run_open(run, race);
-    int played = race_play_execution_order(run, order);
+    int played = race_play_order(run, order);
     if (order[played])
         error_set(&error, ERROR_RACE_IMPOSSIBLE, 0, order, GROUPED((uint64_t)played + 1));
     else if (run->outcome == ORDER_UNFINISHED)
@@ -387,15 +386,15 @@ static void check_stepper_tour_stop(struct experiment_check *check,
                                     const struct experiment_tour *tour,
                                     const struct experiment_stop *stop)
 {
-    const struct race_version version = {.plan = stop->plan,
-                                         .actions = ~(tour->later.actions | tour->hidden.actions)};
+    const struct race_version version = {
+        .plan = stop->plan, .actions = ~(tour->deferred.actions | tour->hidden.actions)};
     struct order_counts counts = {0};
     struct error error = {0};
     struct race race;
     bool is_built = build_race_or_report_error(check, &race, &version);
     if (is_built && (stop->is_challenge || stop->is_safe))
         counts = search_all_execution_orders(check, &race, &stop->plan);
-    if (is_built && stop->is_challenge && !counts.broken)
+    if (is_built && stop->is_challenge && !counts.violations)
         error_set(&error, ERROR_RACE_NO_WIN, 0, NULL);
     else if (is_built && stop->is_safe && counts.verdict == RACE_INCONCLUSIVE)
         error_set(&error, RACE_STOP_INCONCLUSIVE, 0, NULL);
@@ -406,8 +405,8 @@ static void check_stepper_tour_stop(struct experiment_check *check,
     if (error.id)
         report_tour_stop_error(check, stop, &error);
     else if (is_built && (stop->order || stop->is_challenge))
-        check_tour_stop_execution_order(check, stop, &race,
-                                        stop->order ? stop->order : counts.shortest_broken);
+        check_stop_execution_order(check, stop, &race,
+                                   stop->order ? stop->order : counts.shortest_violation);
     if (error.id == RACE_STOP_INCONCLUSIVE)
         print_inconclusive_reason(check, &counts.scope);
     session_close(race.start);
@@ -445,11 +444,11 @@ static uint32_t check_experiment(struct experiment_check *check,
                                  const struct experiment *experiment,
                                  const struct experiment_tour *tour)
 {
-    const struct experiment_check unused = *check;
+    const struct experiment_check initial = *check;
     check->experiment = experiment;
     check->captions = (struct caption_check){
         .experiment = experiment, .handler = report_caption_mistake, .user = check};
-    check_every_setting_value_builds(check);
+    check_all_values_build(check);
     if (!check->count)
         experiment_report_warnings(experiment, &experiment->defaults,
                                    (struct experiment_warning_output){.language = check->language,
@@ -465,14 +464,14 @@ static uint32_t check_experiment(struct experiment_check *check,
         experiment_check_comparisons(experiment, report_comparison_mistake, check);
     if (can_run && !tour && !experiment_is_stepper(experiment)) {
         captions_check_conditions(&check->captions);
-        captions_sweep_states(&check->captions, check->states);
+        captions_sweep_states(&check->captions, check->state_count);
     }
     for (int i = 0; can_run && i < experiment->tour_count; i++)
         if (!tour || tour == &experiment->tours[i])
             check_tour_stops(check, &experiment->tours[i]);
     uint32_t count = check->count;
     for (int i = 0; !tour && i < experiment->question_count; i++) {
-        *check = unused;
+        *check = initial;
         if (experiment->questions[i].included)
             count += check_experiment(check, experiment->questions[i].included, NULL);
     }
@@ -482,43 +481,44 @@ static uint32_t check_experiment(struct experiment_check *check,
 /* The experiment is NULL if it could not be read. */
 static uint32_t check_and_free_experiment(struct experiment_check *check,
                                           struct experiment *experiment,
-                                          const struct experiment_tour *tour, const char *why)
+                                          const struct experiment_tour *tour,
+                                          const char *error_text)
 {
-    if (!experiment && why[0])
-        check->report(check->user, why);
-    uint32_t count = experiment ? check_experiment(check, experiment, tour) : why[0] != 0;
+    if (!experiment && error_text[0])
+        check->report(check->user, error_text);
+    uint32_t count = experiment ? check_experiment(check, experiment, tour) : error_text[0] != 0;
     experiment_free(experiment);
     return count;
 }
 
-uint32_t experiment_check_lesson(const char *folder, uint32_t states, enum language language,
+uint32_t experiment_check_lesson(const char *folder, uint32_t state_count, enum language language,
                                  experiment_report *report, void *user)
 {
     struct experiment_check check = {
-        .language = language, .report = report, .user = user, .states = states};
-    char why[MISTAKE_BYTES] = "", reported[MISTAKE_BYTES];
+        .language = language, .report = report, .user = user, .state_count = state_count};
+    char error_text[MISTAKE_BYTES] = "", reported[MISTAKE_BYTES];
     const struct experiment_tour *tour = NULL;
     struct lesson *lesson = lesson_open(folder, language, &TEXT(reported));
     struct experiment *experiment =
-        lesson ? experiment_open_lesson(lesson, &tour, language, &TEXT(why)) : NULL;
+        lesson ? experiment_open_lesson(lesson, &tour, language, &TEXT(error_text)) : NULL;
     lesson_close(lesson);
-    return check_and_free_experiment(&check, experiment,
-                                     experiment && experiment->is_built_in ? tour : NULL, why);
+    return check_and_free_experiment(
+        &check, experiment, experiment && experiment->is_built_in ? tour : NULL, error_text);
 }
 
-uint32_t experiment_check_file(const char *path, uint32_t states, enum language language,
+uint32_t experiment_check_file(const char *path, uint32_t state_count, enum language language,
                                experiment_report *report, void *user)
 {
     struct experiment_check check = {
-        .language = language, .report = report, .user = user, .states = states};
-    char why[MISTAKE_BYTES] = "";
+        .language = language, .report = report, .user = user, .state_count = state_count};
+    char error_text[MISTAKE_BYTES] = "";
     char *source = reading_file(path, NULL, &(struct error){0});
     struct experiment *experiment =
         source && script_has_experiment(source)
-            ? experiment_parse(path, source, SIZE_MAX, language, &TEXT(why))
+            ? experiment_parse(path, source, SIZE_MAX, language, &TEXT(error_text))
             : NULL;
     free(source);
     if (experiment)
         experiment_detect_built_in(experiment);
-    return check_and_free_experiment(&check, experiment, NULL, why);
+    return check_and_free_experiment(&check, experiment, NULL, error_text);
 }

@@ -11,10 +11,10 @@
 
 #define FAULT_STEP_NS (100 * MS_NS) /* The time of a key press is rounded to this step. */
 
-static const struct error_code lacks_condition = {
+static const struct error_code missing_condition = {
     .message = {{"this headline follows a fault, so it needs an `if=` that measures what it claims",
                  "장애 뒤에 나오는 headline에는 그 내용을 측정하는 `if=`가 필요합니다"}}};
-static const struct error_code lacks_headline = {
+static const struct error_code missing_headline = {
     .message = {
         {"no headline describes this fault on the tab `{0}`; add one whose conditions hold",
          "`{0}` 탭에서 이 장애를 설명하는 headline이 없습니다. 조건에 맞는 줄을 추가하세요"}}};
@@ -37,9 +37,9 @@ void captions_check_conditions(const struct caption_check *check)
 {
     for (int i = 0; i < check->experiment->headline_count; i++) {
         const struct experiment_headline *headline = &check->experiment->headlines[i];
-        if ((headline->after_any || headline->after[0] || headline->last_actions) &&
+        if ((headline->after_any || headline->fault_keys[0] || headline->last_actions) &&
             !headline->guard.count)
-            report_caption_rule(check, &lacks_condition, headline->line);
+            report_caption_rule(check, &missing_condition, headline->line);
     }
 }
 
@@ -58,7 +58,7 @@ void captions_check_run(struct caption_check *check, const struct experiment_run
             check->reached_headlines[headline - experiment->headlines] = true;
         } else if (experiment_find_action(experiment, keys) != EXPERIMENT_NONE) {
             struct error error;
-            error_set(&error, &lacks_headline, 0, experiment->controls[tab].name);
+            error_set(&error, &missing_headline, 0, experiment->controls[tab].name);
             error.line = experiment->actions[experiment_find_action(experiment, keys)].line;
             error.column = 1;
             check->handler(check->user, &error, &run->plan);
@@ -92,7 +92,7 @@ static void run_state(struct caption_check *check, const struct experiment_plan 
         captions_check_run(check, run);
 }
 
-static uint64_t draw_below(uint64_t *seed, uint64_t bound)
+static uint64_t random_below(uint64_t *seed, uint64_t bound)
 {
     *seed = *seed * 6364136223846793005u + 1442695040888963407u; /* Knuth's MMIX generator. */
     return (*seed >> 33) % bound;
@@ -105,7 +105,8 @@ static bool add_random_fault(const struct experiment *experiment, struct experim
     uint64_t from_ns =
         plan->fault_count ? plan_get_last_fault_ns(plan) : plan_get_warm_up_ns(experiment, plan);
     uint64_t time_ns =
-        from_ns + (1 + draw_below(seed, experiment->settle_ns / FAULT_STEP_NS + 1)) * FAULT_STEP_NS;
+        from_ns +
+        (1 + random_below(seed, experiment->settle_ns / FAULT_STEP_NS + 1)) * FAULT_STEP_NS;
     return plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
                              &experiment->actions[action].when) &&
            plan_add_fault(plan, action, min_u64(time_ns, experiment->length_ns));
@@ -125,35 +126,36 @@ static void run_random_state(struct caption_check *check, uint64_t *seed)
     struct experiment_plan plan = experiment->defaults;
     struct experiment_run run;
     for (int i = 0; i < experiment->control_count; i++) {
-        int value = (int)draw_below(seed, (uint64_t)experiment->controls[i].value_count);
+        int value = (int)random_below(seed, (uint64_t)experiment->controls[i].value_count);
         /* A sample is better spent on the values that the screen offers. */
         if (!bitset_contains(experiment->unlisted.values[i], value))
             choose_swept_value(experiment, &plan, i, value);
     }
-    int faults = 1 + (int)draw_below(seed, 2);
+    int faults = 1 + (int)random_below(seed, 2);
     for (int tries = 2 * experiment->action_count; tries > 0 && plan.fault_count < faults; tries--)
         add_random_fault(experiment, &plan,
-                         (int)draw_below(seed, (uint64_t)experiment->action_count), seed);
+                         (int)random_below(seed, (uint64_t)experiment->action_count), seed);
     run_state(check, &plan, &run);
 }
 
 /* A fault also makes the run longer, so the run without it has to end at the same time. */
-static bool does_last_fault_change_column(const struct experiment *experiment,
-                                          const struct experiment_run *with)
+static bool last_fault_changes_column(const struct experiment *experiment,
+                                      const struct experiment_run *with_fault)
 {
-    struct experiment_plan plan = with->plan;
-    struct experiment_run without;
+    struct experiment_plan plan = with_fault->plan;
+    struct experiment_run without_fault;
     plan.fault_count--;
-    if (experiment_run_open(&without, experiment, &plan, (struct session_options){0}))
-        experiment_run_advance(&without, plan_get_end_ns(experiment, &with->plan), 0);
-    experiment_run_measure_results(&without);
-    session_close(without.session);
+    if (experiment_run_open(&without_fault, experiment, &plan, (struct session_options){0}))
+        experiment_run_advance(&without_fault, plan_get_end_ns(experiment, &with_fault->plan), 0);
+    experiment_run_measure_results(&without_fault);
+    session_close(without_fault.session);
     /* A figure that is read before the first fault cannot show its effect. */
     for (int i = 0; i < experiment->probe_count; i++)
-        if (experiment->probes[i].before)
-            without.result.figures[i] = with->result.figures[i];
+        if (experiment->probes[i].before_fault)
+            without_fault.result.values[i] = with_fault->result.values[i];
     for (int tab = 0; tab < experiment->control_count; tab++)
-        if (experiment_results_differ(experiment, &plan, tab, &without.result, &with->result))
+        if (experiment_results_differ(experiment, &plan, tab, &without_fault.result,
+                                      &with_fault->result))
             return true;
     return false;
 }
@@ -168,11 +170,11 @@ static void sweep_faults(struct caption_check *check, const struct experiment_ru
         if (!add_random_fault(check->experiment, &plan, action, seed))
             continue;
         run_state(check, &plan, &run);
-        if (run.result.skipped || run.result.error.id)
+        if (run.result.skipped_faults || run.result.error.id)
             continue;
         if (!bitset_contains(check->effective_actions, action) &&
-            does_last_fault_change_column(check->experiment, &run))
-            check->effective_actions |= bitset_make_single(action);
+            last_fault_changes_column(check->experiment, &run))
+            check->effective_actions |= bitset_of(action);
         sweep_faults(check, &run, seed);
     }
 }
@@ -211,7 +213,7 @@ void captions_sweep_states(struct caption_check *check, uint32_t count)
         run_state(check, &experiment->scenes[i].plan, &(struct experiment_run){0});
     for (int i = 0; i < experiment->headline_count; i++)
         if (!check->reached_headlines[i] && !experiment->headlines[i].last_actions &&
-            strlen(experiment->headlines[i].after) <= 2)
+            strlen(experiment->headlines[i].fault_keys) <= 2)
             report_caption_rule(check, &unreachable_headline, experiment->headlines[i].line);
     for (int i = 0; i < experiment->action_count; i++)
         if (!bitset_contains(check->effective_actions, i))

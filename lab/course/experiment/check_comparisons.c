@@ -97,7 +97,7 @@ static void check_tradeoffs_table(struct comparison_check *check, const struct t
         check_claim(check, table, results, &table->claims[i], true);
     for (int i = 0; i < table->recommendation_count + table->sentence_count; i++) {
         const struct tradeoffs_sentence *sentence =
-            i < table->sentence_count ? &table->answer[i]
+            i < table->sentence_count ? &table->answers[i]
                                       : &table->recommendations[i - table->sentence_count];
         for (int k = 0; k < sentence->condition_count; k++)
             check_claim(check, table, results, &sentence->conditions[k], false);

@@ -58,7 +58,7 @@
 #define EXPERIMENT_MOMENT_END      TIME_NEVER
 #define EXPERIMENT_MOMENT_RECOVERY (TIME_NEVER - 1)
 
-static inline uint32_t bitset_make_single(int index)
+static inline uint32_t bitset_of(int index)
 {
     return UINT32_C(1) << index;
 }
@@ -101,8 +101,8 @@ struct experiment_mask {
 
 struct experiment_value {
     const char *name;
-    struct words label; /* For a typed value, this is the text after the number. */
-    const char *real;   /* The real program's spelling of the value, or NULL. */
+    struct words label;    /* For a typed value, this is the text after the number. */
+    const char *real_name; /* The real program's spelling of the value, or NULL. */
     bool is_typed;
     int64_t min, max; /* The range of a typed value. */
 };
@@ -111,7 +111,7 @@ struct experiment_control {
     const char *name;
     struct words label;
     struct experiment_filter when;
-    struct experiment_filter listed; /* Unlike `when`, this hides only the tab. */
+    struct experiment_filter listed_when; /* Unlike `when`, this hides only the tab. */
     struct experiment_value values[EXPERIMENT_VALUES];
     int value_count;
     bool changes_code; /* One of its values defines or edits a route. */
@@ -184,7 +184,7 @@ struct experiment_plot {
 /* A metric that every run reads, for a column or for a sentence. */
 struct experiment_probe {
     const char *metric;
-    bool before; /* The metric is read just before the first fault. */
+    bool before_fault; /* The metric is read just before the first fault. */
     uint32_t line;
 };
 
@@ -216,9 +216,10 @@ struct experiment_measure {
     int probe;
     struct words label;
     struct experiment_filter when;
-    int red;       /* The condition under which its cell is red, or EXPERIMENT_NONE. */
-    int blank;     /* The condition under which the value is meaningless, or EXPERIMENT_NONE. */
-    bool is_limit; /* The value is only a lower bound if no `until` line has ended the run. */
+    int red_condition;   /* The condition under which its cell is red, or EXPERIMENT_NONE. */
+    int blank_condition; /* The condition under which the value is meaningless, or EXPERIMENT_NONE.
+                          */
+    bool is_limit;       /* The value is only a lower bound if no `until` line has ended the run. */
 };
 
 /* A `warm-up` or `settle` line that applies only to some plans. */
@@ -242,15 +243,15 @@ struct experiment_scene {
 /* A bold first sentence and the rest, which may be empty. Both may have {placeholders}. */
 struct experiment_text {
     struct words headline, detail;
-    bool quotes_figures;
+    bool quotes_metrics;
 };
 
 struct experiment_headline {
     struct experiment_text text;
     struct experiment_filter when;
-    char after[EXPERIMENT_FAULTS + 1]; /* The keys of the run's faults, in order. */
-    bool after_any;                    /* The run may have other faults too, and in any order. */
-    uint32_t last_actions;             /* Its `last=`, which may include EXPERIMENT_REPAIR. */
+    char fault_keys[EXPERIMENT_FAULTS + 1]; /* The keys of the run's faults, in order. */
+    bool after_any;        /* The run may have other faults too, and in any order. */
+    uint32_t last_actions; /* Its `last=`, which may include EXPERIMENT_REPAIR. */
     struct experiment_guard guard;
     uint32_t line;
 };
@@ -259,12 +260,13 @@ struct experiment_stop {
     struct experiment_text text;
     struct words button; /* The button that leads to the next stop. The last stop has none. */
     struct experiment_plan plan;
-    int tab;                      /* EXPERIMENT_NONE while the tour has shown no setting. */
-    struct experiment_mask shown; /* The controls, values and actions that the tour has reached. */
+    int tab; /* EXPERIMENT_NONE while the tour has shown no setting. */
+    struct experiment_mask
+        revealed;                 /* The controls, values and actions that the tour has reached. */
     int next_control, next_value; /* The row that shows `?`, or EXPERIMENT_NONE. */
     const char *detail;           /* The part of the view that is revealed, or NULL. */
     uint64_t moment_ns; /* The time at which the picture pauses. TIME_NEVER selects the default. */
-    struct experiment_condition expects[EXPERIMENT_STOP_EXPECTS];
+    struct experiment_condition expectations[EXPERIMENT_STOP_EXPECTS];
     int expect_count;
     /* Only a stepper's stops have these. */
     const char *order; /* The execution order that the stop plays automatically. May be NULL. */
@@ -276,9 +278,9 @@ struct experiment_stop {
 
 struct experiment_tour {
     const char *name;
-    const char *view;              /* NULL selects the experiment's own view. */
-    struct experiment_mask later;  /* Hidden until the tour's lesson is finished. */
-    struct experiment_mask hidden; /* Never shown in the tour's lesson. */
+    const char *view;                /* NULL selects the experiment's own view. */
+    struct experiment_mask deferred; /* Hidden until the tour's lesson is finished. */
+    struct experiment_mask hidden;   /* Never shown in the tour's lesson. */
     struct experiment_stop stops[EXPERIMENT_STOPS];
     int stop_count;
     uint32_t line;
@@ -322,7 +324,7 @@ struct experiment {
     struct experiment_role roles[EXPERIMENT_ROLES];
     int phase_count, plot_count, role_count;
     struct experiment_plan defaults;
-    struct experiment_mask later; /* The items that the file itself marks as `later`. */
+    struct experiment_mask deferred; /* The items that the file itself marks as `deferred`. */
     struct experiment_mask unlisted;
     struct experiment_scene scenes[EXPERIMENT_SCENES];
     struct experiment_timing timings[EXPERIMENT_TIMINGS];
@@ -367,11 +369,11 @@ static inline bool experiment_is_stepper(const struct experiment *experiment)
 /* Parses a file's text. Its world ends at the first `run`, or after `world_bytes` if that is
  * earlier. On failure, returns NULL and writes "FILE:LINE:COLUMN: ..." to `error_text`. */
 struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
-                                    enum language language, struct text *why);
+                                    enum language language, struct text *error_text);
 /* Parses the file again with these field values. The experiment keeps its address, but its
  * strings and tables are replaced, so no run of it may be open. On an error, nothing changes. */
 bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
-                           enum language language, struct text *why);
+                           enum language language, struct text *error_text);
 /* Also frees its parent, and all that the parent includes. Accepts NULL. */
 void experiment_free(struct experiment *experiment);
 
@@ -389,7 +391,7 @@ uint64_t experiment_get_run_length_ns(const struct experiment *experiment);
 /* Returns whether the file offers the action on this tab, which may be EXPERIMENT_NONE. */
 bool experiment_lists_action(const struct experiment *experiment, int action, int tab);
 
-/* Returns the latest time that an `at`, `after` or `every` on the line names, or 0. */
+/* Returns the latest time that an `at`, `fault_keys` or `every` on the line names, or 0. */
 uint64_t experiment_find_scheduled_ns(const struct command *line);
 /* Returns when the last `... for DURATION` of the line ends, counted from the line, or 0. */
 uint64_t experiment_find_fault_end_ns(const struct command *line);
@@ -407,22 +409,22 @@ struct lesson;
 
 /* Sets `is_built_in` from the path, also in the included experiments. */
 void experiment_detect_built_in(struct experiment *experiment);
-/* Opens a file of CATEGORY_EXPERIMENTS. On failure, these functions return NULL and write the
+/* Opens a file of SHELF_EXPERIMENTS. On failure, these functions return NULL and write the
  * reason to `error_text`. */
 struct experiment *experiment_open_listed(const char *path, enum language language,
-                                          struct text *why);
+                                          struct text *error_text);
 /* `*tour` receives the lesson's tour, or NULL if it has none. The lesson must be fully loaded. */
 struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
-                                          enum language language, struct text *why);
+                                          enum language language, struct text *error_text);
 /* Returns true if the lesson's tour or its table is in this listed experiment. */
 bool experiment_is_named_by_lesson(const struct experiment *experiment,
                                    const struct lesson *lesson);
 /* Opens a listed experiment, a lesson's experiment or a file, and always gives a reason on
  * failure. A name from a link is not `trusted`, so it is never treated as a path. `*tour`
  * receives the tour that Explore offers. */
-struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
+struct experiment *experiment_open_by_name_or_path(const char *name, bool trusted,
                                                    const struct experiment_tour **tour,
-                                                   enum language language, struct text *why);
+                                                   enum language language, struct text *error_text);
 
 #endif

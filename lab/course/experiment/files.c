@@ -12,13 +12,14 @@
 
 static bool is_built_in_path(const char *path)
 {
-    char home[CONTENT_PATH_BYTES], built_in[CONTENT_PATH_BYTES], given[CONTENT_PATH_BYTES],
-        own[CONTENT_PATH_BYTES];
+    char bundled_folder[CONTENT_PATH_BYTES], built_in[CONTENT_PATH_BYTES],
+        real_path[CONTENT_PATH_BYTES], real_built_in[CONTENT_PATH_BYTES];
     const char *slash = strrchr(path, '/');
-    if (!content_paths_home(SHELF_EXPERIMENTS, home))
+    if (!content_paths_home(SHELF_EXPERIMENTS, bundled_folder))
         return false;
-    text_printf(&TEXT(built_in), "%s/%s", home, slash ? slash + 1 : path);
-    return file_real_path(path, given) && file_real_path(built_in, own) && strcmp(given, own) == 0;
+    text_printf(&TEXT(built_in), "%s/%s", bundled_folder, slash ? slash + 1 : path);
+    return file_real_path(path, real_path) && file_real_path(built_in, real_built_in) &&
+           strcmp(real_path, real_built_in) == 0;
 }
 
 void experiment_detect_built_in(struct experiment *experiment)
@@ -30,28 +31,28 @@ void experiment_detect_built_in(struct experiment *experiment)
 }
 
 static struct experiment *open_experiment_file(const char *path, enum language language,
-                                               struct text *why)
+                                               struct text *error_text)
 {
     struct error error;
     char *source = reading_file(path, NULL, &error);
     struct experiment *experiment =
-        source ? experiment_parse(path, source, SIZE_MAX, language, why) : NULL;
+        source ? experiment_parse(path, source, SIZE_MAX, language, error_text) : NULL;
     if (!source)
-        error_add(why, &error, language);
+        error_add(error_text, &error, language);
     free(source);
     return experiment;
 }
 
 struct experiment *experiment_open_listed(const char *path, enum language language,
-                                          struct text *why)
+                                          struct text *error_text)
 {
-    struct experiment *experiment = open_experiment_file(path, language, why);
+    struct experiment *experiment = open_experiment_file(path, language, error_text);
     if (experiment)
         experiment_detect_built_in(experiment);
     return experiment;
 }
 
-static void append_front_matter_error(struct text *why, const struct lesson *lesson,
+static void append_front_matter_error(struct text *error_text, const struct lesson *lesson,
                                       const struct error_code *id, const char *word,
                                       enum language language)
 {
@@ -59,20 +60,21 @@ static void append_front_matter_error(struct text *why, const struct lesson *les
     struct error error;
     error_set(&error, id, 0, word);
     error.line = text->front[FRONT_EXPLORE].line;
-    language_error(why, text->path, NULL, &error, language);
+    language_error(error_text, text->path, NULL, &error, language);
 }
 
 /* The name is that of a file in the lesson's folder, or else of a listed experiment. */
 static struct experiment *open_named_by_lesson(const struct lesson *lesson, const char *name,
-                                               enum language language, struct text *why)
+                                               enum language language, struct text *error_text)
 {
     char path[CONTENT_PATH_BYTES];
     text_printf(&TEXT(path), "%.*s%s", (int)(strlen(lesson->world_path) - strlen("world.lab")),
                 lesson->world_path, name);
     if (file_type_of(path) == FILE_TYPE_REGULAR)
-        return open_experiment_file(path, language, why);
-    char *listed = content_paths_named(SHELF_EXPERIMENTS, name);
-    struct experiment *experiment = listed ? experiment_open_listed(listed, language, why) : NULL;
+        return open_experiment_file(path, language, error_text);
+    char *listed = content_paths_find(SHELF_EXPERIMENTS, name);
+    struct experiment *experiment =
+        listed ? experiment_open_listed(listed, language, error_text) : NULL;
     free(listed);
     return experiment;
 }
@@ -90,18 +92,18 @@ static bool is_question_option(const char *word)
 /* Returns the question that the lesson names, or else the first. For an unknown name, it reports
  * the error and returns EXPERIMENT_NONE. */
 static int find_lesson_question(const struct lesson *lesson, const struct experiment *experiment,
-                                enum language language, struct text *why)
+                                enum language language, struct text *error_text)
 {
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
-    const char *words = text->front[FRONT_EXPLORE].words;
-    for (char word[128]; words && text_list_next(&words, word, sizeof word);) {
+    const char *options = text->front[FRONT_EXPLORE].words;
+    for (char word[128]; options && text_list_next(&options, word, sizeof word);) {
         struct error error;
         if (!is_question_option(word))
             continue;
         int index = questions_parse_name(experiment, word + strlen(QUESTION_WORD), &error);
         error.line = text->front[FRONT_EXPLORE].line;
         if (index == EXPERIMENT_NONE)
-            language_error(why, text->path, NULL, &error, language);
+            language_error(error_text, text->path, NULL, &error, language);
         return index;
     }
     return 0;
@@ -109,18 +111,18 @@ static int find_lesson_question(const struct lesson *lesson, const struct experi
 
 /* Returns NULL without a reason if the lesson's `explore:` line has no such option. */
 static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enum language language,
-                                                struct text *why)
+                                                struct text *error_text)
 {
-    const char *words = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
-    for (char word[128]; words && text_list_next(&words, word, sizeof word);) {
+    const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
+    for (char word[128]; options && text_list_next(&options, word, sizeof word);) {
         if (!is_tradeoffs_option(word))
             continue;
         const char *name = word + strlen(TRADEOFFS_OPTION);
-        struct experiment *experiment = open_named_by_lesson(lesson, name, language, why);
+        struct experiment *experiment = open_named_by_lesson(lesson, name, language, error_text);
         if (experiment && experiment->question_count)
             return experiment;
-        if (!why->used)
-            append_front_matter_error(why, lesson,
+        if (!error_text->used)
+            append_front_matter_error(error_text, lesson,
                                       experiment ? ERROR_TRADEOFFS_NONE : ERROR_EXPLORE_UNKNOWN,
                                       name, language);
         experiment_free(experiment);
@@ -130,9 +132,9 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
 
 bool experiment_is_named_by_lesson(const struct experiment *experiment, const struct lesson *lesson)
 {
-    const char *words = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
+    const char *options = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
     bool is_first = true;
-    for (char word[128]; words && text_list_next(&words, word, sizeof word); is_first = false) {
+    for (char word[128]; options && text_list_next(&options, word, sizeof word); is_first = false) {
         const char *name = is_tradeoffs_option(word) ? word + strlen(TRADEOFFS_OPTION) : word;
         if ((is_first || name != word) && strcmp(name, experiment->name) == 0)
             return true;
@@ -145,42 +147,43 @@ bool experiment_is_named_by_lesson(const struct experiment *experiment, const st
  */
 struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
-                                          enum language language, struct text *why)
+                                          enum language language, struct text *error_text)
 {
     const struct front_line *front = lesson->text[LANGUAGE_EN].front;
-    const char *words = front[FRONT_EXPLORE].words ? front[FRONT_EXPLORE].words : "";
+    const char *options = front[FRONT_EXPLORE].words ? front[FRONT_EXPLORE].words : "";
     char name[128] = "", tour_name[128] = "";
     struct experiment *experiment = NULL;
     *tour = NULL;
     if (!lesson_has_experiment(lesson))
         return NULL;
-    if (text_list_next(&words, name, sizeof name)) {
-        experiment = open_named_by_lesson(lesson, name, language, why);
+    if (text_list_next(&options, name, sizeof name)) {
+        experiment = open_named_by_lesson(lesson, name, language, error_text);
     } else {
         experiment = experiment_parse(lesson->world_path, lesson->world,
-                                      lesson_script_built(lesson->world), language, why);
+                                      lesson_script_built(lesson->world), language, error_text);
     }
-    if (!experiment && !why->used)
-        append_front_matter_error(why, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
+    if (!experiment && !error_text->used)
+        append_front_matter_error(error_text, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
     if (!experiment)
         return NULL;
-    bool is_named = text_list_next(&words, tour_name, sizeof tour_name) &&
+    bool is_named = text_list_next(&options, tour_name, sizeof tour_name) &&
                     !is_tradeoffs_option(tour_name) && !is_question_option(tour_name);
     *tour = is_named                 ? experiment_find_tour(experiment, tour_name)
             : experiment->tour_count ? &experiment->tours[0]
                                      : NULL;
     if (is_named && !*tour) {
-        append_front_matter_error(why, lesson, ERROR_EXPLORE_TOUR, tour_name, language);
+        append_front_matter_error(error_text, lesson, ERROR_EXPLORE_TOUR, tour_name, language);
         experiment_free(experiment);
         return NULL;
     }
     /* Report a mistake in an option now, rather than at the end of the lesson. */
-    size_t reported = why->used;
-    struct experiment *other = open_tradeoffs_option(lesson, language, why);
-    if (why->used == reported)
-        find_lesson_question(lesson, other ? other : experiment, language, why);
-    experiment_free(other);
-    if (why->used == reported)
+    size_t reported = error_text->used;
+    struct experiment *tradeoffs_experiment = open_tradeoffs_option(lesson, language, error_text);
+    if (error_text->used == reported)
+        find_lesson_question(lesson, tradeoffs_experiment ? tradeoffs_experiment : experiment,
+                             language, error_text);
+    experiment_free(tradeoffs_experiment);
+    if (error_text->used == reported)
         return experiment;
     *tour = NULL;
     experiment_free(experiment);
@@ -191,12 +194,12 @@ struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language)
 {
     const struct experiment_tour *tour;
-    char why[CONTENT_PATH_BYTES] = "";
-    struct experiment *experiment = open_tradeoffs_option(lesson, language, &TEXT(why));
+    char error_text[CONTENT_PATH_BYTES] = "";
+    struct experiment *experiment = open_tradeoffs_option(lesson, language, &TEXT(error_text));
     if (!experiment)
-        experiment = experiment_open_lesson(lesson, &tour, language, &TEXT(why));
+        experiment = experiment_open_lesson(lesson, &tour, language, &TEXT(error_text));
     int index = experiment && experiment->question_count
-                    ? find_lesson_question(lesson, experiment, language, &TEXT(why))
+                    ? find_lesson_question(lesson, experiment, language, &TEXT(error_text))
                     : EXPERIMENT_NONE;
     if (index != EXPERIMENT_NONE)
         return questions_select(experiment, index);
@@ -204,47 +207,47 @@ struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
     return NULL;
 }
 
-static struct experiment *open_experiment_in_lesson_folder(const char *folder,
-                                                           const struct experiment_tour **tour,
-                                                           enum language language, struct text *why)
+static struct experiment *open_in_lesson_folder(const char *folder,
+                                                const struct experiment_tour **tour,
+                                                enum language language, struct text *error_text)
 {
-    struct lesson *lesson = lesson_open(folder, language, why);
+    struct lesson *lesson = lesson_open(folder, language, error_text);
     struct experiment *experiment =
-        lesson ? experiment_open_lesson(lesson, tour, language, why) : NULL;
+        lesson ? experiment_open_lesson(lesson, tour, language, error_text) : NULL;
     struct error error;
-    if (!experiment && !why->used) {
+    if (!experiment && !error_text->used) {
         error_set(&error, ERROR_EXPLORE_NO_EXPERIMENT, 0, lesson ? lesson->id : folder);
-        error_add(why, &error, language);
+        error_add(error_text, &error, language);
     }
     lesson_close(lesson);
     return experiment;
 }
 
-struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
+struct experiment *experiment_open_by_name_or_path(const char *name, bool trusted,
                                                    const struct experiment_tour **tour,
-                                                   enum language language, struct text *why)
+                                                   enum language language, struct text *error_text)
 {
-    bool is_path = trusted && content_is_path(word);
+    bool is_path = trusted && content_is_path(name);
     struct experiment *experiment = NULL;
-    enum shelf shelf = SHELF_EXPERIMENTS;
-    char *place = is_path ? NULL : content_paths_named(shelf, word);
+    enum shelf category = SHELF_EXPERIMENTS;
+    char *found_path = is_path ? NULL : content_paths_find(category, name);
     *tour = NULL;
-    if (!place && !is_path)
-        place = content_paths_look_up(word, &shelf);
-    const char *path = is_path ? word : place;
-    if (place && shelf == SHELF_EXPERIMENTS) {
-        experiment = experiment_open_listed(place, language, why);
+    if (!found_path && !is_path)
+        found_path = content_paths_look_up(name, &category);
+    const char *path = is_path ? name : found_path;
+    if (found_path && category == SHELF_EXPERIMENTS) {
+        experiment = experiment_open_listed(found_path, language, error_text);
     } else if (path &&
-               (shelf == SHELF_LESSONS || (is_path && file_type_of(path) == FILE_TYPE_FOLDER))) {
-        experiment = open_experiment_in_lesson_folder(path, tour, language, why);
-    } else if (path && (is_path || shelf == SHELF_WORLDS)) {
-        experiment = open_experiment_file(path, language, why);
+               (category == SHELF_LESSONS || (is_path && file_type_of(path) == FILE_TYPE_FOLDER))) {
+        experiment = open_in_lesson_folder(path, tour, language, error_text);
+    } else if (path && (is_path || category == SHELF_WORLDS)) {
+        experiment = open_experiment_file(path, language, error_text);
     } else {
         struct error error;
-        error_set(&error, ERROR_EXPLORE_UNKNOWN, 0, word);
-        error_add(why, &error, language);
+        error_set(&error, ERROR_EXPLORE_UNKNOWN, 0, name);
+        error_add(error_text, &error, language);
     }
-    free(place);
+    free(found_path);
     if (experiment && !*tour && experiment->tour_count)
         *tour = &experiment->tours[0];
     return experiment;

@@ -9,7 +9,7 @@ void headline_list_fault_keys(char keys[EXPERIMENT_FAULTS + 1], const struct exp
 {
     int count = 0;
     for (int i = 0; i < plan->fault_count; i++)
-        if (!bitset_contains(result->skipped, i))
+        if (!bitset_contains(result->skipped_faults, i))
             keys[count++] = experiment->actions[plan->faults[i].action].key[0];
     keys[count] = 0;
 }
@@ -18,7 +18,7 @@ int headline_find_latest_fault(const struct experiment_plan *plan,
                                const struct experiment_result *result)
 {
     for (int i = plan->fault_count; i-- > 0;)
-        if (!bitset_contains(result->skipped, i))
+        if (!bitset_contains(result->skipped_faults, i))
             return i;
     return EXPERIMENT_NONE;
 }
@@ -26,8 +26,8 @@ int headline_find_latest_fault(const struct experiment_plan *plan,
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys)
 {
     if (headline->after_any)
-        return keys[0] && strspn(headline->after, keys) == strlen(headline->after);
-    return strcmp(keys, headline->after) == 0;
+        return keys[0] && strspn(headline->fault_keys, keys) == strlen(headline->fault_keys);
+    return strcmp(keys, headline->fault_keys) == 0;
 }
 
 static bool matches_latest_action(const struct experiment_headline *line,
@@ -48,7 +48,7 @@ static bool matches_fault_options(const struct experiment_headline *line, const 
                                   const struct experiment_plan *plan,
                                   const struct experiment_result *result)
 {
-    bool has_after = line->after_any || line->after[0];
+    bool has_after = line->after_any || line->fault_keys[0];
     return (!has_after || headline_matches_faults(line, keys)) &&
            (!line->last_actions || matches_latest_action(line, plan, result));
 }

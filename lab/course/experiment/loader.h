@@ -25,9 +25,9 @@ struct experiment_loader {
     size_t world_bytes;               /* Where the world ends in the source. */
     struct tradeoffs *table;          /* The table that `tradeoffs` lines add to, or NULL. */
     enum language language;
-    struct text *why;    /* An included file reports its error here instead of in `error`. */
-    bool is_included;    /* An included file cannot include another. */
-    bool keeps_included; /* The file is being parsed again, but its included files are kept. */
+    struct text *error_text; /* An included file reports its error here instead of in `error`. */
+    bool is_included;        /* An included file cannot include another. */
+    bool keeps_included;     /* The file is being parsed again, but its included files are kept. */
     bool has_settle;
     bool has_button; /* The tour's last stop has a button. */
 };
@@ -66,7 +66,8 @@ bool loader_next_line(struct script_cursor *cursor, struct script_line *line);
 bool loader_check_world_command(struct experiment_loader *loader, const char *source,
                                 bool is_in_world);
 /* Checks for misplaced commands, and makes the runs long enough for the scheduled ones. */
-bool loader_finish_world(struct experiment_loader *loader, const char *source, bool is_of_lesson);
+bool loader_finish_world(struct experiment_loader *loader, const char *source,
+                         bool is_lesson_world);
 
 /* --- Words (read_words.c) --------------------------------------------------------------------- */
 
@@ -80,7 +81,7 @@ bool loader_fail_at_last_word(struct experiment_loader *loader);
 /* Fails if a list of `count` entries has reached `max`. `entry_name` names the entries in the
  * error. */
 bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
-                                const char *what);
+                                const char *entry_name);
 bool loader_expect_end_of_line(struct experiment_loader *loader);
 
 bool loader_read_word(struct experiment_loader *loader, const char **word);
@@ -90,7 +91,7 @@ bool loader_read_name(struct experiment_loader *loader, const char **name);
 bool loader_accept_flag(struct experiment_loader *loader, const char *flag);
 const char *loader_accept_option(struct experiment_loader *loader, const char *key);
 /* Reads `"Text" [ko="Text"]`, each of which may be `max_columns` wide, and fills in {FIELD}. */
-bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct words *to);
+bool loader_read_text(struct experiment_loader *loader, size_t max_columns, struct words *to);
 /* Reads a hint, which is a text without placeholders. */
 bool loader_read_hint(struct experiment_loader *loader, struct words *hint);
 /* Reads `"Label" [ko="Label"]`. Without `ko=`, both languages get the same label. */
@@ -100,9 +101,9 @@ bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
                                      struct experiment_text *text);
 bool loader_parse_view_name(struct experiment_loader *loader, const char *word, const char **view);
 /* These parse `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */
-bool loader_parse_when_filter(struct experiment_loader *loader, const char *words,
+bool loader_parse_when_filter(struct experiment_loader *loader, const char *text,
                               struct experiment_filter *filter);
-bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
+bool loader_parse_tab_filter(struct experiment_loader *loader, const char *text,
                              struct experiment_filter *filter);
 /* Reads the `when=` and `tab=` words that come next. */
 bool loader_read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter);

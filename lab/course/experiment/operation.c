@@ -52,10 +52,10 @@ static bool read_next_file_line(struct operation_cursor *cursor, struct command 
         if (!is_line_of_operation(cursor, line))
             continue;
         char expanded[2 * COMMAND_BYTES] = "";
-        struct command whole;
+        struct command full_line;
         append_expanded_line(&TEXT(expanded), cursor, line);
-        language_split(&whole, expanded, line->line, &(struct error){0});
-        command_tail(command, &whole, whole.count ? line->first_word : 0);
+        language_split(&full_line, expanded, line->line, &(struct error){0});
+        command_tail(command, &full_line, full_line.count ? line->first_word : 0);
         return true;
     }
     return false;
@@ -128,15 +128,15 @@ static void append_recovery_label(struct text *to, const struct command *command
                                   enum language language)
 {
     const struct verb *verb = verb_find(command_word(command, 0));
-    const char *target = command_word(command, 1), *words = word_verb(language, verb->name);
+    const char *target = command_word(command, 1), *label = word_verb(language, verb->name);
     if (verb->neutral)
-        words = tr(language, "repair", "복구");
-    bool names_target = verb->neutral || (verb->flags & VERB_STARTS);
-    if (names_target && language == LANGUAGE_KO)
+        label = tr(language, "repair", "복구");
+    bool includes_target = verb->neutral || (verb->flags & VERB_STARTS);
+    if (includes_target && language == LANGUAGE_KO)
         text_printf(to, "%s ", target);
-    text_add_char(to, ascii_upper(words[0]));
-    text_add(to, words + 1);
-    if (names_target && language != LANGUAGE_KO)
+    text_add_char(to, ascii_upper(label[0]));
+    text_add(to, label + 1);
+    if (includes_target && language != LANGUAGE_KO)
         text_printf(to, " %s", target);
 }
 

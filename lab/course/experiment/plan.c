@@ -36,7 +36,7 @@ bool plan_require_control(const struct experiment *experiment, const struct expe
     plan_adjust_to_meet_filter(experiment, &needed, &experiment->controls[control].when);
     for (int i = 0; i < control; i++)
         if (needed.values[i] != plan->values[i])
-            changed |= bitset_make_single(i);
+            changed |= bitset_of(i);
     assert(changed != 0);
     plan_append_settings(&TEXT(settings), experiment, &needed, changed);
     return error_set(error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[control].name, settings);
@@ -48,11 +48,11 @@ bool plan_lists_control(const struct experiment *experiment, const struct experi
     return plan_has_control(experiment, plan, control) &&
            (control == tab || plan->values[control] != experiment->defaults.values[control] ||
             plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
-                              &experiment->controls[control].listed));
+                              &experiment->controls[control].listed_when));
 }
 
-static bool is_chosen_value_typed_number(const struct experiment *experiment,
-                                         const struct experiment_plan *plan, int control)
+static bool is_typed_value(const struct experiment *experiment, const struct experiment_plan *plan,
+                           int control)
 {
     return experiment->controls[control].values[plan->values[control]].is_typed;
 }
@@ -62,8 +62,7 @@ static bool plans_have_same_value(const struct experiment *experiment,
                                   int control)
 {
     return a->values[control] == b->values[control] &&
-           (!is_chosen_value_typed_number(experiment, a, control) ||
-            a->numbers[control] == b->numbers[control]);
+           (!is_typed_value(experiment, a, control) || a->numbers[control] == b->numbers[control]);
 }
 
 bool plan_starts_with_faults(const struct experiment_plan *plan,
@@ -103,8 +102,7 @@ bool plan_has_all_typed_numbers(const struct experiment *experiment,
                                 const struct experiment_plan *plan)
 {
     for (int i = 0; i < experiment->control_count; i++)
-        if (plan_has_control(experiment, plan, i) &&
-            is_chosen_value_typed_number(experiment, plan, i) &&
+        if (plan_has_control(experiment, plan, i) && is_typed_value(experiment, plan, i) &&
             plan->numbers[i] == EXPERIMENT_NO_NUMBER)
             return false;
     return true;
@@ -357,7 +355,7 @@ void plan_append_time(struct text *to, uint64_t time_ns)
 void plan_append_value(struct text *to, const struct experiment *experiment,
                        const struct experiment_plan *plan, int control)
 {
-    if (is_chosen_value_typed_number(experiment, plan, control))
+    if (is_typed_value(experiment, plan, control))
         text_add_i64(to, plan->numbers[control]);
     else
         text_add(to, experiment->controls[control].values[plan->values[control]].name);
@@ -390,16 +388,16 @@ void plan_append_settings_and_faults(struct text *to, const struct experiment *e
     /* An inactive control still affects the rows in which it is active, so its value is written.
      * The controls that it depends on are then written too, because the parser would otherwise
      * change them to activate it. */
-    uint32_t named = 0;
+    uint32_t written = 0;
     for (int i = experiment->control_count; i-- > 0;) {
         if (!plans_have_same_value(experiment, plan, &experiment->defaults, i))
-            named |= bitset_make_single(i);
+            written |= bitset_of(i);
         for (int k = 0;
-             bitset_contains(named, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
-            named |= experiment->controls[i].when.values[k] ? bitset_make_single(k) : 0;
+             bitset_contains(written, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
+            written |= experiment->controls[i].when.values[k] ? bitset_of(k) : 0;
     }
     for (int i = 0; i < experiment->control_count; i++) {
-        if (!bitset_contains(named, i))
+        if (!bitset_contains(written, i))
             continue;
         text_printf(to, "%c%s=", separator, experiment->controls[i].name);
         plan_append_value(to, experiment, plan, i);

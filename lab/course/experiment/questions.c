@@ -66,8 +66,8 @@ int questions_find_default(const struct experiment *experiment)
     return 0;
 }
 
-int questions_find_fitting(const struct experiment *experiment, const struct experiment_plan *plan,
-                           int tab)
+int questions_find_matching(const struct experiment *experiment, const struct experiment_plan *plan,
+                            int tab)
 {
     for (int i = 0; i < questions_count(experiment); i++) {
         const struct experiment_question *question = get_question(experiment, i);

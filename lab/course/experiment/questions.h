@@ -26,8 +26,8 @@ int questions_find_selected(const struct experiment *experiment);
 /* Returns the file's first own table, which is what `--tradeoffs` has always printed. */
 int questions_find_default(const struct experiment *experiment);
 /* Returns the first question whose `when=` or `tab=` fits the root's plan, or else the first. */
-int questions_find_fitting(const struct experiment *experiment, const struct experiment_plan *plan,
-                           int tab);
+int questions_find_matching(const struct experiment *experiment, const struct experiment_plan *plan,
+                            int tab);
 /* Returns the first question that takes the learner's numbers, or EXPERIMENT_NONE. */
 int questions_find_with_fields(const struct experiment *experiment);
 

@@ -100,13 +100,13 @@ static int count_max_visible_items(const struct experiment *experiment, int cont
     for (int i = control + 1; i < experiment->control_count; i++) {
         if (!filter_requires_setting_value(&experiment->controls[i].when, control, value))
             continue;
-        int most = 0;
+        int max_count = 0;
         for (int v = 0;
              depth < EXPERIMENT_VISIBLE_CONTROLS && v < experiment->controls[i].value_count; v++) {
-            int below = count_max_visible_items(experiment, i, v, actions, depth + 1);
-            most = below > most ? below : most;
+            int nested_count = count_max_visible_items(experiment, i, v, actions, depth + 1);
+            max_count = nested_count > max_count ? nested_count : max_count;
         }
-        count += most + !actions;
+        count += max_count + !actions;
     }
     return count;
 }
@@ -117,7 +117,7 @@ static bool has_too_many_visible_actions(const struct experiment *experiment)
         uint32_t actions = 0;
         for (int i = 0; i < experiment->action_count; i++)
             if (experiment_lists_action(experiment, i, tab))
-                actions |= bitset_make_single(i);
+                actions |= bitset_of(i);
         if (actions && count_max_visible_items(experiment, EXPERIMENT_NONE, 0, actions, 0) >
                            EXPERIMENT_VISIBLE_ACTIONS)
             return true;
@@ -180,8 +180,8 @@ static void read_experiment_title(struct experiment_loader *loader, const struct
 {
     struct words *title = &loader->experiment->title;
     if (script_line_is_plain(line, "world") && line->whole.count == 2) {
-        const char *words = command_word(&line->whole, 1);
-        title->in[LANGUAGE_EN] = loader_copy_string(loader, words, strlen(words));
+        const char *text = command_word(&line->whole, 1);
+        title->in[LANGUAGE_EN] = loader_copy_string(loader, text, strlen(text));
     } else if (!title->in[LANGUAGE_KO] && strncmp(line->text, TITLE_KO, strlen(TITLE_KO)) == 0) {
         const char *words = line->text + strlen(TITLE_KO);
         char *copy = (char *)loader_copy_string(loader, words, strcspn(words, "\r\n"));
@@ -204,22 +204,23 @@ static bool is_world_building_line(const struct script_line *line)
  * commands that follow it, so the line cannot be divided after one. */
 static char *find_long_line_split_point(struct experiment_loader *loader, char *text, uint32_t line)
 {
-    struct command words;
+    struct command command;
     char *found = NULL;
-    for (char *joint = text; (joint = strstr(joint, " && ")); joint++) {
+    for (char *separator = text; (separator = strstr(separator, " && ")); separator++) {
         struct error error = {0};
-        *joint = 0;
-        bool fits = language_split(&words, text, line, &error);
-        *joint = ' ';
+        *separator = 0;
+        bool fits = language_split(&command, text, line, &error);
+        *separator = ' ';
         if (error.id == ERROR_OPEN_QUOTE)
             continue;
-        for (unsigned i = 0; fits && i < words.count; i++)
-            fits = words.words[i].quoted || !word_listed(command_word(&words, i), "at after every");
-        if (!fits || !word_listed(command_word(&words, 0), "value action action-repair also") ||
-            (word_listed(command_word(&words, 0), "also") && command_value_of(&words, "when")))
+        for (unsigned i = 0; fits && i < command.count; i++)
+            fits = command.words[i].quoted ||
+                   !word_listed(command_word(&command, i), "at after every");
+        if (!fits || !word_listed(command_word(&command, 0), "value action action-repair also") ||
+            (word_listed(command_word(&command, 0), "also") && command_value_of(&command, "when")))
             break;
-        loader->command = words;
-        found = joint;
+        loader->command = command;
+        found = separator;
     }
     return found;
 }
@@ -230,15 +231,15 @@ static bool read_source_line(struct experiment_loader *loader, char *text, uint3
 {
     loader->source = text;
     while (!language_split(&loader->command, text, line, &loader->error)) {
-        char *joint = loader->error.id == ERROR_LINE_TOO_LONG && strlen(text) < COMMAND_BYTES
-                          ? find_long_line_split_point(loader, text, line)
-                          : NULL;
-        if (!joint)
+        char *separator = loader->error.id == ERROR_LINE_TOO_LONG && strlen(text) < COMMAND_BYTES
+                              ? find_long_line_split_point(loader, text, line)
+                              : NULL;
+        if (!separator)
             return false;
-        *joint = 0;
+        *separator = 0;
         if (!loader_read_line(loader))
             return false;
-        memset(text, ' ', (size_t)(joint - text) + strlen(" &&"));
+        memset(text, ' ', (size_t)(separator - text) + strlen(" &&"));
         memcpy(text, "also", sizeof "also" - 1);
     }
     return !line_is_of_experiment(text) || loader_read_line(loader);
@@ -303,9 +304,9 @@ static const char *expand_fields(struct experiment_loader *loader, const char *s
     experiment->source = loader_copy_string(loader, source, bytes);
     experiment->world_bytes = loader->world_bytes;
     loader->world_bytes = translate_line_offset(source, loader->world_bytes, expanded);
-    const char *kept = loader_copy_string(loader, expanded, strlen(expanded));
+    const char *owned = loader_copy_string(loader, expanded, strlen(expanded));
     free(expanded);
-    return kept;
+    return owned;
 }
 
 /* Links and headers name the parent, whichever of its questions is shown. */
@@ -323,10 +324,10 @@ static void adopt_included_experiment(struct experiment *parent, struct experime
 static bool read_source(struct experiment_loader *loader, const char *source)
 {
     struct experiment *experiment = loader->experiment;
-    bool is_of_lesson = loader->world_bytes != SIZE_MAX;
+    bool is_lesson_world = loader->world_bytes != SIZE_MAX;
     experiment->world = loader_copy_string(loader, source, strlen(source));
     if (read_all_lines(loader, source, (char *)experiment->world) &&
-        validate_parsed_experiment(loader) && loader_finish_world(loader, source, is_of_lesson))
+        validate_parsed_experiment(loader) && loader_finish_world(loader, source, is_lesson_world))
         return true;
     if (loader->error.id)
         diagnose_paste_error_in_line(&loader->error, &loader->command, source, PASTED_WORLD);
@@ -354,8 +355,8 @@ static struct experiment *parse_experiment(struct experiment_loader *loader, con
     source = expand_fields(loader, source, values);
     if (!source || !read_source(loader, source)) {
         if (loader->error.id)
-            language_error(loader->why, path, source ? &loader->command : NULL, &loader->error,
-                           loader->language);
+            language_error(loader->error_text, path, source ? &loader->command : NULL,
+                           &loader->error, loader->language);
         experiment_free(experiment);
         return NULL;
     }
@@ -368,10 +369,10 @@ static struct experiment *parse_experiment(struct experiment_loader *loader, con
 }
 
 struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
-                                    enum language language, struct text *why)
+                                    enum language language, struct text *error_text)
 {
     struct experiment_loader loader = {
-        .world_bytes = world_bytes, .language = language, .why = why};
+        .world_bytes = world_bytes, .language = language, .error_text = error_text};
     return parse_experiment(&loader, path, source, NULL);
 }
 
@@ -380,7 +381,7 @@ struct experiment *loader_parse_included(struct experiment_loader *loader, const
 {
     struct experiment_loader inner = {.world_bytes = SIZE_MAX,
                                       .language = loader->language,
-                                      .why = loader->why,
+                                      .error_text = loader->error_text,
                                       .is_included = true};
     return parse_experiment(&inner, path, source, NULL);
 }
@@ -399,11 +400,11 @@ static void free_experiment_contents(struct experiment *experiment)
 }
 
 bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
-                           enum language language, struct text *why)
+                           enum language language, struct text *error_text)
 {
     struct experiment_loader loader = {.world_bytes = experiment->world_bytes,
                                        .language = language,
-                                       .why = why,
+                                       .error_text = error_text,
                                        .keeps_included = true};
     struct experiment *next =
         parse_experiment(&loader, experiment->path, experiment->source, fields);

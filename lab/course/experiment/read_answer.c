@@ -5,9 +5,9 @@
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/lesson.h"
 
-#define SENTENCE_CELLS       240
-#define RECOMMENDATION_CELLS 400
-#define CAVEAT_CELLS         600
+#define SENTENCE_MAX_WIDTH       240
+#define RECOMMENDATION_MAX_WIDTH 400
+#define CAVEAT_MAX_WIDTH         600
 
 /* --- Claims ----------------------------------------------------------------------------------- */
 
@@ -26,7 +26,7 @@ static bool read_claim_cause(struct experiment_loader *loader, struct tradeoffs_
     char names[sizeof loader->error.arguments[0]] = "";
     struct text list = TEXT(names);
     const char *word;
-    claim->compared = TRADEOFFS_BY_CAUSE;
+    claim->kind = TRADEOFFS_BY_CAUSE;
     if (!loader_read_word(loader, &word))
         return false;
     for (claim->cause = 0; claim->cause < CAPACITY_CAUSES; claim->cause++) {
@@ -46,11 +46,11 @@ static bool read_claim_comparison(struct experiment_loader *loader, struct trade
         !loader_read_word(loader, &word))
         return false;
     if (strchr(word, ':')) {
-        claim->compared = TRADEOFFS_WITH_CELL;
+        claim->kind = TRADEOFFS_WITH_CELL;
         if (!parse_cell_or_fail(loader, word, &claim->right))
             return false;
     } else {
-        claim->compared = strcmp(word, "down") == 0 ? TRADEOFFS_WITH_DOWN : TRADEOFFS_WITH_NUMBER;
+        claim->kind = strcmp(word, "down") == 0 ? TRADEOFFS_WITH_DOWN : TRADEOFFS_WITH_NUMBER;
         claim->number = loader_copy_string(loader, word, strlen(word));
     }
     if (claim->comparison != OP_NEAR || !loader_accept_flag(loader, "within"))
@@ -63,20 +63,20 @@ static bool read_claim_comparison(struct experiment_loader *loader, struct trade
 /* Reads the rest of the loader's words. */
 static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim *claim)
 {
-    struct command words;
+    struct command tail;
     char text[COMMAND_BYTES] = "";
     const char *word;
-    command_tail(&words, &loader->command, loader->word);
-    language_join(&TEXT(text), &words);
+    command_tail(&tail, &loader->command, loader->word);
+    language_join(&TEXT(text), &tail);
     claim->text = loader_copy_string(loader, text, strlen(text));
     claim->line = loader->command.line;
     if (!loader_read_word(loader, &word) || !parse_cell_or_fail(loader, word, &claim->left))
         return false;
     claim->right = claim->left;
     if (loader_accept_flag(loader, "passes"))
-        claim->compared = TRADEOFFS_PASSES;
+        claim->kind = TRADEOFFS_PASSES;
     else if (loader_accept_flag(loader, "fails"))
-        claim->compared = TRADEOFFS_FAILS;
+        claim->kind = TRADEOFFS_FAILS;
     else if (loader->table->columns[claim->left.column].kind != TRADEOFFS_METRIC &&
              loader_accept_flag(loader, "by"))
         return read_claim_cause(loader, claim);
@@ -124,7 +124,7 @@ static bool check_cell_placeholder(void *user, const char *placeholder, struct t
     return true;
 }
 
-static bool read_sentence(struct experiment_loader *loader, size_t max_cells,
+static bool read_sentence(struct experiment_loader *loader, size_t max_columns,
                           struct tradeoffs_sentence *sentence)
 {
     struct placeholder_check check = {loader, true};
@@ -135,7 +135,7 @@ static bool read_sentence(struct experiment_loader *loader, size_t max_cells,
             !read_sentence_condition(loader, text,
                                      &sentence->conditions[sentence->condition_count++]))
             return false;
-    if (!loader_read_text(loader, max_cells, &sentence->text))
+    if (!loader_read_text(loader, max_columns, &sentence->text))
         return false;
     for (int language = 0; language < LANGUAGES; language++)
         lesson_prose(&TEXT(ignored), sentence->text.in[language], check_cell_placeholder, &check);
@@ -146,7 +146,7 @@ bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader, stru
 {
     return loader_check_list_capacity(loader, table->recommendation_count,
                                       TRADEOFFS_RECOMMENDATIONS, "tradeoffs recommend") &&
-           read_sentence(loader, RECOMMENDATION_CELLS,
+           read_sentence(loader, RECOMMENDATION_MAX_WIDTH,
                          &table->recommendations[table->recommendation_count++]);
 }
 
@@ -154,19 +154,19 @@ bool loader_read_tradeoffs_answer(struct experiment_loader *loader, struct trade
 {
     return loader_check_list_capacity(loader, table->sentence_count, TRADEOFFS_SENTENCES,
                                       "tradeoffs answer") &&
-           read_sentence(loader, SENTENCE_CELLS, &table->answer[table->sentence_count++]);
+           read_sentence(loader, SENTENCE_MAX_WIDTH, &table->answers[table->sentence_count++]);
 }
 
 bool loader_read_tradeoffs_warning(struct experiment_loader *loader, struct tradeoffs *table)
 {
     if (table->warning.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs warning", NULL);
-    return loader_read_text(loader, SENTENCE_CELLS, &table->warning);
+    return loader_read_text(loader, SENTENCE_MAX_WIDTH, &table->warning);
 }
 
 bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table)
 {
     return loader_check_list_capacity(loader, table->caveat_count, TRADEOFFS_CAVEATS,
                                       "tradeoffs caveat") &&
-           loader_read_text(loader, CAVEAT_CELLS, &table->caveats[table->caveat_count++]);
+           loader_read_text(loader, CAVEAT_MAX_WIDTH, &table->caveats[table->caveat_count++]);
 }

@@ -15,9 +15,10 @@ static bool can_filters_overlap(const struct experiment_filter *a,
 bool loader_read_measure(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
-    struct experiment_measure measure = {.red = EXPERIMENT_NONE, .blank = EXPERIMENT_NONE};
+    struct experiment_measure measure = {.red_condition = EXPERIMENT_NONE,
+                                         .blank_condition = EXPERIMENT_NONE};
     const char *metric;
-    bool before = false;
+    bool before_fault = false;
     if (!loader_check_list_capacity(loader, experiment->measure_count, EXPERIMENT_MEASURES,
                                     "measure") ||
         !loader_read_word(loader, &metric) ||
@@ -26,10 +27,10 @@ bool loader_read_measure(struct experiment_loader *loader)
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        before |= loader_accept_flag(loader, "before");
+        before_fault |= loader_accept_flag(loader, "before");
         /* No setting has this index, so no tab shows the column, and only JSON has the value. */
         if (loader_accept_flag(loader, "unlisted"))
-            measure.when.tabs = bitset_make_single(EXPERIMENT_CONTROLS);
+            measure.when.tabs = bitset_of(EXPERIMENT_CONTROLS);
         if (!loader_read_filter_options(loader, &measure.when) ||
             !loader_read_measure_options(loader, &measure))
             return false;
@@ -38,9 +39,9 @@ bool loader_read_measure(struct experiment_loader *loader)
      * moment. */
     for (int i = 0; i < experiment->measure_count; i++)
         if (experiment->measures[i].probe == measure.probe &&
-            experiment->probes[measure.probe].before != before)
+            experiment->probes[measure.probe].before_fault != before_fault)
             return loader_fail_with_error(loader, ERROR_LESSON_TWICE, metric, NULL);
-    experiment->probes[measure.probe].before = before;
+    experiment->probes[measure.probe].before_fault = before_fault;
     for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
         int count = 0;
         for (int i = 0; i < experiment->measure_count; i++)
@@ -118,8 +119,8 @@ bool loader_read_view(struct experiment_loader *loader)
            loader_read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
 }
 
-static bool read_headline_fault_keys_option(struct experiment_loader *loader,
-                                            struct experiment_headline *headline)
+static bool read_after_option(struct experiment_loader *loader,
+                              struct experiment_headline *headline)
 {
     const char *keys = loader_accept_option(loader, "after");
     char key[NAME_BYTES];
@@ -135,7 +136,7 @@ static bool read_headline_fault_keys_option(struct experiment_loader *loader,
         if (!loader_check_list_capacity(loader, count, EXPERIMENT_FAULTS, "after") ||
             plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
             return loader_fail_at_last_word(loader);
-        headline->after[count] = key[0];
+        headline->fault_keys[count] = key[0];
     }
     return true;
 }
@@ -148,7 +149,7 @@ static bool read_caption_line(struct experiment_loader *loader, struct experimen
         start = loader->word;
         if (!(has_tabs ? loader_read_filter_options(loader, &line->when)
                        : loader_read_when_options(loader, &line->when)) ||
-            !read_headline_fault_keys_option(loader, line) ||
+            !read_after_option(loader, line) ||
             !loader_read_last_actions(loader, "last", &line->last_actions) ||
             !loader_read_guard(loader, &line->guard))
             return false;

@@ -35,15 +35,15 @@ static bool check_no_semicolon(const struct command *command, unsigned verb, str
 /* Each row runs these commands in the background, so none may move the clock or write a file. */
 static bool validate_commands_on_line(struct experiment_loader *loader)
 {
-    struct command line, part;
+    struct command line, command;
     command_tail(&line, &loader->command, loader->word);
-    for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);) {
+    for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &command);) {
         unsigned verb = 0;
-        while (word_listed(command_word(&part, verb), "at after every"))
+        while (word_listed(command_word(&command, verb), "at after every"))
             verb += 2;
-        const char *name = command_word(&part, verb);
-        bool known = command_check(&part, 0, false, &loader->error) &&
-                     check_no_semicolon(&part, verb, &loader->error);
+        const char *name = command_word(&command, verb);
+        bool known = command_check(&command, 0, false, &loader->error) &&
+                     check_no_semicolon(&command, verb, &loader->error);
         const struct verb *row = verb_find(name);
         if (row && row->effect == EFFECT_FAULT && loader->owner.action != EXPERIMENT_NONE &&
             !loader->owner.is_repair)
@@ -57,7 +57,7 @@ static bool validate_commands_on_line(struct experiment_loader *loader)
         else if (strchr(name, '='))
             error_set(&loader->error, ERROR_EXPLORE_BARE_SETTING, (uint16_t)verb, name);
         loader->error.word =
-            (uint16_t)(loader->word + command_chain_word(&chain, &part, loader->error.word));
+            (uint16_t)(loader->word + command_chain_word(&chain, &command, loader->error.word));
         return false;
     }
     return true;
@@ -86,7 +86,7 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     return true;
 }
 
-static bool read_additional_commands_line(struct experiment_loader *loader)
+static bool read_also_line(struct experiment_loader *loader)
 {
     struct experiment_filter when = {0};
     if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
@@ -134,12 +134,12 @@ static bool read_control_line(struct experiment_loader *loader)
                 return false;
             has_when = true;
         } else if ((option = loader_accept_option(loader, "listed"))) {
-            if (!loader_parse_when_filter(loader, option, &control.listed))
+            if (!loader_parse_when_filter(loader, option, &control.listed_when))
                 return false;
         } else if ((option = loader_accept_option(loader, "default"))) {
             loader->default_name = loader_copy_string(loader, option, strlen(option));
         } else if (loader_accept_flag(loader, "later")) {
-            experiment->later.controls |= bitset_make_single(experiment->control_count);
+            experiment->deferred.controls |= bitset_of(experiment->control_count);
         } else {
             break;
         }
@@ -151,7 +151,7 @@ static bool read_control_line(struct experiment_loader *loader)
 }
 
 /* Returns the control that takes the value on this line, or NULL. */
-static struct experiment_control *get_control_accepting_values(struct experiment_loader *loader)
+static struct experiment_control *get_open_control(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *verb = command_word(&loader->command, 0);
@@ -168,20 +168,18 @@ static struct experiment_control *get_control_accepting_values(struct experiment
     return control;
 }
 
-static bool read_value_options_and_commands(struct experiment_loader *loader,
-                                            struct experiment_control *control,
-                                            struct experiment_value *value)
+static bool read_value_definition(struct experiment_loader *loader,
+                                  struct experiment_control *control,
+                                  struct experiment_value *value)
 {
     int index = loader->experiment->control_count - 1;
-    for (const char *real;;) {
-        if ((real = loader_accept_option(loader, "real")))
-            value->real = loader_copy_string(loader, real, strlen(real));
+    for (const char *real_name;;) {
+        if ((real_name = loader_accept_option(loader, "real")))
+            value->real_name = loader_copy_string(loader, real_name, strlen(real_name));
         else if (loader_accept_flag(loader, "later"))
-            loader->experiment->later.values[index] |=
-                (uint8_t)bitset_make_single(control->value_count);
+            loader->experiment->deferred.values[index] |= (uint8_t)bitset_of(control->value_count);
         else if (loader_accept_flag(loader, "unlisted"))
-            loader->experiment->unlisted.values[index] |=
-                (uint8_t)bitset_make_single(control->value_count);
+            loader->experiment->unlisted.values[index] |= (uint8_t)bitset_of(control->value_count);
         else
             break;
     }
@@ -198,7 +196,7 @@ static bool read_value_options_and_commands(struct experiment_loader *loader,
 
 static bool read_named_value_line(struct experiment_loader *loader)
 {
-    struct experiment_control *control = get_control_accepting_values(loader);
+    struct experiment_control *control = get_open_control(loader);
     struct experiment_value value = {0};
     if (!control ||
         !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_VALUES, "value") ||
@@ -207,23 +205,23 @@ static bool read_named_value_line(struct experiment_loader *loader)
     if (experiment_find_value(control, value.name) != EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, value.name, NULL);
     return loader_read_label(loader, &value.label) &&
-           read_value_options_and_commands(loader, control, &value);
+           read_value_definition(loader, control, &value);
 }
 
 static bool read_typed_value_line(struct experiment_loader *loader)
 {
-    struct experiment_control *control = get_control_accepting_values(loader);
+    struct experiment_control *control = get_open_control(loader);
     struct experiment_value value = {.is_typed = true, .label = {{"", ""}}};
     const char *range;
-    char min_words[32] = "";
+    char min_text[32] = "";
     uint64_t min, max;
     if (!control ||
         !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_VALUES, "value") ||
         !loader_read_word(loader, &range))
         return false;
     const char *dots = strstr(range, "..");
-    text_add_bytes(&TEXT(min_words), range, dots ? (size_t)(dots - range) : 0);
-    if (!dots || !value_parse(min_words, UNIT_COUNT, NULL, &min, &loader->error) ||
+    text_add_bytes(&TEXT(min_text), range, dots ? (size_t)(dots - range) : 0);
+    if (!dots || !value_parse(min_text, UNIT_COUNT, NULL, &min, &loader->error) ||
         !value_parse(dots + 2, UNIT_COUNT, NULL, &max, &loader->error) || min > max ||
         max > INT64_MAX)
         return loader_fail_with_error(loader, ERROR_EXPLORE_RANGE, range, NULL);
@@ -238,7 +236,7 @@ static bool read_typed_value_line(struct experiment_loader *loader)
                     loader->command.words[loader->word].quoted &&
                     !strchr(command_word(&loader->command, loader->word), '=');
     return (!has_unit || loader_read_label(loader, &value.label)) &&
-           read_value_options_and_commands(loader, control, &value);
+           read_value_definition(loader, control, &value);
 }
 
 /* --- Actions ---------------------------------------------------------------------------------- */
@@ -283,11 +281,11 @@ static bool read_action_line(struct experiment_loader *loader)
                 return false;
             has_when = true;
         } else if (loader_accept_flag(loader, "later")) {
-            experiment->later.actions |= bitset_make_single(experiment->action_count);
+            experiment->deferred.actions |= bitset_of(experiment->action_count);
         } else if (loader_accept_flag(loader, "once")) {
             action.once = true;
         } else if (loader_accept_flag(loader, "unlisted")) {
-            experiment->unlisted.actions |= bitset_make_single(experiment->action_count);
+            experiment->unlisted.actions |= bitset_of(experiment->action_count);
         } else if ((when = loader_accept_option(loader, "tab"))) {
             struct experiment_filter filter = {0};
             if (!loader_parse_tab_filter(loader, when, &filter))
@@ -353,25 +351,25 @@ bool loader_read_line(struct experiment_loader *loader)
     static const struct {
         const char *name;
         bool (*read)(struct experiment_loader *loader);
-    } lines[] = {{"view", loader_read_view},           {"field", check_field_line},
-                 {"control", read_control_line},       {"value", read_named_value_line},
-                 {"typed", read_typed_value_line},     {"also", read_additional_commands_line},
-                 {"action", read_action_line},         {"action-repair", read_repair_line},
-                 {"action-role", read_role_line},      {"plot", loader_read_plot},
-                 {"phase", loader_read_phase},         {"measure", loader_read_measure},
-                 {"strip", loader_read_strip},         {"headline", loader_read_headline},
-                 {"warm-up", loader_read_warm_up},     {"settle", loader_read_settle},
-                 {"length", loader_read_length},       {"speed", loader_read_speed},
-                 {"moment", loader_read_moment},       {"until", loader_read_until},
-                 {"scene", loader_read_scene},         {"tradeoffs", loader_read_tradeoffs_line},
-                 {"tour", loader_read_tour_line},      {"request", loader_read_request},
-                 {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column},
-                 {"no-stalls", loader_read_no_stalls}};
+    } parsers[] = {{"view", loader_read_view},           {"field", check_field_line},
+                   {"control", read_control_line},       {"value", read_named_value_line},
+                   {"typed", read_typed_value_line},     {"also", read_also_line},
+                   {"action", read_action_line},         {"action-repair", read_repair_line},
+                   {"action-role", read_role_line},      {"plot", loader_read_plot},
+                   {"phase", loader_read_phase},         {"measure", loader_read_measure},
+                   {"strip", loader_read_strip},         {"headline", loader_read_headline},
+                   {"warm-up", loader_read_warm_up},     {"settle", loader_read_settle},
+                   {"length", loader_read_length},       {"speed", loader_read_speed},
+                   {"moment", loader_read_moment},       {"until", loader_read_until},
+                   {"scene", loader_read_scene},         {"tradeoffs", loader_read_tradeoffs_line},
+                   {"tour", loader_read_tour_line},      {"request", loader_read_request},
+                   {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column},
+                   {"no-stalls", loader_read_no_stalls}};
     const char *name = command_word(&loader->command, 0);
     size_t index = 0;
-    while (strcmp(lines[index].name, name) != 0) {
+    while (strcmp(parsers[index].name, name) != 0) {
         index++;
-        assert(index < sizeof lines / sizeof *lines);
+        assert(index < sizeof parsers / sizeof *parsers);
     }
     loader->word = 1;
     loader->usage = lab_command_find(name)->usage;
@@ -390,5 +388,5 @@ bool loader_read_line(struct experiment_loader *loader)
         if (!loader_finish_control(loader))
             return false;
     }
-    return lines[index].read(loader);
+    return parsers[index].read(loader);
 }

@@ -24,8 +24,8 @@ static bool read_optional_label(struct experiment_loader *loader, struct words *
 static bool read_when_filter_options(struct experiment_loader *loader,
                                      struct experiment_filter *filter)
 {
-    for (const char *words; (words = loader_accept_option(loader, "when"));)
-        if (!loader_parse_when_filter(loader, words, filter))
+    for (const char *filter_text; (filter_text = loader_accept_option(loader, "when"));)
+        if (!loader_parse_when_filter(loader, filter_text, filter))
             return false;
     return true;
 }
@@ -153,7 +153,7 @@ static bool fail_with_stepper_error(struct experiment_loader *loader, const stru
     return loader_fail_at_line(loader, line);
 }
 
-static bool reject_unsupported_stepper_features(struct experiment_loader *loader)
+static bool check_stepper_features(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
     for (int i = 0; i < experiment->action_count; i++)
@@ -178,7 +178,7 @@ bool loader_finish_stepper(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     uint32_t sides = 0;
     for (int i = 0; i < experiment->request_count; i++)
-        sides |= bitset_make_single(experiment->requests[i].side);
+        sides |= bitset_of(experiment->requests[i].side);
     for (int side = 0; side < RACE_SIDES; side++)
         if (!bitset_contains(sides, side))
             return fail_with_stepper_error(loader, ERROR_RACE_MISSING,
@@ -190,5 +190,5 @@ bool loader_finish_stepper(struct experiment_loader *loader)
         experiment->settle_ns = STEPPER_SETTLE_NS;
     if (experiment->warm_up_ns < MIN_WARM_UP_NS)
         experiment->warm_up_ns = MIN_WARM_UP_NS;
-    return reject_unsupported_stepper_features(loader);
+    return check_stepper_features(loader);
 }

@@ -28,7 +28,7 @@ static bool read_scene_tab(struct experiment_loader *loader, struct experiment_s
     for (int i = control->value_count; i-- > 0;) {
         if (!bitset_contains(values, i) || control->values[i].is_typed)
             continue;
-        scene->values |= (uint8_t)bitset_make_single(i);
+        scene->values |= (uint8_t)bitset_of(i);
         scene->plan.values[scene->tab] = (uint8_t)i;
     }
     return true;

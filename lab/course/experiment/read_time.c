@@ -47,7 +47,7 @@ bool loader_read_last_actions(struct experiment_loader *loader, const char *opti
         int action = parse_last_action(loader, key);
         if (action == EXPERIMENT_NONE)
             return loader_fail_at_last_word(loader);
-        *actions |= bitset_make_single(action);
+        *actions |= bitset_of(action);
     }
     return true;
 }
@@ -131,6 +131,6 @@ bool loader_read_speed(struct experiment_loader *loader)
         return false;
     if (!pace_read(word, &pace, &(unsigned){0}) || pace.count != 1)
         return loader_fail_with_error(loader, ERROR_EXPLORE_SPEED, word, NULL);
-    loader->experiment->speed = pace.parts[0].thousandths;
+    loader->experiment->speed = pace.segments[0].thousandths;
     return loader_expect_end_of_line(loader);
 }

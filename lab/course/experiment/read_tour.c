@@ -16,31 +16,30 @@ static struct experiment_stop *get_last_tour_stop(struct experiment_loader *load
     return tour->stop_count ? &tour->stops[tour->stop_count - 1] : NULL;
 }
 
-static void reveal_value_at_tour_stop(struct experiment_stop *stop, int control, int value)
+static void reveal_value(struct experiment_stop *stop, int control, int value)
 {
     assert(control >= 0 && control < EXPERIMENT_CONTROLS);
     assert(value >= 0 && value < EXPERIMENT_VALUES);
-    stop->shown.controls |= bitset_make_single(control);
-    stop->shown.values[control] |= (uint8_t)bitset_make_single(value);
+    stop->revealed.controls |= bitset_of(control);
+    stop->revealed.values[control] |= (uint8_t)bitset_of(value);
 }
 
 /* The stop before a button shows the row that the button will choose, but not its result. */
-static void reveal_next_value_at_previous_tour_stop(struct experiment_loader *loader, int control,
-                                                    int old_value)
+static void preview_next_value(struct experiment_loader *loader, int control, int old_value)
 {
     struct experiment_stop *stop = get_last_tour_stop(loader), *next = &loader->next_stop;
     int value = next->plan.values[control];
     if (plan_has_control(loader->experiment, &stop->plan, control)) {
-        if (!bitset_contains(next->shown.values[control], value)) {
+        if (!bitset_contains(next->revealed.values[control], value)) {
             stop->next_control = control;
             stop->next_value = value;
         }
-        reveal_value_at_tour_stop(stop, control, old_value);
-        reveal_value_at_tour_stop(stop, control, value);
+        reveal_value(stop, control, old_value);
+        reveal_value(stop, control, value);
         stop->tab = stop->tab == EXPERIMENT_NONE ? control : stop->tab;
     }
-    reveal_value_at_tour_stop(next, control, old_value);
-    reveal_value_at_tour_stop(next, control, value);
+    reveal_value(next, control, old_value);
+    reveal_value(next, control, value);
     next->tab = control;
 }
 
@@ -54,9 +53,9 @@ static bool read_setting_or_fault_change(struct experiment_loader *loader)
                                      &loader->error))
         return loader_fail_at_last_word(loader);
     if (control != EXPERIMENT_NONE && get_last_tour_stop(loader))
-        reveal_next_value_at_previous_tour_stop(loader, control, before.values[control]);
+        preview_next_value(loader, control, before.values[control]);
     for (int i = 0; i < next->plan.fault_count; i++)
-        next->shown.actions |= bitset_make_single(next->plan.faults[i].action);
+        next->revealed.actions |= bitset_of(next->plan.faults[i].action);
     return true;
 }
 
@@ -66,8 +65,8 @@ static void reveal_compared_values(struct experiment_loader *loader)
     const struct experiment_tour *tour = get_last_tour(loader);
     struct experiment_stop *next = &loader->next_stop;
     for (int i = 0; i < loader->experiment->controls[next->tab].value_count; i++)
-        if (!bitset_contains(tour->later.values[next->tab] | tour->hidden.values[next->tab], i))
-            reveal_value_at_tour_stop(next, next->tab, i);
+        if (!bitset_contains(tour->deferred.values[next->tab] | tour->hidden.values[next->tab], i))
+            reveal_value(next, next->tab, i);
 }
 
 /* Applies the rest of a `tour start` or `tour button` line to the next stop. */
@@ -94,8 +93,8 @@ static bool read_next_stop_changes(struct experiment_loader *loader)
     return true;
 }
 
-static void remove_items_used_by_tour_from_mask(struct experiment_mask *mask,
-                                                const struct experiment_mask *reached)
+static void unmask_reached_items(struct experiment_mask *mask,
+                                 const struct experiment_mask *reached)
 {
     mask->controls &= ~reached->controls;
     mask->actions &= ~reached->actions;
@@ -112,8 +111,8 @@ bool loader_finish_tour(struct experiment_loader *loader)
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
         return loader_fail_at_line(loader, tour->line);
     }
-    remove_items_used_by_tour_from_mask(&tour->later, &loader->next_stop.shown);
-    remove_items_used_by_tour_from_mask(&tour->hidden, &loader->next_stop.shown);
+    unmask_reached_items(&tour->deferred, &loader->next_stop.revealed);
+    unmask_reached_items(&tour->hidden, &loader->next_stop.revealed);
     return true;
 }
 
@@ -130,7 +129,7 @@ static bool read_tour_start_line(struct experiment_loader *loader)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, name, NULL);
     struct experiment_tour *tour = &experiment->tours[experiment->tour_count++];
     tour->name = name;
-    tour->later = experiment->later;
+    tour->deferred = experiment->deferred;
     tour->line = loader->command.line;
     loader->next_stop = (struct experiment_stop){.plan = experiment->defaults,
                                                  .tab = EXPERIMENT_NONE,
@@ -197,7 +196,7 @@ static bool read_tour_expect_line(struct experiment_loader *loader)
         return false;
     command_tail(&condition, &loader->command, loader->word++);
     language_join(&TEXT(text), &condition);
-    return loader_read_condition(loader, text, &stop->expects[stop->expect_count++]);
+    return loader_read_condition(loader, text, &stop->expectations[stop->expect_count++]);
 }
 
 static bool read_tour_hint_line(struct experiment_loader *loader)
@@ -223,11 +222,11 @@ static bool read_hidden_items(struct experiment_loader *loader, struct experimen
         uint32_t measures = 0;
         for (int i = 0; i < experiment->measure_count; i++)
             if (experiment->measures[i].probe == experiment_find_measured_metric(experiment, word))
-                measures |= bitset_make_single(i);
+                measures |= bitset_of(i);
         if (control != EXPERIMENT_NONE)
-            mask->controls |= bitset_make_single(control);
+            mask->controls |= bitset_of(control);
         else if (action != EXPERIMENT_NONE)
-            mask->actions |= bitset_make_single(action);
+            mask->actions |= bitset_of(action);
         else if (!measures && !strchr(word, ':'))
             return loader_fail_with_error(loader, ERROR_EXPLORE_HIDE, word, NULL);
         else if (!measures && !loader_parse_when_filter(loader, word, &filter))
@@ -257,7 +256,7 @@ bool loader_read_tour_line(struct experiment_loader *loader)
     if (strcmp(verb, "hint") == 0)
         return read_tour_hint_line(loader);
     if (strcmp(verb, "later") == 0)
-        return read_hidden_items(loader, &get_last_tour(loader)->later);
+        return read_hidden_items(loader, &get_last_tour(loader)->deferred);
     if (strcmp(verb, "hide") == 0)
         return read_hidden_items(loader, &get_last_tour(loader)->hidden);
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,

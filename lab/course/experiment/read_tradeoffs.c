@@ -9,8 +9,8 @@
 #include "lab/course/lesson/reading.h"
 #include "lab/session/snapshot/metric_name.h"
 
-#define ONE_ROW_CELLS         78 /* The width of the text on a screen of 80 columns. */
-#define TWO_ROWS_CELLS        156
+#define ONE_ROW_WIDTH         78 /* The width of the text on a screen of 80 columns. */
+#define TWO_ROWS_WIDTH        156
 #define DEFAULT_QUESTION_NAME "main"
 #define MIN_OPTIONS           2
 
@@ -72,7 +72,7 @@ static bool read_tradeoffs_question(struct experiment_loader *loader, struct tra
         loader->experiment->tradeoffs = table;
     table->base = loader->experiment->defaults;
     table->line = line->line;
-    return loader_read_text(loader, ONE_ROW_CELLS, &table->question) &&
+    return loader_read_text(loader, ONE_ROW_WIDTH, &table->question) &&
            read_question_filter(loader, question) &&
            read_settings_without_faults(loader, &table->base, &(uint32_t){0}, &(int){0});
 }
@@ -118,7 +118,7 @@ static bool read_tradeoffs_conditions(struct experiment_loader *loader, struct t
 {
     if (table->conditions.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs conditions", NULL);
-    return loader_read_text(loader, TWO_ROWS_CELLS, &table->conditions);
+    return loader_read_text(loader, TWO_ROWS_WIDTH, &table->conditions);
 }
 
 /* Counts an option or a column. A listed one cannot follow an unlisted one. */
@@ -158,10 +158,11 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
 
 static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    if (!table->option_total || table->options[table->option_total - 1].suits.in[LANGUAGE_EN])
+    if (!table->option_total || table->options[table->option_total - 1].use_case.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs suits",
                                       "tradeoffs option");
-    return loader_read_text(loader, ONE_ROW_CELLS, &table->options[table->option_total - 1].suits);
+    return loader_read_text(loader, ONE_ROW_WIDTH,
+                            &table->options[table->option_total - 1].use_case);
 }
 
 static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tradeoffs *table)
@@ -187,32 +188,32 @@ static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tra
 /* --- The columns ------------------------------------------------------------------------------ */
 
 /* A column may read a metric at another moment than Explore does, and then gets its own probe. */
-static bool set_probe_moment(struct experiment_loader *loader, int *probe, bool before)
+static bool set_probe_moment(struct experiment_loader *loader, int *probe, bool before_fault)
 {
     struct experiment *experiment = loader->experiment;
-    if (experiment->probes[*probe].before == before)
+    if (experiment->probes[*probe].before_fault == before_fault)
         return true;
     if (!loader_check_list_capacity(loader, experiment->probe_count, EXPERIMENT_PROBES, "METRIC"))
         return false;
-    experiment->probes[experiment->probe_count] =
-        (struct experiment_probe){experiment->probes[*probe].metric, before, loader->command.line};
+    experiment->probes[experiment->probe_count] = (struct experiment_probe){
+        experiment->probes[*probe].metric, before_fault, loader->command.line};
     *probe = experiment->probe_count++;
     return true;
 }
 
 static bool read_column_options(struct experiment_loader *loader, struct tradeoffs_column *column)
 {
-    bool before = false;
+    bool before_fault = false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        before |= loader_accept_flag(loader, "before");
+        before_fault |= loader_accept_flag(loader, "before");
         column->is_unranked |= loader_accept_flag(loader, "unranked");
         if (loader_accept_flag(loader, "verdict"))
             column->kind = TRADEOFFS_VERDICT;
         if (loader_accept_flag(loader, "capacity"))
             column->kind = TRADEOFFS_CAPACITY;
         const char *good = loader_accept_option(loader, "good");
-        if (good && !loader_add_condition(loader, good, &column->good))
+        if (good && !loader_add_condition(loader, good, &column->good_condition))
             return false;
         const char *best = loader_accept_option(loader, "best");
         if (best) {
@@ -229,16 +230,17 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
         if (!loader_read_measure_options(loader, &column->measure))
             return false;
     }
-    return set_probe_moment(loader, &column->measure.probe, before);
+    return set_probe_moment(loader, &column->measure.probe, before_fault);
 }
 
 static bool read_tradeoffs_column(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    struct tradeoffs_column column = {.measure = {.red = EXPERIMENT_NONE, .blank = EXPERIMENT_NONE},
-                                      .good = EXPERIMENT_NONE,
-                                      .plan = table->base,
-                                      .tab = EXPERIMENT_NONE,
-                                      .line = loader->command.line};
+    struct tradeoffs_column column = {
+        .measure = {.red_condition = EXPERIMENT_NONE, .blank_condition = EXPERIMENT_NONE},
+        .good_condition = EXPERIMENT_NONE,
+        .plan = table->base,
+        .tab = EXPERIMENT_NONE,
+        .line = loader->command.line};
     const char *metric;
     if (!loader_check_list_capacity(loader, table->column_total, TRADEOFFS_COLUMNS,
                                     "tradeoffs column") ||
@@ -273,7 +275,7 @@ static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeof
     if (!loader_check_list_capacity(loader, column->note_count, TRADEOFFS_NOTES, "tradeoffs note"))
         return false;
     struct tradeoffs_note *note = &column->notes[column->note_count++];
-    note->replaces_figure = loader_accept_flag(loader, "instead");
+    note->replaces_value = loader_accept_flag(loader, "instead");
     note->is_exact = loader_accept_flag(loader, "exact");
     return loader_read_guard(loader, &note->guard) && loader_read_label(loader, &note->text);
 }
@@ -285,7 +287,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
     static const struct {
         const char *verb, *usage;
         bool (*read)(struct experiment_loader *loader, struct tradeoffs *table);
-    } lines[] = {
+    } parsers[] = {
         {"question", "tradeoffs question [NAME] \"TEXT\" [SETTING=VALUE...]",
          read_tradeoffs_question},
         {"include", "tradeoffs include NAME FILE", read_tradeoffs_include},
@@ -309,14 +311,14 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
     const char *verb;
     if (!loader_read_word(loader, &verb))
         return false;
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        text_printf(&list, "%s%s", i ? "|" : "", lines[i].verb);
-        if (strcmp(lines[i].verb, verb) != 0)
+    for (size_t i = 0; i < sizeof parsers / sizeof *parsers; i++) {
+        text_printf(&list, "%s%s", i ? "|" : "", parsers[i].verb);
+        if (strcmp(parsers[i].verb, verb) != 0)
             continue;
         if (!table && !word_listed(verb, "question include"))
             return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, verb, "tradeoffs question");
-        loader->usage = lines[i].usage;
-        return lines[i].read(loader, table) && loader_expect_end_of_line(loader);
+        loader->usage = parsers[i].usage;
+        return parsers[i].read(loader, table) && loader_expect_end_of_line(loader);
     }
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb, known);
 }
@@ -369,7 +371,7 @@ bool loader_finish_tradeoffs(struct experiment_loader *loader)
             loader, table->recommendations[table->recommendation_count - 1].conditions[0].line);
     }
     for (int option = 0; option < table->option_total; option++) {
-        if (!table->options[option].suits.in[LANGUAGE_EN]) {
+        if (!table->options[option].use_case.in[LANGUAGE_EN]) {
             error_set(&loader->error, ERROR_TRADEOFFS_MISSING, 0, "suits");
             return loader_fail_at_line(loader, table->options[option].line);
         }

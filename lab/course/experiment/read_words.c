@@ -10,8 +10,8 @@
 #include "lab/course/lesson/annotations.h"
 #include "lab/session/snapshot/metric_name.h"
 
-#define LABEL_MAX_CELLS 40
-#define TEXT_MAX_CELLS  300
+#define LABEL_MAX_WIDTH 40
+#define TEXT_MAX_WIDTH  300
 
 const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes)
 {
@@ -36,10 +36,10 @@ bool loader_fail_with_error(struct experiment_loader *loader, const struct error
 }
 
 bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
-                                const char *what)
+                                const char *entry_name)
 {
     return count < max ||
-           loader_fail_with_error(loader, ERROR_LESSON_MOST, what, GROUPED((uint64_t)max));
+           loader_fail_with_error(loader, ERROR_LESSON_MOST, entry_name, GROUPED((uint64_t)max));
 }
 
 bool loader_expect_end_of_line(struct experiment_loader *loader)
@@ -89,63 +89,62 @@ const char *loader_accept_option(struct experiment_loader *loader, const char *k
     return word + bytes + 1;
 }
 
-struct field_filling {
+struct field_expansion {
     const struct script_fields *fields;
     enum language language;
 };
 
 static bool fill_field_placeholder(void *user, const char *placeholder, struct text *to)
 {
-    const struct field_filling *filling = user;
+    const struct field_expansion *expansion = user;
     struct quantity quantity;
     bool uses_field;
-    if (!script_expression_evaluate(filling->fields, placeholder, strlen(placeholder), &quantity,
+    if (!script_expression_evaluate(expansion->fields, placeholder, strlen(placeholder), &quantity,
                                     &uses_field) ||
         !uses_field)
         return false;
-    quantity_append_readable(to, quantity, filling->language);
+    quantity_append_readable(to, quantity, expansion->language);
     return true;
 }
 
 /* The limit applies without the fields' values, so that no typed number can make a file invalid. */
-static size_t count_cells_without_fields(struct experiment_loader *loader, const char *words)
+static size_t width_without_fields(struct experiment_loader *loader, const char *text)
 {
-    size_t cells = text_cells(words, strlen(words));
-    for (const char *open = words, *close;
-         loader->experiment->fields.count && (open = strchr(open, '{')) &&
-         (close = strchr(open, '}'));
+    size_t width = text_cells(text, strlen(text));
+    for (const char *open = text, *close; loader->experiment->fields.count &&
+                                          (open = strchr(open, '{')) && (close = strchr(open, '}'));
          open = close)
         if (script_expression_evaluate(&loader->experiment->fields, open + 1,
                                        (size_t)(close - open - 1), &(struct quantity){0}, NULL))
-            cells -= (size_t)(close - open);
-    return cells;
+            width -= (size_t)(close - open);
+    return width;
 }
 
 /* Pairs of backticks become code marks, as in a lesson's prose. */
-static bool validate_and_copy_text(struct experiment_loader *loader, const char *words,
-                                   size_t max_cells, enum language language, const char **kept)
+static bool validate_and_copy_text(struct experiment_loader *loader, const char *text,
+                                   size_t max_columns, enum language language, const char **result)
 {
     char filled[COMMAND_BYTES];
-    if (!words[0])
+    if (!text[0])
         return loader_fail_with_error(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
-    if (count_cells_without_fields(loader, words) > max_cells)
-        return loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(max_cells), NULL);
+    if (width_without_fields(loader, text) > max_columns)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(max_columns), NULL);
     if (loader->experiment->fields.count) {
-        lesson_prose(&TEXT_CLEARED(filled), words, fill_field_placeholder,
-                     &(struct field_filling){&loader->experiment->fields, language});
-        words = filled;
+        lesson_prose(&TEXT_CLEARED(filled), text, fill_field_placeholder,
+                     &(struct field_expansion){&loader->experiment->fields, language});
+        text = filled;
     }
-    char *copy = (char *)loader_copy_string(loader, words, strlen(words));
+    char *copy = (char *)loader_copy_string(loader, text, strlen(text));
     for (char *open = copy, *close;
          (open = strchr(open, '`')) && (close = strchr(open + 1, '`'));) {
         *open = '\x03';
         *close = '\x04';
     }
-    *kept = copy;
+    *result = copy;
     return true;
 }
 
-bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct words *to)
+bool loader_read_text(struct experiment_loader *loader, size_t max_columns, struct words *to)
 {
     const char *english, *korean;
     if (!loader_read_word(loader, &english))
@@ -155,24 +154,24 @@ bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct
         return loader_fail_with_error(
             loader, english[0] == '\'' ? ERROR_EXPLORE_SINGLE_QUOTES : ERROR_EXPLORE_LABEL,
             loader->usage, NULL);
-    if (!validate_and_copy_text(loader, english, max_cells, LANGUAGE_EN, &to->in[LANGUAGE_EN]))
+    if (!validate_and_copy_text(loader, english, max_columns, LANGUAGE_EN, &to->in[LANGUAGE_EN]))
         return false;
     to->in[LANGUAGE_KO] = to->in[LANGUAGE_EN];
     korean = loader_accept_option(loader, "ko");
     if (!korean && !loader->experiment->fields.count)
         return true;
-    return validate_and_copy_text(loader, korean ? korean : english, max_cells, LANGUAGE_KO,
+    return validate_and_copy_text(loader, korean ? korean : english, max_columns, LANGUAGE_KO,
                                   &to->in[LANGUAGE_KO]);
 }
 
 bool loader_read_label(struct experiment_loader *loader, struct words *label)
 {
-    return loader_read_text(loader, LABEL_MAX_CELLS, label);
+    return loader_read_text(loader, LABEL_MAX_WIDTH, label);
 }
 
 bool loader_read_hint(struct experiment_loader *loader, struct words *hint)
 {
-    return loader_read_text(loader, TEXT_MAX_CELLS, hint);
+    return loader_read_text(loader, TEXT_MAX_WIDTH, hint);
 }
 
 int loader_add_measured_metric(struct experiment_loader *loader, const char *metric)
@@ -227,18 +226,18 @@ bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
                                      struct experiment_text *text)
 {
     struct placeholder_check check = {.loader = loader, .tab = tab};
-    struct words whole = {{"", ""}};
-    if (!loader_read_text(loader, TEXT_MAX_CELLS, &whole))
+    struct words caption = {{"", ""}};
+    if (!loader_read_text(loader, TEXT_MAX_WIDTH, &caption))
         return false;
     for (int language = 0; language < LANGUAGES; language++) {
-        const char *words = whole.in[language];
-        size_t bytes = lesson_sentence_length(words);
+        const char *source = caption.in[language];
+        size_t bytes = lesson_sentence_length(source);
         char ignored[1];
-        lesson_prose(&TEXT(ignored), words, check_placeholder, &check);
-        text->headline.in[language] = loader_copy_string(loader, words, bytes);
-        text->detail.in[language] = words + bytes + strspn(words + bytes, " ");
+        lesson_prose(&TEXT(ignored), source, check_placeholder, &check);
+        text->headline.in[language] = loader_copy_string(loader, source, bytes);
+        text->detail.in[language] = source + bytes + strspn(source + bytes, " ");
     }
-    text->quotes_figures = check.has_metric;
+    text->quotes_metrics = check.has_metric;
     return !check.failed;
 }
 
@@ -249,15 +248,15 @@ bool loader_parse_view_name(struct experiment_loader *loader, const char *word, 
            loader_fail_with_error(loader, ERROR_EXPLORE_VIEW, word, NULL);
 }
 
-bool loader_parse_when_filter(struct experiment_loader *loader, const char *words,
+bool loader_parse_when_filter(struct experiment_loader *loader, const char *text,
                               struct experiment_filter *filter)
 {
     const struct experiment *experiment = loader->experiment;
-    const char *values = strchr(words, ':');
+    const char *values = strchr(text, ':');
     char name[2 * NAME_BYTES] = "";
     if (!values || !values[1 + strspn(values + 1, ", ")])
-        return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, words, NULL);
-    text_add_bytes(&TEXT(name), words, (size_t)(values++ - words));
+        return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, text, NULL);
+    text_add_bytes(&TEXT(name), text, (size_t)(values++ - text));
     int control = plan_parse_control_name(experiment, name, &loader->error);
     if (control == EXPERIMENT_NONE)
         return loader_fail_at_last_word(loader);
@@ -266,33 +265,33 @@ bool loader_parse_when_filter(struct experiment_loader *loader, const char *word
         if (!plan_choose_value(experiment, &plan, control, name, &loader->error))
             return loader_fail_at_last_word(loader);
         if (experiment->controls[control].values[plan.values[control]].is_typed)
-            return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, words, NULL);
-        filter->values[control] |= (uint8_t)bitset_make_single(plan.values[control]);
+            return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, text, NULL);
+        filter->values[control] |= (uint8_t)bitset_of(plan.values[control]);
     }
     return true;
 }
 
-bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
+bool loader_parse_tab_filter(struct experiment_loader *loader, const char *text,
                              struct experiment_filter *filter)
 {
     char name[2 * NAME_BYTES];
-    while (text_list_next(&words, name, sizeof name)) {
+    while (text_list_next(&text, name, sizeof name)) {
         int control = plan_parse_control_name(loader->experiment, name, &loader->error);
         if (control == EXPERIMENT_NONE)
             return loader_fail_at_last_word(loader);
-        filter->tabs |= bitset_make_single(control);
+        filter->tabs |= bitset_of(control);
     }
     return true;
 }
 
 bool loader_read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
-    for (const char *words;;) {
-        if ((words = loader_accept_option(loader, "when"))) {
-            if (!loader_parse_when_filter(loader, words, filter))
+    for (const char *filter_text;;) {
+        if ((filter_text = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, filter_text, filter))
                 return false;
-        } else if ((words = loader_accept_option(loader, "tab"))) {
-            if (!loader_parse_tab_filter(loader, words, filter))
+        } else if ((filter_text = loader_accept_option(loader, "tab"))) {
+            if (!loader_parse_tab_filter(loader, filter_text, filter))
                 return false;
         } else {
             return true;
@@ -303,14 +302,14 @@ bool loader_read_filter_options(struct experiment_loader *loader, struct experim
 bool loader_read_condition(struct experiment_loader *loader, const char *text,
                            struct experiment_condition *condition)
 {
-    struct command words;
+    struct command command;
     uint16_t comparison;
-    if (!language_split(&words, text, 0, &loader->error) || words.count < 3 ||
-        !language_operator(&words, 1, &comparison, &loader->error))
+    if (!language_split(&command, text, 0, &loader->error) || command.count < 3 ||
+        !language_operator(&command, 1, &comparison, &loader->error))
         return loader_fail_with_error(loader, ERROR_EXPLORE_CONDITION, text, NULL);
     *condition = (struct experiment_condition){loader_copy_string(loader, text, strlen(text)),
                                                loader->command.line};
-    return loader_add_measured_metric(loader, command_word(&words, 0)) != EXPERIMENT_NONE;
+    return loader_add_measured_metric(loader, command_word(&command, 0)) != EXPERIMENT_NONE;
 }
 
 bool loader_add_condition(struct experiment_loader *loader, const char *text, int *index)
@@ -337,8 +336,8 @@ bool loader_read_guard(struct experiment_loader *loader, struct experiment_guard
 
 bool loader_read_when_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
-    for (const char *words; (words = loader_accept_option(loader, "when"));)
-        if (!loader_parse_when_filter(loader, words, filter))
+    for (const char *filter_text; (filter_text = loader_accept_option(loader, "when"));)
+        if (!loader_parse_when_filter(loader, filter_text, filter))
             return false;
     return true;
 }
@@ -348,10 +347,10 @@ bool loader_read_measure_options(struct experiment_loader *loader,
 {
     measure->is_limit |= loader_accept_flag(loader, "limit");
     const char *red = loader_accept_option(loader, "red");
-    if (red && !loader_add_condition(loader, red, &measure->red))
+    if (red && !loader_add_condition(loader, red, &measure->red_condition))
         return false;
     const char *blank = loader_accept_option(loader, "blank");
-    return !blank || loader_add_condition(loader, blank, &measure->blank);
+    return !blank || loader_add_condition(loader, blank, &measure->blank_condition);
 }
 
 bool loader_read_changes(struct experiment_loader *loader, struct experiment_plan *plan,
@@ -364,7 +363,7 @@ bool loader_read_changes(struct experiment_loader *loader, struct experiment_pla
             return loader_fail_at_last_word(loader);
         if (control == EXPERIMENT_NONE)
             continue;
-        *controls |= bitset_make_single(control);
+        *controls |= bitset_of(control);
         *last_control = control;
     }
     return true;

@@ -64,14 +64,13 @@ static bool line_changes_system(const struct script_line *line)
 /* --- Commands below a value or an action ------------------------------------------------------ */
 
 /* A value without commands shows the world as it is, so it cannot override a line of the world. */
-static bool has_other_value_without_commands(const struct experiment *experiment, int control,
-                                             int value)
+static bool has_other_empty_value(const struct experiment *experiment, int control, int value)
 {
-    uint32_t values = bitset_make_single(value);
+    uint32_t values = bitset_of(value);
     for (int i = 0; i < experiment->command_count; i++)
         if (experiment->commands[i].control == control)
-            values |= bitset_make_single(experiment->commands[i].value);
-    return values != bitset_make_single(experiment->controls[control].value_count) - 1;
+            values |= bitset_of(experiment->commands[i].value);
+    return values != bitset_of(experiment->controls[control].value_count) - 1;
 }
 
 /* Such a command runs in every row. That may be intended if it is not indented, and it may be
@@ -112,8 +111,7 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
         if (!is_detached)
             continue;
         const char *owner = is_action ? "action" : "value";
-        if (is_indented &&
-            (is_action || has_other_value_without_commands(experiment, control, value))) {
+        if (is_indented && (is_action || has_other_empty_value(experiment, control, value))) {
             loader->command = line.whole;
             return error_set(&loader->error, ERROR_EXPLORE_DETACHED, 0, owner);
         }
@@ -129,7 +127,7 @@ static void warn_about_ignored_lines(struct experiment *experiment, const char *
 {
     struct script_line line;
     bool is_after_run = false;
-    bool lacks_faults = !experiment->action_count && !experiment_is_stepper(experiment);
+    bool has_no_actions = !experiment->action_count && !experiment_is_stepper(experiment);
     for (struct script_cursor cursor = {.rest = source}; loader_next_line(&cursor, &line);) {
         if (!line.command.count)
             continue;
@@ -139,20 +137,21 @@ static void warn_about_ignored_lines(struct experiment *experiment, const char *
             continue;
         if (name[0]) {
             add_line_warning(experiment, ERROR_EXPLORE_ADDED_LATE, line.number, name);
-        } else if (lacks_faults) {
+        } else if (has_no_actions) {
             add_line_warning(experiment, ERROR_EXPLORE_IGNORED, line.number, NULL);
-            lacks_faults = false;
+            has_no_actions = false;
         }
     }
 }
 
 uint64_t experiment_find_scheduled_ns(const struct command *line)
 {
-    struct command part;
+    struct command command;
     uint64_t last_ns = 0, time_ns;
-    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
-        if (word_listed(command_word(&part, 0), "at after every") &&
-            value_parse(command_word(&part, 1), UNIT_DURATION, NULL, &time_ns, &(struct error){0}))
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &command);)
+        if (word_listed(command_word(&command, 0), "at after every") &&
+            value_parse(command_word(&command, 1), UNIT_DURATION, NULL, &time_ns,
+                        &(struct error){0}))
             last_ns = max_u64(last_ns, time_ns);
     return last_ns;
 }
@@ -174,12 +173,12 @@ static uint64_t find_fault_duration_ns(const struct command *command)
 
 uint64_t experiment_find_fault_end_ns(const struct command *line)
 {
-    struct command part;
+    struct command command;
     uint64_t end_ns = 0;
-    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
-        if (find_fault_duration_ns(&part) != 0)
-            end_ns = max_u64(end_ns,
-                             experiment_find_scheduled_ns(&part) + find_fault_duration_ns(&part));
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &command);)
+        if (find_fault_duration_ns(&command) != 0)
+            end_ns = max_u64(end_ns, experiment_find_scheduled_ns(&command) +
+                                         find_fault_duration_ns(&command));
     return end_ns;
 }
 
@@ -206,11 +205,11 @@ static void cover_scheduled_commands(struct experiment *experiment)
     }
 }
 
-bool loader_finish_world(struct experiment_loader *loader, const char *source, bool is_of_lesson)
+bool loader_finish_world(struct experiment_loader *loader, const char *source, bool is_lesson_world)
 {
     if (!check_detached_commands(loader, source, loader->world_bytes))
         return false;
-    if (!is_of_lesson)
+    if (!is_lesson_world)
         warn_about_ignored_lines(loader->experiment, source);
     if (!loader->has_settle && !experiment_is_stepper(loader->experiment))
         cover_scheduled_commands(loader->experiment);

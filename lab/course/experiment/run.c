@@ -48,18 +48,18 @@ bool experiment_run_apply_action_unchecked(struct experiment_run *run, int actio
 
 /* --- The run ---------------------------------------------------------------------------------- */
 
-static void store_measured_metric_values(struct experiment_run *run, bool before)
+static void store_measured_metric_values(struct experiment_run *run, bool before_fault)
 {
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[i];
-        /* A metric with the `before` option is updated until the first fault, and then keeps its
-         * value. */
-        if (probe->before ? run->next_fault > 0 : before)
+        /* A metric with the `before_fault` option is updated until the first fault, and then keeps
+         * its value. */
+        if (probe->before_fault ? run->next_fault > 0 : before_fault)
             continue;
-        run->result.known &= ~(UINT64_C(1) << i);
-        if (session_figure(run->session, probe->metric, &run->result.figures[i]))
-            run->result.known |= UINT64_C(1) << i;
+        run->result.known_probes &= ~(UINT64_C(1) << i);
+        if (session_figure(run->session, probe->metric, &run->result.values[i]))
+            run->result.known_probes |= UINT64_C(1) << i;
     }
 }
 
@@ -104,7 +104,7 @@ static void apply_next_fault(struct experiment_run *run)
         experiment_run_record_operation(run, operation);
         run_operation_commands(run, operation);
     } else {
-        run->result.skipped |= bitset_make_single(run->next_fault);
+        run->result.skipped_faults |= bitset_of(run->next_fault);
         if (fault->action != EXPERIMENT_REPAIR) /* The timeline names a skipped fault too. */
             run->result.operations[run->next_fault] = operation;
     }
@@ -239,8 +239,8 @@ static bool is_downtime_growing(const struct experiment_run *run, int index)
     const struct experiment_probe *probe = &run->experiment->probes[index];
     const struct world *world = session_variant(run->session, 0)->world;
     const struct metric_name metric = metric_name_of(probe->metric);
-    if (!(metric.flags & METRIC_DOWNTIME) || probe->before ||
-        run->result.figures[index].number <= 0)
+    if (!(metric.flags & METRIC_DOWNTIME) || probe->before_fault ||
+        run->result.values[index].number <= 0)
         return false;
     return strcmp(metric.name, "downtime") == 0 ? downtime_is_ongoing(world)
                                                 : is_any_client_down(world);
@@ -253,10 +253,10 @@ void experiment_run_measure_results(struct experiment_run *run)
         return;
     store_measured_metric_values(run, false);
     run->result.damage = measure_damage(run);
-    run->result.growing = 0;
+    run->result.growing_probes = 0;
     for (int i = 0; i < experiment->probe_count; i++)
         if (is_downtime_growing(run, i))
-            run->result.growing |= UINT64_C(1) << i;
+            run->result.growing_probes |= UINT64_C(1) << i;
     for (int i = 0; i < experiment->condition_count; i++)
         run->result.conditions[i] = experiment_run_meets_condition(run, i);
 }
@@ -275,11 +275,11 @@ bool experiment_result_meets_guard(const struct experiment_result *result,
     return true;
 }
 
-bool experiment_result_has_figure(const struct experiment_result *result,
-                                  const struct experiment_measure *measure)
+bool experiment_result_has_value(const struct experiment_result *result,
+                                 const struct experiment_measure *measure)
 {
-    return bitset_contains(result->known, measure->probe) &&
-           !experiment_result_meets_condition(result, measure->blank);
+    return bitset_contains(result->known_probes, measure->probe) &&
+           !experiment_result_meets_condition(result, measure->blank_condition);
 }
 
 bool experiment_results_differ(const struct experiment *experiment,
@@ -288,8 +288,7 @@ bool experiment_results_differ(const struct experiment *experiment,
 {
     for (int i = 0; i < experiment->measure_count; i++) {
         const struct experiment_measure *measure = &experiment->measures[i];
-        const struct value *left = &a->figures[measure->probe],
-                           *right = &b->figures[measure->probe];
+        const struct value *left = &a->values[measure->probe], *right = &b->values[measure->probe];
         if (plan_meets_filter(experiment, plan, tab, &measure->when) &&
             (left->number != right->number || strcmp(left->words, right->words) != 0))
             return true;
@@ -299,7 +298,7 @@ bool experiment_results_differ(const struct experiment *experiment,
 
 bool experiment_result_is_still_down(const struct experiment_result *result, int probe)
 {
-    return bitset_contains(result->growing, probe);
+    return bitset_contains(result->growing_probes, probe);
 }
 
 /* Returns the warning about a misplaced line that explains the error, or NULL. */

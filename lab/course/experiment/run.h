@@ -19,12 +19,13 @@ struct experiment_damage {
 };
 
 struct experiment_result {
-    struct value figures[EXPERIMENT_PROBES];
-    uint64_t known;                         /* The probes that have a value. */
+    struct value values[EXPERIMENT_PROBES];
+    uint64_t known_probes;                  /* The probes that have a value. */
     bool conditions[EXPERIMENT_CONDITIONS]; /* Whether each is true at the end. */
     uint64_t ended_early_ns;                /* When an `until` line ended the run, or 0. */
-    uint32_t skipped;                       /* The plan's faults that could not happen. */
-    uint64_t growing; /* The probes that measure a downtime which was still growing at the end. */
+    uint32_t skipped_faults;                /* The plan's faults that could not happen. */
+    uint64_t
+        growing_probes; /* The probes that measure a downtime which was still growing at the end. */
     /* The operation that each fault ran, unless it was skipped. */
     struct plan_operation operations[EXPERIMENT_FAULTS];
     /* Their difference is the damage that the latest fault caused. */
@@ -108,8 +109,8 @@ void experiment_search_capacity(const struct experiment *experiment,
 bool experiment_result_meets_condition(const struct experiment_result *result, int condition);
 bool experiment_result_meets_guard(const struct experiment_result *result,
                                    const struct experiment_guard *guard);
-bool experiment_result_has_figure(const struct experiment_result *result,
-                                  const struct experiment_measure *measure);
+bool experiment_result_has_value(const struct experiment_result *result,
+                                 const struct experiment_measure *measure);
 /* Returns whether a column that the plan shows on this tab differs between two results. */
 bool experiment_results_differ(const struct experiment *experiment,
                                const struct experiment_plan *plan, int tab,

@@ -33,7 +33,7 @@ void experiment_run_finish_trial(struct experiment_run *run, struct capacity_tri
         /* A browser may lack the memory for more users, but the trials that passed remain valid. */
         search->is_done = true;
         search->failed.users = 0;
-        if (!search->passed)
+        if (!search->max_passed)
             result->error = error;
     }
     capacity_trial_end(trial);

@@ -58,7 +58,7 @@ static bool conflicts_with_scheduled_command(const struct experiment_run *run, c
            target->kind != KIND_ROUTE && is_host_busy(run, target->machine, false);
 }
 
-static bool can_apply_command_to_component(const char *name, const struct component *target)
+static bool command_applies_to(const char *name, const struct component *target)
 {
     const struct verb *verb = verb_find(name);
     if (verb->effect == EFFECT_RECOVERY && (verb->flags & VERB_STARTS))
@@ -71,7 +71,7 @@ static bool can_apply_command_to_component(const char *name, const struct compon
 }
 
 static bool are_operation_targets_valid(const struct experiment_run *run,
-                                        struct plan_operation operation, bool checks_state)
+                                        struct plan_operation operation, bool check_state)
 {
     const struct world *world = get_run_world(run);
     struct operation_cursor cursor = open_operation_cursor(run, operation);
@@ -80,21 +80,22 @@ static bool are_operation_targets_valid(const struct experiment_run *run,
     if (!plan_meets_filter(run->experiment, &run->plan, EXPERIMENT_NONE,
                            &run->experiment->actions[operation.action].when))
         return false;
-    for (struct command part; operation_next_command(&cursor, &part);) {
-        const char *verb = command_word(&part, 0);
+    for (struct command command; operation_next_command(&cursor, &command);) {
+        const char *verb = command_word(&command, 0);
         if (word_listed(verb, "add machine route"))
             return true; /* The later commands may name what this one creates. */
-        if (!find_command_target(world, &part, 0, &id))
+        if (!find_command_target(world, &command, 0, &id))
             continue;
         if (!id)
             return false;
         const struct component *target = component_at(world, id);
-        if (checks_state && (conflicts_with_scheduled_command(run, verb, target) ||
-                             (!has_changed_state && !can_apply_command_to_component(verb, target))))
+        if (check_state && (conflicts_with_scheduled_command(run, verb, target) ||
+                            (!has_changed_state && !command_applies_to(verb, target))))
             return false;
         /* After a stop or a start, the following commands see a different state from the current
          * one. */
-        if (verb_has(verb, VERB_STARTS | VERB_INTERRUPTS) && !verb_has(verb, VERB_PARTITIONS))
+        if (verb_has_flags(verb, VERB_STARTS | VERB_INTERRUPTS) &&
+            !verb_has_flags(verb, VERB_PARTITIONS))
             has_changed_state = true;
     }
     return true;
@@ -108,7 +109,7 @@ struct plan_operation experiment_run_resolve_action(const struct experiment_run 
         if (plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
                               &experiment->roles[i].when) &&
             experiment_run_meets_guard(run, &experiment->roles[i].guard))
-            operation.roles |= bitset_make_single(i);
+            operation.roles |= bitset_of(i);
     return operation;
 }
 
@@ -143,14 +144,14 @@ bool experiment_run_targets_component(const struct experiment_run *run,
     struct operation_cursor cursor = open_operation_cursor(run, operation);
     uint32_t host = component_at(world, component)->machine, id;
     bool has_own_target = false, is_on_link = false;
-    for (struct command part; operation_next_command(&cursor, &part);) {
-        for (id = 0; (id = find_next_zone_host(world, &part, id));)
+    for (struct command command; operation_next_command(&cursor, &command);) {
+        for (id = 0; (id = find_next_zone_host(world, &command, id));)
             if (id == host)
                 return true;
-        if (!find_command_target(world, &part, 0, &id) || !id)
+        if (!find_command_target(world, &command, 0, &id) || !id)
             continue;
         bool is_target = id == component || id == host;
-        if (verb_find(command_word(&part, 0))->target == ACTS_ON_LINK)
+        if (verb_find(command_word(&command, 0))->target == ACTS_ON_LINK)
             is_on_link |= is_target;
         else if (is_target)
             return true;
@@ -176,7 +177,7 @@ static bool is_recovery_needed(const struct experiment_run *run, const struct co
     const struct component *target = component_at(world, id);
     if (is_host_busy(run, target->machine, true))
         return false;
-    if (!verb_has(name, VERB_STARTS))
+    if (!verb_has_flags(name, VERB_STARTS))
         return true;
     if (strcmp(name, "resume") == 0)
         return target->paused;
@@ -188,10 +189,10 @@ static bool is_recovery_scheduled(const struct experiment_run *run, struct plan_
                                   const struct command *recovery)
 {
     struct operation_cursor cursor = open_operation_cursor(run, fault);
-    for (struct command part; operation_next_command(&cursor, &part);)
-        if (strcmp(command_word(&part, 0), "after") == 0 &&
-            strcmp(command_word(&part, 2), command_word(recovery, 0)) == 0 &&
-            strcmp(command_word(&part, 3), command_word(recovery, 1)) == 0)
+    for (struct command command; operation_next_command(&cursor, &command);)
+        if (strcmp(command_word(&command, 0), "after") == 0 &&
+            strcmp(command_word(&command, 2), command_word(recovery, 0)) == 0 &&
+            strcmp(command_word(&command, 3), command_word(recovery, 1)) == 0)
             return true;
     return false;
 }
@@ -219,7 +220,7 @@ static bool make_repair(const struct experiment_run *run, struct plan_operation 
         bool is_broken = has_happened ? !is_recovery_scheduled(run, fault, &recovery)
                                       : was_target_oom_killed(run, &recovery);
         if (is_broken && is_recovery_needed(run, &recovery))
-            repair->reversed |= bitset_make_single(cursor.next_command - 1);
+            repair->reversed |= bitset_of(cursor.next_command - 1);
     }
     return repair->reversed != 0;
 }
@@ -258,11 +259,11 @@ static void record_busy_hosts(struct experiment_run *run, struct plan_operation 
     const int max = sizeof run->busy_hosts / sizeof *run->busy_hosts;
     struct operation_cursor cursor = open_operation_cursor(run, operation);
     uint32_t id;
-    for (struct command part;
-         run->busy_host_count < max && operation_next_command(&cursor, &part);) {
-        bool is_delayed = strcmp(command_word(&part, 0), "after") == 0;
-        uint64_t duration_ns = find_command_duration_ns(&part);
-        if (duration_ns && find_command_target(world, &part, is_delayed ? 2 : 0, &id) && id)
+    for (struct command command;
+         run->busy_host_count < max && operation_next_command(&cursor, &command);) {
+        bool is_delayed = strcmp(command_word(&command, 0), "after") == 0;
+        uint64_t duration_ns = find_command_duration_ns(&command);
+        if (duration_ns && find_command_target(world, &command, is_delayed ? 2 : 0, &id) && id)
             run->busy_hosts[run->busy_host_count++] =
                 (struct busy_host){component_at(world, id)->machine, is_delayed,
                                    session_now(run->session) + duration_ns};
@@ -275,13 +276,13 @@ void experiment_run_record_operation(struct experiment_run *run, struct plan_ope
     run->result.operations[run->next_fault] = operation;
     record_busy_hosts(run, operation);
     if (!operation.is_repair) {
-        run->unrepaired |= bitset_make_single(run->next_fault);
+        run->unrepaired |= bitset_of(run->next_fault);
         return;
     }
     for (int i = 0; i < run->next_fault; i++)
         if (run->result.operations[i].action == operation.action &&
             run->result.operations[i].roles == operation.roles)
-            run->unrepaired &= ~bitset_make_single(i);
+            run->unrepaired &= ~bitset_of(i);
 }
 
 bool experiment_run_has_pending_commands(const struct experiment_run *run)

@@ -11,12 +11,12 @@
 
 static void append_print_commands(struct text *to, const struct experiment *experiment,
                                   const struct experiment_plan *plan,
-                                  const struct experiment_result *result, bool before)
+                                  const struct experiment_result *result, bool before_fault)
 {
     for (int i = 0; i < experiment->measure_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[experiment->measures[i].probe];
-        if (before == (probe->before && plan->fault_count) &&
-            bitset_contains(result->known, experiment->measures[i].probe))
+        if (before_fault == (probe->before_fault && plan->fault_count) &&
+            bitset_contains(result->known_probes, experiment->measures[i].probe))
             text_printf(to, "print %s\n", probe->metric);
     }
 }
@@ -66,14 +66,14 @@ char *experiment_make_probe_script(const struct experiment *experiment,
             is_warm = true;
         }
         append_run_command(&script, &now_ns, time_ns);
-        if (probe != EXPERIMENT_NONE && (is_end || experiment->probes[probe].before))
+        if (probe != EXPERIMENT_NONE && (is_end || experiment->probes[probe].before_fault))
             break;
         if (probe == EXPERIMENT_NONE && (is_end || i == 0))
             append_print_commands(&script, experiment, plan, result, !is_end);
-        if (!is_end && !bitset_contains(result->skipped, i))
+        if (!is_end && !bitset_contains(result->skipped_faults, i))
             operation_append_commands(&script, experiment, plan, result->operations[i]);
     }
-    if (probe != EXPERIMENT_NONE && bitset_contains(result->known, probe))
+    if (probe != EXPERIMENT_NONE && bitset_contains(result->known_probes, probe))
         text_printf(&script, "print %s\n", experiment->probes[probe].metric);
     assert(!script.cut);
     return script.at;

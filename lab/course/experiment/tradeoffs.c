@@ -40,8 +40,8 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
     return cell->option != EXPERIMENT_NONE && cell->column != EXPERIMENT_NONE;
 }
 
-struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
-                                                   struct tradeoffs_cell cell)
+struct experiment_plan tradeoffs_make_playback_plan(const struct tradeoffs *table,
+                                                    struct tradeoffs_cell cell)
 {
     assert(cell.option >= 0 && cell.option < table->option_total);
     assert(cell.column >= 0 && cell.column < table->column_total);
@@ -54,7 +54,7 @@ struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table
 struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
                                            struct tradeoffs_cell cell)
 {
-    struct experiment_plan plan = tradeoffs_make_watched_plan(table, cell);
+    struct experiment_plan plan = tradeoffs_make_playback_plan(table, cell);
     plan.searches_capacity = table->columns[cell.column].kind != TRADEOFFS_METRIC;
     plan.capacity_probe = plan.searches_capacity ? table->columns[cell.column].measure.probe : 0;
     return plan;
@@ -76,12 +76,12 @@ bool tradeoffs_get_value(const struct tradeoffs_column *column,
 {
     const struct capacity_search *search = &result->capacity;
     if (column->kind == TRADEOFFS_METRIC) {
-        *value = result->figures[column->measure.probe];
-        return experiment_result_has_figure(result, &column->measure);
+        *value = result->values[column->measure.probe];
+        return experiment_result_has_value(result, &column->measure);
     }
     *value = (struct value){.unit = UNIT_COUNT,
                             .number = (int64_t)(column->kind == TRADEOFFS_VERDICT
-                                                    ? search->own.users
+                                                    ? search->initial.users
                                                     : capacity_search_get_limit(search))};
     return true;
 }
@@ -91,16 +91,16 @@ bool tradeoffs_is_failure(const struct tradeoffs_column *column,
 {
     if (column->kind != TRADEOFFS_METRIC)
         return column->kind == TRADEOFFS_VERDICT &&
-               result->capacity.own.outcome != CAPACITY_KEEPS_UP;
+               result->capacity.initial.outcome != CAPACITY_KEEPS_UP;
     return experiment_result_is_still_down(result, column->measure.probe) ||
-           experiment_result_meets_condition(result, column->measure.red);
+           experiment_result_meets_condition(result, column->measure.red_condition);
 }
 
 enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
                                         const struct experiment_result *result)
 {
     if (column->kind == TRADEOFFS_VERDICT && tradeoffs_is_failure(column, result))
-        return result->capacity.own.cause;
+        return result->capacity.initial.cause;
     if (column->kind == TRADEOFFS_CAPACITY && capacity_search_has_limit(&result->capacity))
         return result->capacity.failed.cause;
     return CAPACITY_CAUSES;
@@ -111,7 +111,7 @@ bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell c
 {
     *error = result->error;
     /* An option whose fault was skipped would wrongly look like the best one. */
-    if (!error->id && result->skipped) {
+    if (!error->id && result->skipped_faults) {
         error_set(error, ERROR_TRADEOFFS_SKIPPED, 0, table->options[cell.option].name);
         error->line = table->columns[cell.column].line;
         error->column = 1;
@@ -143,8 +143,8 @@ static bool verify_outcome_claim(const struct tradeoffs_column *column,
 {
     bool fails = tradeoffs_is_failure(column, result);
     enum capacity_cause cause = tradeoffs_get_cause(column, result);
-    if (claim->compared != TRADEOFFS_BY_CAUSE)
-        return fails == (claim->compared == TRADEOFFS_FAILS) ||
+    if (claim->kind != TRADEOFFS_BY_CAUSE)
+        return fails == (claim->kind == TRADEOFFS_FAILS) ||
                error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, fails ? "fails" : "passes");
     return cause == claim->cause ||
            error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text,
@@ -156,15 +156,15 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
                             const struct experiment_result *right, struct error *error)
 {
     const struct tradeoffs_column *columns = table->columns;
-    if (claim->compared >= TRADEOFFS_PASSES)
+    if (claim->kind >= TRADEOFFS_PASSES)
         return verify_outcome_claim(&columns[claim->left.column], claim, left, error);
     struct condition condition = {.within = claim->tolerance, .within_percent = true};
     struct value value, other = {.number = ENDLESS_DOWNTIME_NS};
-    char words[sizeof error->arguments[0]] = "";
-    struct text found = TEXT(words);
+    char found_text[sizeof error->arguments[0]] = "";
+    struct text found = TEXT(found_text);
     condition.operator= claim->comparison;
     bool is_known = read_claimed_value(&columns[claim->left.column], left, &value, &found);
-    if (claim->compared == TRADEOFFS_WITH_CELL) {
+    if (claim->kind == TRADEOFFS_WITH_CELL) {
         text_add(&found, ", ");
         is_known &= read_claimed_value(&columns[claim->right.column], right, &other, &found);
         if (is_known && unit_family((enum unit)value.unit) != unit_family((enum unit)other.unit))
@@ -173,9 +173,9 @@ bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoff
     }
     if (is_known && unit_is_words((enum unit)value.unit))
         return error_set(error, ERROR_NO_ORDER, 0, columns[claim->left.column].name);
-    if (is_known && claim->compared == TRADEOFFS_WITH_NUMBER &&
+    if (is_known && claim->kind == TRADEOFFS_WITH_NUMBER &&
         !language_number(claim->number, (enum unit)value.unit, &other.number, error))
         return false;
     return (is_known && condition_compare(value.number, other.number, &condition)) ||
-           error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, words);
+           error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, found_text);
 }

@@ -25,7 +25,7 @@ struct tradeoffs_cell {
 
 struct tradeoffs_option {
     const char *name;
-    struct words label, suits;
+    struct words label, use_case;
     const char *settings; /* The configuration lines for the real programs. May be NULL. */
     struct experiment_plan plan;
     uint32_t controls; /* The set of controls that its line sets. */
@@ -39,7 +39,8 @@ struct tradeoffs_column {
      * the maximum load. */
     enum { TRADEOFFS_METRIC, TRADEOFFS_VERDICT, TRADEOFFS_CAPACITY } kind;
     struct experiment_measure measure;
-    int good; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE. */
+    int good_condition; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE.
+                         */
     bool is_higher_better;
     bool is_unranked; /* Every value is a cost, so even the best one is not marked as good. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` are used. */
@@ -49,7 +50,7 @@ struct tradeoffs_column {
     struct tradeoffs_note {
         struct experiment_guard guard;
         struct words text;
-        bool replaces_figure;
+        bool replaces_value;
         bool is_exact; /* A setting decides this limit, so it is not rounded. */
     } notes[TRADEOFFS_NOTES];
     int note_count;
@@ -67,7 +68,7 @@ struct tradeoffs_claim {
         TRADEOFFS_PASSES,
         TRADEOFFS_FAILS,
         TRADEOFFS_BY_CAUSE
-    } compared;
+    } kind;
     enum capacity_cause cause;
     uint16_t comparison; /* An enum condition_operator. */
     const char *number;  /* Kept as text, because the metric's unit is known only in a run. */
@@ -90,7 +91,7 @@ struct tradeoffs {
     struct tradeoffs_column columns[TRADEOFFS_COLUMNS];
     /* The first recommendation whose conditions are met is shown, followed by every such answer. */
     struct tradeoffs_sentence recommendations[TRADEOFFS_RECOMMENDATIONS];
-    struct tradeoffs_sentence answer[TRADEOFFS_SENTENCES];
+    struct tradeoffs_sentence answers[TRADEOFFS_SENTENCES];
     struct tradeoffs_claim claims[TRADEOFFS_CLAIMS];
     struct words caveats[TRADEOFFS_CAVEATS];
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
@@ -116,8 +117,8 @@ struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
                                            struct tradeoffs_cell cell);
 /* Returns the plan that Explore plays for the cell. For a capacity cell, it uses the configured
  * load. */
-struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
-                                                   struct tradeoffs_cell cell);
+struct experiment_plan tradeoffs_make_playback_plan(const struct tradeoffs *table,
+                                                    struct tradeoffs_cell cell);
 /* Returns the setting whose rows Explore shows with the cell's run. */
 int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell cell);
 

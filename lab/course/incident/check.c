@@ -13,11 +13,11 @@ struct spot incident_spot(const struct incident_check *check, uint32_t line, con
 uint32_t incident_check(const char *folder, unsigned seeds, enum language language,
                         void (*report)(void *user, const char *line), void *user)
 {
-    char why[1024];
-    struct text text = TEXT(why);
+    char message[1024];
+    struct text text = TEXT(message);
     struct incident *incident = incident_open(folder, language, &text);
     if (!incident) {
-        report(user, why);
+        report(user, message);
         return 1;
     }
     struct incident_check check = {

@@ -18,8 +18,8 @@ struct seed_check {
     struct incident_check *check;
     const struct incident *incident;
     char seed[24];
-    struct session *page;  /* The session at the moment of the page. */
-    struct session *quiet; /* The session at the same instant without the fault. */
+    struct session *paged_session;   /* The session at the moment of the page. */
+    struct session *healthy_session; /* The session at the same instant without the fault. */
     uint64_t fault_ns;
 };
 
@@ -32,22 +32,22 @@ static void fail(const struct seed_check *seed_check, uint32_t line, const char 
 
 /* --- Running the incident --------------------------------------------------------------------- */
 
-static void run_failed(const struct seed_check *seed_check, struct session *session,
-                       const struct error *why, const struct command *at)
+static void report_run_failure(const struct seed_check *seed_check, struct session *session,
+                               const struct error *error, const struct command *failed_command)
 {
-    struct spot spot = incident_spot(seed_check->check, why->line ? why->line : 1, NULL);
-    const struct command *command = at;
+    struct spot location = incident_spot(seed_check->check, error->line ? error->line : 1, NULL);
+    const struct command *command = failed_command;
     if (!command && session && session_failed_command(session)->count)
         command = session_failed_command(session);
     if (command) {
-        spot.line = command->line ? language_line(command, why) : 0;
-        spot.column = language_column(command, why);
+        location.line = command->line ? language_line(command, error) : 0;
+        location.column = language_column(command, error);
     }
-    check_fail_error(&seed_check->check->check, spot, why);
+    check_fail_error(&seed_check->check->check, location, error);
 }
 
 /* Returns the length of the script before its fault. */
-static size_t before_fault(const struct incident *incident)
+static size_t length_before_fault(const struct incident *incident)
 {
     const char *at = incident->script;
     for (uint32_t line = 1; line < incident->fault_line && *at; line++)
@@ -64,13 +64,16 @@ static bool run_until_fault(struct seed_check *seed_check, uint64_t seed)
                                       .file = seed_check->incident->path};
     struct error error;
     const char *script = seed_check->incident->script;
-    seed_check->quiet = session_open(script, before_fault(seed_check->incident), &options, &error);
-    enum session_state state =
-        seed_check->quiet ? session_finish(seed_check->quiet, TIME_NEVER) : SESSION_FAILED;
+    seed_check->healthy_session =
+        session_open(script, length_before_fault(seed_check->incident), &options, &error);
+    enum session_state state = seed_check->healthy_session
+                                   ? session_finish(seed_check->healthy_session, TIME_NEVER)
+                                   : SESSION_FAILED;
     if (state != SESSION_FAILED && state != SESSION_OVER)
         return true;
-    run_failed(seed_check, seed_check->quiet,
-               seed_check->quiet ? session_error(seed_check->quiet) : &error, NULL);
+    report_run_failure(
+        seed_check, seed_check->healthy_session,
+        seed_check->healthy_session ? session_error(seed_check->healthy_session) : &error, NULL);
     return false;
 }
 
@@ -82,19 +85,19 @@ static bool run_until_page(struct seed_check *seed_check)
     struct command command;
     struct error error;
     uint32_t number = seed_check->incident->fault_line;
-    seed_check->page = session_copy(seed_check->quiet, 0, &options, &error);
-    if (!seed_check->page)
-        return run_failed(seed_check, NULL, &error, NULL), false;
-    for (const char *at = seed_check->incident->script + before_fault(seed_check->incident); *at;
-         number++) {
+    seed_check->paged_session = session_copy(seed_check->healthy_session, 0, &options, &error);
+    if (!seed_check->paged_session)
+        return report_run_failure(seed_check, NULL, &error, NULL), false;
+    for (const char *at = seed_check->incident->script + length_before_fault(seed_check->incident);
+         *at; number++) {
         char line[COMMAND_BYTES * 2];
         size_t bytes = strcspn(at, "\n");
         text_add_bytes(&TEXT(line), at, bytes);
         at += bytes + (at[bytes] == '\n');
         if (language_split(&command, line, number, &error) &&
-            session_command(seed_check->page, &command, &error))
+            session_command(seed_check->paged_session, &command, &error))
             continue;
-        run_failed(seed_check, seed_check->page, &error, &command);
+        report_run_failure(seed_check, seed_check->paged_session, &error, &command);
         return false;
     }
     return true;
@@ -102,11 +105,11 @@ static bool run_until_page(struct seed_check *seed_check)
 
 /* --- The page --------------------------------------------------------------------------------- */
 
-static bool figure(struct session *session, const char *part, const char *metric,
+static bool figure(struct session *session, const char *component, const char *metric,
                    struct value *value)
 {
     char name[NAME_BYTES + 32];
-    text_printf(&TEXT(name), "%s.%s", part, metric);
+    text_printf(&TEXT(name), "%s.%s", component, metric);
     return session_figure(session, name, value);
 }
 
@@ -117,49 +120,49 @@ static bool is_alert(const struct world *world, uint32_t id)
 
 /* Checks that an alert paged for the fault, that none paged without it, and that one fires even
  * without it, as noise. */
-static void alerts_check(const struct seed_check *seed_check)
+static void check_alerts(const struct seed_check *seed_check)
 {
-    const struct world *world = session_variant(seed_check->page, 0)->world;
+    const struct world *world = session_variant(seed_check->paged_session, 0)->world;
     uint32_t page_line = seed_check->incident->page_line;
-    bool any = false, paged = false, noise = false;
+    bool has_alerts = false, paged = false, has_noise = false;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const char *name = component_at(world, id)->name;
         struct value value;
         if (!is_alert(world, id))
             continue;
-        any = true;
-        noise = noise || (figure(seed_check->quiet, name, "state", &value) &&
-                          strcmp(value.words, "firing") == 0);
-        if (figure(seed_check->quiet, name, "pages", &value) && value.number > 0)
+        has_alerts = true;
+        has_noise = has_noise || (figure(seed_check->healthy_session, name, "state", &value) &&
+                                  strcmp(value.words, "firing") == 0);
+        if (figure(seed_check->healthy_session, name, "pages", &value) && value.number > 0)
             fail(seed_check, page_line, NULL, ERROR_INCIDENT_FALSE_PAGE, name, seed_check->seed);
-        else if (figure(seed_check->page, name, "pages", &value) && value.number > 0)
+        else if (figure(seed_check->paged_session, name, "pages", &value) && value.number > 0)
             paged = true;
     }
-    if (any && !paged)
+    if (has_alerts && !paged)
         fail(seed_check, page_line, NULL, ERROR_INCIDENT_NO_PAGE, seed_check->seed, NULL);
-    if (any && !noise)
+    if (has_alerts && !has_noise)
         fail(seed_check, page_line, NULL, ERROR_INCIDENT_NO_NOISE, NULL, NULL);
 }
 
-static void late_check(const struct seed_check *seed_check)
+static void check_page_delay(const struct seed_check *seed_check)
 {
-    char after[40] = "";
-    struct value value = {.unit = UNIT_DURATION,
-                          .number =
-                              (int64_t)(session_now(seed_check->page) - seed_check->fault_ns)};
+    char delay[40] = "";
+    struct value value = {
+        .unit = UNIT_DURATION,
+        .number = (int64_t)(session_now(seed_check->paged_session) - seed_check->fault_ns)};
     if ((uint64_t)value.number <= MAX_PAGE_DELAY_NS)
         return;
-    value_add_screen(&TEXT(after), &value);
-    fail(seed_check, seed_check->incident->page_line, NULL, ERROR_INCIDENT_LATE, after,
+    value_add_screen(&TEXT(delay), &value);
+    fail(seed_check, seed_check->incident->page_line, NULL, ERROR_INCIDENT_LATE, delay,
          seed_check->seed);
 }
 
 /* --- The signs -------------------------------------------------------------------------------- */
 
-static void append_command_output(void *user, int variant, const char *words)
+static void append_command_output(void *user, int variant, const char *text)
 {
     (void)variant;
-    text_add(user, words);
+    text_add(user, text);
 }
 
 /* Returns whether the output of the sign's command contains its word. The command runs in a copy
@@ -167,37 +170,38 @@ static void append_command_output(void *user, int variant, const char *words)
 static bool is_sign_visible(const struct seed_check *seed_check, const struct session *session,
                             const struct incident_sign *sign)
 {
-    char *words = malloc(ANSWER_BYTES);
-    struct text answer = {words, ANSWER_BYTES, 0, false};
+    char *buffer = malloc(ANSWER_BYTES);
+    struct text output = {buffer, ANSWER_BYTES, 0, false};
     struct session_options options = {.language = seed_check->check->check.language,
-                                      .output = {.user = &answer, .text = append_command_output}};
+                                      .output = {.user = &output, .text = append_command_output}};
     struct error error;
-    struct session *copy = words ? session_copy(session, 0, &options, &error) : NULL;
+    struct session *copy = buffer ? session_copy(session, 0, &options, &error) : NULL;
     if (!copy)
         abort();
-    text_clear(&answer);
+    text_clear(&output);
     bool succeeded = session_line(copy, sign->command, &error);
-    bool found = succeeded && strstr(words, sign->word) != NULL;
+    bool found = succeeded && strstr(buffer, sign->word) != NULL;
     if (!succeeded)
         check_fail_error(&seed_check->check->check,
                          incident_spot(seed_check->check, sign->line, NULL), &error);
     session_close(copy);
-    free(words);
+    free(buffer);
     return found;
 }
 
-static void signs_check(const struct seed_check *seed_check)
+static void check_signs(const struct seed_check *seed_check)
 {
     const struct incident *incident = seed_check->incident;
-    bool only_then = false;
+    bool has_new_sign = false;
     for (uint32_t i = 0; i < incident->sign_count; i++) {
         const struct incident_sign *sign = &incident->signs[i];
-        if (!is_sign_visible(seed_check, seed_check->page, sign))
+        if (!is_sign_visible(seed_check, seed_check->paged_session, sign))
             fail(seed_check, sign->line, sign->word, ERROR_INCIDENT_SIGN, sign->word,
                  seed_check->seed);
-        only_then = only_then || !is_sign_visible(seed_check, seed_check->quiet, sign);
+        has_new_sign =
+            has_new_sign || !is_sign_visible(seed_check, seed_check->healthy_session, sign);
     }
-    if (incident->sign_count && !only_then)
+    if (incident->sign_count && !has_new_sign)
         fail(seed_check, incident->signs[0].line, NULL, ERROR_INCIDENT_ALWAYS, seed_check->seed,
              NULL);
 }
@@ -214,55 +218,58 @@ static const struct incident_goal *first_missed_goal(const struct incident *inci
     return NULL;
 }
 
-static void report_missed_goal(const struct seed_check *seed_check, const struct incident_way *way,
+static void report_missed_goal(const struct seed_check *seed_check,
+                               const struct incident_mitigation *mitigation,
                                const struct incident_goal *goal,
                                const struct incident_losses *losses)
 {
     char sentence[200], found[40];
-    struct text words = TEXT_CLEARED(sentence), number = TEXT_CLEARED(found);
+    struct text sentence_text = TEXT_CLEARED(sentence), number = TEXT_CLEARED(found);
     struct value value = {.unit = goal->loss == INCIDENT_DOWNTIME ? UNIT_DURATION : UNIT_COUNT,
-                          .number = goal->condition ? 0 : losses->of[goal->loss]};
+                          .number = goal->condition ? 0 : losses->totals[goal->loss]};
     struct error error;
-    incident_goal_add(&words, goal, seed_check->check->check.language);
+    incident_goal_add(&sentence_text, goal, seed_check->check->check.language);
     value_add_screen(&number, &value);
     if (goal->condition)
-        error_set(&error, ERROR_INCIDENT_UNMET, 0, way->name, sentence, seed_check->seed);
+        error_set(&error, ERROR_INCIDENT_UNMET, 0, mitigation->name, sentence, seed_check->seed);
     else
-        error_set(&error, ERROR_INCIDENT_MISSES, 0, way->name, sentence, found, seed_check->seed);
+        error_set(&error, ERROR_INCIDENT_MISSES, 0, mitigation->name, sentence, found,
+                  seed_check->seed);
     check_fail_error(&seed_check->check->check,
-                     incident_spot(seed_check->check, way->line, way->name), &error);
+                     incident_spot(seed_check->check, mitigation->line, mitigation->name), &error);
 }
 
-static void way_check(const struct seed_check *seed_check, const struct incident_row *row,
-                      const struct incident_losses *investigation_losses)
+static void check_mitigation(const struct seed_check *seed_check,
+                             const struct incident_trial_result *row,
+                             const struct incident_losses *investigation_losses)
 {
     struct incident_losses losses = row->losses;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        losses.of[loss] += investigation_losses->of[loss];
+        losses.totals[loss] += investigation_losses->totals[loss];
     const struct incident_goal *goal = first_missed_goal(seed_check->incident, &losses);
-    if (row->refused_line) {
-        struct spot spot = incident_spot(seed_check->check, row->refused_line, NULL);
-        spot.column = row->refused.column;
-        check_fail_error(&seed_check->check->check, spot, &row->refused);
-    } else if (row->way->right && goal) {
-        report_missed_goal(seed_check, row->way, goal, &losses);
-    } else if (!row->way->right && !goal) {
-        fail(seed_check, row->way->line, row->way->name, ERROR_INCIDENT_MEETS, row->way->name,
-             seed_check->seed);
+    if (row->error_line) {
+        struct spot location = incident_spot(seed_check->check, row->error_line, NULL);
+        location.column = row->error.column;
+        check_fail_error(&seed_check->check->check, location, &row->error);
+    } else if (row->mitigation->is_correct && goal) {
+        report_missed_goal(seed_check, row->mitigation, goal, &losses);
+    } else if (!row->mitigation->is_correct && !goal) {
+        fail(seed_check, row->mitigation->line, row->mitigation->name, ERROR_INCIDENT_MEETS,
+             row->mitigation->name, seed_check->seed);
     }
 }
 
 /* Checks that each goal's condition can be evaluated. All components still exist before the
  * fault. */
-static void conditions_check(const struct seed_check *seed_check)
+static void check_goal_conditions(const struct seed_check *seed_check)
 {
     for (uint32_t i = 0; i < seed_check->incident->goal_count; i++) {
         const struct incident_goal *goal = &seed_check->incident->goals[i];
         struct value found;
         struct error error;
-        bool held;
+        bool passed;
         if (goal->condition &&
-            !session_holds(seed_check->quiet, goal->condition, &held, &found, &error))
+            !session_holds(seed_check->healthy_session, goal->condition, &passed, &found, &error))
             check_fail_error(&seed_check->check->check,
                              incident_spot(seed_check->check, goal->line, NULL), &error);
     }
@@ -270,26 +277,27 @@ static void conditions_check(const struct seed_check *seed_check)
 
 /* Runs each mitigation as the author wrote it. The losses during the initial investigation count
  * too. */
-static void ways_check(const struct seed_check *seed_check)
+static void check_mitigations(const struct seed_check *seed_check)
 {
     const struct incident *incident = seed_check->incident;
     struct incident_losses before, investigation_losses;
     struct error error;
-    incident_count_from(incident, seed_check->page, &before);
-    session_advance(seed_check->page, session_now(seed_check->page) + incident->look_ns, 0);
-    incident_count_from(incident, seed_check->page, &investigation_losses);
+    incident_measure_baseline(incident, seed_check->paged_session, &before);
+    session_advance(seed_check->paged_session,
+                    session_now(seed_check->paged_session) + incident->investigation_ns, 0);
+    incident_measure_baseline(incident, seed_check->paged_session, &investigation_losses);
     incident_losses_subtract(&investigation_losses, &before);
-    struct incident_trial *trial = incident_trial_open(incident, seed_check->page, 0,
+    struct incident_trial *trial = incident_trial_open(incident, seed_check->paged_session, 0,
                                                        seed_check->check->check.language, &error);
     if (!trial) {
         check_fail_error(&seed_check->check->check, incident_spot(seed_check->check, 1, NULL),
                          &error);
         return;
     }
-    incident_trial_verdicts(trial, &investigation_losses);
+    incident_trial_verdicts_only(trial, &investigation_losses);
     incident_trial_advance(trial, 0);
-    for (uint32_t i = 0; i < incident->way_count; i++)
-        way_check(seed_check, incident_trial_row(trial, i), &investigation_losses);
+    for (uint32_t i = 0; i < incident->mitigation_count; i++)
+        check_mitigation(seed_check, incident_trial_get_result(trial, i), &investigation_losses);
     incident_trial_close(trial);
 }
 
@@ -298,16 +306,16 @@ void incident_check_run(struct incident_check *check, uint64_t seed)
     struct seed_check seed_check = {.check = check, .incident = check->incident};
     text_add_u64(&TEXT(seed_check.seed), seed ? seed : check->incident->seed);
     if (run_until_fault(&seed_check, seed)) {
-        seed_check.fault_ns = session_now(seed_check.quiet);
-        conditions_check(&seed_check);
+        seed_check.fault_ns = session_now(seed_check.healthy_session);
+        check_goal_conditions(&seed_check);
         if (run_until_page(&seed_check)) {
-            session_advance(seed_check.quiet, session_now(seed_check.page), 0);
-            late_check(&seed_check);
-            alerts_check(&seed_check);
-            signs_check(&seed_check);
-            ways_check(&seed_check);
+            session_advance(seed_check.healthy_session, session_now(seed_check.paged_session), 0);
+            check_page_delay(&seed_check);
+            check_alerts(&seed_check);
+            check_signs(&seed_check);
+            check_mitigations(&seed_check);
         }
     }
-    session_close(seed_check.quiet);
-    session_close(seed_check.page);
+    session_close(seed_check.healthy_session);
+    session_close(seed_check.paged_session);
 }

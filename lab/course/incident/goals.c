@@ -15,16 +15,16 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
     value_add_screen(
         &TEXT(max),
         &(struct value){.unit = goal->loss == INCIDENT_DOWNTIME ? UNIT_DURATION : UNIT_COUNT,
-                        .number = goal->most});
-    if (goal->words[language])
-        text_add(to, goal->words[language]);
+                        .number = goal->max});
+    if (goal->description[language])
+        text_add(to, goal->description[language]);
     else if (goal->condition)
         text_printf(to, tr(language, "%s at the end", "종료 시점에 %s"), goal->condition);
     else if (goal->loss == INCIDENT_DOWNTIME)
         text_printf(to, tr(language, "At most %s of downtime", "다운타임 %s 이하"), max);
     else if (goal->loss == INCIDENT_FAILED)
         text_printf(to, tr(language, "At most %s failed requests", "실패한 요청 %s건 이하"), max);
-    else if (goal->most)
+    else if (goal->max)
         text_printf(to,
                     tr(language, "At most %s acknowledged writes lost",
                        "성공 응답을 받은 쓰기 유실 %s건 이하"),
@@ -34,26 +34,26 @@ void incident_goal_add(struct text *to, const struct incident_goal *goal, enum l
                  tr(language, "No acknowledged writes lost", "성공 응답을 받은 쓰기 유실 없음"));
 }
 
-bool incident_goal_reads(const struct incident_goal *goal, const char *metric)
+bool incident_goal_uses_metric(const struct incident_goal *goal, const char *metric)
 {
     return goal->condition && strcspn(goal->condition, " ") == strlen(metric) &&
            strncmp(goal->condition, metric, strlen(metric)) == 0;
 }
 
 /* Matches the whole word, or the component name in a word such as `worker.rate`. */
-static bool word_begins(const char *word, const char *with)
+static bool word_has_prefix(const char *word, const char *prefix)
 {
-    size_t bytes = strlen(with);
-    return strncmp(word, with, bytes) == 0 && (word[bytes] == 0 || word[bytes] == '.');
+    size_t bytes = strlen(prefix);
+    return strncmp(word, prefix, bytes) == 0 && (word[bytes] == 0 || word[bytes] == '.');
 }
 
 /* Returns whether the command starts with the words of `prefix`. */
-static bool command_starts_with(const struct command *command, const struct command *with)
+static bool command_starts_with(const struct command *command, const struct command *prefix)
 {
-    for (unsigned i = 0; i < with->count; i++)
-        if (!word_begins(command_word(command, i), command_word(with, i)))
+    for (unsigned i = 0; i < prefix->count; i++)
+        if (!word_has_prefix(command_word(command, i), command_word(prefix, i)))
             return false;
-    return command->count >= with->count;
+    return command->count >= prefix->count;
 }
 
 /* Returns the component that a `set` command changes, or 0 for another command or an unknown
@@ -61,10 +61,10 @@ static bool command_starts_with(const struct command *command, const struct comm
 static uint32_t set_command_target(const struct world *world, const struct command *command)
 {
     char name[NAME_BYTES];
-    const char *words = command_word(command, 1);
+    const char *target = command_word(command, 1);
     if (strcmp(command_word(command, 0), "set") != 0)
         return 0;
-    text_add_bytes(&TEXT(name), words, strcspn(words, "."));
+    text_add_bytes(&TEXT(name), target, strcspn(target, "."));
     return component_find(world, name);
 }
 
@@ -82,27 +82,27 @@ static bool is_host_size_setting(const char *key)
 static bool is_resize(const struct command *command)
 {
     const char *dot = strchr(command_word(command, 1), '.');
-    bool size = dot && is_host_size_setting(dot + 1);
+    bool changes_size = dot && is_host_size_setting(dot + 1);
     for (unsigned i = 2; i < command->count; i++)
-        size = size || is_host_size_setting(command_word(command, i));
-    return size;
+        changes_size = changes_size || is_host_size_setting(command_word(command, i));
+    return changes_size;
 }
 
 uint64_t incident_command_delay(const struct incident *incident, const struct world *world,
                                 const struct command *command)
 {
     const char *verb = command_word(command, 0);
-    for (uint32_t i = 0; i < incident->price_count; i++)
-        if (command_starts_with(command, &incident->prices[i].words))
-            return incident->prices[i].time_ns;
+    for (uint32_t i = 0; i < incident->delay_count; i++)
+        if (command_starts_with(command, &incident->delays[i].prefix))
+            return incident->delays[i].time_ns;
     if (strcmp(verb, "power-on") == 0)
         return 15 * MINUTE_NS;
     if (strcmp(verb, "machine") == 0 || strcmp(verb, "add") == 0 || strcmp(verb, "edit") == 0 ||
         strcmp(verb, "route") == 0)
         return 3 * MINUTE_NS;
-    uint32_t part = set_command_target(world, command);
-    if (part && component_kind(world, part)->role == ROLE_USER)
+    uint32_t component = set_command_target(world, command);
+    if (component && component_kind(world, component)->role == ROLE_USER)
         return 10 * MINUTE_NS; /* A client change needs a new app release. */
-    bool machine = part && strcmp(component_kind(world, part)->name, "machine") == 0;
-    return machine && is_resize(command) ? 3 * MINUTE_NS : 0;
+    bool is_host = component && strcmp(component_kind(world, component)->name, "machine") == 0;
+    return is_host && is_resize(command) ? 3 * MINUTE_NS : 0;
 }

@@ -18,10 +18,10 @@ const struct lesson_form incident_form = {headings, ERROR_INCIDENT_PART, ERROR_I
                                           ERROR_INCIDENT_FRONT};
 static const char *const text_names[LANGUAGES] = {[LANGUAGE_EN] = "en.md", [LANGUAGE_KO] = "ko.md"};
 
-bool incident_fail(struct text *why, const char *path, const struct command *command,
+bool incident_fail(struct text *error_text, const char *path, const struct command *command,
                    const struct error *error, enum language language)
 {
-    language_error(why, path, command, error, language);
+    language_error(error_text, path, command, error, language);
     return false;
 }
 
@@ -35,42 +35,42 @@ void *incident_grow(void *array, uint32_t count, size_t item_bytes)
 /* --- Texts ------------------------------------------------------------------------------------ */
 
 /* Returns a copy of the text without the marks of **strong** and `code`. */
-static char *plain_words(const char *from, const char *end)
+static char *copy_plain_text(const char *from, const char *end)
 {
     size_t bytes = (size_t)(end - from) + 1;
-    struct text words = {xmalloc(bytes), bytes, 0, false};
-    text_clear(&words);
-    lesson_plain(&words, from, end);
-    return words.at;
+    struct text text = {xmalloc(bytes), bytes, 0, false};
+    text_clear(&text);
+    lesson_plain(&text, from, end);
+    return text.at;
 }
 
 /* Parses a "NAME: sentence" item of the list under `## ways`. NAME is a variant or a goal's
  * metric. */
-static void parse_way_description(struct incident *incident, enum language language,
-                                  const char *item)
+static void parse_mitigation_description(struct incident *incident, enum language language,
+                                         const char *item)
 {
     const char *colon = strchr(item, ':');
     if (!colon)
         return;
-    char *name = plain_words(item, colon);
+    char *name = copy_plain_text(item, colon);
     const char *sentence = colon + 1 + strspn(colon + 1, " \x01\x02\x03\x04");
-    for (uint32_t i = 0; i < incident->way_count; i++) {
-        struct incident_way *way = &incident->ways[i];
-        if (strcmp(way->name, name) != 0 || way->words[language])
+    for (uint32_t i = 0; i < incident->mitigation_count; i++) {
+        struct incident_mitigation *mitigation = &incident->mitigations[i];
+        if (strcmp(mitigation->name, name) != 0 || mitigation->description[language])
             continue;
-        way->words[language] = plain_words(sentence, sentence + strlen(sentence));
+        mitigation->description[language] = copy_plain_text(sentence, sentence + strlen(sentence));
     }
     for (uint32_t i = 0; *sentence && i < incident->goal_count; i++) {
         struct incident_goal *goal = &incident->goals[i];
-        if (incident_goal_reads(goal, name) && !goal->words[language]) {
-            goal->words[language] = plain_words(sentence, sentence + strlen(sentence));
+        if (incident_goal_uses_metric(goal, name) && !goal->description[language]) {
+            goal->description[language] = copy_plain_text(sentence, sentence + strlen(sentence));
             break;
         }
     }
     free(name);
 }
 
-static void parse_hints_and_ways(struct incident *incident, enum language language)
+static void parse_hints_and_mitigations(struct incident *incident, enum language language)
 {
     const struct lesson_text *text = &incident->text[language];
     uint32_t hints = 0;
@@ -78,32 +78,33 @@ static void parse_hints_and_ways(struct incident *incident, enum language langua
         const struct block *block = &text->blocks[INCIDENT_HINTS][i];
         if (block->kind == BLOCK_ITEM && hints < INCIDENT_HINT_COUNT)
             incident->hints[language][hints++] =
-                plain_words(block->words, block->words + strlen(block->words));
+                copy_plain_text(block->words, block->words + strlen(block->words));
     }
-    for (uint32_t i = 0; i < text->block_count[INCIDENT_WAYS]; i++)
-        if (text->blocks[INCIDENT_WAYS][i].kind == BLOCK_ITEM)
-            parse_way_description(incident, language, text->blocks[INCIDENT_WAYS][i].words);
+    for (uint32_t i = 0; i < text->block_count[INCIDENT_MITIGATIONS]; i++)
+        if (text->blocks[INCIDENT_MITIGATIONS][i].kind == BLOCK_ITEM)
+            parse_mitigation_description(incident, language,
+                                         text->blocks[INCIDENT_MITIGATIONS][i].words);
 }
 
 /* --- Loading and freeing ---------------------------------------------------------------------- */
 
 struct incident *incident_read(const char *path, const struct incident_files *files,
-                               enum language language, struct text *why)
+                               enum language language, struct text *error_text)
 {
     char name[PATH_BYTES + 16];
     struct incident *incident = incident_grow(NULL, 0, sizeof *incident);
     snprintf(name, sizeof name, "%s/world.lab", path);
     incident->path = xstrdup(name);
     incident->world = xstrdup(files->world);
-    bool read = incident_world_read(incident, language, why);
-    for (unsigned i = 0; read && i < LANGUAGES; i++) {
+    bool ok = incident_world_read(incident, language, error_text);
+    for (unsigned i = 0; ok && i < LANGUAGES; i++) {
         snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
-        read = lesson_text_read(&incident->text[i], name, files->text[i], &incident_form, language,
-                                why);
-        if (read)
-            parse_hints_and_ways(incident, (enum language)i);
+        ok = lesson_text_read(&incident->text[i], name, files->text[i], &incident_form, language,
+                              error_text);
+        if (ok)
+            parse_hints_and_mitigations(incident, (enum language)i);
     }
-    if (read)
+    if (ok)
         return incident;
     incident_close(incident);
     return NULL;
@@ -118,17 +119,17 @@ void incident_files_release(struct incident_files *files)
 }
 
 /* Reports error `id`, unless the real cause is that the file is too large. */
-static bool file_fail(const char *path, const struct error_code *id, struct error *error,
-                      enum language language, struct text *why)
+static bool report_file_error(const char *path, const struct error_code *id, struct error *error,
+                              enum language language, struct text *error_text)
 {
-    struct command nothing = {.line = 1};
+    struct command no_command = {.line = 1};
     if (error->id != ERROR_FILE_HUGE)
         error_set(error, id, 0, path);
-    return incident_fail(why, path, &nothing, error, language);
+    return incident_fail(error_text, path, &no_command, error, language);
 }
 
-static bool folder_read(const char *folder, struct incident_files *files, enum language language,
-                        struct text *why)
+static bool read_incident_folder(const char *folder, struct incident_files *files,
+                                 enum language language, struct text *error_text)
 {
     const char *const file_names[] = {"world.lab", text_names[0], text_names[1]};
     char **const to[] = {&files->world, &files->text[0], &files->text[1]};
@@ -138,30 +139,31 @@ static bool folder_read(const char *folder, struct incident_files *files, enum l
         struct error error;
         *to[i] = reading_file(path, NULL, &error);
         if (!*to[i])
-            return file_fail(path, ERROR_INCIDENT_FILE, &error, language, why);
+            return report_file_error(path, ERROR_INCIDENT_FILE, &error, language, error_text);
     }
     return true;
 }
 
 bool incident_files_read(const char *path, struct incident_files *files, enum language language,
-                         struct text *why)
+                         struct text *error_text)
 {
     size_t bytes;
     memset(files, 0, sizeof *files);
     struct error error = {0};
     char *sealed = reading_file(path, &bytes, &error); /* This fails if the path is a folder. */
     if (error.id == ERROR_FILE_HUGE)
-        return file_fail(path, ERROR_FILE_HUGE, &error, language, why);
-    const struct error_code *wrong = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
-    bool read = sealed ? wrong == ERROR_NONE || file_fail(path, wrong, &error, language, why)
-                       : folder_read(path, files, language, why);
+        return report_file_error(path, ERROR_FILE_HUGE, &error, language, error_text);
+    const struct error_code *seal_error = sealed ? seal_read(sealed, bytes, files) : ERROR_NONE;
+    bool ok = sealed ? seal_error == ERROR_NONE ||
+                           report_file_error(path, seal_error, &error, language, error_text)
+                     : read_incident_folder(path, files, language, error_text);
     free(sealed);
-    if (!read)
+    if (!ok)
         incident_files_release(files);
-    return read;
+    return ok;
 }
 
-struct incident *incident_open(const char *path, enum language language, struct text *why)
+struct incident *incident_open(const char *path, enum language language, struct text *error_text)
 {
     char folder[PATH_BYTES];
     struct incident_files files;
@@ -169,10 +171,10 @@ struct incident *incident_open(const char *path, enum language language, struct 
     while (end > 1 && path[end - 1] == '/')
         end--;
     snprintf(folder, sizeof folder, "%.*s", (int)end, path);
-    text_clear(why);
-    if (!incident_files_read(folder, &files, language, why))
+    text_clear(error_text);
+    if (!incident_files_read(folder, &files, language, error_text))
         return NULL;
-    struct incident *incident = incident_read(folder, &files, language, why);
+    struct incident *incident = incident_read(folder, &files, language, error_text);
     incident_files_release(&files);
     if (!incident)
         return NULL;
@@ -181,21 +183,21 @@ struct incident *incident_open(const char *path, enum language language, struct 
     return incident;
 }
 
-static void ways_release(struct incident *incident)
+static void free_mitigations(struct incident *incident)
 {
-    for (uint32_t i = 0; i < incident->way_count; i++) {
-        free(incident->ways[i].acts);
+    for (uint32_t i = 0; i < incident->mitigation_count; i++) {
+        free(incident->mitigations[i].steps);
         for (unsigned language = 0; language < LANGUAGES; language++)
-            free(incident->ways[i].words[language]);
+            free(incident->mitigations[i].description[language]);
     }
-    free(incident->ways);
+    free(incident->mitigations);
 }
 
 void incident_close(struct incident *incident)
 {
     if (!incident)
         return;
-    ways_release(incident);
+    free_mitigations(incident);
     for (unsigned language = 0; language < LANGUAGES; language++) {
         lesson_text_release(&incident->text[language]);
         for (unsigned i = 0; i < INCIDENT_HINT_COUNT; i++)
@@ -209,11 +211,11 @@ void incident_close(struct incident *incident)
         free(incident->secrets[i]);
     free(incident->secrets);
     free(incident->signs);
-    free(incident->prices);
+    free(incident->delays);
     for (uint32_t i = 0; i < incident->goal_count; i++) {
         free(incident->goals[i].condition);
         for (unsigned language = 0; language < LANGUAGES; language++)
-            free(incident->goals[i].words[language]);
+            free(incident->goals[i].description[language]);
     }
     free(incident->goals);
     free(incident->path);
@@ -229,9 +231,9 @@ bool incident_is_folder(const char *path)
     for (unsigned i = 0; i < LANGUAGES && !found; i++) {
         snprintf(name, sizeof name, "%s/%s", path, text_names[i]);
         struct error error;
-        char *words = reading_file(name, NULL, &error);
-        found = words && strstr(words, "\n## page") != NULL;
-        free(words);
+        char *source = reading_file(name, NULL, &error);
+        found = source && strstr(source, "\n## page") != NULL;
+        free(source);
     }
     return found;
 }

@@ -13,16 +13,16 @@
 #include "lab/session/session.h"
 
 /* The sections of the texts, in order. Each is stored in text[language].blocks[section]. */
-enum incident_part {
+enum incident_section {
     INCIDENT_PAGE,    /* A paragraph on the user impact, which the title sums up in one sentence. */
     INCIDENT_SERVICE, /* The components of the service and its normal behavior. */
     INCIDENT_HINTS,   /* A list of three questions. */
     /* A list of "NAME: sentence" items, which are parsed into struct incident_mitigation. */
-    INCIDENT_WAYS,
+    INCIDENT_MITIGATIONS,
     INCIDENT_CAUSE,
     INCIDENT_CHANGED, /* The changes that the real team made. */
     INCIDENT_SOURCES,
-    INCIDENT_PARTS
+    INCIDENT_SECTIONS
 };
 
 #define INCIDENT_HINT_COUNT 3
@@ -38,18 +38,18 @@ enum incident_loss {
 };
 #define INCIDENT_GOALS 32
 struct incident_losses {
-    int64_t of[INCIDENT_LOSSES];
-    uint32_t unmet; /* A bit for each goal whose condition is false at the end. */
+    int64_t totals[INCIDENT_LOSSES];
+    uint32_t unmet_goals; /* A bit for each goal whose condition is false at the end. */
 };
 
 /* A goal is a limit on a loss or a condition. `goal world.acked_lost <= 500` counts only the
  * losses after the page. `goal redis-2.master_link_status == up` must be true when the
  * mitigation or the incident ends. */
 struct incident_goal {
-    char *condition;        /* NULL if the goal limits a loss. */
-    char *words[LANGUAGES]; /* The description of the condition, or NULL. */
+    char *condition;              /* NULL if the goal limits a loss. */
+    char *description[LANGUAGES]; /* The description of the condition, or NULL. */
     enum incident_loss loss;
-    int64_t most;
+    int64_t max;
     uint32_t index; /* Its bit in incident_losses.unmet_goals. */
     uint32_t line;  /* The line in world.lab. */
 };
@@ -63,24 +63,24 @@ struct incident_sign {
 
 /* A command delay. `takes 15min power-on` means that a command starting with these words takes
  * effect after this time. */
-struct incident_price {
-    struct command words;
+struct incident_delay {
+    struct command prefix;
     uint64_t time_ns;
     uint32_t line;
 };
 
 /* One command of a mitigation, and its time relative to the mitigation's start. */
-struct incident_act {
+struct incident_step {
     struct command command;
     uint64_t after_ns;
 };
 
-struct incident_way {
+struct incident_mitigation {
     char name[32];
-    char *words[LANGUAGES];    /* Its description, or NULL if that language's text has none. */
-    bool right;                /* The author claims that it meets every goal. */
-    struct incident_act *acts; /* A mitigation without commands just waits. */
-    uint32_t act_count;
+    char *description[LANGUAGES]; /* Its description, or NULL if that language's text has none. */
+    bool is_correct;              /* The author claims that it meets every goal. */
+    struct incident_step *steps;  /* A mitigation without commands just waits. */
+    uint32_t step_count;
     uint32_t line; /* The line of its `variant`. */
 };
 
@@ -97,26 +97,27 @@ struct incident {
     struct incident_goal *goals;
     uint32_t goal_count;
     /* The metric for each kind of loss, such as world.acked_lost. */
-    char counted[INCIDENT_LOSSES][72];
+    char loss_metrics[INCIDENT_LOSSES][72];
     /* With `goal ... in-all`, writes that were lost before the page also count. */
-    bool lost_in_all;
+    bool counts_earlier_losses;
     struct incident_sign *signs;
     uint32_t sign_count;
-    struct incident_price *prices;
-    uint32_t price_count;
+    struct incident_delay *delays;
+    uint32_t delay_count;
     char **secrets; /* Words that must not appear in the texts shown before the cause. */
     uint32_t secret_count;
-    struct incident_way *ways;
-    uint32_t way_count;
+    struct incident_mitigation *mitigations;
+    uint32_t mitigation_count;
     /* The lines of `mark fault` and of the `run` that ends with the page, or 0 if absent. */
     uint32_t fault_line, page_line;
-    uint64_t look_ns; /* The investigation time between the page and the author's first command. */
-    uint64_t length_ns; /* How long a mitigation is simulated from that command on. */
+    uint64_t investigation_ns; /* The investigation time between the page and the author's first
+                                  command. */
+    uint64_t length_ns;        /* How long a mitigation is simulated from that command on. */
 };
 
 /* Opens a folder or a sealed file. On failure, returns NULL and writes "FILE:LINE:COLUMN: ..."
  * to `error_text`. */
-struct incident *incident_open(const char *path, enum language language, struct text *why);
+struct incident *incident_open(const char *path, enum language language, struct text *error_text);
 void incident_close(struct incident *incident);
 
 /* Returns whether the folder contains an incident, which is recognized by a `## page` heading in
@@ -132,30 +133,30 @@ uint64_t incident_command_delay(const struct incident *incident, const struct wo
 /* Appends a goal as a sentence, such as "At most 500 failed requests". */
 void incident_goal_add(struct text *to, const struct incident_goal *goal, enum language language);
 /* Returns whether the goal is a condition on this metric. */
-bool incident_goal_reads(const struct incident_goal *goal, const char *metric);
+bool incident_goal_uses_metric(const struct incident_goal *goal, const char *metric);
 bool incident_goal_met(const struct incident_goal *goal, const struct incident_losses *losses);
 
 /* --- Measuring losses ------------------------------------------------------------------------- */
 
 /* Measures the losses so far, and which conditions are met. The losses since an instant are the
  * difference between two measurements. */
-void incident_count(const struct incident *incident, struct session *session,
-                    struct incident_losses *losses);
+void incident_measure_losses(const struct incident *incident, struct session *session,
+                             struct incident_losses *losses);
 /* Measures the baseline from which losses are counted. With `in-all`, the baseline has no lost
  * writes, because the mitigation decides which of them are recovered. */
-void incident_count_from(const struct incident *incident, struct session *session,
-                         struct incident_losses *losses);
+void incident_measure_baseline(const struct incident *incident, struct session *session,
+                               struct incident_losses *losses);
 void incident_losses_subtract(struct incident_losses *losses, const struct incident_losses *before);
 
 /* The result of one of the author's mitigations in a trial, which runs all of them from the same
  * instant. */
-struct incident_row {
-    const struct incident_way *way;
-    bool done; /* False while the mitigation is waiting for its turn or still running. */
-    bool met;  /* Every goal was met. */
+struct incident_trial_result {
+    const struct incident_mitigation *mitigation;
+    bool done;      /* False while the mitigation is waiting for its turn or still running. */
+    bool goals_met; /* Every goal was met. */
     struct incident_losses losses; /* The losses since the start of the trial. */
-    uint32_t refused_line; /* The line in world.lab of its first command that failed, or 0. */
-    struct error refused;
+    uint32_t error_line; /* The line in world.lab of its first command that failed, or 0. */
+    struct error error;
 };
 struct incident_trial;
 
@@ -168,12 +169,14 @@ struct incident_trial *incident_trial_open(const struct incident *incident,
 /* Makes the trial determine only which mitigations meet their goals, given the `earlier_losses`.
  * A mitigation that is not marked as correct stops as soon as it has irreversibly missed a goal,
  * and its result has the losses up to that point. */
-void incident_trial_verdicts(struct incident_trial *trial, const struct incident_losses *already);
+void incident_trial_verdicts_only(struct incident_trial *trial,
+                                  const struct incident_losses *earlier_losses);
 /* Advances by about `budget` events, or to the end if that is 0. Returns false when every
  * mitigation is done. */
 bool incident_trial_advance(struct incident_trial *trial, uint64_t budget);
 unsigned incident_trial_percent(const struct incident_trial *trial);
-const struct incident_row *incident_trial_row(const struct incident_trial *trial, uint32_t way);
+const struct incident_trial_result *incident_trial_get_result(const struct incident_trial *trial,
+                                                              uint32_t mitigation);
 /* May be called at any time, and aborts the mitigation that is running. */
 void incident_trial_close(struct incident_trial *trial);
 

@@ -16,19 +16,20 @@ void incident_files_release(struct incident_files *files);
 /* Reads the files from a folder or a sealed file. On failure, returns false and writes
  * "FILE:LINE:COLUMN: ..." to `error_text`. */
 bool incident_files_read(const char *path, struct incident_files *files, enum language language,
-                         struct text *why);
+                         struct text *error_text);
 
 /* Parses the files without taking ownership of them. `path` is that of the folder or the sealed
  * file. */
 struct incident *incident_read(const char *path, const struct incident_files *files,
-                               enum language language, struct text *why);
+                               enum language language, struct text *error_text);
 
 /* Parses world.lab into goals, signs, command delays, secrets, mitigations and the learner's
  * script (world.c). */
-bool incident_world_read(struct incident *incident, enum language language, struct text *why);
+bool incident_world_read(struct incident *incident, enum language language,
+                         struct text *error_text);
 
 /* Writes "FILE:LINE:COLUMN: ..." and returns false. */
-bool incident_fail(struct text *why, const char *path, const struct command *command,
+bool incident_fail(struct text *error_text, const char *path, const struct command *command,
                    const struct error *error, enum language language);
 
 /* Grows an array by one zeroed item. Aborts if allocation fails. */

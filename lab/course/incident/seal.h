@@ -30,6 +30,6 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
 
 /* Extracts the files from a sealed text, and returns ERROR_NONE or the error. The caller frees
  * them with incident_files_release. */
-const struct error_code *seal_read(const char *words, size_t bytes, struct incident_files *files);
+const struct error_code *seal_read(const char *text, size_t bytes, struct incident_files *files);
 
 #endif

@@ -32,7 +32,7 @@ static int fail(const char *path, const struct error_code *id, const char *a,
 }
 
 /* Creates a file, but never overwrites an existing one. */
-static struct output_file *file_new(const char *path, enum language language)
+static struct output_file *create_new_file(const char *path, enum language language)
 {
     struct error error;
     struct output_file *file = output_file_new(path, &error);
@@ -41,7 +41,7 @@ static struct output_file *file_new(const char *path, enum language language)
     return file;
 }
 
-static bool file_end(struct output_file *file, const char *path, enum language language)
+static bool commit_file(struct output_file *file, const char *path, enum language language)
 {
     struct error error;
     if (output_file_commit(file, &error))
@@ -52,13 +52,14 @@ static bool file_end(struct output_file *file, const char *path, enum language l
 
 /* Appends the base name of a path without its extension, such as error-pages for
  * a/error-pages.txt. */
-static void name_of(const char *path, struct text *name)
+static void append_file_stem(const char *path, struct text *name)
 {
-    char last[256] = "";
-    struct text whole = TEXT(last);
-    content_base_name(path, &whole);
-    const char *dot = strrchr(last, '.');
-    text_add_bytes(name, last, dot && dot > last ? (size_t)(dot - last) : whole.used);
+    char base_name[256] = "";
+    struct text base_text = TEXT(base_name);
+    content_base_name(path, &base_text);
+    const char *dot = strrchr(base_name, '.');
+    text_add_bytes(name, base_name,
+                   dot && dot > base_name ? (size_t)(dot - base_name) : base_text.used);
 }
 
 /* --- Sealing ---------------------------------------------------------------------------------- */
@@ -66,7 +67,7 @@ static void name_of(const char *path, struct text *name)
 /* Loads a world that has no texts, and generates texts that contain only its title. */
 static bool load_bare_world(const char *path, struct incident_files *files, enum language language)
 {
-    char title[200] = "", words[400];
+    char title[200] = "", front_matter[400];
     struct command command;
     struct error error;
     bool has_alert = false;
@@ -86,9 +87,10 @@ static bool load_bare_world(const char *path, struct incident_files *files, enum
     }
     if (!has_alert)
         return fail(path, ERROR_SEAL_NO_ALERT, NULL, language) == STATUS_HELD;
-    snprintf(words, sizeof words, "---\nid: world\ntitle: %s\n---\n", title[0] ? title : "?");
+    snprintf(front_matter, sizeof front_matter, "---\nid: world\ntitle: %s\n---\n",
+             title[0] ? title : "?");
     for (unsigned i = 0; i < LANGUAGES; i++)
-        files->text[i] = strdup(words);
+        files->text[i] = strdup(front_matter);
     return true;
 }
 
@@ -98,10 +100,11 @@ static void report_line(void *user, const char *line)
     fprintf(stderr, "%s\n", PRINTABLE(line));
 }
 
-static bool seal_files(const char *path, struct incident_files *files, enum language language)
+static bool load_files_to_seal(const char *path, struct incident_files *files,
+                               enum language language)
 {
-    char why[1024];
-    struct text reason = TEXT(why);
+    char message[1024];
+    struct text reason = TEXT(message);
     memset(files, 0, sizeof *files);
     if (file_type_of(path) != FILE_TYPE_FOLDER)
         return load_bare_world(path, files, language);
@@ -112,30 +115,30 @@ static bool seal_files(const char *path, struct incident_files *files, enum lang
 
 int seal_command(int argc, char **argv, enum language language)
 {
-    char to[300], why[1024];
-    struct text name = TEXT_CLEARED(to), reason = TEXT(why);
+    char to[300], message[1024];
+    struct text name = TEXT_CLEARED(to), reason = TEXT(message);
     struct incident_files files;
     if (argc < 2 || argc > 3)
         return batch_usage(argc > 3 ? argv[3] : "", "seal", language);
     char *content_path =
-        content_is_path(argv[1]) ? NULL : content_paths_named(SHELF_ON_CALL, argv[1]);
+        content_is_path(argv[1]) ? NULL : content_paths_find(SHELF_ON_CALL, argv[1]);
     const char *from = content_path ? content_path : argv[1];
-    name_of(from, &name);
+    append_file_stem(from, &name);
     text_add(&name, ".txt");
     const char *path = argc == 3 ? argv[2] : to;
     struct incident *incident = NULL;
-    if (seal_files(from, &files, language) &&
+    if (load_files_to_seal(from, &files, language) &&
         !(incident = incident_read(from, &files, language, &reason)))
-        report_line(NULL, why);
-    bool printed = strcmp(path, "-") == 0, sealed = incident && printed;
-    struct output_file *file = incident && !printed ? file_new(path, language) : NULL;
+        report_line(NULL, message);
+    bool to_stdout = strcmp(path, "-") == 0, sealed = incident && to_stdout;
+    struct output_file *file = incident && !to_stdout ? create_new_file(path, language) : NULL;
     if (sealed)
         seal_write(stdout, incident, &files);
     if (file) {
         seal_write(file->stream, incident, &files);
-        sealed = file_end(file, path, language);
+        sealed = commit_file(file, path, language);
     }
-    if (sealed && !printed)
+    if (sealed && !to_stdout)
         puts(PRINTABLE(path));
     incident_close(incident);
     incident_files_release(&files);
@@ -145,16 +148,16 @@ int seal_command(int argc, char **argv, enum language language)
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
-static bool file_make(const char *folder, const char *name, const char *words,
-                      enum language language)
+static bool write_extracted_file(const char *folder, const char *name, const char *contents,
+                                 enum language language)
 {
     char path[PATH_BYTES];
     snprintf(path, sizeof path, "%s/%s", folder, name);
-    struct output_file *file = file_new(path, language);
+    struct output_file *file = create_new_file(path, language);
     if (!file)
         return false;
-    fputs(words, file->stream);
-    if (!file_end(file, path, language))
+    fputs(contents, file->stream);
+    if (!commit_file(file, path, language))
         return false;
     puts(PRINTABLE(path));
     return true;
@@ -186,21 +189,21 @@ int open_command(int argc, char **argv, enum language language)
         batch_error(argv[1], NULL, &error, language);
         return STATUS_WRONG;
     }
-    const struct error_code *wrong = seal_read(sealed, bytes, &files);
+    const struct error_code *seal_error = seal_read(sealed, bytes, &files);
     free(sealed);
-    if (wrong != ERROR_NONE)
-        return fail(argv[1], wrong, NULL, language);
-    name_of(argv[1], &name);
+    if (seal_error != ERROR_NONE)
+        return fail(argv[1], seal_error, NULL, language);
+    append_file_stem(argv[1], &name);
     const char *folder = argc == 3 ? argv[2] : to;
-    bool made = mkdir(folder, 0777) == 0;
-    if (!made)
+    bool created = mkdir(folder, 0777) == 0;
+    if (!created)
         fail(folder, ERROR_NO_OUTPUT_FILE, strerror(errno), language);
-    else if (!file_make(folder, "world.lab", files.world, language) ||
-             !file_make(folder, "en.md", files.text[LANGUAGE_EN], language) ||
-             !file_make(folder, "ko.md", files.text[LANGUAGE_KO], language)) {
+    else if (!write_extracted_file(folder, "world.lab", files.world, language) ||
+             !write_extracted_file(folder, "en.md", files.text[LANGUAGE_EN], language) ||
+             !write_extracted_file(folder, "ko.md", files.text[LANGUAGE_KO], language)) {
         remove_partial_folder(folder);
-        made = false;
+        created = false;
     }
     incident_files_release(&files);
-    return made ? batch_flush(STATUS_HELD, language) : STATUS_WRONG;
+    return created ? batch_flush(STATUS_HELD, language) : STATUS_WRONG;
 }

@@ -90,11 +90,11 @@ const char *lesson_event_label(const struct lesson_text *text, enum lesson_step 
 
 /* --- Why -------------------------------------------------------------------------------------- */
 
-bool lesson_callout(const struct lesson_text *text, uint32_t part, uint32_t index,
+bool lesson_callout(const struct lesson_text *text, uint32_t target, uint32_t index,
                     struct lesson_callout *callout)
 {
     const struct annotation *line =
-        lesson_annotation(text, ANNOTATION_CALLOUT, STEP_EXPLAIN, part, index);
+        lesson_annotation(text, ANNOTATION_CALLOUT, STEP_EXPLAIN, target, index);
     if (!line)
         return false;
     const char *colon = strchr(line->text, ':');
@@ -115,13 +115,13 @@ bool lesson_chart_limit(const struct annotation *chart, enum unit unit, int64_t 
 static bool term_matches(const char *term, const char *bold, size_t length)
 {
     const char *parenthesis = strchr(term, '(');
-    size_t name = parenthesis ? (size_t)(parenthesis - term) : strlen(term);
-    while (name > 0 && term[name - 1] == ' ')
-        name--;
+    size_t name_length = parenthesis ? (size_t)(parenthesis - term) : strlen(term);
+    while (name_length > 0 && term[name_length - 1] == ' ')
+        name_length--;
     if (length == strlen(term) && strncasecmp(term, bold, length) == 0)
         return true;
-    return (length == name || (length == name + 1 && bold[name] == 's')) &&
-           strncasecmp(term, bold, name) == 0;
+    return (length == name_length || (length == name_length + 1 && bold[name_length] == 's')) &&
+           strncasecmp(term, bold, name_length) == 0;
 }
 
 const struct annotation *lesson_concept(const struct lesson_text *text, uint32_t part)
@@ -215,8 +215,8 @@ bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson
         option->has_label = option->label[0] != 0;
         if (!option->has_label)
             copy_trimmed(TEXT(option->label), block->words, end);
-        option->why = text_after(text, ANNOTATION_WHY, block);
-        option->real = text_after(text, ANNOTATION_REAL, block);
+        option->rationale = text_after(text, ANNOTATION_WHY, block);
+        option->real_setting = text_after(text, ANNOTATION_REAL, block);
         const struct annotation *name = annotation_after(text, ANNOTATION_NAME, block);
         option->name = name ? name->text : NULL;
         option->former_hashes = name ? name->detail : NULL;
@@ -247,7 +247,7 @@ int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t h
     return -1;
 }
 
-const char *lesson_no_change_real(const struct lesson_text *text)
+const char *lesson_no_change_real_setting(const struct lesson_text *text)
 {
     return text_after(text, ANNOTATION_REAL, NULL);
 }

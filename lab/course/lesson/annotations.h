@@ -30,7 +30,8 @@ enum annotation_kind {
 };
 
 #define LESSON_CALLOUTS 2
-#define BLOCK_NO_CHANGE UINT32_MAX /* The `block` of a `real` line before the first option. */
+#define BLOCK_NO_CHANGE                                                                            \
+    UINT32_MAX /* The `block` of a `real_setting` line before the first option. */
 
 struct annotation {
     enum annotation_kind kind;
@@ -88,7 +89,7 @@ struct lesson_callout {
 };
 
 /* Reads callout number `index` of a part of Explain, and returns false if there is none. */
-bool lesson_callout(const struct lesson_text *text, uint32_t part, uint32_t index,
+bool lesson_callout(const struct lesson_text *text, uint32_t target, uint32_t index,
                     struct lesson_callout *callout);
 /* Reads the limit= of a chart in the unit of its metric.  Returns false if it has no valid one. */
 bool lesson_chart_limit(const struct annotation *chart, enum unit unit, int64_t *limit);
@@ -111,7 +112,7 @@ struct lesson_option {
     char label[256];              /* The `# comment`, or else the commands. */
     char commands[COMMAND_BYTES]; /* The line without its comment; `&&` joins several commands. */
     bool has_label;               /* It has a comment. */
-    const char *why, *real;       /* Each is NULL if the option has no such line. */
+    const char *rationale, *real_setting; /* Each is NULL if the option has no such line. */
     /* The name that scripts and stored progress use, or NULL if the option has no `name` line. */
     const char *name;
     const char *former_hashes; /* The list of its `was=`, or NULL. */
@@ -125,8 +126,8 @@ struct lesson_option {
 int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length);
 int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t hash);
 bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option);
-/* Returns the `real` line of "No change", or NULL. */
-const char *lesson_no_change_real(const struct lesson_text *text);
+/* Returns the `real_setting` line of "No change", or NULL. */
+const char *lesson_no_change_real_setting(const struct lesson_text *text);
 /* Copies the next command of a line to `to` and advances *line.  Returns false at the end of the
  * line or at its comment. */
 bool lesson_next_command(const char **line, struct text to);

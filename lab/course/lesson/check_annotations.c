@@ -108,11 +108,12 @@ static void check_annotation(struct check *check, const struct annotation *annot
     if (check->failed != failed || annotation->step != STEP_EXPLAIN)
         return;
     check_chart_limit(check, run, annotation);
-    struct spot spot = spot_text(text, annotation->line, annotation->text);
+    struct spot location = spot_text(text, annotation->line, annotation->text);
     if (watched_index(run, annotation->text) < 0)
-        check_fail(check, spot, ERROR_LESSON_UNWATCHED, annotation->text, NULL, NULL);
+        check_fail(check, location, ERROR_LESSON_UNWATCHED, annotation->text, NULL, NULL);
     else if (watched_index(run, annotation->text) >= LOOK_CHARTS)
-        check_warn(check, spot, ERROR_LESSON_WATCHED_LATE, annotation->text, GROUPED(LOOK_CHARTS));
+        check_warn(check, location, ERROR_LESSON_WATCHED_LATE, annotation->text,
+                   GROUPED(LOOK_CHARTS));
 }
 
 /* Warns if an option fails on its own. Options used to be cumulative, so in a released lesson

@@ -13,8 +13,8 @@
 
 #define LIST_BYTES 512
 
-static void fail_name(struct check *check, uint32_t line, const struct error_code *id,
-                      const char *name, const char *valid_names)
+static void report_invalid_name(struct check *check, uint32_t line, const struct error_code *id,
+                                const char *name, const char *valid_names)
 {
     struct error error;
     error_set(&error, id, 0, name);
@@ -33,27 +33,27 @@ static bool case_exists(struct check *check, struct session *run,
             return true;
         text_printf(&list, "%s%s", i ? " " : "", name);
     }
-    fail_name(check, callout->line, ERROR_LESSON_CALLOUT_CASE, callout->variant, cases);
+    report_invalid_name(check, callout->line, ERROR_LESSON_CALLOUT_CASE, callout->variant, cases);
     return false;
 }
 
-static void list_collision_parts(struct text *list, const struct race_replay *collision)
+static void list_race_steps(struct text *list, const struct race_replay *replay)
 {
-    for (uint32_t row = 0; row < collision->row_count; row++) {
+    for (uint32_t row = 0; row < replay->row_count; row++) {
         char name[NAME_BYTES] = "";
-        race_replay_append_row_name(&TEXT(name), collision, row);
+        race_replay_append_row_name(&TEXT(name), replay, row);
         if (name[0])
             text_printf(list, "%s%s", list->used ? " " : "", name);
     }
 }
 
 /* Returns the first of the callouts that this race has no step for, or NULL. */
-static const struct lesson_callout *missing_step(const struct race_replay *collision,
+static const struct lesson_callout *missing_step(const struct race_replay *replay,
                                                  const struct lesson_callout *callouts,
                                                  uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (race_replay_find_row(collision, callouts[i].part) < 0)
+        if (race_replay_find_row(replay, callouts[i].part) < 0)
             return &callouts[i];
     return NULL;
 }
@@ -68,34 +68,35 @@ static bool all_apply_to(const struct lesson_callout *callouts, uint32_t count, 
 
 /* The Why screen draws a single race, so the first example of some anomaly kind must contain the
  * steps of all callouts. */
-static void check_collision_parts(struct check *check, struct session *run,
-                                  const struct lesson_callout *callouts, uint32_t count)
+static void check_race_callouts(struct check *check, struct session *run,
+                                const struct lesson_callout *callouts, uint32_t count)
 {
-    struct race_replay *collision = xmalloc(sizeof *collision);
+    struct race_replay *replay = xmalloc(sizeof *replay);
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     const struct lesson_callout *reported = &callouts[count - 1];
     char parts[LIST_BYTES] = "";
     bool found = false;
-    for (uint32_t i = 0; !found && i < session_variants(run) * ANOMALY_KINDS; i++) {
-        const struct variant *variant = session_variant(run, i / ANOMALY_KINDS);
+    for (uint32_t i = 0; !found && i < session_variants(run) * ANOMALY_KIND_COUNT; i++) {
+        const struct variant *variant = session_variant(run, i / ANOMALY_KIND_COUNT);
         if (!all_apply_to(callouts, count, variant->name) ||
-            !race_replay_list(variant->world, 0, i % ANOMALY_KINDS, pairs) ||
-            !race_replay_read(run, i / ANOMALY_KINDS, &pairs[0], NULL, collision))
+            !race_replay_list(variant->world, 0, i % ANOMALY_KIND_COUNT, pairs) ||
+            !race_replay_read(run, i / ANOMALY_KIND_COUNT, &pairs[0], NULL, replay))
             continue;
-        const struct lesson_callout *missing = missing_step(collision, callouts, count);
+        const struct lesson_callout *missing = missing_step(replay, callouts, count);
         found = !missing;
         if (missing && !parts[0]) {
             reported = missing;
-            list_collision_parts(&TEXT(parts), collision);
+            list_race_steps(&TEXT(parts), replay);
         }
     }
-    free(collision);
+    free(replay);
     if (!found)
-        fail_name(check, reported->line, ERROR_LESSON_CALLOUT_PART, reported->part, parts);
+        report_invalid_name(check, reported->line, ERROR_LESSON_CALLOUT_PART, reported->part,
+                            parts);
 }
 
 /* Returns the names that the view of a part of Explain registers. */
-static const char *view_parts(const struct lesson_text *text, uint32_t part)
+static const char *view_targets(const struct lesson_text *text, uint32_t part)
 {
     static const char *const views[][2] = {
 #define VIEW(variable, name, parts) {name, parts},
@@ -117,8 +118,8 @@ static const char *view_parts(const struct lesson_text *text, uint32_t part)
     return "";
 }
 
-static void check_picture_part(struct check *check, struct session *run, uint32_t part,
-                               const struct lesson_callout *callout)
+static void check_picture_callout(struct check *check, struct session *run, uint32_t part,
+                                  const struct lesson_callout *callout)
 {
     char parts[LIST_BYTES] = "";
     struct text list = TEXT(parts);
@@ -126,33 +127,33 @@ static void check_picture_part(struct check *check, struct session *run, uint32_
     for (uint32_t i = 0; i < session_variants(run); i++)
         if (component_find(session_variant(run, i)->world, callout->part))
             return;
-    text_add(&list, view_parts(check_text(check), part));
+    text_add(&list, view_targets(check_text(check), part));
     if (word_listed(callout->part, parts))
         return;
     for (unsigned kind = KIND_CLIENT; kind < KIND_COUNT; kind++)
         for (uint32_t id = 0; (id = component_next(world, id, (enum kind_id)kind));)
             if (!word_listed(component_at(world, id)->name, parts))
                 text_printf(&list, "%s%s", list.used ? " " : "", component_at(world, id)->name);
-    fail_name(check, callout->line, ERROR_LESSON_CALLOUT_PART, callout->part, parts);
+    report_invalid_name(check, callout->line, ERROR_LESSON_CALLOUT_PART, callout->part, parts);
 }
 
 static void check_part_callouts(struct check *check, uint32_t part)
 {
     struct session *run = scene_of(check, STEP_EXPLAIN, part)->run;
     struct lesson_callout callouts[LESSON_CALLOUTS];
-    bool in_collision = false;
+    bool targets_race = false;
     uint32_t count = 0;
     for (; run && count < LESSON_CALLOUTS &&
            lesson_callout(check_text(check), part, count, &callouts[count]);
          count++) {
         if (!case_exists(check, run, &callouts[count]))
             return;
-        in_collision = in_collision || race_replay_is_row_name(callouts[count].part);
+        targets_race = targets_race || race_replay_is_row_name(callouts[count].part);
     }
-    if (in_collision)
-        check_collision_parts(check, run, callouts, count);
-    for (uint32_t i = 0; !in_collision && i < count; i++)
-        check_picture_part(check, run, part, &callouts[i]);
+    if (targets_race)
+        check_race_callouts(check, run, callouts, count);
+    for (uint32_t i = 0; !targets_race && i < count; i++)
+        check_picture_callout(check, run, part, &callouts[i]);
 }
 
 void check_callouts(struct check *check)

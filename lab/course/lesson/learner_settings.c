@@ -23,27 +23,28 @@ static const struct question *find_number_question(const struct lesson_text *tex
 
 struct own own_of(const struct lesson_text *text, uint32_t part)
 {
-    static const char counts[] = "counts=";
-    struct own own = {0};
-    struct text metric = TEXT(own.metric);
+    static const char counts_option[] = "counts=";
+    struct own settings = {0};
+    struct text metric = TEXT(settings.metric);
     const struct lesson_part *explained = text->parts[STEP_EXPLAIN];
     const char *name = text->parts[STEP_PREDICT][part].name;
     /* One explanation covers every act. */
-    bool all = text->part_count[STEP_EXPLAIN] == 1 && !explained[0].name[0];
+    bool is_shared = text->part_count[STEP_EXPLAIN] == 1 && !explained[0].name[0];
     for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++) {
         const struct block *block = &text->blocks[STEP_EXPLAIN][i];
-        if (block->kind == BLOCK_OWN && (all || strcmp(explained[block->part].name, name) == 0))
-            own.block = block;
+        if (block->kind == BLOCK_OWN &&
+            (is_shared || strcmp(explained[block->part].name, name) == 0))
+            settings.block = block;
     }
-    const char *named = own.block ? strstr(own.block->words, counts) : NULL;
+    const char *counts_value = settings.block ? strstr(settings.block->words, counts_option) : NULL;
     text_clear(&metric);
-    if (named) {
-        named += sizeof counts - 1;
-        text_add_bytes(&metric, named, strcspn(named, " "));
-    } else if (own.block && (own.question = find_number_question(text, part))) {
-        text_add(&metric, own.question->answer);
+    if (counts_value) {
+        counts_value += sizeof counts_option - 1;
+        text_add_bytes(&metric, counts_value, strcspn(counts_value, " "));
+    } else if (settings.block && (settings.question = find_number_question(text, part))) {
+        text_add(&metric, settings.question->answer);
     }
-    return own;
+    return settings;
 }
 
 /* --- Parsing a command ------------------------------------------------------------------------ */
@@ -60,13 +61,13 @@ struct assignment {
  * command, because the lesson compares those settings. */
 static bool find_command_start(const struct command *command, unsigned *word)
 {
-    static const char *const before[] = {"at", "after", "every"};
+    static const char *const time_prefixes[] = {"at", "after", "every"};
     for (*word = 0; *word < command->count;) {
-        const char *words = command_word(command, *word);
+        const char *current = command_word(command, *word);
         bool timed = false;
-        for (size_t i = 0; i < sizeof before / sizeof *before; i++)
-            timed = timed || strcmp(words, before[i]) == 0;
-        if (strcmp(words, "variant") == 0 || (*words && words[strlen(words) - 1] == ':'))
+        for (size_t i = 0; i < sizeof time_prefixes / sizeof *time_prefixes; i++)
+            timed = timed || strcmp(current, time_prefixes[i]) == 0;
+        if (strcmp(current, "variant") == 0 || (*current && current[strlen(current) - 1] == ':'))
             return false;
         if (!timed)
             return true;
@@ -119,10 +120,12 @@ static bool find_assigned_word(const struct assignment *assignment, const char *
     if (strcmp(assignment->owner, owner) != 0)
         return false;
     for (unsigned i = assignment->first; i < assignment->command.count; i++) {
-        const char *words = command_word(&assignment->command, i);
-        size_t own = strlen(owner);
-        size_t skip = strncmp(words, owner, own) == 0 && words[own] == '.' ? own + 1 : 0;
-        if (strncmp(words + skip, key, bytes) != 0 || words[skip + bytes] != '=')
+        const char *current = command_word(&assignment->command, i);
+        size_t owner_length = strlen(owner);
+        size_t skip = strncmp(current, owner, owner_length) == 0 && current[owner_length] == '.'
+                          ? owner_length + 1
+                          : 0;
+        if (strncmp(current + skip, key, bytes) != 0 || current[skip + bytes] != '=')
             continue;
         *word = i;
         *value = skip + bytes + 1;
@@ -133,9 +136,9 @@ static bool find_assigned_word(const struct assignment *assignment, const char *
 
 /* --- Rewriting a script ----------------------------------------------------------------------- */
 
-struct place {
+struct script_span {
     /* The offset and length of a script line. `bytes` is 0 if no line assigns the setting. */
-    size_t line, bytes;
+    size_t offset, bytes;
 };
 
 static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
@@ -147,10 +150,11 @@ static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
 
 /* Returns the last line that assigns the setting. A later rate of zero is skipped, because it
  * only ends the load and is not the value that the lesson is about. */
-static struct place find_assignment_line(const char *script, const char *owner, const char *key,
-                                         size_t key_bytes, struct assignment *found)
+static struct script_span find_assignment_line(const char *script, const char *owner,
+                                               const char *key, size_t key_bytes,
+                                               struct assignment *found)
 {
-    struct place line_span = {0, 0};
+    struct script_span line_span = {0, 0};
     for (size_t at = 0; script[at];) {
         size_t bytes = strcspn(script + at, "\n"), value;
         char line[COMMAND_BYTES];
@@ -161,7 +165,7 @@ static struct place find_assignment_line(const char *script, const char *owner, 
             find_assigned_word(&assignment, owner, key, key_bytes, &word, &value) &&
             !(line_span.bytes &&
               strncmp(command_word(&assignment.command, word) + value, "0/", 2) == 0)) {
-            line_span = (struct place){at, bytes};
+            line_span = (struct script_span){at, bytes};
             *found = assignment;
         }
         at += bytes + (script[at + bytes] == '\n');
@@ -173,16 +177,16 @@ static struct place find_assignment_line(const char *script, const char *owner, 
 static void append_changed_assignment(struct text *to, const struct assignment *assignment,
                                       unsigned word, size_t key, const char *value)
 {
-    char words[COMMAND_BYTES];
-    struct command one;
+    char buffer[COMMAND_BYTES];
+    struct command word_command;
     for (unsigned i = 0; i < assignment->command.count; i++) {
-        struct text text = TEXT(words);
+        struct text text = TEXT(buffer);
         text_add_bytes(&text, command_word(&assignment->command, i),
                        i == word ? key : strlen(command_word(&assignment->command, i)));
         text_add(&text, i == word ? value : "");
-        command_of(&one, words, (const char *)NULL);
+        command_of(&word_command, buffer, (const char *)NULL);
         text_add(to, i ? " " : "");
-        language_join(to, &one);
+        language_join(to, &word_command);
     }
 }
 
@@ -191,12 +195,12 @@ static char *replace_script_setting(char *script, const char *owner, const char 
                                     size_t key_bytes, const char *value)
 {
     struct assignment assignment;
-    struct place line_span = find_assignment_line(script, owner, key, key_bytes, &assignment);
-    size_t room = strlen(script) + 2 * COMMAND_BYTES, built = lesson_script_built(script);
-    size_t before = line_span.bytes ? line_span.line : built, from = 0;
+    struct script_span line_span = find_assignment_line(script, owner, key, key_bytes, &assignment);
+    size_t size = strlen(script) + 2 * COMMAND_BYTES, built = lesson_script_built(script);
+    size_t before = line_span.bytes ? line_span.offset : built, from = 0;
     unsigned word = 0;
-    char *changed = malloc(room);
-    struct text to = {changed, room, 0, false};
+    char *changed = malloc(size);
+    struct text to = {changed, size, 0, false};
     if (!changed) {
         free(script);
         return NULL;
@@ -208,10 +212,10 @@ static char *replace_script_setting(char *script, const char *owner, const char 
         append_changed_assignment(&to, &assignment, word, from, value);
     } else {
         char pair[COMMAND_BYTES];
-        struct text words = TEXT(pair);
+        struct text pair_text = TEXT(pair);
         struct command set;
-        text_add_bytes(&words, key, key_bytes + 1);
-        text_add(&words, value);
+        text_add_bytes(&pair_text, key, key_bytes + 1);
+        text_add(&pair_text, value);
         command_of(&set, "set", owner, pair, (const char *)NULL);
         language_join(&to, &set);
         text_add_char(&to, '\n');
@@ -221,7 +225,7 @@ static char *replace_script_setting(char *script, const char *owner, const char 
     return changed;
 }
 
-const char *own_command(const char *line, char *command, size_t bytes)
+const char *learner_settings_next_command(const char *line, char *command, size_t bytes)
 {
     struct text to = {command, bytes, 0, false};
     bool quoted = false;
@@ -236,13 +240,13 @@ const char *own_command(const char *line, char *command, size_t bytes)
 /* Returns a copy of the script with the values from the learner's line. Each replaces the
  * script's last assignment, or else is set before anything happens. Returns NULL if allocation
  * fails. The caller frees the result. */
-static char *own_script(const char *script, const char *line)
+static char *apply_settings_to_script(const char *script, const char *line)
 {
-    char words[COMMAND_BYTES], *changed = strdup(script);
+    char command[COMMAND_BYTES], *changed = strdup(script);
     struct assignment assignment;
     while (line && changed) {
-        line = own_command(line, words, sizeof words);
-        if (!parse_assignment(&assignment, words))
+        line = learner_settings_next_command(line, command, sizeof command);
+        if (!parse_assignment(&assignment, command))
             continue;
         for (unsigned i = assignment.first; changed && i < assignment.command.count; i++) {
             const char *pair = command_word(&assignment.command, i), *equals = strchr(pair, '=');
@@ -259,8 +263,8 @@ static char *own_script(const char *script, const char *line)
 /* --- The editable line ------------------------------------------------------------------------ */
 
 /* Appends the setting's value as the script assigns it, or else its value in the built world. */
-static bool value_add(const char *script, struct session *built, const char *owner, const char *key,
-                      struct text *to)
+static bool append_setting_value(const char *script, struct session *built, const char *owner,
+                                 const char *key, struct text *to)
 {
     struct assignment assignment;
     const struct world *world = session_variant(built, 0)->world;
@@ -281,92 +285,93 @@ static bool value_add(const char *script, struct session *built, const char *own
 
 /* Parses an offered setting such as "s1,s2,s3.quorum". The first component is shown, and the
  * others get the same value. */
-static bool offered_read(const char *offered, char owner[2 * NAME_BYTES], const char **others,
-                         const char **key)
+static bool parse_offered_setting(const char *offered, char owner[2 * NAME_BYTES],
+                                  const char **others, const char **key)
 {
     const char *dot = strrchr(offered, '.');
     size_t first = strcspn(offered, ",.");
-    struct text who = {owner, 2 * NAME_BYTES, 0, false};
-    text_clear(&who);
-    text_add_bytes(&who, offered, first);
+    struct text owner_text = {owner, 2 * NAME_BYTES, 0, false};
+    text_clear(&owner_text);
+    text_add_bytes(&owner_text, offered, first);
     *others = offered[first] == ',' ? offered + first + 1 : NULL;
     *key = dot ? dot + 1 : "";
     return dot != NULL && !strchr(offered, '=');
 }
 
-static void pair_add(struct text *to, const char *key, const char *value)
+static void append_key_value(struct text *to, const char *key, const char *value)
 {
     char pair[COMMAND_BYTES];
-    struct command one;
+    struct command word_command;
     text_printf(&TEXT(pair), "%s=%s", key, value);
     if (!*value) { /* An empty value is conventionally written as save="". */
         text_printf(to, " %s\"\"", pair);
         return;
     }
-    command_of(&one, pair, (const char *)NULL);
+    command_of(&word_command, pair, (const char *)NULL);
     text_add_char(to, ' ');
-    language_join(to, &one);
+    language_join(to, &word_command);
 }
 
-bool own_line(const struct lesson_run *run, const struct own *own, struct text *to,
+bool own_line(const struct lesson_run *run, const struct own *settings, struct text *to,
               struct error *error)
 {
-    char owner[2 * NAME_BYTES], before[2 * NAME_BYTES] = "", value[COMMAND_BYTES];
+    char owner[2 * NAME_BYTES], previous_owner[2 * NAME_BYTES] = "", value[COMMAND_BYTES];
     const char *others, *key;
     struct session *built = lesson_run_built(run, error);
     struct command names;
-    bool known = built && language_split(&names, own->block->words, 0, error);
+    bool known = built && language_split(&names, settings->block->words, 0, error);
     text_clear(to);
     for (unsigned i = 0; known && i < names.count; i++) {
-        if (!offered_read(command_word(&names, i), owner, &others, &key))
+        if (!parse_offered_setting(command_word(&names, i), owner, &others, &key))
             continue;
-        known = value_add(run->script, built, owner, key, &TEXT_CLEARED(value)) ||
+        known = append_setting_value(run->script, built, owner, key, &TEXT_CLEARED(value)) ||
                 error_set(error, ERROR_LESSON_PLACE, 0, command_word(&names, i));
         /* Consecutive settings of one component share a `set` command. */
-        if (strcmp(owner, before) != 0) {
+        if (strcmp(owner, previous_owner) != 0) {
             text_add(to, to->used ? "; set " : "set ");
             text_add(to, owner);
-            memcpy(before, owner, sizeof before);
+            memcpy(previous_owner, owner, sizeof previous_owner);
         }
-        pair_add(to, key, value);
+        append_key_value(to, key, value);
     }
     session_close(built);
     return known;
 }
 
 /* Appends commands that give the other components the value of the one that is shown. */
-static void others_add(const struct assignment *assignment, const char *offered, struct text *to)
+static void append_other_components(const struct assignment *assignment, const char *offered,
+                                    struct text *to)
 {
     char owner[2 * NAME_BYTES], other[NAME_BYTES];
     const char *others, *key;
     unsigned word;
     size_t value;
-    if (!offered_read(offered, owner, &others, &key) ||
+    if (!parse_offered_setting(offered, owner, &others, &key) ||
         !find_assigned_word(assignment, owner, key, strlen(key), &word, &value))
         return;
     while (others && *others != '.') {
         size_t bytes = strcspn(others, ",.");
         text_add_bytes(&TEXT(other), others, bytes);
         text_printf(to, "; set %s", other);
-        pair_add(to, key, command_word(&assignment->command, word) + value);
+        append_key_value(to, key, command_word(&assignment->command, word) + value);
         others += bytes + (others[bytes] == ',');
     }
 }
 
-static void line_expand(const struct own *own, const char *line, struct text *to)
+static void line_expand(const struct own *settings, const char *line, struct text *to)
 {
     struct command names;
     struct error error;
     text_clear(to);
     text_add(to, line);
-    if (!language_split(&names, own->block->words, 0, &error))
+    if (!language_split(&names, settings->block->words, 0, &error))
         return;
     while (line) {
-        char words[COMMAND_BYTES];
+        char command[COMMAND_BYTES];
         struct assignment assignment;
-        line = own_command(line, words, sizeof words);
-        for (unsigned i = 0; parse_assignment(&assignment, words) && i < names.count; i++)
-            others_add(&assignment, command_word(&names, i), to);
+        line = learner_settings_next_command(line, command, sizeof command);
+        for (unsigned i = 0; parse_assignment(&assignment, command) && i < names.count; i++)
+            append_other_components(&assignment, command_word(&names, i), to);
     }
 }
 
@@ -374,21 +379,21 @@ static void line_expand(const struct own *own, const char *line, struct text *to
 
 /* Tries each command in the lesson's built world, so that an error is reported at its column in
  * the learner's line. */
-static bool line_check(const struct lesson_run *run, const char *line, struct error *error)
+static bool validate_line(const struct lesson_run *run, const char *line, struct error *error)
 {
     struct session *built = lesson_run_built(run, error);
     const char *at = line;
     bool is_valid = built != NULL;
     while (is_valid && at) {
-        char words[COMMAND_BYTES];
+        char source[COMMAND_BYTES];
         struct command command;
-        const char *next = own_command(at, words, sizeof words);
-        is_valid = language_split(&command, words, 0, error);
-        bool sets = strcmp(command_word(&command, 0), "set") == 0;
-        if (is_valid && command.count && !sets)
+        const char *next = learner_settings_next_command(at, source, sizeof source);
+        is_valid = language_split(&command, source, 0, error);
+        bool is_set_command = strcmp(command_word(&command, 0), "set") == 0;
+        if (is_valid && command.count && !is_set_command)
             is_valid = error_set(error, ERROR_OWN_SETS, 0, command_word(&command, 0));
         else if (is_valid && command.count)
-            is_valid = session_line(built, words, error);
+            is_valid = session_line(built, source, error);
         if (!is_valid)
             error->column = language_column(&command, error) + (uint32_t)(at - line);
         at = next;
@@ -397,37 +402,37 @@ static bool line_check(const struct lesson_run *run, const char *line, struct er
     return is_valid;
 }
 
-struct session *own_build_session(const struct lesson_run *run, const struct own *own,
-                                  const char *line, struct error *error)
+struct session *learner_settings_build(const struct lesson_run *run, const struct own *settings,
+                                       const char *line, struct error *error)
 {
-    char whole[COMMAND_BYTES];
-    struct text expanded = TEXT(whole);
-    line_expand(own, line, &expanded);
-    if (!line_check(run, whole, error))
+    char full_line[COMMAND_BYTES];
+    struct text expanded = TEXT(full_line);
+    line_expand(settings, line, &expanded);
+    if (!validate_line(run, full_line, error))
         return NULL;
-    char *script = own_script(run->script, whole);
-    struct lesson_run with = *run;
-    with.script = script ? script : "";
-    with.events_max = OWN_MAX_EVENTS;
-    struct session *session = lesson_run_built(&with, error);
+    char *script = apply_settings_to_script(run->script, full_line);
+    struct lesson_run modified = *run;
+    modified.script = script ? script : "";
+    modified.events_max = LEARNER_RUN_MAX_EVENTS;
+    struct session *session = lesson_run_built(&modified, error);
     error->column = 0;
     free(script);
     return session;
 }
 
-bool own_measure(struct session *session, const struct own *own, struct value *counted,
-                 struct error *error)
+bool learner_settings_measure(struct session *session, const struct own *settings,
+                              struct value *measured, struct error *error)
 {
     enum session_state state = session_state(session);
     if (state == SESSION_OVER)
         error_set(error, ERROR_OWN_NO_END, 0, NULL);
     else if (state == SESSION_FAILED)
         *error = *session_error(session);
-    else if (own->question ? lesson_count(session, own->question, counted)
-                           : lesson_place(session, own->metric, counted) == TOLD_KNOWN)
+    else if (settings->question ? lesson_count(session, settings->question, measured)
+                                : lesson_place(session, settings->metric, measured) == TOLD_KNOWN)
         return true;
     else
-        error_set(error, ERROR_LESSON_NO_VALUE, 0, own->metric);
+        error_set(error, ERROR_LESSON_NO_VALUE, 0, settings->metric);
     error->column = 0;
     return false;
 }

@@ -9,7 +9,7 @@
 #include "lab/course/lesson/run.h"
 
 /* The event limit for a run with the learner's settings, which may take several seconds. */
-#define OWN_MAX_EVENTS 20000000
+#define LEARNER_RUN_MAX_EVENTS 20000000
 
 /* The settings that an explanation offers for editing, and what is measured. */
 struct own {
@@ -23,19 +23,19 @@ struct own own_of(const struct lesson_text *text, uint32_t part);
 
 /* Formats the settings with the script's values, as in "set orders rate=500/s; set redis-1
  * fsync=1600ms". Returns false and sets `error` for the first setting that does not exist. */
-bool own_line(const struct lesson_run *run, const struct own *own, struct text *to,
+bool own_line(const struct lesson_run *run, const struct own *settings, struct text *to,
               struct error *error);
 
 /* learner_settings_build returns a session with the line applied, which the caller runs to its
  * end and closes. learner_settings_measure reads its result. On failure, the error has a column
  * if the line itself is invalid. */
-struct session *own_build_session(const struct lesson_run *run, const struct own *own,
-                                  const char *line, struct error *error);
-bool own_measure(struct session *session, const struct own *own, struct value *counted,
-                 struct error *error);
+struct session *learner_settings_build(const struct lesson_run *run, const struct own *settings,
+                                       const char *line, struct error *error);
+bool learner_settings_measure(struct session *session, const struct own *settings,
+                              struct value *measured, struct error *error);
 
 /* Copies the next command of such a line, up to `;`. Returns the rest of the line, or NULL at
  * the end. */
-const char *own_command(const char *line, char *command, size_t bytes);
+const char *learner_settings_next_command(const char *line, char *command, size_t bytes);
 
 #endif

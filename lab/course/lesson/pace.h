@@ -8,19 +8,19 @@
 
 #include "sim/sim.h"
 
-#define PACE_PARTS 12
+#define PACE_MAX_SEGMENTS 12
 
 struct pace {
-    struct pace_part {
+    struct pace_segment {
         uint64_t until_ns;    /* In simulated time. TIME_NEVER for the last entry. */
         uint64_t thousandths; /* The speed in thousandths of real time. */
-    } parts[PACE_PARTS];
+    } segments[PACE_MAX_SEGMENTS];
     unsigned count; /* 0 if the lesson sets no pace. */
 };
 
 /* Parses the text after `pace`. On failure, returns false and sets *bad_word to the 0-based
  * index of the invalid word. */
-bool pace_read(const char *words, struct pace *pace, unsigned *wrong);
+bool pace_read(const char *text, struct pace *pace, unsigned *bad_word);
 
 /* Returns the speed at an instant, and sets *until_ns to the time of the next change. */
 uint64_t pace_at(const struct pace *pace, uint64_t now_ns, uint64_t *until_ns);

@@ -55,11 +55,11 @@ bool reading_is_annotation(const struct command *command)
     return syntax && (syntax->kind != ANNOTATION_CHART || command->count > 2);
 }
 
-static bool fail_at(struct reading *reading, const struct command *command, unsigned word,
+static bool fail_at(struct reading *reader, const struct command *command, unsigned word,
                     const struct error_code *id, const char *a, const char *b)
 {
     word = word < command->count ? word : command->count - 1u;
-    return reading_fail(reading, command->line, command->words[word].column, id, a, b);
+    return reading_fail(reader, command->line, command->words[word].column, id, a, b);
 }
 
 /* Replaces pairs of ** and ` with the marks that paragraphs have. */
@@ -128,11 +128,12 @@ static bool is_duplicate(const struct lesson_text *text, const struct annotation
 static bool append(struct lesson_text *text, const struct annotation *annotation,
                    const struct command *command, unsigned first_string)
 {
-    struct annotation *all = realloc(text->annotations, (text->annotation_count + 1) * sizeof *all);
-    if (!all)
+    struct annotation *resized =
+        realloc(text->annotations, (text->annotation_count + 1) * sizeof *resized);
+    if (!resized)
         return false;
-    text->annotations = all;
-    struct annotation *added = &all[text->annotation_count++];
+    text->annotations = resized;
+    struct annotation *added = &resized[text->annotation_count++];
     *added = *annotation;
     char **strings[] = {&added->text, &added->detail, &added->limit, &added->limit_label};
     for (unsigned i = first_string; i < command->count; i++) {
@@ -171,14 +172,14 @@ static unsigned malformed_name_word(const struct command *command)
     return command->count > 3 ? 3 : 0;
 }
 
-static bool attach_option_name(struct reading *reading, const struct command *command,
+static bool attach_option_name(struct reading *reader, const struct command *command,
                                struct annotation *annotation)
 {
     const char *name = command_word(command, 1);
-    if (!find_option(reading->to, annotation) || annotation->block == BLOCK_NO_CHANGE)
-        return fail_at(reading, command, 0, ERROR_LESSON_OPTION_NAME, NULL, NULL);
-    return lesson_find_option_by_name(reading->to, name, strlen(name)) < 0 ||
-           fail_at(reading, command, 1, ERROR_LESSON_TWICE, name, NULL);
+    if (!find_option(reader->to, annotation) || annotation->block == BLOCK_NO_CHANGE)
+        return fail_at(reader, command, 0, ERROR_LESSON_OPTION_NAME, NULL, NULL);
+    return lesson_find_option_by_name(reader->to, name, strlen(name)) < 0 ||
+           fail_at(reader, command, 1, ERROR_LESSON_TWICE, name, NULL);
 }
 
 /* Returns the position of the first word that is malformed or missing, or 0 if all are right. */
@@ -266,12 +267,12 @@ bool reading_display_option(struct reading *reading, const struct command *comma
 bool reading_price(struct reading *reading, enum lesson_step step, const struct command *command)
 {
     struct lesson_text *to = reading->to;
-    struct lesson_price *more = realloc(to->prices, (to->price_count + 1) * sizeof *more);
-    if (!more)
+    struct lesson_price *resized = realloc(to->prices, (to->price_count + 1) * sizeof *resized);
+    if (!resized)
         return reading_fail(reading, command->line, 1, ERROR_WORLD_MEMORY, NULL, NULL);
-    to->prices = more;
+    to->prices = resized;
     to->blocks[step][to->block_count[step] - 1].index = to->price_count;
-    struct lesson_price *price = &more[to->price_count++];
+    struct lesson_price *price = &resized[to->price_count++];
     struct text name = TEXT_CLEARED(price->name);
     for (unsigned i = 1; i + 1 < command->count; i++)
         text_printf(&name, "%s%s", i > 1 ? " " : "", command_word(command, i));

@@ -45,7 +45,7 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
     return true;
 }
 
-struct saved_result conclusion_make_asked_key(uint64_t meeting_ms, const char *lesson)
+struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson)
 {
     struct saved_result key = {
         .topic = "meeting-asked", .started_ms = meeting_ms, .name = "question"};

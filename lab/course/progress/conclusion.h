@@ -29,7 +29,7 @@ bool conclusion_load(struct progress *progress, const struct saved_attempt *atte
                      enum language language, struct conclusion *conclusion);
 /* Returns the key of the group's question on a lesson. A `meeting_ms` of 0 means the next
  * meeting. */
-struct saved_result conclusion_make_asked_key(uint64_t meeting_ms, const char *lesson);
+struct saved_result conclusion_make_question_key(uint64_t meeting_ms, const char *lesson);
 /* Stores a text of up to ASKED_BYTES, unless it is already stored. An empty text is stored only
  * to replace an earlier one. */
 void progress_result_update(struct progress *progress, struct saved_result key, const char *text,

@@ -27,10 +27,10 @@ bool progress_design_find(struct progress *progress, const char *brief, enum des
                                  .passed = sqlite3_column_int64(row, 2) != 0,
                                  .won = row_amount(row, 3),
                                  .cents = row_amount(row, 4)};
-    const char *words = (const char *)sqlite3_column_text(row, 5);
+    const char *stored_script = (const char *)sqlite3_column_text(row, 5);
     row_text(row, 0, found.brief, sizeof found.brief);
     if (script)
-        *script = strdup(words ? words : "");
+        *script = strdup(stored_script ? stored_script : "");
     sqlite3_finalize(row);
     *design = found;
     return !script || *script;

@@ -14,15 +14,15 @@ uint32_t progress_calls(struct progress *progress, const char *incident, struct 
     for (; rows_next(rows); count++) {
         if (count >= most)
             continue;
-        struct saved_call *call = &to[count];
-        *call = (struct saved_call){.started_ms = row_time(rows, 1),
-                                    .seed = (uint64_t)sqlite3_column_int64(rows, 2),
-                                    .knows = row_small(rows, 3) != 0,
-                                    .lost = sqlite3_column_int64(rows, 4),
-                                    .failed = sqlite3_column_int64(rows, 5),
-                                    .dark_ms = sqlite3_column_int64(rows, 6)};
-        row_text(rows, 0, call->incident, sizeof call->incident);
-        row_text(rows, 7, call->opening, sizeof call->opening);
+        struct saved_call *record = &to[count];
+        *record = (struct saved_call){.started_ms = row_time(rows, 1),
+                                      .seed = (uint64_t)sqlite3_column_int64(rows, 2),
+                                      .knows = row_small(rows, 3) != 0,
+                                      .lost = sqlite3_column_int64(rows, 4),
+                                      .failed = sqlite3_column_int64(rows, 5),
+                                      .dark_ms = sqlite3_column_int64(rows, 6)};
+        row_text(rows, 0, record->incident, sizeof record->incident);
+        row_text(rows, 7, record->opening, sizeof record->opening);
     }
     return count;
 }

@@ -92,28 +92,28 @@ static void write_run_chart(const struct retro *retro, const struct retro_lesson
 
 static void write_replay_hint(const struct retro *retro, const struct retro_lesson *page)
 {
-    char words[4096];
+    char buffer[4096];
     bool has_file = page->has_run && retro->path;
     if (!has_file && !count_notes_of_kind(page, NOTE_FILE) && !page->lesson)
         return;
     fprintf(retro->file, "%s: ", retro_say(retro->language, RETRO_REPLAY));
     if (has_file) {
-        retro_run_name(retro, page->attempt.lesson, false, words, sizeof words);
-        retro_write_command(retro->file, words, "");
+        retro_run_name(retro, page->attempt.lesson, false, buffer, sizeof buffer);
+        retro_write_command(retro->file, buffer, "");
     } else if (retro->site && retro->site[0] == '#' && page->lesson) {
         /* A web page that was opened from a local file has no URL that others could use. */
         fprintf(retro->file, "`outage.html#%u`\n\n", page->lesson->number);
     } else if (retro->site && page->lesson) {
-        text_printf(&TEXT(words), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
+        text_printf(&TEXT(buffer), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
                     page->lesson->id);
-        retro_write_block(retro->file, "", words, MARKDOWN_URL);
+        retro_write_block(retro->file, "", buffer, MARKDOWN_URL);
     } else if (count_notes_of_kind(page, NOTE_FILE)) {
         for (uint32_t i = 0; i < page->note_count; i++)
             if (page->notes[i].kind == NOTE_FILE)
                 retro_write_command(retro->file, page->notes[i].words, "");
     } else {
-        text_printf(&TEXT(words), " # seed %" PRIu64, page->attempt.seed);
-        retro_write_command(retro->file, page->lesson->id, words);
+        text_printf(&TEXT(buffer), " # seed %" PRIu64, page->attempt.seed);
+        retro_write_command(retro->file, page->lesson->id, buffer);
     }
 }
 

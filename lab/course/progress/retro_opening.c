@@ -28,14 +28,14 @@ static void write_conclusion_table(FILE *file, char *cells, int columns)
 void retro_opening_write(const struct retro *retro, const struct retro_lesson *page)
 {
     struct conclusion conclusion;
-    char asked[ASKED_BYTES] = "";
+    char group_question[ASKED_BYTES] = "";
     struct saved_result key =
-        conclusion_make_asked_key(page->attempt.meeting_ms, page->attempt.lesson);
-    progress_result_find(retro->progress, &key, asked, sizeof asked);
+        conclusion_make_question_key(page->attempt.meeting_ms, page->attempt.lesson);
+    progress_result_find(retro->progress, &key, group_question, sizeof group_question);
     bool has_table = conclusion_load(retro->progress, &page->attempt, retro->language, &conclusion);
     const char *heading = page->attempt.lesson;
-    if (asked[0])
-        heading = asked;
+    if (group_question[0])
+        heading = group_question;
     else if (has_table)
         heading = conclusion.parts[CONCLUSION_QUESTION];
     else if (page->lesson)

@@ -10,7 +10,7 @@
 static bool is_interactive_import(const struct import *import)
 {
     struct stat out;
-    return import->wrong == 0 && strcmp(import->file, "-") != 0 && isatty(STDIN_FILENO) &&
+    return import->error_count == 0 && strcmp(import->file, "-") != 0 && isatty(STDIN_FILENO) &&
            isatty(STDERR_FILENO) && getpgrp() == getpid() && fstat(STDOUT_FILENO, &out) == 0 &&
            !S_ISFIFO(out.st_mode) && !S_ISSOCK(out.st_mode);
 }
@@ -30,9 +30,9 @@ static bool confirm_add_client(const struct import *import)
 }
 
 void import_client_as(struct import *import, const char *name, const char *machine,
-                      const char *words)
+                      const char *parameters)
 {
-    if (import->clients++ == 0) {
+    if (import->client_count++ == 0) {
         if (!import->with_client && is_interactive_import(import))
             import->with_client = confirm_add_client(import);
         if (!import->with_client)
@@ -40,15 +40,15 @@ void import_client_as(struct import *import, const char *name, const char *machi
                      "# 트래픽을 보내려면 아래 주석을 해제하세요.\n"),
                   import->world);
     }
-    const char *mark = import->with_client ? "" : "#   ";
-    fprintf(import->world, "%smachine %s\n%sadd client %s on %s %s\n", mark, machine, mark, name,
-            machine, words);
-    if (!strstr(words, "op=http"))
+    const char *comment_prefix = import->with_client ? "" : "#   ";
+    fprintf(import->world, "%smachine %s\n%sadd client %s on %s %s\n", comment_prefix, machine,
+            comment_prefix, name, machine, parameters);
+    if (!strstr(parameters, "op=http"))
         return;
     /* With the defaults, slow responses would fail in the client rather than in the system. */
-    fprintf(import->world, "%sset %s connections=2000%s\n", mark, name,
+    fprintf(import->world, "%sset %s connections=2000%s\n", comment_prefix, name,
             import->project ? " timeout=5s" : "");
-    if (import->clients == 1)
+    if (import->client_count == 1)
         import_assume_setting(
             import, "rate",
             tr(import->language,
@@ -59,7 +59,7 @@ void import_client_as(struct import *import, const char *name, const char *machi
 
 void import_client(struct import *import, const char *target)
 {
-    char words[512];
-    snprintf(words, sizeof words, "%s op=set rate=1000/s", target);
-    import_client_as(import, "orders", "app-1", words);
+    char settings[512];
+    snprintf(settings, sizeof settings, "%s op=set rate=1000/s", target);
+    import_client_as(import, "orders", "app-1", settings);
 }

@@ -24,9 +24,9 @@ void variables_add(struct variables *variables, const char *name, const char *va
         (struct variable){.name = xstrdup(name), .value = xstrdup(value)};
 }
 
-static const char *row_find(const struct variables *variables, const char *name)
+static const char *find_in_rows(const struct variables *variables, const char *name)
 {
-    const char *value = variables->outer ? row_find(variables->outer, name) : NULL;
+    const char *value = variables->outer ? find_in_rows(variables->outer, name) : NULL;
     for (uint32_t i = variables->count; i > 0 && !value; i--)
         if (strcmp(variables->rows[i - 1].name, name) == 0)
             value = variables->rows[i - 1].value;
@@ -35,10 +35,10 @@ static const char *row_find(const struct variables *variables, const char *name)
 
 const char *variables_find(const struct variables *variables, const char *name)
 {
-    const char *value = variables->shell ? getenv(name) : NULL;
-    if (value && variables->from_shell)
-        variables->from_shell(variables->user, name, value);
-    return value ? value : row_find(variables, name);
+    const char *value = variables->uses_shell ? getenv(name) : NULL;
+    if (value && variables->on_shell_value)
+        variables->on_shell_value(variables->user, name, value);
+    return value ? value : find_in_rows(variables, name);
 }
 
 void variables_free(struct variables *variables)
@@ -56,16 +56,16 @@ void variables_free(struct variables *variables)
 struct expansion {
     const struct variables *variables;
     FILE *to;
-    size_t room;
+    size_t remaining;
 };
 
 /* Writes output up to a size limit, because values that each refer twice to another could grow
  * exponentially. */
 static void write_expansion_bytes(struct expansion *expansion, const char *text, size_t bytes)
 {
-    size_t used = bytes < expansion->room ? bytes : expansion->room;
+    size_t used = bytes < expansion->remaining ? bytes : expansion->remaining;
     fwrite(text, 1, used, expansion->to);
-    expansion->room -= used;
+    expansion->remaining -= used;
 }
 
 static size_t name_bytes(const char *at)
@@ -96,21 +96,22 @@ static bool expand_variable_reference(struct expansion *expansion, const char *t
                                       unsigned depth)
 {
     char name[MAX_VARIABLE_NAME_BYTES];
-    size_t named = name_bytes(text), used = named < sizeof name ? named : sizeof name - 1;
+    size_t name_length = name_bytes(text),
+           used = name_length < sizeof name ? name_length : sizeof name - 1;
     memcpy(name, text, used);
     name[used] = 0;
-    const char *value = variables_find(expansion->variables, name), *sign = text + named;
-    bool empty_counts = sign < text + bytes && *sign == ':';
-    sign += empty_counts;
-    bool is_set = value && (!empty_counts || value[0]);
-    size_t rest = sign < text + bytes ? (size_t)(text + bytes - sign) - 1 : 0;
+    const char *value = variables_find(expansion->variables, name), *modifier = text + name_length;
+    bool empty_is_unset = modifier < text + bytes && *modifier == ':';
+    modifier += empty_is_unset;
+    bool is_set = value && (!empty_is_unset || value[0]);
+    size_t rest = modifier < text + bytes ? (size_t)(text + bytes - modifier) - 1 : 0;
     char kind = 0;
-    if (sign < text + bytes)
-        kind = *sign;
-    if (kind == '?' && !is_set && expansion->variables->missing)
-        expansion->variables->missing(expansion->variables->user, name);
+    if (modifier < text + bytes)
+        kind = *modifier;
+    if (kind == '?' && !is_set && expansion->variables->on_missing)
+        expansion->variables->on_missing(expansion->variables->user, name);
     if ((kind == '-' && !is_set) || (kind == '+' && is_set))
-        expand_variable_text(expansion, sign + 1, rest, depth + 1);
+        expand_variable_text(expansion, modifier + 1, rest, depth + 1);
     else if (kind != '+' && value)
         write_expansion_bytes(expansion, value, strlen(value));
     return value || kind == '-' || kind == '+';
@@ -121,19 +122,20 @@ static void expand_variable_text(struct expansion *expansion, const char *text, 
 {
     for (const char *at = text, *end = text + bytes; at < end;) {
         const char *close = at[0] == '$' && at + 1 < end && at[1] == '{' ? brace_end(at + 2) : NULL;
-        size_t named = at[0] == '$' ? name_bytes(at + 1) : 0, taken = 0;
-        bool good = true;
+        size_t name_length = at[0] == '$' ? name_bytes(at + 1) : 0, consumed = 0;
+        bool expanded_ok = true;
         if (close && close < end && depth < 8) {
-            good = expand_variable_reference(expansion, at + 2, (size_t)(close - at - 2), depth);
-            taken = (size_t)(close - at) + 1;
-        } else if (named > 0) {
-            good = expand_variable_reference(expansion, at + 1, named, depth);
-            taken = 1 + named;
+            expanded_ok =
+                expand_variable_reference(expansion, at + 2, (size_t)(close - at - 2), depth);
+            consumed = (size_t)(close - at) + 1;
+        } else if (name_length > 0) {
+            expanded_ok = expand_variable_reference(expansion, at + 1, name_length, depth);
+            consumed = 1 + name_length;
         }
-        if (!good && expansion->variables->keep_unknown)
-            write_expansion_bytes(expansion, at, taken);
-        at += taken;
-        if (taken > 0)
+        if (!expanded_ok && expansion->variables->keep_unknown)
+            write_expansion_bytes(expansion, at, consumed);
+        at += consumed;
+        if (consumed > 0)
             continue;
         at += at[0] == '$' && at + 1 < end && at[1] == '$'; /* $$ is a literal $. */
         write_expansion_bytes(expansion, at++, 1);
@@ -160,7 +162,7 @@ char *variables_expand(const struct variables *variables, const char *text)
 
 /* Returns the character for a backslash escape in double quotes, or 0 if the sequence is kept as
  * written. */
-static char escaped(char letter)
+static char unescape(char letter)
 {
     switch (letter) {
     case 'n':
@@ -178,28 +180,28 @@ static char escaped(char letter)
 }
 
 /* Reads a quoted value, which may span several lines, and advances `at` past the closing quote. */
-static void quoted_read(const char **at, char *to)
+static void read_quoted_value(const char **at, char *to)
 {
     const char *from = *at + 1;
     const char quote = **at;
     while (*from && *from != quote) {
-        char other = 0;
+        char replacement = 0;
         if (*from == '\\' && from[1] == quote)
-            other = quote;
+            replacement = quote;
         else if (*from == '\\' && quote == '"')
-            other = escaped(from[1]);
+            replacement = unescape(from[1]);
         *to = *from;
-        if (other)
-            *to = other;
+        if (replacement)
+            *to = replacement;
         to++;
-        from += other ? 2 : 1;
+        from += replacement ? 2 : 1;
     }
     *to = 0;
     *at = from + (*from == quote);
 }
 
 /* Reads up to the end of the line, or to a comment that follows whitespace. */
-static void plain_read(const char **at, char *to)
+static void read_plain_value(const char **at, char *to)
 {
     const char *begin = *at, *end = begin;
     while (*end && *end != '\n' && !(*end == '#' && (end == begin || strchr(" \t", end[-1]))))
@@ -236,9 +238,9 @@ void variables_read(struct variables *variables, const char *text)
         at += strspn(at, " \t");
         bool literal = *at == '\'';
         if (*at == '\'' || *at == '"')
-            quoted_read(&at, value);
+            read_quoted_value(&at, value);
         else
-            plain_read(&at, value);
+            read_plain_value(&at, value);
         char *expanded = literal ? NULL : variables_expand(variables, value);
         variables_add(variables, name, expanded ? expanded : value);
         variables->rows[variables->count - 1].line = line;

@@ -10,7 +10,8 @@
 
 struct variable {
     char *name, *value;
-    bool read; /* For a container's variable: it was imported into the world, or has a remark. */
+    bool is_consumed; /* For a container's variable: it was imported into the world, or has a
+                         remark. */
     const char *file; /* Where it is set, or NULL if that is unknown. */
     uint32_t line;
 };
@@ -19,11 +20,11 @@ struct variables {
     struct variable *rows; /* If a name occurs twice, the last row is used. */
     uint32_t count;
     const struct variables *outer; /* Variables that take precedence over `rows`, or NULL. */
-    bool shell;                    /* The process environment takes precedence over both. */
+    bool uses_shell;               /* The process environment takes precedence over both. */
     bool keep_unknown;             /* ${NAME} is left in the text if the variable is unset. */
     /* Called whenever a value comes from the process environment. */
-    void (*from_shell)(void *user, const char *name, const char *value);
-    void (*missing)(void *user, const char *name); /* Called for a ${NAME:?} that is not set. */
+    void (*on_shell_value)(void *user, const char *name, const char *value);
+    void (*on_missing)(void *user, const char *name); /* Called for a ${NAME:?} that is not set. */
     void *user;
 };
 

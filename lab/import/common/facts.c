@@ -9,7 +9,7 @@
 
 #define SENTENCE_BYTES 600
 
-static const char *const assumed[LANGUAGES] = {
+static const char *const assumption_prefixes[LANGUAGES] = {
     [LANGUAGE_EN] = "# Assumed: ", [LANGUAGE_KO] = "# 가정: "};
 
 const char *import_short_path(const struct import *import, const char *path)
@@ -70,13 +70,13 @@ static void add_once(struct variables *list, char *text, const char *value)
 
 void import_file_read(struct import *import, const char *path)
 {
-    char *shown = xstrdup(import_short_path(import, path));
-    add_once(&import->facts.files, shown, "");
-    free(shown);
+    char *short_path = xstrdup(import_short_path(import, path));
+    add_once(&import->facts.files, short_path, "");
+    free(short_path);
 }
 
 __attribute__((format(printf, 3, 0))) static void
-sentence_add(struct variables *list, const char *value, const char *format, va_list arguments)
+add_sentence(struct variables *list, const char *value, const char *format, va_list arguments)
 {
     char text[SENTENCE_BYTES];
     text_vprintf(&TEXT_CLEARED(text), format, arguments);
@@ -87,7 +87,7 @@ void import_assume(struct import *import, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    sentence_add(&import->facts.assumptions, "", format, arguments);
+    add_sentence(&import->facts.assumptions, "", format, arguments);
     va_end(arguments);
 }
 
@@ -95,7 +95,7 @@ void import_assume_setting(struct import *import, const char *parameter, const c
 {
     va_list arguments;
     va_start(arguments, format);
-    sentence_add(&import->facts.assumptions, parameter, format, arguments);
+    add_sentence(&import->facts.assumptions, parameter, format, arguments);
     va_end(arguments);
 }
 
@@ -103,7 +103,7 @@ void import_note(struct import *import, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    sentence_add(&import->facts.notes, "", format, arguments);
+    add_sentence(&import->facts.notes, "", format, arguments);
     va_end(arguments);
 }
 
@@ -132,12 +132,12 @@ const struct fact *facts_find_unknown(const struct facts *facts, const char *com
     return NULL;
 }
 
-bool facts_have_same_place(const struct fact *a, const struct fact *b)
+bool facts_have_same_location(const struct fact *a, const struct fact *b)
 {
     return a && b && a->file && b->file && a->line == b->line && strcmp(a->file, b->file) == 0;
 }
 
-void facts_correct(struct facts *facts, const char *parameter)
+void facts_mark_corrected(struct facts *facts, const char *parameter)
 {
     if (parameter[0] && !facts_is_corrected(facts, parameter))
         variables_add(&facts->corrected, parameter, "");
@@ -204,7 +204,7 @@ const char *remark_new_file(const struct facts *facts, enum remark_type type, ui
 void assumptions_write(const struct facts *facts, FILE *to, enum language language)
 {
     for (uint32_t i = 0; i < facts->assumptions.count; i++)
-        fprintf(to, "%s%s\n", assumed[language], facts->assumptions.rows[i].name);
+        fprintf(to, "%s%s\n", assumption_prefixes[language], facts->assumptions.rows[i].name);
 }
 
 /* Only a `set` after the assumptions is the user's, because the import writes them last. */
@@ -230,8 +230,8 @@ static void assumptions_read(const char *script, struct variables *list)
     for (unsigned count = 0;
          count < ASSUMPTIONS_MAX && (line = import_line(&script, &bytes)) != NULL;)
         for (unsigned i = 0; i < LANGUAGES; i++) {
-            size_t prefix = strlen(assumed[i]);
-            if (strncmp(line, assumed[i], prefix) != 0)
+            size_t prefix = strlen(assumption_prefixes[i]);
+            if (strncmp(line, assumption_prefixes[i], prefix) != 0)
                 continue;
             char *text = xstrndup(line + prefix, bytes - prefix);
             if (!is_corrected(text, script))

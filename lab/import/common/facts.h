@@ -127,7 +127,7 @@ struct fact {
     char *remedy; /* NULL unless the key gives it a meaning. */
 };
 
-enum remark_type { REMARK_CHANGED, REMARK_LEFT_OUT, REMARK_TYPES };
+enum remark_type { REMARK_CHANGED, REMARK_OMITTED, REMARK_TYPES };
 
 /* A line of the user's files that was imported with a different value, or not at all. */
 struct remark {
@@ -192,9 +192,9 @@ const struct fact *facts_find(const struct facts *facts, const char *component, 
 const struct fact *facts_find_unknown(const struct facts *facts, const char *component,
                                       const char *key, const char *target);
 /* Whether both facts exist and cite the same line. */
-bool facts_have_same_place(const struct fact *a, const struct fact *b);
+bool facts_have_same_location(const struct fact *a, const struct fact *b);
 /* Records that a command after the import has set this parameter of some component. */
-void facts_correct(struct facts *facts, const char *parameter);
+void facts_mark_corrected(struct facts *facts, const char *parameter);
 bool facts_is_corrected(const struct facts *facts, const char *parameter);
 void facts_free(struct facts *facts);
 

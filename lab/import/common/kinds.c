@@ -18,49 +18,50 @@
 void import_report_error(struct import *import, uint32_t line, uint32_t column,
                          const struct error *error)
 {
-    struct error placed = *error;
-    placed.line = line;
-    placed.column = column;
+    struct error located = *error;
+    located.line = line;
+    located.column = column;
     if (import_has(error->arguments[0], "pas|pwd|secret|token|auth") && error->id != ERROR_NO_FILE)
-        name_without_value_append(&TEXT_CLEARED(placed.arguments[0]), error->arguments[0]);
-    batch_error(import->file, NULL, &placed, import->language);
-    import->wrong++;
+        name_without_value_append(&TEXT_CLEARED(located.arguments[0]), error->arguments[0]);
+    batch_error(import->file, NULL, &located, import->language);
+    import->error_count++;
 }
 
-void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
-                   const char *what)
+void import_reject(struct import *import, uint32_t line, const struct error_code *id,
+                   const char *argument)
 {
     struct error error;
-    error_set(&error, id, 0, what);
+    error_set(&error, id, 0, argument);
     import_report_error(import, line, 1, &error);
 }
 
-void import_empty(struct import *import, const char *example)
+void import_report_empty(struct import *import, const char *example)
 {
-    import_refuse(import, 1, ERROR_IMPORT_EMPTY, example);
+    import_reject(import, 1, ERROR_IMPORT_EMPTY, example);
 }
 
-static void remark_add(struct import *import, enum remark_type type, uint32_t line,
+static void add_remark(struct import *import, enum remark_type type, uint32_t line,
                        const char *name, const char *reason)
 {
     struct remarks *remarks = &import->facts.remarks[type];
-    char shown[2048];
-    name_without_value_append(&TEXT_CLEARED(shown), name);
+    char safe_name[2048];
+    name_without_value_append(&TEXT_CLEARED(safe_name), name);
     remarks->rows = plan_grow_array(remarks->rows, remarks->count, sizeof *remarks->rows);
     remarks->rows[remarks->count++] = (struct remark){.file = make_printable(xstrdup(import->file)),
-                                                      .name = make_printable(xstrdup(shown)),
+                                                      .name = make_printable(xstrdup(safe_name)),
                                                       .reason = make_printable(xstrdup(reason)),
                                                       .line = line};
 }
 
 void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason)
 {
-    remark_add(import, REMARK_LEFT_OUT, line, name, reason);
+    add_remark(import, REMARK_OMITTED, line, name, reason);
 }
 
-void import_changed(struct import *import, uint32_t line, const char *name, const char *reason)
+void import_note_changed_line(struct import *import, uint32_t line, const char *name,
+                              const char *reason)
 {
-    remark_add(import, REMARK_CHANGED, line, name, reason);
+    add_remark(import, REMARK_CHANGED, line, name, reason);
 }
 
 /* --- Text ------------------------------------------------------------------------------------- */
@@ -127,13 +128,13 @@ static bool is_letter(char c)
     return (c | 32) >= 'a' && (c | 32) <= 'z';
 }
 
-static bool contains_any_word(const char *text, const char *words, bool whole)
+static bool contains_any_word(const char *text, const char *words, bool whole_word)
 {
     while (*words) {
         size_t bytes = strcspn(words, "|");
         for (const char *at = text; *at; at++)
             if (strncasecmp(at, words, bytes) == 0 &&
-                (!whole || ((at == text || !is_letter(at[-1])) && !is_letter(at[bytes]))))
+                (!whole_word || ((at == text || !is_letter(at[-1])) && !is_letter(at[bytes]))))
                 return true;
         words += bytes + (words[bytes] != 0);
     }
@@ -150,17 +151,17 @@ bool import_has_word(const char *text, const char *words)
     return contains_any_word(text, words, true);
 }
 
-bool import_placeholder(const char *word, char initial[64])
+bool import_placeholder(const char *word, char default_value[64])
 {
     const char *minus = strchr(word, '-'), *end = strchr(word, '}');
     bool variable = word[0] == '$' && (word[1] == '{' || word[1] == '_' || (word[1] | 32) >= 'a');
-    initial[0] = 0;
+    default_value[0] = 0;
     if (variable && word[1] == '{' && minus && end > minus)
-        snprintf(initial, 64, "%.*s", (int)(end - minus - 1), minus + 1);
+        snprintf(default_value, 64, "%.*s", (int)(end - minus - 1), minus + 1);
     return variable || strncmp(word, "{{", 2) == 0;
 }
 
-void import_name(char name[32], const char *from, const char *otherwise, unsigned number)
+void import_name(char name[32], const char *from, const char *fallback, unsigned number)
 {
     char digits[12] = "";
     size_t used = 0;
@@ -179,5 +180,5 @@ void import_name(char name[32], const char *from, const char *otherwise, unsigne
     while (used > 0 && name[used - 1] == '-')
         used--;
     name[used] = 0;
-    snprintf(name + used, 32 - used, "%s%s", used > 0 ? "" : otherwise, digits);
+    snprintf(name + used, 32 - used, "%s%s", used > 0 ? "" : fallback, digits);
 }

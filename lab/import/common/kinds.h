@@ -34,15 +34,15 @@ struct import {
     enum language language;
     /* Receives the world's lines, which are shown only if the import finishes without errors. */
     FILE *world;
-    char **world_text; /* The contents of `world`, valid after an fflush. */
-    unsigned wrong;    /* The number of calls to import_report_error. */
-    unsigned clients;  /* The number of clients added. */
+    char **world_text;     /* The contents of `world`, valid after an fflush. */
+    unsigned error_count;  /* The number of calls to import_report_error. */
+    unsigned client_count; /* The number of clients added. */
 };
 
 struct import_kind {
     const char *name; /* The name for --as. */
     /* Detects the format from the content. The first matching row is used. */
-    bool (*is)(const struct import *import);
+    bool (*detect)(const struct import *import);
     void (*import)(struct import *import); /* Writes to import->world. */
 };
 
@@ -65,17 +65,18 @@ void import_report_error(struct import *import, uint32_t line, uint32_t column,
                          const struct error *error);
 
 /* Like import_report_error, but for a whole line and an error with at most one argument. */
-void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
-                   const char *what);
+void import_reject(struct import *import, uint32_t line, const struct error_code *id,
+                   const char *argument);
 
 /* Reports that the file has nothing to simulate. `example` is a line that would qualify. */
-void import_empty(struct import *import, const char *example);
+void import_report_empty(struct import *import, const char *example);
 
 /* Records a line that was not imported, with the reason in the import's language. */
 void import_skip_line(struct import *import, uint32_t line, const char *name, const char *reason);
 
 /* Records a line that was imported with a different value, and the reason. */
-void import_changed(struct import *import, uint32_t line, const char *name, const char *reason);
+void import_note_changed_line(struct import *import, uint32_t line, const char *name,
+                              const char *reason);
 
 /* Returns whether the path is a regular file, and is inside the project if there is one. A path
  * from another file could name a device or an endless pipe. */
@@ -102,17 +103,17 @@ bool import_has_word(const char *text, const char *words);
 
 /* Returns whether the word is a placeholder that another program fills in: $NAME, ${NAME:-1gb}
  * or {{ name }}. `default_value` receives its default, or "" if it has none. */
-bool import_placeholder(const char *word, char initial[64]);
+bool import_placeholder(const char *word, char default_value[64]);
 
 /* Converts `from` to a valid component name. For example, Cache_DB becomes cache-db. `fallback`
  * is used if nothing remains. A `number` above 1 adds a suffix such as -2, to make names unique. */
-void import_name(char name[32], const char *from, const char *otherwise, unsigned number);
+void import_name(char name[32], const char *from, const char *fallback, unsigned number);
 
 /* Adds a client that writes to the imported system. `target` is "to=cache" or "via=a,b". The
  * lines are commented out unless --with-client was given or an interactive user agrees. */
 void import_client(struct import *import, const char *target);
 /* Adds any other client on its own host, with these parameters. */
 void import_client_as(struct import *import, const char *name, const char *machine,
-                      const char *words);
+                      const char *parameters);
 
 #endif

@@ -58,7 +58,7 @@ static bool read_config_word(struct line_reader *reader, const struct line_gramm
     struct command_word *word = &command->words[command->count];
     *word = (struct command_word){.start = command->used};
     word->column = (uint16_t)(reader->column < UINT16_MAX ? reader->column : UINT16_MAX);
-    if (!grammar->word(reader, error))
+    if (!grammar->read_word(reader, error))
         return false;
     if (!reader->full) {
         command->bytes[command->used++] = '\0';
@@ -71,19 +71,19 @@ bool line_split(struct command *command, const char *line, size_t bytes, uint32_
                 const struct line_grammar *grammar, struct error *error)
 {
     struct line_reader reader = {.command = command, .at = line, .end = line + bytes, .column = 1};
-    bool good = true;
+    bool ok = true;
     memset(command, 0, sizeof *command);
     command->line = line_number;
-    while (good && !reader.full) {
+    while (ok && !reader.full) {
         while (reader.at < reader.end && grammar->is_blank(*reader.at))
             line_step(&reader, 1);
         if (reader.at >= reader.end || grammar->is_comment(&reader))
             break;
-        good = read_config_word(&reader, grammar, error);
+        ok = read_config_word(&reader, grammar, error);
     }
-    if (good && reader.full)
-        good = line_too_long(error);
-    if (!good)
+    if (ok && reader.full)
+        ok = line_too_long(error);
+    if (!ok)
         error->line = line_number;
-    return good;
+    return ok;
 }

@@ -17,7 +17,7 @@ struct line_grammar {
     bool (*is_comment)(const struct line_reader *reader); /* Whether a comment starts at `at`. */
     /* Appends the bytes of one word and advances past it. On failure, returns false and sets the
      * error with its column. */
-    bool (*word)(struct line_reader *reader, struct error *error);
+    bool (*read_word)(struct line_reader *reader, struct error *error);
 };
 
 /* Returns the byte at this offset from the current position, or NUL past the end. */

@@ -12,7 +12,7 @@ struct note {
 
 struct plan {
     struct import *import;
-    char (*names)[PLAN_NAME];
+    char (*names)[PLAN_NAME_BYTES];
     struct note *notes;
     char **files;
     uint32_t name_count, note_count, file_count;
@@ -21,12 +21,12 @@ struct plan {
 void *plan_grow_array(void *array, uint32_t count, size_t bytes)
 {
     bool full = (count & (count - 1)) == 0; /* The capacity doubles at each power of two. */
-    size_t room = count == 0 ? 1 : (size_t)count * 2;
-    void *more = full ? realloc(array, room * bytes) : array;
-    if (!more)
+    size_t capacity = count == 0 ? 1 : (size_t)count * 2;
+    void *resized = full ? realloc(array, capacity * bytes) : array;
+    if (!resized)
         abort();
-    memset((char *)more + count * bytes, 0, bytes);
-    return more;
+    memset((char *)resized + count * bytes, 0, bytes);
+    return resized;
 }
 
 /* Returns the index of the file that is being read. Files are numbered in order of first use. */
@@ -49,14 +49,14 @@ struct plan *plan_open(struct import *import)
     return plan;
 }
 
-static int by_line(const void *a, const void *b)
+static int compare_by_line(const void *a, const void *b)
 {
-    const struct note *one = a, *other = b;
-    if (one->file != other->file)
-        return one->file < other->file ? -1 : 1;
-    if (one->line != other->line)
-        return one->line < other->line ? -1 : 1;
-    return one->order < other->order ? -1 : one->order > other->order;
+    const struct note *left = a, *right = b;
+    if (left->file != right->file)
+        return left->file < right->file ? -1 : 1;
+    if (left->line != right->line)
+        return left->line < right->line ? -1 : 1;
+    return left->order < right->order ? -1 : left->order > right->order;
 }
 
 /* Returns whether the same remark was already recorded for this line. */
@@ -75,7 +75,7 @@ void plan_close(struct plan *plan)
 {
     struct note *notes = plan->notes;
     if (plan->note_count > 0)
-        qsort(notes, plan->note_count, sizeof *notes, by_line);
+        qsort(notes, plan->note_count, sizeof *notes, compare_by_line);
     const char *file = plan->import->file;
     for (uint32_t i = 0; i < plan->note_count; i++) {
         plan->import->file = plan->files[notes[i].file];
@@ -105,17 +105,18 @@ static bool is_taken(const struct plan *plan, const char *name)
     return false;
 }
 
-void plan_name(struct plan *plan, char name[PLAN_NAME], const char *from, const char *otherwise)
+void plan_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from,
+               const char *fallback)
 {
     unsigned number = 1;
     do
-        import_name(name, from, otherwise, number++);
+        import_name(name, from, fallback, number++);
     while (is_taken(plan, name));
     plan->names = plan_grow_array(plan->names, plan->name_count, sizeof *plan->names);
-    memcpy(plan->names[plan->name_count++], name, PLAN_NAME);
+    memcpy(plan->names[plan->name_count++], name, PLAN_NAME_BYTES);
 }
 
-uint32_t plan_names(const struct plan *plan)
+uint32_t plan_name_count(const struct plan *plan)
 {
     return plan->name_count;
 }
@@ -141,7 +142,7 @@ void plan_skip_line_tr(struct plan *plan, uint32_t line, const char *name, const
 
 void plan_write_setting(FILE *to, const char *name, uint64_t number, enum unit unit)
 {
-    char words[40] = "";
-    value_add_exact(&TEXT(words), number, unit, NULL);
-    fprintf(to, " %s=%s", name, words);
+    char value_text[40] = "";
+    value_add_exact(&TEXT(value_text), number, unit, NULL);
+    fprintf(to, " %s=%s", name, value_text);
 }

@@ -7,7 +7,7 @@
 
 #include "lab/import/common/kinds.h"
 
-#define PLAN_NAME 32 /* The buffer size for a valid name, including its NUL. */
+#define PLAN_NAME_BYTES 32 /* The buffer size for a valid name, including its NUL. */
 
 struct plan;
 
@@ -15,11 +15,12 @@ struct plan *plan_open(struct import *import);
 void plan_close(struct plan *plan); /* Passes all skipped lines to import_skip_line. */
 
 /* Chooses a valid name that is based on `from` and that no other component has. */
-void plan_name(struct plan *plan, char name[PLAN_NAME], const char *from, const char *otherwise);
+void plan_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from,
+               const char *fallback);
 
-/* plan_names returns the number of names so far, and plan_release_names releases those that were
- * added since. */
-uint32_t plan_names(const struct plan *plan);
+/* plan_name_count returns the number of names so far, and plan_release_names releases those that
+ * were added since. */
+uint32_t plan_name_count(const struct plan *plan);
 void plan_release_names(struct plan *plan, uint32_t count);
 
 /* Records a line that was not imported. Both strings are copied, and duplicates are ignored. */

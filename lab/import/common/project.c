@@ -81,17 +81,17 @@ static bool is_readable_type(const char *name)
 }
 
 static bool report_project_error(struct import *import, const char *folder,
-                                 const struct error_code *id, const char *what)
+                                 const struct error_code *id, const char *argument)
 {
     struct error error;
-    error_set(&error, id, 0, what);
+    error_set(&error, id, 0, argument);
     batch_error(folder[0] ? folder : ".", NULL, &error, import->language);
-    import->wrong++;
+    import->error_count++;
     return false;
 }
 
-static void file_add(struct project *project, struct import *import, const char *path,
-                     uint64_t bytes)
+static void add_project_file(struct project *project, struct import *import, const char *path,
+                             uint64_t bytes)
 {
     if (bytes > PROJECT_FILE_BYTES_MAX) {
         import_note(import,
@@ -117,7 +117,7 @@ static bool is_read_although_ignored(const char *relative_path)
 
 /* Returns true, and records the path, if it is skipped because Git ignores it.  The build uses
  * everything below src/main, whether Git has it or not. */
-static bool ignored_path_skip(struct project *project, const char *path, bool is_folder)
+static bool skip_ignored_path(struct project *project, const char *path, bool is_folder)
 {
     const char *relative_path = path + strlen(project->prefix);
     if (strstr(relative_path, "src/main/") ||
@@ -132,15 +132,17 @@ static bool ignored_path_skip(struct project *project, const char *path, bool is
     return true;
 }
 
-static bool walk(struct project *project, struct import *import, const char *folder, unsigned depth)
+static bool scan_folder(struct project *project, struct import *import, const char *folder,
+                        unsigned depth)
 {
-    DIR *list = opendir(folder[0] ? folder : ".");
-    bool fits = true;
+    DIR *directory = opendir(folder[0] ? folder : ".");
+    bool within_limits = true;
     const uint32_t outer_rules = project->ignore.count;
     gitignore_load_folder_rules(&project->ignore, folder);
-    if (!list && depth > 0)
+    if (!directory && depth > 0)
         import_note(import, "%s: %s", import_short_path(import, folder), strerror(errno));
-    for (const struct dirent *entry; list && fits && (entry = readdir(list)) != NULL;) {
+    for (const struct dirent *entry;
+         directory && within_limits && (entry = readdir(directory)) != NULL;) {
         const char *name = entry->d_name;
         struct stat status;
         if (strcmp(name, ".") == 0 || strcmp(name, "..") == 0)
@@ -149,32 +151,32 @@ static bool walk(struct project *project, struct import *import, const char *fol
         bool exists = lstat(path, &status) == 0;
         if (exists && S_ISDIR(status.st_mode) && depth < DEPTH_MAX &&
             !is_skipped(folder + strlen(project->prefix), name)) {
-            const bool is_ignored = ignored_path_skip(project, path, true);
+            const bool is_ignored = skip_ignored_path(project, path, true);
             memcpy(path + strlen(path), "/", 2); /* path_join has left room for it. */
-            fits = is_ignored || walk(project, import, path, depth + 1);
+            within_limits = is_ignored || scan_folder(project, import, path, depth + 1);
         } else if (exists && is_readable_type(name) &&
                    (!S_ISLNK(status.st_mode) ||
                     (project->root && path_is_below(project->root, path) &&
                      stat(path, &status) == 0)) &&
                    S_ISREG(status.st_mode)) {
-            if (!ignored_path_skip(project, path, false))
-                file_add(project, import, path, (uint64_t)status.st_size);
+            if (!skip_ignored_path(project, path, false))
+                add_project_file(project, import, path, (uint64_t)status.st_size);
         } else if (exists && S_ISLNK(status.st_mode) && stat(path, &status) == 0 &&
                    (S_ISDIR(status.st_mode) ? !is_skipped(folder + strlen(project->prefix), name)
                                             : is_readable_type(name))) {
             (void)import_skips_link(import, path);
         }
         free(path);
-        fits =
-            fits && ++project->entries <= PROJECT_FILES_MAX && project->bytes <= PROJECT_BYTES_MAX;
+        within_limits = within_limits && ++project->entries <= PROJECT_FILES_MAX &&
+                        project->bytes <= PROJECT_BYTES_MAX;
     }
-    if (list)
-        closedir(list);
+    if (directory)
+        closedir(directory);
     gitignore_truncate_rules(&project->ignore, outer_rules);
-    return fits;
+    return within_limits;
 }
 
-static int by_path(const void *a, const void *b)
+static int compare_paths(const void *a, const void *b)
 {
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
@@ -183,12 +185,12 @@ bool project_scan(struct project *project, struct import *import, const char *fo
 {
     if (!project->prefix)
         project->prefix = xstrdup("");
-    if (!walk(project, import, folder, 0))
+    if (!scan_folder(project, import, folder, 0))
         return project->bytes > PROJECT_BYTES_MAX
                    ? report_project_error(import, folder, ERROR_PROJECT_LARGE, "256 MiB")
                    : report_project_error(import, folder, ERROR_PROJECT_MANY, "50,000");
     if (project->count > 0)
-        qsort((void *)project->paths, project->count, sizeof(char *), by_path);
+        qsort((void *)project->paths, project->count, sizeof(char *), compare_paths);
     return true;
 }
 
@@ -196,7 +198,7 @@ void project_unignore(struct project *project, struct import *import, const char
 {
     struct variables *ignored = &project->ignored;
     /* A scan appends the folders that are ignored further down, so the loop reaches those too. */
-    for (uint32_t i = 0; i < ignored->count && import->wrong == 0; i++) {
+    for (uint32_t i = 0; i < ignored->count && import->error_count == 0; i++) {
         char *folder = ignored->rows[i].name;
         if (path_base(folder)[0] || strncmp(context, folder, strlen(folder)) != 0)
             continue;
@@ -207,12 +209,12 @@ void project_unignore(struct project *project, struct import *import, const char
     }
 }
 
-static int by_variable_name(const void *a, const void *b)
+static int compare_variable_names(const void *a, const void *b)
 {
     return strcmp(((const struct variable *)a)->name, ((const struct variable *)b)->name);
 }
 
-void project_ignored_note(struct project *project, struct import *import)
+void project_note_ignored(struct project *project, struct import *import)
 {
     enum { NAMED_MAX = 4 };
     struct variables *ignored = &project->ignored;
@@ -226,7 +228,7 @@ void project_ignored_note(struct project *project, struct import *import)
                ".gitignore의 규칙이 너무 많아 일부만 적용했습니다."));
     if (ignored->count == 0)
         return;
-    qsort(ignored->rows, ignored->count, sizeof *ignored->rows, by_variable_name);
+    qsort(ignored->rows, ignored->count, sizeof *ignored->rows, compare_variable_names);
     for (uint32_t i = 0; i < ignored->count && i < NAMED_MAX; i++)
         text_printf(&text, "%s%s", i > 0 ? ", " : "",
                     import_short_path(import, ignored->rows[i].name));
@@ -248,7 +250,7 @@ void project_free(struct project *project)
 bool project_has(const struct project *project, const char *path)
 {
     return project->count > 0 && bsearch((const void *)&path, (const void *)project->paths,
-                                         project->count, sizeof(char *), by_path);
+                                         project->count, sizeof(char *), compare_paths);
 }
 
 char *project_read(const char *path)

@@ -28,7 +28,7 @@ bool project_scan(struct project *project, struct import *import, const char *fo
  * only deploys often ignores the clones of its apps. */
 void project_unignore(struct project *project, struct import *import, const char *context);
 /* Adds a note that names what was skipped because Git ignores it. */
-void project_ignored_note(struct project *project, struct import *import);
+void project_note_ignored(struct project *project, struct import *import);
 void project_free(struct project *project);
 bool project_has(const struct project *project, const char *path);
 /* Returns the text of one of its files, which the caller frees, or NULL. */

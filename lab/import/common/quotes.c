@@ -15,7 +15,7 @@ static bool is_typographic_quote(const char *at)
 }
 
 /* An editor may have replaced only the opening quote, so the closing one can be straight. */
-static bool value_strip_typographic_quotes(char *value)
+static bool strip_value_quotes(char *value)
 {
     size_t end = strlen(value);
     while (end > 0 && strchr(" \t\r", value[end - 1]))
@@ -35,9 +35,8 @@ static bool value_strip_typographic_quotes(char *value)
 
 bool typographic_quotes_strip(char *text)
 {
-    char *sign = text + strcspn(text, "= ");
-    return value_strip_typographic_quotes(text) ||
-           (*sign == '=' && value_strip_typographic_quotes(sign + 1));
+    char *separator = text + strcspn(text, "= ");
+    return strip_value_quotes(text) || (*separator == '=' && strip_value_quotes(separator + 1));
 }
 
 void typographic_quotes_strip_lines(struct import *import, struct source_line start, char *text)
@@ -49,7 +48,7 @@ void typographic_quotes_strip_lines(struct import *import, struct source_line st
         const bool has_newline = from[bytes] != 0;
         char *line = xstrndup(from, bytes), *value = line + strcspn(line, "=:#!");
         if ((*value == '=' || *value == ':') &&
-            value_strip_typographic_quotes(value + 1 + strspn(value + 1, " \t")) && !has_note) {
+            strip_value_quotes(value + 1 + strspn(value + 1, " \t")) && !has_note) {
             typographic_quotes_add_note(import, start);
             has_note = true;
         }

@@ -14,7 +14,7 @@ bool unknown_is(const struct import *import)
 void unknown_import(struct import *import)
 {
     static const struct {
-        const char *names, *contents, *what;
+        const char *names, *contents, *description;
     } known[] = {{"Dockerfile|Containerfile", "\nFROM |\nENTRYPOINT ", "Dockerfile"},
                  {"build.gradle|settings.gradle", "plugins {", "Gradle"},
                  {"pom.xml", "<artifactId>", "Maven"},
@@ -25,13 +25,13 @@ void unknown_import(struct import *import)
     const char *name = path_base(import->file);
     if (import_has(name, "values.y|Chart.y") ||
         import_has(import->text, "{{ .Values|{{- |replicaCount:")) {
-        import_refuse(import, 1, ERROR_IMPORT_HELM, NULL);
+        import_reject(import, 1, ERROR_IMPORT_HELM, NULL);
         return;
     }
     for (size_t i = 0; i < sizeof known / sizeof *known; i++)
         if (import_has(name, known[i].names) || import_has(import->text, known[i].contents)) {
-            import_refuse(import, 1, ERROR_IMPORT_UNREAD, known[i].what);
+            import_reject(import, 1, ERROR_IMPORT_UNREAD, known[i].description);
             return;
         }
-    import_refuse(import, 1, ERROR_IMPORT_UNKNOWN, NULL);
+    import_reject(import, 1, ERROR_IMPORT_UNKNOWN, NULL);
 }

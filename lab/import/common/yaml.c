@@ -76,10 +76,10 @@ static bool report_yaml_error_at(const struct builder *builder, uint32_t line, u
 }
 
 static bool report_yaml_error(const struct builder *builder, const yaml_event_t *event,
-                              const struct error_code *id, const char *what)
+                              const struct error_code *id, const char *argument)
 {
     struct error error;
-    error_set(&error, id, 0, what);
+    error_set(&error, id, 0, argument);
     return report_yaml_error_at(builder, (uint32_t)event->start_mark.line + 1,
                                 (uint32_t)event->start_mark.column + 1, &error);
 }
@@ -105,7 +105,7 @@ static enum yaml_merge merge_of(const yaml_event_t *event)
 }
 
 /* Adds a new value to the open list or map. In a map, it takes the pending key. */
-static uint32_t value_add(struct builder *builder, const yaml_event_t *event)
+static uint32_t add_value(struct builder *builder, const yaml_event_t *event)
 {
     struct yaml *yaml = builder->yaml;
     struct level *level = &builder->levels[builder->depth];
@@ -134,7 +134,7 @@ static uint32_t value_add(struct builder *builder, const yaml_event_t *event)
     return id;
 }
 
-static void anchor_add(struct yaml *yaml, const yaml_char_t *name, uint32_t value)
+static void add_anchor(struct yaml *yaml, const yaml_char_t *name, uint32_t value)
 {
     if (!name)
         return;
@@ -163,24 +163,24 @@ static bool handle_yaml_alias(struct builder *builder, const yaml_event_t *event
 {
     struct yaml *yaml = builder->yaml;
     const char *name = (const char *)event->data.alias.anchor;
-    uint32_t named = 0;
-    for (uint32_t i = yaml->anchor_count; i > 0 && !named; i--)
+    uint32_t target = 0;
+    for (uint32_t i = yaml->anchor_count; i > 0 && !target; i--)
         if (strcmp(yaml->anchors[i - 1].name, name) == 0)
-            named = yaml->anchors[i - 1].value;
+            target = yaml->anchors[i - 1].value;
     const struct level *level = &builder->levels[builder->depth];
     /* An unquoted password that starts with `*` looks like an alias. */
     bool is_secret = level->key && import_has(level->key, "pass|pwd|secret|token|key");
-    if (!named)
+    if (!target)
         return report_yaml_error(builder, event, ERROR_YAML_ANCHOR, is_secret ? "..." : name);
     if (builder->depth > 0 && yaml->values[level->value].is_map && !level->key)
         return report_yaml_error(builder, event, ERROR_YAML_KEY, NULL);
-    if (is_open(builder, named))
+    if (is_open(builder, target))
         return report_yaml_error(builder, event, ERROR_YAML_ITSELF, name);
-    uint32_t id = value_add(builder, event);
-    yaml->values[id].alias = yaml->values[named].alias ? yaml->values[named].alias : named;
-    yaml->values[id].count = yaml->values[named].count;
+    uint32_t id = add_value(builder, event);
+    yaml->values[id].alias = yaml->values[target].alias ? yaml->values[target].alias : target;
+    yaml->values[id].count = yaml->values[target].count;
     yaml->has_alias = true;
-    yaml->total += yaml->values[named].count;
+    yaml->total += yaml->values[target].count;
     return true;
 }
 
@@ -196,7 +196,7 @@ static void free_level_keys(struct level *level)
 }
 
 /* A review tolerates a duplicate key, because the other manifests are still worth reading. */
-static bool duplicate_tolerate(const struct builder *builder, const yaml_event_t *event)
+static bool tolerate_duplicate_key(const struct builder *builder, const yaml_event_t *event)
 {
     struct import *import = builder->yaml->import;
     if (!import->one_host || !strstr(builder->text, "apiVersion:"))
@@ -220,7 +220,7 @@ static bool handle_yaml_scalar(struct builder *builder, const yaml_event_t *even
     }
     if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key) {
         if (strcmp(text, "<<") != 0 && tfind(text, &level->keys, by_text) &&
-            !duplicate_tolerate(builder, event))
+            !tolerate_duplicate_key(builder, event))
             return report_yaml_error(builder, event, ERROR_YAML_TWICE, text);
         level->key = xstrdup(text);
         or_abort(tsearch(level->key, &level->keys, by_text));
@@ -228,14 +228,14 @@ static bool handle_yaml_scalar(struct builder *builder, const yaml_event_t *even
         level->column = (uint32_t)event->start_mark.column + 1;
         return true;
     }
-    uint32_t id = value_add(builder, event);
+    uint32_t id = add_value(builder, event);
     if (!plain || (strcmp(text, "~") != 0 && strcmp(text, "null") != 0 && text[0]))
         builder->yaml->values[id].text = xstrdup(text);
-    anchor_add(builder->yaml, event->data.scalar.anchor, id);
+    add_anchor(builder->yaml, event->data.scalar.anchor, id);
     return true;
 }
 
-static bool level_begin(struct builder *builder, const yaml_event_t *event, bool is_map,
+static bool begin_level(struct builder *builder, const yaml_event_t *event, bool is_map,
                         const yaml_char_t *anchor)
 {
     struct level *level = &builder->levels[builder->depth];
@@ -243,14 +243,14 @@ static bool level_begin(struct builder *builder, const yaml_event_t *event, bool
         return report_yaml_limit(builder, event, ERROR_YAML_DEEP, MAX_YAML_DEPTH);
     if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key)
         return report_yaml_error(builder, event, ERROR_YAML_KEY, NULL);
-    uint32_t id = value_add(builder, event);
+    uint32_t id = add_value(builder, event);
     builder->yaml->values[id].is_map = is_map;
     builder->levels[++builder->depth] = (struct level){.value = id};
-    anchor_add(builder->yaml, anchor, id);
+    add_anchor(builder->yaml, anchor, id);
     return true;
 }
 
-static void level_end(struct builder *builder)
+static void end_level(struct builder *builder)
 {
     struct yaml_node *values = builder->yaml->values;
     free_level_keys(&builder->levels[builder->depth]);
@@ -272,12 +272,12 @@ static bool handle_yaml_event(struct builder *builder, const yaml_event_t *event
     case YAML_ALIAS_EVENT:
         return handle_yaml_alias(builder, event);
     case YAML_SEQUENCE_START_EVENT:
-        return level_begin(builder, event, false, event->data.sequence_start.anchor);
+        return begin_level(builder, event, false, event->data.sequence_start.anchor);
     case YAML_MAPPING_START_EVENT:
-        return level_begin(builder, event, true, event->data.mapping_start.anchor);
+        return begin_level(builder, event, true, event->data.mapping_start.anchor);
     case YAML_SEQUENCE_END_EVENT:
     case YAML_MAPPING_END_EVENT:
-        level_end(builder);
+        end_level(builder);
         return true;
     case YAML_DOCUMENT_END_EVENT:
         free_yaml_anchors(builder->yaml); /* Each document has its own anchors. */
@@ -309,21 +309,21 @@ static bool report_yaml_parser_error(const struct builder *builder, const yaml_p
     return report_yaml_error_at(builder, line, column, &error);
 }
 
-static bool document_read(struct builder *builder, const char *text)
+static bool parse_documents(struct builder *builder, const char *text)
 {
     yaml_parser_t parser;
-    bool good = true, end = false;
+    bool ok = true, end = false;
     if (!yaml_parser_initialize(&parser))
         abort();
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&parser, (const unsigned char *)text, strlen(text));
-    while (good && !end) {
+    while (ok && !end) {
         yaml_event_t event;
         if (!yaml_parser_parse(&parser, &event)) {
-            good = report_yaml_parser_error(builder, &parser, text);
+            ok = report_yaml_parser_error(builder, &parser, text);
             break;
         }
-        good = handle_yaml_event(builder, &event, &end);
+        ok = handle_yaml_event(builder, &event, &end);
         yaml_event_delete(&event);
     }
     yaml_parser_delete(&parser);
@@ -331,7 +331,7 @@ static bool document_read(struct builder *builder, const char *text)
         free_level_keys(&builder->levels[i]);
         free(builder->levels[i].key); /* A key may still be waiting for its value. */
     }
-    return good;
+    return ok;
 }
 
 struct yaml *yaml_open(struct import *import, const char *text)
@@ -351,21 +351,21 @@ bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
     struct builder builder = {.yaml = yaml, .text = text};
     uint32_t before = yaml->value_count;
 
-    bool good = document_read(&builder, text);
+    bool ok = parse_documents(&builder, text);
     struct error mistake;
     /* The text parses, but not as the author intended. */
-    if (good && yaml_mistake_find(text, 0, &mistake)) {
+    if (ok && yaml_mistake_find(text, 0, &mistake)) {
         struct import *import = yaml->import;
         char sentence[256];
         error_add(&TEXT_CLEARED(sentence), &mistake, import->language);
         import_note(import, "%s:%u: %s", import_short_path(import, import->file), mistake.line,
                     sentence);
     }
-    if (good && builder.quotes_line != 0)
+    if (ok && builder.quotes_line != 0)
         typographic_quotes_add_note(yaml->import,
                                     (struct source_line){yaml->import->file, builder.quotes_line});
-    *root = good && yaml->value_count > before ? before + 1 : 0;
-    return good;
+    *root = ok && yaml->value_count > before ? before + 1 : 0;
+    return ok;
 }
 
 void yaml_close(struct yaml *yaml)
@@ -383,8 +383,8 @@ void yaml_close(struct yaml *yaml)
 
 static const struct yaml_node *value_of(const struct yaml *yaml, yaml_value value)
 {
-    const struct yaml_node *one = &yaml->values[value];
-    return one->alias ? &yaml->values[one->alias] : one;
+    const struct yaml_node *node = &yaml->values[value];
+    return node->alias ? &yaml->values[node->alias] : node;
 }
 
 yaml_value yaml_root(const struct yaml *yaml)
@@ -405,8 +405,8 @@ static yaml_value find_yaml_key(const struct yaml *yaml, yaml_value map, const c
         if (strcmp(yaml->values[i].key, "<<") != 0)
             continue;
         yaml_value found = find_yaml_key(yaml, i, key, merges + 1);
-        bool list = yaml_is_list(yaml, i);
-        for (yaml_value j = list ? yaml_first(yaml, i) : 0; j && !found; j = yaml_next(yaml, j))
+        bool is_list = yaml_is_list(yaml, i);
+        for (yaml_value j = is_list ? yaml_first(yaml, i) : 0; j && !found; j = yaml_next(yaml, j))
             found = find_yaml_key(yaml, j, key, merges + 1);
         if (found)
             return found;
@@ -447,8 +447,8 @@ enum yaml_merge yaml_merge_of(const struct yaml *yaml, yaml_value value)
 
 bool yaml_is_list(const struct yaml *yaml, yaml_value value)
 {
-    const struct yaml_node *one = value_of(yaml, value);
-    return value && !one->is_map && one->first;
+    const struct yaml_node *node = value_of(yaml, value);
+    return value && !node->is_map && node->first;
 }
 
 yaml_value yaml_first(const struct yaml *yaml, yaml_value parent)
@@ -476,15 +476,16 @@ uint32_t yaml_column(const struct yaml *yaml, yaml_value value)
     return yaml->values[value].column;
 }
 
-void yaml_change(struct yaml *yaml, yaml_value first,
-                 char *(*change)(void *user, const char *text, uint32_t line), void *user)
+void yaml_transform_scalars(struct yaml *yaml, yaml_value first,
+                            char *(*change)(void *user, const char *text, uint32_t line),
+                            void *user)
 {
     for (uint32_t i = first; i > 0 && i <= yaml->value_count; i++) {
         struct yaml_node *value = &yaml->values[i];
-        char *other = value->text ? change(user, value->text, value->line) : NULL;
-        if (!other)
+        char *replacement = value->text ? change(user, value->text, value->line) : NULL;
+        if (!replacement)
             continue;
         free(value->text);
-        value->text = other;
+        value->text = replacement;
     }
 }

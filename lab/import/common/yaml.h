@@ -48,7 +48,8 @@ uint32_t yaml_column(const struct yaml *yaml, yaml_value value);
 
 /* Replaces each scalar from `first` on, except keys, with the result of `change`. That is an
  * allocated string, which the tree then owns, or NULL to keep the text. */
-void yaml_change(struct yaml *yaml, yaml_value first,
-                 char *(*change)(void *user, const char *text, uint32_t line), void *user);
+void yaml_transform_scalars(struct yaml *yaml, yaml_value first,
+                            char *(*change)(void *user, const char *text, uint32_t line),
+                            void *user);
 
 #endif

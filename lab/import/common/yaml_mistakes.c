@@ -10,7 +10,7 @@
 
 /* Returns a pasted space where YAML needs a real one: in the indentation, after a dash or after the
  * key's colon.  Elsewhere it is part of a value. */
-static const char *pasted_space_find(const char *line)
+static const char *find_pasted_space(const char *line)
 {
     const char *at = line + strspn(line, " -");
     if (pasted_space_bytes(at))
@@ -19,7 +19,7 @@ static const char *pasted_space_find(const char *line)
     return *at == ':' && pasted_space_bytes(at + 1) ? at + 1 : NULL;
 }
 
-static bool mistake_set(struct error *error, const struct error_code *id, uint32_t number,
+static bool set_mistake(struct error *error, const struct error_code *id, uint32_t number,
                         const char *line, const char *at)
 {
     char name[16];
@@ -52,14 +52,14 @@ bool yaml_mistake_find(const char *text, uint32_t failed_line, struct error *err
         size_t indent = strspn(line, " ");
         const char *first = line + indent, *tab = line + strspn(line, " -");
         if (number == failed_line && *tab == '\t')
-            return mistake_set(error, ERROR_YAML_TAB, number, line, tab);
+            return set_mistake(error, ERROR_YAML_TAB, number, line, tab);
         if (indent >= bytes || indent > block_indent)
             continue;
         if (failed_line && (strncmp(first, "```", 3) == 0 || strncmp(first, "~~~", 3) == 0))
-            return mistake_set(error, ERROR_YAML_FENCE, number, line, first);
-        const char *space = pasted_space_find(line);
+            return set_mistake(error, ERROR_YAML_FENCE, number, line, first);
+        const char *space = find_pasted_space(line);
         if (space)
-            return mistake_set(error, ERROR_YAML_SPACE, number, line, space);
+            return set_mistake(error, ERROR_YAML_SPACE, number, line, space);
         block_indent = starts_block_scalar(line) ? indent : SIZE_MAX;
     }
     return false;

@@ -22,36 +22,36 @@ enum operation {
     ROL,
     ROR,
     TOHEX,
-    OPERATIONS
+    OPERATION_COUNT
 };
-static const char *const names[OPERATIONS] = {"tobit",   "bnot", "bswap",  "band",
-                                              "bor",     "bxor", "lshift", "rshift",
-                                              "arshift", "rol",  "ror",    "tohex"};
+static const char *const names[OPERATION_COUNT] = {"tobit",   "bnot", "bswap",  "band",
+                                                   "bor",     "bxor", "lshift", "rshift",
+                                                   "arshift", "rol",  "ror",    "tohex"};
 
 /* Returns the argument rounded to the nearest integer (ties to even), modulo 2^32. Adding 1.5 *
  * 2^52 makes the double's last bit worth 1. */
-static uint32_t argument(lua_State *lua, int index)
+static uint32_t read_argument(lua_State *lua, int index)
 {
-    double shifted = luaL_checknumber(lua, index) + 0x1.8p52;
+    double biased = luaL_checknumber(lua, index) + 0x1.8p52;
     uint64_t bits;
-    memcpy(&bits, &shifted, sizeof bits);
+    memcpy(&bits, &biased, sizeof bits);
     return (uint32_t)bits;
 }
 
-static uint32_t shifted(enum operation operation, uint32_t bits, uint32_t by)
+static uint32_t shifted(enum operation operation, uint32_t bits, uint32_t count)
 {
-    uint32_t back = (32 - by) & 31;
-    return operation == LSHIFT    ? bits << by
-           : operation == RSHIFT  ? bits >> by
-           : operation == ARSHIFT ? (uint32_t)((int32_t)bits >> by)
-           : operation == ROL     ? bits << by | bits >> back
-                                  : bits >> by | bits << back;
+    uint32_t complement = (32 - count) & 31;
+    return operation == LSHIFT    ? bits << count
+           : operation == RSHIFT  ? bits >> count
+           : operation == ARSHIFT ? (uint32_t)((int32_t)bits >> count)
+           : operation == ROL     ? bits << count | bits >> complement
+                                  : bits >> count | bits << complement;
 }
 
 /* A negative number of digits selects uppercase letters. */
 static int to_hex(lua_State *lua, uint32_t bits)
 {
-    int64_t width = lua_isnone(lua, 2) ? 8 : (int32_t)argument(lua, 2);
+    int64_t width = lua_isnone(lua, 2) ? 8 : (int32_t)read_argument(lua, 2);
     const char *digits = width < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
     size_t count = width > 8 || width < -8 ? 8 : (size_t)(width < 0 ? -width : width);
     char text[8];
@@ -61,17 +61,17 @@ static int to_hex(lua_State *lua, uint32_t bits)
     return 1;
 }
 
-static int operate(lua_State *lua)
+static int apply_operation(lua_State *lua)
 {
     enum operation operation = (enum operation)lua_tointeger(lua, lua_upvalueindex(1));
-    uint32_t bits = argument(lua, 1);
+    uint32_t bits = read_argument(lua, 1);
     if (operation == TOHEX)
         return to_hex(lua, bits);
     if (operation >= LSHIFT)
-        bits = shifted(operation, bits, argument(lua, 2) & 31);
+        bits = shifted(operation, bits, read_argument(lua, 2) & 31);
     else if (operation >= BAND)
         for (int i = lua_gettop(lua); i > 1; i--) {
-            uint32_t other = argument(lua, i);
+            uint32_t other = read_argument(lua, i);
             bits = operation == BAND  ? bits & other
                    : operation == BOR ? bits | other
                                       : bits ^ other;
@@ -84,11 +84,11 @@ static int operate(lua_State *lua)
 
 int luaopen_bit(lua_State *lua)
 {
-    static const luaL_Reg none[] = {{NULL, NULL}};
-    luaL_register(lua, "bit", none);
-    for (int operation = 0; operation < OPERATIONS; operation++) {
+    static const luaL_Reg no_functions[] = {{NULL, NULL}};
+    luaL_register(lua, "bit", no_functions);
+    for (int operation = 0; operation < OPERATION_COUNT; operation++) {
         lua_pushinteger(lua, operation);
-        lua_pushcclosure(lua, operate, 1);
+        lua_pushcclosure(lua, apply_operation, 1);
         lua_setfield(lua, -2, names[operation]);
     }
     return 1;

@@ -14,9 +14,9 @@
 struct disk_files {
     struct session *session;
     struct folder folder;
-    uint32_t files;
+    uint32_t file_count;
     int write_errno; /* The errno of the failed write. */
-    bool full;
+    bool is_out_of_memory;
 };
 
 static void write_exported_bytes(void *user, const char *bytes, size_t count)
@@ -25,22 +25,23 @@ static void write_exported_bytes(void *user, const char *bytes, size_t count)
 }
 
 /* Writes one file, such as NAME/dump.rdb, or VARIANT/NAME/dump.rdb for a variant. */
-static bool file_write(struct disk_files *files, const struct variant *variant, uint32_t store,
+static bool file_write(struct disk_files *files, const struct variant *variant, uint32_t redis,
                        uint32_t file)
 {
     struct world *world = variant->world;
     char path[256];
     struct text text = TEXT(path);
     text_printf(&text, "%s%s%s/", variant->name, variant->name[0] ? "/" : "",
-                component_at(world, store)->name);
-    real_file_add_path(&text, world, file);
-    FILE *to = folder_create_file(&files->folder, path);
-    if (to) {
+                component_at(world, redis)->name);
+    real_file_append_path(&text, world, file);
+    FILE *out = folder_create_file(&files->folder, path);
+    if (out) {
         uint64_t now_ms = world->now_ns / MS_NS;
-        files->full = !real_file_write(world, file, wall_ms() - now_ms, write_exported_bytes, to);
-        bool written = !ferror(to);
-        if (fclose(to) == 0 && written && !files->full) {
-            files->files++;
+        files->is_out_of_memory =
+            !real_file_write(world, file, wall_ms() - now_ms, write_exported_bytes, out);
+        bool written = !ferror(out);
+        if (fclose(out) == 0 && written && !files->is_out_of_memory) {
+            files->file_count++;
             return true;
         }
     }
@@ -48,11 +49,12 @@ static bool file_write(struct disk_files *files, const struct variant *variant, 
     return false;
 }
 
-static bool store_write(struct disk_files *files, const struct variant *variant, uint32_t store)
+static bool redis_files_write(struct disk_files *files, const struct variant *variant,
+                              uint32_t redis)
 {
-    uint32_t file = real_file_next(variant->world, store, 0);
-    for (; file != 0; file = real_file_next(variant->world, store, file))
-        if (!file_write(files, variant, store, file))
+    uint32_t file = real_file_next(variant->world, redis, 0);
+    for (; file != 0; file = real_file_next(variant->world, redis, file))
+        if (!file_write(files, variant, redis, file))
             return false;
     return true;
 }
@@ -60,7 +62,7 @@ static bool store_write(struct disk_files *files, const struct variant *variant,
 static bool variant_write(struct disk_files *files, const struct variant *variant)
 {
     for (uint32_t id = 0; (id = component_next(variant->world, id, KIND_STORE)) != 0;)
-        if (!store_write(files, variant, id))
+        if (!redis_files_write(files, variant, id))
             return false;
     return true;
 }
@@ -69,10 +71,10 @@ static bool variant_write(struct disk_files *files, const struct variant *varian
 static bool readme_write(struct disk_files *files)
 {
     char time[40] = "";
-    FILE *to = folder_create_file(&files->folder, "README.txt");
+    FILE *out = folder_create_file(&files->folder, "README.txt");
     value_add_exact(&TEXT(time), session_now(files->session), UNIT_DURATION, NULL);
-    if (to) {
-        fprintf(to,
+    if (out) {
+        fprintf(out,
                 tr(files->session->options.language,
                    "outage: the files on each store's simulated disk at %s of simulated time\n\n"
                    "    redis-check-rdb STORE/dump.rdb\n"
@@ -88,8 +90,8 @@ static bool readme_write(struct disk_files *files)
                    "    redis-server --dir STORE --appendonly yes    # appendonlydir를 읽습니다\n\n"
                    "TTL은 내보낸 시점부터 줄어듭니다. 다시 내보내면 이 폴더를 덮어씁니다.\n"),
                 time);
-        bool written = !ferror(to);
-        if (fclose(to) == 0 && written)
+        bool written = !ferror(out);
+        if (fclose(out) == 0 && written)
             return true;
     }
     files->write_errno = errno;
@@ -100,22 +102,22 @@ static bool readme_write(struct disk_files *files)
 static const char *first_redis_name(const struct session *session)
 {
     const struct world *world = session->variants[0].world;
-    uint32_t store = component_next(world, 0, KIND_STORE);
-    return store == 0 ? "cache" : component_at(world, store)->name;
+    uint32_t redis = component_next(world, 0, KIND_STORE);
+    return redis == 0 ? "cache" : component_at(world, redis)->name;
 }
 
-static bool all_write(struct disk_files *files, struct error *error)
+static bool all_files_write(struct disk_files *files, struct error *error)
 {
     const struct session *session = files->session;
     bool written = readme_write(files);
     for (uint32_t i = 0; i < session->variant_count && written; i++)
         written = variant_write(files, &session->variants[i]);
-    if (files->full)
+    if (files->is_out_of_memory)
         return error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
     if (!written)
         return error_set(error, ERROR_NO_FOLDER, 1, files->folder.path,
                          strerror(files->write_errno));
-    return files->files != 0 ||
+    return files->file_count != 0 ||
            error_set(error, ERROR_NO_STORE_FILES, 0, first_redis_name(session));
 }
 
@@ -126,7 +128,7 @@ bool disk_files_write(struct session *session, const char *folder, struct error 
         if (journal_range_keys(session->variants[i].world) != 0)
             return error_set(error, ERROR_STORE_COUNTED_EXPORT, 0, NULL);
     return folder_open(&files.folder, folder, error) &&
-           folder_close(&files.folder, all_write(&files, error), error);
+           folder_close(&files.folder, all_files_write(&files, error), error);
 }
 
 bool act_files(struct session *session, struct call *call)
@@ -135,9 +137,9 @@ bool act_files(struct session *session, struct call *call)
         return false;
     if (!disk_files_write(session, command_word(call->command, 1), call->error))
         return false;
-    static const struct words written = {
+    static const struct words success_message = {
         {"Exported the files to %s. Its README.txt explains how to read them.",
          "파일을 %s 폴더로 내보냈습니다. 읽는 방법은 README.txt를 참고하세요."}};
-    session_say_written(session, call, &written);
+    session_say_written(session, call, &success_message);
     return true;
 }

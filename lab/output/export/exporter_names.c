@@ -12,8 +12,8 @@ static const struct {
 #undef EXPORTED
 };
 
-const char *exporter_name_add(struct text *text, const struct kind *kind, unsigned metric,
-                              bool *known)
+const char *exporter_name_append(struct text *text, const struct kind *kind, unsigned metric,
+                                 bool *known)
 {
     const char *name = kind->metrics[metric].name;
     for (size_t i = 0; i < sizeof exported / sizeof *exported; i++)
@@ -35,7 +35,7 @@ const char *exporter_name_add(struct text *text, const struct kind *kind, unsign
 }
 
 /* redis_master_link_up is 1 for "up", which is the first choice of the simulator's metric. */
-uint64_t exporter_word(const struct kind *kind, unsigned metric, uint64_t index)
+uint64_t exporter_choice_value(const struct kind *kind, unsigned metric, uint64_t index)
 {
     return strcmp(kind->metrics[metric].name, "master_link_status") == 0 ? index == 0 : index;
 }

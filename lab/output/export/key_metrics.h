@@ -9,7 +9,7 @@
 
 /* Calls `callback` with each metric name. A name may be repeated, and may not exist in this
  * world. The world must already be built. */
-void key_metrics_offer(struct session *session, void (*offer)(void *user, const char *name),
+void key_metrics_offer(struct session *session, void (*callback)(void *user, const char *name),
                        void *user);
 
 #endif

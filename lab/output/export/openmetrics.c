@@ -20,21 +20,21 @@
 struct table {
     char variant[32], name[NAME_BYTES];
     const struct kind *kind;
-    uint32_t first; /* The sample index of its first row. */
-    uint32_t rows, row_limit;
-    uint32_t columns;
-    uint32_t *column; /* The first column of each metric. */
+    uint32_t first_sample; /* The sample index of its first row. */
+    uint32_t row_count, row_capacity;
+    uint32_t column_count;
+    uint32_t *first_columns; /* The first column of each metric. */
     double *values;
     char (*outcomes)[64]; /* For a route, the label of each of its outcome metrics. */
 };
 
 struct openmetrics {
     uint64_t *times_ns;
-    uint32_t time_count, time_limit;
+    uint32_t time_count, time_capacity;
     struct table *tables;
-    uint32_t table_count, table_limit;
+    uint32_t table_count, table_capacity;
     /* Where the next table search starts, because components usually come in the same order. */
-    uint32_t next;
+    uint32_t search_start;
 };
 
 struct openmetrics *openmetrics_open(void)
@@ -45,7 +45,7 @@ struct openmetrics *openmetrics_open(void)
 void openmetrics_close(struct openmetrics *metrics)
 {
     for (uint32_t i = 0; metrics && i < metrics->table_count; i++) {
-        free(metrics->tables[i].column);
+        free(metrics->tables[i].first_columns);
         free(metrics->tables[i].outcomes);
         free(metrics->tables[i].values);
     }
@@ -61,18 +61,20 @@ void openmetrics_close(struct openmetrics *metrics)
 static struct table *table_new(struct openmetrics *metrics, const char *variant, const char *name,
                                const struct kind *kind)
 {
-    metrics->tables = array_grow(metrics->tables, metrics->table_count, &metrics->table_limit,
+    metrics->tables = array_grow(metrics->tables, metrics->table_count, &metrics->table_capacity,
                                  sizeof *metrics->tables);
     struct table *table = &metrics->tables[metrics->table_count++];
-    *table = (struct table){.kind = kind, .first = metrics->time_count - 1, .columns = 1};
+    *table =
+        (struct table){.kind = kind, .first_sample = metrics->time_count - 1, .column_count = 1};
     text_add(&TEXT(table->variant), variant);
     text_add(&TEXT(table->name), name);
     unsigned outcomes = kind->own_metric ? ROUTE_OUTCOMES_MAX : 0;
     table->outcomes = outcomes ? xcalloc(outcomes, sizeof *table->outcomes) : NULL;
-    table->column = xcalloc(kind_metric_count(kind) + outcomes + 1u, sizeof *table->column);
+    table->first_columns =
+        xcalloc(kind_metric_count(kind) + outcomes + 1u, sizeof *table->first_columns);
     for (unsigned i = 0; i < kind_metric_count(kind) + outcomes; i++) {
-        table->column[i] = table->columns;
-        table->columns += metric_is_histogram(&kind->metrics[i]) ? BUCKETS : 1;
+        table->first_columns[i] = table->column_count;
+        table->column_count += metric_is_histogram(&kind->metrics[i]) ? BUCKET_COUNT : 1;
     }
     return table;
 }
@@ -81,11 +83,11 @@ static struct table *table_of(struct openmetrics *metrics, const char *variant, 
                               const struct kind *kind)
 {
     for (uint32_t i = 0; i < metrics->table_count; i++) {
-        uint32_t at = (metrics->next + i) % metrics->table_count;
+        uint32_t at = (metrics->search_start + i) % metrics->table_count;
         struct table *table = &metrics->tables[at];
         if (table->kind == kind && strcmp(table->name, name) == 0 &&
             strcmp(table->variant, variant) == 0) {
-            metrics->next = at + 1;
+            metrics->search_start = at + 1;
             return table;
         }
     }
@@ -96,24 +98,25 @@ static struct table *table_of(struct openmetrics *metrics, const char *variant, 
  * filled with NAN. */
 static double *row_add(struct openmetrics *metrics, struct table *table)
 {
-    while (table->first + table->rows < metrics->time_count) {
-        table->values = array_grow(table->values, table->rows, &table->row_limit,
-                                   table->columns * sizeof *table->values);
-        double *row = &table->values[(size_t)table->rows++ * table->columns];
-        for (uint32_t i = 0; i < table->columns; i++)
+    while (table->first_sample + table->row_count < metrics->time_count) {
+        table->values = array_grow(table->values, table->row_count, &table->row_capacity,
+                                   table->column_count * sizeof *table->values);
+        double *row = &table->values[(size_t)table->row_count++ * table->column_count];
+        for (uint32_t i = 0; i < table->column_count; i++)
             row[i] = NAN;
     }
-    return &table->values[(size_t)(table->rows - 1) * table->columns];
+    return &table->values[(size_t)(table->row_count - 1) * table->column_count];
 }
 
 static void sample_component_metrics(struct openmetrics *metrics, const char *variant,
                                      struct world *world, uint32_t id)
 {
-    const struct component *part = component_at(world, id);
-    struct exported values[EXPORTED_VALUES_MAX];
-    struct table *table = table_of(metrics, variant, part->name, component_kind(world, id));
+    const struct component *component = component_at(world, id);
+    struct exported_value values[EXPORTED_VALUES_MAX];
+    struct table *table = table_of(metrics, variant, component->name, component_kind(world, id));
     double *row = row_add(metrics, table);
-    bool is_responding = (part->up && !part->paused) || kind_is_scraped_by_name(table->kind);
+    bool is_responding =
+        (component->up && !component->paused) || kind_is_scraped_by_name(table->kind);
     uint32_t count = is_responding ? exporter_values(world, id, values) : 0;
     for (unsigned i = 0; table->outcomes && table->kind->own_metric(world, id, i); i++) {
         text_printf(&TEXT(table->outcomes[i]), "outcome=\"%s\"",
@@ -123,17 +126,18 @@ static void sample_component_metrics(struct openmetrics *metrics, const char *va
     }
     row[0] = count > 0;
     for (uint32_t i = 0; i < count; i++) {
-        const struct exported *value = &values[i];
-        bool word = table->kind->metrics[value->metric].unit == UNIT_CHOICE;
-        row[table->column[value->metric] + (value->bucket ? value->bucket - 1u : 0u)] =
-            word ? (double)exporter_word(table->kind, value->metric, (uint64_t)value->value)
-                 : value->value;
+        const struct exported_value *value = &values[i];
+        bool is_choice = table->kind->metrics[value->metric].unit == UNIT_CHOICE;
+        row[table->first_columns[value->metric] + (value->bucket ? value->bucket - 1u : 0u)] =
+            is_choice
+                ? (double)exporter_choice_value(table->kind, value->metric, (uint64_t)value->value)
+                : value->value;
     }
 }
 
 void openmetrics_sample(struct openmetrics *metrics, struct session *session)
 {
-    metrics->times_ns = array_grow(metrics->times_ns, metrics->time_count, &metrics->time_limit,
+    metrics->times_ns = array_grow(metrics->times_ns, metrics->time_count, &metrics->time_capacity,
                                    sizeof *metrics->times_ns);
     metrics->times_ns[metrics->time_count++] = session_now(session);
     for (uint32_t i = 0; i < session_variants(session); i++) {
@@ -145,16 +149,17 @@ void openmetrics_sample(struct openmetrics *metrics, struct session *session)
     }
 }
 
-void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
+void openmetrics_rewind(struct openmetrics *metrics, uint64_t time_ns)
 {
     while (metrics->time_count && metrics->times_ns[metrics->time_count - 1] > time_ns)
         metrics->time_count--;
     for (uint32_t i = 0; i < metrics->table_count; i++) {
         struct table *table = &metrics->tables[i];
-        uint32_t max_rows =
-            table->first < metrics->time_count ? metrics->time_count - table->first : 0;
-        table->rows = table->rows < max_rows ? table->rows : max_rows;
-        table->first = table->rows ? table->first : metrics->time_count;
+        uint32_t max_rows = table->first_sample < metrics->time_count
+                                ? metrics->time_count - table->first_sample
+                                : 0;
+        table->row_count = table->row_count < max_rows ? table->row_count : max_rows;
+        table->first_sample = table->row_count ? table->first_sample : metrics->time_count;
     }
 }
 
@@ -163,11 +168,11 @@ void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns)
 /* Writes 15 significant digits, or 17 if that is needed to read back the same number. */
 static void write_openmetrics_number(FILE *file, double number)
 {
-    char words[32];
-    snprintf(words, sizeof words, "%.15g", number);
-    if (strtod(words, NULL) != number)
-        snprintf(words, sizeof words, "%.17g", number);
-    fputs(words, file);
+    char text[32];
+    snprintf(text, sizeof text, "%.15g", number);
+    if (strtod(text, NULL) != number)
+        snprintf(text, sizeof text, "%.17g", number);
+    fputs(text, file);
 }
 
 static void write_openmetrics_sample(FILE *file, const struct table *table, const char *metric,
@@ -192,38 +197,38 @@ static void write_openmetrics_column(const struct openmetrics *metrics, FILE *fi
                                      const struct table *table, uint32_t column, unsigned buckets,
                                      const char *metric, const char *labels)
 {
-    for (uint32_t row = 0; row < table->rows; row++)
+    for (uint32_t row = 0; row < table->row_count; row++)
         for (unsigned i = 0; i < (buckets ? buckets : 1); i++) {
-            double value = table->values[(size_t)row * table->columns + column + i];
+            double value = table->values[(size_t)row * table->column_count + column + i];
             if (!isnan(value))
                 write_openmetrics_sample(file, table, metric, labels, buckets ? i + 1 : 0, value,
-                                         metrics->times_ns[table->first + row]);
+                                         metrics->times_ns[table->first_sample + row]);
         }
 }
 
-static bool ends_with(const char *words, const char *end)
+static bool ends_with(const char *text, const char *suffix)
 {
-    size_t bytes = strlen(words), last = strlen(end);
-    return bytes > last && strcmp(words + bytes - last, end) == 0;
+    size_t bytes = strlen(text), suffix_bytes = strlen(suffix);
+    return bytes > suffix_bytes && strcmp(text + bytes - suffix_bytes, suffix) == 0;
 }
 
 /* Writes the TYPE and HELP lines. OpenMetrics requires a counter's name to end with _total, so
  * other counters get the type "unknown". */
-static void write_openmetrics_header(FILE *file, const struct metric *row, const char *name)
+static void write_openmetrics_header(FILE *file, const struct metric *definition, const char *name)
 {
-    bool total = ends_with(name, "_total"), histogram = metric_is_histogram(row);
-    const char *type = histogram                     ? "histogram"
-                       : total                       ? "counter"
-                       : row->type == METRIC_COUNTER ? "unknown"
-                                                     : "gauge";
-    size_t bytes = strlen(name) - (total       ? strlen("_total")
-                                   : histogram ? strlen(BUCKET_SUFFIX)
-                                               : 0);
+    bool is_total = ends_with(name, "_total"), is_histogram = metric_is_histogram(definition);
+    const char *type = is_histogram                         ? "histogram"
+                       : is_total                           ? "counter"
+                       : definition->type == METRIC_COUNTER ? "unknown"
+                                                            : "gauge";
+    size_t bytes = strlen(name) - (is_total       ? strlen("_total")
+                                   : is_histogram ? strlen(BUCKET_SUFFIX)
+                                                  : 0);
     fprintf(file, "# TYPE %.*s %s\n# HELP %.*s ", (int)bytes, name, type, (int)bytes, name);
-    for (const char *words = row->en; *words; words++) {
-        if (*words == '\\' || *words == '"')
+    for (const char *help = definition->en; *help; help++) {
+        if (*help == '\\' || *help == '"')
             putc('\\', file);
-        putc(*words, file);
+        putc(*help, file);
     }
     putc('\n', file);
 }
@@ -236,9 +241,9 @@ static bool build_unique_exported_name(const struct kind *kind, unsigned metric,
     char other[160];
     bool known;
     text_clear(name);
-    *labels = exporter_name_add(name, kind, metric, &known);
+    *labels = exporter_name_append(name, kind, metric, &known);
     for (unsigned i = 0; i < metric; i++) {
-        exporter_name_add(&TEXT(other), kind, i, &known);
+        exporter_name_append(&TEXT(other), kind, i, &known);
         if (strcmp(other, name->at) == 0)
             return false;
     }
@@ -248,19 +253,19 @@ static bool build_unique_exported_name(const struct kind *kind, unsigned metric,
 static void write_openmetrics_metric(const struct openmetrics *metrics, FILE *file,
                                      const struct kind *kind, unsigned metric)
 {
-    const struct metric *row = &kind->metrics[metric];
-    char words[160];
-    struct text name = TEXT(words);
+    const struct metric *definition = &kind->metrics[metric];
+    char name_text[160];
+    struct text name = TEXT(name_text);
     const char *labels;
-    if (row->unit == UNIT_TEXT || !build_unique_exported_name(kind, metric, &name, &labels))
+    if (definition->unit == UNIT_TEXT || !build_unique_exported_name(kind, metric, &name, &labels))
         return;
-    write_openmetrics_header(file, row, words);
+    write_openmetrics_header(file, definition, name_text);
     bool is_outcome = metric == kind_metric_count(kind);
     for (const struct table *table = metrics->tables;
          table < metrics->tables + metrics->table_count; table++)
         for (unsigned i = 0; table->kind == kind && i < (is_outcome ? ROUTE_OUTCOMES_MAX : 1); i++)
-            write_openmetrics_column(metrics, file, table, table->column[metric + i],
-                                     metric_is_histogram(row) ? BUCKETS : 0, words,
+            write_openmetrics_column(metrics, file, table, table->first_columns[metric + i],
+                                     metric_is_histogram(definition) ? BUCKET_COUNT : 0, name_text,
                                      is_outcome ? table->outcomes[i] : labels);
 }
 
@@ -270,11 +275,11 @@ void openmetrics_write(const struct openmetrics *metrics, FILE *file)
     for (uint32_t i = 0; i < metrics->table_count; i++)
         write_openmetrics_column(metrics, file, &metrics->tables[i], 0, 0, "up", NULL);
     for (unsigned id = 1; id < KIND_COUNT; id++) {
-        bool any = false;
+        bool has_tables = false;
         for (uint32_t i = 0; i < metrics->table_count; i++)
-            any |= metrics->tables[i].kind == catalog[id];
-        for (unsigned metric = 0;
-             any && metric < kind_metric_count(catalog[id]) + (catalog[id]->own_metric ? 1u : 0u);
+            has_tables |= metrics->tables[i].kind == catalog[id];
+        for (unsigned metric = 0; has_tables && metric < kind_metric_count(catalog[id]) +
+                                                             (catalog[id]->own_metric ? 1u : 0u);
              metric++)
             write_openmetrics_metric(metrics, file, catalog[id], metric);
     }

@@ -18,7 +18,7 @@ struct openmetrics;
 struct openmetrics *openmetrics_open(void);
 void openmetrics_close(struct openmetrics *metrics); /* Accepts NULL. */
 void openmetrics_sample(struct openmetrics *metrics, struct session *session);
-void openmetrics_rewound(struct openmetrics *metrics, uint64_t time_ns);
+void openmetrics_rewind(struct openmetrics *metrics, uint64_t time_ns);
 void openmetrics_write(const struct openmetrics *metrics, FILE *file);
 
 #endif

@@ -24,14 +24,14 @@ void run_chart_close(struct run_chart *chart); /* Accepts NULL. */
 
 /* Given that another output needs a sample every `interval_ns`, returns a sampling interval that
  * suits both. */
-uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t every_ns);
+uint64_t run_chart_share_samples(struct run_chart *chart, uint64_t interval_ns);
 
 void run_chart_sample(struct run_chart *chart, struct session *session);
 void run_chart_record(struct run_chart *chart, int variant, const struct world *world,
                       const struct record *record);
-void run_chart_acted(struct run_chart *chart, uint64_t time_ns, const struct command *command);
-void run_chart_rewound(struct run_chart *chart, int variant, const struct world *world);
-void run_chart_closed(struct run_chart *chart, int variant);
+void run_chart_on_command(struct run_chart *chart, uint64_t time_ns, const struct command *command);
+void run_chart_on_rewind(struct run_chart *chart, int variant, const struct world *world);
+void run_chart_on_variant_closed(struct run_chart *chart, int variant);
 
 /* Draws the chart up to the current time. The same run always gives the same bytes. */
 void run_chart_write(struct run_chart *chart, struct session *session, FILE *file);
@@ -40,7 +40,7 @@ void run_chart_write(struct run_chart *chart, struct session *session, FILE *fil
  * the script is invalid. If `source` is given, the chart ends at that session's current time and
  * omits what its predictions hide. If it is NULL, the whole run is drawn. */
 bool run_chart_again(const char *script, size_t bytes, enum language language,
-                     const struct session *of, FILE *file, struct error *error);
+                     const struct session *source, FILE *file, struct error *error);
 
 /* The command `chart FILE` draws the run so far. */
 struct call;

@@ -6,21 +6,21 @@
 
 #include <string.h>
 
-chart_world_taker *chart_world_take;
+chart_world_capture_fn *chart_world_capture;
 
-#define CELL_WIDTH  11.0
-#define CELL_HEIGHT 24.0
-#define CELL_SIZE   18
-#define HEAD_HEIGHT (2 * SVG_ROW + 24)
-#define VITAL_WIDTH 400
+#define CELL_WIDTH    11.0
+#define CELL_HEIGHT   24.0
+#define CELL_SIZE     18
+#define HEADER_HEIGHT (2 * SVG_LINE_HEIGHT + 24)
+#define VITAL_WIDTH   400
 
 static const char *colour_of(enum style style)
 {
     static const char *const colours[STYLE_COUNT] = {
-        [STYLE_MUTED] = SVG_DIM,  [STYLE_LINE] = SVG_DIM,   [STYLE_RAISED] = SVG_RULE,
-        [STYLE_GOOD] = SVG_SAFE,  [STYLE_WARN] = SVG_WAITS, [STYLE_BAD] = SVG_LOST,
-        [STYLE_FLOW] = SVG_MOVES, [STYLE_YOU] = SVG_GUESS};
-    return colours[style] ? colours[style] : SVG_INK;
+        [STYLE_MUTED] = SVG_DIM, [STYLE_LINE] = SVG_DIM,     [STYLE_RAISED] = SVG_GRID,
+        [STYLE_GOOD] = SVG_SAFE, [STYLE_WARN] = SVG_WAITING, [STYLE_BAD] = SVG_LOST,
+        [STYLE_FLOW] = SVG_FLOW, [STYLE_YOU] = SVG_GUESS};
+    return colours[style] ? colours[style] : SVG_TEXT_COLOUR;
 }
 
 enum { LEFT = 1, RIGHT = 2, UP = 4, DOWN = 8, BAR = 16, DOT = 32, DASH = 64 };
@@ -29,7 +29,7 @@ enum { LEFT = 1, RIGHT = 2, UP = 4, DOWN = 8, BAR = 16, DOT = 32, DASH = 64 };
 static unsigned shape_of(const char *sign)
 {
     static const struct {
-        const char *sign;
+        const char *glyph;
         unsigned shape;
     } shapes[] = {{"─", LEFT | RIGHT},
                   {"│", UP | DOWN},
@@ -46,7 +46,7 @@ static unsigned shape_of(const char *sign)
                   {"●", DOT},
                   {"╌", DASH}};
     for (size_t i = 0; i < sizeof shapes / sizeof *shapes; i++)
-        if (strcmp(shapes[i].sign, sign) == 0)
+        if (strcmp(shapes[i].glyph, sign) == 0)
             return shapes[i].shape;
     return 0;
 }
@@ -80,10 +80,10 @@ static bool is_blank(const struct cell *cell)
 
 /* Draws text of one style, up to two consecutive spaces or a shape. Returns the index of the
  * next cell. */
-static int words_draw(struct svg *svg, double y, const struct cell *row, int from, int columns)
+static int text_run_draw(struct svg *svg, double y, const struct cell *row, int from, int columns)
 {
-    char words[CHART_WORLD_COLUMNS * 4];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[CHART_WORLD_COLUMNS * 4];
+    struct text text = TEXT_CLEARED(buffer);
     int at = from;
     for (; at < columns && row[at].style == row[from].style && !shape_of(row[at].bytes); at++) {
         if (is_blank(&row[at]) &&
@@ -93,7 +93,7 @@ static int words_draw(struct svg *svg, double y, const struct cell *row, int fro
     }
     if (text.used)
         svg_text(svg, SVG_MARGIN + from * CELL_WIDTH, y + CELL_SIZE * 0.35, SVG_START, CELL_SIZE,
-                 colour_of((enum style)row[from].style), words);
+                 colour_of((enum style)row[from].style), buffer);
     return at > from ? at : from + 1;
 }
 
@@ -101,45 +101,47 @@ static void row_draw(struct svg *svg, double y, const struct cell *row, int colu
 {
     for (int at = 0, end; at < columns; at = end) {
         unsigned shape = shape_of(row[at].bytes);
-        bool runs = shape == (LEFT | RIGHT) || shape == BAR || shape == DASH;
-        for (end = at + 1; runs && end < columns && row[end].style == row[at].style &&
+        bool is_repeatable = shape == (LEFT | RIGHT) || shape == BAR || shape == DASH;
+        for (end = at + 1; is_repeatable && end < columns && row[end].style == row[at].style &&
                            strcmp(row[end].bytes, row[at].bytes) == 0;)
             end++;
         if (shape)
             shape_draw(svg, SVG_MARGIN + at * CELL_WIDTH, y, end - at, &row[at]);
         else if (!is_blank(&row[at]))
-            end = words_draw(svg, y, row, at, columns);
+            end = text_run_draw(svg, y, row, at, columns);
     }
 }
 
 double chart_world_height(const struct chart_world *world)
 {
-    return world->parts.cells ? HEAD_HEIGHT + (world->parts.rows + 1) * CELL_HEIGHT : 0;
+    return world->canvas.cells ? HEADER_HEIGHT + (world->canvas.rows + 1) * CELL_HEIGHT : 0;
 }
 
 void chart_world_draw(const struct chart_world *world, struct svg *svg, double top)
 {
-    const struct canvas *parts = &world->parts;
-    double free = 0;
-    if (!parts->cells)
+    const struct canvas *canvas = &world->canvas;
+    double next_x = 0;
+    if (!canvas->cells)
         return;
-    svg_line(svg, SVG_MARGIN, top, SVG_MARGIN + parts->columns * CELL_WIDTH, top, 1, SVG_RULE,
+    svg_line(svg, SVG_MARGIN, top, SVG_MARGIN + canvas->columns * CELL_WIDTH, top, 1, SVG_GRID,
              NULL);
-    svg_text(svg, SVG_MARGIN, top + SVG_ROW, SVG_START, SVG_SIZE, SVG_INK, world->heading);
+    svg_text(svg, SVG_MARGIN, top + SVG_LINE_HEIGHT, SVG_START, SVG_FONT_SIZE, SVG_TEXT_COLOUR,
+             world->heading);
     for (int i = 0; i < CHART_VITALS; i++) {
-        double x = SVG_MARGIN + i * VITAL_WIDTH > free ? SVG_MARGIN + i * VITAL_WIDTH : free;
-        double after = x + svg_text_width(world->vitals[i].label, SVG_SIZE) + SVG_SIZE / 2.0;
-        svg_text(svg, x, top + 2 * SVG_ROW + 6, SVG_START, SVG_SIZE, SVG_DIM,
+        double x = SVG_MARGIN + i * VITAL_WIDTH > next_x ? SVG_MARGIN + i * VITAL_WIDTH : next_x;
+        double value_x =
+            x + svg_text_width(world->vitals[i].label, SVG_FONT_SIZE) + SVG_FONT_SIZE / 2.0;
+        svg_text(svg, x, top + 2 * SVG_LINE_HEIGHT + 6, SVG_START, SVG_FONT_SIZE, SVG_DIM,
                  world->vitals[i].label);
-        svg_text(svg, after, top + 2 * SVG_ROW + 6, SVG_START, SVG_SIZE,
-                 colour_of(world->vitals[i].style), world->vitals[i].words);
-        free = after + svg_text_width(world->vitals[i].words, SVG_SIZE) + SVG_SIZE;
+        svg_text(svg, value_x, top + 2 * SVG_LINE_HEIGHT + 6, SVG_START, SVG_FONT_SIZE,
+                 colour_of(world->vitals[i].style), world->vitals[i].value);
+        next_x = value_x + svg_text_width(world->vitals[i].value, SVG_FONT_SIZE) + SVG_FONT_SIZE;
     }
     fputs("<g font-family=\"'DejaVu Sans Mono', Menlo, Consolas, D2Coding, NanumGothic, "
           "monospace\">\n",
           svg->file);
-    for (int row = 0; row < parts->rows; row++)
-        row_draw(svg, top + HEAD_HEIGHT + (row + 0.5) * CELL_HEIGHT,
-                 parts->cells + (size_t)row * (size_t)parts->columns, parts->columns);
+    for (int row = 0; row < canvas->rows; row++)
+        row_draw(svg, top + HEADER_HEIGHT + (row + 0.5) * CELL_HEIGHT,
+                 canvas->cells + (size_t)row * (size_t)canvas->columns, canvas->columns);
     fputs("</g>\n", svg->file);
 }

@@ -17,19 +17,20 @@
 struct chart_world {
     char heading[160];
     struct {
-        char label[32], words[96];
+        char label[32], value[96];
         enum style style;
     } vitals[CHART_VITALS];
-    struct canvas parts; /* Has no cells if there is nothing to show. */
+    struct canvas canvas; /* Has no cells if there is nothing to show. */
 };
 
 /* Captures what the screen would show of a world. `hiding_session` is the session whose open
  * predictions must stay hidden, or NULL. The caller releases the canvas. */
-typedef void chart_world_taker(struct chart_world *to, struct world *world, enum language language,
-                               const struct session *hides, int rows);
+typedef void chart_world_capture_fn(struct chart_world *out, struct world *world,
+                                    enum language language, const struct session *hiding_session,
+                                    int rows);
 /* The exports cannot depend on the screens, which are a higher layer, so the program sets this
  * hook at startup. If it is NULL, charts have only their curves. */
-extern chart_world_taker *chart_world_take;
+extern chart_world_capture_fn *chart_world_capture;
 
 double chart_world_height(const struct chart_world *world);
 void chart_world_draw(const struct chart_world *world, struct svg *svg, double top);

@@ -14,9 +14,9 @@
 
 void svg_write_number(FILE *file, double pixels)
 {
-    char words[32];
-    text_add_decimal(&TEXT(words), (int64_t)(pixels * 10 + (pixels < 0 ? -0.5 : 0.5)), 1);
-    fputs(words, file);
+    char digits[32];
+    text_add_decimal(&TEXT(digits), (int64_t)(pixels * 10 + (pixels < 0 ? -0.5 : 0.5)), 1);
+    fputs(digits, file);
 }
 
 static void write_svg_attribute(FILE *file, const char *name, double pixels)
@@ -47,11 +47,11 @@ static void write_xml_escaped(FILE *file, const char *bytes)
         }
 }
 
-static void write_svg_graphemes(FILE *file, const char *words)
+static void write_svg_graphemes(FILE *file, const char *string)
 {
     struct grapheme grapheme;
-    while (*words) {
-        words = grapheme_next(words, &grapheme);
+    while (*string) {
+        string = grapheme_next(string, &grapheme);
         if (grapheme.width)
             write_xml_escaped(file, grapheme.bytes);
     }
@@ -75,13 +75,13 @@ void svg_open(struct svg *svg, FILE *file, int width, int height, const char *ti
     svg_rect(svg, 0, 0, width, height, "#ffffff");
     if (!title)
         return;
-    char cut[400];
-    double room = width - 2 * SVG_MARGIN;
+    char truncated[400];
+    double max_width = width - 2 * SVG_MARGIN;
     int size = SVG_TITLE_SIZE;
-    while (size > SVG_SIZE && svg_text_width(title, size) > room)
+    while (size > SVG_FONT_SIZE && svg_text_width(title, size) > max_width)
         size--;
-    svg_text_cut(cut, sizeof cut, title, size, room);
-    svg_text(svg, SVG_MARGIN, 46, SVG_START, size, SVG_INK, cut);
+    svg_text_truncate(truncated, sizeof truncated, title, size, max_width);
+    svg_text(svg, SVG_MARGIN, 46, SVG_START, size, SVG_TEXT_COLOUR, truncated);
 }
 
 void svg_close(struct svg *svg)
@@ -90,14 +90,14 @@ void svg_close(struct svg *svg)
 }
 
 void svg_text(struct svg *svg, double x, double y, enum svg_anchor anchor, int size,
-              const char *colour, const char *words)
+              const char *colour, const char *string)
 {
     static const char *const anchors[] = {"", " text-anchor=\"middle\"", " text-anchor=\"end\""};
     fputs("<text", svg->file);
     write_svg_attribute(svg->file, "x", x);
     write_svg_attribute(svg->file, "y", y);
     fprintf(svg->file, "%s font-size=\"%d\" fill=\"%s\">", anchors[anchor], size, colour);
-    write_svg_graphemes(svg->file, words);
+    write_svg_graphemes(svg->file, string);
     fputs("</text>\n", svg->file);
 }
 
@@ -115,32 +115,32 @@ static unsigned svg_grapheme_width(const struct grapheme *grapheme)
     return c >= 'A' && c <= 'Z' ? 710 : 620;
 }
 
-double svg_text_width(const char *words, int size)
+double svg_text_width(const char *string, int size)
 {
     struct grapheme grapheme;
     uint64_t sum = 0;
-    while (*words) {
-        words = grapheme_next(words, &grapheme);
+    while (*string) {
+        string = grapheme_next(string, &grapheme);
         sum += svg_grapheme_width(&grapheme);
     }
     return (double)sum * size / 1000;
 }
 
-void svg_text_cut(char *to, size_t bytes, const char *words, int size, double width)
+void svg_text_truncate(char *out, size_t bytes, const char *string, int size, double width)
 {
-    struct text text = {to, bytes, 0, false};
+    struct text text = {out, bytes, 0, false};
     struct grapheme grapheme;
     text_clear(&text);
-    bool whole = svg_text_width(words, size) <= width && strlen(words) < bytes;
-    double room = width * 1000 / size - (whole ? 0 : 1000);
-    while (*words) {
-        words = grapheme_next(words, &grapheme);
-        room -= svg_grapheme_width(&grapheme);
-        if (!whole && (room < 0 || text.used + strlen(grapheme.bytes) + sizeof "…" > bytes))
+    bool fits = svg_text_width(string, size) <= width && strlen(string) < bytes;
+    double remaining = width * 1000 / size - (fits ? 0 : 1000);
+    while (*string) {
+        string = grapheme_next(string, &grapheme);
+        remaining -= svg_grapheme_width(&grapheme);
+        if (!fits && (remaining < 0 || text.used + strlen(grapheme.bytes) + sizeof "…" > bytes))
             break;
         text_add(&text, grapheme.bytes);
     }
-    text_add(&text, whole ? "" : "…");
+    text_add(&text, fits ? "" : "…");
 }
 
 void svg_line(struct svg *svg, double x1, double y1, double x2, double y2, double width,

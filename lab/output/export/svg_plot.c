@@ -3,8 +3,8 @@
 
 #include "lab/output/export/svg_attributes.h"
 
-#define TICK_ROOM 12 /* Between an axis and its labels. */
-#define SAMPLE    52 /* The length of a curve's sample in the legend. */
+#define TICK_GAP            12 /* Between an axis and its labels. */
+#define LEGEND_SAMPLE_WIDTH 52 /* The length of a curve's sample in the legend. */
 
 /* The colors also differ in brightness, so they can be told apart in grayscale or on a poor
  * projector. */
@@ -25,13 +25,13 @@ static int64_t unit_step_base(enum unit unit)
 
 /* Returns the smallest of 1, 2, 5, 10, ... times `base_step` that covers the span in at most
  * `steps` steps. */
-static int64_t round_step(int64_t one, int64_t span, unsigned steps)
+static int64_t round_step(int64_t base_step, int64_t span, unsigned steps)
 {
     static const int64_t digits[] = {1, 2, 5};
-    for (int64_t ten = one;; ten *= 10)
+    for (int64_t magnitude = base_step;; magnitude *= 10)
         for (unsigned i = 0; i < 3; i++)
-            if ((span - 1) / (ten * digits[i]) < steps || ten > INT64_MAX / 10)
-                return ten * digits[i];
+            if ((span - 1) / (magnitude * digits[i]) < steps || magnitude > INT64_MAX / 10)
+                return magnitude * digits[i];
 }
 
 static int64_t floor_to(int64_t value, int64_t step)
@@ -89,29 +89,29 @@ static bool needs_exact_labels(const struct svg_axis *axis)
     return axis->step < scale / 10;
 }
 
-static void format_axis_label(const struct svg_axis *axis, int64_t number, struct text *to)
+static void format_axis_label(const struct svg_axis *axis, int64_t curve_index, struct text *out)
 {
-    struct value value = {.unit = axis->unit, .number = number};
-    text_clear(to);
+    struct value value = {.unit = axis->unit, .number = curve_index};
+    text_clear(out);
     if (axis->names)
-        text_add(to, axis->names[number]);
-    else if (number > 0 && (axis->exact || needs_exact_labels(axis)))
-        value_add_exact(to, (uint64_t)number, axis->unit, NULL);
+        text_add(out, axis->names[curve_index]);
+    else if (curve_index > 0 && (axis->exact || needs_exact_labels(axis)))
+        value_add_exact(out, (uint64_t)curve_index, axis->unit, NULL);
     else
-        value_add_screen(to, &value);
+        value_add_screen(out, &value);
 }
 
-double svg_axis_room(const struct svg_axis *axis)
+double svg_axis_label_width(const struct svg_axis *axis)
 {
-    char words[160];
-    struct text text = TEXT(words);
+    char label[160];
+    struct text text = TEXT(label);
     double max = 0;
     for (int64_t value = axis->from; value <= axis->to; value += axis->step) {
         format_axis_label(axis, value, &text);
-        double width = svg_text_width(words, SVG_SIZE);
+        double width = svg_text_width(label, SVG_FONT_SIZE);
         max = width > max ? width : max;
     }
-    return max + TICK_ROOM;
+    return max + TICK_GAP;
 }
 
 /* --- The plot --------------------------------------------------------------------------------- */
@@ -139,86 +139,87 @@ double svg_plot_y(const struct svg_plot *plot, int64_t value)
  * cross the image's left edge, is skipped. */
 static void draw_x_axis_labels(struct svg *svg, const struct svg_plot *plot)
 {
-    char words[160];
-    struct text text = TEXT(words);
-    double base = plot->top + plot->height + SVG_SIZE + TICK_ROOM, after = 0;
+    char label[160];
+    struct text text = TEXT(label);
+    double baseline = plot->top + plot->height + SVG_FONT_SIZE + TICK_GAP, next_x = 0;
     for (int64_t value = plot->x.from; value <= plot->x.to; value += plot->x.step) {
         format_axis_label(&plot->x, value, &text);
-        double x = svg_plot_x(plot, value), half = svg_text_width(words, SVG_SIZE) / 2;
+        double x = svg_plot_x(plot, value), half_width = svg_text_width(label, SVG_FONT_SIZE) / 2;
         svg_line(svg, x, plot->top + plot->height, x, plot->top + plot->height + 6, 2, SVG_DIM,
                  NULL);
-        if (x - half < after)
+        if (x - half_width < next_x)
             continue;
-        svg_text(svg, x, base, SVG_MIDDLE, SVG_SIZE, SVG_DIM, words);
-        after = x + half + SVG_SIZE / 2.0;
+        svg_text(svg, x, baseline, SVG_MIDDLE, SVG_FONT_SIZE, SVG_DIM, label);
+        next_x = x + half_width + SVG_FONT_SIZE / 2.0;
     }
-    svg_text(svg, plot->left + plot->width, base + SVG_ROW, SVG_END, SVG_SIZE, SVG_INK,
-             plot->below);
+    svg_text(svg, plot->left + plot->width, baseline + SVG_LINE_HEIGHT, SVG_END, SVG_FONT_SIZE,
+             SVG_TEXT_COLOUR, plot->x_title);
 }
 
 void svg_plot(struct svg *svg, const struct svg_plot *plot)
 {
-    char words[160];
-    struct text text = TEXT(words);
+    char label[160];
+    struct text text = TEXT(label);
     double right = plot->left + plot->width, bottom = plot->top + plot->height;
     for (int64_t value = plot->y.from; value <= plot->y.to; value += plot->y.step) {
         double y = svg_plot_y(plot, value);
         format_axis_label(&plot->y, value, &text);
-        svg_line(svg, plot->left, y, right, y, 1, SVG_RULE, NULL);
-        svg_text(svg, plot->left - TICK_ROOM, y + SVG_SIZE * 0.35, SVG_END, SVG_SIZE, SVG_DIM,
-                 words);
+        svg_line(svg, plot->left, y, right, y, 1, SVG_GRID, NULL);
+        svg_text(svg, plot->left - TICK_GAP, y + SVG_FONT_SIZE * 0.35, SVG_END, SVG_FONT_SIZE,
+                 SVG_DIM, label);
     }
     svg_line(svg, plot->left, bottom, right, bottom, 2, SVG_DIM, NULL);
     if (plot->title)
-        svg_text(svg, plot->left, plot->top - TICK_ROOM, SVG_START, SVG_SIZE, SVG_INK, plot->title);
-    if (plot->below)
+        svg_text(svg, plot->left, plot->top - TICK_GAP, SVG_START, SVG_FONT_SIZE, SVG_TEXT_COLOUR,
+                 plot->title);
+    if (plot->x_title)
         draw_x_axis_labels(svg, plot);
 }
 
 /* --- Curves ----------------------------------------------------------------------------------- */
 
-static const char *colour_of(const struct svg *svg, unsigned number)
+static const char *colour_of(const struct svg *svg, unsigned curve_index)
 {
-    return svg->colours ? svg->colours[number] : curves[number].colour;
+    return svg->colours ? svg->colours[curve_index] : curves[curve_index].colour;
 }
 
 /* Draws a marker about the size of a letter. Each path is relative to the marker's center. */
-static void draw_curve_marker(struct svg *svg, unsigned number, double x, double y)
+static void draw_curve_marker(struct svg *svg, unsigned curve_index, double x, double y)
 {
     static const struct {
         const char *path;
         bool hollow;
-    } marks[SVG_CURVES] = {{"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", false},
-                           {"m-7,-7h14v14h-14z", false},
-                           {"m0,-9l9,16h-18z", false},
-                           {"m0,-10l10,10l-10,10l-10,-10z", false},
-                           {"m-7,-7l14,14m0,-14l-14,14", false},
-                           {"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", true},
-                           {"m-7,-7h14v14h-14z", true},
-                           {"m0,9l9,-16h-18z", true}};
-    const char *colour = colour_of(svg, number);
+    } markers[SVG_CURVES] = {{"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", false},
+                             {"m-7,-7h14v14h-14z", false},
+                             {"m0,-9l9,16h-18z", false},
+                             {"m0,-10l10,10l-10,10l-10,-10z", false},
+                             {"m-7,-7l14,14m0,-14l-14,14", false},
+                             {"m-7,0a7,7 0 1,0 14,0a7,7 0 1,0 -14,0z", true},
+                             {"m-7,-7h14v14h-14z", true},
+                             {"m0,9l9,-16h-18z", true}};
+    const char *colour = colour_of(svg, curve_index);
     fputs("<path d=\"M", svg->file);
     svg_write_number(svg->file, x);
     putc(',', svg->file);
     svg_write_number(svg->file, y);
-    fprintf(svg->file, "%s\" fill=\"%s\" stroke=\"%s\" stroke-width=\"3\"/>\n", marks[number].path,
-            marks[number].hollow ? "#ffffff" : colour, colour);
+    fprintf(svg->file, "%s\" fill=\"%s\" stroke=\"%s\" stroke-width=\"3\"/>\n",
+            markers[curve_index].path, markers[curve_index].hollow ? "#ffffff" : colour, colour);
 }
 
-static void write_curve_style(struct svg *svg, unsigned number, unsigned how)
+static void write_curve_style(struct svg *svg, unsigned curve_index, unsigned style_flags)
 {
-    bool area = how & SVG_AREA;
-    fprintf(svg->file, "\" fill=\"%s\"", area ? colour_of(svg, number) : "none");
+    bool area = style_flags & SVG_AREA;
+    fprintf(svg->file, "\" fill=\"%s\"", area ? colour_of(svg, curve_index) : "none");
     fprintf(svg->file, "%s stroke=\"%s\"", area ? " fill-opacity=\"0.3\"" : "",
-            colour_of(svg, number));
+            colour_of(svg, curve_index));
     fprintf(svg->file, " stroke-width=\"%d\" stroke-linejoin=\"round\"", area ? 2 : 4);
-    if (curves[number].dash)
-        fprintf(svg->file, " stroke-dasharray=\"%s\"", curves[number].dash);
+    if (curves[curve_index].dash)
+        fprintf(svg->file, " stroke-dasharray=\"%s\"", curves[curve_index].dash);
     fputs("/>\n", svg->file);
 }
 
-static void draw_curve_line(struct svg *svg, const struct svg_plot *plot, unsigned number,
-                            const struct svg_point *points, size_t count, unsigned how)
+static void draw_curve_line(struct svg *svg, const struct svg_plot *plot, unsigned curve_index,
+                            const struct svg_point *points, size_t count, unsigned style_flags)
 {
     fputs("<path d=\"", svg->file);
     for (size_t i = 0; i < count; i++) {
@@ -232,18 +233,18 @@ static void draw_curve_line(struct svg *svg, const struct svg_plot *plot, unsign
         if (first && (i + 1 == count || points[i + 1].y == SVG_GAP))
             fputs("h4", svg->file); /* An isolated value is drawn as a dot. */
     }
-    write_curve_style(svg, number, how);
+    write_curve_style(svg, curve_index, style_flags);
 }
 
-void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
-               const struct svg_point *points, size_t count, unsigned how)
+void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned curve_index,
+               const struct svg_point *points, size_t count, unsigned style_flags)
 {
-    number %= SVG_CURVES;
-    if (how & SVG_LINE)
-        draw_curve_line(svg, plot, number, points, count, how);
-    for (size_t i = 0; i < count && (how & SVG_MARKS); i++)
+    curve_index %= SVG_CURVES;
+    if (style_flags & SVG_LINE)
+        draw_curve_line(svg, plot, curve_index, points, count, style_flags);
+    for (size_t i = 0; i < count && (style_flags & SVG_MARKERS); i++)
         if (points[i].y != SVG_GAP)
-            draw_curve_marker(svg, number, svg_plot_x(plot, points[i].x),
+            draw_curve_marker(svg, curve_index, svg_plot_x(plot, points[i].x),
                               svg_plot_y(plot, points[i].y));
 }
 
@@ -251,48 +252,52 @@ void svg_curve(struct svg *svg, const struct svg_plot *plot, unsigned number,
 
 /* The position of the next name in a legend, either in the current row or at the start of a new
  * one. */
-struct spot {
-    double x, after;
+struct legend_cursor {
+    double x, next_x;
     uint32_t row;
 };
 
-static void spot_next(struct spot *spot, double width, const char *name)
+static void legend_cursor_advance(struct legend_cursor *legend_cursor, double width,
+                                  const char *name)
 {
-    double room = SAMPLE + TICK_ROOM + svg_text_width(name, SVG_SIZE);
-    room = room < width ? room : width;
-    bool new_row = spot->after > 0 && spot->after + room > width;
-    spot->row += new_row;
-    spot->x = new_row ? 0 : spot->after;
-    spot->after = spot->x + room + SVG_ROW;
+    double entry_width = LEGEND_SAMPLE_WIDTH + TICK_GAP + svg_text_width(name, SVG_FONT_SIZE);
+    entry_width = entry_width < width ? entry_width : width;
+    bool new_row = legend_cursor->next_x > 0 && legend_cursor->next_x + entry_width > width;
+    legend_cursor->row += new_row;
+    legend_cursor->x = new_row ? 0 : legend_cursor->next_x;
+    legend_cursor->next_x = legend_cursor->x + entry_width + SVG_LINE_HEIGHT;
 }
 
 uint32_t svg_legend_rows(double width, const char *const *names, uint32_t count)
 {
-    struct spot spot = {0};
+    struct legend_cursor legend_cursor = {0};
     for (uint32_t i = 0; i < count; i++)
-        spot_next(&spot, width, names[i]);
-    return count ? spot.row + 1 : 0;
+        legend_cursor_advance(&legend_cursor, width, names[i]);
+    return count ? legend_cursor.row + 1 : 0;
 }
 
 void svg_legend(struct svg *svg, double x, double y, double width, const char *const *names,
-                uint32_t count, unsigned how)
+                uint32_t count, unsigned style_flags)
 {
-    struct spot spot = {0};
-    char cut[400];
+    struct legend_cursor legend_cursor = {0};
+    char truncated[400];
     for (uint32_t i = 0; i < count; i++) {
-        spot_next(&spot, width, names[i]);
-        double left = x + spot.x, base = y + spot.row * SVG_ROW, middle = base - SVG_SIZE * 0.35;
-        if (how & SVG_LINE) {
+        legend_cursor_advance(&legend_cursor, width, names[i]);
+        double left = x + legend_cursor.x, baseline = y + legend_cursor.row * SVG_LINE_HEIGHT,
+               middle = baseline - SVG_FONT_SIZE * 0.35;
+        if (style_flags & SVG_LINE) {
             fputs("<path d=\"M", svg->file);
             svg_write_number(svg->file, left);
             putc(',', svg->file);
             svg_write_number(svg->file, middle);
-            fprintf(svg->file, "h%d", SAMPLE);
+            fprintf(svg->file, "h%d", LEGEND_SAMPLE_WIDTH);
             write_curve_style(svg, i % SVG_CURVES, SVG_LINE);
         }
-        if (how & SVG_MARKS)
-            draw_curve_marker(svg, i % SVG_CURVES, left + SAMPLE / 2.0, middle);
-        svg_text_cut(cut, sizeof cut, names[i], SVG_SIZE, width - SAMPLE - TICK_ROOM);
-        svg_text(svg, left + SAMPLE + TICK_ROOM, base, SVG_START, SVG_SIZE, SVG_INK, cut);
+        if (style_flags & SVG_MARKERS)
+            draw_curve_marker(svg, i % SVG_CURVES, left + LEGEND_SAMPLE_WIDTH / 2.0, middle);
+        svg_text_truncate(truncated, sizeof truncated, names[i], SVG_FONT_SIZE,
+                          width - LEGEND_SAMPLE_WIDTH - TICK_GAP);
+        svg_text(svg, left + LEGEND_SAMPLE_WIDTH + TICK_GAP, baseline, SVG_START, SVG_FONT_SIZE,
+                 SVG_TEXT_COLOUR, truncated);
     }
 }

@@ -24,15 +24,15 @@ static const char *parse_grouped_integer(const char *at, uint64_t *number)
     return at;
 }
 
-bool money_parse_won(const char *word, uint64_t *won)
+bool money_parse_won(const char *string, uint64_t *won)
 {
-    const char *rest = parse_grouped_integer(word, won);
+    const char *rest = parse_grouped_integer(string, won);
     return rest && !*rest;
 }
 
-bool money_parse_dollars(const char *word, uint64_t *cents)
+bool money_parse_dollars(const char *string, uint64_t *cents)
 {
-    const char *rest = parse_grouped_integer(word, cents);
+    const char *rest = parse_grouped_integer(string, cents);
     if (!rest)
         return false;
     *cents *= 100;
@@ -55,9 +55,9 @@ void money_add_dollars(struct text *text, uint64_t cents)
     value_add_screen(text, &(struct value){.unit = UNIT_DOLLARS, .number = (int64_t)cents});
 }
 
-void money_add_amount(struct text *text, uint64_t amount, bool won, enum language language)
+void money_add_amount(struct text *text, uint64_t amount, bool is_won, enum language language)
 {
-    if (won)
+    if (is_won)
         money_add_won(text, amount, language);
     else
         money_add_dollars(text, amount);
@@ -87,13 +87,13 @@ void price_add_size(struct text *text, uint64_t cores, uint64_t ram_bytes, enum 
 void cost_add_too_large(struct text *text, const struct cost *cost, enum language language)
 {
     text_add(text, cost->first_too_large);
-    if (cost->too_large > 1)
+    if (cost->too_large_count > 1)
         text_printf(
             text,
             tr(language,
                " and %s more are larger than every size in prices.lab, so they have no price",
                " 외 %s대는 prices.lab의 어느 사양보다도 커서 요금을 알 수 없습니다"),
-            GROUPED(cost->too_large - 1));
+            GROUPED(cost->too_large_count - 1));
     else
         text_add(text, tr(language, " is larger than every size in prices.lab, so it has no price",
                           " 호스트는 prices.lab의 어느 사양보다도 커서 요금을 알 수 없습니다"));

@@ -21,17 +21,17 @@ struct money {
 
 struct price {
     uint64_t cores, ram_bytes;
-    struct money month;
+    struct money monthly;
 };
 
 struct prices {
     uint32_t count; /* 0 if the table cannot be used, in which case `error_message` says why. */
     struct price rows[PRICES_MOST]; /* Sorted from the cheapest. */
     char path[CONTENT_PATH_BYTES];
-    bool is_users;               /* It is the user's table, not the built-in one. */
+    bool is_user_table;          /* It is the user's table, not the built-in one. */
     char source[LANGUAGES][512]; /* The source with its date, or "" if the file names none. */
     /* The error, as "FILE:LINE:COLUMN: problem; suggestion". */
-    char trouble[LANGUAGES][CONTENT_PATH_BYTES + 512];
+    char error_message[LANGUAGES][CONTENT_PATH_BYTES + 512];
 };
 
 /* --- The table (table.c) ---------------------------------------------------------------------- */
@@ -42,8 +42,8 @@ bool prices_load(struct prices *prices);
 bool prices_read(struct prices *prices, const char *path, const char *text);
 /* Returns the table that prices_load found on the first call. It never returns NULL, and any
  * thread may call it. */
-const struct prices *prices_used(void);
-void prices_forget(void); /* Makes the next prices_get load the table again. */
+const struct prices *prices_get(void);
+void prices_reset(void); /* Makes the next prices_get load the table again. */
 
 /* --- Costs (cost.c) --------------------------------------------------------------------------- */
 
@@ -52,41 +52,43 @@ void prices_forget(void); /* Makes the next prices_get load the table again. */
 const struct price *price_of(const struct prices *prices, uint64_t cores, uint64_t ram_bytes);
 
 struct machine_cost {
-    bool of_users; /* It hosts only clients, so it is not part of the system and costs nothing. */
+    bool is_client_host; /* It hosts only clients, so it is not part of the system and costs
+                            nothing. */
     uint64_t cores, ram_bytes;
     /* NULL if `is_client_host` is set or the machine is larger than every row. */
     const struct price *price;
 };
 
 struct cost {
-    struct money month; /* The total for the machines that have a price. */
-    uint32_t machines;  /* Excludes client machines, but includes empty and powered-off ones. */
+    struct money monthly;   /* The total for the machines that have a price. */
+    uint32_t machine_count; /* Excludes client machines, but includes empty and powered-off ones. */
     /* The number of machines larger than every row, which make the real cost higher than
      * `monthly`. */
-    uint32_t too_large;
+    uint32_t too_large_count;
     char first_too_large[NAME_BYTES];
 };
 
 struct machine_cost cost_of_machine(const struct prices *prices, const struct world *world,
                                     uint32_t machine);
 struct cost cost_of_world(const struct prices *prices, const struct world *world);
-void cost_add_host(struct cost *cost, struct machine_cost one, const char name[NAME_BYTES]);
+void cost_add_host(struct cost *cost, struct machine_cost host, const char name[NAME_BYTES]);
 /* These two do the same for a snapshot. */
-struct machine_cost cost_of_part(const struct prices *prices, const struct look *look,
-                                 const struct part *machine);
-struct cost cost_of_look(const struct prices *prices, const struct look *look);
+struct machine_cost cost_of_snapshot_machine(const struct prices *prices,
+                                             const struct look *snapshot,
+                                             const struct part *machine);
+struct cost cost_of_snapshot(const struct prices *prices, const struct look *snapshot);
 
 /* --- Parsing and formatting (format.c) -------------------------------------------------------- */
 
 /* These parse an amount such as "45,000" in won, or "3.50" in dollars, which is stored as cents.
  * They return false if the string is not an amount. */
-bool money_parse_won(const char *word, uint64_t *won);
-bool money_parse_dollars(const char *word, uint64_t *cents);
+bool money_parse_won(const char *string, uint64_t *won);
+bool money_parse_dollars(const char *string, uint64_t *cents);
 
 void money_add_won(struct text *text, uint64_t won, enum language language); /* 40,000 won */
 void money_add_dollars(struct text *text, uint64_t cents);                   /* $28, $3.50 */
 /* `amount` is in won if `is_won` is set, and otherwise in cents. */
-void money_add_amount(struct text *text, uint64_t amount, bool won, enum language language);
+void money_add_amount(struct text *text, uint64_t amount, bool is_won, enum language language);
 /* Appends both currencies, as in "$28 (40,000 won)". In Korean, won comes first. */
 void money_add(struct text *text, struct money money, enum language language);
 /* Appends a size such as "2 cores, 4GiB". */

@@ -15,18 +15,26 @@
 
 /* --- Errors ----------------------------------------------------------------------------------- */
 
-enum price_error { NO_ROW, INVALID_FIELD, TWICE, MISSING, NO_MONEY, TOO_MANY, EMPTY };
-static const char *const sentences[][LANGUAGES] = {
-    [NO_ROW] = {"a price entry must start with `price`, not `{0}`; write " EXAMPLE,
-                "`{0}`: 요금 항목은 price로 시작해야 합니다. 이렇게 작성하세요: " EXAMPLE},
+enum price_error {
+    NOT_A_PRICE,
+    INVALID_FIELD,
+    REPEATED_FIELD,
+    MISSING_FIELD,
+    INVALID_AMOUNT,
+    TOO_MANY,
+    EMPTY
+};
+static const char *const error_templates[][LANGUAGES] = {
+    [NOT_A_PRICE] = {"a price entry must start with `price`, not `{0}`; write " EXAMPLE,
+                     "`{0}`: 요금 항목은 price로 시작해야 합니다. 이렇게 작성하세요: " EXAMPLE},
     [INVALID_FIELD] = {"`{0}` is not valid in a price entry; write " EXAMPLE,
                        "`{0}`: 요금 항목에 쓸 수 없는 단어입니다. 이렇게 작성하세요: " EXAMPLE},
-    [TWICE] = {"{0} is repeated in this price; remove one",
-               "{0} 값이 두 번 나옵니다. 하나만 남기세요"},
-    [MISSING] = {"this price is missing {0}; write " EXAMPLE,
-                 "{0} 값이 없습니다. 이렇게 작성하세요: " EXAMPLE},
-    [NO_MONEY] = {"`{0}` is not an amount; write 7 USD, 3.50 USD or 10,000 KRW",
-                  "`{0}`: 금액이 아닙니다. 7 USD, 3.50 USD, 10,000 KRW처럼 작성하세요"},
+    [REPEATED_FIELD] = {"{0} is repeated in this price; remove one",
+                        "{0} 값이 두 번 나옵니다. 하나만 남기세요"},
+    [MISSING_FIELD] = {"this price is missing {0}; write " EXAMPLE,
+                       "{0} 값이 없습니다. 이렇게 작성하세요: " EXAMPLE},
+    [INVALID_AMOUNT] = {"`{0}` is not an amount; write 7 USD, 3.50 USD or 10,000 KRW",
+                        "`{0}`: 금액이 아닙니다. 7 USD, 3.50 USD, 10,000 KRW처럼 작성하세요"},
     [TOO_MANY] = {"a table can have at most 256 prices; remove some",
                   "요금 항목은 최대 256개까지 정의할 수 있습니다. 일부를 삭제하세요"},
     [EMPTY] = {"the price table is empty; write " EXAMPLE,
@@ -35,18 +43,19 @@ static const char *const sentences[][LANGUAGES] = {
 
 /* Records an error at a word of the line, or at the start of the file if `line` is NULL. Returns
  * false. */
-static bool record_price_error(struct prices *prices, const struct command *line, unsigned word,
-                               enum price_error price_error, const char *what)
+static bool record_price_error(struct prices *prices, const struct command *line,
+                               unsigned word_index, enum price_error price_error,
+                               const char *subject)
 {
-    char shown[64];
-    struct text cut = TEXT(shown);
-    text_add(&cut, what);
-    language_clean(&cut, 0);
+    char cleaned[64];
+    struct text cleaned_text = TEXT(cleaned);
+    text_add(&cleaned_text, subject);
+    language_clean(&cleaned_text, 0);
     for (unsigned language = 0; language < LANGUAGES; language++) {
-        struct text text = TEXT(prices->trouble[language]);
+        struct text text = TEXT(prices->error_message[language]);
         text_printf(&text, "%s:%u:%u: ", prices->path, line ? line->line : 1,
-                    line ? line->words[word].column : 1);
-        TEXT_TEMPLATE(&text, sentences[price_error][language], shown);
+                    line ? line->words[word_index].column : 1);
+        TEXT_TEMPLATE(&text, error_templates[price_error][language], cleaned);
     }
     prices->count = 0;
     return false;
@@ -58,7 +67,7 @@ static bool record_price_parse_error(struct prices *prices, const struct command
                                      const struct error *error)
 {
     for (unsigned language = 0; language < LANGUAGES; language++) {
-        struct text text = TEXT_CLEARED(prices->trouble[language]);
+        struct text text = TEXT_CLEARED(prices->error_message[language]);
         if (line)
             language_error(&text, prices->path, line, error, (enum language)language);
         else
@@ -70,37 +79,37 @@ static bool record_price_parse_error(struct prices *prices, const struct command
 
 /* --- Parsing a row ---------------------------------------------------------------------------- */
 
-enum piece { CORES, RAM, USD, KRW, PRICE_FIELDS };
+enum price_field { CORES, RAM, USD, KRW, PRICE_FIELDS };
 static const char *const price_field_names[PRICE_FIELDS] = {"cores=", "ram=", "USD", "KRW"};
 
 /* Returns the field that starts at this word, such as cores=2 or 7 USD, or PRICE_FIELDS if there
  * is none. */
-static enum piece price_field_at(const struct command *line, unsigned word)
+static enum price_field price_field_at(const struct command *line, unsigned word_index)
 {
-    for (enum piece price_field = CORES; price_field <= RAM; price_field++)
-        if (strncmp(command_word(line, word), price_field_names[price_field],
+    for (enum price_field price_field = CORES; price_field <= RAM; price_field++)
+        if (strncmp(command_word(line, word_index), price_field_names[price_field],
                     strlen(price_field_names[price_field])) == 0)
             return price_field;
-    for (enum piece price_field = USD; price_field <= KRW; price_field++)
-        if (strcmp(command_word(line, word + 1), price_field_names[price_field]) == 0)
+    for (enum price_field price_field = USD; price_field <= KRW; price_field++)
+        if (strcmp(command_word(line, word_index + 1), price_field_names[price_field]) == 0)
             return price_field;
     return PRICE_FIELDS;
 }
 
-static bool parse_price_field(struct prices *prices, const struct command *line, unsigned word,
-                              enum piece price_field, uint64_t *number)
+static bool parse_price_field(struct prices *prices, const struct command *line,
+                              unsigned word_index, enum price_field price_field, uint64_t *number)
 {
-    const char *words = command_word(line, word);
+    const char *argument = command_word(line, word_index);
     struct error error = {0};
     if (price_field >= USD)
-        return (price_field == USD ? money_parse_dollars : money_parse_won)(words, number) ||
-               record_price_error(prices, line, word, NO_MONEY, words);
-    size_t key = strlen(price_field_names[price_field]);
-    if (value_parse(words + key, price_field == CORES ? UNIT_COUNT : UNIT_SIZE, NULL, number,
-                    &error))
+        return (price_field == USD ? money_parse_dollars : money_parse_won)(argument, number) ||
+               record_price_error(prices, line, word_index, INVALID_AMOUNT, argument);
+    size_t key_bytes = strlen(price_field_names[price_field]);
+    if (value_parse(argument + key_bytes, price_field == CORES ? UNIT_COUNT : UNIT_SIZE, NULL,
+                    number, &error))
         return true;
-    error.word = (uint16_t)word;
-    error.byte = (uint16_t)key;
+    error.word = (uint16_t)word_index;
+    error.byte = (uint16_t)key_bytes;
     return record_price_parse_error(prices, line, &error);
 }
 
@@ -112,28 +121,31 @@ static bool costs_less(struct money a, struct money b)
 static bool row_read(struct prices *prices, const struct command *line)
 {
     uint64_t numbers[PRICE_FIELDS] = {0};
-    bool given[PRICE_FIELDS] = {0};
+    bool is_set[PRICE_FIELDS] = {0};
     if (strcmp(command_word(line, 0), "price") != 0)
-        return record_price_error(prices, line, 0, NO_ROW, command_word(line, 0));
-    for (unsigned word = 1; word < line->count;) {
-        enum piece price_field = price_field_at(line, word);
+        return record_price_error(prices, line, 0, NOT_A_PRICE, command_word(line, 0));
+    for (unsigned word_index = 1; word_index < line->count;) {
+        enum price_field price_field = price_field_at(line, word_index);
         if (price_field == PRICE_FIELDS)
-            return record_price_error(prices, line, word, INVALID_FIELD, command_word(line, word));
-        if (given[price_field])
-            return record_price_error(prices, line, word, TWICE, price_field_names[price_field]);
-        if (!parse_price_field(prices, line, word, price_field, &numbers[price_field]))
+            return record_price_error(prices, line, word_index, INVALID_FIELD,
+                                      command_word(line, word_index));
+        if (is_set[price_field])
+            return record_price_error(prices, line, word_index, REPEATED_FIELD,
+                                      price_field_names[price_field]);
+        if (!parse_price_field(prices, line, word_index, price_field, &numbers[price_field]))
             return false;
-        given[price_field] = true;
-        word += price_field >= USD ? 2 : 1;
+        is_set[price_field] = true;
+        word_index += price_field >= USD ? 2 : 1;
     }
     for (unsigned price_field = 0; price_field < PRICE_FIELDS; price_field++)
-        if (!given[price_field])
-            return record_price_error(prices, line, 0, MISSING, price_field_names[price_field]);
+        if (!is_set[price_field])
+            return record_price_error(prices, line, 0, MISSING_FIELD,
+                                      price_field_names[price_field]);
     if (prices->count == PRICES_MOST)
         return record_price_error(prices, line, 0, TOO_MANY, "");
     struct price row = {numbers[CORES], numbers[RAM], {numbers[KRW], numbers[USD]}};
     uint32_t at = prices->count++;
-    for (; at && costs_less(row.month, prices->rows[at - 1].month); at--)
+    for (; at && costs_less(row.monthly, prices->rows[at - 1].monthly); at--)
         prices->rows[at] = prices->rows[at - 1];
     prices->rows[at] = row;
     return true;
@@ -143,13 +155,13 @@ static bool row_read(struct prices *prices, const struct command *line)
 
 static void source_read(struct prices *prices, const char *line)
 {
-    static const char *const marks[LANGUAGES] = {"# Source: ", "# 출처: "};
+    static const char *const prefixes[LANGUAGES] = {"# Source: ", "# 출처: "};
     for (unsigned language = 0; language < LANGUAGES; language++) {
-        size_t mark = strlen(marks[language]);
-        if (strncmp(line, marks[language], mark) != 0 || prices->source[language][0])
+        size_t prefix_bytes = strlen(prefixes[language]);
+        if (strncmp(line, prefixes[language], prefix_bytes) != 0 || prices->source[language][0])
             continue;
         struct text text = TEXT(prices->source[language]);
-        text_add_bytes(&text, line + mark, strcspn(line + mark, "\r"));
+        text_add_bytes(&text, line + prefix_bytes, strcspn(line + prefix_bytes, "\r"));
         language_clean(&text, 0);
     }
 }
@@ -188,12 +200,12 @@ bool prices_read(struct prices *prices, const char *path, const char *text)
     return prices->count || record_price_error(prices, NULL, 0, EMPTY, "");
 }
 
-static bool is_in(const char *folder, const char *below, struct text *path)
+static bool join_existing_path(const char *folder, const char *suffix, struct text *path)
 {
     text_clear(path);
     if (!folder || !folder[0])
         return false;
-    text_printf(path, "%s%s", folder, below);
+    text_printf(path, "%s%s", folder, suffix);
     return access(path->at, F_OK) == 0;
 }
 
@@ -207,50 +219,51 @@ static bool find_user_price_table(struct text *path)
         text_add(path, strcmp(override, "-") == 0 ? "./-" : override);
         return true;
     }
-    return is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
-           is_in("briefs", "/prices.lab", path) ||
-           (content_paths_user_data(folder) && is_in(folder, "/briefs/prices.lab", path));
+    return join_existing_path(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
+           join_existing_path("briefs", "/prices.lab", path) ||
+           (content_paths_user_data(folder) &&
+            join_existing_path(folder, "/briefs/prices.lab", path));
 }
 
 bool prices_load(struct prices *prices)
 {
-    char path[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES], real[CONTENT_PATH_BYTES];
+    char path[CONTENT_PATH_BYTES], home[CONTENT_PATH_BYTES], real_path[CONTENT_PATH_BYTES];
     struct error error = {0};
     size_t bytes = 0;
     bool has_home = content_paths_home(SHELF_BRIEFS, home),
-         is_users = find_user_price_table(&TEXT(path));
-    if (!is_users)
-        is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
-    else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)
+         is_user_table = find_user_price_table(&TEXT(path));
+    if (!is_user_table)
+        join_existing_path(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
+    else if (has_home && realpath(path, real_path) && strncmp(real_path, home, strlen(home)) == 0)
         /* In a source checkout, ./briefs is the built-in table. */
-        is_users = strcmp(real + strlen(home), "/prices.lab") != 0;
+        is_user_table = strcmp(real_path + strlen(home), "/prices.lab") != 0;
     char *text = text_file_read(path, &bytes, &error);
     if (!text) {
         memset(prices, 0, sizeof *prices);
         memcpy(prices->path, path, strlen(path));
         return record_price_parse_error(prices, NULL, &error);
     }
-    bool good = prices_read(prices, path, text);
-    prices->is_users = is_users;
+    bool succeeded = prices_read(prices, path, text);
+    prices->is_user_table = is_user_table;
     free(text);
-    return good;
+    return succeeded;
 }
 
-static struct prices used;
+static struct prices loaded_prices;
 static bool is_loaded;
 
-const struct prices *prices_used(void)
+const struct prices *prices_get(void)
 {
-    static pthread_mutex_t loading = PTHREAD_MUTEX_INITIALIZER;
-    pthread_mutex_lock(&loading);
+    static pthread_mutex_t load_mutex = PTHREAD_MUTEX_INITIALIZER;
+    pthread_mutex_lock(&load_mutex);
     if (!is_loaded)
-        prices_load(&used);
+        prices_load(&loaded_prices);
     is_loaded = true;
-    pthread_mutex_unlock(&loading);
-    return &used;
+    pthread_mutex_unlock(&load_mutex);
+    return &loaded_prices;
 }
 
-void prices_forget(void)
+void prices_reset(void)
 {
     is_loaded = false;
 }

@@ -27,21 +27,22 @@ static void key_add(struct text *text, const struct world *world, uint32_t key)
 
 static const char *describe_key_state(const struct session *session, uint32_t state)
 {
-    static const char *const words[][2] = {
+    static const char *const descriptions[][2] = {
         [EXTERNAL_APP_KEY_SAFE] = {"on disk", "디스크에 저장됨"},
         [EXTERNAL_APP_KEY_AT_RISK] = {"not on disk yet; a power cut would lose it",
                                       "아직 디스크에 없음: 전원 차단 시 유실"},
-        [EXTERNAL_APP_KEY_OLD] = {"not on disk yet; a power cut would restore the old value",
-                                  "아직 디스크에 없음: 전원 차단 시 이전 값으로 복원"},
+        [EXTERNAL_APP_KEY_UPDATE_AT_RISK] =
+            {"not on disk yet; a power cut would restore the old value",
+             "아직 디스크에 없음: 전원 차단 시 이전 값으로 복원"},
         [EXTERNAL_APP_KEY_LOST] = {"lost", "유실"},
         [EXTERNAL_APP_KEY_REVERTED] = {"lost; the key has its old value",
                                        "유실: 이전 값으로 복원됨"},
         [EXTERNAL_APP_KEY_RESURRECTED] = {"the deletion was lost, so the key is back",
                                           "삭제가 유실되어 키가 복원됨"},
-        [EXTERNAL_APP_KEY_UNDELETE] = {
+        [EXTERNAL_APP_KEY_DELETE_AT_RISK] = {
             "the deletion is not on disk yet; a power cut would restore the key",
             "삭제가 아직 디스크에 없음: 전원 차단 시 키가 복원됨"}};
-    return words[state][session->options.language == LANGUAGE_KO];
+    return descriptions[state][session->options.language == LANGUAGE_KO];
 }
 
 static void append_key(const struct session *session, struct text_table *table,
@@ -61,31 +62,31 @@ void app_print_report(struct session *session, uint32_t variant)
     static struct external_app_key keys[MAX_APP_KEY_ROWS];
     struct text text = {session->answer, sizeof session->answer, 0, false};
     const struct world *world = session->variants[variant].world;
-    uint32_t guest = external_app_find(world);
-    struct external_app_key_counts found = {0};
-    if (guest)
-        found = external_app_keys(world, guest, keys, MAX_APP_KEY_ROWS);
-    uint32_t deleted = found.back + found.undelete, all = found.all + deleted;
+    uint32_t app_id = external_app_find(world);
+    struct external_app_key_counts counts = {0};
+    if (app_id)
+        counts = external_app_keys(world, app_id, keys, MAX_APP_KEY_ROWS);
+    uint32_t deleted = counts.resurrected + counts.deletes_at_risk, total = counts.total + deleted;
     enum language language = session->options.language;
     struct text_table table = text_table_begin(&text, language);
-    if (all == 0)
+    if (total == 0)
         text_add(&text, tr(language, "Your app has no acknowledged writes yet.\n",
                            "앱이 성공 응답을 받은 쓰기가 아직 없습니다.\n"));
     else
         text_printf(&text,
                     tr(language, "Acknowledged keys: %s. Lost or at risk: %s.\n",
                        "성공 응답을 받은 키 %s개 중 %s개가 유실되었거나 유실될 위험이 있습니다.\n"),
-                    GROUPED(all - found.rewritten),
-                    GROUPED(found.lost + found.at_risk + deleted - found.rewritten));
-    if (found.rewritten > 0)
+                    GROUPED(total - counts.rewritten),
+                    GROUPED(counts.lost + counts.at_risk + deleted - counts.rewritten));
+    if (counts.rewritten > 0)
         text_printf(&text,
                     tr(language, "Keys that were lost and have since been rewritten: %s.\n",
                        "유실된 뒤 앱이 다시 기록한 키는 %s개입니다.\n"),
-                    GROUPED(found.rewritten));
+                    GROUPED(counts.rewritten));
     TEXT_TABLE_COLUMNS(&table, {.gap = 0}, {.gap = 2, .width = 32});
-    for (uint32_t i = 0; i < all && i < MAX_APP_KEY_ROWS; i++)
+    for (uint32_t i = 0; i < total && i < MAX_APP_KEY_ROWS; i++)
         append_key(session, &table, world, &keys[i]);
-    if (all > MAX_APP_KEY_ROWS)
+    if (total > MAX_APP_KEY_ROWS)
         text_add(&text, "...\n");
     text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
@@ -96,7 +97,7 @@ void app_print_report(struct session *session, uint32_t variant)
 /* A key that the app wrote before the last fault, in its state right after recovery, so that
  * later rewrites by the app do not hide a loss. */
 struct known_key {
-    uint64_t name; /* A hash of the name, because key IDs differ between worlds. */
+    uint64_t name_hash; /* A hash of the name, because key IDs differ between worlds. */
     uint32_t key;
     uint32_t order; /* The position of the write, where 0 is the newest. */
     bool exists;
@@ -110,97 +111,102 @@ static uint64_t hash_key_name(const struct world *world, uint32_t key)
     return hash_add_bytes(HASH_START, name, text.used);
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_by_name(const void *a, const void *b)
 {
     const struct known_key *first = a, *second = b;
-    return (first->name > second->name) - (first->name < second->name);
+    return (first->name_hash > second->name_hash) - (first->name_hash < second->name_hash);
 }
 
-static int by_name_and_order(const void *a, const void *b)
+static int compare_by_name_and_order(const void *a, const void *b)
 {
     const struct known_key *first = a, *second = b;
-    int order = by_name(a, b);
+    int order = compare_by_name(a, b);
     return order != 0 ? order : (first->order > second->order) - (first->order < second->order);
 }
 
 /* Collects the app's keys in one world, sorted by name hash. With `deleted`, it collects the
  * keys that the app deleted but that came back. Returns the count. */
-static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
-                           struct known_key *known)
+static uint32_t collect_known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
+                                   struct known_key *known)
 {
     static struct external_app_key writes[MAX_APP_KEYS];
-    uint32_t guest = external_app_find(world), kept = 0;
-    uint32_t count = guest ? external_app_writes(world, guest, fault_ns, writes, MAX_APP_KEYS) : 0;
+    uint32_t app_id = external_app_find(world), kept_count = 0;
+    uint32_t count =
+        app_id ? external_app_writes(world, app_id, fault_ns, writes, MAX_APP_KEYS) : 0;
     for (uint32_t i = 0; i < count; i++)
         known[i] = (struct known_key){hash_key_name(world, writes[i].key), writes[i].key, i, false};
-    qsort(known, count, sizeof *known, by_name_and_order);
+    qsort(known, count, sizeof *known, compare_by_name_and_order);
     for (uint32_t i = 0; i < count; i++) {
         struct known_key key = known[i];
         struct store_key found;
-        while (i + 1 < count && known[i + 1].name == key.name)
+        while (i + 1 < count && known[i + 1].name_hash == key.name_hash)
             i++; /* Skips earlier writes of the same key. */
         if (!store_key_found(world, writes[key.order].write, fault_ns, &found) ||
             found.deleted != deleted)
             continue;
         key.exists = deleted || !found.lost;
-        known[kept++] = key;
+        known[kept_count++] = key;
     }
-    return kept;
+    return kept_count;
 }
 
 static uint32_t count_existing_keys(const struct known_key *known, uint32_t count)
 {
-    uint32_t exists = 0;
+    uint32_t existing_count = 0;
     for (uint32_t i = 0; i < count; i++)
-        exists += known[i].exists;
-    return exists;
+        existing_count += known[i].exists;
+    return existing_count;
 }
 
 static void survivors_add(const struct session *session, struct text *text, uint32_t variant,
-                          uint32_t exists, uint32_t count)
+                          uint32_t survivor_count, uint32_t count)
 {
     const char *name = session->variants[variant].name;
     if (session->options.language == LANGUAGE_KO)
         text_printf(text, "%s: 앱이 기록한 키 %s개 중 %s개가 보존되었습니다.\n", name,
-                    GROUPED(count), GROUPED(exists));
+                    GROUPED(count), GROUPED(survivor_count));
     else
-        text_printf(text, "%s: %s of the app's %s keys survived.\n", name, GROUPED(exists),
+        text_printf(text, "%s: %s of the app's %s keys survived.\n", name, GROUPED(survivor_count),
                     GROUPED(count));
 }
 
 /* Returns the number of distinct keys that were acknowledged in either world. */
-static uint32_t count_all(const struct known_key *first, uint32_t first_count,
-                          const struct known_key *second, uint32_t second_count)
+static uint32_t count_distinct_keys(const struct known_key *first, uint32_t first_count,
+                                    const struct known_key *second, uint32_t second_count)
 {
-    uint32_t all = 0;
-    for (uint32_t i = 0, k = 0; i < first_count || k < second_count; all++) {
-        int order = i == first_count ? 1 : k == second_count ? -1 : by_name(&first[i], &second[k]);
+    uint32_t total = 0;
+    for (uint32_t i = 0, k = 0; i < first_count || k < second_count; total++) {
+        int order = i == first_count    ? 1
+                    : k == second_count ? -1
+                                        : compare_by_name(&first[i], &second[k]);
         i += order <= 0;
         k += order >= 0;
     }
-    return all;
+    return total;
 }
 
 /* Appends the keys that exist in one world but not in the other. */
-static void differing_add(const struct session *session, struct text *text, const char *before,
-                          const struct known_key *has, uint32_t count,
-                          const struct known_key *others, uint32_t other_count, uint32_t variant)
+static void append_exclusive_keys(const struct session *session, struct text *text,
+                                  const char *prefix, const struct known_key *keys, uint32_t count,
+                                  const struct known_key *others, uint32_t other_count,
+                                  uint32_t variant)
 {
-    uint32_t found = 0;
+    uint32_t exclusive_count = 0;
     for (uint32_t i = 0, k = 0; i < count; i++) {
-        while (k < other_count && others[k].name < has[i].name)
+        while (k < other_count && others[k].name_hash < keys[i].name_hash)
             k++;
-        bool exists = k < other_count && others[k].name == has[i].name && others[k].exists;
-        if (!has[i].exists || exists)
+        bool exists =
+            k < other_count && others[k].name_hash == keys[i].name_hash && others[k].exists;
+        if (!keys[i].exists || exists)
             continue;
-        if (found++ >= MAX_NAMED_KEYS)
+        if (exclusive_count++ >= MAX_NAMED_KEYS)
             continue;
-        text_add(text, found == 1 ? before : ", ");
-        key_add(text, session->variants[variant].world, has[i].key);
+        text_add(text, exclusive_count == 1 ? prefix : ", ");
+        key_add(text, session->variants[variant].world, keys[i].key);
     }
-    if (found > MAX_NAMED_KEYS)
-        text_printf(text, ", +%s", GROUPED(found - MAX_NAMED_KEYS));
-    text_add(text, found > 0 ? "\n" : "");
+    if (exclusive_count > MAX_NAMED_KEYS)
+        text_printf(text, ", +%s", GROUPED(exclusive_count - MAX_NAMED_KEYS));
+    text_add(text, exclusive_count > 0 ? "\n" : "");
 }
 
 /* Returns the time of the last fault of a Redis server that the app uses, in either world, and
@@ -211,8 +217,8 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
     char time[32];
     for (uint32_t i = 0; i < 2; i++) {
         const struct world *world = session->variants[i].world;
-        uint32_t guest = external_app_find(world);
-        uint64_t fault_ns = guest ? ledger_fault_ns(world, guest) : 0;
+        uint32_t app_id = external_app_find(world);
+        uint64_t fault_ns = app_id ? ledger_fault_ns(world, app_id) : 0;
         last_ns = fault_ns > last_ns ? fault_ns : last_ns;
     }
     if (last_ns == 0)
@@ -228,22 +234,22 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
 }
 
 /* Appends two lines: the keys that only the second world has, and those that only the first has. */
-static void both_differ_add(const struct session *session, struct text *text,
-                            const char *const before[2], struct known_key known[2][MAX_APP_KEYS],
-                            const uint32_t count[2])
+static void append_key_differences(const struct session *session, struct text *text,
+                                   const char *const prefixes[2],
+                                   struct known_key known[2][MAX_APP_KEYS], const uint32_t count[2])
 {
     for (uint32_t i = 2; i-- > 0;)
-        differing_add(session, text, before[1 - i], known[i], count[i], known[1 - i], count[1 - i],
-                      i);
+        append_exclusive_keys(session, text, prefixes[1 - i], known[i], count[i], known[1 - i],
+                              count[1 - i], i);
 }
 
 static void print_again_comparison(struct session *session)
 {
     static struct known_key known[2][MAX_APP_KEYS];
-    static const char *const written[LANGUAGES][2] = {
+    static const char *const write_labels[LANGUAGES][2] = {
         [LANGUAGE_EN] = {"Survived only with the change: ", "Lost only with the change: "},
         [LANGUAGE_KO] = {"설정을 바꿨을 때만 보존된 키: ", "설정을 바꿨을 때만 유실된 키: "}};
-    static const char *const deleted[LANGUAGES][2] = {
+    static const char *const delete_labels[LANGUAGES][2] = {
         [LANGUAGE_EN] = {"Deletion lost only with the change: ",
                          "Deletion lost only without the change: "},
         [LANGUAGE_KO] = {"설정을 바꿨을 때만 삭제가 유실된 키: ",
@@ -254,14 +260,14 @@ static void print_again_comparison(struct session *session)
     text_clear(&text);
     uint64_t fault_ns = last_fault_ns(session, &text);
     for (uint32_t i = 0; i < 2; i++)
-        count[i] = known_keys(session->variants[i].world, fault_ns, false, known[i]);
-    uint32_t all = count_all(known[0], count[0], known[1], count[1]);
-    for (uint32_t i = 0; i < 2 && all > 0; i++)
-        survivors_add(session, &text, i, count_existing_keys(known[i], count[i]), all);
-    both_differ_add(session, &text, written[language], known, count);
+        count[i] = collect_known_keys(session->variants[i].world, fault_ns, false, known[i]);
+    uint32_t total = count_distinct_keys(known[0], count[0], known[1], count[1]);
+    for (uint32_t i = 0; i < 2 && total > 0; i++)
+        survivors_add(session, &text, i, count_existing_keys(known[i], count[i]), total);
+    append_key_differences(session, &text, write_labels[language], known, count);
     for (uint32_t i = 0; i < 2; i++)
-        count[i] = known_keys(session->variants[i].world, fault_ns, true, known[i]);
-    both_differ_add(session, &text, deleted[language], known, count);
+        count[i] = collect_known_keys(session->variants[i].world, fault_ns, true, known[i]);
+    append_key_differences(session, &text, delete_labels[language], known, count);
     text_add(&text,
              tr(language,
                 "The same requests and faults were replayed at the same times. The app itself did "

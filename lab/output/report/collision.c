@@ -87,16 +87,17 @@ static bool variant_report(struct session *session, uint32_t variant, uint32_t r
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     struct race_replay *collision = malloc(sizeof *collision);
     const enum anomaly_kind kind = race_replay_first_kind(world, route);
-    bool done = collision != NULL;
-    if (kind == ANOMALY_KINDS || race_replay_list(world, route, kind, pairs) == 0)
+    bool succeeded = collision != NULL;
+    if (kind == ANOMALY_KIND_COUNT || race_replay_list(world, route, kind, pairs) == 0)
         text_printf(&text, "%s\n%s\n", race_replay_none.in[session->options.language],
                     race_replay_coverage.in[session->options.language]);
-    else if ((done = done && race_replay_read(session, variant, &pairs[0], NULL, collision)))
+    else if ((succeeded =
+                  succeeded && race_replay_read(session, variant, &pairs[0], NULL, collision)))
         collision_report(&text, collision, session->options.language);
     free(collision);
-    if (done)
+    if (succeeded)
         session_say(session, (int32_t)variant, session->answer);
-    return done;
+    return succeeded;
 }
 
 bool act_report_collision(struct session *session, struct call *call)

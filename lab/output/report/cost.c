@@ -16,13 +16,13 @@ static void append_machine(struct text_table *table, const char *name, struct ma
     text_add(text_table_cell(table), name);
     price_add_size(text_table_cell(table), cost.cores, cost.ram_bytes, language);
     struct text *cell = text_table_cell(table);
-    if (cost.of_users)
+    if (cost.is_client_host)
         text_add(cell,
                  tr(language, "clients only, not billed", "클라이언트 전용이라 비용에서 제외"));
     else if (!cost.price)
         text_add(cell, tr(language, "larger than any listed size", "요금표의 최대 사양 초과"));
     else
-        money_add(cell, cost.price->month, language);
+        money_add(cell, cost.price->monthly, language);
     if (cost.price &&
         (cost.price->cores != cost.cores || cost.price->ram_bytes != cost.ram_bytes)) {
         text_add(cell, tr(language, "  billed as ", "  "));
@@ -32,31 +32,32 @@ static void append_machine(struct text_table *table, const char *name, struct ma
     text_table_end_row(table);
 }
 
-static void sum_add(struct text *text, const struct cost *cost, enum language language)
+static void append_total(struct text *text, const struct cost *cost, enum language language)
 {
-    text_printf(text,
-                tr(language, cost->machines == 1 ? "%s host: " : "%s hosts: ", "호스트 %s대: "),
-                GROUPED(cost->machines));
-    if (cost->too_large && cost->too_large == cost->machines) {
+    text_printf(
+        text, tr(language, cost->machine_count == 1 ? "%s host: " : "%s hosts: ", "호스트 %s대: "),
+        GROUPED(cost->machine_count));
+    if (cost->too_large_count && cost->too_large_count == cost->machine_count) {
         text_add(text, tr(language, "cost unknown\n", "비용을 알 수 없음\n"));
     } else {
-        text_add(text, tr(language, cost->too_large ? "over " : "", "월 "));
-        money_add(text, cost->month, language);
-        text_add(text, tr(language, " a month\n", cost->too_large ? " 초과\n" : "\n"));
+        text_add(text, tr(language, cost->too_large_count ? "over " : "", "월 "));
+        money_add(text, cost->monthly, language);
+        text_add(text, tr(language, " a month\n", cost->too_large_count ? " 초과\n" : "\n"));
     }
-    if (cost->too_large) {
+    if (cost->too_large_count) {
         cost_add_too_large(text, cost, language);
         text_add(text, ".\n");
     }
 }
 
-static void source_add(struct text *text, const struct prices *prices, enum language language)
+static void append_price_source(struct text *text, const struct prices *prices,
+                                enum language language)
 {
     if (prices->source[language][0])
         text_printf(text, tr(language, "Source: %s\n", "출처: %s\n"), prices->source[language]);
     text_add(text, tr(language, "Storage, traffic and labor are not included.\n",
                       "디스크 요금, 트래픽 요금, 인건비는 포함하지 않습니다.\n"));
-    if (!prices->is_users)
+    if (!prices->is_user_table)
         return;
     size_t at = text->used;
     text_printf(text, tr(language, "Prices: %s", "요금표: %s"), prices->path);
@@ -81,8 +82,8 @@ static void print_world_cost(struct session *session, uint32_t variant, const st
             text_clear(&text);
         }
     }
-    sum_add(&text, &cost, language);
-    source_add(&text, prices, language);
+    append_total(&text, &cost, language);
+    append_price_source(&text, prices, language);
     text_table_end(&table);
     session_say(session, (int32_t)variant, session->answer);
 }
@@ -94,7 +95,8 @@ void cost_print_report(struct session *session, uint32_t variant)
     if (prices_load(prices)) {
         print_world_cost(session, variant, prices);
     } else {
-        text_printf(&TEXT(session->answer), "%s\n", prices->trouble[session->options.language]);
+        text_printf(&TEXT(session->answer), "%s\n",
+                    prices->error_message[session->options.language]);
         session_say(session, (int32_t)variant, session->answer);
     }
     free(prices);

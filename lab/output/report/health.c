@@ -35,9 +35,9 @@ void report_user_connections(struct world *world, struct text *text, enum langua
         {"connect_failures", "failed connection attempts", "연결 실패"}};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         uint64_t op = parameter_get(world, id, CLIENT_OP);
-        bool is_short_of_users = metric_by_name(world, id, "gave_up") != 0 ||
-                                 metric_by_name(world, id, "connect_failures") != 0;
-        if (op != CLIENT_OP_WS && !(op == CLIENT_OP_LOCATION && is_short_of_users))
+        bool has_connect_problems = metric_by_name(world, id, "gave_up") != 0 ||
+                                    metric_by_name(world, id, "connect_failures") != 0;
+        if (op != CLIENT_OP_WS && !(op == CLIENT_OP_LOCATION && has_connect_problems))
             continue;
         text_printf(text, tr(language, "%s: connections\n", "%s: 커넥션\n"),
                     component_at(world, id)->name);

@@ -50,9 +50,10 @@ static void cell_add(struct session *session, struct text *text, struct world *w
 {
     char name[NAME_BYTES + 64];
     struct value value;
-    int row = metric_find(component_kind(world, id), metric);
+    int metric_index = metric_find(component_kind(world, id), metric);
     text_printf(&TEXT(name), "%s.%s", component_at(world, id)->name, metric);
-    if (row >= 0 && !session_hidden(session, name) && metric_read(world, id, (unsigned)row, &value))
+    if (metric_index >= 0 && !session_hidden(session, name) &&
+        metric_read(world, id, (unsigned)metric_index, &value))
         value_add_screen(text, &value);
 }
 
@@ -81,7 +82,7 @@ static void print_machines_report(struct session *session, uint32_t variant)
 /* --- Reports hidden by open predictions ------------------------------------------------------- */
 
 /* Returns true if one of these metrics is hidden for any component. */
-static bool any_hidden(const struct session *session, const char *const metrics[])
+static bool is_any_metric_hidden(const struct session *session, const char *const metrics[])
 {
     const struct world *world = session->variants[0].world;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -95,14 +96,14 @@ static bool any_hidden(const struct session *session, const char *const metrics[
     return false;
 }
 
-static bool availability_hidden(const struct session *session)
+static bool is_availability_hidden(const struct session *session)
 {
     static const char *const metrics[] = {"acked",      "refused", "timed_out", "availability",
                                           "deliveries", "missed",  NULL};
-    return any_hidden(session, metrics);
+    return is_any_metric_hidden(session, metrics);
 }
 
-static bool spof_hidden(const struct session *session)
+static bool is_spof_hidden(const struct session *session)
 {
     return session_hidden(session, "spof.parts");
 }
@@ -117,13 +118,13 @@ static bool always_hidden(const struct session *session)
 
 /* Implements `report errors [NAME]`, where NAME is either a caller or a database whose callers
  * are all reported. */
-static bool errors_act(struct session *session, struct call *call)
+static bool act_report_errors(struct session *session, struct call *call)
 {
     static const char *const metrics[] = {
         "sql_errors", "pool_timeouts", "deadlocks", "lock_timeouts", "refused", "failed", NULL};
     if (!need_count(call->command, 2, 3, "report errors [NAME]", call->error))
         return false;
-    if (session->hidden && any_hidden(session, metrics))
+    if (session->hidden && is_any_metric_hidden(session, metrics))
         return error_set(call->error, ERROR_HIDDEN, 1, "errors");
     for (uint32_t i = 0; i < session->variant_count; i++) {
         struct world *world = session->variants[i].world;
@@ -144,12 +145,12 @@ static bool errors_act(struct session *session, struct call *call)
 
 /* A report has either `print`, which is called once per world, or `handle`, which handles the
  * whole command. */
-static const struct row {
+static const struct report_def {
     const char *name;
     const char *en, *ko;
     void (*print)(struct session *session, uint32_t variant);
-    bool (*act)(struct session *session, struct call *call);
-    bool (*hidden)(const struct session *session); /* Called while a prediction is open. */
+    bool (*handle)(struct session *session, struct call *call);
+    bool (*is_hidden)(const struct session *session); /* Called while a prediction is open. */
 } rows[] = {
     {"ledger", "the outcome of each client's writes", "클라이언트별 쓰기 결과", print_ledger_report,
      NULL, always_hidden},
@@ -164,12 +165,13 @@ static const struct row {
     {"cost", "the monthly cost of each host, and the source of the prices",
      "호스트별 월 비용과 요금 출처", cost_print_report, NULL, NULL},
     {"spof", "single points of failure, found by taking down each component",
-     "구성 요소를 하나씩 중단해 찾은 단일 장애 지점(SPOF)", spof_print_report, NULL, spof_hidden},
+     "구성 요소를 하나씩 중단해 찾은 단일 장애 지점(SPOF)", spof_print_report, NULL,
+     is_spof_hidden},
     {"availability", "the measured availability, compared with each component's uptime",
      "측정한 가용성과 구성 요소별 가동률 비교", availability_print_report, NULL,
-     availability_hidden},
+     is_availability_hidden},
     {"errors", "the database and connection pool errors that NAME received, by code and message",
-     "NAME이 받은 DB 및 커넥션 풀 에러(코드와 메시지별)", NULL, errors_act, NULL},
+     "NAME이 받은 DB 및 커넥션 풀 에러(코드와 메시지별)", NULL, act_report_errors, NULL},
     {"variants", "the settings and metrics that differ between variants",
      "변형 간 설정과 지표의 차이", NULL, report_variants, NULL},
     {"route", "the steps of the route NAME, with their timings",
@@ -179,11 +181,11 @@ static const struct row {
     {"collision", "the first two requests that collided, in any route or in ROUTE",
      "전체 라우트 또는 ROUTE에서 처음 충돌한 두 요청", NULL, act_report_collision, NULL},
 };
-#define ROWS (sizeof rows / sizeof *rows)
+#define REPORT_COUNT (sizeof rows / sizeof *rows)
 
 void reports_visit(enum language language, command_word_visitor *visit, void *user)
 {
-    for (size_t i = 0; i < ROWS; i++)
+    for (size_t i = 0; i < REPORT_COUNT; i++)
         visit(user, rows[i].name, tr(language, rows[i].en, rows[i].ko));
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         for (const struct kind_report *report = catalog[kind]->report; report;
@@ -191,15 +193,15 @@ void reports_visit(enum language language, command_word_visitor *visit, void *us
             visit(user, report->name, tr(language, report->en, report->ko));
 }
 
-static const struct row *row_named(const char *name)
+static const struct report_def *report_find(const char *name)
 {
-    for (size_t i = 0; i < ROWS; i++)
+    for (size_t i = 0; i < REPORT_COUNT; i++)
         if (strcmp(rows[i].name, name) == 0)
             return &rows[i];
     return NULL;
 }
 
-static const struct kind_report *kind_report_named(const char *name)
+static const struct kind_report *kind_report_find(const char *name)
 {
     for (unsigned kind = 1; kind < KIND_COUNT; kind++)
         for (const struct kind_report *report = catalog[kind]->report; report;
@@ -220,26 +222,27 @@ static void print_kind_report(struct session *session, uint32_t variant,
 bool act_report(struct session *session, struct call *call)
 {
     const char *name = command_word(call->command, 1);
-    const struct row *row = row_named(name);
-    const struct kind_report *of_kind = row ? NULL : kind_report_named(name);
-    if (row && row->act && row->act != report_variants) /* These check their own arguments. */
-        return row->act(session, call);
+    const struct report_def *definition = report_find(name);
+    const struct kind_report *kind_report = definition ? NULL : kind_report_find(name);
+    if (definition && definition->handle &&
+        definition->handle != report_variants) /* These check their own arguments. */
+        return definition->handle(session, call);
     if (!need_count(call->command, 2, 2, lab_command_find("report")->usage, call->error))
         return false;
-    if (!row && !of_kind)
+    if (!definition && !kind_report)
         return error_set(call->error, ERROR_NO_REPORT, 1, name);
-    if (row && row->act)
-        return row->act(session, call);
-    if (session->hidden &&
-        (row ? row->hidden && row->hidden(session) : any_hidden(session, of_kind->metrics)))
+    if (definition && definition->handle)
+        return definition->handle(session, call);
+    if (session->hidden && (definition ? definition->is_hidden && definition->is_hidden(session)
+                                       : is_any_metric_hidden(session, kind_report->metrics)))
         return error_set(call->error, ERROR_HIDDEN, 1, name);
     for (uint32_t i = 0; i < session->variant_count; i++) {
         if (!(call->mask & 1u << i))
             continue;
-        if (row)
-            row->print(session, i);
+        if (definition)
+            definition->print(session, i);
         else
-            print_kind_report(session, i, of_kind);
+            print_kind_report(session, i, kind_report);
     }
     return true;
 }

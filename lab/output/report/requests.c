@@ -67,7 +67,7 @@ void routes_report(struct world *world, struct text *text, enum language languag
             continue;
         size_t start = text->used;
         text_printf(text, "%s\n", component_at(world, id)->name);
-        size_t heading = text->used;
+        size_t heading_end = text->used;
         for (unsigned i = 0;
              kind == KIND_ROUTE && (outcome = route_outcome_at(world, id, i, &count)); i++) {
             text_printf(&TEXT(label), tr(language, "runs ended with %s", "결과가 %s인 실행"),
@@ -80,7 +80,7 @@ void routes_report(struct world *world, struct text *text, enum language languag
             if ((count = (uint64_t)metric_by_name(world, id, row->metric)) != 0)
                 text_add_count(text, count, label);
         }
-        if (text->used == heading)
+        if (text->used == heading_end)
             text->at[text->used = start] = 0;
     }
 }

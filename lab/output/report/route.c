@@ -24,7 +24,7 @@ void route_listing_add(struct text *text, const struct world *world, uint32_t id
     for (unsigned i = 0; i < definition->line_count; i++) {
         text_printf(text, "  %2u  ", i + 1);
         route_print_line(text, world, definition, i);
-        if (route->pending.fault != ROUTE_FAULT_NONE && route->pending.line == i)
+        if (route->pending_break.fault != ROUTE_FAULT_NONE && route->pending_break.line == i)
             text_add(text, tr(language, "  # break is pending", "  # break 대기 중"));
         text_add_char(text, '\n');
     }
@@ -43,32 +43,33 @@ static void append_rows(struct text_table *table, const void *user)
 {
     const struct listing *listing = user;
     const struct world *world = listing->world;
-    ref at = route_of(world, listing->id)->definition;
+    ref definition_ref = route_of(world, listing->id)->definition;
     struct line_view lines[ROUTE_LINES_MAX];
-    uint32_t count = route_view(world, at, lines);
+    uint32_t count = route_view(world, definition_ref, lines);
     text_table_heading(table, tr(table->language, "line\tstep\texecuted\tmean time\tnow\twaiting",
                                  "줄\t단계\t실행 횟수\t평균 시간\t현재\t대기"));
     for (uint32_t i = 0; i < count; i++) {
         const struct line_view *line = &lines[i];
         struct value mean = {.unit = UNIT_DURATION, .number = (int64_t)line->mean_ns};
         text_add_u64(text_table_cell(table), i + 1);
-        route_print_line(text_table_cell(table), world, route_definition_at(world, at), i);
-        text_add_grouped(text_table_cell(table), line->passed);
-        if (line->passed != 0)
+        route_print_line(text_table_cell(table), world, route_definition_at(world, definition_ref),
+                         i);
+        text_add_grouped(text_table_cell(table), line->executions);
+        if (line->executions != 0)
             value_add_screen(text_table_cell(table), &mean);
         else
             text_add_char(text_table_cell(table), '-');
         text_add_grouped(text_table_cell(table), line->requests);
         text_add_grouped(text_table_cell(table), line->requests - line->waiting[RUN_WAIT_NONE]);
-        if (route_definition_at(world, at)->lines[i].iterator != 0)
+        if (route_definition_at(world, definition_ref)->lines[i].iterator != 0)
             text_printf(text_table_cell(table), "x%s", GROUPED(line->iterations));
-        if (anomaly_lines(world, listing->id) >> i & 1)
+        if (anomaly_line_mask(world, listing->id) >> i & 1)
             text_add(text_table_cell(table), tr(table->language, "anomaly", "이상 발생"));
         text_table_end_row(table);
     }
 }
 
-static void report_one(struct session *session, uint32_t variant, uint32_t id)
+static void print_route_report(struct session *session, uint32_t variant, uint32_t id)
 {
     const struct listing listing = {session->variants[variant].world, id};
     const struct route *route = route_of(listing.world, id);
@@ -102,7 +103,7 @@ bool act_report_route(struct session *session, struct call *call)
         uint32_t id = need_route(session->variants[i].world, call->command, 2, call->error);
         if (id == 0)
             return false;
-        report_one(session, i, id);
+        print_route_report(session, i, id);
     }
     return true;
 }

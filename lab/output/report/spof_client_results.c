@@ -29,72 +29,74 @@ enum counted_metric {
 
 /* Returns the metric's index, or -1 if the kind lacks it. The lookup is cached because metrics
  * are read ten times per simulated second. */
-static int row_of(const struct world *world, uint32_t id, enum counted_metric counted_metric)
+static int metric_index_of(const struct world *world, uint32_t id,
+                           enum counted_metric counted_metric)
 {
     static const char *const names[COUNTED_METRICS] = {
         "deliveries", "missed",       "acked",       "refused",  "timed_out",
         "in_flight",  "calls_failed", "connections", "bus_sent", "appended"};
-    static _Thread_local bool known[KIND_COUNT][COUNTED_METRICS];
-    static _Thread_local int rows[KIND_COUNT][COUNTED_METRICS];
+    static _Thread_local bool is_cached[KIND_COUNT][COUNTED_METRICS];
+    static _Thread_local int indexes[KIND_COUNT][COUNTED_METRICS];
     unsigned kind = component_at(world, id)->kind;
-    if (!known[kind][counted_metric])
-        rows[kind][counted_metric] = metric_find(component_kind(world, id), names[counted_metric]);
-    known[kind][counted_metric] = true;
-    return rows[kind][counted_metric];
+    if (!is_cached[kind][counted_metric])
+        indexes[kind][counted_metric] =
+            metric_find(component_kind(world, id), names[counted_metric]);
+    is_cached[kind][counted_metric] = true;
+    return indexes[kind][counted_metric];
 }
 
 static int64_t number_of(struct world *world, uint32_t id, enum counted_metric counted_metric)
 {
     struct value value;
-    int row = row_of(world, id, counted_metric);
-    return row >= 0 && metric_read(world, id, (unsigned)row, &value) ? value.number : 0;
+    int index = metric_index_of(world, id, counted_metric);
+    return index >= 0 && metric_read(world, id, (unsigned)index, &value) ? value.number : 0;
 }
 
-static void accumulate_client_counts(struct client_counts *to, const struct client_counts *more,
-                                     int64_t times)
+static void accumulate_client_counts(struct client_counts *sum, const struct client_counts *counts,
+                                     int64_t factor)
 {
-    to->acked += times * more->acked;
-    to->refused += times * more->refused;
-    to->timed_out += times * more->timed_out;
-    to->in_flight += times * more->in_flight;
-    to->expected += times * more->expected;
-    to->came += times * more->came;
-    to->missed += times * more->missed;
-    to->calls_failed += times * more->calls_failed;
-    to->produced += times * more->produced;
-    to->appended += times * more->appended;
-    to->lost += times * more->lost;
-    to->unreachable += times * more->unreachable;
+    sum->acked += factor * counts->acked;
+    sum->refused += factor * counts->refused;
+    sum->timed_out += factor * counts->timed_out;
+    sum->in_flight += factor * counts->in_flight;
+    sum->expected += factor * counts->expected;
+    sum->delivered += factor * counts->delivered;
+    sum->missed += factor * counts->missed;
+    sum->calls_failed += factor * counts->calls_failed;
+    sum->produced += factor * counts->produced;
+    sum->appended += factor * counts->appended;
+    sum->lost += factor * counts->lost;
+    sum->unreachable += factor * counts->unreachable;
 }
 
-struct client_counts spof_replace_counts(const struct client_counts *all,
-                                         const struct client_counts *out,
-                                         const struct client_counts *in)
+struct client_counts spof_replace_counts(const struct client_counts *total,
+                                         const struct client_counts *removed,
+                                         const struct client_counts *added)
 {
-    struct client_counts sum = *all;
-    accumulate_client_counts(&sum, out, -1);
-    accumulate_client_counts(&sum, in, 1);
+    struct client_counts sum = *total;
+    accumulate_client_counts(&sum, removed, -1);
+    accumulate_client_counts(&sum, added, 1);
     return sum;
 }
 
 static struct client_counts read_counts_of_client(struct world *world, uint32_t id)
 {
-    int64_t came = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
-    return (struct client_counts){.acked = number_of(world, id, ACKED) + came,
+    int64_t delivered = number_of(world, id, DELIVERIES), missed = number_of(world, id, MISSED);
+    return (struct client_counts){.acked = number_of(world, id, ACKED) + delivered,
                                   .refused = number_of(world, id, REFUSED) + missed,
                                   .timed_out = number_of(world, id, TIMED_OUT),
                                   .in_flight = number_of(world, id, IN_FLIGHT),
                                   .expected = (int64_t)deliveries_of(world, id).expected,
-                                  .came = came,
+                                  .delivered = delivered,
                                   .missed = missed};
 }
 
-static void count_at(const struct islands *islands, uint32_t id, const struct client_counts *one,
-                     struct client_counts *rows)
+static void add_to_island(const struct islands *islands, uint32_t id,
+                          const struct client_counts *counts, struct client_counts *rows)
 {
-    accumulate_client_counts(&rows[0], one, 1);
+    accumulate_client_counts(&rows[0], counts, 1);
     if (islands->of)
-        accumulate_client_counts(&rows[1 + islands->of[id]], one, 1);
+        accumulate_client_counts(&rows[1 + islands->of[id]], counts, 1);
 }
 
 /* Reads the lost and unreachable writes. The total counts each write once. An island's row has
@@ -102,14 +104,14 @@ static void count_at(const struct islands *islands, uint32_t id, const struct cl
 static void read_write_losses(struct world *world, const struct islands *islands,
                               struct client_counts *rows)
 {
-    const struct ledger_losses all = ledger_of_all(world);
+    const struct ledger_losses total = ledger_of_all(world);
     for (uint32_t id = 0; islands->of && (id = component_next_in(world, id, ROLE_USER)) != 0;) {
         struct client_counts *row = &rows[1 + islands->of[id]];
         row->lost += (int64_t)ledger_acked_lost(world, id);
         row->unreachable += (int64_t)ledger_unreachable(world, id);
     }
-    rows[0].lost = (int64_t)all.lost;
-    rows[0].unreachable = (int64_t)all.unreachable;
+    rows[0].lost = (int64_t)total.lost;
+    rows[0].unreachable = (int64_t)total.unreachable;
 }
 
 static bool is_producer(const struct world *world, uint32_t id)
@@ -118,22 +120,22 @@ static bool is_producer(const struct world *world, uint32_t id)
            bus_is_topic(world, parameter_text(world, id, SERVER_PUBLISH));
 }
 
-void spof_read_counts(struct world *world, const struct islands *islands, bool losses,
+void spof_read_counts(struct world *world, const struct islands *islands, bool include_losses,
                       struct client_counts *rows)
 {
     memset(rows, 0, (1 + islands->count) * sizeof *rows);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        const struct client_counts one = read_counts_of_client(world, id);
-        count_at(islands, id, &one, rows);
+        const struct client_counts counts = read_counts_of_client(world, id);
+        add_to_island(islands, id, &counts, rows);
     }
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;) {
         const struct client_counts one = {
             .calls_failed = number_of(world, id, CALLS_FAILED),
             .produced = is_producer(world, id) ? number_of(world, id, BUS_SENT) : 0,
             .appended = number_of(world, id, APPENDED)};
-        count_at(islands, id, &one, rows);
+        add_to_island(islands, id, &one, rows);
     }
-    if (losses)
+    if (include_losses)
         read_write_losses(world, islands, rows);
 }
 
@@ -148,13 +150,13 @@ void spof_read_clients(struct world *world, struct spof_client_tally *clients, u
 {
     uint32_t i = 0;
     for (uint32_t id = 0; i < count && (id = component_next_in(world, id, ROLE_USER)) != 0; i++) {
-        const struct client_counts one = read_counts_of_client(world, id);
-        int64_t pending = one.expected - one.came - one.missed;
+        const struct client_counts counts = read_counts_of_client(world, id);
+        int64_t pending = counts.expected - counts.delivered - counts.missed;
         clients[i] = (struct spof_client_tally){
-            .well = one.acked,
-            .ended = one.acked + one.refused + one.timed_out + (pending > 0 ? pending : 0),
+            .well = counts.acked,
+            .ended = counts.acked + counts.refused + counts.timed_out + (pending > 0 ? pending : 0),
             .waiting =
-                one.in_flight + (is_websocket(world, id) ? client_unacknowledged(world, id) : 0),
+                counts.in_flight + (is_websocket(world, id) ? client_unacknowledged(world, id) : 0),
             .connected = is_websocket(world, id) ? number_of(world, id, CONNECTIONS) : 0};
     }
     for (uint32_t id = 0; i < count && (id = component_next(world, id, KIND_ROUTE)) != 0; i++) {

@@ -12,7 +12,7 @@
 struct client_counts {
     int64_t acked, refused, timed_out, in_flight;
     int64_t expected; /* WebSocket messages that should arrive, including those still pending. */
-    int64_t came, missed;
+    int64_t delivered, missed;
     int64_t calls_failed;       /* Failed downstream calls of servers. */
     int64_t produced, appended; /* Records that servers sent to Kafka, and that brokers stored. */
     int64_t lost, unreachable;
@@ -36,16 +36,16 @@ void islands_free(struct islands *islands);
 
 /* Fills 1 + islands->count rows: the total, and then one per island if there are several. With
  * `include_losses`, it also looks up lost and unreachable writes, which is slower. */
-void spof_read_counts(struct world *world, const struct islands *islands, bool losses,
+void spof_read_counts(struct world *world, const struct islands *islands, bool include_losses,
                       struct client_counts *rows);
 /* Fills an entry for each client, and then for each route. */
 void spof_read_clients(struct world *world, struct spof_client_tally *clients, uint32_t count);
 
 /* Returns total - removed + added, which is the total with one island's counts replaced by those
  * from another run. */
-struct client_counts spof_replace_counts(const struct client_counts *all,
-                                         const struct client_counts *out,
-                                         const struct client_counts *in);
+struct client_counts spof_replace_counts(const struct client_counts *total,
+                                         const struct client_counts *removed,
+                                         const struct client_counts *added);
 
 /* --- A single run (spof_run.c) ---------------------------------------------------------------- */
 
@@ -65,13 +65,13 @@ struct spof_try {
     struct spof *notes;
     /* A session at the time of the fault to copy, or NULL to run from the start. */
     const struct session *from;
-    /* With `base_session`, spof_open reuses the memory of the previous session. */
+    /* With `from`, spof_open reuses the memory of the previous session. */
     struct session *session;
-    bool acts_then;          /* Set once a script command acts at or after the time of the fault. */
+    bool acts_then; /* Set once a script command acts at or after the time of the fault. */
 };
 
 /* Opens the run's session. Returns NULL and sets `error` on failure. */
-struct session *spof_open(struct spof_try *try, struct error *error);
+struct session *spof_open(struct spof_try *trial, struct error *error);
 /* Advances the clock, and continues past script lines that fail because a component is down.
  * Returns false and sets `error` if the world cannot continue, for example because its memory is
  * full. */
@@ -86,13 +86,13 @@ struct spof_watch {
     uint32_t replicas[16], replica_count; /* The component had these replicas before the fault. */
     struct spof_part *part;               /* It has no command in the baseline run. */
     uint32_t island;
-    struct client_counts first, before, settled;
+    struct client_counts at_fault, previous, settled;
     /* The last sample in which requests failed, and when the balancer removed the component. */
-    uint64_t bad_ns, out_ns;
-    struct client_counts sliced; /* The counts at the start of the current slice. */
+    uint64_t last_failure_ns, removed_ns;
+    struct client_counts slice_start; /* The counts at the start of the current slice. */
     uint32_t slice;
-    uint64_t taken_ns, span_ns; /* The start and total length of the slices. */
-    bool repaired;              /* Its writes are reachable again. */
+    uint64_t fault_ns, span_ns; /* The start and total length of the slices. */
+    bool is_repaired;           /* Its writes are reachable again. */
     bool undelivered;           /* Servers kept producing, but no Kafka broker stored a record. */
     int64_t backends;           /* The balancer's healthy backends before the fault. */
 };
@@ -103,9 +103,9 @@ struct spof_run {
     struct client_counts *here; /* The current counts, from spof_read_counts. */
     struct client_counts
         *log; /* The baseline run's counts at each sample, or NULL if there is only one island. */
-    bool untouched;       /* This is the baseline run. */
-    /* The current sample's index in `baseline_samples`, and the number of samples. */
-    uint32_t look, looks;
+    bool untouched; /* This is the baseline run. */
+    /* The current sample's index in `log`, and the number of samples. */
+    uint32_t sample_index, looks;
     struct spof_watch *watches;
     uint32_t watch_count;
     struct spof_client_tally *settled, *end;
@@ -117,7 +117,7 @@ struct spof_run {
 
 /* Runs one step of the search in the open session, using about `budget` events. The steps take
  * down the target components and fill in their results, except for the per-client results. */
-enum spof_step spof_run_step(const struct spof *spof, struct spof_try *try, struct spof_run *run,
+enum spof_step spof_run_step(const struct spof *spof, struct spof_try *trial, struct spof_run *run,
                              uint64_t budget, struct error *error);
 
 #endif

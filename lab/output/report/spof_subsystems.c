@@ -31,74 +31,75 @@ static bool has_known_dependencies(const struct world *world, uint32_t id)
     }
 }
 
-static uint32_t find_island_root(uint32_t *of, uint32_t id)
+static uint32_t find_island_root(uint32_t *parents, uint32_t id)
 {
-    while (of[id] != id)
-        id = of[id] = of[of[id]];
+    while (parents[id] != id)
+        id = parents[id] = parents[parents[id]];
     return id;
 }
 
 /* Joins every component that is named in `text` to the island of `id`. */
-static void join_named_components(const struct world *world, uint32_t *of, uint32_t id,
-                                  const char *words)
+static void join_named_components(const struct world *world, uint32_t *parents, uint32_t id,
+                                  const char *text)
 {
     char name[NAME_BYTES];
-    while (*words) {
-        size_t bytes = strspn(words, COMPONENT_NAME_CHARACTERS);
+    while (*text) {
+        size_t bytes = strspn(text, COMPONENT_NAME_CHARACTERS);
         if (bytes && bytes < sizeof name) {
-            memcpy(name, words, bytes);
+            memcpy(name, text, bytes);
             name[bytes] = 0;
             uint32_t other = component_find(world, name);
             if (other)
-                of[find_island_root(of, other)] = find_island_root(of, id);
+                parents[find_island_root(parents, other)] = find_island_root(parents, id);
         }
-        words += bytes ? bytes : 1;
+        text += bytes ? bytes : 1;
     }
 }
 
 /* Joins a component to its machine and to everything it names. Its own name is searched too,
  * because a link is named after its two machines. */
-static void join_component_dependencies(const struct world *world, uint32_t *of, uint32_t id)
+static void join_component_dependencies(const struct world *world, uint32_t *parents, uint32_t id)
 {
     const struct component *component = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
     const uint64_t *file = arena_at(&world->region, component->file);
     if (component->machine)
-        of[find_island_root(of, id)] = find_island_root(of, component->machine);
-    join_named_components(world, of, id, component->name);
+        parents[find_island_root(parents, id)] = find_island_root(parents, component->machine);
+    join_named_components(world, parents, id, component->name);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         if (kind->parameters[i].unit != UNIT_TEXT)
             continue;
-        join_named_components(world, of, id, parameter_text(world, id, i));
-        join_named_components(world, of, id, string_at(world, (ref)file[i]));
+        join_named_components(world, parents, id, parameter_text(world, id, i));
+        join_named_components(world, parents, id, string_at(world, (ref)file[i]));
     }
 }
 
 void islands_find(const struct world *world, struct islands *islands)
 {
-    uint32_t used = world->region.slabs[SLAB_COMPONENT].used, count = 0;
+    uint32_t slot_count = world->region.slabs[SLAB_COMPONENT].used, count = 0;
     *islands = (struct islands){.count = 1};
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (!has_known_dependencies(world, id))
             return;
-    uint32_t *of = calloc(2 * (size_t)used, sizeof *of), *number = of + used;
-    if (!of)
+    uint32_t *parents = calloc(2 * (size_t)slot_count, sizeof *parents),
+             *island_numbers = parents + slot_count;
+    if (!parents)
         return;
-    for (uint32_t id = 0; id < used; id++)
-        of[id] = id;
+    for (uint32_t id = 0; id < slot_count; id++)
+        parents[id] = id;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (id != world->self && id != world->network)
-            join_component_dependencies(world, of, id);
+            join_component_dependencies(world, parents, id);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        if (find_island_root(of, id) == id && id != world->self && id != world->network)
-            number[id] = count++;
-    for (uint32_t id = 0; id < used; id++)
-        number[id] = number[find_island_root(of, id)];
-    memcpy(of, number, used * sizeof *of);
+        if (find_island_root(parents, id) == id && id != world->self && id != world->network)
+            island_numbers[id] = count++;
+    for (uint32_t id = 0; id < slot_count; id++)
+        island_numbers[id] = island_numbers[find_island_root(parents, id)];
+    memcpy(parents, island_numbers, slot_count * sizeof *parents);
     if (count > 1)
-        *islands = (struct islands){count, of};
+        *islands = (struct islands){count, parents};
     else
-        free(of);
+        free(parents);
 }
 
 void islands_free(struct islands *islands)

@@ -20,18 +20,18 @@ struct card {
 static struct card describe_requirement_card(struct frame_context *frame, enum language language)
 {
     const struct design *design = design_of(frame->model);
-    uint32_t need = design->cursor - 1;
-    const struct brief_finding *finding = &design->result.needs[need];
-    char found[LINE_BYTES] = "";
-    brief_finding_add(&TEXT(found), design->brief, &design->result, need, language);
-    if (finding->held)
+    uint32_t requirement = design->cursor - 1;
+    const struct brief_finding *finding = &design->result.requirements[requirement];
+    char finding_text[LINE_BYTES] = "";
+    brief_finding_add(&TEXT(finding_text), design->brief, &design->result, requirement, language);
+    if (finding->passed)
         return (struct card){tr(language, "This requirement passes", "통과한 요구 사항"),
-                             frame_context_print(frame, "%s", found), NULL, NULL};
-    return (struct card){tr(language, "Why this requirement fails", "실패한 이유"),
-                         frame_context_print(frame, "%s", found),
-                         brief_failure_reason(design->brief, &design->result, need, language),
-                         finding->since_ns != TIME_NEVER ? &design->result.runs[finding->run]
-                                                         : NULL};
+                             frame_context_print(frame, "%s", finding_text), NULL, NULL};
+    return (struct card){
+        tr(language, "Why this requirement fails", "실패한 이유"),
+        frame_context_print(frame, "%s", finding_text),
+        brief_failure_reason(design->brief, &design->result, requirement, language),
+        finding->since_ns != TIME_NEVER ? &design->result.runs[finding->run] : NULL};
 }
 
 static struct card describe_progress(const struct design *design, enum language language)
@@ -46,13 +46,13 @@ static struct card describe_progress(const struct design *design, enum language 
                          NULL, design->result.run_count ? run : NULL};
 }
 
-static struct card describe(struct frame_context *frame)
+static struct card describe_card(struct frame_context *frame)
 {
     const struct model *model = frame->model;
     const struct design *design = design_of(model);
     enum language language = model->language;
-    enum need_verdict verdict = trials_verdict(model, design->cursor);
-    char sum[LINE_BYTES] = "";
+    enum requirement_verdict verdict = trials_verdict(model, design->cursor);
+    char summary[LINE_BYTES] = "";
     if (trials_are_running(model))
         return describe_progress(design, language);
     if (design->shows_hint)
@@ -60,11 +60,11 @@ static struct card describe(struct frame_context *frame)
             frame_context_print(frame, tr(language, "Hint %u", "힌트 %u"), design->hint),
             design_hint(model, design->hint - 1), NULL, NULL};
     if (trials_next_step(model) == DESIGN_REVIEW) {
-        brief_sum_add(&TEXT(sum), design->brief, &design->result, language);
+        brief_summary_add(&TEXT(summary), design->brief, &design->result, language);
         return (struct card){tr(language, "Result", "결과"),
                              tr(language, UI_GOOD_BOLD("✓ Your design passes."),
                                 UI_GOOD_BOLD("✓ 설계가 통과했습니다.")),
-                             frame_context_print(frame, "%s", sum), NULL};
+                             frame_context_print(frame, "%s", summary), NULL};
     }
     if (!design->cursor && verdict == FAILS)
         return (struct card){
@@ -97,14 +97,14 @@ static const char *trial_name(struct frame_context *frame, const struct brief_ru
 {
     enum language language = frame->model->language;
     return frame_context_print(
-        frame, *run->part ? "%s: %s (%s)" : "%s: %s", tr(language, "trial", "테스트"),
-        design_of(frame->model)->brief->trials[run->trial].title[language], run->part);
+        frame, *run->component ? "%s: %s (%s)" : "%s: %s", tr(language, "trial", "테스트"),
+        design_of(frame->model)->brief->trials[run->trial].title[language], run->component);
 }
 
 static const char *event_label(const struct trial_event *event, enum language language)
 {
-    const struct verb_words *words = verb_event_words(event->verb->name);
-    return words ? words->label.in[language] : tr(language, "change", "조건 변경");
+    const struct verb_words *labels = verb_event_words(event->verb->name);
+    return labels ? labels->label.in[language] : tr(language, "change", "조건 변경");
 }
 
 /* Draws a trial's timeline. The events are its `at TIME COMMAND` lines, and the track is red
@@ -114,19 +114,19 @@ static void draw_timeline(struct frame_context *frame, struct canvas *canvas, st
 {
     const struct design *design = design_of(frame->model);
     struct ui_marker events[UI_MAX_MARKERS];
-    uint64_t failed_ns = design->result.needs[design->cursor - 1].since_ns;
-    bool shown = design->replays && run == &design->result.runs[design->replayed_run];
+    uint64_t failed_ns = design->result.requirements[design->cursor - 1].since_ns;
+    bool is_replayed = design->is_replaying && run == &design->result.runs[design->replayed_run];
     int count = 0;
     enum language language = frame->model->language;
-    const char *lines = design->brief->trials[run->trial].lines;
+    const char *lines = design->brief->trials[run->trial].commands;
     for (struct trial_event event; count < UI_MAX_MARKERS && trials_next_event(&lines, &event);)
         events[count++] = (struct ui_marker){event.at_ns, event_label(&event, language), NULL,
-                                             event.recovers ? STYLE_GOOD : STYLE_BAD};
+                                             event.is_recovery ? STYLE_GOOD : STYLE_BAD};
     struct ui_span spans[2] = {{failed_ns, run->end_ns, STYLE_BAD}};
     bool recovers = count > 1 && events[0].style == STYLE_BAD && events[1].style == STYLE_GOOD;
     if (recovers)
         spans[1] = (struct ui_span){(uint64_t)events[0].at, (uint64_t)events[1].at, STYLE_BAD};
-    uint64_t now_ns = shown ? frame->model->look.now_ns : failed_ns;
+    uint64_t now_ns = is_replayed ? frame->model->look.now_ns : failed_ns;
     ui_timeline(canvas, area,
                 &(struct ui_timeline){.now_ns = now_ns < run->end_ns ? now_ns : run->end_ns,
                                       .end_ns = run->end_ns,
@@ -165,22 +165,22 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
         [DESIGN_REVIEW] = {"Review the design", "해설 보기"}};
     enum design_step step = trials_next_step(model);
     const struct design *design = design_of(model);
-    bool again = step == DESIGN_REPLAY && design->replays &&
-                 design->result.needs[design->cursor - 1].run == design->replayed_run;
-    bool paused = again && !model->drive.playing;
-    if (paused)
+    bool is_replaying = step == DESIGN_REPLAY && design->is_replaying &&
+                        design->result.requirements[design->cursor - 1].run == design->replayed_run;
+    bool is_paused = is_replaying && !model->drive.playing;
+    if (is_paused)
         column = 2 + ui_button(canvas, row, column,
                                &(struct ui_button){"Space", tr(model->language, "Resume", "재개"),
                                                    .padded = canvas->large});
-    column =
-        2 + ui_button(canvas, row, column,
-                      &(struct ui_button){"Enter",
-                                          again ? tr(model->language, "Replay again", "다시 재생")
-                                                : labels[step][model->language],
-                                          .primary = !paused, .padded = canvas->large});
-    if (paused)
+    column = 2 + ui_button(canvas, row, column,
+                           &(struct ui_button){
+                               "Enter",
+                               is_replaying ? tr(model->language, "Replay again", "다시 재생")
+                                            : labels[step][model->language],
+                               .primary = !is_paused, .padded = canvas->large});
+    if (is_paused)
         return;
-    if (design_of(model)->replays)
+    if (design_of(model)->is_replaying)
         ui_button(canvas, row, column,
                   &(struct ui_button){"Esc", tr(model->language, "End the replay", "재생 종료"),
                                       .padded = canvas->large});
@@ -193,7 +193,7 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
 void design_card_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     const struct model *model = frame->model;
-    const struct card card = describe(frame);
+    const struct card card = describe_card(frame);
     bool large = canvas->large, verifying = trials_are_running(model);
     struct rect area = live_take_last_rows(body, large ? CARD_ROWS : TEXT_ROWS + 1);
     if (large)

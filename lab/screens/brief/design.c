@@ -16,13 +16,13 @@
 static void release_open_design(struct model *model)
 {
     struct design *design = design_of(model);
-    if (design->reopens || !design->brief)
+    if (design->is_reopening || !design->brief)
         return;
-    while (design->before_count)
-        free(design->before[--design->before_count]);
+    while (design->undo_count)
+        free(design->undo_stack[--design->undo_count]);
     free(design->text);
-    free(design->known);
-    free(design->saved);
+    free(design->reference_text);
+    free(design->saved_text);
     brief_close(design->brief);
     menu_of(model)->design.brief = NULL;
     model->hides_script_lines = false;
@@ -34,9 +34,9 @@ bool design_show(struct model *model, const char *script)
     struct design *design = design_of(model);
     char selected[NAME_BYTES];
     memcpy(selected, model->selected, sizeof selected);
-    design->reopens = true;
+    design->is_reopening = true;
     bool opened = model_open_script(model, design->brief->id, script, strlen(script));
-    design->reopens = false;
+    design->is_reopening = false;
     /* Every change reopens the design, so a list of warnings would cover it again each time. */
     if (model->overlay == OVERLAY_ANSWER)
         model->overlay = OVERLAY_NONE;
@@ -48,7 +48,7 @@ bool design_show(struct model *model, const char *script)
 void design_restart(struct model *model)
 {
     struct design *design = design_of(model);
-    design->replays = false;
+    design->is_replaying = false;
     design_show(model, design->text);
     drive_play(model, true);
 }
@@ -58,39 +58,41 @@ void design_restart(struct model *model)
 static void design_select_own_component(struct model *model)
 {
     const struct brief *brief = design_of(model)->brief;
-    const struct look *look = &model->look;
-    const struct part *selected = look_part(look, model->selected);
+    const struct look *snapshot = &model->look;
+    const struct part *selected = look_part(snapshot, model->selected);
     if (!selected || selected->kind == KIND_CLIENT)
         return;
-    for (uint32_t i = 0; i < look->part_count && brief_provides(brief, model->selected); i++) {
-        const char *name = look->parts[i].name;
+    for (uint32_t i = 0; i < snapshot->part_count && brief_provides(brief, model->selected); i++) {
+        const char *name = snapshot->parts[i].name;
         if (component_is_process(model_world(model), component_find(model_world(model), name)) &&
             !brief_provides(brief, name))
             text_add(&TEXT_CLEARED(model->selected), name);
     }
 }
 
-bool designing_open(struct model *model, const char *folder)
+bool design_screen_open(struct model *model, const char *folder)
 {
     struct design *design = design_of(model);
-    char words[LINE_BYTES] = "";
-    struct text why = TEXT(words);
-    struct brief *brief = brief_open(folder, model->language, &why);
+    char reason[LINE_BYTES] = "";
+    struct text reason_text = TEXT(reason);
+    struct brief *brief = brief_open(folder, model->language, &reason_text);
     if (!brief) {
-        model_tell(model, "%s", words);
+        model_tell(model, "%s", reason);
         return false;
     }
     model_home(model);
     design->brief = brief;
     model->hides_script_lines = true;
-    menu_of(model)->design = (struct menu_design){brief, &design->text, design_do, design_undo};
+    menu_of(model)->design =
+        (struct menu_design){brief, &design->text, design_apply_plan, design_undo};
     design->text = stored_design_load(model, brief);
-    bool resumed = design->text && brief_allows(brief, design->text, model->language, &why);
-    if (!resumed) {
+    bool is_restored =
+        design->text && brief_allows(brief, design->text, model->language, &reason_text);
+    if (!is_restored) {
         free(design->text);
-        design->text = world_writer_fold(brief->world, "");
+        design->text = world_writer_merge(brief->world, "");
     } else {
-        design->before[design->before_count++] = world_writer_fold(brief->world, "");
+        design->undo_stack[design->undo_count++] = world_writer_merge(brief->world, "");
     }
     design_restart(model);
     if (!model->session) {
@@ -99,17 +101,17 @@ bool designing_open(struct model *model, const char *folder)
     }
     design_select_own_component(model);
     model_show_first(model, PLACE_DESIGN);
-    if (resumed)
+    if (is_restored)
         model_tell(model, "%s",
                    tr(model->language, "Your previous design was restored. Press u to start over.",
                       "이전 설계를 불러왔습니다. u를 누르면 새로 시작합니다."));
     else
         model_show(model, PLACE_READING);
-    if (*words)
+    if (*reason)
         model_tell(model,
                    tr(model->language, "Your stored design no longer fits this brief: %s",
                       "저장된 설계가 이 과제와 더 이상 맞지 않습니다: %s"),
-                   words);
+                   reason);
     return true;
 }
 
@@ -124,11 +126,14 @@ const char *design_hint(const struct model *model, uint32_t index)
 
 struct cost design_monthly_cost(const struct model *model)
 {
-    const struct look *look = &model->look;
+    const struct look *snapshot = &model->look;
     struct cost cost = {0};
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if (part->kind == KIND_MACHINE && !brief_provides(design_of(model)->brief, part->name))
-            cost_add_host(&cost, cost_of_part(prices_used(), look, part), part->name);
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if (component->kind == KIND_MACHINE &&
+            !brief_provides(design_of(model)->brief, component->name))
+            cost_add_host(&cost, cost_of_snapshot_machine(prices_get(), snapshot, component),
+                          component->name);
     return cost;
 }
 
@@ -136,14 +141,14 @@ struct cost design_monthly_cost(const struct model *model)
 
 bool design_is_reference(const struct design *design)
 {
-    return design->known && strcmp(design->known, design->text) == 0;
+    return design->reference_text && strcmp(design->reference_text, design->text) == 0;
 }
 
 static void activate_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
     design->text = text;
-    design->tried = design->shows_hint = false;
+    design->is_verified = design->shows_hint = false;
     design->cursor = 0;
     design_restart(model);
     if (!design_is_reference(design))
@@ -155,41 +160,41 @@ static void activate_design_text(struct model *model, char *text)
 static bool replace_design_text(struct model *model, char *text)
 {
     struct design *design = design_of(model);
-    char words[LINE_BYTES] = "";
-    if (!brief_allows(design->brief, text, model->language, &TEXT(words))) {
-        model_tell(model, "%s", words);
+    char reason[LINE_BYTES] = "";
+    if (!brief_allows(design->brief, text, model->language, &TEXT(reason))) {
+        model_tell(model, "%s", reason);
         free(text);
         return false;
     }
     /* Drops the oldest undo entry, but keeps the brief's original at index 0. */
-    if (design->before_count == DESIGN_MAX_UNDO) {
-        free(design->before[1]);
-        memmove(design->before + 1, design->before + 2,
-                (DESIGN_MAX_UNDO - 2) * sizeof *design->before);
-        design->before_count--;
+    if (design->undo_count == DESIGN_MAX_UNDO) {
+        free(design->undo_stack[1]);
+        memmove(design->undo_stack + 1, design->undo_stack + 2,
+                (DESIGN_MAX_UNDO - 2) * sizeof *design->undo_stack);
+        design->undo_count--;
     }
-    design->before[design->before_count++] = design->text;
+    design->undo_stack[design->undo_count++] = design->text;
     activate_design_text(model, text);
     return true;
 }
 
-bool design_do(struct model *model, const struct plan *from)
+bool design_apply_plan(struct model *model, const struct plan *source_plan)
 {
     /* This is a copy, because a menu's plan is discarded with the world. */
     static struct plan plan;
     char line[COMMAND_BYTES], first_command[LINE_BYTES] = "";
-    plan = *from;
+    plan = *source_plan;
     if (plan.refusal) {
         model_tell(model, "%s", plan.refusal[model->language]);
         return false;
     }
-    if (!replace_design_text(model, world_writer_fold(design_of(model)->text, plan.lines)))
+    if (!replace_design_text(model, world_writer_merge(design_of(model)->text, plan.lines)))
         return false;
     for (size_t at = 0; plan_next(&plan, &at, line);)
         if (strlen(line) < LINE_BYTES)
             prompt_history_append(model, line);
     const struct plan_change *chosen = plan_find(&plan, PLAN_ADD_COMPONENT, plan.chosen);
-    if (plan_next(&plan, &(size_t){chosen ? chosen->at : 0}, line))
+    if (plan_next(&plan, &(size_t){chosen ? chosen->offset : 0}, line))
         text_add(&TEXT(first_command), line);
     memcpy(model->last_command, first_command, sizeof first_command);
     if (look_part(&model->look, plan.chosen))
@@ -201,14 +206,14 @@ bool design_do(struct model *model, const struct plan *from)
 void design_undo(struct model *model)
 {
     struct design *design = design_of(model);
-    if (design->replays) {
+    if (design->is_replaying) {
         design_restart(model);
         /* Undoes a typed fault, or reports that there is nothing to undo. */
-    } else if (typed_count(model->session) || !design->before_count) {
+    } else if (typed_count(model->session) || !design->undo_count) {
         building_undo(model);
     } else {
         free(design->text);
-        activate_design_text(model, design->before[--design->before_count]);
+        activate_design_text(model, design->undo_stack[--design->undo_count]);
         model_tell(model, "%s",
                    tr(model->language, "Undid the last change.", "마지막 변경을 되돌렸습니다."));
     }
@@ -217,16 +222,16 @@ void design_undo(struct model *model)
 void design_open_reference(struct model *model)
 {
     struct design *design = design_of(model);
-    char *file = brief_read_reference_design(design->brief, design->brief->cheaper);
+    char *file = brief_read_reference_design(design->brief, design->brief->cheaper_design);
     if (!file) {
-        model_tell(model, "%s: %s", design->brief->cheaper,
+        model_tell(model, "%s: %s", design->brief->cheaper_design,
                    tr(model->language, "the file cannot be read", "파일을 읽을 수 없습니다"));
         return;
     }
-    free(design->known);
-    design->known = world_writer_fold(file, "");
+    free(design->reference_text);
+    design->reference_text = world_writer_merge(file, "");
     free(file);
-    if (!replace_design_text(model, xstrdup(design->known)))
+    if (!replace_design_text(model, xstrdup(design->reference_text)))
         return;
     model_show_first(model, PLACE_DESIGN);
     model_tell(model, "%s",
@@ -238,17 +243,17 @@ void design_save(struct model *model)
 {
     struct design *design = design_of(model);
     char name[SAVE_WORLD_NAME_BYTES], path[CONTENT_PATH_BYTES], id[sizeof design->brief->id];
-    const char *saved = design->saved ? design->saved : "";
-    struct text why = TEXT(model->message);
+    const char *saved = design->saved_text ? design->saved_text : "";
+    struct text reason_text = TEXT(model->message);
     snprintf(id, sizeof id, "%s", design->brief->id);
     id[strcspn(id, "@")] = 0;
     snprintf(path, sizeof path, "my-%s", id);
-    save_world_suggest_name(name, design->saved ? design->saved_path : path, saved);
-    text_clear(&why);
-    if (!save_world_write(name, design->text, saved, false, path, &why, model->language))
+    save_world_suggest_name(name, design->saved_text ? design->saved_path : path, saved);
+    text_clear(&reason_text);
+    if (!save_world_write(name, design->text, saved, false, path, &reason_text, model->language))
         return;
-    free(design->saved);
-    design->saved = xstrdup(design->text);
+    free(design->saved_text);
+    design->saved_text = xstrdup(design->text);
     memcpy(design->saved_path, path, sizeof path);
     host_file_written(path);
     model_tell(model,
@@ -264,43 +269,44 @@ void design_save(struct model *model)
 static bool names_unknown_component(struct model *model, const struct command *command)
 {
     char name[NAME_BYTES];
-    const char *word = command_word(command, 1);
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "."), word);
+    const char *target = command_word(command, 1);
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(target, "."), target);
     return list_has("set,remove", command_word(command, 0)) &&
            !component_find(model_world(model), name) && !strchr(name, '~');
 }
 
 /* Applies a typed command that changes the design. This happens in the guard so that, if the
  * change is rejected, the prompt stays open and shows the reason. Returns true in that case. */
-static bool guards(struct model *model, const char *line)
+static bool guard_typed_command(struct model *model, const char *line)
 {
     static struct plan plan;
     struct design *design = design_of(model);
     struct command command;
     struct error error;
-    design->changed = false;
+    design->was_changed = false;
     if (!design->brief || !language_split(&command, line, 0, &error) || command.count < 2 ||
-        !command_builds(&command) || names_unknown_component(model, &command))
+        !command_has_build_effect(&command) || names_unknown_component(model, &command))
         return false;
-    bool adds = strcmp(command_word(&command, 0), "add") == 0 && command.count >= 5;
-    if (adds && component_find(model_world(model), command_word(&command, 2)))
+    bool is_add = strcmp(command_word(&command, 0), "add") == 0 && command.count >= 5;
+    if (is_add && component_find(model_world(model), command_word(&command, 2)))
         return false; /* The world reports that the name is taken. */
     plan_begin(&plan, model_world(model));
-    if (adds && !component_find(model_world(model), command_word(&command, 4)))
+    if (is_add && !component_find(model_world(model), command_word(&command, 4)))
         plan_line(&plan, "machine %s ram=1GiB", command_word(&command, 4));
     plan_line(&plan, "%s", line);
-    design->changed =
-        !plan.refusal && replace_design_text(model, world_writer_fold(design->text, plan.lines));
-    return !design->changed;
+    design->was_changed =
+        !plan.refusal && replace_design_text(model, world_writer_merge(design->text, plan.lines));
+    return !design->was_changed;
 }
 
-static bool takes(struct model *model, const char *line)
+static bool consume_typed_command(struct model *model, const char *line)
 {
     (void)line;
-    bool changed = design_of(model)->changed;
-    design_of(model)->changed = false;
+    bool changed = design_of(model)->was_changed;
+    design_of(model)->was_changed = false;
     return changed;
 }
 
-const struct listener design_listener = {
-    .closed = release_open_design, .guards = guards, .takes = takes};
+const struct listener design_listener = {.closed = release_open_design,
+                                         .rejects_command = guard_typed_command,
+                                         .intercept_command = consume_typed_command};

@@ -13,17 +13,17 @@ enum { MIN_MAP_ROWS = 5, LOW_MAP_ROWS = 7, ROOMY_MAP_ROWS = 9, TEXT_COLUMNS = 92
 
 const char *design_amount(struct frame_context *frame, uint64_t amount)
 {
-    char words[64] = "";
-    money_add_amount(&TEXT(words), amount, brief_is_in_won(design_of(frame->model)->brief),
+    char text[64] = "";
+    money_add_amount(&TEXT(text), amount, brief_is_in_won(design_of(frame->model)->brief),
                      frame->model->language);
-    return frame_context_print(frame, "%s", words);
+    return frame_context_print(frame, "%s", text);
 }
 
 /* The trials measure after warm-up, so the numbers from a slow start would seem to contradict a
  * pass. */
 static bool is_warming_up(const struct model *model)
 {
-    return !design_of(model)->replays && model->look.now_ns < SETTLED_NS;
+    return !design_of(model)->is_replaying && model->look.now_ns < SETTLED_NS;
 }
 
 /* Returns true if a replay has just ended its fault. Each component's rate then covers a
@@ -32,32 +32,33 @@ static bool is_recovering(const struct model *model, struct trial_event *event)
 {
     const struct design *design = design_of(model);
     const char *lines =
-        design->replays
-            ? design->brief->trials[design->result.runs[design->replayed_run].trial].lines
+        design->is_replaying
+            ? design->brief->trials[design->result.runs[design->replayed_run].trial].commands
             : "";
     while (trials_next_event(&lines, event))
-        if (event->recovers && model->look.now_ns - (uint64_t)event->at_ns < SETTLED_NS)
+        if (event->is_recovery && model->look.now_ns - (uint64_t)event->at_ns < SETTLED_NS)
             return true;
     return false;
 }
 
 /* The first component on each paid host shows the host's price, in the currency of the budget. */
-static void add_price(struct frame_context *frame, const struct part *part, struct ui_box *box)
+static void add_price(struct frame_context *frame, const struct part *component, struct ui_box *box)
 {
-    const struct look *look = &frame->model->look;
+    const struct look *snapshot = &frame->model->look;
     const struct brief *brief = design_of(frame->model)->brief;
     const struct part *host = NULL;
-    for (const struct part *other = look->parts; other < look->parts + look->part_count; other++)
-        if (other->id == part->machine)
+    for (const struct part *other = snapshot->parts; other < snapshot->parts + snapshot->part_count;
+         other++)
+        if (other->id == component->machine)
             host = other;
-        else if (other->machine == part->machine && other < part)
+        else if (other->machine == component->machine && other < component)
             return;
     const struct price *price = host && !brief_provides(brief, host->name)
-                                    ? cost_of_part(prices_used(), look, host).price
+                                    ? cost_of_snapshot_machine(prices_get(), snapshot, host).price
                                     : NULL;
     if (price)
-        box->legend =
-            design_amount(frame, brief_is_in_won(brief) ? price->month.won : price->month.cents);
+        box->legend = design_amount(frame, brief_is_in_won(brief) ? price->monthly.won
+                                                                  : price->monthly.cents);
 }
 
 static bool is_named_by_card(const struct model *model, const struct part *host)
@@ -66,16 +67,16 @@ static bool is_named_by_card(const struct model *model, const struct part *host)
     if (!design->cursor || trials_are_running(model) ||
         trials_verdict(model, design->cursor) != FAILS)
         return false;
-    const struct brief_finding *finding = &design->result.needs[design->cursor - 1];
+    const struct brief_finding *finding = &design->result.requirements[design->cursor - 1];
     return finding->since_ns != TIME_NEVER &&
-           strcmp(host->name, design->result.runs[finding->run].part) == 0;
+           strcmp(host->name, design->result.runs[finding->run].component) == 0;
 }
 
 /* Moves the host from the third line of a Redis box to the second, because the card names the
  * host and a short box has only two lines. */
-static bool raise_host_line(const struct part *part, struct ui_box *box)
+static bool raise_host_line(const struct part *component, struct ui_box *box)
 {
-    if (part->kind != KIND_STORE || box->meter.total || box->state || !box->lines[2])
+    if (component->kind != KIND_STORE || box->meter.total || box->state || !box->lines[2])
         return false;
     const char *line = box->lines[1], *short_line = box->short_lines[1];
     enum ui_topic topic = box->topics[1];
@@ -88,7 +89,7 @@ static bool raise_host_line(const struct part *part, struct ui_box *box)
     return true;
 }
 
-static void edit_box(void *user, struct frame_context *frame, const struct part *part,
+static void edit_box(void *user, struct frame_context *frame, const struct part *component,
                      struct ui_box *box)
 {
     const struct model *model = frame->model;
@@ -101,13 +102,14 @@ static void edit_box(void *user, struct frame_context *frame, const struct part 
                                      : tr(model->language, "warming up", "워밍업 중");
     (void)user;
     for (uint32_t i = 0; i < model->look.part_count; i++)
-        host = model->look.parts[i].id == part->machine ? &model->look.parts[i] : host;
-    if (!design->replays) {
-        add_price(frame, part, box);
-        if (host && is_named_by_card(model, host) && !raise_host_line(part, box))
+        host = model->look.parts[i].id == component->machine ? &model->look.parts[i] : host;
+    if (!design->is_replaying) {
+        add_price(frame, component, box);
+        if (host && is_named_by_card(model, host) && !raise_host_line(component, box))
             box->tag = host->name;
-    } else if (host && strcmp(host->name, design->result.runs[design->replayed_run].part) == 0) {
-        if (!raise_host_line(part, box))
+    } else if (host &&
+               strcmp(host->name, design->result.runs[design->replayed_run].component) == 0) {
+        if (!raise_host_line(component, box))
             box->legend = host->name;
     }
     /* The value is not stable yet. */
@@ -117,7 +119,7 @@ static void edit_box(void *user, struct frame_context *frame, const struct part 
     }
     for (int i = 0; i < UI_BOX_LINES; i++) {
         enum ui_topic topic = box->topics[i];
-        if (part->kind == KIND_CLIENT && topic == UI_TOPIC_HOST) {
+        if (component->kind == KIND_CLIENT && topic == UI_TOPIC_HOST) {
             /* The clients' host is not part of the design. */
             box->lines[i] = box->short_lines[i] = NULL;
         } else if ((recovering || is_warming_up(model)) &&
@@ -141,18 +143,18 @@ static bool has_sessions(const char *design)
 static const char *status_note(const struct model *model)
 {
     const struct design *design = design_of(model);
-    if (design->replays && has_sessions(design->text))
+    if (design->is_replaying && has_sessions(design->text))
         return tr(model->language,
                   "This is a replay of the trial. LOST counts writes, not sessions.",
                   "테스트 재생입니다. 아래 유실 건수는 쓰기만 집계하며 세션은 제외합니다.");
-    if (design->replays || !design->tried)
+    if (design->is_replaying || !design->is_verified)
         return NULL;
     return tr(model->language,
               "The diagram and these numbers show a live run, not the verification.",
               "구성도와 아래 수치는 검증이 아닌 현재 실행 기준입니다.");
 }
 
-static const char *recovery_words(struct frame_context *frame, const struct trial_event *event)
+static const char *recovery_text(struct frame_context *frame, const struct trial_event *event)
 {
     const struct design *design = design_of(frame->model);
     enum language language = frame->model->language;
@@ -161,7 +163,7 @@ static const char *recovery_words(struct frame_context *frame, const struct tria
         event->verb->target == ACTS_ON_HOST && (event->verb->flags & VERB_STARTS)
             ? tr(language, "Power returned to %s at %u s.", "%s 전원이 %u초에 복구됐습니다.")
             : tr(language, "The fault on %s ended at %u s.", "%s 장애가 %u초에 끝났습니다."),
-        design->result.runs[design->replayed_run].broken,
+        design->result.runs[design->replayed_run].fault_target,
         (unsigned)((uint64_t)event->at_ns / SECOND_NS));
 }
 
@@ -177,7 +179,7 @@ static void draw_status(struct frame_context *frame, struct canvas *canvas, stru
         ui_paragraph(
             canvas, (struct rect){area.row + (area.rows - 1) / 2, area.column, 2, area.columns}, 0,
             STYLE_MUTED,
-            is_warming_up(model) && design_of(model)->tried &&
+            is_warming_up(model) && design_of(model)->is_verified &&
                     (!canvas->large || !design_of(model)->brief->text[model->language].asks)
                 ? tr(model->language,
                      "The diagram shows a new run, not the verification. Rates appear after 3 s.",
@@ -189,7 +191,7 @@ static void draw_status(struct frame_context *frame, struct canvas *canvas, stru
                 : frame_context_print(frame,
                                       tr(model->language, "%s Rates appear 3 s later.",
                                          "%s 처리량은 그 3초 뒤부터 표시합니다."),
-                                      recovery_words(frame, &event)));
+                                      recovery_text(frame, &event)));
         return;
     }
     if (note)
@@ -201,26 +203,26 @@ static void draw_status(struct frame_context *frame, struct canvas *canvas, stru
 
 static void draw_caption(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    struct system_caption now = caption_of_system(frame, 0, body->columns, true);
-    const char *asks = design_of(frame->model)->brief->text[frame->model->language].asks;
+    struct system_caption caption = caption_of_system(frame, 0, body->columns, true);
+    const char *question = design_of(frame->model)->brief->text[frame->model->language].asks;
     struct trial_event event;
     if (is_recovering(frame->model, &event))
-        live_caption(canvas, body, recovery_words(frame, &event), "");
-    else if (design_of(frame->model)->replays || !asks)
-        live_caption(canvas, body, now.headline, now.detail);
+        live_caption(canvas, body, recovery_text(frame, &event), "");
+    else if (design_of(frame->model)->is_replaying || !question)
+        live_caption(canvas, body, caption.headline, caption.detail);
     else if (trials_are_running(frame->model))
-        live_caption(canvas, body, asks, "");
-    else if (design_of(frame->model)->tried && is_warming_up(frame->model))
-        live_caption(canvas, body, asks,
+        live_caption(canvas, body, question, "");
+    else if (design_of(frame->model)->is_verified && is_warming_up(frame->model))
+        live_caption(canvas, body, question,
                      tr(frame->model->language,
                         "The diagram and the clock show a new run, not the verification.",
                         "구성도는 검증 결과가 아니라 새로 시작한 시뮬레이션을 보여 줍니다."));
     else
-        live_caption(canvas, body, asks,
+        live_caption(canvas, body, question,
                      is_warming_up(frame->model)
                          ? tr(frame->model->language, "The system has just started.",
                               "시스템이 방금 시작되었습니다.")
-                         : now.headline);
+                         : caption.headline);
 }
 
 void view_design(const struct model *model, struct canvas *canvas)
@@ -234,9 +236,9 @@ void view_design(const struct model *model, struct canvas *canvas)
         &frame, canvas,
         &(struct live_header){
             .title = design->brief->text[model->language].title,
-            .note = design->replays ? tr(model->language, "replay of a trial", "테스트 재생")
-                    : canvas->large ? tr(model->language, "system design", "시스템 설계")
-                                    : requirements_score(&frame)});
+            .note = design->is_replaying ? tr(model->language, "replay of a trial", "테스트 재생")
+                    : canvas->large      ? tr(model->language, "system design", "시스템 설계")
+                                         : requirements_score(&frame)});
     draw_status(&frame, canvas, &body);
     design_card_draw(&frame, canvas, &body);
     if (canvas->large) {
@@ -250,7 +252,7 @@ void view_design(const struct model *model, struct canvas *canvas)
             &frame, canvas,
             (struct rect){body.row, body.column + body.columns + 1, body.rows, columns}, true);
     } else {
-        int rows = ui_min((int)design->brief->need_count + 1, body.rows - MIN_MAP_ROWS);
+        int rows = ui_min((int)design->brief->requirement_count + 1, body.rows - MIN_MAP_ROWS);
         /* A heading separates the list from the diagram if there is a row to spare. */
         rows += body.rows - rows >
                 ui_min(LOW_MAP_ROWS, map_height(&frame, body.columns, body.rows - rows, &map));
@@ -265,66 +267,68 @@ void view_design(const struct model *model, struct canvas *canvas)
 
 /* --- the brief's text ------------------------------------------------------------------------- */
 
-static void section_add(struct text *to, const struct lesson_text *text, enum brief_section section)
+static void section_add(struct text *out, const struct lesson_text *text,
+                        enum brief_section section)
 {
     for (uint32_t i = 0; i < text->block_count[section]; i++) {
         const struct block *block = &text->blocks[section][i];
-        bool item = block->kind == BLOCK_ITEM;
-        text_printf(to, "%s%s%s",
-                    !to->used ? ""
-                    : item    ? "\n"
-                              : "\n\n",
-                    item ? "· " : "", block->words);
+        bool is_item = block->kind == BLOCK_ITEM;
+        text_printf(out, "%s%s%s",
+                    !out->used ? ""
+                    : is_item  ? "\n"
+                               : "\n\n",
+                    is_item ? "· " : "", block->words);
     }
 }
 
-static void reading_add(struct text *to, const struct design *design, enum language language)
+static void reading_add(struct text *out, const struct design *design, enum language language)
 {
     const struct lesson_text *text = &design->brief->text[language];
-    if (!design->reviews) {
-        section_add(to, text, SECTION_BRIEF);
+    if (!design->shows_review) {
+        section_add(out, text, SECTION_BRIEF);
         return;
     }
-    text_add(to, "\x01");
-    brief_sum_add(to, design->brief, &design->result, language);
-    text_add(to, "\x02");
-    section_add(to, text, SECTION_PASSED);
+    text_add(out, "\x01");
+    brief_summary_add(out, design->brief, &design->result, language);
+    text_add(out, "\x02");
+    section_add(out, text, SECTION_PASSED);
     if (text->block_count[SECTION_TALK])
-        text_printf(to, "\n\n" UI_STRONG("%s"),
+        text_printf(out, "\n\n" UI_STRONG("%s"),
                     tr(language, "Questions to discuss", "토론할 질문"));
-    section_add(to, text, SECTION_TALK);
+    section_add(out, text, SECTION_TALK);
 }
 
 void view_reading(const struct model *model, struct canvas *canvas)
 {
-    static char words[ANSWER_BYTES];
+    static char content[ANSWER_BYTES];
     const struct design *design = design_of(model);
     enum language language = model->language;
-    words[0] = 0;
-    reading_add(&TEXT(words), design, language);
+    content[0] = 0;
+    reading_add(&TEXT(content), design, language);
     view_design(model, canvas);
     int columns = ui_min(TEXT_COLUMNS, canvas->columns - 2);
-    int total = ui_paragraph_rows(columns - (canvas->large ? 8 : 4), words);
+    int total = ui_paragraph_rows(columns - (canvas->large ? 8 : 4), content);
     int rows = ui_min(total, canvas->rows - 10);
     struct rect area =
         ui_overlay(canvas,
                    (struct rect){(canvas->rows - rows - 8) / 2, (canvas->columns - columns) / 2,
                                  rows + 7, columns},
                    &(struct ui_frame){.title = design->brief->text[language].title,
-                                      .tag = design->reviews ? tr(language, "passed", "통과")
-                                                             : tr(language, "brief", "과제")});
+                                      .tag = design->shows_review ? tr(language, "passed", "통과")
+                                                                  : tr(language, "brief", "과제")});
     area = (struct rect){area.row + 1, area.column, rows, area.columns};
     canvas_scrolls(canvas, total, rows);
     int first = ui_min((int)model->scroll, total - rows);
-    ui_paragraph(canvas, area, first, STYLE_TEXT, words);
+    ui_paragraph(canvas, area, first, STYLE_TEXT, content);
     ui_scrollbar(canvas, area.row, area.column + area.columns, rows, first, rows, total);
-    int column = ui_button(
-        canvas, area.row + rows + 2, area.column,
-        &(struct ui_button){"Enter",
-                            design->reviews ? tr(language, "Back to the design", "설계로 돌아가기")
-                                            : tr(language, "Start designing", "설계 시작"),
-                            .primary = true, .padded = true});
-    if (design->reviews && design->brief->cheaper && !design_is_reference(design))
+    int column =
+        ui_button(canvas, area.row + rows + 2, area.column,
+                  &(struct ui_button){"Enter",
+                                      design->shows_review
+                                          ? tr(language, "Back to the design", "설계로 돌아가기")
+                                          : tr(language, "Start designing", "설계 시작"),
+                                      .primary = true, .padded = true});
+    if (design->shows_review && design->brief->cheaper_design && !design_is_reference(design))
         ui_button(canvas, area.row + rows + 2, column + 2,
                   &(struct ui_button){"o",
                                       tr(language, "Open the reference design", "참고 설계 열기"),

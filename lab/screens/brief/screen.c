@@ -11,9 +11,9 @@
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
 
-static void read_brief(struct model *model)
+static void show_brief(struct model *model)
 {
-    design_of(model)->reviews = false;
+    design_of(model)->shows_review = false;
     model_show(model, PLACE_READING);
 }
 
@@ -35,16 +35,16 @@ static bool has_selected_component(const struct model *model)
     return look_part(&model->look, model->selected) != NULL;
 }
 
-static bool replays(const struct model *model)
+static bool is_replaying(const struct model *model)
 {
-    return design_of(model)->replays;
+    return design_of(model)->is_replaying;
 }
 
 /* Ends any replay, because a change must be planned on the design itself and not on a replay
  * with its faults. */
 static void end_replay(struct model *model)
 {
-    if (replays(model))
+    if (is_replaying(model))
         design_restart(model);
 }
 
@@ -91,7 +91,7 @@ static void remove_design_component(struct model *model)
             name);
         return;
     }
-    design_do(model, &plan);
+    design_apply_plan(model, &plan);
 }
 
 static void take_next_step(struct model *model)
@@ -100,23 +100,23 @@ static void take_next_step(struct model *model)
                                                     [DESIGN_REPLAY] = trials_replay,
                                                     [DESIGN_NEXT_FAILURE] = trials_select_failure,
                                                     [DESIGN_EDIT] = edit_design_component,
-                                                    [DESIGN_REVIEW] = read_brief};
+                                                    [DESIGN_REVIEW] = show_brief};
     enum design_step step = trials_next_step(model);
     design_of(model)->shows_hint = false;
     steps[step](model);
-    design_of(model)->reviews = step == DESIGN_REVIEW;
+    design_of(model)->shows_review = step == DESIGN_REVIEW;
 }
 
 static bool is_verified(const struct model *model)
 {
-    return design_of(model)->tried;
+    return design_of(model)->is_verified;
 }
 
-static void select_requirement(struct model *model, int by)
+static void select_requirement(struct model *model, int delta)
 {
     struct design *design = design_of(model);
-    if (design->tried)
-        design->cursor = step_within(design->cursor, by, design->brief->need_count);
+    if (design->is_verified)
+        design->cursor = step_within(design->cursor, delta, design->brief->requirement_count);
     design->shows_hint = false;
 }
 
@@ -159,7 +159,7 @@ static const struct action keys[] = {
      .shown = "↑↓",
      .here = is_verified},
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
-    {"d", ON_LINE, {"brief", "과제"}, .call = read_brief},
+    {"d", ON_LINE, {"brief", "과제"}, .call = show_brief},
     {"h", IN_HELP, {"hint", "힌트"}, .call = next_hint, .here = has_hints},
     {"i",
      IN_HELP,
@@ -168,7 +168,7 @@ static const struct action keys[] = {
      .here = has_selected_component},
     {.also = fault_keys},
     {.also = clock_keys, .line = IN_HELP},
-    {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = design_restart, .here = replays},
+    {"Esc", ON_LINE, {"end the replay", "재생 종료"}, .call = design_restart, .here = is_replaying},
     {"Esc", ON_LINE, {"list", "목록"}, .call = back_to_list},
     {0}};
 
@@ -184,18 +184,19 @@ static void print_brief_section(const struct model *model, enum brief_section se
 static void print_verification_result(const struct model *model)
 {
     const struct design *design = design_of(model);
-    char words[LINE_BYTES] = "";
-    brief_sum_add(&TEXT(words), design->brief, &design->result, model->language);
-    printf("%s\n", words);
-    for (uint32_t i = 0; i < design->brief->need_count; i++) {
-        const struct brief_need *need = &design->brief->needs[i];
-        if (design->result.needs[i].held)
+    char text[LINE_BYTES] = "";
+    brief_summary_add(&TEXT(text), design->brief, &design->result, model->language);
+    printf("%s\n", text);
+    for (uint32_t i = 0; i < design->brief->requirement_count; i++) {
+        const struct brief_requirement *requirement = &design->brief->requirements[i];
+        if (design->result.requirements[i].passed)
             continue;
-        brief_finding_add(&TEXT_CLEARED(words), design->brief, &design->result, i, model->language);
-        printf("  %s: %s\n", need->words[model->language], words);
-        const char *miss = brief_failure_reason(design->brief, &design->result, i, model->language);
-        if (miss)
-            printf("    %s\n", miss);
+        brief_finding_add(&TEXT_CLEARED(text), design->brief, &design->result, i, model->language);
+        printf("  %s: %s\n", requirement->description[model->language], text);
+        const char *reason =
+            brief_failure_reason(design->brief, &design->result, i, model->language);
+        if (reason)
+            printf("    %s\n", reason);
     }
     if (!design->result.passed)
         return;
@@ -213,7 +214,7 @@ static bool handle_design_command(struct model *model, const char *line)
     if (strcmp(line, "y") != 0)
         return false;
     trials_begin(model);
-    if (design_of(model)->tried && design_of(model)->result.done)
+    if (design_of(model)->is_verified && design_of(model)->result.done)
         print_verification_result(model);
     else
         printf("%s\n", model->message);
@@ -222,7 +223,7 @@ static bool handle_design_command(struct model *model, const char *line)
 
 static enum plain_way lines(struct model *model)
 {
-    enum plain_way way;
+    enum plain_way outcome;
     model_show_first(model, PLACE_DESIGN);
     printf("%s\n", design_of(model)->brief->text[model->language].title);
     print_brief_section(model, SECTION_BRIEF);
@@ -232,14 +233,14 @@ static enum plain_way lines(struct model *model)
               "add, set, remove로 설계를 고치세요. y를 입력하면 검증하고, h를 입력하면 힌트가 "
               "나옵니다."));
     do
-        way = plain_commands(model, 0, handle_design_command);
-    while (way == PLAIN_LINE);
-    return way;
+        outcome = plain_commands(model, 0, handle_design_command);
+    while (outcome == PLAIN_LINE);
+    return outcome;
 }
 
 const struct screen design_screen = {.name = "design",
                                      .bytes = sizeof(struct design),
-                                     .shows = SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,
+                                     .shows = SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
                                      .back = TO_HOME,
                                      .draw = view_design,
                                      .keys = keys,
@@ -254,7 +255,7 @@ const struct screen design_screen = {.name = "design",
 static bool offers_reference_design(const struct model *model)
 {
     const struct design *design = design_of(model);
-    return design->reviews && design->brief->cheaper && !design_is_reference(design);
+    return design->shows_review && design->brief->cheaper_design && !design_is_reference(design);
 }
 
 static const struct action reading_keys[] = {

@@ -14,6 +14,6 @@ extern const struct screen briefs_screen, design_screen, reading_screen;
 
 /* Opens the brief in this folder, restoring the stored design if there is one. Returns false
  * with the reason in model->message. */
-bool designing_open(struct model *model, const char *folder);
+bool design_screen_open(struct model *model, const char *folder);
 
 #endif

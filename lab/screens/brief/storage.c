@@ -15,21 +15,21 @@ char *stored_design_load(const struct model *model, const struct brief *brief)
 }
 
 void stored_design_read_status(const struct model *model, const struct brief *brief,
-                               struct listed_brief *listed)
+                               struct listed_brief *entry)
 {
     struct saved_design saved;
-    listed->begun = progress_design_find(model->progress, brief->id, DESIGN_LAST, &saved, NULL);
-    listed->passed =
+    entry->is_started = progress_design_find(model->progress, brief->id, DESIGN_LAST, &saved, NULL);
+    entry->has_passed =
         progress_design_find(model->progress, brief->id, DESIGN_CHEAPEST_PASSED, &saved, NULL);
-    if (listed->passed)
-        listed->best = listed->won ? saved.won : saved.cents;
+    if (entry->has_passed)
+        entry->best_cost = entry->is_in_won ? saved.won : saved.cents;
 }
 
 void stored_design_save(struct model *model, bool passed)
 {
     const struct design *design = design_of(model);
-    const struct money month = design_monthly_cost(model).month;
-    struct saved_design saved = {.passed = passed, .won = month.won, .cents = month.cents};
+    const struct money monthly = design_monthly_cost(model).monthly;
+    struct saved_design saved = {.passed = passed, .won = monthly.won, .cents = monthly.cents};
     text_add(&TEXT(saved.brief), design->brief->id);
     if (model->progress &&
         !progress_design(model->progress, &saved, design->text, model->wall_ms()))

@@ -8,7 +8,7 @@
 #include "lab/screens/embed/screen.h"
 #include "lab/tui/ui/controls.h"
 
-enum { MAX_PICTURE_ROWS = 10, ROOMY_ROWS = 15 };
+enum { MAX_DIAGRAM_ROWS = 10, ROOMY_ROWS = 15 };
 
 static void draw_title(const struct model *model, struct canvas *canvas, struct rect body)
 {
@@ -34,28 +34,28 @@ static void draw_title(const struct model *model, struct canvas *canvas, struct 
 /* A lesson's diagram is designed for the size that it has in the lesson. */
 static void draw_lesson(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    struct canvas part;
-    int rows = ui_min(body.rows, MAX_PICTURE_ROWS);
-    struct rect picture = {body.row + (body.rows - rows) / 2, body.column, rows, body.columns};
-    if (!ui_part_begin(&part, canvas, picture))
+    struct canvas subcanvas;
+    int rows = ui_min(body.rows, MAX_DIAGRAM_ROWS);
+    struct rect diagram = {body.row + (body.rows - rows) / 2, body.column, rows, body.columns};
+    if (!ui_part_begin(&subcanvas, canvas, diagram))
         return;
-    picture_draw_stage(frame, &part);
-    ui_part_end(&part, canvas, picture);
+    picture_draw_frame(frame, &subcanvas);
+    ui_part_end(&subcanvas, canvas, diagram);
 }
 
 /* Compared variants are stacked, each below its name. */
 static void draw_diagrams(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    int named = frame->sides > 1, share = body.rows / (int)frame->sides;
-    for (unsigned side = 0; side < frame->sides && share > named; side++) {
+    int heading_rows = frame->sides > 1, rows_per_side = body.rows / (int)frame->sides;
+    for (unsigned side = 0; side < frame->sides && rows_per_side > heading_rows; side++) {
         const struct map_options options = {.side = side};
-        int top = body.row + (int)side * share;
-        int rows = map_height(frame, body.columns, share - named, &options);
-        if (named)
-            ui_heading(canvas, top, body.column, body.columns, frame->cases[side], NULL);
+        int top = body.row + (int)side * rows_per_side;
+        int rows = map_height(frame, body.columns, rows_per_side - heading_rows, &options);
+        if (heading_rows)
+            ui_heading(canvas, top, body.column, body.columns, frame->case_names[side], NULL);
         map_show(frame, canvas,
-                 (struct rect){top + named + (share - named - rows) / 2, body.column, rows,
-                               body.columns},
+                 (struct rect){top + heading_rows + (rows_per_side - heading_rows - rows) / 2,
+                               body.column, rows, body.columns},
                  &options);
     }
 }
@@ -68,7 +68,7 @@ void view_embed(const struct model *model, struct canvas *canvas)
         return;
     }
     if (model->guide) {
-        model->guide->take_stage(&frame, model);
+        model->guide->prepare_frame(&frame, model);
     } else {
         frame_context_init(&frame, model);
         frame_context_init_comparison(&frame);
@@ -83,7 +83,7 @@ void view_embed(const struct model *model, struct canvas *canvas)
     else
         draw_diagrams(&frame, canvas, body);
     struct status_bar bar = status_bar_of(&frame);
-    bar.component_names = !model->guide;
+    bar.shows_component_names = !model->guide;
     bar.one_row = model->guide != NULL;
     if (body.rows > 0)
         status_bar_draw(canvas, (struct rect){top + body.rows, body.column, bar_rows, body.columns},

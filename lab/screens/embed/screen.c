@@ -11,20 +11,21 @@
 #include "lab/app/open/open.h"
 #include "lab/tui/term/host.h"
 
-#define END_SHOWN_NS     (4 * SECOND_NS)
-#define AFTER_LAST_NS    (10 * SECOND_NS) /* A run is often shared right after its fault. */
+#define END_HOLD_NS      (4 * SECOND_NS)
+#define EXTRA_PLAY_NS    (10 * SECOND_NS) /* A run is often shared right after its fault. */
 #define MAX_EMBED_LOOP_S 90               /* A longer run is played faster. */
 
 static void world_begin(struct model *model)
 {
     struct embed *embed = embed_of(model);
     uint64_t shared_ns = session_shared_end(model->session);
-    embed->end_ns = shared_ns && shared_ns < TIME_NEVER - AFTER_LAST_NS
-                        ? shared_ns + AFTER_LAST_NS
+    embed->end_ns = shared_ns && shared_ns < TIME_NEVER - EXTRA_PLAY_NS
+                        ? shared_ns + EXTRA_PLAY_NS
                         : session_usual_end(model->session);
-    for (int was = -1; embed->end_ns != TIME_NEVER && was != model->drive.speed &&
-                       embed->end_ns / MS_NS / drive_speed(&model->drive) > MAX_EMBED_LOOP_S;) {
-        was = model->drive.speed;
+    for (int previous_speed = -1;
+         embed->end_ns != TIME_NEVER && previous_speed != model->drive.speed &&
+         embed->end_ns / MS_NS / drive_speed(&model->drive) > MAX_EMBED_LOOP_S;) {
+        previous_speed = model->drive.speed;
         drive_faster(model, 1);
     }
 }
@@ -32,7 +33,7 @@ static void world_begin(struct model *model)
 static void start_embed_playback(struct model *model)
 {
     struct embed *embed = embed_of(model);
-    embed->over_ns = 0;
+    embed->end_shown_ns = 0;
     if (embed->lesson)
         screen_enter(model, "watch", embed->lesson - 1);
     else if (model->session)
@@ -41,9 +42,9 @@ static void start_embed_playback(struct model *model)
     drive_play(model, true);
 }
 
-static void open_embed(struct model *model, uint64_t which)
+static void open_embed(struct model *model, uint64_t lesson_number)
 {
-    *embed_of(model) = (struct embed){.lesson = which};
+    *embed_of(model) = (struct embed){.lesson = lesson_number};
     start_embed_playback(model);
 }
 
@@ -65,24 +66,24 @@ static bool is_over(const struct model *model)
                                 : session_now(model->session) >= end_ns;
 }
 
-static bool moves(const struct model *model)
+static bool is_animating(const struct model *model)
 {
     return model->screen == PLACE_EMBED && model->session && !embed_of(model)->paused;
 }
 
-static void time_passed(struct model *model, uint64_t elapsed_ns)
+static void on_time_passed(struct model *model, uint64_t elapsed_ns)
 {
     struct embed *embed = embed_of(model);
-    if (!moves(model))
+    if (!is_animating(model))
         return;
     if (!model->guide && model->drive.goal_ns > embed->end_ns)
         model->drive.goal_ns = embed->end_ns;
     if (!is_over(model))
         return;
-    if (!embed->over_ns)
+    if (!embed->end_shown_ns)
         drive_play(model, false);
-    embed->over_ns += elapsed_ns + 1;
-    if (embed->over_ns > END_SHOWN_NS)
+    embed->end_shown_ns += elapsed_ns + 1;
+    if (embed->end_shown_ns > END_HOLD_NS)
         restart_embed_playback(model);
 }
 
@@ -90,7 +91,7 @@ static void press_pause(struct model *model)
 {
     struct embed *embed = embed_of(model);
     embed->paused = !embed->paused;
-    if (!embed->over_ns && (!model->guide || guided_run(model) != GUIDED_NONE))
+    if (!embed->end_shown_ns && (!model->guide || guided_run(model) != GUIDED_NONE))
         drive_play(model, !embed->paused);
 }
 
@@ -105,12 +106,12 @@ static bool is_in_terminal(const struct model *model)
     return !host_is_page();
 }
 
-static unsigned records(const struct model *model)
+static unsigned recording_mask(const struct model *model)
 {
     return model->guide ? screen_named(model, "watch")->records(model) : 0;
 }
 
-static bool compares(const struct model *model)
+static bool shows_comparison(const struct model *model)
 {
     (void)model;
     return true;
@@ -120,7 +121,7 @@ static const struct action keys[] = {
     {"Space", ON_LINE, {"pause", "일시 정지"}, .call = press_pause},
     {"q", IN_HELP, {"quit", "종료"}, .call = press_quit, .here = is_in_terminal},
     {0}};
-static const struct listener listener = {.moves = moves, .time = time_passed};
+static const struct listener listener = {.moves = is_animating, .time = on_time_passed};
 
 const struct screen embed_screen = {.name = "embed",
                                     .bytes = sizeof(struct embed),
@@ -129,6 +130,6 @@ const struct screen embed_screen = {.name = "embed",
                                     .draw = view_embed,
                                     .keys = keys,
                                     .open = open_embed,
-                                    .records = records,
-                                    .compares = compares,
+                                    .records = recording_mask,
+                                    .compares_variants = shows_comparison,
                                     .listener = &listener};

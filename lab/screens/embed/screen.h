@@ -13,9 +13,9 @@ extern const struct screen embed_screen;
 /* The screen is opened with a lesson's index plus 1. With 0, it plays the open world, or shows
  * the message if no world is open. */
 struct embed {
-    uint64_t lesson;  /* The lesson's index plus 1, or 0. */
-    uint64_t end_ns;  /* When a world's playback ends, or TIME_NEVER to end at its last line. */
-    uint64_t over_ns; /* How long the final state has been shown, in wall-clock time. */
+    uint64_t lesson; /* The lesson's index plus 1, or 0. */
+    uint64_t end_ns; /* When a world's playback ends, or TIME_NEVER to end at its last line. */
+    uint64_t end_shown_ns; /* How long the final state has been shown, in wall-clock time. */
     bool paused;
 };
 

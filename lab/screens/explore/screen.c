@@ -14,7 +14,7 @@
 #include "lab/course/experiment/check.h"
 #include "lab/course/experiment/warnings.h"
 
-#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + SCRIPT_FIELDS_MAX + 4)
+#define MAX_LINK_ARGUMENTS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + SCRIPT_FIELDS_MAX + 4)
 
 /* --- The sandbox ------------------------------------------------------------------------------ */
 
@@ -43,24 +43,24 @@ static void open_script_in_sandbox(struct model *model, const char *path, const 
 static struct experiment *apply_request(struct experiment *root,
                                         const struct explore_request *request,
                                         struct explore_position *position, enum language language,
-                                        struct text *why)
+                                        struct text *reason)
 {
     struct error error = {0};
-    int count = request->word_count;
+    int count = request->argument_count;
     int question = request->question && request->question[0]
                        ? questions_parse_name(root, request->question, &error)
                        : questions_find_default(root);
     if (error.id) {
-        error_add(why, &error, language);
+        error_add(reason, &error, language);
         return NULL;
     }
     const char **rest = (const char **)xcalloc((size_t)count + 1, sizeof *rest);
-    struct experiment *experiment = explore_apply_question_arguments(
+    struct experiment *experiment = explore_apply_question_args(
         request->question && root->question_count ? questions_select(root, question) : root,
-        request->words, &count, rest, language, why);
-    if (experiment &&
-        !explore_parse_position(position, experiment, rest, count, request->compared, &error)) {
-        error_add(why, &error, language);
+        request->arguments, &count, rest, language, reason);
+    if (experiment && !explore_parse_position(position, experiment, rest, count,
+                                              request->compared_setting, &error)) {
+        error_add(reason, &error, language);
         experiment = NULL;
     }
     free((void *)rest);
@@ -70,14 +70,14 @@ static struct experiment *apply_request(struct experiment *root,
 struct experiment *explore_load_experiment(const struct explore_request *request,
                                            const struct experiment_tour **tour,
                                            struct explore_position *position,
-                                           enum language language, struct text *why)
+                                           enum language language, struct text *reason)
 {
     struct experiment *root =
-        experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, why);
+        experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, reason);
     struct experiment *experiment =
-        root ? apply_request(root, request, position, language, why) : NULL;
+        root ? apply_request(root, request, position, language, reason) : NULL;
     if (experiment &&
-        (experiment->is_built_in || experiment_check_builds(experiment, language, why)))
+        (experiment->is_built_in || experiment_check_builds(experiment, language, reason)))
         return experiment;
     experiment_free(root);
     return NULL;
@@ -107,12 +107,12 @@ bool explore_open_from_request(struct model *model, const struct explore_request
     static const struct explore_host host = {.open_sandbox = open_script_in_sandbox};
     struct explore_position position;
     struct explore_options options = {.host = &host, .position = &position};
-    char why[LINE_BYTES] = "";
+    char reason[LINE_BYTES] = "";
     struct error error;
     struct experiment *experiment =
-        explore_load_experiment(request, &options.tour, &position, model->language, &TEXT(why));
+        explore_load_experiment(request, &options.tour, &position, model->language, &TEXT(reason));
     if (!experiment) {
-        model_tell(model, "%s", why);
+        model_tell(model, "%s", reason);
         return false;
     }
     model_home(model);
@@ -128,17 +128,19 @@ bool explore_open_from_request(struct model *model, const struct explore_request
 
 bool explore_open_from_address(struct model *model, const struct address *address)
 {
-    char words[MAX_LINK_WORDS][ADDRESS_NAME_BYTES] = {""};
-    const char *list = address->explore, *pointers[MAX_LINK_WORDS];
+    char arguments[MAX_LINK_ARGUMENTS][ADDRESS_NAME_BYTES] = {""};
+    const char *list = address->explore, *pointers[MAX_LINK_ARGUMENTS];
     int count = 0;
-    for (; count < MAX_LINK_WORDS && text_list_next(&list, words[count], sizeof words[0]); count++)
-        pointers[count] = words[count];
+    for (;
+         count < MAX_LINK_ARGUMENTS && text_list_next(&list, arguments[count], sizeof arguments[0]);
+         count++)
+        pointers[count] = arguments[count];
     bool opened = explore_open_from_request(
-        model,
-        &(struct explore_request){.name = words[0],
-                                  .words = pointers + 1,
-                                  .word_count = count ? count - 1 : 0,
-                                  .compared = address->compare[0] ? address->compare : NULL});
+        model, &(struct explore_request){.name = arguments[0],
+                                         .arguments = pointers + 1,
+                                         .argument_count = count ? count - 1 : 0,
+                                         .compared_setting =
+                                             address->compare[0] ? address->compare : NULL});
     if (opened && strcmp(address->step, TRADEOFFS_STEP) == 0)
         tradeoffs_open_question(model,
                                 questions_find_selected(explore_get_state(model)->experiment));
@@ -149,11 +151,11 @@ static void open_built_in_experiment(struct model *model, uint64_t index)
 {
     char name[CONTENT_PATH_BYTES] = "";
     uint32_t count;
-    struct content *places = content_paths_list(SHELF_EXPERIMENTS, &count);
-    content_paths_order(SHELF_EXPERIMENTS, places, count, NULL);
+    struct content *entries = content_paths_list(SHELF_EXPERIMENTS, &count);
+    content_paths_order(SHELF_EXPERIMENTS, entries, count, NULL);
     if (index < count)
-        content_short_name(places[index].path, &TEXT(name));
-    content_paths_free(places, count);
+        content_short_name(entries[index].path, &TEXT(name));
+    content_paths_free(entries, count);
     explore_open_from_request(model, &(struct explore_request){.name = name});
 }
 
@@ -173,7 +175,7 @@ static void draw_experiment(const struct model *model, struct canvas *canvas)
                                       .tabs = tabs,
                                       .tab_count = 2,
                                       .current = is_table,
-                                      .steps = true};
+                                      .has_steps = true};
     explore_draw(model, canvas, page_center_body(page_header(canvas, &header)));
 }
 

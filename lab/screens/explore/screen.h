@@ -5,12 +5,12 @@
 #include "lab/app/explore/explore.h"
 
 struct explore_request {
-    const char *name;         /* The name of an experiment, a lesson or a file. */
-    bool is_trusted;          /* It comes from the command line, so it may be a path. */
+    const char *name; /* The name of an experiment, a lesson or a file. */
+    bool is_trusted;  /* It comes from the command line, so it may be a path. */
     /* Each is `SETTING=VALUE`, `KEY@TIME`, `FIELD=VALUE` or `question=NAME`. */
-    const char *const *words;
-    int word_count;
-    const char *compared; /* The setting to select, or NULL. */
+    const char *const *arguments;
+    int argument_count;
+    const char *compared_setting; /* The setting to select, or NULL. */
     /* The question to select before the arguments are read, "" for the default one, or NULL. */
     const char *question;
 };
@@ -22,7 +22,7 @@ extern const struct screen experiment_screen;
 struct experiment *explore_load_experiment(const struct explore_request *request,
                                            const struct experiment_tour **tour,
                                            struct explore_position *position,
-                                           enum language language, struct text *why);
+                                           enum language language, struct text *reason);
 /* These return false with the reason in the model's message. */
 bool explore_open_from_request(struct model *model, const struct explore_request *request);
 bool explore_open_from_address(struct model *model, const struct address *address);

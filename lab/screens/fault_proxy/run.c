@@ -17,57 +17,57 @@
 #include "lab/tui/term/wall_clock.h"
 
 struct run {
-    struct through *through;
+    struct proxy *proxy;
     bool plain;
     enum language language;
     struct screen_loop screen;
 };
 
-static void on_proxy_event(void *user, uint32_t line, enum line_news news)
+static void on_proxy_event(void *user, uint32_t target_index, enum proxy_event event)
 {
     struct run *run = user;
     if (run->plain)
-        printf("%s: %s\n", fault_proxy_target(run->through, line)->name,
-               line_news_words(news, run->language));
+        printf("%s: %s\n", fault_proxy_target(run->proxy, target_index)->name,
+               proxy_event_message(event, run->language));
     else
-        proxy_screen_log_event(&run->screen.model, line, news);
+        proxy_screen_log_event(&run->screen.model, target_index, event);
 }
 
 static void on_readable(void *user)
 {
     struct screen_loop *screen = user;
-    fault_proxy_turn(proxy_screen_of(&screen->model)->through);
+    fault_proxy_poll(proxy_screen_of(&screen->model)->fault_proxy);
 }
 
 static int run_screen(struct run *run)
 {
     int status = STATUS_WRONG;
-    model_init(&run->screen.model, through_screens, run->language);
+    model_init(&run->screen.model, fault_proxy_screens, run->language);
     run->screen.model.wall_ns = wall_ns;
     if (screen_loop_open(&run->screen, (struct screen_options){0})) {
-        proxy_screen_show(&run->screen.model, run->through);
-        loop_watch_descriptor(run->screen.loop, fault_proxy_descriptor(run->through), on_readable);
+        proxy_screen_show(&run->screen.model, run->proxy);
+        loop_watch_descriptor(run->screen.loop, fault_proxy_descriptor(run->proxy), on_readable);
         status = screen_loop_run(&run->screen);
     }
     model_release(&run->screen.model);
     return status;
 }
 
-static int run_proxy_plain(struct through *through, enum language language)
+static int run_proxy_plain(struct proxy *proxy, enum language language)
 {
     char line[256];
     struct stdin_reader reader = {.line = line, .size = sizeof line, .skip_long = true};
     enum stdin_status status;
-    stdin_reader_watch(&reader, fault_proxy_descriptor(through), true);
-    through_print_addresses(through, language, stdout);
+    stdin_reader_watch(&reader, fault_proxy_descriptor(proxy), true);
+    proxy_print_addresses(proxy, language, stdout);
     if (isatty(STDIN_FILENO))
         puts(tr(language, "Type cut, freeze, slow, lose, kill, mend, status, help or quit.",
                 "명령: cut, freeze, slow, lose, kill, mend, status, help, quit"));
     while ((status = stdin_read_line(&reader)) != STDIN_END && status != STDIN_SIGNAL) {
-        fault_proxy_turn(through);
+        fault_proxy_poll(proxy);
         if (status == STDIN_TOO_LONG)
             puts(tr(language, "The command is too long.", "명령이 너무 깁니다."));
-        else if (status == STDIN_LINE && !through_run_command(through, line, language, stdout))
+        else if (status == STDIN_LINE && !proxy_run_command(proxy, line, language, stdout))
             break;
     }
     stdin_reader_unwatch(&reader, false);
@@ -85,22 +85,23 @@ static void failure_print(uint16_t port, enum language language)
                 port, strerror(errno));
 }
 
-int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language)
+int fault_proxy_run(const struct targets *targets, uint16_t port, bool plain,
+                    enum language language)
 {
     struct run *run = calloc(1, sizeof *run);
     int status = STATUS_WRONG;
-    uint16_t failed;
+    uint16_t failed_port;
     if (!run)
         return status;
     run->plain = plain;
     run->language = language;
-    run->through = fault_proxy_open(
-        targets, &(struct fault_proxy_options){port, wall_ns, on_proxy_event, run}, &failed);
-    if (run->through) {
-        status = plain ? run_proxy_plain(run->through, language) : run_screen(run);
-        fault_proxy_close(run->through);
+    run->proxy = fault_proxy_open(
+        targets, &(struct fault_proxy_options){port, wall_ns, on_proxy_event, run}, &failed_port);
+    if (run->proxy) {
+        status = plain ? run_proxy_plain(run->proxy, language) : run_screen(run);
+        fault_proxy_close(run->proxy);
     } else {
-        failure_print(failed, language);
+        failure_print(failed_port, language);
     }
     free(run);
     return status;

@@ -5,6 +5,7 @@
 #include "lab/serve/proxy/fault_proxy.h"
 
 /* Runs until the user quits, and returns the exit status. If `port` is 0, the proxy chooses one. */
-int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language);
+int fault_proxy_run(const struct targets *targets, uint16_t port, bool plain,
+                    enum language language);
 
 #endif

@@ -25,9 +25,9 @@ static void open_search_prompt(struct model *model)
     field_clear(&model->field);
 }
 
-static void open_search(struct model *model, uint64_t which)
+static void open_search(struct model *model, uint64_t mode)
 {
-    if (which != FOUND_ALL_ANSWERS) {
+    if (mode != SEARCH_ALL_ANSWERS) {
         open_search_prompt(model);
         return;
     }
@@ -68,25 +68,26 @@ static bool handle_help_as_search(struct model *model, const char *line)
 }
 
 /* Describes the setting in each kind that has it. */
-static void append_setting_help(struct text *to, const char *name, enum language language)
+static void append_setting_help(struct text *out, const char *name, enum language language)
 {
     for (unsigned k = 1; k < KIND_COUNT; k++)
         for (unsigned i = 0; i < catalog[k]->parameter_count; i++) {
-            const struct parameter *row = &catalog[k]->parameters[i];
-            if (strcmp(row->name, name) != 0)
+            const struct parameter *parameter = &catalog[k]->parameters[i];
+            if (strcmp(parameter->name, name) != 0)
                 continue;
-            text_printf(to,
+            text_printf(out,
                         tr(language, "%sComponent: %s\n%s.\nDefault: %s\nValues: ",
                            "%s구성 요소: %s\n%s.\n기본값: %s\n값: "),
-                        to->used ? "\n" : "", catalog[k]->name, tr(language, row->en, row->ko),
-                        row->initial && *row->initial ? row->initial
-                                                      : tr(language, "none", "없음"));
-            help_values_add(to, row, language);
-            if (row->running)
+                        out->used ? "\n" : "", catalog[k]->name,
+                        tr(language, parameter->en, parameter->ko),
+                        parameter->initial && *parameter->initial ? parameter->initial
+                                                                  : tr(language, "none", "없음"));
+            help_values_add(out, parameter, language);
+            if (parameter->running)
                 text_printf(
-                    to, tr(language, "\nUsage: set NAME %s=VALUE", "\n사용법: set NAME %s=VALUE"),
+                    out, tr(language, "\nUsage: set NAME %s=VALUE", "\n사용법: set NAME %s=VALUE"),
                     name);
-            text_add_char(to, '\n');
+            text_add_char(out, '\n');
         }
 }
 
@@ -145,23 +146,23 @@ static void open_result(struct model *model)
         open_found_system(model, row->words);
         return;
     }
-    struct text to = TEXT(model->answer);
+    struct text out = TEXT(model->answer);
     if (row->subcommand)
-        manual_page(&to, manual_find(row->name), model->language);
+        manual_page(&out, manual_find(row->name), model->language);
     else if (row->setting)
-        append_setting_help(&to, row->name, model->language);
-    else if (row->kind == FOUND_ERROR || !help_page_add(&to, row->name, model->language))
-        text_printf(&to, "%s\n", row->words);
+        append_setting_help(&out, row->name, model->language);
+    else if (row->kind == FOUND_ERROR || !help_page_add(&out, row->name, model->language))
+        text_printf(&out, "%s\n", row->words);
     text_printf(&TEXT(model->last_command), "%s %s", row->kind == FOUND_HELP ? "help" : "/",
                 row->kind == FOUND_HELP ? row->name : found->query);
     model->overlay = OVERLAY_ANSWER;
     model->scroll = 0;
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     struct found *found = found_of(model);
-    found->cursor = step_within(found->cursor, by, found->count ? found->count - 1 : 0);
+    found->cursor = step_within(found->cursor, delta, found->count ? found->count - 1 : 0);
 }
 
 static const struct action search_keys[] = {
@@ -177,8 +178,9 @@ static const struct action keys[] = {
     {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = open_search_prompt},
     {.also = page_keys},   {0}};
 
-static const struct listener listener = {
-    .released = ranking_release, .language = translate_results, .takes = handle_help_as_search};
+static const struct listener listener = {.released = ranking_release,
+                                         .language = translate_results,
+                                         .intercept_command = handle_help_as_search};
 
 const struct screen found_screen = {.name = "found",
 

@@ -76,11 +76,11 @@ static void switch_list(struct model *model)
 }
 
 /* Opens what the input line names, or else prints what the user can type. */
-static void open_line(struct model *model, const char *line)
+static void handle_input_line(struct model *model, const char *line)
 {
     int64_t number = 0;
     uint32_t at;
-    bool numbered = lesson_guess_number(line, &number);
+    bool is_number = lesson_guess_number(line, &number);
     if (strcmp(line, "b") == 0 && home_has_book(model))
         switch_list(model);
     else if (strcmp(line, "s") == 0)
@@ -93,10 +93,10 @@ static void open_line(struct model *model, const char *line)
         plain_say(model, WORD_PLAIN_NO_REVIEW);
     else if (find_experiment(model, line, &at))
         home_open_experiment(model, at);
-    else if (numbered && number > 0 && number <= UINT32_MAX &&
+    else if (is_number && number > 0 && number <= UINT32_MAX &&
              home_numbered(model, (uint32_t)number, &at))
         screen_enter(model, "lesson", at);
-    else if (numbered)
+    else if (is_number)
         plain_say(model, WORD_NO_SUCH_LESSON);
     else
         plain_say(model, WORD_PLAIN_CHOOSE);
@@ -105,18 +105,18 @@ static void open_line(struct model *model, const char *line)
         printf("%s\n", model->message);
 }
 
-enum plain_way home_lines(struct model *model)
+enum plain_way home_run_plain_mode(struct model *model)
 {
     char line[LINE_BYTES];
-    unsigned offers =
+    unsigned prompt_flags =
         PLAIN_AT_HOME | (home_get_experiments(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
     print_home_menu(model);
     while (model->screen == PLACE_HOME) {
-        enum plain_way way = plain_read(model, line, sizeof line, offers);
-        if (way == PLAIN_OVER)
-            return way;
-        if (way == PLAIN_LINE)
-            open_line(model, line);
+        enum plain_way outcome = plain_read(model, line, sizeof line, prompt_flags);
+        if (outcome == PLAIN_OVER)
+            return outcome;
+        if (outcome == PLAIN_LINE)
+            handle_input_line(model, line);
     }
     return PLAIN_LINE;
 }

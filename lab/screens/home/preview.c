@@ -36,11 +36,12 @@ static bool is_current(const struct model *model)
 
 /* Returns the preview's model, or NULL if it is not open. A lesson with an error has no preview,
  * and the error is shown when the user opens the lesson. */
-static struct model *open_model(const struct model *model)
+static struct model *current_preview_model(const struct model *model)
 {
-    struct model *shown = preview_of(model)->model;
-    bool is_open = shown && (explore_is_shown(shown) || (shown->guide && shown->session));
-    return is_open && is_current(model) ? shown : NULL;
+    struct model *preview_model = preview_of(model)->model;
+    bool is_open = preview_model && (explore_is_shown(preview_model) ||
+                                     (preview_model->guide && preview_model->session));
+    return is_open && is_current(model) ? preview_model : NULL;
 }
 
 void preview_close(struct model *model)
@@ -53,14 +54,14 @@ void preview_close(struct model *model)
 }
 
 /* The second model has its own list, which lacks the lessons that were opened by path. */
-static void open_lesson_in(struct model *shown, const struct lesson *lesson)
+static void open_lesson_in(struct model *preview_model, const struct lesson *lesson)
 {
     const char *world = lesson->world_path;
     char folder[CONTENT_PATH_BYTES];
     uint32_t index;
     text_printf(&TEXT(folder), "%.*s", (int)(strlen(world) - strlen("/world.lab")), world);
-    if (home_folder(shown, folder, &index))
-        screen_enter(shown, "lesson", index);
+    if (home_folder(preview_model, folder, &index))
+        screen_enter(preview_model, "lesson", index);
 }
 
 static void open_selected(struct model *model)
@@ -84,47 +85,47 @@ static void open_selected(struct model *model)
         open_lesson_in(preview->model, home_of(model)->lessons[cursor]);
     if (explore_is_shown(preview->model))
         explore_enter_preview_mode(preview->model);
-    else if (open_model(model))
-        preview->model->guide->keep_moving(preview->model);
+    else if (current_preview_model(model))
+        preview->model->guide->prepare_preview(preview->model);
 }
 
-bool preview_moves(const struct model *model)
+bool preview_is_animating(const struct model *model)
 {
     if (!is_visible(model) || !is_current(model))
         return is_visible(model);
-    const struct model *shown = open_model(model);
-    return shown && !preview_of(model)->paused && update_wants_frames(shown);
+    const struct model *preview_model = current_preview_model(model);
+    return preview_model && !preview_of(model)->paused && update_wants_frames(preview_model);
 }
 
-static void follow_redraw(struct model *model, struct model *shown)
+static void propagate_redraw(struct model *model, struct model *preview_model)
 {
-    model->redraw |= shown->redraw;
-    shown->redraw = false;
+    model->redraw |= preview_model->redraw;
+    preview_model->redraw = false;
 }
 
-void preview_time(struct model *model, uint64_t elapsed_ns)
+void preview_advance(struct model *model, uint64_t elapsed_ns)
 {
     if (is_visible(model) && !is_current(model))
         open_selected(model);
-    if (!preview_moves(model))
+    if (!preview_is_animating(model))
         return;
-    open_model(model)->reduces_motion = model->reduces_motion;
-    update_time(open_model(model), elapsed_ns);
-    follow_redraw(model, open_model(model));
+    current_preview_model(model)->reduces_motion = model->reduces_motion;
+    update_time(current_preview_model(model), elapsed_ns);
+    propagate_redraw(model, current_preview_model(model));
 }
 
 bool preview_work(struct model *model)
 {
-    struct model *shown =
-        is_visible(model) && !preview_of(model)->paused ? open_model(model) : NULL;
-    if (!shown)
+    struct model *preview_model =
+        is_visible(model) && !preview_of(model)->paused ? current_preview_model(model) : NULL;
+    if (!preview_model)
         return false;
-    bool more = update_work(shown);
-    follow_redraw(model, shown);
-    return more;
+    bool has_more = update_work(preview_model);
+    propagate_redraw(model, preview_model);
+    return has_more;
 }
 
-void preview_language(struct model *model)
+void preview_sync_language(struct model *model)
 {
     if (preview_of(model)->model)
         model_set_language(preview_of(model)->model, model->language);
@@ -133,13 +134,13 @@ void preview_language(struct model *model)
 void preview_draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context frame; /* Static because it is too large for the stack. */
-    const struct model *shown = open_model(model);
-    if (!shown)
+    const struct model *preview_model = current_preview_model(model);
+    if (!preview_model)
         return;
-    if (explore_is_shown(shown)) {
-        explore_draw_preview(shown, canvas);
+    if (explore_is_shown(preview_model)) {
+        explore_draw_preview(preview_model, canvas);
         return;
     }
-    shown->guide->take_stage(&frame, shown);
-    picture_draw_stage(&frame, canvas);
+    preview_model->guide->prepare_frame(&frame, preview_model);
+    picture_draw_frame(&frame, canvas);
 }

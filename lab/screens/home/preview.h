@@ -16,11 +16,11 @@ struct preview {
 };
 
 struct preview *preview_of(const struct model *model);
-bool preview_moves(const struct model *model);
+bool preview_is_animating(const struct model *model);
 /* Opens the selected row if it has changed, and advances the time. */
-void preview_time(struct model *model, uint64_t elapsed_ns);
+void preview_advance(struct model *model, uint64_t elapsed_ns);
 bool preview_work(struct model *model); /* Returns true while more work is pending. */
-void preview_language(struct model *model);
+void preview_sync_language(struct model *model);
 void preview_close(struct model *model);
 /* Draws nothing until the selected row is open. */
 void preview_draw(const struct model *model, struct canvas *canvas);

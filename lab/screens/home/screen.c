@@ -39,35 +39,35 @@ static void press_file(struct model *model)
 }
 
 /* The rows above the first lesson are an unfinished meeting, the experiments and all questions. */
-static void select_step(struct model *model, int by)
+static void select_step(struct model *model, int delta)
 {
     struct home *home = home_of(model);
-    int experiments = (int)home_get_experiments(model)->count;
-    int first_lesson = home->half_done + experiments + (experiments > 0), row;
+    int experiment_count = (int)home_get_experiments(model)->count;
+    int first_lesson = home->half_done + experiment_count + (experiment_count > 0), row;
     if (!home->lesson_count)
         return;
     /* A page must not skip a row. A phone has room for two lessons, but only for one experiment. */
-    if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
-        by /= home->cursor < home->lesson_count ? 5 : 10;
+    if (model->columns < CANVAS_PHONE_COLUMNS && (delta == 10 || delta == -10))
+        delta /= home->cursor < home->lesson_count ? 5 : 10;
     if (home->cursor < home->lesson_count) {
-        int left_over = abs(by) - (int)home_move(home, &home->cursor, by);
-        if (by > 0 || !left_over || !first_lesson)
+        int remaining = abs(delta) - (int)home_move(home, &home->cursor, delta);
+        if (delta > 0 || !remaining || !first_lesson)
             return;
         /* A phone may have shown only the first lesson, so its page stops at the next row. */
-        row = first_lesson - (model->columns < CANVAS_PHONE_COLUMNS ? 1 : left_over);
+        row = first_lesson - (model->columns < CANVAS_PHONE_COLUMNS ? 1 : remaining);
     } else if (home_get_selected_experiment(model)) {
-        row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + by;
+        row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + delta;
     } else if (home->cursor == HOME_ALL_QUESTIONS) {
-        row = first_lesson - 1 + by;
+        row = first_lesson - 1 + delta;
     } else {
-        row = by;
+        row = delta;
     }
     row = ui_max(row, 0);
     if (row >= first_lesson) {
         home->cursor = 0;
         home_move(home, &home->cursor, -HOME_ROWS);
         home_move(home, &home->cursor, row - first_lesson);
-    } else if (row == home->half_done + experiments) {
+    } else if (row == home->half_done + experiment_count) {
         home->cursor = HOME_ALL_QUESTIONS;
     } else {
         home->cursor = row < home->half_done
@@ -140,7 +140,7 @@ static void open_selected(struct model *model)
     if (home_get_selected_experiment(model))
         home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
     else if (home_of(model)->cursor == HOME_ALL_QUESTIONS)
-        screen_enter(model, "found", FOUND_ALL_ANSWERS);
+        screen_enter(model, "found", SEARCH_ALL_ANSWERS);
     else if (home_of(model)->cursor >= home_of(model)->lesson_count)
         screen_enter(model, "meeting", 0);
     else if (home_get_first_tour_stop(model))
@@ -201,9 +201,9 @@ static void open_search(struct model *model)
 
 static const struct listener listener = {.restored = home_restore_view,
                                          .closed = preview_close,
-                                         .language = preview_language,
-                                         .moves = preview_moves,
-                                         .time = preview_time,
+                                         .language = preview_sync_language,
+                                         .moves = preview_is_animating,
+                                         .time = preview_advance,
                                          .work = preview_work};
 
 /* --- Opening a file --------------------------------------------------------------------------- */
@@ -213,7 +213,7 @@ static bool open_typed(struct model *model)
 {
     char path[CONTENT_PATH_BYTES];
     struct error error;
-    struct text why = TEXT(model->message);
+    struct text message = TEXT(model->message);
     content_expand_tilde(model->field.text, path);
     char *world = strcmp(path, "-") == 0 ? strdup(path) : content_paths_world(path, &error);
     bool opened = world && model_open_file(model, world);
@@ -223,8 +223,8 @@ static bool open_typed(struct model *model)
     if (!world && host_is_page() && error.id == ERROR_NO_PLACE) {
         show_file_drop_hint(model);
     } else if (!world) {
-        text_clear(&why);
-        error_add(&why, &error, model->language);
+        text_clear(&message);
+        error_add(&message, &error, model->language);
         model->redraw = true;
     }
     free(world);
@@ -294,11 +294,11 @@ const struct screen home_screen = {.name = "home",
                                    .keys = keys,
                                    .step = select_step,
                                    .listener = &listener,
-                                   .lines = home_lines};
+                                   .lines = home_run_plain_mode};
 
-static void language_step(struct model *model, int by)
+static void language_step(struct model *model, int delta)
 {
-    (void)by; /* There are only two languages. */
+    (void)delta; /* There are only two languages. */
     model_set_language(model, model->language == LANGUAGE_KO ? LANGUAGE_EN : LANGUAGE_KO);
 }
 

@@ -14,6 +14,6 @@ extern const struct screen home_screen, language_screen, file_field;
 void view_home(const struct model *model, struct canvas *canvas);
 void view_language(const struct model *model, struct canvas *canvas);
 void home_ask_language(struct model *model); /* Shown before home on the first start. */
-enum plain_way home_lines(struct model *model);
+enum plain_way home_run_plain_mode(struct model *model);
 
 #endif

@@ -24,9 +24,9 @@ static bool apply(struct model *model, const struct plan *plan)
 {
     const struct menu_design *design = &menu_of(model)->design;
     bool changes_design = design->brief && code_editor_of(model)->mode != CODE_BREAKING;
-    bool done = (changes_design ? design->apply : building_apply_plan)(model, plan);
+    bool succeeded = (changes_design ? design->apply : building_apply_plan)(model, plan);
     follow_selection(model);
-    return done;
+    return succeeded;
 }
 
 static void undo(struct model *model)
@@ -43,15 +43,16 @@ static const struct code_host *host_of(const struct model *model)
     return menu_of(model)->design.brief ? &brief : &sandbox;
 }
 
-static bool applies(const struct model *model, const struct part *part)
+static bool applies(const struct model *model, const struct part *component)
 {
-    return (part->kind == KIND_SERVER || part->kind == KIND_WORKER) &&
-           code_subject_of(model_world(model), &(struct code_editor){.process = part->id}).stored;
+    return (component->kind == KIND_SERVER || component->kind == KIND_WORKER) &&
+           code_subject_of(model_world(model), &(struct code_editor){.process = component->id})
+               .definition_ref;
 }
 
-static void open_tab(struct model *model, const struct part *part)
+static void open_tab(struct model *model, const struct part *component)
 {
-    *code_editor_of(model) = (struct code_editor){.host = host_of(model), .process = part->id};
+    *code_editor_of(model) = (struct code_editor){.host = host_of(model), .process = component->id};
 }
 
 bool code_tab_is_open(const struct model *model)
@@ -62,17 +63,17 @@ bool code_tab_is_open(const struct model *model)
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *part)
+                 const struct part *component)
 {
-    (void)part;
+    (void)component;
     if (code_tab_is_open(frame->model))
         code_editor_live_draw(frame, canvas, area, inspector_can_change(frame->model));
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     if (code_tab_is_open(model))
-        code_editor_step(model, by);
+        code_editor_step(model, delta);
 }
 
-const struct tab code_tab = {{"Code", "코드"}, applies, open_tab, draw, step, .edits = true};
+const struct tab code_tab = {{"Code", "코드"}, applies, open_tab, draw, step, .edits_code = true};

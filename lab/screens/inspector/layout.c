@@ -27,10 +27,10 @@ void draw_footnote(struct canvas *canvas, struct rect *area, const char *text)
     live_take_last_rows(area, rows && canvas->large);
 }
 
-void draw_history(struct frame_context *stage, struct canvas *canvas, struct rect area,
+void draw_history(struct frame_context *frame, struct canvas *canvas, struct rect area,
                   const char *title, struct ui_series series, uint64_t step_ns)
 {
-    uint64_t end_ns = stage->looks[0]->now_ns / step_ns * step_ns;
+    uint64_t end_ns = frame->looks[0]->now_ns / step_ns * step_ns;
     if (area.rows < 6 || series.count < 2)
         return;
     ui_heading(canvas, live_take_rows(&area, 1).row, area.column, area.columns, title, NULL);
@@ -38,41 +38,42 @@ void draw_history(struct frame_context *stage, struct canvas *canvas, struct rec
     series.span = 0;
     ui_chart(canvas, area,
              &(struct ui_chart){series, end_ns - (uint64_t)series.count * step_ns, end_ns,
-                                .language = stage->model->language});
+                                .language = frame->model->language});
 }
 
-const char *styled(struct frame_context *stage, enum style style, const char *text)
+const char *styled(struct frame_context *frame, enum style style, const char *text)
 {
-    return frame_context_print(stage, UI_STYLED("%s"), UI_LETTER(style), text);
+    return frame_context_print(frame, UI_STYLED("%s"), UI_LETTER(style), text);
 }
 
-const char *joined(struct frame_context *stage, const char *first, const char *separator,
-                   const char *next)
+const char *join_texts(struct frame_context *frame, const char *first, const char *separator,
+                       const char *next)
 {
-    return first ? frame_context_print(stage, "%s%s%s", first, separator, next) : next;
+    return first ? frame_context_print(frame, "%s%s%s", first, separator, next) : next;
 }
 
-const char *component_label(const struct frame_context *stage, uint32_t component)
+const char *component_label(const struct frame_context *frame, uint32_t component)
 {
-    return component ? component_at(model_world(stage->model), component)->name : "-";
+    return component ? component_at(model_world(frame->model), component)->name : "-";
 }
 
-const char *figure_text(struct frame_context *stage, const struct part *part, const char *metric)
+const char *figure_text(struct frame_context *frame, const struct part *component,
+                        const char *metric)
 {
-    const struct figure *figure = look_figure_of(stage->looks[0], part, metric);
+    const struct figure *figure = look_figure_of(frame->looks[0], component, metric);
     char text[120];
     if (figure && figure->hidden)
         return UI_HIDDEN;
-    figures_add(&TEXT(text), stage->model, figure);
-    return frame_context_print(stage, "%s", text);
+    figures_add(&TEXT(text), frame->model, figure);
+    return frame_context_print(frame, "%s", text);
 }
 
-struct ui_series track_series(const struct look *look, const struct track *track,
+struct ui_series track_series(const struct look *snapshot, const struct track *track,
                               int64_t values[HISTORY_SAMPLES])
 {
     uint64_t step_ns = track->chart->step_ns;
     int span = ui_max(2, (int)(HISTORY_SAMPLES * LOOK_SAMPLE_NS / step_ns));
-    int end = (int)(look->now_ns / step_ns);
+    int end = (int)(snapshot->now_ns / step_ns);
     struct ui_series series = {values, ui_min(span, end), .max = 1, .style = STYLE_FLOW};
     for (int i = 0; i < series.count; i++) {
         if (!track_at(track, (uint32_t)(end - series.count + i), &values[i]))
@@ -83,16 +84,16 @@ struct ui_series track_series(const struct look *look, const struct track *track
     return series;
 }
 
-bool metric_rate(const struct look *look, const struct part *part, const char *metric,
+bool metric_rate(const struct look *snapshot, const struct part *component, const char *metric,
                  int64_t *per_second)
 {
     struct track track;
-    if (!part || !track_named(look, part, metric, &track) || !track.known)
+    if (!component || !track_named(snapshot, component, metric, &track) || !track.known)
         return false;
-    *per_second = track.now;
+    *per_second = track.current;
     if (track.grows)
         return true;
-    uint64_t step_ns = track.chart->step_ns, end = look->now_ns / step_ns;
+    uint64_t step_ns = track.chart->step_ns, end = snapshot->now_ns / step_ns;
     uint64_t steps = step_ns < SECOND_NS ? SECOND_NS / step_ns : 1;
     int64_t now, before;
     if (end <= steps || !track_at(&track, (uint32_t)end - 1, &now) ||
@@ -107,62 +108,64 @@ bool metric_rate(const struct look *look, const struct part *part, const char *m
 static const struct limit {
     const char *metric, *parameter; /* Without a parameter, the metric is a percentage. */
     const char *label[LANGUAGES];
-    bool of_host, main;
+    bool is_host_limit, is_main;
 } limits[] = {{"cpu", NULL, {"CPU", "CPU"}, true, true},
-              {"threads_busy", "maxThreads", {"threads", "스레드"}, .main = true},
-              {"threads_busy", "loops", {"event loops", "이벤트 루프"}, .main = true},
-              {"connections", "maxConnections", {"connections", "커넥션"}, .main = true},
-              {"connections", "max_connections", {"connections", "커넥션"}, .main = true},
-              {"connections", "max_client_conn", {"connections", "커넥션"}, .main = true},
-              {"connections", "maxconn", {"connections", "커넥션"}, .main = true},
-              {"connected_clients", "maxclients", {"connections", "커넥션"}, .main = true},
-              {"used_memory", "maxmemory", {"memory", "메모리"}, .main = true},
-              {"queued", "queue", {"queue", "대기열"}, .main = false},
-              {"heap_used", "heap", {"heap", "힙"}, .main = false},
-              {"gc_share", NULL, {"GC, last 10 s", "GC (최근 10초)"}, .main = false},
-              {"ram_used", "ram", {"host memory", "호스트 메모리"}, .of_host = true},
-              {"connections", "nofile", {"open files", "열린 파일"}, .main = false}};
+              {"threads_busy", "maxThreads", {"threads", "스레드"}, .is_main = true},
+              {"threads_busy", "loops", {"event loops", "이벤트 루프"}, .is_main = true},
+              {"connections", "maxConnections", {"connections", "커넥션"}, .is_main = true},
+              {"connections", "max_connections", {"connections", "커넥션"}, .is_main = true},
+              {"connections", "max_client_conn", {"connections", "커넥션"}, .is_main = true},
+              {"connections", "maxconn", {"connections", "커넥션"}, .is_main = true},
+              {"connected_clients", "maxclients", {"connections", "커넥션"}, .is_main = true},
+              {"used_memory", "maxmemory", {"memory", "메모리"}, .is_main = true},
+              {"queued", "queue", {"queue", "대기열"}, .is_main = false},
+              {"heap_used", "heap", {"heap", "힙"}, .is_main = false},
+              {"gc_share", NULL, {"GC, last 10 s", "GC (최근 10초)"}, .is_main = false},
+              {"ram_used", "ram", {"host memory", "호스트 메모리"}, .is_host_limit = true},
+              {"connections", "nofile", {"open files", "열린 파일"}, .is_main = false}};
 
 /* A server has either event loops or a thread pool, and a thread per connection has no limit. */
-static bool is_in_effect(const struct look *look, const struct part *part, const char *parameter)
+static bool is_in_effect(const struct look *snapshot, const struct part *component,
+                         const char *parameter)
 {
-    bool loops = look_setting(look, part, "model") == SERVER_EVENTLOOP;
+    bool uses_event_loops = look_setting(snapshot, component, "model") == SERVER_EVENTLOOP;
     if (strcmp(parameter, "maxThreads") == 0)
-        return !loops && !look_setting(look, part, "connection_threads");
-    return loops || strcmp(parameter, "loops") != 0;
+        return !uses_event_loops && !look_setting(snapshot, component, "connection_threads");
+    return uses_event_loops || strcmp(parameter, "loops") != 0;
 }
 
-int limits_read(struct frame_context *stage, const struct part *part, bool all,
+int limits_read(struct frame_context *frame, const struct part *component, bool include_all,
                 struct ui_meter meters[MAX_LIMITS])
 {
-    const struct look *look = stage->looks[0];
-    const struct part *host = part->kind == KIND_MACHINE ? part : look_part_id(look, part->machine);
+    const struct look *snapshot = frame->looks[0];
+    const struct part *host =
+        component->kind == KIND_MACHINE ? component : look_part_id(snapshot, component->machine);
     int count = 0;
     for (const struct limit *limit = limits; limit < limits + sizeof limits / sizeof *limits;
          limit++) {
-        const struct part *owner = limit->of_host ? host : part;
-        const struct figure *used = owner ? look_figure_of(look, owner, limit->metric) : NULL;
-        const char *label = limit->label[stage->model->language];
+        const struct part *owner = limit->is_host_limit ? host : component;
+        const struct figure *used = owner ? look_figure_of(snapshot, owner, limit->metric) : NULL;
+        const char *label = limit->label[frame->model->language];
         /* A server has several parameter names for its connection limit. */
-        bool repeats = count && strcmp(meters[count - 1].label, label) == 0;
+        bool is_duplicate = count && strcmp(meters[count - 1].label, label) == 0;
         /* The tab that shows all limits counts the threads itself, at a different instant from
          * the snapshot. */
-        repeats = repeats || (all && strcmp(limit->metric, "threads_busy") == 0);
-        if (!used || repeats || !(all || limit->main) || count == MAX_LIMITS)
+        is_duplicate = is_duplicate || (include_all && strcmp(limit->metric, "threads_busy") == 0);
+        if (!used || is_duplicate || !(include_all || limit->is_main) || count == MAX_LIMITS)
             continue;
         uint64_t max =
-            limit->parameter ? look_setting(look, owner, limit->parameter) : 100 * PERCENT_ONE;
+            limit->parameter ? look_setting(snapshot, owner, limit->parameter) : 100 * PERCENT_ONE;
         if (limit->parameter && strcmp(limit->parameter, "loops") == 0 && host)
-            max = server_loop_count(max, look_setting(look, host, "cores"));
+            max = server_loop_count(max, look_setting(snapshot, host, "cores"));
         if (max == 0 || max > INT64_MAX / 2 ||
-            (limit->parameter && !is_in_effect(look, part, limit->parameter)))
+            (limit->parameter && !is_in_effect(snapshot, component, limit->parameter)))
             continue;
         const char *value =
             limit->parameter
-                ? PRINT("%s of %s", "%s / %s", figure_text(stage, owner, limit->metric),
-                        frame_context_value(stage, used->value.unit, (int64_t)max))
+                ? PRINT("%s of %s", "%s / %s", figure_text(frame, owner, limit->metric),
+                        frame_context_value(frame, used->value.unit, (int64_t)max))
                 : frame_context_print(
-                      stage, "%d%%",
+                      frame, "%d%%",
                       (int)(((uint64_t)used->value.number + PERCENT_ONE / 2) / PERCENT_ONE));
         /* Any value above zero fills a whole cell, which would overstate a share below 1%. */
         bool empty = used->hidden || used->value.number < (int64_t)(max / 100);

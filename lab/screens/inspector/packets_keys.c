@@ -22,45 +22,45 @@ static bool has_packets(const struct model *model)
 }
 
 /* Rows without a number mark a response's arrival, and cannot be selected. */
-static void step_packet(struct model *model, int by)
+static void step_packet(struct model *model, int delta)
 {
     if (!has_packets(model))
         return;
     struct ladder_side *side = side_of(model);
-    int direction = by < 0 ? -1 : 1, count = (int)side->scene.count;
-    for (int row = (int)ladders_row(side) + direction; by && row >= 0 && row < count;
+    int direction = delta < 0 ? -1 : 1, count = (int)side->scene.count;
+    for (int row = (int)ladders_row(side) + direction; delta && row >= 0 && row < count;
          row += direction)
         if (side->scene.rows[row].number) {
             side->row = row == count - 1 ? LADDER_LAST : (uint32_t)row;
-            by -= direction;
+            delta -= direction;
         }
 }
 
 /* An older request stays selected as packets arrive, but the newest one follows the traffic. */
-static void select_request(struct model *model, struct ladder_side *side, uint32_t back)
+static void select_request(struct model *model, struct ladder_side *side, uint32_t from_newest)
 {
     const struct ladder_scene *scene = &side->scene;
     side->row = LADDER_LAST;
-    ladders_look_at(model, side, back);
+    ladders_look_at(model, side, from_newest);
     bool last = scene->exchange_at == scene->exchanges;
     side->connection = last && scene->connection_at == scene->connections ? 0 : scene->connection;
     side->exchange = last ? 0 : scene->exchange_at;
 }
 
-static void step_request(struct model *model, int by)
+static void step_request(struct model *model, int delta)
 {
     struct ladder_side *side = side_of(model);
     side->connection = side->scene.connection;
-    side->exchange = 1 + step_within(side->scene.exchange_at - 1, by, side->scene.exchanges - 1);
+    side->exchange = 1 + step_within(side->scene.exchange_at - 1, delta, side->scene.exchanges - 1);
     select_request(model, side, 0);
 }
 
-static void step_connection(struct model *model, int by)
+static void step_connection(struct model *model, int delta)
 {
     struct ladder_side *side = side_of(model);
-    uint32_t count = side->scene.connections, back = count - side->scene.connection_at;
+    uint32_t count = side->scene.connections, from_newest = count - side->scene.connection_at;
     side->connection = side->exchange = 0;
-    select_request(model, side, step_within(back, -by, count - 1));
+    select_request(model, side, step_within(from_newest, -delta, count - 1));
 }
 
 static void switch_side(struct model *model)
@@ -104,8 +104,8 @@ static bool schedule_loss(struct model *model, const struct wire_segment *wire)
         session_variant(model->session, twins_variant(model, ladders_side(model)));
     drive_rewind(model, wire->time_ns ? wire->time_ns - 1 : 0);
     struct world *world = variant->world;
-    uint32_t way = way_find(world, wire->from_machine, wire->to_machine);
-    uint64_t sent = way ? way_at(world, way)->packets : 0;
+    uint32_t path = way_find(world, wire->from_machine, wire->to_machine);
+    uint64_t sent = path ? way_at(world, path)->packets : 0;
     if (wire->packet <= sent)
         return false;
     if (session_variants(model->session) > 1)
@@ -159,15 +159,16 @@ const struct action packets_keys[] = {
     {"Tab", IF_ROOM, {"switch A/B", "A/B 전환"}, .call = switch_side, .here = twins_exist},
     {0}};
 
-static bool applies(const struct model *model, const struct part *part)
+static bool applies(const struct model *model, const struct part *component)
 {
     (void)model;
-    return catalog[part->kind]->process || part->kind == KIND_MACHINE || part->kind == KIND_LINK;
+    return catalog[component->kind]->process || component->kind == KIND_MACHINE ||
+           component->kind == KIND_LINK;
 }
 
-static void open(struct model *model, const struct part *part)
+static void open(struct model *model, const struct part *component)
 {
-    (void)part;
+    (void)component;
     if (!ladders_open(model) || !has_packets(model))
         return;
     /* A request that has only just been sent shows little, so the previous one is opened. */
@@ -181,4 +182,4 @@ static void open(struct model *model, const struct part *part)
 }
 
 const struct tab packets_tab = {{"Packets", "패킷"}, applies,     open,
-                                packets_draw,        step_packet, .pauses = true};
+                                packets_draw,        step_packet, .pauses_clock = true};

@@ -7,9 +7,9 @@
 
 /* Finding a row without its event requires a scan, so the snapshot's metrics are used for that
  * anomaly. */
-static bool applies(const struct model *model, const struct part *part)
+static bool applies(const struct model *model, const struct part *component)
 {
-    (void)part;
+    (void)component;
     bool found =
         status_is_wrong(&model->look.status) || (inspector_of(model)->tab == INSPECT_COLLISION);
     for (enum anomaly_kind kind = 0; kind < ANOMALY_ROW_WITHOUT_EVENT; kind++)
@@ -17,28 +17,28 @@ static bool applies(const struct model *model, const struct part *part)
     return found;
 }
 
-static void open_tab(struct model *model, const struct part *part)
+static void open_tab(struct model *model, const struct part *component)
 {
-    (void)part;
+    (void)component;
     collision_view_open(&inspector_of(model)->collisions, model->session, 1u << twins_focus(model),
                         "");
 }
 
 /* The list is read again, because the clock may have advanced since the tab was opened. */
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     struct collision_view *view = &inspector_of(model)->collisions;
     const uint32_t index = view->index;
     open_tab(model, NULL);
     view->index = index;
-    collision_view_step(view, by);
+    collision_view_step(view, delta);
 }
 
 static void draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct part *part)
+                 const struct part *component)
 {
     struct collision_view *view = &inspector_of(frame->model)->collisions;
-    (void)part;
+    (void)component;
     if (view->count == 0) {
         draw_caption(canvas, &area, race_replay_none.in[frame->model->language],
                      race_replay_coverage.in[frame->model->language]);
@@ -58,8 +58,8 @@ static void draw(struct frame_context *frame, struct canvas *canvas, struct rect
         text = frame_context_print(frame, UI_STRONG("%s"), collision->concept);
     struct rect drawing = area;
     drawing.rows -= ui_paragraph_rows(area.columns, text) + canvas->large;
-    collision_draw(frame, canvas, drawing, collision);
-    live_take_rows(&area, collision_rows(collision, area.columns, drawing.rows) + canvas->large);
+    race_view_draw(frame, canvas, drawing, collision);
+    live_take_rows(&area, race_view_rows(collision, area.columns, drawing.rows) + canvas->large);
     ui_paragraph(canvas, area, 0, STYLE_TEXT, text);
 }
 
@@ -68,4 +68,5 @@ const struct action collision_keys[] = {
     {"->", UNLISTED, .step = step, .by = 1},
     {0}};
 
-const struct tab collision_tab = {{"Collision", "충돌"}, applies, open_tab, draw, .pauses = true};
+const struct tab collision_tab = {
+    {"Collision", "충돌"}, applies, open_tab, draw, .pauses_clock = true};

@@ -18,22 +18,24 @@
 
 enum { BAR_ROWS_WITHOUT_SPARKLINES = 4 };
 
-static void draw_connect(struct frame_context *stage, struct canvas *canvas, struct rect area,
-                         const struct part *part)
+static void draw_connect(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                         const struct part *component)
 {
     draw_caption(
-        canvas, &area, PRINT("Connect your own app to %s.", "내 앱을 %s에 연결합니다.", part->name),
-        !part->up || part->paused
+        canvas, &area,
+        PRINT("Connect your own app to %s.", "내 앱을 %s에 연결합니다.", component->name),
+        !component->up || component->paused
             ? PRINT("%s is not running. Press r to recover it before you connect.",
-                    "%s 프로세스가 실행 중이 아닙니다. r 키로 복구한 뒤 접속하세요.", part->name)
+                    "%s 프로세스가 실행 중이 아닙니다. r 키로 복구한 뒤 접속하세요.",
+                    component->name)
             : SAY("Any Redis client works, and the faults you inject also affect your app.",
                   "어떤 Redis 클라이언트든 쓸 수 있습니다. 장애는 앱에도 적용됩니다."));
-    connect_draw(canvas, area, stage->model, part);
+    connect_draw(canvas, area, frame->model, component);
 }
 
-static bool can_connect(const struct model *model, const struct part *part)
+static bool can_connect(const struct model *model, const struct part *component)
 {
-    return inspector_can_change(model) && connect_applies(model, part);
+    return inspector_can_change(model) && connect_applies(model, component);
 }
 
 static const struct tab connect_tab = {{"Connect", "앱 연결"}, can_connect, .draw = draw_connect};
@@ -51,10 +53,10 @@ static const char *const click_keys[INSPECT_TABS] = {"Ctrl-0", "Ctrl-1", "Ctrl-2
  * tab stays visible. */
 static bool applies(const struct model *model, enum inspector_tab tab)
 {
-    const struct part *part = inspected(model);
+    const struct part *component = inspected(model);
     return tab == INSPECT_OVERVIEW ||
-           (part && (tabs[tab]->applies(model, part) ||
-                     (tab == INSPECT_TRACE && inspector_of(model)->tab == tab)));
+           (component && (tabs[tab]->applies(model, component) ||
+                          (tab == INSPECT_TRACE && inspector_of(model)->tab == tab)));
 }
 
 enum inspector_tab inspector_tab(const struct model *model)
@@ -63,14 +65,15 @@ enum inspector_tab inspector_tab(const struct model *model)
     return applies(model, tab) ? tab : INSPECT_OVERVIEW;
 }
 
-static const struct tab *current(const struct model *model)
+static const struct tab *current_tab(const struct model *model)
 {
     return tabs[inspector_tab(model)];
 }
 
-static bool is_withheld(const struct model *model)
+static bool is_tab_hidden(const struct model *model)
 {
-    return !current(model)->has_hiding && (session_hides(model->session) || guide_asks(model));
+    return !current_tab(model)->masks_values &&
+           (session_hides(model->session) || guide_is_asking(model));
 }
 
 bool inspector_can_change(const struct model *model)
@@ -80,40 +83,42 @@ bool inspector_can_change(const struct model *model)
 
 static bool has_fault_bar(const struct model *model)
 {
-    return inspector_can_change(model) && inspected(model) && !current(model)->pauses &&
-           !current(model)->edits;
+    return inspector_can_change(model) && inspected(model) && !current_tab(model)->pauses_clock &&
+           !current_tab(model)->edits_code;
 }
 
 /* --- drawing ---------------------------------------------------------------------------------- */
 
-static struct rect draw_header(struct frame_context *stage, struct canvas *canvas)
+static struct rect draw_header(struct frame_context *frame, struct canvas *canvas)
 {
-    const struct model *model = stage->model;
-    struct page_tab shown[INSPECT_TABS];
-    struct page_header header = {.tabs = shown};
-    int room = page_body(canvas).columns - (canvas->large ? ui_width("outage / ") : 0);
+    const struct model *model = frame->model;
+    struct page_tab visible_tabs[INSPECT_TABS];
+    struct page_header header = {.tabs = visible_tabs};
+    int free_columns = page_body(canvas).columns - (canvas->large ? ui_width("outage / ") : 0);
     for (enum inspector_tab tab = 0; tab < INSPECT_TABS; tab++) {
         if (!applies(model, tab))
             continue;
         header.current = tab == inspector_tab(model) ? header.tab_count : header.current;
-        shown[header.tab_count++] =
+        visible_tabs[header.tab_count++] =
             (struct page_tab){tabs[tab]->label[model->language], click_keys[tab]};
-        room -= ui_width(tabs[tab]->label[model->language]) + 3;
+        free_columns -= ui_width(tabs[tab]->label[model->language]) + 3;
     }
     const char *name = model->selected;
     if (twins_exist(model))
-        name = frame_context_print(stage, "%s (%c)", name,
+        name = frame_context_print(frame, "%s (%c)", name,
                                    twins_focus(model) == twins_variant(model, 0) ? 'A' : 'B');
     const char *title = PRINT("Inspect %s", "%s 상세 보기", name);
-    const char *clock = frame_context_print(
-        stage, "%s %s", drive_moving(&model->drive) ? "▶" : "■",
-        current(model)->pauses ? PRINT("%.3f s", "%.3f초", (double)model->look.now_ns / SECOND_NS)
-                               : live_time(stage, model->look.now_ns));
-    header.title = UI_FIT(room,
-                          frame_context_print(stage, "%s   " UI_MUTED("%s"), title,
-                                              current(model)->pauses ? clock : live_clock(stage)),
-                          frame_context_print(stage, "%s  " UI_MUTED("%s"), title, clock),
-                          frame_context_print(stage, "%s  " UI_MUTED("%s"), name, clock));
+    const char *clock =
+        frame_context_print(frame, "%s %s", drive_moving(&model->drive) ? "▶" : "■",
+                            current_tab(model)->pauses_clock
+                                ? PRINT("%.3f s", "%.3f초", (double)model->look.now_ns / SECOND_NS)
+                                : live_time(frame, model->look.now_ns));
+    header.title =
+        UI_FIT(free_columns,
+               frame_context_print(frame, "%s   " UI_MUTED("%s"), title,
+                                   current_tab(model)->pauses_clock ? clock : live_clock(frame)),
+               frame_context_print(frame, "%s  " UI_MUTED("%s"), title, clock),
+               frame_context_print(frame, "%s  " UI_MUTED("%s"), name, clock));
     header.title = *header.title ? header.title : name;
     return page_header(canvas, &header);
 }
@@ -121,45 +126,45 @@ static struct rect draw_header(struct frame_context *stage, struct canvas *canva
 static void draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context stage_storage;
-    struct frame_context *stage = &stage_storage;
-    const struct tab *tab = current(model);
-    const struct part *part = inspected(model);
-    frame_context_init(stage, model);
-    struct rect area = draw_header(stage, canvas);
+    struct frame_context *frame = &stage_storage;
+    const struct tab *tab = current_tab(model);
+    const struct part *component = inspected(model);
+    frame_context_init(frame, model);
+    struct rect area = draw_header(frame, canvas);
     struct ui_marker markers[UI_MAX_MARKERS];
-    struct status_bar bar = live_status(stage, markers);
+    struct status_bar bar = live_status(frame, markers);
     int bar_rows = status_bar_rows(canvas);
-    if (tab->pauses && bar_rows < STATUS_CHART_ROWS)
+    if (tab->pauses_clock && bar_rows < STATUS_CHART_ROWS)
         bar_rows = ui_min(bar_rows, BAR_ROWS_WITHOUT_SPARKLINES);
     status_bar_draw(canvas, live_take_last_rows(&area, bar_rows), &bar);
     if (has_fault_bar(model))
-        live_fault_bar(stage, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
+        live_fault_bar(frame, canvas, live_take_last_rows(&area, live_fault_bar_rows(canvas)),
                        false);
-    if (!part)
+    if (!component)
         draw_caption(canvas, &area,
                      SAY("No component is selected.", "선택한 구성 요소가 없습니다."), NULL);
-    else if (is_withheld(model))
+    else if (is_tab_hidden(model))
         draw_caption(canvas, &area,
                      SAY("This tab is hidden because it could reveal an answer.",
                          "정답이 드러날 수 있어 이 탭은 가려 두었습니다."),
                      SAY("The tab opens after you answer the lesson's remaining questions.",
                          "강의의 남은 질문에 답하면 볼 수 있습니다."));
     else
-        tab->draw(stage, canvas, area, part);
+        tab->draw(frame, canvas, area, component);
 }
 
 /* --- tabs and components ---------------------------------------------------------------------- */
 
 /* The clock of `serve` follows real time, and pausing it would block the user's app. */
-static void pause_or_resume(struct model *model, bool pauses)
+static void pause_or_resume(struct model *model, bool should_pause)
 {
     struct inspector *inspector = inspector_of(model);
-    if (pauses && model->drive.playing && !model->ports_open) {
+    if (should_pause && model->drive.playing && !model->ports_open) {
         drive_play(model, false);
-        inspector->resumes = true;
-    } else if (!pauses && inspector->resumes) {
+        inspector->should_resume = true;
+    } else if (!should_pause && inspector->should_resume) {
         drive_play(model, true);
-        inspector->resumes = false;
+        inspector->should_resume = false;
     }
 }
 
@@ -169,10 +174,10 @@ static void show_tab(struct model *model, enum inspector_tab tab)
     inspector->tab = tab;
     inspector->traced_from = INSPECT_OVERVIEW;
     inspector->cursor = model->scroll = 0;
-    pause_or_resume(model, current(model)->pauses);
-    if (inspected(model) && current(model)->open && !is_withheld(model))
-        current(model)->open(model, inspected(model));
-    inspector->typed = 0;
+    pause_or_resume(model, current_tab(model)->pauses_clock);
+    if (inspected(model) && current_tab(model)->open && !is_tab_hidden(model))
+        current_tab(model)->open(model, inspected(model));
+    inspector->typed_number = 0;
     model_look(model);
 }
 
@@ -182,10 +187,10 @@ static void open_inspector(struct model *model, uint64_t tab)
     if (!model->session)
         return;
     if (model->screen != &inspector_screen) {
-        inspector->scroll_below = model->scroll;
-        inspector->variant_below = model->twins.large;
-        inspector->resumes = false;
-        memcpy(inspector->selected_below, model->selected, sizeof model->selected);
+        inspector->saved_scroll = model->scroll;
+        inspector->saved_variant = model->twins.large;
+        inspector->should_resume = false;
+        memcpy(inspector->saved_selection, model->selected, sizeof model->selected);
         model_show(model, &inspector_screen);
     }
     show_tab(model, tab < INSPECT_TABS ? (enum inspector_tab)tab : INSPECT_OVERVIEW);
@@ -195,14 +200,14 @@ void inspector_trace(struct model *model, uint64_t write)
 {
     struct inspector *inspector = inspector_of(model);
     enum inspector_tab from = model->screen == &inspector_screen ? inspector->tab : 0;
-    inspector->typed = write;
+    inspector->typed_number = write;
     open_inspector(model, INSPECT_TRACE);
     inspector->traced_from = from;
 }
 
-static bool enters(struct model *model, const struct part *part)
+static bool enter_component(struct model *model, const struct part *component)
 {
-    (void)part;
+    (void)component;
     open_inspector(model, INSPECT_OVERVIEW);
     return true;
 }
@@ -217,20 +222,20 @@ static void leave(struct model *model)
     pause_or_resume(model, false);
 
     if (model->guide) {
-        memcpy(model->selected, inspector->selected_below, sizeof model->selected);
-        model->twins.large = inspector->variant_below;
+        memcpy(model->selected, inspector->saved_selection, sizeof model->selected);
+        model->twins.large = inspector->saved_variant;
         model_look(model);
     }
     ladders_close(model); /* A lesson's diagram must not inherit the selected connection. */
     model_back(model);
-    model->scroll = inspector->scroll_below;
+    model->scroll = inspector->saved_scroll;
 }
 
-static void step_tab(struct model *model, int by)
+static void step_tab(struct model *model, int delta)
 {
     int tab = (int)inspector_tab(model);
     do
-        tab = (tab + INSPECT_TABS + by) % INSPECT_TABS;
+        tab = (tab + INSPECT_TABS + delta) % INSPECT_TABS;
     while (!applies(model, (enum inspector_tab)tab));
     show_tab(model, (enum inspector_tab)tab);
 }
@@ -240,24 +245,24 @@ static void click_tab(struct model *model, int tab)
     show_tab(model, (enum inspector_tab)tab);
 }
 
-static void step_component(struct model *model, int by)
+static void step_component(struct model *model, int delta)
 {
     enum inspector_tab tab = inspector_tab(model);
-    system_next(model, by);
+    system_next(model, delta);
     show_tab(model, tab && inspected(model) && tabs[tab]->applies(model, inspected(model))
                         ? tab
                         : INSPECT_OVERVIEW);
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
-    if (inspected(model) && !is_withheld(model))
-        (current(model)->step ? current(model)->step : scroll_step)(model, by);
+    if (inspected(model) && !is_tab_hidden(model))
+        (current_tab(model)->step ? current_tab(model)->step : scroll_step)(model, delta);
 }
 
 static unsigned records(const struct model *model)
 {
-    enum inspector_tab tab = is_withheld(model) ? INSPECT_OVERVIEW : inspector_tab(model);
+    enum inspector_tab tab = is_tab_hidden(model) ? INSPECT_OVERVIEW : inspector_tab(model);
     return tab == INSPECT_PACKETS ? RECORDS_WIRE : tab == INSPECT_DELIVERY ? RECORDS_ROOM : 0;
 }
 
@@ -270,7 +275,7 @@ static void looked(struct model *model)
         !code_tab_is_open(model))
         code_tab.open(model, inspected(model));
     if (model->screen == &inspector_screen && inspector->tab == INSPECT_TRACE &&
-        !is_withheld(model) && !drive_moving(&model->drive) &&
+        !is_tab_hidden(model) && !drive_moving(&model->drive) &&
         inspector->traced_ns != session_now(model->session))
         trace_load(model, inspector->write <= model_world(model)->writes ? inspector->write : 0);
 }
@@ -280,7 +285,7 @@ static void looked(struct model *model)
 #define TAB_TEST(name, tab)                                                                        \
     static bool name(const struct model *model)                                                    \
     {                                                                                              \
-        return inspected(model) && inspector_tab(model) == (tab) && !is_withheld(model);           \
+        return inspected(model) && inspector_tab(model) == (tab) && !is_tab_hidden(model);         \
     }
 TAB_TEST(on_overview, INSPECT_OVERVIEW)
 TAB_TEST(on_queue, INSPECT_QUEUE)
@@ -292,12 +297,12 @@ TAB_TEST(on_connect, INSPECT_CONNECT)
 
 static bool edits_code(const struct model *model)
 {
-    return code_tab_is_open(model) && !is_withheld(model) && inspector_can_change(model);
+    return code_tab_is_open(model) && !is_tab_hidden(model) && inspector_can_change(model);
 }
 
 static bool shows_code(const struct model *model)
 {
-    return code_tab_is_open(model) && !is_withheld(model) &&
+    return code_tab_is_open(model) && !is_tab_hidden(model) &&
            code_editor_of(model)->mode == CODE_BROWSING;
 }
 
@@ -308,12 +313,12 @@ static bool is_not_in_edit(const struct model *model)
 
 static bool has_selection(const struct model *model)
 {
-    return current(model)->step && !is_withheld(model);
+    return current_tab(model)->step && !is_tab_hidden(model);
 }
 
-static bool scrolls(int by)
+static bool is_scroll_step(int delta)
 {
-    return by != 0;
+    return delta != 0;
 }
 
 #define CLICK_KEY(digit)                                                                           \
@@ -371,7 +376,7 @@ static void row_clicked(struct model *model)
         actions_press(model, &(struct key){.code = KEY_CODE_ENTER, .clicked = true});
 }
 
-static const struct listener listener = {.looked = looked};
+static const struct listener listener = {.on_snapshot = looked};
 
 const struct screen inspector_screen = {.name = "inspector",
                                         .bytes = sizeof(struct inspector),
@@ -380,10 +385,10 @@ const struct screen inspector_screen = {.name = "inspector",
                                         .draw = draw,
                                         .keys = keys,
                                         .step = step,
-                                        .scrolls = scrolls,
+                                        .is_scroll_step = is_scroll_step,
                                         .row_clicked = row_clicked,
                                         .open = open_inspector,
-                                        .enters = enters,
+                                        .enters = enter_component,
                                         .records = records,
                                         .listener = &listener};
 

@@ -18,8 +18,8 @@
 #include "lab/search/limit/mitigations.h"
 #include "lab/session/language/script.h"
 
-#define STEP_SHOWN_NS (450 * MS_NS)
-#define REDRAW_NS     (SECOND_NS / DRAWS_PER_SECOND)
+#define RUN_REVEAL_INTERVAL_NS (450 * MS_NS)
+#define REDRAW_NS              (SECOND_NS / DRAWS_PER_SECOND)
 
 /* --- Starting and ending searches ------------------------------------------------------------- */
 
@@ -33,17 +33,17 @@ static void goals_write(FILE *out, const char *script)
 
 /* Returns a script with the components as they are now, the fixes so far, and the goals. The
  * caller frees it. */
-static char *script_write(struct model *model, const struct limit_changes *moved, size_t *bytes)
+static char *script_write(struct model *model, const struct limit_changes *fixes, size_t *bytes)
 {
-    char *script = NULL, *recipe = world_writer_write(model->session, twins_focus(model), true);
+    char *script = NULL, *components = world_writer_write(model->session, twins_focus(model), true);
     FILE *out = or_abort(open_memstream(&script, bytes));
-    fputs(recipe, out);
-    for (uint32_t i = 0; i < moved->count; i++) {
+    fputs(components, out);
+    for (uint32_t i = 0; i < fixes->count; i++) {
         char pair[COMMAND_BYTES] = "";
-        pair_add(&TEXT(pair), moved->list[i].key, moved->list[i].value);
-        fprintf(out, "set %s%s\n", moved->list[i].part, pair);
+        pair_append(&TEXT(pair), fixes->list[i].key, fixes->list[i].value);
+        fprintf(out, "set %s%s\n", fixes->list[i].component, pair);
     }
-    const char *goal = walk_of(model)->goal;
+    const char *goal = finder_of(model)->goal;
     if (!*goal && !model->guide) /* A lesson's goals are about its fault, so they do not apply. */
         goals_write(out, model->script);
     for (int length; *(goal += strspn(goal, ", ")); goal += length) {
@@ -51,72 +51,73 @@ static char *script_write(struct model *model, const struct limit_changes *moved
         fprintf(out, "goal \"%.*s\" %.*s\n", length, goal, length, goal);
     }
     fclose(out);
-    free(recipe);
+    free(components);
     return script;
 }
 
 /* Saves the result for the system without fixes, for comparison with the next search. */
-static void save_baseline_result(struct walk *walk)
+static void save_baseline_result(struct finder *finder)
 {
-    if (walk->search && !walk->round && walk_limit(walk))
-        walk->last.brief = limit_brief_of(limit_result(walk->search));
+    if (finder->search && !finder->round && finder_limit(finder))
+        finder->last.brief = limit_summary_of(limit_result(finder->search));
 }
 
-static void begin_baseline_result(struct walk *walk, const char *script)
+static void begin_baseline_result(struct finder *finder, const char *script)
 {
     uint64_t hash = 1;
     for (; *script; script++)
         hash = hash * 1099511628211u ^ (unsigned char)*script;
-    if (hash == walk->last.world)
+    if (hash == finder->last.script_hash)
         return;
-    if (walk->last.brief.known)
-        walk->before = walk->last;
-    walk->last = (struct walk_answer){.world = hash};
+    if (finder->last.brief.known)
+        finder->before_change = finder->last;
+    finder->last = (struct finder_result){.script_hash = hash};
 }
 
 /* The search begins at `start`, or at the world's own load if that is 0. */
-static bool search_open(struct model *model, const struct limit_changes *moved, uint64_t start)
+static bool search_open(struct model *model, const struct limit_changes *fixes, uint64_t start)
 {
-    struct walk *walk = walk_of(model);
-    char from[2 * NAME_BYTES + 64];
+    struct finder *finder = finder_of(model);
+    char start_setting[2 * NAME_BYTES + 64];
     if (start) {
-        const struct limit_raised *raised = &limit_result(walk->search)->raised;
-        text_printf(&TEXT(from), "%s.%s=%" PRIu64 "%s", raised->part, raised->key, start,
-                    raised->kept_as == UNIT_RATE ? "/s" : "");
+        const struct limit_load_setting *raised = &limit_result(finder->search)->load_setting;
+        text_printf(&TEXT(start_setting), "%s.%s=%" PRIu64 "%s", raised->component, raised->key,
+                    start, raised->value_unit == UNIT_RATE ? "/s" : "");
     }
-    struct limit_trouble trouble;
+    struct limit_error error;
     size_t bytes;
-    char *script = script_write(model, moved, &bytes);
-    const struct limit_options options = {.file = tr(model->language, "This system", "이 시스템"),
-                                          .sets = (const char *const[]){start ? from : NULL, NULL},
-                                          .walls = LIMIT_WALLS,
-                                          .seeds = LIMIT_SEEDS,
-                                          .language = model->language};
-    struct limit_search *search = limit_open(script, bytes, &options, &trouble);
-    save_baseline_result(walk);
+    char *script = script_write(model, fixes, &bytes);
+    const struct limit_options options = {
+        .file = tr(model->language, "This system", "이 시스템"),
+        .sets = (const char *const[]){start ? start_setting : NULL, NULL},
+        .max_bottlenecks = LIMIT_BOTTLENECKS,
+        .seeds = LIMIT_SEEDS,
+        .language = model->language};
+    struct limit_search *search = limit_open(script, bytes, &options, &error);
+    save_baseline_result(finder);
     if (search && !start)
-        begin_baseline_result(walk, script);
+        begin_baseline_result(finder, script);
     free(script);
     if (!search) {
-        model_tell(model, "%s", trouble.words);
+        model_tell(model, "%s", error.message);
         return false;
     }
-    if (walk->search)
-        limit_close(walk->search);
-    preview_world_close(&walk->specimen);
-    walk->search = search;
-    walk->phase = WALK_RUNS;
-    walk->seen = walk->bets.count = 0;
-    walk->since_ns = walk->elapsed_ns = walk->selected = 0;
-    walk->progress = limit_get_progress(search);
-    walk->fix_lifts = false;
+    if (finder->search)
+        limit_close(finder->search);
+    preview_world_close(&finder->preview);
+    finder->search = search;
+    finder->phase = FINDER_RUNS;
+    finder->shown_count = finder->guesses.count = 0;
+    finder->since_last_run_ns = finder->elapsed_ns = finder->selected_load = 0;
+    finder->progress = limit_get_progress(search);
+    finder->fix_removes_limit = false;
     return true;
 }
 
-bool walk_open(struct model *model)
+bool finder_open(struct model *model)
 {
-    walk_close(model);
-    return search_open(model, &walk_of(model)->moved, 0);
+    finder_close(model);
+    return search_open(model, &finder_of(model)->applied_fixes, 0);
 }
 
 /* Returns false if there is no room for the change. */
@@ -124,7 +125,7 @@ static bool change_merge(struct limit_changes *all, const struct limit_change *c
 {
     for (uint32_t i = 0; i < all->count; i++) {
         struct limit_change *old = &all->list[i];
-        if (strcmp(old->part, change->part) == 0 && strcmp(old->key, change->key) == 0) {
+        if (strcmp(old->component, change->component) == 0 && strcmp(old->key, change->key) == 0) {
             memcpy(old->value, change->value, sizeof old->value);
             return true;
         }
@@ -135,13 +136,13 @@ static bool change_merge(struct limit_changes *all, const struct limit_change *c
     return true;
 }
 
-bool walk_next_round(struct model *model)
+bool finder_next_round(struct model *model)
 {
-    struct walk *walk = walk_of(model);
-    struct limit_changes moved = walk->moved;
+    struct finder *finder = finder_of(model);
+    struct limit_changes fixes = finder->applied_fixes;
     bool fits = true;
-    for (uint32_t i = 0; i < walk->fix.count; i++)
-        fits = fits && change_merge(&moved, &walk->fix.list[i]);
+    for (uint32_t i = 0; i < finder->fix.count; i++)
+        fits = fits && change_merge(&fixes, &finder->fix.list[i]);
     if (!fits) {
         model_tell(model, "%s",
                    tr(model->language,
@@ -149,35 +150,36 @@ bool walk_next_round(struct model *model)
                       "변경 사항이 너무 많습니다. a로 적용한 뒤 다시 탐색하세요."));
         return false;
     }
-    if (!search_open(model, &moved, walk_limit(walk)))
+    if (!search_open(model, &fixes, finder_limit(finder)))
         return false;
-    walk->moved = moved;
-    walk->round++;
+    finder->applied_fixes = fixes;
+    finder->round++;
     return true;
 }
 
-bool walk_set_goal(struct model *model, const char *goal)
+bool finder_set_goal(struct model *model, const char *goal)
 {
-    struct walk *walk = walk_of(model);
-    char old[sizeof walk->goal];
-    memcpy(old, walk->goal, sizeof old);
-    text_add(&TEXT(walk->goal), goal);
-    if (!search_open(model, &walk->moved,
-                     walk->round ? limit_result(walk->search)->raised.start : 0)) {
-        memcpy(walk->goal, old, sizeof old);
+    struct finder *finder = finder_of(model);
+    char old[sizeof finder->goal];
+    memcpy(old, finder->goal, sizeof old);
+    text_add(&TEXT(finder->goal), goal);
+    if (!search_open(model, &finder->applied_fixes,
+                     finder->round ? limit_result(finder->search)->load_setting.start : 0)) {
+        memcpy(finder->goal, old, sizeof old);
         return false;
     }
-    walk->before = (struct walk_answer){0}; /* Limits for different goals cannot be compared. */
+    finder->before_change =
+        (struct finder_result){0}; /* Limits for different goals cannot be compared. */
     return true;
 }
 
-bool walk_apply_fixes(struct model *model)
+bool finder_apply_fixes(struct model *model)
 {
-    const struct limit_changes *moved = &walk_of(model)->moved;
+    const struct limit_changes *fixes = &finder_of(model)->applied_fixes;
     struct plan plan;
     plan_begin(&plan, model_world(model));
-    for (uint32_t i = 0; i < moved->count; i++)
-        plan_set(&plan, moved->list[i].part, moved->list[i].key, moved->list[i].value);
+    for (uint32_t i = 0; i < fixes->count; i++)
+        plan_set(&plan, fixes->list[i].component, fixes->list[i].key, fixes->list[i].value);
     if (!building_apply_plan(model, &plan))
         return false;
     char line[COMMAND_BYTES];
@@ -186,234 +188,239 @@ bool walk_apply_fixes(struct model *model)
     return true;
 }
 
-void walk_close(struct model *model)
+void finder_close(struct model *model)
 {
-    struct walk *walk = walk_of(model);
-    save_baseline_result(walk);
-    if (walk->search)
-        limit_close(walk->search);
-    preview_world_close(&walk->specimen);
-    walk->search = NULL;
-    walk->round = walk->moved.count = 0;
+    struct finder *finder = finder_of(model);
+    save_baseline_result(finder);
+    if (finder->search)
+        limit_close(finder->search);
+    preview_world_close(&finder->preview);
+    finder->search = NULL;
+    finder->round = finder->applied_fixes.count = 0;
 }
 
-void walk_reset(struct model *model)
+void finder_reset(struct model *model)
 {
-    walk_close(model);
-    walk_of(model)->goal[0] = 0;
-    walk_of(model)->last = walk_of(model)->before = (struct walk_answer){0};
+    finder_close(model);
+    finder_of(model)->goal[0] = 0;
+    finder_of(model)->last = finder_of(model)->before_change = (struct finder_result){0};
 }
 
 /* --- What the screen shows -------------------------------------------------------------------- */
 
-bool walk_has_unseen_run(const struct walk *walk)
+bool finder_has_unseen_run(const struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
-    return walk->seen < result->tried_count && result->tried[walk->seen].moved == 0;
+    const struct limit_result *result = limit_result(finder->search);
+    return finder->shown_count < result->trial_count &&
+           result->trials[finder->shown_count].fix_count == 0;
 }
 
-bool walk_is_answered(const struct walk *walk)
+bool finder_has_result(const struct finder *finder)
 {
-    return walk->search && walk->phase != WALK_GUESS && !walk_has_unseen_run(walk) &&
-           limit_result(walk->search)->stage > LIMIT_VERIFYING;
+    return finder->search && finder->phase != FINDER_GUESS && !finder_has_unseen_run(finder) &&
+           limit_result(finder->search)->stage > LIMIT_VERIFYING;
 }
 
-bool walk_is_finding_bottleneck(const struct walk *walk)
+bool finder_is_diagnosing(const struct finder *finder)
 {
-    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_DIAGNOSING;
+    return !finder_has_unseen_run(finder) &&
+           limit_result(finder->search)->stage == LIMIT_DIAGNOSING;
 }
 
-uint64_t walk_limit(const struct walk *walk)
+uint64_t finder_limit(const struct finder *finder)
 {
-    const struct limit_result *result = walk_is_answered(walk) ? limit_result(walk->search) : NULL;
+    const struct limit_result *result =
+        finder_has_result(finder) ? limit_result(finder->search) : NULL;
     return result && result->outcome == LIMIT_FOUND ? result->limit : 0;
 }
 
-uint64_t walk_next_load(const struct walk *walk)
+uint64_t finder_next_load(const struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
-    if (walk_is_answered(walk))
+    const struct limit_result *result = limit_result(finder->search);
+    if (finder_has_result(finder))
         return 0;
-    if (walk_has_unseen_run(walk))
-        return result->tried[walk->seen].load;
-    if (walk_is_finding_bottleneck(walk))
+    if (finder_has_unseen_run(finder))
+        return result->trials[finder->shown_count].load;
+    if (finder_is_diagnosing(finder))
         return result->limit;
-    return result->trying ? result->trying
-           : walk->seen   ? result->tried[walk->seen - 1].load
-                          : result->raised.start;
+    return result->pending_load  ? result->pending_load
+           : finder->shown_count ? result->trials[finder->shown_count - 1].load
+                                 : result->load_setting.start;
 }
 
-const struct limit_wall *walk_bottleneck(const struct walk *walk)
+const struct limit_bottleneck *finder_bottleneck(const struct finder *finder)
 {
-    const struct limit_result *result = walk_limit(walk) ? limit_result(walk->search) : NULL;
-    return result && result->walls[0].moved.count ? result->walls : NULL;
+    const struct limit_result *result = finder_limit(finder) ? limit_result(finder->search) : NULL;
+    return result && result->bottlenecks[0].fix.count ? result->bottlenecks : NULL;
 }
 
-int walk_runs(const struct walk *walk, const struct limit_tried *runs[LIMIT_TRIED_MAX])
+int finder_list_runs(const struct finder *finder, const struct limit_trial *runs[LIMIT_TRIALS_MAX])
 {
     int count = 0;
-    for (uint32_t i = 0; i < walk->seen; i++) {
-        const struct limit_tried *run = &limit_result(walk->search)->tried[i];
-        int kept = 0;
+    for (uint32_t i = 0; i < finder->shown_count; i++) {
+        const struct limit_trial *run = &limit_result(finder->search)->trials[i];
+        int length = 0;
         /* A failure below a later success was the load generator's, which has since been fixed. */
         for (int k = 0; k < count; k++)
             if (runs[k]->load != run->load &&
-                (runs[k]->held || !run->held || runs[k]->load > run->load))
-                runs[kept++] = runs[k];
-        for (count = kept + 1; kept > 0 && runs[kept - 1]->load > run->load; kept--)
-            runs[kept] = runs[kept - 1];
-        runs[kept] = run;
+                (runs[k]->has_passed || !run->has_passed || runs[k]->load > run->load))
+                runs[length++] = runs[k];
+        for (count = length + 1; length > 0 && runs[length - 1]->load > run->load; length--)
+            runs[length] = runs[length - 1];
+        runs[length] = run;
     }
     return count;
 }
 
-const struct limit_tried *walk_selected(const struct walk *walk)
+const struct limit_trial *finder_selected_run(const struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
-    uint64_t load = walk->selected ? walk->selected : walk_limit(walk);
-    for (uint32_t i = walk->seen; i-- > 0;)
-        if (!load || result->tried[i].load == load)
-            return &result->tried[i];
+    const struct limit_result *result = limit_result(finder->search);
+    uint64_t load = finder->selected_load ? finder->selected_load : finder_limit(finder);
+    for (uint32_t i = finder->shown_count; i-- > 0;)
+        if (!load || result->trials[i].load == load)
+            return &result->trials[i];
     return NULL;
 }
 
-uint64_t walk_shown_load(const struct walk *walk)
+uint64_t finder_shown_load(const struct finder *finder)
 {
-    return walk->phase == WALK_GUESS        ? limit_result(walk->search)->raised.start
-           : walk->phase == WALK_NEXT_GUESS ? walk_limit(walk)
-           : walk->phase == WALK_REPLAY     ? walk_selected(walk)->load
-                                            : 0;
+    return finder->phase == FINDER_GUESS        ? limit_result(finder->search)->load_setting.start
+           : finder->phase == FINDER_NEXT_GUESS ? finder_limit(finder)
+           : finder->phase == FINDER_REPLAY     ? finder_selected_run(finder)->load
+                                                : 0;
 }
 
-int64_t walk_latency_goal_ns(const struct walk *walk)
+int64_t finder_latency_goal_ns(const struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
+    const struct limit_result *result = limit_result(finder->search);
     uint64_t goal_ns = result->goals.count ? 0 : GOALS_P99_NS;
     for (uint32_t i = 0; i < result->goals.count; i++) {
-        uint64_t limit_ns = goal_p99_limit_ns(&result->goals.own[i].parsed);
+        uint64_t limit_ns = goal_p99_limit_ns(&result->goals.custom[i].parsed);
         goal_ns = limit_ns ? limit_ns : goal_ns;
     }
     /* Clients that poll are allowed their interval on top of the default goal. */
-    for (uint32_t i = 0; i < walk->seen; i++)
-        if (result->tried[i].held && result->tried[i].judged.p99_ns > (int64_t)goal_ns)
+    for (uint32_t i = 0; i < finder->shown_count; i++)
+        if (result->trials[i].has_passed && result->trials[i].judgment.p99_ns > (int64_t)goal_ns)
             return 0;
     return goal_ns < INT64_MAX / 8 ? (int64_t)goal_ns : 0;
 }
 
-const struct limit_brief *walk_previous_result(const struct walk *walk)
+const struct limit_summary *finder_previous_result(const struct finder *finder)
 {
-    bool changed =
-        walk->before.brief.known && !walk->round && walk->before.world != walk->last.world;
-    return changed ? &walk->before.brief : NULL;
+    bool changed = finder->before_change.brief.known && !finder->round &&
+                   finder->before_change.script_hash != finder->last.script_hash;
+    return changed ? &finder->before_change.brief : NULL;
 }
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
 static bool is_limit_screen_open(const struct model *model)
 {
-    return model->screen == PLACE_LIMIT && walk_of(model)->search;
+    return model->screen == PLACE_LIMIT && finder_of(model)->search;
 }
 
-static bool is_searching(const struct walk *walk)
+static bool is_searching(const struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
+    const struct limit_result *result = limit_result(finder->search);
     /* The last stage measures a smaller fix, and the system without its mitigations. */
-    bool is_rest_unused =
-        result->stage == LIMIT_TESTING_FIXES && walk->fix_lifts && !result->cures.count;
-    return result->stage != LIMIT_DONE && !is_rest_unused;
+    bool can_skip_rest = result->stage == LIMIT_TESTING_FIXES && finder->fix_removes_limit &&
+                         !result->mitigations.count;
+    return result->stage != LIMIT_DONE && !can_skip_rest;
 }
 
-static bool has_run_to_show(const struct walk *walk)
+static bool has_run_to_show(const struct finder *finder)
 {
-    return walk->phase == WALK_RUNS && walk_has_unseen_run(walk);
+    return finder->phase == FINDER_RUNS && finder_has_unseen_run(finder);
 }
 
-bool walk_is_active(const struct model *model)
+bool finder_is_active(const struct model *model)
 {
-    const struct walk *walk = walk_of(model);
-    return is_limit_screen_open(model) &&
-           (is_searching(walk) || has_run_to_show(walk) || preview_world_runs(&walk->specimen) ||
-            walk_shown_load(walk) != walk->specimen.load);
+    const struct finder *finder = finder_of(model);
+    return is_limit_screen_open(model) && (is_searching(finder) || has_run_to_show(finder) ||
+                                           preview_world_is_running(&finder->preview) ||
+                                           finder_shown_load(finder) != finder->preview.load);
 }
 
 /* Clears the message when the result arrives, because "Enter does nothing here" is no longer
  * true then. */
-static void clear_message_on_result(struct model *model, bool was_answered)
+static void clear_message_on_result(struct model *model, bool had_result)
 {
-    if (!was_answered && walk_is_answered(walk_of(model)))
+    if (!had_result && finder_has_result(finder_of(model)))
         model->message[0] = 0;
 }
 
 /* A run can take many seconds, so its progress and the elapsed time are redrawn while it lasts. */
 static void update_progress(struct model *model, uint64_t elapsed_ns)
 {
-    struct walk *walk = walk_of(model);
-    if (walk->phase != WALK_RUNS || walk_is_answered(walk))
+    struct finder *finder = finder_of(model);
+    if (finder->phase != FINDER_RUNS || finder_has_result(finder))
         return;
-    uint64_t before_ns = walk->elapsed_ns;
-    walk->elapsed_ns += elapsed_ns;
-    if (before_ns && walk->since_ns && before_ns / REDRAW_NS == walk->elapsed_ns / REDRAW_NS)
+    uint64_t before_ns = finder->elapsed_ns;
+    finder->elapsed_ns += elapsed_ns;
+    if (before_ns && finder->since_last_run_ns &&
+        before_ns / REDRAW_NS == finder->elapsed_ns / REDRAW_NS)
         return;
-    walk->progress = limit_get_progress(walk->search);
+    finder->progress = limit_get_progress(finder->search);
     model->redraw = true;
 }
 
 /* Returns true if the search has reached another stage. */
-static bool advance_search(struct walk *walk)
+static bool advance_search(struct finder *finder)
 {
-    const struct limit_result *result = limit_result(walk->search);
+    const struct limit_result *result = limit_result(finder->search);
     enum limit_stage stage = result->stage;
-    limit_work(walk->search, TASK_EVENTS);
+    limit_work(finder->search, TASK_EVENTS);
     if (stage <= LIMIT_DIAGNOSING && result->stage > LIMIT_DIAGNOSING) {
-        walk->fix = result->walls[0].moved;
-        walk->fix_lifts = raise_connection_limits(&walk->fix);
+        finder->fix = result->bottlenecks[0].fix;
+        finder->fix_removes_limit = raise_connection_limits(&finder->fix);
     }
     return result->stage != stage;
 }
 
-void walk_time(struct model *model, uint64_t elapsed_ns)
+void finder_tick(struct model *model, uint64_t elapsed_ns)
 {
-    struct walk *walk = walk_of(model);
+    struct finder *finder = finder_of(model);
     if (!is_limit_screen_open(model))
         return;
-    walk->since_ns += walk->phase == WALK_RUNS ? elapsed_ns : 0;
-    if (has_run_to_show(walk) && walk->since_ns >= STEP_SHOWN_NS) {
-        walk->seen++;
-        walk->since_ns = 0;
+    finder->since_last_run_ns += finder->phase == FINDER_RUNS ? elapsed_ns : 0;
+    if (has_run_to_show(finder) && finder->since_last_run_ns >= RUN_REVEAL_INTERVAL_NS) {
+        finder->shown_count++;
+        finder->since_last_run_ns = 0;
         clear_message_on_result(model, false);
         model->redraw = true;
     }
     update_progress(model, elapsed_ns);
-    preview_world_open(&walk->specimen, walk->search, walk_shown_load(walk),
-                       walk->phase == WALK_NEXT_GUESS ? &walk->fix : NULL);
-    model->redraw |= preview_world_time(&walk->specimen, elapsed_ns);
+    preview_world_open(&finder->preview, finder->search, finder_shown_load(finder),
+                       finder->phase == FINDER_NEXT_GUESS ? &finder->fix : NULL);
+    model->redraw |= preview_world_tick(&finder->preview, elapsed_ns);
 }
 
 /* The search starts while users are still guessing, but nothing is shown until they have
  * finished. */
-bool walk_work(struct model *model)
+bool finder_work(struct model *model)
 {
-    struct walk *walk = walk_of(model);
+    struct finder *finder = finder_of(model);
     if (!is_limit_screen_open(model))
         return false;
-    bool was_ready = walk->specimen.ready;
-    if (preview_world_work(&walk->specimen)) {
-        model->redraw |= walk->specimen.ready != was_ready || !preview_world_runs(&walk->specimen);
+    bool was_ready = finder->preview.ready;
+    if (preview_world_work(&finder->preview)) {
+        model->redraw |=
+            finder->preview.ready != was_ready || !preview_world_is_running(&finder->preview);
         return true;
     }
-    if (!is_searching(walk))
+    if (!is_searching(finder))
         return false;
-    bool was_answered = walk_is_answered(walk);
-    model->redraw |= advance_search(walk);
-    clear_message_on_result(model, was_answered);
+    bool had_result = finder_has_result(finder);
+    model->redraw |= advance_search(finder);
+    clear_message_on_result(model, had_result);
     return true;
 }
 
-void walk_finish(struct model *model)
+void finder_finish(struct model *model)
 {
-    struct walk *walk = walk_of(model);
-    while (limit_work(walk->search, TASK_EVENTS))
+    struct finder *finder = finder_of(model);
+    while (limit_work(finder->search, TASK_EVENTS))
         ;
-    while (walk_has_unseen_run(walk))
-        walk->seen++;
+    while (finder_has_unseen_run(finder))
+        finder->shown_count++;
 }

@@ -8,9 +8,9 @@
 #include "lab/screens/limit/findings.h"
 #include "lab/tui/ui/chart.h"
 
-const char *limit_chart_title(struct frame_context *frame, const struct walk *walk);
+const char *limit_chart_title(struct frame_context *frame, const struct finder *finder);
 /* Needs at least 6 rows. */
-void limit_chart(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                 const struct walk *walk);
+void limit_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                      const struct finder *finder);
 
 #endif

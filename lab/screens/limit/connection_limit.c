@@ -17,11 +17,11 @@ static const struct ceiling {
                 {"maxconn", "500000"},           {"worker_connections", "1000000"},
                 {"maxclients", "1000000"},       {"max_client_conn", "1000000"}};
 
-static uint64_t parse_connection_limit(const char *words)
+static uint64_t parse_connection_limit(const char *text)
 {
     uint64_t count;
     struct error error;
-    return value_parse(words, UNIT_COUNT, "unlimited=max", &count, &error) ? count : UINT64_MAX;
+    return value_parse(text, UNIT_COUNT, "unlimited=max", &count, &error) ? count : UINT64_MAX;
 }
 
 bool raise_connection_limits(struct limit_changes *changes)

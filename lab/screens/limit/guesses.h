@@ -8,25 +8,25 @@
 #define LIMIT_GUESSES_MAX 5 /* This many names fit below the axis. */
 
 struct limit_guesses {
-    struct bet {
+    struct limit_guess {
         /* If empty, a letter is shown. The name is kept for the next round. */
         char name[SAVED_NAME_BYTES];
-        char writer[CHAT_NAME_BYTES]; /* The full name in the chat, or "" if the guess was typed. */
+        char author[CHAT_NAME_BYTES]; /* The full name in the chat, or "" if the guess was typed. */
         int64_t number;
-    } at[LIMIT_GUESSES_MAX];
+    } items[LIMIT_GUESSES_MAX];
     uint32_t count;
 };
 
-enum limit_guesses_read { LIMIT_GUESSES_READ, LIMIT_GUESSES_NO_NUMBER, LIMIT_GUESSES_TOO_MANY };
+enum limit_guesses_status { LIMIT_GUESSES_OK, LIMIT_GUESSES_NO_NUMBER, LIMIT_GUESSES_TOO_MANY };
 
 /* Parses and adds guesses such as "40k", a Korean numeral, or "Ann 4k, Bo 60k". On an error,
  * nothing is added. */
-enum limit_guesses_read limit_guesses_add(struct limit_guesses *guesses, const char *words);
+enum limit_guesses_status limit_guesses_add(struct limit_guesses *guesses, const char *text);
 /* Parses a load such as "40k" or "500/s". */
-bool limit_guesses_number(const char *words, int64_t *number);
+bool limit_guesses_parse_load(const char *text, int64_t *number);
 /* Adds a guess from the chat, replacing that author's earlier guess. Returns false if the list
  * is full. */
-bool limit_guesses_set(struct limit_guesses *guesses, const char *writer, int64_t number);
+bool limit_guesses_set(struct limit_guesses *guesses, const char *author, int64_t number);
 const char *limit_guesses_name(const struct limit_guesses *guesses, uint32_t index);
 /* Distance is measured on a logarithmic axis, so half the limit is as far off as twice the
  * limit. */

@@ -10,11 +10,12 @@
 
 #define SCRIPT_BYTES (1u << 20)
 #define PREVIEW_WARM_UP_NS                                                                         \
-    (2 * SECOND_NS) /* Rates cover the last second, so the world warms up. */
+    (2 * SECOND_NS) /* Rates cover the last second, so the world warms up.                         \
+                     */
 /* The run is limited, because an overloaded world grows without bound. */
 #define PREVIEW_MAX_RUN_NS (60 * SECOND_NS)
 
-static bool hides_nothing(void *user, const char *metric)
+static bool never_hidden(void *user, const char *metric)
 {
     (void)user;
     (void)metric;
@@ -23,13 +24,13 @@ static bool hides_nothing(void *user, const char *metric)
 
 static void take_preview_snapshot(struct preview_world *preview)
 {
-    look_take(&preview->look, session_variant(preview->session, 0)->world, hides_nothing, NULL);
+    look_take(&preview->snapshot, session_variant(preview->session, 0)->world, never_hidden, NULL);
     preview->ready = true;
 }
 
 static void on_sample(void *user, struct session *session)
 {
-    metric_history_sample(&((struct preview_world *)user)->look.tracks,
+    metric_history_sample(&((struct preview_world *)user)->snapshot.tracks,
                           session_variant(session, 0)->world);
 }
 
@@ -44,10 +45,10 @@ static struct session *open_preview_session(struct preview_world *preview,
     if (!script.at)
         return NULL;
     text_clear(&script);
-    limit_script_add(&script, search, preview->load, 0);
+    limit_append_script(&script, search, preview->load, 0);
     for (uint32_t i = 0; fix && i < fix->count; i++) {
-        text_printf(&script, "set %s", fix->list[i].part);
-        pair_add(&script, fix->list[i].key, fix->list[i].value);
+        text_printf(&script, "set %s", fix->list[i].component);
+        pair_append(&script, fix->list[i].key, fix->list[i].value);
         text_add_char(&script, '\n');
     }
     struct session *session =
@@ -61,17 +62,19 @@ static struct session *open_preview_session(struct preview_world *preview,
 }
 
 /* Returns how long the client's users take to connect. */
-static uint64_t connecting_ns(struct session *session, const char *client)
+static uint64_t connect_duration_ns(struct session *session, const char *client)
 {
-    struct look *look = calloc(1, sizeof *look);
-    if (!look)
+    struct look *snapshot = calloc(1, sizeof *snapshot);
+    if (!snapshot)
         return 0;
-    look_take(look, session_variant(session, 0)->world, hides_nothing, NULL);
-    const struct part *part = look_part(look, client);
-    uint64_t rate = part && part->stays ? look_setting(look, part, "connect_rate") / RATE_ONE : 0;
-    uint64_t seconds = rate ? look_setting(look, part, "connections") / rate : 0;
-    look_release(look);
-    free(look);
+    look_take(snapshot, session_variant(session, 0)->world, never_hidden, NULL);
+    const struct part *component = look_part(snapshot, client);
+    uint64_t rate = component && component->stays
+                        ? look_setting(snapshot, component, "connect_rate") / RATE_ONE
+                        : 0;
+    uint64_t seconds = rate ? look_setting(snapshot, component, "connections") / rate : 0;
+    look_release(snapshot);
+    free(snapshot);
     return seconds * SECOND_NS;
 }
 
@@ -85,34 +88,35 @@ void preview_world_open(struct preview_world *preview, const struct limit_search
     preview->session = load ? open_preview_session(preview, search, fix) : NULL;
     if (!preview->session)
         return;
-    preview->goal_ns =
-        PREVIEW_WARM_UP_NS + connecting_ns(preview->session, limit_result(search)->raised.part);
-    preview->end_ns = preview->goal_ns + PREVIEW_MAX_RUN_NS;
+    preview->target_ns =
+        PREVIEW_WARM_UP_NS +
+        connect_duration_ns(preview->session, limit_result(search)->load_setting.component);
+    preview->end_ns = preview->target_ns + PREVIEW_MAX_RUN_NS;
 }
 
 void preview_world_close(struct preview_world *preview)
 {
     session_close(preview->session);
-    look_release(&preview->look);
+    look_release(&preview->snapshot);
     memset(preview, 0, sizeof *preview);
 }
 
-bool preview_world_runs(const struct preview_world *preview)
+bool preview_world_is_running(const struct preview_world *preview)
 {
     return preview->session && session_now(preview->session) < preview->end_ns;
 }
 
-bool preview_world_time(struct preview_world *preview, uint64_t elapsed_ns)
+bool preview_world_tick(struct preview_world *preview, uint64_t elapsed_ns)
 {
-    if (!preview_world_runs(preview))
+    if (!preview_world_is_running(preview))
         return false;
     uint64_t now_ns = session_now(preview->session), next_ns = now_ns + elapsed_ns;
-    if (next_ns > preview->goal_ns)
-        preview->goal_ns = next_ns < preview->end_ns ? next_ns : preview->end_ns;
-    preview->since_ns += elapsed_ns;
-    if (preview->since_ns < SECOND_NS / BEATS_PER_SECOND)
+    if (next_ns > preview->target_ns)
+        preview->target_ns = next_ns < preview->end_ns ? next_ns : preview->end_ns;
+    preview->since_beat_ns += elapsed_ns;
+    if (preview->since_beat_ns < SECOND_NS / BEATS_PER_SECOND)
         return false;
-    preview->since_ns = 0;
+    preview->since_beat_ns = 0;
     if (++preview->beat % (BEATS_PER_SECOND / DRAWS_PER_SECOND) == 0 && preview->ready)
         take_preview_snapshot(preview);
     return true;
@@ -120,14 +124,14 @@ bool preview_world_time(struct preview_world *preview, uint64_t elapsed_ns)
 
 bool preview_world_work(struct preview_world *preview)
 {
-    if (!preview_world_runs(preview) || session_now(preview->session) >= preview->goal_ns)
+    if (!preview_world_is_running(preview) || session_now(preview->session) >= preview->target_ns)
         return false;
-    session_advance(preview->session, preview->goal_ns, TASK_EVENTS);
+    session_advance(preview->session, preview->target_ns, TASK_EVENTS);
     /* The session has failed, for example because the world reached a size limit. */
     if (session_state(preview->session) == SESSION_FAILED)
         preview->end_ns = 0;
-    bool warm = session_now(preview->session) >= preview->goal_ns;
-    if (!preview_world_runs(preview) || (warm && !preview->ready))
+    bool warm = session_now(preview->session) >= preview->target_ns;
+    if (!preview_world_is_running(preview) || (warm && !preview->ready))
         take_preview_snapshot(preview);
     return true;
 }

@@ -10,10 +10,10 @@ struct preview_world {
     uint64_t load;
     /* The time to advance to, and the time to stop. The world fast-forwards until all clients
      * are connected, and then follows the wall clock. */
-    uint64_t goal_ns, end_ns;
-    uint64_t since_ns; /* Wall-clock time since the last animation beat. */
+    uint64_t target_ns, end_ns;
+    uint64_t since_beat_ns; /* Wall-clock time since the last animation beat. */
     unsigned beat;
-    struct look look;
+    struct look snapshot;
     bool ready; /* `snapshot` is valid. */
 };
 
@@ -22,8 +22,8 @@ struct preview_world {
 void preview_world_open(struct preview_world *preview, const struct limit_search *search,
                         uint64_t load, const struct limit_changes *fix);
 void preview_world_close(struct preview_world *preview);
-bool preview_world_runs(const struct preview_world *preview);
-bool preview_world_time(struct preview_world *preview,
+bool preview_world_is_running(const struct preview_world *preview);
+bool preview_world_tick(struct preview_world *preview,
                         uint64_t elapsed_ns); /* Returns true if the picture needs a redraw. */
 /* Runs one time slice. Returns false if no work was due. */
 bool preview_world_work(struct preview_world *preview);

@@ -12,24 +12,24 @@ static bool is_exhaustible_resource(enum resource_type type)
            type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE;
 }
 
-bool saturation_find_resource(const struct walk *walk, enum resource_type *type)
+bool saturation_find_resource(const struct finder *finder, enum resource_type *type)
 {
-    const struct limit_tried *runs[LIMIT_TRIED_MAX];
-    int count = walk_runs(walk, runs);
+    const struct limit_trial *runs[LIMIT_TRIALS_MAX];
+    int count = finder_list_runs(finder, runs);
     if (!count)
         return false;
-    const struct limit_tried *lowest = runs[0], *highest = runs[0];
+    const struct limit_trial *lowest = runs[0], *highest = runs[0];
     for (int i = 0; i < count; i++)
-        highest = runs[i]->held ? runs[i] : highest;
+        highest = runs[i]->has_passed ? runs[i] : highest;
 
     /* A level that does not grow with the load, such as an idle JVM's memory, explains nothing. */
     unsigned max = 0;
-    for (enum resource_type each = 0; each < RESOURCE_TYPES; each++) {
-        unsigned percent = highest->max_percent[each];
+    for (enum resource_type candidate = 0; candidate < RESOURCE_TYPES; candidate++) {
+        unsigned percent = highest->max_percent[candidate];
         if (percent > max &&
-            (percent > lowest->max_percent[each] || percent >= NEARLY_FULL_PERCENT)) {
+            (percent > lowest->max_percent[candidate] || percent >= NEARLY_FULL_PERCENT)) {
             max = percent;
-            *type = each;
+            *type = candidate;
         }
     }
     if (!max)
@@ -38,15 +38,15 @@ bool saturation_find_resource(const struct walk *walk, enum resource_type *type)
         return true;
 
     /* Latency usually rises only in the last runs, so it counts as flat only after the search. */
-    return walk_is_answered(walk) && max >= NEARLY_FULL_PERCENT && highest != lowest &&
-           2 * highest->judged.p99_ns <= 3 * lowest->judged.p99_ns;
+    return finder_has_result(finder) && max >= NEARLY_FULL_PERCENT && highest != lowest &&
+           2 * highest->judgment.p99_ns <= 3 * lowest->judgment.p99_ns;
 }
 
-int saturation_list_usages(const struct walk *walk, const struct limit_tried *run,
+int saturation_list_usages(const struct finder *finder, const struct limit_trial *run,
                            struct limit_usage usages[LIMIT_USAGES + 1])
 {
     enum resource_type type = RESOURCE_TYPES;
-    bool is_missing = saturation_find_resource(walk, &type);
+    bool is_missing = saturation_find_resource(finder, &type);
     int count = 0;
     for (; count < LIMIT_USAGES && run->busiest[count].owner[0]; count++) {
         usages[count] = run->busiest[count];

@@ -28,7 +28,8 @@
 static bool is_search_spoiler_free(const struct model *model)
 {
     return model->session && !session_hides(model->session) &&
-           (!model->guide || (!guide_asks(model) && model->screen == screen_named(model, "vary")));
+           (!model->guide ||
+            (!guide_is_asking(model) && model->screen == screen_named(model, "vary")));
 }
 
 static bool has_load(const struct model *model)
@@ -55,26 +56,26 @@ static const char *get_search_refusal(const struct model *model)
     return NULL;
 }
 
-static void set_phase(struct model *model, enum walk_phase phase)
+static void set_phase(struct model *model, enum finder_phase phase)
 {
-    struct walk *walk = walk_of(model);
-    walk->phase = phase;
-    preview_world_close(&walk->specimen);
-    model->asking = phase == WALK_GUESS || phase == WALK_NEXT_GUESS ? FIELD_LOAD : FIELD_NONE;
+    struct finder *finder = finder_of(model);
+    finder->phase = phase;
+    preview_world_close(&finder->preview);
+    model->asking = phase == FINDER_GUESS || phase == FINDER_NEXT_GUESS ? FIELD_LOAD : FIELD_NONE;
     field_clear(&model->field);
-    walk->draft = walk->bets; /* The names stay from round to round. */
-    walk->draft.count = 0;
+    finder->draft = finder->guesses; /* The names stay from round to round. */
+    finder->draft.count = 0;
 }
 
-static bool enter(struct model *model)
+static bool enter_screen(struct model *model)
 {
-    const char *why = get_search_refusal(model);
-    if (why)
-        model_tell(model, "%s", why);
-    if (why || !walk_open(model))
+    const char *refusal = get_search_refusal(model);
+    if (refusal)
+        model_tell(model, "%s", refusal);
+    if (refusal || !finder_open(model))
         return false;
-    walk_of(model)->warned_changes = 0;
-    walk_of(model)->was_playing = model->drive.playing;
+    finder_of(model)->warned_fix_count = 0;
+    finder_of(model)->was_playing = model->drive.playing;
     drive_play(model, false);
     model_look(model);
     model_show(model, PLACE_LIMIT);
@@ -83,26 +84,27 @@ static bool enter(struct model *model)
 
 static void press_limit(struct model *model)
 {
-    if (enter(model))
-        set_phase(model, WALK_GUESS);
+    if (enter_screen(model))
+        set_phase(model, FINDER_GUESS);
 }
 
 static void leave(struct model *model)
 {
     keys_leave_field(model);
-    walk_close(model);
+    finder_close(model);
     model_back(model);
-    if (walk_of(model)->was_playing)
+    if (finder_of(model)->was_playing)
         drive_play(model, true);
 }
 
 static void go_back(struct model *model)
 {
-    struct walk *walk = walk_of(model);
-    if (walk->phase >= WALK_REPLAY) {
-        set_phase(model, WALK_RUNS);
-    } else if (walk->phase == WALK_RUNS && walk->moved.count > walk->warned_changes) {
-        walk->warned_changes = walk->moved.count;
+    struct finder *finder = finder_of(model);
+    if (finder->phase >= FINDER_REPLAY) {
+        set_phase(model, FINDER_RUNS);
+    } else if (finder->phase == FINDER_RUNS &&
+               finder->applied_fixes.count > finder->warned_fix_count) {
+        finder->warned_fix_count = finder->applied_fixes.count;
         model_tell(model, "%s",
                    tr(model->language, "Press a to keep the fixes, or Esc again to discard them.",
                       "해결책을 유지하려면 a를, 버리려면 Esc를 한 번 더 누르세요."));
@@ -121,18 +123,18 @@ static void report_too_many_guesses(struct model *model)
                LIMIT_GUESSES_MAX);
 }
 
-static bool guesses_add(struct model *model, struct limit_guesses *bets, const char *words)
+static bool guesses_add(struct model *model, struct limit_guesses *guesses, const char *text)
 {
-    enum limit_guesses_read read = limit_guesses_add(bets, words);
-    if (read == LIMIT_GUESSES_TOO_MANY)
+    enum limit_guesses_status status = limit_guesses_add(guesses, text);
+    if (status == LIMIT_GUESSES_TOO_MANY)
         report_too_many_guesses(model);
-    else if (read == LIMIT_GUESSES_NO_NUMBER)
+    else if (status == LIMIT_GUESSES_NO_NUMBER)
         model_tell(
             model, "%s",
             tr(model->language,
                "Enter a number above 0, such as 4000 or 40k. With names: Ann 4k, Bo 9k",
                "0보다 큰 숫자를 입력하세요(예: 4000, 4만). 이름과 함께: 민수 4천, 현우 6만"));
-    return read == LIMIT_GUESSES_READ;
+    return status == LIMIT_GUESSES_OK;
 }
 
 static void next_person(struct model *model)
@@ -140,18 +142,18 @@ static void next_person(struct model *model)
     if (!model->field.used)
         model_tell(model, "%s",
                    tr(model->language, "Type a guess first.", "예측을 먼저 입력하세요."));
-    else if (guesses_add(model, &walk_of(model)->draft, model->field.text))
+    else if (guesses_add(model, &finder_of(model)->draft, model->field.text))
         field_clear(&model->field);
 }
 
 static void begin(struct model *model)
 {
-    struct walk *walk = walk_of(model);
-    if (!guesses_add(model, &walk->draft, model->field.text) ||
-        (walk->phase == WALK_NEXT_GUESS && !walk_next_round(model)))
+    struct finder *finder = finder_of(model);
+    if (!guesses_add(model, &finder->draft, model->field.text) ||
+        (finder->phase == FINDER_NEXT_GUESS && !finder_next_round(model)))
         return;
-    walk->bets = walk->draft;
-    set_phase(model, WALK_RUNS);
+    finder->guesses = finder->draft;
+    set_phase(model, FINDER_RUNS);
 }
 
 static const struct action guess_keys[] = {
@@ -160,62 +162,63 @@ static const struct action guess_keys[] = {
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = go_back},
     {0}};
 
-static bool is_load_guess(void *user, const char *words)
+static bool is_load_guess(void *user, const char *text)
 {
     int64_t number;
     (void)user;
-    return limit_guesses_number(words, &number);
+    return limit_guesses_parse_load(text, &number);
 }
 
-static bool name_first(const struct model *model, struct chat_line *line, struct text *why)
+static bool split_author_name(const struct model *model, struct chat_line *line,
+                              struct text *reason)
 {
-    (void)model, (void)why;
+    (void)model, (void)reason;
     chat_split_leading_name(line, is_load_guess, NULL);
     return true;
 }
 
-static bool understands(const struct model *model, struct chat_said *said)
+static bool parse_chat_guess(const struct model *model, struct chat_entry *message)
 {
     int64_t number;
-    bool read = chat_answer(said->text, is_load_guess, NULL, said->value) &&
-                limit_guesses_number(said->value, &number);
-    if (read)
-        word_amount(&TEXT(said->shown), model->language, number, "");
+    bool ok = chat_extract_answer(message->text, is_load_guess, NULL, message->value) &&
+              limit_guesses_parse_load(message->value, &number);
+    if (ok)
+        word_amount(&TEXT(message->summary), model->language, number, "");
     else
-        text_add(&TEXT(said->shown), tr(model->language, "not a guess", "예측 아님"));
-    return read;
+        text_add(&TEXT(message->summary), tr(model->language, "not a guess", "예측 아님"));
+    return ok;
 }
 
-static void add_chat_guesses(struct model *model, const struct chat_said *said, uint32_t count)
+static void add_chat_guesses(struct model *model, const struct chat_entry *messages, uint32_t count)
 {
     int64_t number;
     for (uint32_t i = 0; i < count; i++)
-        if (limit_guesses_number(said[i].value, &number) &&
-            !limit_guesses_set(&walk_of(model)->draft, said[i].name, number))
+        if (limit_guesses_parse_load(messages[i].value, &number) &&
+            !limit_guesses_set(&finder_of(model)->draft, messages[i].name, number))
             report_too_many_guesses(model);
 }
 
 static const struct chat_reader reader = {
-    .unwrap = name_first, .understands = understands, .take = add_chat_guesses};
+    .unwrap = split_author_name, .parse = parse_chat_guess, .accept = add_chat_guesses};
 
 const struct screen limit_guess_field = {.chat = &reader, .keys = guess_keys};
 
 /* Handles `limit`, or `limit 4k, 60k` with the guesses. */
 static bool handle_limit_command(struct model *model, const char *line)
 {
-    struct limit_guesses bets = {0};
-    const char *guesses = line_text_after(line, "limit");
-    if (!guesses)
+    struct limit_guesses guesses = {0};
+    const char *arguments = line_text_after(line, "limit");
+    if (!arguments)
         return false;
     if (model->screen == PLACE_LIMIT && model->slices) /* The new search replaces this one. */
         leave(model);
-    if (!guesses_add(model, &bets, guesses) || !enter(model))
+    if (!guesses_add(model, &guesses, arguments) || !enter_screen(model))
         return true;
-    walk_of(model)->bets = bets;
+    finder_of(model)->guesses = guesses;
     if (!model->slices)
-        walk_finish(model);
-    else if (!bets.count)
-        set_phase(model, WALK_GUESS);
+        finder_finish(model);
+    else if (!guesses.count)
+        set_phase(model, FINDER_GUESS);
     return true;
 }
 
@@ -223,7 +226,7 @@ static bool handle_limit_command(struct model *model, const char *line)
 
 static void submit_goal(struct model *model)
 {
-    if (walk_set_goal(model, model->field.text))
+    if (finder_set_goal(model, model->field.text))
         keys_leave_field(model);
 }
 
@@ -236,74 +239,74 @@ static const struct screen goal_field = {
 
 static void edit_goal(struct model *model)
 {
-    const struct limit_result *result = limit_result(walk_of(model)->search);
+    const struct limit_result *result = limit_result(finder_of(model)->search);
     char goal[FIELD_BYTES] = "";
     struct text text = TEXT(goal);
     if (!result->goals.count)
-        text_printf(&text, "%s.availability > 99.9%%, %s.latency_p99 <= 200ms", result->raised.part,
-                    result->raised.part);
+        text_printf(&text, "%s.availability > 99.9%%, %s.latency_p99 <= 200ms",
+                    result->load_setting.component, result->load_setting.component);
     for (uint32_t i = 0; i < result->goals.count; i++)
-        text_printf(&text, "%s%s", i ? ", " : "", result->goals.own[i].condition);
+        text_printf(&text, "%s%s", i ? ", " : "", result->goals.custom[i].condition);
     field_set(&model->field, goal);
     model->asking = &goal_field;
 }
 
 /* --- The result ------------------------------------------------------------------------------- */
 
-static bool shows_runs(const struct model *model)
+static bool is_showing_runs(const struct model *model)
 {
-    return walk_of(model)->phase == WALK_RUNS;
+    return finder_of(model)->phase == FINDER_RUNS;
 }
 
 static bool has_result(const struct model *model)
 {
-    return walk_is_answered(walk_of(model)) && walk_of(model)->seen;
+    return finder_has_result(finder_of(model)) && finder_of(model)->shown_count;
 }
 
 static bool can_replay(const struct model *model)
 {
-    return has_result(model) && shows_runs(model);
+    return has_result(model) && is_showing_runs(model);
 }
 
 static bool has_fix(const struct model *model)
 {
-    return shows_runs(model) && walk_bottleneck(walk_of(model));
+    return is_showing_runs(model) && finder_bottleneck(finder_of(model));
 }
 
 static bool has_changes(const struct model *model)
 {
-    return shows_runs(model) && walk_of(model)->moved.count > 0;
+    return is_showing_runs(model) && finder_of(model)->applied_fixes.count > 0;
 }
 
-static void select_run(struct model *model, int by)
+static void select_run(struct model *model, int delta)
 {
-    struct walk *walk = walk_of(model);
-    const struct limit_tried *runs[LIMIT_TRIED_MAX];
-    uint32_t last = (uint32_t)walk_runs(walk, runs) - 1, at = 0;
-    while (at < last && runs[at] != walk_selected(walk))
+    struct finder *finder = finder_of(model);
+    const struct limit_trial *runs[LIMIT_TRIALS_MAX];
+    uint32_t last = (uint32_t)finder_list_runs(finder, runs) - 1, at = 0;
+    while (at < last && runs[at] != finder_selected_run(finder))
         at++;
-    walk->selected = runs[step_within(at, by, last)]->load;
-    if (walk->selected != walk->specimen.load)
-        preview_world_close(&walk->specimen);
+    finder->selected_load = runs[step_within(at, delta, last)]->load;
+    if (finder->selected_load != finder->preview.load)
+        preview_world_close(&finder->preview);
 }
 
-static void replay(struct model *model)
+static void replay_run(struct model *model)
 {
-    set_phase(model, WALK_REPLAY);
+    set_phase(model, FINDER_REPLAY);
 }
 
 /* Users who guessed in this round get to guess again. */
 static void try_fix(struct model *model)
 {
-    if (walk_of(model)->bets.count)
-        set_phase(model, WALK_NEXT_GUESS);
+    if (finder_of(model)->guesses.count)
+        set_phase(model, FINDER_NEXT_GUESS);
     else
-        walk_next_round(model);
+        finder_next_round(model);
 }
 
-static void apply(struct model *model)
+static void apply_fixes(struct model *model)
 {
-    if (!walk_apply_fixes(model))
+    if (!finder_apply_fixes(model))
         return;
     leave(model);
     model_tell(model, "%s",
@@ -337,9 +340,9 @@ static void add_wrapped(struct text *to, const char *text, int columns)
 
 static void show_details(struct model *model)
 {
-    char words[ANSWER_BYTES] = "";
-    findings_append_result(model, &TEXT(words));
-    add_wrapped(&TEXT(model->answer), words, model->columns - OVERLAY_MARGINS);
+    char text[ANSWER_BYTES] = "";
+    findings_append_result(model, &TEXT(text));
+    add_wrapped(&TEXT(model->answer), text, model->columns - OVERLAY_MARGINS);
     text_add(&TEXT(model->last_command), tr(model->language, "Details", "상세 결과"));
     model->overlay = OVERLAY_ANSWER;
     model->scroll = 0;
@@ -347,16 +350,16 @@ static void show_details(struct model *model)
 
 static void copy_result(struct model *model)
 {
-    char words[ANSWER_BYTES] = "";
-    findings_append_result(model, &TEXT(words));
-    host_copy(words);
+    char text[ANSWER_BYTES] = "";
+    findings_append_result(model, &TEXT(text));
+    host_copy(text);
     model_tell(model, "%s", tr(model->language, "Copied the result.", "결과를 복사했습니다."));
 }
 
 static const struct action keys[] = {
     {"Enter", IN_HELP, {"try the fix", "해결책 적용해 보기"}, .call = try_fix, .here = has_fix},
-    {"Enter", UNLISTED, .call = replay, .here = can_replay},
-    {"a", ON_LINE, {"keep the fixes", "변경 사항 유지"}, .call = apply, .here = has_changes},
+    {"Enter", UNLISTED, .call = replay_run, .here = can_replay},
+    {"a", ON_LINE, {"keep the fixes", "변경 사항 유지"}, .call = apply_fixes, .here = has_changes},
     {"<-",
      ON_LINE,
      {"select a run", "실행 선택"},
@@ -365,9 +368,9 @@ static const struct action keys[] = {
      .here = has_result,
      .shown = "←→"},
     {"->", UNLISTED, .step = select_run, .by = 1, .here = has_result},
-    {"v", ON_LINE, {"watch it", "실행 보기"}, .call = replay, .here = can_replay},
+    {"v", ON_LINE, {"watch it", "실행 보기"}, .call = replay_run, .here = can_replay},
     {"i", ON_LINE, {"details", "상세"}, .call = show_details, .here = can_replay},
-    {"e", IF_ROOM, {"edit the goal", "목표 수정"}, .call = edit_goal, .here = shows_runs},
+    {"e", IF_ROOM, {"edit the goal", "목표 수정"}, .call = edit_goal, .here = is_showing_runs},
     {"y", IF_ROOM, {"copy", "복사"}, .call = copy_result, .here = can_replay},
     {"Esc", ON_LINE, {"back", "뒤로"}, .call = go_back},
     {0}};
@@ -375,23 +378,23 @@ static const struct action offers[] = {{"m",
                                         IF_ROOM,
                                         {"find the limit", "한계 찾기"},
                                         .call = press_limit,
-                                        .on = SHOWS_PARTS | SHOWS_CLOCK,
+                                        .on = SHOWS_COMPONENTS | SHOWS_CLOCK,
                                         .group = KEYS_ANALYZE,
                                         .here = is_search_spoiler_free,
                                         .useful = has_load},
                                        {0}};
-static const struct listener listener = {.closed = walk_reset,
-                                         .takes = handle_limit_command,
-                                         .moves = walk_is_active,
-                                         .time = walk_time,
-                                         .work = walk_work};
+static const struct listener listener = {.closed = finder_reset,
+                                         .intercept_command = handle_limit_command,
+                                         .moves = finder_is_active,
+                                         .time = finder_tick,
+                                         .work = finder_work};
 
 const struct screen limit_screen = {.name = "limit",
-                                    .bytes = sizeof(struct walk),
+                                    .bytes = sizeof(struct finder),
                                     .shows = SHOWS_WORK,
                                     .back = TO_BELOW,
                                     .draw = view_limit,
                                     .keys = keys,
-                                    .offers = offers,
+                                    .entry_keys = offers,
                                     .listener = &listener,
                                     .tell = findings_append_result};

@@ -6,16 +6,16 @@
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/text.h"
 
-#define METER_MAX_COLUMNS   64
-#define METER_WORDY_COLUMNS 36
+#define METER_MAX_COLUMNS        64
+#define METER_LONG_LABEL_COLUMNS 36
 
-static bool is_retesting(const struct walk *walk)
+static bool is_retesting(const struct finder *finder)
 {
-    return !walk_has_unseen_run(walk) && limit_result(walk->search)->stage == LIMIT_VERIFYING;
+    return !finder_has_unseen_run(finder) && limit_result(finder->search)->stage == LIMIT_VERIFYING;
 }
 
 /* Every text has a short form, because a load of six digits leaves little room at 80 columns. */
-static const char *describe_limit_bounds(struct frame_context *frame, const struct walk *walk,
+static const char *describe_limit_bounds(struct frame_context *frame, const struct finder *finder,
                                          int columns)
 {
     enum { NONE, BEFORE_FIX, AT_LEAST, BELOW, BETWEEN };
@@ -29,13 +29,13 @@ static const char *describe_limit_bounds(struct frame_context *frame, const stru
         [BELOW] = {{"The limit is below %s.", "한계는 %s 미만입니다."}, {"Below %s", "%s 미만"}},
         [BETWEEN] = {{"The limit is between %s and %s.", "한계는 %s 이상, %s 미만입니다."},
                      {"%s to %s", "%s~%s"}}};
-    const struct limit_tried *runs[LIMIT_TRIED_MAX];
+    const struct limit_trial *runs[LIMIT_TRIALS_MAX];
     uint64_t passed = 0, failed = 0;
-    for (int i = 0, count = walk_runs(walk, runs); i < count && !failed; i++)
-        *(runs[i]->held ? &passed : &failed) = runs[i]->load;
-    if (is_retesting(walk)) {
+    for (int i = 0, count = finder_list_runs(finder, runs); i < count && !failed; i++)
+        *(runs[i]->has_passed ? &passed : &failed) = runs[i]->load;
+    if (is_retesting(finder)) {
         enum language language = frame->model->language;
-        const char *load = findings_short_load(frame, walk, walk_next_load(walk));
+        const char *load = findings_format_short_load(frame, finder, finder_next_load(finder));
         return UI_FIT(columns,
                       frame_context_print(frame,
                                           tr(language, "Checking that %s lasts...",
@@ -43,21 +43,23 @@ static const char *describe_limit_bounds(struct frame_context *frame, const stru
                                           load),
                       tr(language, "Retesting...", "재검증 중..."));
     }
-    int known = passed && failed ? BETWEEN
-                : passed         ? AT_LEAST
-                : failed         ? BELOW
-                : walk->round    ? BEFORE_FIX
-                                 : NONE;
-    uint64_t first = passed ? passed : failed ? failed : limit_result(walk->search)->raised.start;
+    int bounds = passed && failed ? BETWEEN
+                 : passed         ? AT_LEAST
+                 : failed         ? BELOW
+                 : finder->round  ? BEFORE_FIX
+                                  : NONE;
+    uint64_t first = passed   ? passed
+                     : failed ? failed
+                              : limit_result(finder->search)->load_setting.start;
     const char *texts[2];
     for (int i = 0; i < 2; i++)
-        texts[i] = frame_context_print(frame, formats[known][i][frame->model->language],
-                                       findings_short_load(frame, walk, first),
-                                       findings_short_load(frame, walk, failed));
+        texts[i] = frame_context_print(frame, formats[bounds][i][frame->model->language],
+                                       findings_format_short_load(frame, finder, first),
+                                       findings_format_short_load(frame, finder, failed));
     return UI_FIT(columns, texts[0], texts[1]);
 }
 
-static const char *describe_current_run(struct frame_context *frame, const struct walk *walk,
+static const char *describe_current_run(struct frame_context *frame, const struct finder *finder,
                                         int columns)
 {
     static const char *const activities[][LANGUAGES] = {
@@ -66,12 +68,12 @@ static const char *describe_current_run(struct frame_context *frame, const struc
         [LIMIT_WARMING_UP] = {"warming up", "워밍업 중"},
         [LIMIT_MEASURING] = {"measuring", "측정 중"}};
     enum language language = frame->model->language;
-    const struct limit_progress *progress = &walk->progress;
-    uint32_t number = 1 + (walk_is_finding_bottleneck(walk) || is_retesting(walk)
-                               ? limit_result(walk->search)->runs
-                               : walk->seen);
+    const struct limit_progress *progress = &finder->progress;
+    uint32_t number = 1 + (finder_is_diagnosing(finder) || is_retesting(finder)
+                               ? limit_result(finder->search)->runs
+                               : finder->shown_count);
     const char *activity =
-        walk_has_unseen_run(walk)
+        finder_has_unseen_run(finder)
             ? tr(language, "finished", "완료")
             : frame_context_print(frame, activities[progress->activity][language],
                                   GROUPED(progress->connected), GROUPED(progress->users));
@@ -87,7 +89,7 @@ void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas
                               uint64_t done_ns, uint64_t planned_ns)
 {
     enum language language = frame->model->language;
-    const char *format = area.columns >= METER_WORDY_COLUMNS
+    const char *format = area.columns >= METER_LONG_LABEL_COLUMNS
                              ? tr(language, "%.2f of %.0f s simulated", "시뮬레이션 %.2f/%.0f초")
                              : tr(language, "%.2f of %.0f s", "%.2f/%.0f초");
     double planned_s = (double)planned_ns / (double)SECOND_NS;
@@ -100,20 +102,20 @@ void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas
 }
 
 void search_status_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                        const struct walk *walk)
+                        const struct finder *finder)
 {
     enum language language = frame->model->language;
-    const struct limit_progress *progress = &walk->progress;
+    const struct limit_progress *progress = &finder->progress;
     ui_text(canvas, area.row, area.column, 0, STYLE_STRONG,
-            walk_is_finding_bottleneck(walk)
+            finder_is_diagnosing(finder)
                 ? UI_FIT(area.columns,
                          tr(language, "Identifying the bottleneck...", "병목을 찾는 중입니다..."),
                          tr(language, "Finding bottleneck...", "병목 찾는 중..."))
-                : describe_limit_bounds(frame, walk, area.columns));
+                : describe_limit_bounds(frame, finder, area.columns));
     ui_text(canvas, area.row + 1, area.column, 0, STYLE_TEXT,
-            describe_current_run(frame, walk, area.columns));
+            describe_current_run(frame, finder, area.columns));
     area.row += 2;
     /* If the search is ahead of the screen, its progress belongs to a later run. */
-    if (!walk_has_unseen_run(walk) && progress->planned_ns)
+    if (!finder_has_unseen_run(finder) && progress->planned_ns)
         search_status_draw_meter(frame, canvas, area, progress->done_ns, progress->planned_ns);
 }

@@ -10,7 +10,7 @@
 
 /* Needs 3 rows. */
 void search_status_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                        const struct walk *walk);
+                        const struct finder *finder);
 /* Draws a bar of simulated time in the first row of the area. */
 void search_status_draw_meter(struct frame_context *frame, struct canvas *canvas, struct rect area,
                               uint64_t done_ns, uint64_t planned_ns);

@@ -16,10 +16,10 @@
 #define WORDS_BYTES 1024
 
 struct view {
-    struct frame_context *stage;
+    struct frame_context *frame;
     struct canvas *canvas;
     enum language language;
-    const struct walk *walk;
+    const struct finder *finder;
     const struct limit_result *result;
 };
 
@@ -37,43 +37,43 @@ static void draw_limit_paragraph(const struct view *view, struct rect *area, enu
                          area->column + area->columns, style, text);
 }
 
-static struct rect card(const struct view *view, struct rect area, struct ui_frame frame)
+static struct rect card(const struct view *view, struct rect area, struct ui_frame style)
 {
-    struct rect inside = ui_frame(view->canvas, area, view->canvas->large ? 2 : 1, &frame);
+    struct rect inside = ui_frame(view->canvas, area, view->canvas->large ? 2 : 1, &style);
     live_take_rows(&inside, view->canvas->large);
     return inside;
 }
 
 static struct rect header(const struct view *view)
 {
-    const struct model *model = view->stage->model;
+    const struct model *model = view->frame->model;
     const char *slash = strrchr(model->file, '/'),
                *title = tr(view->language, "Find the limit", "한계 찾기");
     char goal[WORDS_BYTES] = "";
-    goals_add(&TEXT(goal), &view->result->goals, view->language);
+    goals_append(&TEXT(goal), &view->result->goals, view->language);
     const char *note = slash ? slash + 1 : model->file;
-    if (view->walk->round)
-        note = frame_context_print(view->stage,
+    if (view->finder->round)
+        note = frame_context_print(view->frame,
                                    tr(view->language,
-                                      view->walk->round == 1 ? "after %u fix" : "after %u fixes",
+                                      view->finder->round == 1 ? "after %u fix" : "after %u fixes",
                                       "해결책 %u개 적용"),
-                                   view->walk->round);
+                                   view->finder->round);
     return page_header(
         view->canvas,
         &(struct page_header){
             title, note,
             .right = UI_FIT(
                 view->canvas->columns - (view->canvas->large ? 46 : 24),
-                frame_context_print(view->stage, tr(view->language, "goal: %s", "목표: %s"), goal),
+                frame_context_print(view->frame, tr(view->language, "goal: %s", "목표: %s"), goal),
                 tr(view->language, "custom goal", "사용자 지정 목표"))});
 }
 
 /* --- The guess and the replay, which show the running system ---------------------------------- */
 
-static void guess_card(const struct view *view, struct rect area)
+static void draw_guess_card(const struct view *view, struct rect area)
 {
-    const struct model *model = view->stage->model;
-    const struct limit_guesses *draft = &view->walk->draft;
+    const struct model *model = view->frame->model;
+    const struct limit_guesses *draft = &view->finder->draft;
     enum language language = view->language;
     bool large = view->canvas->large;
     struct rect inside = card(
@@ -88,7 +88,7 @@ static void guess_card(const struct view *view, struct rect area)
     ui_field(view->canvas, field,
              &(struct ui_field){model->field.text,
                                 tr(language, "such as 500 or 4k", "예: 500, 4천"),
-                                findings_unit(view->walk, language),
+                                findings_unit(view->finder, language),
                                 draft->count && draft->count < LIMIT_GUESSES_MAX
                                     ? limit_guesses_name(draft, draft->count)
                                     : NULL,
@@ -106,91 +106,91 @@ static void guess_card(const struct view *view, struct rect area)
             : tr(language, "In a group, type a name and a guess (Ann 400), then press Tab.",
                  "여러 명이라면 이름과 예측(예: 민수 400)을 입력하고 Tab을 누르세요.");
     for (uint32_t i = 0; i < draft->count; i++)
-        guesses = frame_context_print(view->stage, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
+        guesses = frame_context_print(view->frame, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
                                       limit_guesses_name(draft, i),
-                                      GROUPED((uint64_t)draft->at[i].number));
+                                      GROUPED((uint64_t)draft->items[i].number));
     draw_limit_paragraph(view, &inside, STYLE_MUTED, guesses, guesses);
 }
 
-static void system_caption(const struct view *view, struct rect *body)
+static void draw_system_caption(const struct view *view, struct rect *body)
 {
-    struct frame_context *stage = view->stage;
-    const struct walk *walk = view->walk;
+    struct frame_context *frame = view->frame;
+    const struct finder *finder = view->finder;
     enum language language = view->language;
-    const char *load = findings_load(stage, walk, walk_shown_load(walk));
-    if (walk->phase == WALK_REPLAY) {
-        const struct limit_tried *run = walk_selected(walk);
+    const char *load = findings_format_load(frame, finder, finder_shown_load(finder));
+    if (finder->phase == FINDER_REPLAY) {
+        const struct limit_trial *run = finder_selected_run(finder);
         live_caption(
             view->canvas, body,
             frame_context_print(
-                stage,
+                frame,
                 tr(language,
                    "Replaying %s (%.1f s so far). The p99 below covers only the last second.",
                    "%s 테스트를 재생 중입니다(%.1f초). 아래 p99는 최근 1초의 값입니다."),
-                findings_short_load(stage, walk, walk_shown_load(walk)),
-                (double)walk->specimen.look.now_ns / (double)SECOND_NS),
-            frame_context_print(stage,
-                                run->held ? tr(language, "The whole run passed: %s.",
-                                               "전체 구간으로는 통과했습니다(%s).")
-                                          : tr(language, "The run missed its goal: %s.",
-                                               "전체 구간으로는 실패했습니다. %s."),
-                                findings_outcome(stage, walk, run)));
-    } else if (walk->phase == WALK_NEXT_GUESS) {
+                findings_format_short_load(frame, finder, finder_shown_load(finder)),
+                (double)finder->preview.snapshot.now_ns / (double)SECOND_NS),
+            frame_context_print(frame,
+                                run->has_passed ? tr(language, "The whole run passed: %s.",
+                                                     "전체 구간으로는 통과했습니다(%s).")
+                                                : tr(language, "The run missed its goal: %s.",
+                                                     "전체 구간으로는 실패했습니다. %s."),
+                                findings_format_outcome(frame, finder, run)));
+    } else if (finder->phase == FINDER_NEXT_GUESS) {
         live_caption(view->canvas, body,
                      frame_context_print(
-                         stage,
+                         frame,
                          tr(language, "The limit was %s. This is the same load with the fix.",
                             "기존 한계는 %s입니다. 해결책을 적용하고 같은 부하로 실행 중입니다."),
                          load),
-                     findings_changes(stage, &walk->fix));
+                     findings_format_changes(frame, &finder->fix));
     } else {
         live_caption(
             view->canvas, body,
             frame_context_print(
-                stage, tr(language, "The current load is %s.", "현재 부하는 %s입니다."), load),
+                frame, tr(language, "The current load is %s.", "현재 부하는 %s입니다."), load),
             tr(language,
                "The search raises the load until the goal is missed, and injects no faults.",
                "장애 없이 부하만 높여 가며 목표를 충족하지 못하는 지점을 찾습니다."));
     }
 }
 
-static void system_view(const struct view *view, struct rect body)
+static void draw_system_view(const struct view *view, struct rect body)
 {
-    struct frame_context *stage = view->stage;
-    const struct preview_world *specimen = &view->walk->specimen;
+    struct frame_context *frame = view->frame;
+    const struct preview_world *preview = &view->finder->preview;
     bool large = view->canvas->large;
-    if (specimen->ready) {
-        stage->looks[0] = &specimen->look;
-        stage->before[0] = NULL;
-        stage->beat = preview_world_runs(specimen) ? 1 + specimen->beat : 0;
+    if (preview->ready) {
+        frame->looks[0] = &preview->snapshot;
+        frame->pre_fault[0] = NULL;
+        frame->animation_tick = preview_world_is_running(preview) ? 1 + preview->beat : 0;
     }
-    struct status_bar bar = status_bar_of(stage);
+    struct status_bar bar = status_bar_of(frame);
     struct rect status = live_take_last_rows(&body, status_bar_case_rows(view->canvas, 1));
-    bar.component_names = true;
-    bar.latency_goal_ns = (uint64_t)walk_latency_goal_ns(view->walk);
-    system_caption(view, &body);
-    int card_rows = view->walk->phase == WALK_REPLAY ? 0 : large ? 11 : 6;
+    bar.shows_component_names = true;
+    bar.latency_goal_ns = (uint64_t)finder_latency_goal_ns(view->finder);
+    draw_system_caption(view, &body);
+    int card_rows = view->finder->phase == FINDER_REPLAY ? 0 : large ? 11 : 6;
     struct rect picture =
-        live_take_rows(&body, map_height(stage, body.columns, body.rows - card_rows - large,
+        live_take_rows(&body, map_height(frame, body.columns, body.rows - card_rows - large,
                                          &(struct map_options){0}));
     live_take_rows(&body, body.rows > card_rows);
     if (card_rows)
-        guess_card(view, live_take_rows(&body, card_rows));
-    if (!specimen->ready) {
+        draw_guess_card(view, live_take_rows(&body, card_rows));
+    if (!preview->ready) {
         ui_center(view->canvas, picture.row + picture.rows / 2, picture.column, picture.columns,
                   STYLE_MUTED,
                   tr(view->language, "Starting the simulation...", "시뮬레이션을 시작하는 중..."));
-        if (specimen->session && picture.rows > 2)
-            search_status_draw_meter(stage, view->canvas,
+        if (preview->session && picture.rows > 2)
+            search_status_draw_meter(frame, view->canvas,
                                      (struct rect){picture.row + picture.rows / 2 + 1,
                                                    picture.column + picture.columns / 2 - 24, 1,
                                                    48},
-                                     session_now(specimen->session), specimen->goal_ns);
+                                     session_now(preview->session), preview->target_ns);
         return;
     }
-    map_show(stage, view->canvas, picture, &(struct map_options){0});
+    map_show(frame, view->canvas, picture, &(struct map_options){0});
     if (!card_rows)
-        live_utilization(stage, view->canvas,
+        live_utilization(frame, view->canvas,
                          (struct rect){body.row, body.column, body.rows, ui_min(body.columns, 64)});
     status_bar_draw(view->canvas, status, &bar);
 }
@@ -198,10 +198,10 @@ static void system_view(const struct view *view, struct rect body)
 /* --- The search and its result ---------------------------------------------------------------- */
 
 /* Returns the area to the right of the number. */
-static struct rect number(const struct view *view, struct rect area, enum style style,
-                          uint64_t load, const char *label, const char *note)
+static struct rect draw_big_number(const struct view *view, struct rect area, enum style style,
+                                   uint64_t load, const char *label, const char *note)
 {
-    const char *unit = findings_unit(view->walk, view->language);
+    const char *unit = findings_unit(view->finder, view->language);
     int column = 2 + ui_digits(view->canvas, area.row, area.column, style, GROUPED(load));
     ui_text(view->canvas, area.row, column, 0, STYLE_STRONG, label);
     ui_text(view->canvas, area.row + 1, column, 0, style | STYLE_BOLD, unit);
@@ -211,47 +211,47 @@ static struct rect number(const struct view *view, struct rect area, enum style 
     return (struct rect){area.row, column, area.rows, area.column + area.columns - column};
 }
 
-static void search_top(const struct view *view, struct rect area)
+static void draw_search_banner(const struct view *view, struct rect area)
 {
     enum language language = view->language;
-    bool naming = walk_is_finding_bottleneck(view->walk);
-    uint64_t load = walk_next_load(view->walk);
+    bool is_diagnosing = finder_is_diagnosing(view->finder);
+    uint64_t load = finder_next_load(view->finder);
     if (load)
-        area = number(view, area, STYLE_STRONG, load, "",
-                      naming ? tr(language, "passed", "통과")
-                             : tr(language, "being tested", "테스트 중"));
-    search_status_draw(view->stage, view->canvas, area, view->walk);
+        area = draw_big_number(view, area, STYLE_STRONG, load, "",
+                               is_diagnosing ? tr(language, "passed", "통과")
+                                             : tr(language, "being tested", "테스트 중"));
+    search_status_draw(view->frame, view->canvas, area, view->finder);
 }
 
-static void result_top(const struct view *view, struct rect area)
+static void draw_result_banner(const struct view *view, struct rect area)
 {
-    struct frame_context *stage = view->stage;
+    struct frame_context *frame = view->frame;
     enum language language = view->language;
     const struct limit_result *result = view->result;
-    char words[WORDS_BYTES] = "", brief[WORDS_BYTES] = "";
-    if (!walk_limit(view->walk)) {
-        limit_answer_add(&TEXT(words), result, language);
-        draw_limit_paragraph(view, &area, STYLE_WARN | STYLE_BOLD, words, words);
+    char text[WORDS_BYTES] = "", brief[WORDS_BYTES] = "";
+    if (!finder_limit(view->finder)) {
+        limit_append_conclusion(&TEXT(text), result, language);
+        draw_limit_paragraph(view, &area, STYLE_WARN | STYLE_BOLD, text, text);
         return;
     }
-    double ratio = (double)result->limit / (double)result->raised.start;
-    area =
-        number(view, area, ratio < 1 ? STYLE_BAD : STYLE_FLOW, result->limit,
-               tr(language, "Limit", "한계"),
-               frame_context_print(
-                   stage,
-                   view->walk->round ? tr(language, "%.*f× the old limit", "이전 한계의 %.*f배")
-                                     : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
-                   ratio < 1 ? 2 : ratio < 10, ratio));
-    struct guess_verdict verdict = findings_verdict(stage, view->walk);
-    if (verdict.badge && result->outcome == LIMIT_FOUND && result->broke.count &&
-        !walk_previous_result(view->walk) && !limit_recovery_is_hard(result))
-        findings_failure_add(&TEXT(words), stage, view->walk);
+    double ratio = (double)result->limit / (double)result->load_setting.start;
+    area = draw_big_number(
+        view, area, ratio < 1 ? STYLE_BAD : STYLE_FLOW, result->limit,
+        tr(language, "Limit", "한계"),
+        frame_context_print(frame,
+                            view->finder->round
+                                ? tr(language, "%.*f× the old limit", "이전 한계의 %.*f배")
+                                : tr(language, "%.*f× the current load", "현재 부하의 %.*f배"),
+                            ratio < 1 ? 2 : ratio < 10, ratio));
+    struct guess_verdict verdict = findings_verdict(frame, view->finder);
+    if (verdict.badge && result->outcome == LIMIT_FOUND && result->at_failure.count &&
+        !finder_previous_result(view->finder) && !limit_recovery_is_poor(result))
+        findings_append_failure(&TEXT(text), frame, view->finder);
     else if (result->stage > LIMIT_TESTING_RECOVERY)
-        limit_recovery_append(&TEXT(words), result, language);
-    if (walk_previous_result(view->walk)) {
-        limit_brief_add(&TEXT(brief), walk_previous_result(view->walk), language);
-        text_printf(&TEXT(words), tr(language, "Before your change: %s.", "변경 전: %s"), brief);
+        limit_recovery_append(&TEXT(text), result, language);
+    if (finder_previous_result(view->finder)) {
+        limit_append_summary(&TEXT(brief), finder_previous_result(view->finder), language);
+        text_printf(&TEXT(text), tr(language, "Before your change: %s.", "변경 전: %s"), brief);
     }
     const char *summary = growth_runs_out_soon(&result->forecast)
                               ? tr(language, "This load does not last.", "오래 버티지 못합니다.")
@@ -259,39 +259,40 @@ static void result_top(const struct view *view, struct rect area)
                                        tr(language, "This is the highest load that meets the goal.",
                                           "목표를 충족하는 최대 부하입니다."),
                                        tr(language, "This is the limit.", "이 부하가 한계입니다."));
-    live_take_rows(&area, ui_paragraph_rows(area.columns, words) < 2);
+    live_take_rows(&area, ui_paragraph_rows(area.columns, text) < 2);
     struct rect line = live_take_rows(&area, 1);
     int column = verdict.badge
                      ? 2 + ui_badge(view->canvas, line.row, line.column,
-                                    verdict.right ? STYLE_GOOD : STYLE_LINE, verdict.badge)
+                                    verdict.is_correct ? STYLE_GOOD : STYLE_LINE, verdict.badge)
                      : line.column;
     ui_text(view->canvas, line.row, column, 0, STYLE_STRONG,
             UI_FIT(line.column + line.columns - column, verdict.sentence,
                    verdict.sentence ? "" : summary));
-    draw_limit_paragraph(view, &area, STYLE_TEXT, words, NULL);
+    draw_limit_paragraph(view, &area, STYLE_TEXT, text, NULL);
 }
 
-static void usage_card(const struct view *view, struct rect area, const struct limit_tried *run)
+static void draw_usage_card(const struct view *view, struct rect area,
+                            const struct limit_trial *run)
 {
-    struct frame_context *stage = view->stage;
+    struct frame_context *frame = view->frame;
     enum language language = view->language;
-    bool found = walk_limit(view->walk) != 0;
-    const char *wall = view->result->walls[0].words[language];
+    bool found = finder_limit(view->finder) != 0;
+    const char *bottleneck = view->result->bottlenecks[0].description[language];
     struct rect inside =
         card(view, area,
              (struct ui_frame){
                  found ? tr(language, "Bottleneck", "병목")
                        : tr(language, "Busiest resources", "사용률이 높은 자원"),
                  .legend = run ? frame_context_print(
-                                     stage, tr(language, "utilization at %s", "%s에서의 사용률"),
-                                     findings_short_load(stage, view->walk, run->load))
+                                     frame, tr(language, "utilization at %s", "%s에서의 사용률"),
+                                     findings_format_short_load(frame, view->finder, run->load))
                                : NULL});
     if (found) {
-        char *name =
-            (char *)frame_context_print(stage, "%s",
-                                        *wall ? wall
-                                              : tr(language, "no saturated resource was found",
-                                                   "포화된 자원을 찾지 못했습니다"));
+        char *name = (char *)frame_context_print(
+            frame, "%s",
+            *bottleneck
+                ? bottleneck
+                : tr(language, "no saturated resource was found", "포화된 자원을 찾지 못했습니다"));
         if (language == LANGUAGE_EN && *name >= 'a' && *name <= 'z' &&
             strncmp(name, "fsync", 5) != 0)
             *name -= 'a' - 'A';
@@ -299,67 +300,71 @@ static void usage_card(const struct view *view, struct rect area, const struct l
         live_take_rows(&inside, inside.rows > 4);
     }
     struct limit_usage usages[LIMIT_USAGES + 1];
-    int count = run ? saturation_list_usages(view->walk, run, usages) : 0;
+    int count = run ? saturation_list_usages(view->finder, run, usages) : 0;
     for (int i = 0; i < count && inside.rows > 0; i++) {
         const struct limit_usage *usage = &usages[i];
         ui_meter(view->canvas, live_take_rows(&inside, 1).row, inside.column, inside.columns,
-                 &(struct ui_meter){frame_context_print(stage, "%s%s%s", usage->owner,
+                 &(struct ui_meter){frame_context_print(frame, "%s%s%s", usage->owner,
                                                         *usage->owner ? " " : "",
                                                         resource_name(usage->type, language)),
-                                    frame_context_print(stage, "%u%%", usage->percent),
+                                    frame_context_print(frame, "%u%%", usage->percent),
                                     usage->percent, 100, .label_columns = 18, .value_columns = 4});
     }
 }
 
-static void runs_card(const struct view *view, struct rect area)
+static void draw_runs_card(const struct view *view, struct rect area)
 {
     const char *elapsed =
-        frame_context_print(view->stage, tr(view->language, "%.1f s elapsed", "%.1f초 경과"),
-                            (double)view->walk->elapsed_ns / (double)SECOND_NS);
+        frame_context_print(view->frame, tr(view->language, "%.1f s elapsed", "%.1f초 경과"),
+                            (double)view->finder->elapsed_ns / (double)SECOND_NS);
     struct rect inside =
         card(view, area,
              (struct ui_frame){tr(view->language, "Runs", "실행 기록"),
-                               .legend = walk_is_answered(view->walk) ? NULL : elapsed,
+                               .legend = finder_has_result(view->finder) ? NULL : elapsed,
                                .tag = tr(view->language, "newest first", "최신순")});
-    for (uint32_t i = view->walk->seen; i-- > 0 && inside.rows > 0;) {
-        const struct limit_tried *run = &view->result->tried[i];
+    for (uint32_t i = view->finder->shown_count; i-- > 0 && inside.rows > 0;) {
+        const struct limit_trial *run = &view->result->trials[i];
         ui_text_ellipsis(
             view->canvas, live_take_rows(&inside, 1).row, inside.column,
             inside.column + inside.columns, STYLE_MUTED,
-            frame_context_print(
-                view->stage, "%s " UI_TEXT("%9s") "  %s", run->held ? UI_GOOD("✓") : UI_BAD("×"),
-                findings_short_load(view->stage, view->walk, run->load),
-                run_is_overloaded(run) ? tr(view->language, "overloaded", "과부하")
-                                       : findings_outcome(view->stage, view->walk, run)));
+            frame_context_print(view->frame, "%s " UI_TEXT("%9s") "  %s",
+                                run->has_passed ? UI_GOOD("✓") : UI_BAD("×"),
+                                findings_format_short_load(view->frame, view->finder, run->load),
+                                run_is_overloaded(run)
+                                    ? tr(view->language, "overloaded", "과부하")
+                                    : findings_format_outcome(view->frame, view->finder, run)));
     }
 }
 
 /* Describes the estimated limit after the fix. Users who are guessing get a question instead. */
-static const char *after_fix(const struct view *view, bool with_name)
+static const char *describe_limit_after_fix(const struct view *view, bool with_name)
 {
-    const struct limit_wall *wall = walk_bottleneck(view->walk);
-    const char *next =
-        with_name && view->result->wall_count > 1 ? wall[1].words[view->language] : "";
-    if (view->walk->bets.count || view->walk->fix_lifts || wall->limit == LIMIT_UNKNOWN)
+    const struct limit_bottleneck *bottleneck = finder_bottleneck(view->finder);
+    const char *next = with_name && view->result->bottleneck_count > 1
+                           ? bottleneck[1].description[view->language]
+                           : "";
+    if (view->finder->guesses.count || view->finder->fix_removes_limit ||
+        bottleneck->limit == LIMIT_UNKNOWN)
         return tr(view->language, "What is the new limit?", "그러면 한계는 얼마가 될까요?");
     return frame_context_print(
-        view->stage,
-        !wall->breaks_at
+        view->frame,
+        !bottleneck->failing_load
             ? tr(view->language, "New limit: at least %s.%s", "새 한계는 %s 이상입니다.%s")
         : *next ? tr(view->language, "Estimated limit: %s. Bottleneck: %s.",
                      "예상 한계는 약 %s, 병목은 %s입니다.")
                 : tr(view->language, "Estimated limit: %s.%s", "예상 한계는 약 %s입니다.%s"),
-        findings_short_load(view->stage, view->walk,
-                            wall->breaks_at ? limit_round_down(wall->limit) : wall->limit),
-        wall->breaks_at ? next : "");
+        findings_format_short_load(view->frame, view->finder,
+                                   bottleneck->failing_load ? limit_round_down(bottleneck->limit)
+                                                            : bottleneck->limit),
+        bottleneck->failing_load ? next : "");
 }
 
-static void next_card(const struct view *view, struct rect area)
+static void draw_fix_card(const struct view *view, struct rect area)
 {
     enum language language = view->language;
-    const struct limit_wall *wall = walk_bottleneck(view->walk);
+    const struct limit_bottleneck *bottleneck = finder_bottleneck(view->finder);
     bool large = view->canvas->large;
-    if (view->stage->model->asking) { /* Enter submits the goal now, so the buttons are hidden. */
+    if (view->frame->model->asking) { /* Enter submits the goal now, so the buttons are hidden. */
         struct rect hint = card(
             view, area,
             (struct ui_frame){tr(language, "Edit the goal", "목표 수정"), .border = STYLE_YOU});
@@ -374,24 +379,25 @@ static void next_card(const struct view *view, struct rect area)
     struct rect inside =
         card(view, area, (struct ui_frame){tr(language, "Fix", "해결책"), .border = STYLE_YOU});
     int row = live_take_last_rows(&inside, large ? 3 : 1).row + large, column = inside.column;
-    struct ui_button watch = {wall ? "v" : "Enter", tr(language, "Watch this run", "이 실행 보기"),
-                              .primary = !wall, .padded = large};
-    if (wall) {
+    struct ui_button watch = {bottleneck ? "v" : "Enter",
+                              tr(language, "Watch this run", "이 실행 보기"),
+                              .primary = !bottleneck, .padded = large};
+    if (bottleneck) {
         inside.rows--;
         draw_limit_paragraph(
-            view, &inside, STYLE_TEXT, findings_changes(view->stage, &view->walk->fix),
-            frame_context_print(view->stage,
+            view, &inside, STYLE_TEXT, findings_format_changes(view->frame, &view->finder->fix),
+            frame_context_print(view->frame,
                                 tr(language, "Change %u settings (" UI_YOU("i") " lists them).",
                                    "설정 %u개를 바꿉니다(" UI_YOU("i") ": 목록 보기)."),
-                                wall->moved.count));
+                                bottleneck->fix.count));
         inside.rows++;
-        draw_limit_paragraph(view, &inside, STYLE_STRONG, after_fix(view, true),
-                             after_fix(view, false));
+        draw_limit_paragraph(view, &inside, STYLE_STRONG, describe_limit_after_fix(view, true),
+                             describe_limit_after_fix(view, false));
         column =
             2 +
             ui_button(view->canvas, row, column,
                       &(struct ui_button){"Enter",
-                                          view->walk->bets.count
+                                          view->finder->guesses.count
                                               ? tr(language, "Guess the new limit", "새 한계 예측")
                                               : tr(language, "Try this fix", "해결책 적용해 보기"),
                                           .primary = true, .padded = large});
@@ -407,77 +413,79 @@ static void next_card(const struct view *view, struct rect area)
 }
 
 /* Draws the figures of the whole run, so that they agree with its bar in the chart. */
-static void run_band(const struct view *view, struct rect *body, const struct limit_tried *run)
+static void draw_run_metrics(const struct view *view, struct rect *body,
+                             const struct limit_trial *run)
 {
-    struct frame_context *stage = view->stage;
+    struct frame_context *frame = view->frame;
     enum language language = view->language;
-    struct ui_band_field fields[] = {{tr(language, "run", "실행한 부하"), "-", .columns = 17},
-                                     {status_label(STATUS_LOST, language), "-", .columns = 10},
-                                     {status_label(STATUS_FAILURES, language), "-", .columns = 13},
-                                     {status_label(STATUS_LATENCY, language), "-", .columns = 15},
-                                     {status_label(STATUS_CAPACITY, language), "-", .columns = 23}};
+    struct ui_status_field fields[] = {
+        {tr(language, "run", "실행한 부하"), "-", .columns = 17},
+        {status_label(STATUS_LOST, language), "-", .columns = 10},
+        {status_label(STATUS_FAILURES, language), "-", .columns = 13},
+        {status_label(STATUS_LATENCY, language), "-", .columns = 15},
+        {status_label(STATUS_CAPACITY, language), "-", .columns = 23}};
     if (run) {
-        const struct goals_judged *judged = &run->judged;
-        int64_t goal_ns = walk_latency_goal_ns(view->walk);
-        fields[0].value = findings_short_load(stage, view->walk, run->load);
-        fields[0].detail = run->held ? tr(language, UI_GOOD(" passed"), UI_GOOD(" 통과"))
-                                     : tr(language, UI_BAD(" failed"), UI_BAD(" 실패"));
-        fields[1].value = frame_context_count(stage, judged->lost);
-        fields[1].detail = tr(language, judged->lost == 1 ? " write" : " writes", "건");
-        fields[1].style = judged->lost ? STYLE_BAD : STYLE_STRONG;
-        fields[2].value = frame_context_count(stage, judged->failed);
-        fields[2].detail = tr(language, judged->failed == 1 ? " request" : " requests", "건");
-        fields[2].style = judged->failed ? STYLE_BAD : STYLE_STRONG;
+        const struct goals_judgment *verdict = &run->judgment;
+        int64_t goal_ns = finder_latency_goal_ns(view->finder);
+        fields[0].value = findings_format_short_load(frame, view->finder, run->load);
+        fields[0].detail = run->has_passed ? tr(language, UI_GOOD(" passed"), UI_GOOD(" 통과"))
+                                           : tr(language, UI_BAD(" failed"), UI_BAD(" 실패"));
+        fields[1].value = frame_context_count(frame, verdict->lost);
+        fields[1].detail = tr(language, verdict->lost == 1 ? " write" : " writes", "건");
+        fields[1].style = verdict->lost ? STYLE_BAD : STYLE_STRONG;
+        fields[2].value = frame_context_count(frame, verdict->failed);
+        fields[2].detail = tr(language, verdict->failed == 1 ? " request" : " requests", "건");
+        fields[2].style = verdict->failed ? STYLE_BAD : STYLE_STRONG;
         fields[3].value = run_is_overloaded(run) ? tr(language, "keeps rising", "계속 증가")
-                          : judged->p99_ns > 0   ? findings_latency(stage, judged->p99_ns)
+                          : verdict->p99_ns > 0  ? findings_format_latency(frame, verdict->p99_ns)
                                                  : "-";
-        fields[3].style = run_is_overloaded(run) || (goal_ns && judged->p99_ns > goal_ns)
+        fields[3].style = run_is_overloaded(run) || (goal_ns && verdict->p99_ns > goal_ns)
                               ? STYLE_BAD
-                          : goal_ns && judged->p99_ns >= STATUS_SLOW_NS(goal_ns) ? STYLE_WARN
-                                                                                 : STYLE_STRONG;
+                          : goal_ns && verdict->p99_ns >= STATUS_SLOW_NS(goal_ns) ? STYLE_WARN
+                                                                                  : STYLE_STRONG;
     }
     if (run && run->busiest[0].owner[0]) {
         enum style style = ui_utilization_style(run->busiest[0].percent, 100);
-        fields[4].value = frame_context_print(stage, "%u%%", run->busiest[0].percent);
-        fields[4].detail = frame_context_print(stage, " %s %s", run->busiest[0].owner,
+        fields[4].value = frame_context_print(frame, "%u%%", run->busiest[0].percent);
+        fields[4].detail = frame_context_print(frame, " %s %s", run->busiest[0].owner,
                                                resource_name(run->busiest[0].type, language));
         fields[4].style = style == STYLE_FLOW ? STYLE_STRONG : style;
     }
-    ui_band(view->canvas, body, fields, sizeof fields / sizeof *fields);
+    ui_status_bar(view->canvas, body, fields, sizeof fields / sizeof *fields);
 }
 
 /* The warning gets the whole width, because a large number leaves little room beside it. */
 static void draw_forecast(const struct view *view, struct rect *body)
 {
-    char words[WORDS_BYTES] = "";
-    if (!walk_limit(view->walk) || !view->result->forecast.resource)
+    char text[WORDS_BYTES] = "";
+    if (!finder_limit(view->finder) || !view->result->forecast.resource)
         return;
-    growth_forecast_append(&TEXT(words), &view->result->forecast, view->language);
-    draw_limit_paragraph(view, body, STYLE_WARN | STYLE_BOLD, words, words);
+    growth_forecast_append(&TEXT(text), &view->result->forecast, view->language);
+    draw_limit_paragraph(view, body, STYLE_WARN | STYLE_BOLD, text, text);
 }
 
-static const char *describe_chart(const struct view *view, const struct limit_tried *run)
+static const char *describe_chart(const struct view *view, const struct limit_trial *run)
 {
-    char words[WORDS_BYTES] = "";
-    if (run && !run->held && walk_is_answered(view->walk))
-        return frame_context_print(view->stage, UI_BAD("%s"),
-                                   findings_outcome(view->stage, view->walk, run));
-    if (!walk_limit(view->walk))
+    char text[WORDS_BYTES] = "";
+    if (run && !run->has_passed && finder_has_result(view->finder))
+        return frame_context_print(view->frame, UI_BAD("%s"),
+                                   findings_format_outcome(view->frame, view->finder, run));
+    if (!finder_limit(view->finder))
         return tr(view->language, "one bar for each run; load on a log scale",
                   "막대 하나가 실행 1회, 가로축은 로그 스케일");
-    limit_evidence_append(&TEXT(words), view->result, view->language);
-    return frame_context_print(view->stage, "%s: %s",
-                               findings_short_load(view->stage, view->walk, view->result->limit),
-                               words);
+    limit_evidence_append(&TEXT(text), view->result, view->language);
+    return frame_context_print(
+        view->frame, "%s: %s",
+        findings_format_short_load(view->frame, view->finder, view->result->limit), text);
 }
 
-static void runs_view(const struct view *view, struct rect body)
+static void draw_runs_view(const struct view *view, struct rect body)
 {
-    const struct limit_tried *run = walk_selected(view->walk);
+    const struct limit_trial *run = finder_selected_run(view->finder);
     bool large = view->canvas->large;
-    run_band(view, &body, run);
-    (walk_is_answered(view->walk) ? result_top : search_top)(view,
-                                                             live_take_rows(&body, UI_DIGIT_ROWS));
+    draw_run_metrics(view, &body, run);
+    (finder_has_result(view->finder) ? draw_result_banner : draw_search_banner)(
+        view, live_take_rows(&body, UI_DIGIT_ROWS));
     draw_forecast(view, &body);
     live_take_rows(&body, large);
     struct rect left = live_take_last_rows(&body, large ? 10 + 2 * (body.rows > 40) : 7),
@@ -487,17 +495,18 @@ static void runs_view(const struct view *view, struct rect body)
     right.column += left.columns + 1 + large;
     right.columns -= left.columns + 1 + large;
     ui_heading(view->canvas, live_take_rows(&body, 1).row, body.column, body.columns,
-               limit_chart_title(view->stage, view->walk), describe_chart(view, run));
-    limit_chart(view->stage, view->canvas, body, view->walk);
-    usage_card(view, left, run);
-    (walk_limit(view->walk) ? next_card : runs_card)(view, right);
+               limit_chart_title(view->frame, view->finder), describe_chart(view, run));
+    limit_chart_draw(view->frame, view->canvas, body, view->finder);
+    draw_usage_card(view, left, run);
+    (finder_limit(view->finder) ? draw_fix_card : draw_runs_card)(view, right);
 }
 
 void view_limit(const struct model *model, struct canvas *canvas)
 {
-    static struct frame_context stage; /* It is too large for the stack. */
-    const struct walk *walk = walk_of(model);
-    const struct view view = {&stage, canvas, model->language, walk, limit_result(walk->search)};
-    frame_context_init(&stage, model);
-    (walk->phase == WALK_RUNS ? runs_view : system_view)(&view, header(&view));
+    static struct frame_context frame; /* It is too large for the stack. */
+    const struct finder *finder = finder_of(model);
+    const struct view view = {&frame, canvas, model->language, finder,
+                              limit_result(finder->search)};
+    frame_context_init(&frame, model);
+    (finder->phase == FINDER_RUNS ? draw_runs_view : draw_system_view)(&view, header(&view));
 }

@@ -11,9 +11,9 @@
 #include "lab/screens/on_call/screen.h"
 #include "lab/session/share/result_line.h"
 
-#define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
+#define SAME_MEETING_MS (UINT64_C(6) * 60 * 60 * 1000)
 
-_Static_assert(CHAT_PEOPLE == ONCALL_GROUP_MAX, "all who write have a place");
+_Static_assert(CHAT_MAX_PARTICIPANTS == ONCALL_GROUP_MAX, "all who write have a place");
 
 void on_call_group_find(struct model *model)
 {
@@ -26,14 +26,14 @@ void on_call_group_find(struct model *model)
         return;
     for (uint32_t i = 0; i < agenda.people && i < SAVED_PEOPLE_MAX; i++)
         oncall_group_join(&call->group, agenda.names[i]);
-    call->of_meeting = call->group.count > 0;
-    call->group.there =
-        call->of_meeting &&
+    call->group_from_meeting = call->group.count > 0;
+    call->group.is_active =
+        call->group_from_meeting &&
         model->wall_ms() <
-            progress_meeting_touched(model->progress, meeting.started_ms) + SAME_EVENING_MS;
+            progress_meeting_touched(model->progress, meeting.started_ms) + SAME_MEETING_MS;
 }
 
-static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE])
+static uint32_t list_members(const struct model *model, const char *names[CHAT_MAX_PARTICIPANTS])
 {
     const struct oncall_group *group = oncall_group(on_call_of(model)->oncall);
     for (uint32_t i = 0; i < group->count; i++)
@@ -41,14 +41,14 @@ static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE]
     return group->count;
 }
 
-static bool is_open(const struct model *model)
+static bool accepts_new_members(const struct model *model)
 {
-    return !on_call_of(model)->of_meeting;
+    return !on_call_of(model)->group_from_meeting;
 }
 
-static bool set_chat_line_preview(struct chat_said *said, const char *words, bool accepted)
+static bool set_chat_line_preview(struct chat_entry *message, const char *text, bool accepted)
 {
-    snprintf(said->shown, sizeof said->shown, "%s", words);
+    snprintf(message->summary, sizeof message->summary, "%s", text);
     return accepted;
 }
 
@@ -57,41 +57,45 @@ static bool set_chat_line_preview(struct chat_said *said, const char *words, boo
 /* A line without an author is treated as a command, except while the lab is asking the questions
  * of a note. */
 static enum oncall_line classify_call_chat_line(const struct oncall *oncall,
-                                                const struct chat_said *said)
+                                                const struct chat_entry *message)
 {
-    bool asked = oncall_asks(oncall) > ONCALL_ASKS_BET;
-    return oncall_classify_line(oncall, said->name[0] || !asked ? said->name : "somebody",
-                                said->text);
+    bool is_prompting = oncall_prompt_state(oncall) > ONCALL_PROMPT_PREDICTION;
+    return oncall_classify_line(
+        oncall, message->name[0] || !is_prompting ? message->name : "somebody", message->text);
 }
 
-static bool parse_call_chat_line(const struct model *model, struct chat_said *said)
+static bool parse_call_chat_line(const struct model *model, struct chat_entry *message)
 {
-    static const char *const kinds[][LANGUAGES] = {[ONCALL_LINE_TALK] = {"small talk", "잡담"},
-                                                   [ONCALL_LINE_NOTE] = {"note", "메모"},
-                                                   [ONCALL_LINE_BET] = {"prediction", "예측"},
-                                                   [ONCALL_LINE_COMMAND] = {"command", "명령"}};
-    enum oncall_line kind = classify_call_chat_line(on_call_of(model)->oncall, said);
-    if (kind == ONCALL_LINE_NOTE && !said->name[0] && said->text[0] != '#')
-        snprintf(said->value, sizeof said->value, "# %.*s", CHAT_TEXT_BYTES - 3, said->text);
-    return set_chat_line_preview(said, kinds[kind][model->language], kind != ONCALL_LINE_TALK);
+    static const char *const kinds[][LANGUAGES] = {
+        [ONCALL_LINE_SMALL_TALK] = {"small talk", "잡담"},
+        [ONCALL_LINE_NOTE] = {"note", "메모"},
+        [ONCALL_LINE_PREDICTION] = {"prediction", "예측"},
+        [ONCALL_LINE_COMMAND] = {"command", "명령"}};
+    enum oncall_line kind = classify_call_chat_line(on_call_of(model)->oncall, message);
+    if (kind == ONCALL_LINE_NOTE && !message->name[0] && message->text[0] != '#')
+        snprintf(message->value, sizeof message->value, "# %.*s", CHAT_TEXT_BYTES - 3,
+                 message->text);
+    return set_chat_line_preview(message, kinds[kind][model->language],
+                                 kind != ONCALL_LINE_SMALL_TALK);
 }
 
 /* No preview is needed, because the incident itself holds each change until Enter is pressed. */
-static bool call_skips_preview(const struct model *model, const struct chat_said *said,
+static bool call_skips_preview(const struct model *model, const struct chat_entry *messages,
                                uint32_t count)
 {
-    (void)model, (void)said, (void)count;
+    (void)model, (void)messages, (void)count;
     return true;
 }
 
-static void apply_call_chat(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_call_chat(struct model *model, const struct chat_entry *messages, uint32_t count)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     uint32_t queued = 0;
-    while (queued < count && oncall_chat_enqueue(oncall, said[queued].name, said[queued].value))
+    while (queued < count &&
+           oncall_chat_enqueue(oncall, messages[queued].name, messages[queued].value))
         queued++;
     oncall_acknowledge(oncall);
-    on_call_follow(model);
+    on_call_sync_screen(model);
     if (queued < count)
         model_tell(model,
                    tr(model->language, "The queue is full, so the last %u lines were dropped.",
@@ -99,86 +103,89 @@ static void apply_call_chat(struct model *model, const struct chat_said *said, u
                    count - queued);
 }
 
-const struct chat_reader call_chat = {.people = people,
-                                      .open = is_open,
-                                      .understands = parse_call_chat_line,
-                                      .at_once = call_skips_preview,
-                                      .take = apply_call_chat,
-                                      .every = true,
-                                      .nameless = true,
-                                      .talk = true};
+const struct chat_reader console_chat = {.list_participants = list_members,
+                                         .accepts_new_names = accepts_new_members,
+                                         .parse = parse_call_chat_line,
+                                         .accepts_immediately = call_skips_preview,
+                                         .accept = apply_call_chat,
+                                         .uses_every_line = true,
+                                         .keeps_unassigned = true,
+                                         .accepts_small_talk = true};
 
 /* --- The three retrospective answers, and the prediction for the second run ------------------- */
 
-static bool reads_as_number(void *user, const char *words)
+static bool reads_as_number(void *user, const char *text)
 {
     int64_t number;
     (void)user;
-    return lesson_guess_number(words, &number);
+    return lesson_guess_number(text, &number);
 }
 
-static bool parse_retro_chat_line(const struct model *model, struct chat_said *said)
+static bool parse_retro_chat_line(const struct model *model, struct chat_entry *message)
 {
     const struct on_call *call = on_call_of(model);
-    if (call->betting)
-        return chat_answer(said->text, reads_as_number, NULL, said->value)
-                   ? set_chat_line_preview(said, said->value, true)
+    if (call->is_predicting)
+        return chat_extract_answer(message->text, reads_as_number, NULL, message->value)
+                   ? set_chat_line_preview(message, message->value, true)
                    : set_chat_line_preview(
-                         said, tr(model->language, "no number", "숫자가 없습니다"), false);
-    enum oncall_line kind = oncall_classify_line(call->oncall, "somebody", said->text);
-    if (kind == ONCALL_LINE_BET || kind == ONCALL_LINE_COMMAND)
+                         message, tr(model->language, "no number", "숫자가 없습니다"), false);
+    enum oncall_line kind = oncall_classify_line(call->oncall, "somebody", message->text);
+    if (kind == ONCALL_LINE_PREDICTION || kind == ONCALL_LINE_COMMAND)
         return set_chat_line_preview(
-            said, tr(model->language, "the incident has ended", "장애 대응이 끝났습니다"), false);
-    const char *words = said->text, *rest = said->text;
+            message, tr(model->language, "the incident has ended", "장애 대응이 끝났습니다"),
+            false);
+    const char *text = message->text, *rest = message->text;
     if (result_line_next(&rest, &(struct result_line){0}))
         return set_chat_line_preview(
-            said,
+            message,
             tr(model->language, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),
             false);
-    uint32_t question = oncall_retro_match_question(call->oncall, said->name, &words);
-    bool own =
-        words != said->text ||
-        (said->name[0] && strcmp(oncall_retro_writer(call->oncall, question), said->name) == 0);
+    uint32_t question = oncall_retro_match_question(call->oncall, message->name, &text);
+    bool has_question = text != message->text ||
+                        (message->name[0] &&
+                         strcmp(oncall_retro_writer(call->oncall, question), message->name) == 0);
     return set_chat_line_preview(
-        said,
-        own ? oncall_retro_question(call->oncall, question)
-            : tr(model->language, "the next unanswered question", "다음 미응답 질문"),
+        message,
+        has_question ? oncall_retro_question(call->oncall, question)
+                     : tr(model->language, "the next unanswered question", "다음 미응답 질문"),
         true);
 }
 
-static void apply_retry_guesses(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_retry_guesses(struct model *model, const struct chat_entry *messages,
+                                uint32_t count)
 {
     struct on_call *call = on_call_of(model);
     call->guess_count = 0;
     for (uint32_t i = 0; i < count && call->guess_count < ONCALL_GROUP_MAX; i++) {
-        snprintf(call->guesses[call->guess_count].who, ONCALL_NAME_BYTES, "%s", said[i].name);
+        snprintf(call->guesses[call->guess_count].author, ONCALL_NAME_BYTES, "%s",
+                 messages[i].name);
         call->guess_count +=
-            lesson_guess_number(said[i].value, &call->guesses[call->guess_count].failed);
+            lesson_guess_number(messages[i].value, &call->guesses[call->guess_count].failed);
     }
     on_call_retry(model, -1);
 }
 
-static void apply_retro_chat(struct model *model, const struct chat_said *said, uint32_t count)
+static void apply_retro_chat(struct model *model, const struct chat_entry *messages, uint32_t count)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
-    if (on_call_of(model)->betting) {
-        apply_retry_guesses(model, said, count);
+    if (on_call_of(model)->is_predicting) {
+        apply_retry_guesses(model, messages, count);
         return;
     }
     for (uint32_t i = 0; i < count; i++) {
-        const char *words = said[i].text;
-        uint32_t question = oncall_retro_match_question(oncall, said[i].name, &words);
-        oncall_retro_write_as(oncall, question, said[i].name, words);
+        const char *text = messages[i].text;
+        uint32_t question = oncall_retro_match_question(oncall, messages[i].name, &text);
+        oncall_retro_write_as(oncall, question, messages[i].name, text);
     }
     for (uint32_t i = 0; i < count; i++)
-        oncall_group_join(oncall_group(oncall), said[i].name);
-    if (oncall_retro_asked(oncall) == ONCALL_QUESTIONS)
+        oncall_group_join(oncall_group(oncall), messages[i].name);
+    if (oncall_retro_current_question(oncall) == ONCALL_QUESTIONS)
         model->asking = FIELD_NONE;
     on_call_of(model)->scroll = 0;
 }
 
-const struct chat_reader retro_chat = {.people = people,
-                                       .open = is_open,
-                                       .understands = parse_retro_chat_line,
-                                       .take = apply_retro_chat,
-                                       .nameless = true};
+const struct chat_reader retro_chat = {.list_participants = list_members,
+                                       .accepts_new_names = accepts_new_members,
+                                       .parse = parse_retro_chat_line,
+                                       .accept = apply_retro_chat,
+                                       .keeps_unassigned = true};

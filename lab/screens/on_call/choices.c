@@ -10,13 +10,13 @@
 
 static void add_choice(struct choices *choices, const char *rest, const char *suffix, int typed)
 {
-    struct choice choice = {.typed = typed};
-    text_printf(&TEXT(choice.rest), "%s%s", rest, suffix);
+    struct choice choice = {.prefix_bytes = typed};
+    text_printf(&TEXT(choice.suffix), "%s%s", rest, suffix);
     for (int i = 0; i < choices->count; i++)
-        if (strcmp(choices->words[i].rest, choice.rest) == 0)
+        if (strcmp(choices->items[i].suffix, choice.suffix) == 0)
             return;
     if (choices->count < MAX_CHOICES)
-        choices->words[choices->count++] = choice;
+        choices->items[choices->count++] = choice;
 }
 
 /* A component stays hidden until some output names it. A metric is chosen in two steps: first its
@@ -25,12 +25,12 @@ static void add_candidate(void *user, const char *word, const char *help)
 {
     struct choices *choices = user;
     char name[NAME_BYTES] = "";
-    size_t typed = strlen(choices->last), length = strcspn(word, ".");
+    size_t typed = strlen(choices->last_word), length = strcspn(word, ".");
     (void)help;
     text_add_bytes(&TEXT(name), word, length);
     bool is_component = oncall_has_component(choices->call->oncall, name);
-    if (strncmp(word, choices->last, typed) != 0 || !word[typed] ||
-        (is_component && known_index(choices->call, name) < 0))
+    if (strncmp(word, choices->last_word, typed) != 0 || !word[typed] ||
+        (is_component && known_component_index(choices->call, name) < 0))
         return;
     bool is_metric = is_component && word[length];
     if (is_metric && typed <= length)
@@ -41,14 +41,14 @@ static void add_candidate(void *user, const char *word, const char *help)
 }
 
 /* Values have no completions, so they are put together from digits, units and names. */
-static void add_value_parts(struct choices *choices)
+static void add_value_tokens(struct choices *choices)
 {
-    static const char *const parts[] = {"1", "2", "3",  "4", "5",  "6",  "7",   "8", "9",
-                                        "0", ",", "ms", "s", "/s", "mb", "yes", "no"};
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        add_choice(choices, parts[i], "", 0);
-    for (uint32_t i = 0; i < choices->call->known_count; i++)
-        add_choice(choices, choices->call->known[i].name, "", 0);
+    static const char *const tokens[] = {"1", "2", "3",  "4", "5",  "6",  "7",   "8", "9",
+                                         "0", ",", "ms", "s", "/s", "mb", "yes", "no"};
+    for (size_t i = 0; i < sizeof tokens / sizeof *tokens; i++)
+        add_choice(choices, tokens[i], "", 0);
+    for (uint32_t i = 0; i < choices->call->component_count; i++)
+        add_choice(choices, choices->call->components[i].name, "", 0);
 }
 
 void choices_collect(struct choices *choices, const struct model *model)
@@ -57,15 +57,16 @@ void choices_collect(struct choices *choices, const struct model *model)
     const struct field *field = &model->field;
     const char *space = strrchr(field->text, ' ');
     choices->call = call;
-    choices->last = space ? space + 1 : field->text;
+    choices->last_word = space ? space + 1 : field->text;
     choices->count = 0;
-    if (call->stage != ONCALL_WORKING || oncall_asks(call->oncall) != ONCALL_ASKS_COMMAND ||
+    if (call->stage != ONCALL_WORKING ||
+        oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND ||
         field->cursor != field->used || field->text[0] == '#' || (!space && !call->first_choice))
         return;
     oncall_complete(call->oncall, field->text, add_candidate, choices);
-    bool after_set = word_listed("SET", field->text) && strcmp(choices->last, "SET") != 0;
-    if (!choices->count && (strchr(choices->last, '=') || after_set))
-        add_value_parts(choices);
+    bool after_set = word_listed("SET", field->text) && strcmp(choices->last_word, "SET") != 0;
+    if (!choices->count && (strchr(choices->last_word, '=') || after_set))
+        add_value_tokens(choices);
 }
 
 static int link_draw(struct canvas *canvas, int row, int end, const char *label, int link)
@@ -84,10 +85,11 @@ void choices_draw(const struct choices *choices, struct canvas *canvas, struct r
     const char *more = tr(language, "more", "더 보기");
     int i = first = first > 0 && first < choices->count ? first : 0;
     for (; i < choices->count; i++) {
-        const struct choice *choice = &choices->words[i];
-        char label[2 * sizeof choice->rest];
-        text_printf(&TEXT(label), "%s%.*s", choices->last + strlen(choices->last) - choice->typed,
-                    (int)strcspn(choice->rest, " "), choice->rest);
+        const struct choice *choice = &choices->items[i];
+        char label[2 * sizeof choice->suffix];
+        text_printf(&TEXT(label), "%s%.*s",
+                    choices->last_word + strlen(choices->last_word) - choice->prefix_bytes,
+                    (int)strcspn(choice->suffix, " "), choice->suffix);
         int width = canvas_width(label);
         if (column + width > end && row < last_row) {
             row++;

@@ -6,13 +6,13 @@
 #include "lab/app/view/lesson_list.h"
 #include "lab/session/language/script.h"
 
-enum { MAX_PRICES = 12, COMMANDS_SHOWN = 4, KNOWN_COLUMNS = 27, TEXT_BYTES = 2048 };
+enum { MAX_COMMAND_COSTS = 12, COMMANDS_SHOWN = 4, KNOWN_COLUMNS = 27, TEXT_BYTES = 2048 };
 
-static void role_add(struct text *to, const struct oncall *oncall, int role)
+static void append_role(struct text *to, const struct oncall *oncall, int role)
 {
-    const char *who = oncall_role_person(oncall, (enum oncall_role)role);
-    text_printf(to, UI_YOU("%s") "%s%s", who, *who ? ": " : "",
-                oncall_role_words(oncall, (enum oncall_role)role));
+    const char *person = oncall_role_person(oncall, (enum oncall_role)role);
+    text_printf(to, UI_YOU("%s") "%s%s", person, *person ? ": " : "",
+                oncall_role_task(oncall, (enum oncall_role)role));
 }
 
 /* --- The page --------------------------------------------------------------------------------- */
@@ -20,21 +20,21 @@ static void role_add(struct text *to, const struct oncall *oncall, int role)
 static void write_overview(struct document *document)
 {
     enum language language = document->model->language;
-    struct oncall_price prices[MAX_PRICES];
+    struct oncall_delay costs[MAX_COMMAND_COSTS];
     char text[TEXT_BYTES];
     document_heading(document, tr(language, "Your service", "담당 서비스"));
-    document_part(document, INCIDENT_SERVICE);
+    document_section(document, INCIDENT_SERVICE);
     document_heading(document, tr(language, "How long your console commands will take",
                                   "콘솔 명령이 적용되기까지 걸리는 시간"));
-    for (uint32_t i = 0, count = oncall_prices(document->oncall, prices, MAX_PRICES); i < count;
-         i++) {
-        oncall_price_add(document->oncall, &TEXT(text), &prices[i]);
-        ui_text(document->canvas, document_paragraph(document, 11, STYLE_CODE, prices[i].commands),
+    for (uint32_t i = 0, count = oncall_list_delays(document->oncall, costs, MAX_COMMAND_COSTS);
+         i < count; i++) {
+        oncall_delay_add(document->oncall, &TEXT(text), &costs[i]);
+        ui_text(document->canvas, document_paragraph(document, 11, STYLE_CODE, costs[i].commands),
                 document->area.column, 0, STYLE_MUTED, text);
     }
     document_heading(document, tr(language, "Roles for a group", "여러 명이 함께할 때의 역할"));
-    for (int role = 0; role < ONCALL_PEOPLE; role++) {
-        role_add(&TEXT(text), document->oncall, role);
+    for (int role = 0; role < ONCALL_ROLES; role++) {
+        append_role(&TEXT(text), document->oncall, role);
         document_item(document, oncall_role_name(document->oncall, (enum oncall_role)role), 11,
                       text);
     }
@@ -45,7 +45,7 @@ static void write_overview(struct document *document)
            "명령, 예측, 메모를 모임 채팅에 쓴 뒤 그 채팅을 여기에 붙여 넣으세요."));
 }
 
-void view_phone(const struct model *model, struct canvas *canvas)
+void view_pager(const struct model *model, struct canvas *canvas)
 {
     struct on_call *call = on_call_of(model);
     enum language language = model->language;
@@ -59,7 +59,7 @@ void view_phone(const struct model *model, struct canvas *canvas)
                       : tr(language, "No alerts yet. Fast-forwarding to the page.",
                            "아직 알림이 없어 온콜 호출까지 빨리 감습니다."));
     if (paged)
-        oncall_part_add(call->oncall, &text, INCIDENT_PAGE);
+        oncall_section_add(call->oncall, &text, INCIDENT_PAGE);
     int row =
         incident_card_draw(
             model, canvas, body,
@@ -93,29 +93,29 @@ static void write_message(struct document *document, enum style style, const cha
 static void write_transcript(struct document *document)
 {
     static const enum style styles[] = {
-        [ONCALL_PAGED] = STYLE_BAD,    [ONCALL_ANSWERED] = STYLE_MUTED,
-        [ONCALL_REFUSED] = STYLE_WARN, [ONCALL_ALERT] = STYLE_STRONG,
-        [ONCALL_HINT] = STYLE_STRONG,  [ONCALL_TOLD] = STYLE_MUTED};
-    bool log = false;
-    for (uint32_t i = 0; i < oncall_said_count(document->oncall); i++) {
-        struct oncall_said said = oncall_said(document->oncall, i);
+        [ONCALL_PAGED] = STYLE_BAD,     [ONCALL_ACKNOWLEDGED] = STYLE_MUTED,
+        [ONCALL_REJECTED] = STYLE_WARN, [ONCALL_ALERT] = STYLE_STRONG,
+        [ONCALL_HINT] = STYLE_STRONG,   [ONCALL_STATUS] = STYLE_MUTED};
+    bool is_log = false;
+    for (uint32_t i = 0; i < oncall_entry_count(document->oncall); i++) {
+        struct oncall_entry entry = oncall_entry(document->oncall, i);
         char text[TEXT_BYTES];
-        if (oncall_stage(document->oncall) == ONCALL_PAUSED && said.kind != ONCALL_NOTE)
+        if (oncall_stage(document->oncall) == ONCALL_PAUSED && entry.kind != ONCALL_NOTE)
             continue;
-        if (said.kind == ONCALL_ANSWER) {
-            document_paragraph(document, 0, STYLE_TEXT, said.words);
-            document->anchor = log ? document->lines : document->anchor;
+        if (entry.kind == ONCALL_OUTPUT) {
+            document_paragraph(document, 0, STYLE_TEXT, entry.text);
+            document->anchor = is_log ? document->lines : document->anchor;
             continue;
         }
         document->anchor = document->lines;
-        log = line_is_command(said.words, "logs");
-        text_printf(&TEXT(text), UI_YOU("%s%s%s") " %s", said.who, *said.who ? " " : "",
-                    said.kind == ONCALL_NOTE ? "#" : "›", said.words);
-        if (said.kind == ONCALL_TYPED || said.kind == ONCALL_NOTE)
-            document_paragraph(document, 0, said.kind == ONCALL_NOTE ? STYLE_TEXT : STYLE_STRONG,
+        is_log = line_is_command(entry.text, "logs");
+        text_printf(&TEXT(text), UI_YOU("%s%s%s") " %s", entry.author, *entry.author ? " " : "",
+                    entry.kind == ONCALL_NOTE ? "#" : "›", entry.text);
+        if (entry.kind == ONCALL_TYPED || entry.kind == ONCALL_NOTE)
+            document_paragraph(document, 0, entry.kind == ONCALL_NOTE ? STYLE_TEXT : STYLE_STRONG,
                                text);
         else
-            write_message(document, styles[said.kind], said.words);
+            write_message(document, styles[entry.kind], entry.text);
     }
 }
 
@@ -130,12 +130,13 @@ static void merge_completion_candidate(void *user, const char *word, const char 
 {
     struct completion *completion = user;
     (void)help;
-    size_t same = 0;
+    size_t common_length = 0;
     if (!completion->count++)
         text_printf(&TEXT(completion->word), "%s", word);
-    while (completion->word[same] && completion->word[same] == word[same])
-        same++;
-    completion->word[same] = 0;
+    while (completion->word[common_length] &&
+           completion->word[common_length] == word[common_length])
+        common_length++;
+    completion->word[common_length] = 0;
 }
 
 static void prompt_draw(const struct model *model, struct canvas *canvas, struct rect area)
@@ -159,7 +160,7 @@ static void prompt_draw(const struct model *model, struct canvas *canvas, struct
             column = ui_text(canvas, area.row, column, end, STYLE_MUTED, command->arguments);
     const char *note =
         oncall_busy(oncall) ? tr(model->language, "running...", "실행 중...")
-        : oncall_asks(oncall) == ONCALL_ASKS_COMMAND
+        : oncall_prompt_state(oncall) == ONCALL_PROMPT_COMMAND
             ? tr(model->language, UI_YOU("Tab") " complete", UI_YOU("Tab") " 자동 완성")
             : "";
     column = ui_right(canvas, area.row, end, STYLE_MUTED, UI_FIT(end - column - 2, note));
@@ -174,10 +175,11 @@ static void commands_draw(struct canvas *canvas, struct rect area, enum language
     bool table = area.rows > COMMANDS_SHOWN;
     for (int purpose = 0; purpose < ONCALL_PURPOSES; purpose++) {
         const struct oncall_command *commands = &oncall_commands[(size_t)purpose * COMMANDS_SHOWN];
-        int column = area.column + (table ? area.columns * percent[purpose] / 100 : 0), names = 0;
+        int column = area.column + (table ? area.columns * percent[purpose] / 100 : 0),
+            name_columns = 0;
         int spare = area.columns + 2;
         for (int i = 0; i < COMMANDS_SHOWN; i++) {
-            names = ui_max(names, ui_width(commands[i].name) + 2);
+            name_columns = ui_max(name_columns, ui_width(commands[i].name) + 2);
             spare -= ui_width(commands[i].name) + 2;
         }
         if (table)
@@ -187,7 +189,7 @@ static void commands_draw(struct canvas *canvas, struct rect area, enum language
             int row = area.row + (table ? 1 + i : purpose);
             int end = ui_text(canvas, row, column, 0, STYLE_CODE, commands[i].name);
             if (table || (spare > ui_width(summary) + 1 && strcmp(commands[i].name, "help") != 0)) {
-                end = table ? ui_text(canvas, row, column + names, 0, STYLE_MUTED, summary)
+                end = table ? ui_text(canvas, row, column + name_columns, 0, STYLE_MUTED, summary)
                             : ui_printf(canvas, row, end, 0, STYLE_MUTED, ": %s", summary);
                 spare -= ui_width(summary) + 2;
             }
@@ -199,22 +201,24 @@ static void commands_draw(struct canvas *canvas, struct rect area, enum language
 }
 
 /* Appends the open question, the predictions so far, and the number of queued pasted lines. */
-static void question_add(struct text *to, const struct oncall *oncall, enum language language)
+static void append_question(struct text *to, const struct oncall *oncall, enum language language)
 {
-    const struct oncall_bet *bets;
-    uint32_t count = oncall_bets_open(oncall, &bets), queued = oncall_chat_queued_count(oncall);
+    const struct oncall_prediction *predictions;
+    uint32_t count = oncall_open_predictions(oncall, &predictions),
+             queued = oncall_chat_queued_count(oncall);
     if (*oncall_question(oncall))
         text_printf(to, UI_STRONG("%s") "\n", oncall_question(oncall));
     for (uint32_t i = 0; i < count; i++)
         text_printf(to, "%s%s → " UI_YOU("%u"), i ? ", " : tr(language, "Predictions: ", "예측: "),
-                    *bets[i].who ? bets[i].who : tr(language, "you", "나"), bets[i].graph);
+                    *predictions[i].author ? predictions[i].author : tr(language, "you", "나"),
+                    predictions[i].graph);
     if (queued)
         text_printf(to, tr(language, "%sQueued lines: %u", "%s대기 중인 줄: %u개"),
                     to->used && to->at[to->used - 1] != '\n' ? "   " : "", queued);
 }
 
 /* Makes each answer to a prediction, such as "1 (yes)", a click target that presses its digit. */
-static void answers_link(struct canvas *canvas, struct rect area)
+static void add_answer_targets(struct canvas *canvas, struct rect area)
 {
     for (int row = area.row; row < area.row + area.rows; row++) {
         struct cell *cells = &canvas->cells[row * canvas->columns + area.column];
@@ -254,7 +258,7 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
     int large = canvas->large;
     struct ui_frame frame = {tr(language, "Console", "콘솔"), .border = STYLE_YOU};
     struct rect inside = ui_frame(canvas, area, 1 + large, &frame);
-    question_add(&TEXT(question), call->oncall, language);
+    append_question(&TEXT(question), call->oncall, language);
     static struct choices choices; /* It is too large for the stack. */
     choices_collect(&choices, model);
     int rows = *question                          ? ui_paragraph_rows(inside.columns, question)
@@ -267,7 +271,7 @@ static void console_draw(const struct model *model, struct canvas *canvas, struc
         prompt = inside.row + inside.rows - 1 - large;
         below.row -= 1 + 2 * large;
         ui_paragraph(canvas, below, 0, STYLE_TEXT, question);
-        answers_link(canvas, below);
+        add_answer_targets(canvas, below);
     } else if (choices.count) {
         choices_draw(&choices, canvas, below, language);
     } else if (rows) {
@@ -301,7 +305,7 @@ static void goal_draw(const struct model *model, struct canvas *canvas, struct r
                       "일시 정지 중에는 그래프와 출력을 가립니다.");
         detail =
             tr(language, "Press Space to resume, # for notes.", "Space로 재개, #으로 메모합니다.");
-    } else if (call->stage == ONCALL_ASLEEP) {
+    } else if (call->stage == ONCALL_RESOLVED) {
         headline = tr(language, "Fast-forwarding.", "빨리 감는 중입니다.");
         detail = tr(language, "If no alert fires, the retrospective starts.",
                     "알림이 다시 발생하지 않으면 회고로 넘어갑니다.");
@@ -309,7 +313,7 @@ static void goal_draw(const struct model *model, struct canvas *canvas, struct r
         headline =
             tr(language, "Fast-forwarding to the next event.", "변화가 생길 때까지 빨리 감습니다.");
         detail = "";
-    } else if (oncall_is_quiet(call->oncall)) {
+    } else if (oncall_alerts_cleared(call->oncall)) {
         headline = tr(language, "The alert has cleared.", "알림이 해제됐습니다.");
         detail = tr(language, "If the service is healthy, type " UI_CODE("resolve") ".",
                     "서비스가 정상이면 " UI_CODE("resolve") "를 입력하세요.");
@@ -323,20 +327,20 @@ static void goal_draw(const struct model *model, struct canvas *canvas, struct r
 /* Draws the group's current tasks, and returns the number of rows used. */
 static int roles_draw(const struct oncall *oncall, struct canvas *canvas, struct rect area)
 {
-    if (!*oncall_role_person(oncall, ONCALL_READS))
+    if (!*oncall_role_person(oncall, ONCALL_OBSERVER))
         return 0;
-    for (int role = 0; role < ONCALL_PEOPLE; role++) {
+    for (int role = 0; role < ONCALL_ROLES; role++) {
         char task[TEXT_BYTES];
-        role_add(&TEXT(task), oncall, role);
+        append_role(&TEXT(task), oncall, role);
         ui_text(canvas, area.row + role, area.column, 0, STYLE_TEXT,
                 oncall_role_name(oncall, (enum oncall_role)role));
         ui_text_ellipsis(canvas, area.row + role, area.column + 11, area.column + area.columns,
                          STYLE_MUTED, task);
     }
-    return ONCALL_PEOPLE + canvas->large;
+    return ONCALL_ROLES + canvas->large;
 }
 
-void view_call(const struct model *model, struct canvas *canvas)
+void view_console(const struct model *model, struct canvas *canvas)
 {
     const struct on_call *call = on_call_of(model);
     struct rect body = incident_header(model, canvas);
@@ -348,7 +352,7 @@ void view_call(const struct model *model, struct canvas *canvas)
         alerts_draw(model, canvas,
                     (struct rect){body.row + 1, body.column, 1 + large, body.columns});
         graphs_draw(model, canvas, (struct rect){row, body.column, graphs, body.columns});
-        vitals_draw(model, canvas, (struct rect){status, body.column, 2, body.columns});
+        incident_status_draw(model, canvas, (struct rect){status, body.column, 2, body.columns});
         row += graphs + large;
     }
     row += roles_draw(call->oncall, canvas,
@@ -356,7 +360,7 @@ void view_call(const struct model *model, struct canvas *canvas)
     struct rect area = {row, body.column, status - large - row, body.columns};
     if (body.columns >= 110 && call->stage != ONCALL_PAUSED) {
         int columns = ui_max(KNOWN_COLUMNS, body.columns / 5);
-        known_draw(model, canvas, (struct rect){row, body.column, area.rows, columns});
+        known_components_draw(model, canvas, (struct rect){row, body.column, area.rows, columns});
         area.column += columns + 2;
         area.columns -= columns + 2;
     }

@@ -11,9 +11,9 @@ enum { MAX_ALERTS = 32, MAX_SAMPLES = 128, CHART_GUTTER = 7 };
 
 /* The numbers do not change between scrapes although the clock runs, so the header shows their
  * age. */
-static void scrape_age_add(struct text *to, struct oncall *oncall, enum language language)
+static void append_scrape_age(struct text *to, struct oncall *oncall, enum language language)
 {
-    struct scraped points[MAX_SAMPLES];
+    struct graph_point points[MAX_SAMPLES];
     uint64_t now_ns = oncall_now(oncall), minute_ns = 60 * SECOND_NS;
     uint32_t count = oncall_points(oncall, 0, now_ns > minute_ns ? now_ns - minute_ns : 0, now_ns,
                                    points, MAX_SAMPLES);
@@ -28,19 +28,19 @@ struct rect incident_header(const struct model *model, struct canvas *canvas)
     const struct on_call *call = on_call_of(model);
     char time[32], clock[128] = "";
     struct text right = TEXT(clock);
-    bool fast = call->stage == ONCALL_QUIET || call->stage == ONCALL_WAITING ||
-                call->stage == ONCALL_ASLEEP;
+    bool is_fast_forward = call->stage == ONCALL_BEFORE_PAGE || call->stage == ONCALL_WAITING ||
+                           call->stage == ONCALL_RESOLVED;
     clock_add(&TEXT(time), oncall_now(call->oncall), 0);
-    if (model->screen == PLACE_CALL && !fast)
-        scrape_age_add(&right, call->oncall, model->language);
+    if (model->screen == PLACE_CONSOLE && !is_fast_forward)
+        append_scrape_age(&right, call->oncall, model->language);
     text_printf(&right, UI_STRONG("%s %s"),
                 call->stage == ONCALL_PAUSED ? tr(model->language, "Paused", "일시 정지")
-                : fast                       ? "▶▶"
+                : is_fast_forward            ? "▶▶"
                                              : "▶",
                 time);
     return page_header(canvas, &(struct page_header){
                                    tr(model->language, "On call", "온콜"),
-                                   model->screen == PLACE_CALL
+                                   model->screen == PLACE_CONSOLE
                                        ? oncall_incident(call->oncall)->text[model->language].title
                                        : NULL,
                                    .right = clock});
@@ -49,7 +49,7 @@ struct rect incident_header(const struct model *model, struct canvas *canvas)
 /* --- Alerts ----------------------------------------------------------------------------------- */
 
 /* Describes the two common kinds of rule in plain words. Any other rule is shown as PromQL. */
-static void rule_add(struct text *to, const struct oncall_alert *alert, enum language language)
+static void append_rule(struct text *to, const struct oncall_alert *alert, enum language language)
 {
     const struct promql_rule *rule = &alert->rule;
     char limit[32];
@@ -76,7 +76,7 @@ static int alert_draw(struct canvas *canvas, int row, int column, int end,
     column = ui_badge(canvas, row, column, pending ? STYLE_WARN : STYLE_BAD,
                       pending ? tr(language, "PENDING", "대기") : tr(language, "PAGE", "호출"));
     column = ui_text_ellipsis(canvas, row, column + 2, end, STYLE_STRONG, alert->name) + 2;
-    rule_add(&TEXT(rule), alert, language);
+    append_rule(&TEXT(rule), alert, language);
     return ui_text(canvas, row, column, end, STYLE_TEXT,
                    UI_FIT(end - column, rule,
                           tr(language, "type " UI_CODE("page") " to see the rule",
@@ -90,7 +90,7 @@ static void alert_notes_draw(const struct model *model, struct canvas *canvas, s
     const struct oncall *oncall = on_call_of(model)->oncall;
     enum language language = model->language;
     char age[64], notes[200];
-    unsigned seconds = (unsigned)((oncall_now(oncall) - oncall_paged(oncall)) / SECOND_NS);
+    unsigned seconds = (unsigned)((oncall_now(oncall) - oncall_paged_ns(oncall)) / SECOND_NS);
     if (!seconds)
         text_add(&TEXT(age), tr(language, "paged just now", "방금 호출"));
     else if (seconds < 120)
@@ -110,22 +110,23 @@ void alerts_draw(const struct model *model, struct canvas *canvas, struct rect a
 {
     struct oncall_alert alerts[MAX_ALERTS], active[MAX_ALERTS];
     uint32_t count = oncall_alerts(on_call_of(model)->oncall, alerts, MAX_ALERTS);
-    int found = 0, page = 0;
+    int active_count = 0, page_command = 0;
     unsigned tickets = 0;
     for (enum alert_state state = ALERT_FIRING; state != ALERT_INACTIVE;
          state = state == ALERT_FIRING ? ALERT_PENDING : ALERT_INACTIVE)
         for (uint32_t i = 0; i < count; i++)
-            if (alerts[i].state == state && alerts[i].pages_people)
-                active[found++] = alerts[i];
+            if (alerts[i].state == state && alerts[i].is_paging)
+                active[active_count++] = alerts[i];
             else
                 tickets += alerts[i].state == state;
     int column, end = area.column + area.columns;
-    if (found > area.rows) {
+    if (active_count > area.rows) {
         char more[32];
-        text_printf(&TEXT(more), tr(model->language, "alerts +%d", "알림 +%d"), found - area.rows);
+        text_printf(&TEXT(more), tr(model->language, "alerts +%d", "알림 +%d"),
+                    active_count - area.rows);
         end = ui_right(canvas, area.row, end, STYLE_BAD, more) - 2;
     }
-    if (found)
+    if (active_count)
         column = alert_draw(canvas, area.row, area.column, end, &active[0], model->language);
     else
         column = ui_text(
@@ -134,12 +135,13 @@ void alerts_draw(const struct model *model, struct canvas *canvas, struct rect a
             tr(model->language, "No paging alert is firing.", "발생 중인 온콜 알림이 없습니다."));
     alert_notes_draw(model, canvas, (struct rect){area.row, column + 2, 1, end - column - 2},
                      tickets);
-    for (int i = 1; i < ui_min(found, area.rows); i++)
+    for (int i = 1; i < ui_min(active_count, area.rows); i++)
         alert_draw(canvas, area.row + i, area.column, area.column + area.columns, &active[i],
                    model->language);
-    while (strcmp(oncall_commands[page].name, "page") != 0)
-        page++;
-    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_row(LINK_COMMAND + page));
+    while (strcmp(oncall_commands[page_command].name, "page") != 0)
+        page_command++;
+    canvas_spot(canvas, area.row, area.column, 1, area.columns,
+                spot_row(LINK_COMMAND + page_command));
 }
 
 /* --- Graphs ----------------------------------------------------------------------------------- */
@@ -161,7 +163,7 @@ static enum style value_style(enum oncall_measure measure, int64_t value, enum s
 
 static void format_value(char *to, size_t bytes, int64_t value, const void *graph)
 {
-    oncall_figure_add(&(struct text){to, bytes, 0, false}, graph, value);
+    oncall_graph_value_add(&(struct text){to, bytes, 0, false}, graph, value);
 }
 
 /* Loads the latest scrapes that fit. In a retry, they alternate with the first attempt's
@@ -169,7 +171,7 @@ static void format_value(char *to, size_t bytes, int64_t value, const void *grap
 static void load_scrape_plot(struct plot *plot, struct oncall *oncall,
                              const struct oncall_graph *graph, uint32_t index, int columns)
 {
-    struct scraped points[4 * MAX_SAMPLES];
+    struct graph_point points[4 * MAX_SAMPLES];
     uint64_t now_ns = oncall_now(oncall), minute_ns = 60 * SECOND_NS;
     uint32_t count = oncall_points(oncall, index, now_ns > minute_ns ? now_ns - minute_ns : 0,
                                    now_ns, points, 4 * MAX_SAMPLES);
@@ -190,11 +192,11 @@ static void load_scrape_plot(struct plot *plot, struct oncall *oncall,
     for (int i = 0; i < samples; i++)
         plot->values[i] = UI_NO_VALUE;
     for (int earlier = 0; earlier < attempts; earlier++) {
-        count = (earlier ? oncall_points_before : oncall_points)(oncall, index, from_ns, last_ns,
-                                                                 points, MAX_SAMPLES);
-        for (const struct scraped *point = points; point < points + count; point++) {
+        count = (earlier ? oncall_first_run_points : oncall_points)(oncall, index, from_ns, last_ns,
+                                                                    points, MAX_SAMPLES);
+        for (const struct graph_point *point = points; point < points + count; point++) {
             int at = samples - 1 - earlier - attempts * (int)((last_ns - point->at_ns) / step_ns);
-            if (at < 0 || !point->known)
+            if (at < 0 || !point->has_value)
                 continue;
             plot->values[at] = point->number;
             plot->styles[at] =
@@ -206,12 +208,12 @@ static void load_scrape_plot(struct plot *plot, struct oncall *oncall,
     }
     if (graph->unit == UNIT_PERCENT && plot->chart.series.max < 100000)
         plot->chart.series.max = 100000; /* Otherwise an idle CPU would look busy. */
-    for (uint32_t i = oncall_said_count(oncall);
+    for (uint32_t i = oncall_entry_count(oncall);
          i-- > 0 && plot->chart.marker_count < UI_MAX_MARKERS;) {
-        struct oncall_said said = oncall_said(oncall, i);
-        if (said.changes && said.at_ns >= from_ns)
+        struct oncall_entry entry = oncall_entry(oncall, i);
+        if (entry.is_change && entry.at_ns >= from_ns)
             plot->markers[plot->chart.marker_count++] =
-                (struct ui_marker){(int64_t)(said.at_ns + span_ns - last_ns), .style = STYLE_YOU};
+                (struct ui_marker){(int64_t)(entry.at_ns + span_ns - last_ns), .style = STYLE_YOU};
     }
 }
 
@@ -274,25 +276,27 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    int count = (int)oncall_graphs(oncall, graphs), across = area.rows > 2 ? ui_max(2, count) : 2;
-    int columns = (area.columns + 2) / across - 2, titles[2] = {0};
+    int count = (int)oncall_graphs(oncall, graphs), per_row = area.rows > 2 ? ui_max(2, count) : 2;
+    int columns = (area.columns + 2) / per_row - 2, title_columns[2] = {0};
     for (int i = 0; i < count; i++)
-        titles[i % 2] = ui_min(columns / 2 + 2, ui_max(titles[i % 2], ui_width(graphs[i].words)));
+        title_columns[i % 2] =
+            ui_min(columns / 2 + 2, ui_max(title_columns[i % 2], ui_width(graphs[i].title)));
     for (int i = 0; i < count; i++) {
         char number[] = {(char)('1' + i), 0};
-        int row = area.row + i / across, column = area.column + i % across * (columns + 2);
-        int value = value_draw(canvas, row, column + columns, &graphs[i], model->language);
-        bool offered = oncall_bet_graphs(oncall) >> i & 1;
-        ui_text(canvas, row, column, 0, offered ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, number);
+        int row = area.row + i / per_row, column = area.column + i % per_row * (columns + 2);
+        int value_column = value_draw(canvas, row, column + columns, &graphs[i], model->language);
+        bool is_selectable = oncall_predictable_graphs(oncall) >> i & 1;
+        ui_text(canvas, row, column, 0, is_selectable ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
+                number);
         if (area.rows > 2) {
-            ui_heading(canvas, row, column + 2, value - column - 3, graphs[i].words, NULL);
+            ui_heading(canvas, row, column + 2, value_column - column - 3, graphs[i].title, NULL);
             chart_draw(canvas, (struct rect){row + 1, column, area.rows - 1, columns}, oncall,
                        &graphs[i], (uint32_t)i, model->language);
         } else {
             struct plot plot;
-            int start = column + titles[i % 2] + 3,
-                width = ui_min(value - 1, column + columns - 8) - start;
-            ui_text_ellipsis(canvas, row, column + 2, start - 1, STYLE_TEXT, graphs[i].words);
+            int start = column + title_columns[i % 2] + 3,
+                width = ui_min(value_column - 1, column + columns - 8) - start;
+            ui_text_ellipsis(canvas, row, column + 2, start - 1, STYLE_TEXT, graphs[i].title);
             load_scrape_plot(&plot, oncall, &graphs[i], (uint32_t)i, width);
             for (int k = 0; k < plot.chart.series.count; k++)
                 if (plot.values[k] != UI_NO_VALUE && plot.styles[k] == STYLE_LINE)
@@ -303,7 +307,7 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
                         plot.chart.series.max * 2 / 7 + 1; /* The lowest bar looks like 0. */
             ui_sparkline(canvas, row, start, width, &plot.chart.series);
         }
-        if (offered)
+        if (is_selectable)
             canvas_spot(canvas, row, column, area.rows > 2 ? area.rows : 1, columns,
                         spot_key(number));
     }
@@ -311,7 +315,7 @@ void graphs_draw(const struct model *model, struct canvas *canvas, struct rect a
 
 /* --- The status bar --------------------------------------------------------------------------- */
 
-static void failures_append(struct text *to, const struct oncall_status *status)
+static void append_failures(struct text *to, const struct oncall_status *status)
 {
     text_printf(to, UI_STYLED("%s"),
                 UI_LETTER(value_style(ONCALL_ERRORS, status->failed, STYLE_STRONG) | STYLE_BOLD),
@@ -319,8 +323,8 @@ static void failures_append(struct text *to, const struct oncall_status *status)
 }
 
 /* Only the monitor's scrapes are known here, so the values differ from those of a sandbox. */
-static void vital_append(struct text *to, const struct oncall_status *status,
-                         enum status_field field, enum language language)
+static void append_status_value(struct text *to, const struct oncall_status *status,
+                                enum status_field field, enum language language)
 {
     char latency[32];
     if (field == STATUS_LOST) {
@@ -329,8 +333,8 @@ static void vital_append(struct text *to, const struct oncall_status *status,
         text_add(to, tr(language, "? unknown", "? 알 수 없음"));
     } else if (field == STATUS_FAILURES && status->failed >= 0) {
         /* Clients without a graph may fail too, so the total names the clients that it counts. */
-        failures_append(to, status);
-        text_printf(to, tr(language, " on %s", "건, %s"), status->failed_on);
+        append_failures(to, status);
+        text_printf(to, tr(language, " on %s", "건, %s"), status->counted_clients);
     } else if (field == STATUS_LATENCY && status->latency_ns >= 0) {
         value_add_screen(&TEXT(latency),
                          &(struct value){.unit = UNIT_DURATION, .number = status->latency_ns});
@@ -347,32 +351,32 @@ static void vital_append(struct text *to, const struct oncall_status *status,
     }
 }
 
-void vitals_draw(const struct model *model, struct canvas *canvas, struct rect area)
+void incident_status_draw(const struct model *model, struct canvas *canvas, struct rect area)
 {
     enum { MIN_VALUE_COLUMNS = 10, MAX_COUNT_COLUMNS = 10 };
     const struct oncall_status status = oncall_status(on_call_of(model)->oncall);
     char values[STATUS_FIELDS][160];
-    struct ui_band_form forms[STATUS_FIELDS + 1];
+    struct ui_status_form forms[STATUS_FIELDS + 1];
     for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        vital_append(&TEXT_CLEARED(values[field]), &status, field, model->language);
+        append_status_value(&TEXT_CLEARED(values[field]), &status, field, model->language);
         int columns = field == STATUS_FAILURES ? 0 : ui_width(values[field]);
-        forms[field] = (struct ui_band_form){(int)field, status_label(field, model->language),
-                                             ui_max(columns, MIN_VALUE_COLUMNS)};
+        forms[field] = (struct ui_status_form){(int)field, status_label(field, model->language),
+                                               ui_max(columns, MIN_VALUE_COLUMNS)};
     }
-    forms[STATUS_FIELDS] = (struct ui_band_form){STATUS_FAILURES, NULL,
-                                                 MAX_COUNT_COLUMNS + ui_width(status.failed_on)};
+    forms[STATUS_FIELDS] = (struct ui_status_form){
+        STATUS_FAILURES, NULL, MAX_COUNT_COLUMNS + ui_width(status.counted_clients)};
     int margin = canvas->large ? 3 : 0;
-    const struct ui_band_layout layout =
-        ui_band_lay_out(forms, STATUS_FIELDS + 1, area.columns - 2 * margin, false);
-    ui_slab(canvas, area, STYLE_BAND, canvas->large);
+    const struct ui_status_layout layout =
+        ui_status_lay_out(forms, STATUS_FIELDS + 1, area.columns - 2 * margin, false);
+    ui_fill_panel(canvas, area, STYLE_BAND, canvas->large);
     for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
-        const struct ui_band_column *place = &layout.fields[field];
-        int column = area.column + margin + place->column;
-        if (!place->label)
+        const struct ui_status_column *slot = &layout.fields[field];
+        int column = area.column + margin + slot->column;
+        if (!slot->label)
             continue;
-        if (field == STATUS_FAILURES && ui_width(values[field]) > place->columns)
-            failures_append(&TEXT_CLEARED(values[field]), &status);
-        ui_text(canvas, area.row, column, 0, STYLE_MUTED, place->label);
+        if (field == STATUS_FAILURES && ui_width(values[field]) > slot->columns)
+            append_failures(&TEXT_CLEARED(values[field]), &status);
+        ui_text(canvas, area.row, column, 0, STYLE_MUTED, slot->label);
         ui_text(canvas, area.row + 1, column, 0, STYLE_MUTED, values[field]);
     }
 }
@@ -384,29 +388,31 @@ static void page_graph_draw(struct canvas *canvas, struct rect area, struct onca
 {
     struct oncall_alert alert;
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    uint32_t count = oncall_graphs(oncall, graphs), shown = 0;
+    uint32_t count = oncall_graphs(oncall, graphs), graph_index = 0;
     if (!oncall_page(oncall, &alert) || !count)
         return;
     for (uint32_t i = 0; i < count; i++)
         if (graphs[i].measure == ONCALL_LATENCY && alert.rule.reads_latency)
-            shown = i;
+            graph_index = i;
     alert.condition = "";
     alert.rule.form = RULE_OTHER;
     alert.state = ALERT_FIRING;
     alert_draw(canvas, area.row, area.column, area.column + area.columns, &alert, language);
     int row = area.row + 1 + canvas->large;
-    int value = value_draw(canvas, row, area.column + area.columns, &graphs[shown], language);
-    ui_heading(canvas, row, area.column, value - area.column - 1, graphs[shown].words, NULL);
+    int value_column =
+        value_draw(canvas, row, area.column + area.columns, &graphs[graph_index], language);
+    ui_heading(canvas, row, area.column, value_column - area.column - 1, graphs[graph_index].title,
+               NULL);
     chart_draw(canvas,
                (struct rect){row + 1, area.column, area.row + area.rows - row - 1, area.columns},
-               oncall, &graphs[shown], shown, language);
+               oncall, &graphs[graph_index], graph_index, language);
 }
 
 int incident_card_draw(const struct model *model, struct canvas *canvas, struct rect body,
                        const struct incident_card *card)
 {
-    int large = canvas->large, graph = large ? 43 : 28,
-        columns = body.columns - graph - (large ? 12 : 7);
+    int large = canvas->large, graph_columns = large ? 43 : 28,
+        columns = body.columns - graph_columns - (large ? 12 : 7);
     int text_rows = ui_min(ui_paragraph_rows(columns, card->text), 8);
     body.rows = ui_max(text_rows + 1 + 4 * large, large ? 10 : 6) + 2;
     struct rect inside = ui_frame(canvas, body, 1 + 2 * large,
@@ -417,7 +423,7 @@ int incident_card_draw(const struct model *model, struct canvas *canvas, struct 
     int column =
         ui_button(canvas, row, inside.column,
                   &(struct ui_button){"Enter", card->button, .primary = true, .padded = large,
-                                      .disabled = model->screen == PLACE_PHONE && !card->oncall});
+                                      .disabled = model->screen == PLACE_PAGER && !card->oncall});
     ui_button(canvas, row, column + 1 + large,
               &(struct ui_button){
                   "y",
@@ -426,8 +432,9 @@ int incident_card_draw(const struct model *model, struct canvas *canvas, struct 
                   .padded = large});
     if (card->oncall)
         page_graph_draw(canvas,
-                        (struct rect){inside.row + large, inside.column + inside.columns - graph,
-                                      inside.rows - large, graph},
+                        (struct rect){inside.row + large,
+                                      inside.column + inside.columns - graph_columns,
+                                      inside.rows - large, graph_columns},
                         card->oncall, model->language);
     return body.row + body.rows;
 }

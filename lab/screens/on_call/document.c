@@ -61,7 +61,7 @@ int document_heading(struct document *document, const char *title)
     return row;
 }
 
-void document_part(struct document *document, enum incident_part part)
+void document_section(struct document *document, enum incident_section part)
 {
     const struct lesson_text *text =
         &oncall_incident(document->oncall)->text[document->model->language];
@@ -83,7 +83,7 @@ int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
     char before[FIELD_BYTES] = "";
     const char *visible = before;
     int end = area.column + area.columns - 1;
-    ui_slab(canvas, area, STYLE_SURFACE, canvas->large);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, canvas->large);
     int column = ui_text(canvas, area.row, area.column + 1, end, STYLE_YOU, prompt) + 1;
     text_add_bytes(&TEXT(before), field->text, field->cursor);
     while (*visible && (ui_width(visible) > end - column - 3 || (*visible & 0xc0) == 0x80))

@@ -15,13 +15,13 @@ enum {
     MAX_CHOICES = 256,
     LINK_COMMAND = 1,
     LINK_COMPONENT = 32,
-    LINK_ERASE = LINK_COMPONENT + KNOWN_MAX,
+    LINK_ERASE = LINK_COMPONENT + KNOWN_COMPONENTS_MAX,
     LINK_CHOICE,
     LINK_MORE = LINK_CHOICE + MAX_CHOICES /* The offset is the first choice to show next. */
 };
 
-void view_phone(const struct model *model, struct canvas *canvas);
-void view_call(const struct model *model, struct canvas *canvas);
+void view_pager(const struct model *model, struct canvas *canvas);
+void view_console(const struct model *model, struct canvas *canvas);
 void view_retro(const struct model *model, struct canvas *canvas);
 
 /* --- document.c: scrolling text --------------------------------------------------------------- */
@@ -43,7 +43,7 @@ int document_row(struct document *document);
 int document_paragraph(struct document *document, int indent, enum style style, const char *text);
 int document_item(struct document *document, const char *label, int indent, const char *text);
 int document_heading(struct document *document, const char *title);
-void document_part(struct document *document, enum incident_part part);
+void document_section(struct document *document, enum incident_section part);
 /* Draws an input line with its cursor. Returns the column after the text. */
 int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
                const struct field *field);
@@ -53,7 +53,7 @@ int input_draw(struct canvas *canvas, struct rect area, const char *prompt,
 struct rect incident_header(const struct model *model, struct canvas *canvas);
 void alerts_draw(const struct model *model, struct canvas *canvas, struct rect area);
 void graphs_draw(const struct model *model, struct canvas *canvas, struct rect area);
-void vitals_draw(const struct model *model, struct canvas *canvas, struct rect area);
+void incident_status_draw(const struct model *model, struct canvas *canvas, struct rect area);
 /* A card with text and buttons at the left, and the page's alert with its graph at the right.
  * `oncall` may be NULL. incident_card_draw() returns the row after the card. */
 struct incident_card {
@@ -67,11 +67,11 @@ int incident_card_draw(const struct model *model, struct canvas *canvas, struct 
 
 struct choices {
     const struct on_call *call;
-    const char *last; /* The word that is being typed. */
+    const char *last_word; /* The word that is being typed. */
     struct choice {
-        char rest[64]; /* A click appends it to the line. */
-        int typed;     /* The number of bytes of `last_word` that are shown before it. */
-    } words[MAX_CHOICES];
+        char suffix[64];  /* A click appends it to the line. */
+        int prefix_bytes; /* The number of bytes of `last_word` that are shown before it. */
+    } items[MAX_CHOICES];
     int count;
 };
 void choices_collect(struct choices *choices, const struct model *model);
@@ -81,17 +81,17 @@ void choices_draw(const struct choices *choices, struct canvas *canvas, struct r
 /* --- links.c: clicks in the console --------------------------------------------------------- */
 
 /* These are the console's `step` and `row_clicked` callbacks. */
-void link_count(struct model *model, int by);
+void link_record_click(struct model *model, int delta);
 void link_follow(struct model *model);
 void console_submit(struct model *model); /* Handles Enter. It is defined in screen.c. */
 
 /* --- revealed_facts.c: facts that commands have revealed -------------------------------------- */
 
 /* Returns -1 if the name has not appeared yet. */
-int known_index(const struct on_call *call, const char *name);
+int known_component_index(const struct on_call *call, const char *name);
 /* Updates the known facts from the transcript, starting at entry `first`. */
-void known_update(struct on_call *call, uint32_t first, enum language language);
-void known_draw(const struct model *model, struct canvas *canvas, struct rect area);
+void known_components_update(struct on_call *call, uint32_t first, enum language language);
+void known_components_draw(const struct model *model, struct canvas *canvas, struct rect area);
 /* Makes the known names in the area clickable, and the commands that are styled as code. */
 void links_add(const struct on_call *call, struct canvas *canvas, struct rect area);
 

@@ -8,9 +8,9 @@
 
 static void show_result_line(struct model *model)
 {
-    char line[LINE_FOR_CHAT_BYTES];
+    char line[RESULT_LINE_BYTES];
     struct text text = TEXT_CLEARED(line);
-    night_line_add(on_call_of(model)->oncall, &text);
+    shared_result_line_add(on_call_of(model)->oncall, &text);
     share_text_line(
         model,
         tr(model->language,
@@ -22,7 +22,7 @@ static void show_result_line(struct model *model)
 
 static void submit_result_name(struct model *model)
 {
-    if (!share_text_name_take(model, oncall_nights(on_call_of(model)->oncall)->own))
+    if (!share_text_read_name(model, oncall_shared_results(on_call_of(model)->oncall)->player_name))
         return;
     model->asking = FIELD_NONE;
     show_result_line(model);
@@ -37,46 +37,48 @@ static const struct screen naming_field = {
 
 static void share_result_line(struct model *model)
 {
-    if (oncall_nights(on_call_of(model)->oncall)->own[0]) {
+    if (oncall_shared_results(on_call_of(model)->oncall)->player_name[0]) {
         show_result_line(model);
         return;
     }
-    share_text_name_offer(model);
+    share_text_prefill_name(model);
     model->asking = &naming_field;
 }
 
-const struct action night_line_keys[] = {
+const struct action result_line_keys[] = {
     {"y", IF_ROOM, {"copy result", "결과 복사"}, .call = share_result_line}, {0}};
 
 /* --- Pasted result lines ---------------------------------------------------------------------- */
 
-static bool understands(const struct model *model, struct chat_said *said)
+static bool preview_result_line(const struct model *model, struct chat_entry *message)
 {
-    struct night night;
-    struct text shown = TEXT_CLEARED(said->shown);
-    if (!night_read(on_call_of(model)->oncall, said->text, &night, &shown))
+    struct shared_result result;
+    struct text preview = TEXT_CLEARED(message->summary);
+    if (!shared_result_parse(on_call_of(model)->oncall, message->text, &result, &preview))
         return false;
-    TEXT_TEMPLATE(&shown, "{0}: {1}", night.name, night.did);
+    TEXT_TEMPLATE(&preview, "{0}: {1}", result.name, result.changes);
     return true;
 }
 
 /* A result line contains its own name, so the name from the chat is ignored. */
-static bool unwrap(const struct model *model, struct chat_line *line, struct text *why)
+static bool accept_result_line(const struct model *model, struct chat_line *line,
+                               struct text *reason)
 {
-    struct night night;
-    if (!night_read(on_call_of(model)->oncall, line->text, &night, why))
+    struct shared_result result;
+    if (!shared_result_parse(on_call_of(model)->oncall, line->text, &result, reason))
         return false;
     line->name[0] = 0;
     return true;
 }
 
-static void take(struct model *model, const struct chat_said *said, uint32_t count)
+static void add_result_lines(struct model *model, const struct chat_entry *messages, uint32_t count)
 {
     struct oncall *oncall = on_call_of(model)->oncall;
     for (uint32_t i = 0; i < count; i++) {
-        struct night night;
-        char why[LINE_BYTES] = "";
-        if (night_read(oncall, said[i].text, &night, &TEXT(why)) && !nights_add(oncall, &night))
+        struct shared_result result;
+        char reason[LINE_BYTES] = "";
+        if (shared_result_parse(oncall, messages[i].text, &result, &TEXT(reason)) &&
+            !shared_results_add(oncall, &result))
             model_tell(model, "%s",
                        tr(model->language,
                           "The table holds the results of at most eight other people.",
@@ -86,5 +88,8 @@ static void take(struct model *model, const struct chat_said *said, uint32_t cou
     on_call_of(model)->scroll = 0;
 }
 
-const struct chat_reader night_reader = {
-    .unwrap = unwrap, .understands = understands, .take = take, .every = true, .nameless = true};
+const struct chat_reader result_line_reader = {.unwrap = accept_result_line,
+                                               .parse = preview_result_line,
+                                               .accept = add_result_lines,
+                                               .uses_every_line = true,
+                                               .keeps_unassigned = true};

@@ -56,25 +56,25 @@ static void click_choice(struct model *model, int index)
     static struct choices choices; /* It is too large for the stack. */
     choices_collect(&choices, model);
     if (index < choices.count)
-        field_insert(&model->field, choices.words[index].rest);
+        field_insert(&model->field, choices.items[index].suffix);
 }
 
-void link_count(struct model *model, int by)
+void link_record_click(struct model *model, int delta)
 {
-    on_call_of(model)->clicked += by;
+    on_call_of(model)->clicked_link += delta;
 }
 
 void link_follow(struct model *model)
 {
     static const struct key erase_word = {.code = KEY_CODE_CONTROL, .letter = 'w'};
     struct on_call *call = on_call_of(model);
-    int link = call->clicked;
-    enum oncall_asks asks = oncall_asks(call->oncall);
+    int link = call->clicked_link;
+    enum oncall_prompt_state prompt_kind = oncall_prompt_state(call->oncall);
     bool is_component = link >= LINK_COMPONENT && link < LINK_ERASE;
-    call->clicked = 0;
+    call->clicked_link = 0;
     /* The answer to a note's question may name a component, but it is never a command. */
-    if (link < LINK_COMMAND || asks == ONCALL_ASKS_BET ||
-        (asks != ONCALL_ASKS_COMMAND && !is_component))
+    if (link < LINK_COMMAND || prompt_kind == ONCALL_PROMPT_PREDICTION ||
+        (prompt_kind != ONCALL_PROMPT_COMMAND && !is_component))
         return;
     if (link >= LINK_MORE) {
         call->first_choice = link - LINK_MORE + 1;
@@ -85,11 +85,11 @@ void link_follow(struct model *model)
     else if (link == LINK_ERASE)
         field_key(&model->field, &erase_word);
     else if (is_component)
-        click_component(&model->field, call->known[link - LINK_COMPONENT].name);
+        click_component(&model->field, call->components[link - LINK_COMPONENT].name);
     else
         click_command(model, &oncall_commands[link - LINK_COMMAND]);
     call->first_choice = 0;
-    if (asks == ONCALL_ASKS_COMMAND && link >= LINK_COMPONENT && link != LINK_ERASE &&
+    if (prompt_kind == ONCALL_PROMPT_COMMAND && link >= LINK_COMPONENT && link != LINK_ERASE &&
         is_complete_inspection(&model->field))
         console_submit(model);
 }

@@ -25,7 +25,7 @@ static const char *note_add(struct text *to, const struct model *model, uint32_t
                                            : tr(language, "attempted", "도전함"));
         return UI_SPAN("D", "●");
     }
-    if (call->offers[index].own)
+    if (call->incidents[index].user_owned)
         text_add(to, tr(language, "yours", "직접 만든 장애"));
     return UI_LINE("○");
 }
@@ -34,14 +34,14 @@ static void row_draw(const struct model *model, struct canvas *canvas, struct re
                      uint32_t index)
 {
     const struct on_call *call = on_call_of(model);
-    const char *title = call->offers[index].sentence[model->language];
+    const char *title = call->incidents[index].title[model->language];
     char note[160] = "";
     const char *mark = note_add(&TEXT(note), model, index);
     int end = area.column + area.columns - 2;
     if (index == call->cursor)
         ui_selection(canvas, area);
     ui_right(canvas, area.row, area.column + 5, STYLE_YOU | STYLE_BOLD,
-             GROUPED(call->offers[index].number));
+             GROUPED(call->incidents[index].number));
     ui_text(canvas, area.row, area.column + 7, 0, STYLE_TEXT, mark);
     int column =
         ui_text_ellipsis(canvas, area.row, area.column + 9, end,
@@ -56,7 +56,7 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
-    int count = (int)call->offer_count, visible = ui_min(count, area.rows - 1),
+    int count = (int)call->incident_count, visible = ui_min(count, area.rows - 1),
         last = area.row + area.rows - 1;
     int first = ui_max(0, ui_min((int)call->cursor - visible / 2, count - visible));
     int resolved = 0, escalated = 0, spaced = count + count / GROUP_ROWS < area.rows;
@@ -87,36 +87,37 @@ static void rows_draw(const struct model *model, struct canvas *canvas, struct r
     ui_right(canvas, last, area.column + area.columns - 2, STYLE_MUTED, legend);
 }
 
-static void view_calls(const struct model *model, struct canvas *canvas)
+static void view_incident_list(const struct model *model, struct canvas *canvas)
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
     struct rect body = home_body(canvas);
     char text[512];
     home_header(model, canvas, TAB_ON_CALL);
-    if (!call->offer_count) {
+    if (!call->incident_count) {
         ui_paragraph(canvas, body, 0, STYLE_WARN,
                      tr(language, "No incidents were found in the on-call folder.",
                         "on-call 폴더에 장애 파일이 없습니다."));
         return;
     }
-    const struct oncall_offer *offer = &call->offers[call->cursor];
+    const struct oncall_listing *incident = &call->incidents[call->cursor];
     text_printf(&TEXT(text), "%s%s%s" UI_STRONG("%s"),
-                offer->own ? ""
-                           : tr(language, "This is based on a real outage. ",
-                                "실제 장애를 바탕으로 만들었습니다. "),
+                incident->user_owned ? ""
+                                     : tr(language, "This is based on a real outage. ",
+                                          "실제 장애를 바탕으로 만들었습니다. "),
                 tr(language,
                    "Like an on-call engineer, you have alerts, graphs, admin tools and logs.",
                    "온콜 담당자처럼 알림, 그래프, 관리 도구, 로그만 쓸 수 있습니다."),
                 canvas->large ? "\n\n" : "\n",
                 tr(language, "Find the cause and restore the service.",
                    "원인을 찾아 서비스를 복구하세요."));
-    int row = canvas->large +
-              incident_card_draw(model, canvas, body,
-                                 &(struct incident_card){
-                                     offer->sentence[language], tr(language, "15 min", "15분"),
-                                     text, tr(language, "Go on call", "온콜 시작"),
-                                     call->previewed == call->cursor + 1 ? call->preview : NULL});
+    int row =
+        canvas->large +
+        incident_card_draw(model, canvas, body,
+                           &(struct incident_card){
+                               incident->title[language], tr(language, "15 min", "15분"), text,
+                               tr(language, "Go on call", "온콜 시작"),
+                               call->preview_number == call->cursor + 1 ? call->preview : NULL});
     ui_heading(canvas, row, body.column, body.columns, tr(language, "Incidents", "장애 목록"),
                tr(language, "listed by symptom; finding the cause is up to you",
                   "증상만 보여 줍니다. 원인은 직접 찾아보세요"));
@@ -128,19 +129,20 @@ static void view_calls(const struct model *model, struct canvas *canvas)
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-static void select_step(struct model *model, int by)
+static void select_step(struct model *model, int delta)
 {
     struct on_call *call = on_call_of(model);
     call->typed_number = 0;
-    call->cursor = step_within(call->cursor, by, call->offer_count ? call->offer_count - 1 : 0);
+    call->cursor =
+        step_within(call->cursor, delta, call->incident_count ? call->incident_count - 1 : 0);
 }
 
 /* Selects the first incident whose number starts with these digits. */
 static bool select_number(struct on_call *call, uint32_t digits)
 {
     for (uint32_t scale = 1; digits && scale <= 100; scale *= 10)
-        for (uint32_t i = 0; i < call->offer_count; i++)
-            if (call->offers[i].number / scale == digits) {
+        for (uint32_t i = 0; i < call->incident_count; i++)
+            if (call->incidents[i].number / scale == digits) {
                 call->typed_number = digits;
                 call->cursor = i;
                 return true;
@@ -157,14 +159,15 @@ static bool press_digit(struct model *model, const struct key *key)
 
 static void open_selected(struct model *model)
 {
-    const struct oncall_offer offer = on_call_of(model)->offers[on_call_of(model)->cursor];
-    on_call_open(model, offer.id); /* The entry was copied, because opening frees the list. */
+    const struct oncall_listing incident = on_call_of(model)->incidents[on_call_of(model)->cursor];
+    on_call_open(model, incident.id); /* The entry was copied, because opening frees the list. */
 }
 
 static void copy_link(struct model *model)
 {
-    const struct oncall_offer *offer = &on_call_of(model)->offers[on_call_of(model)->cursor];
-    on_call_copy_link(model, offer->id, offer->seed);
+    const struct oncall_listing *incident =
+        &on_call_of(model)->incidents[on_call_of(model)->cursor];
+    on_call_copy_link(model, incident->id, incident->seed);
 }
 
 static void open_file(struct model *model)
@@ -182,43 +185,43 @@ static const struct action file_keys[] = {
 static const struct screen incident_file_field = {
     .keys = file_keys, .stands = FIELD_IN_PROMPT, .label = {"file", "파일"}};
 
-static void ask_file(struct model *model)
+static void prompt_for_file(struct model *model)
 {
     field_clear(&model->field);
     model->asking = &incident_file_field;
 }
 
-static bool has_offers(const struct model *model)
+static bool has_incidents(const struct model *model)
 {
-    return on_call_of(model)->offer_count > 0;
+    return on_call_of(model)->incident_count > 0;
 }
 
-static void open_list(struct model *model, uint64_t which)
+static void open_list(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     on_call_list(model);
 }
 
-static const struct action offer_keys[] = {
+static const struct action incident_keys[] = {
     {.also = select_keys},
     {"0-9", ON_LINE, {"choose by number", "번호로 선택"}, .act = press_digit},
     {"Enter", ON_LINE, {"start", "시작"}, .call = open_selected},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link},
     {0}};
 static const struct action keys[] = {
-    {.also = offer_keys, .here = has_offers},
-    {"o", IF_ROOM, {"open an incident file", "장애 파일 열기"}, .call = ask_file},
+    {.also = incident_keys, .here = has_incidents},
+    {"o", IF_ROOM, {"open an incident file", "장애 파일 열기"}, .call = prompt_for_file},
     {.also = home_tab_keys},
     {0}};
 static const struct action offers[] = {
     {"c", IN_HELP, {"on call", "온콜"}, .call = on_call_list, .on = SHOWS_LESSONS}, {0}};
 
-const struct screen calls_screen = {.name = "calls",
-                                    .bytes = sizeof(struct on_call),
-                                    .back = TO_HOME,
-                                    .draw = view_calls,
-                                    .keys = keys,
-                                    .offers = offers,
-                                    .step = select_step,
-                                    .open = open_list,
-                                    .listener = &on_call_listener};
+const struct screen incident_list_screen = {.name = "calls",
+                                            .bytes = sizeof(struct on_call),
+                                            .back = TO_HOME,
+                                            .draw = view_incident_list,
+                                            .keys = keys,
+                                            .entry_keys = offers,
+                                            .step = select_step,
+                                            .open = open_list,
+                                            .listener = &on_call_listener};

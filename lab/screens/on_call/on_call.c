@@ -18,18 +18,18 @@ static uint64_t now_ms(const struct model *model)
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
 
-static void offers_read(struct model *model)
+static void load_incident_list(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    if (!call->offers)
-        call->offers = xcalloc(ONCALL_OFFERS_MAX, sizeof *call->offers);
-    call->offer_count = oncall_list_incidents(call->offers, ONCALL_OFFERS_MAX);
-    for (uint32_t i = 0; i < call->offer_count; i++) {
+    if (!call->incidents)
+        call->incidents = xcalloc(ONCALL_INCIDENTS_MAX, sizeof *call->incidents);
+    call->incident_count = oncall_list_incidents(call->incidents, ONCALL_INCIDENTS_MAX);
+    for (uint32_t i = 0; i < call->incident_count; i++) {
         struct saved_call saved = {0};
-        call->played[i] = progress_calls(model->progress, call->offers[i].id, &saved, 1) > 0;
+        call->played[i] = progress_calls(model->progress, call->incidents[i].id, &saved, 1) > 0;
         call->outcomes[i] = oncall_outcome_read(saved.opening);
     }
-    if (call->cursor >= call->offer_count)
+    if (call->cursor >= call->incident_count)
         call->cursor = 0;
 }
 
@@ -37,8 +37,8 @@ void on_call_list(struct model *model)
 {
     model->message[0] = 0;
     on_call_of(model)->typed_number = 0;
-    offers_read(model);
-    model_show(model, PLACE_CALLS);
+    load_incident_list(model);
+    model_show(model, PLACE_INCIDENT_LIST);
 }
 
 void on_call_copy_link(struct model *model, const char *id, uint64_t seed)
@@ -57,17 +57,18 @@ void on_call_copy_link(struct model *model, const char *id, uint64_t seed)
 
 static void release_system_snapshot(struct on_call *call)
 {
-    if (call->truth)
-        look_release(call->truth);
-    free(call->truth);
-    call->truth = NULL;
+    if (call->system_snapshot)
+        look_release(call->system_snapshot);
+    free(call->system_snapshot);
+    call->system_snapshot = NULL;
 }
 
 static void take_system_snapshot(struct on_call *call)
 {
     struct world *world = oncall_retro_world(call->oncall);
-    if (world && !call->truth && (call->truth = calloc(1, sizeof *call->truth)))
-        look_take(call->truth, world, NULL, NULL);
+    if (world && !call->system_snapshot &&
+        (call->system_snapshot = calloc(1, sizeof *call->system_snapshot)))
+        look_take(call->system_snapshot, world, NULL, NULL);
 }
 
 static void close_all(struct model *model)
@@ -77,13 +78,14 @@ static void close_all(struct model *model)
     if (call->oncall) {
         call->group = *oncall_group(call->oncall);
         /* The roles rotate after a finished incident. */
-        call->group.turn += call->stage == ONCALL_OVER;
+        call->group.rotations += call->stage == ONCALL_RETROSPECTIVE;
     }
     oncall_close(call->oncall);
     oncall_close(call->preview);
-    free(call->offers);
-    *call = (struct on_call){
-        .cursor = call->cursor, .group = call->group, .of_meeting = call->of_meeting};
+    free(call->incidents);
+    *call = (struct on_call){.cursor = call->cursor,
+                             .group = call->group,
+                             .group_from_meeting = call->group_from_meeting};
 }
 
 bool on_call_open(struct model *model, const char *name)
@@ -93,13 +95,13 @@ bool on_call_open(struct model *model, const char *name)
 
 bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed)
 {
-    char why[sizeof model->message];
-    struct text text = TEXT_CLEARED(why);
+    char reason[sizeof model->message];
+    struct text text = TEXT_CLEARED(reason);
     struct error error = {0};
     const struct oncall_options options = {.language = model->language, .seed = seed};
     struct incident *incident = oncall_find(name, model->language, &text);
     if (!incident) {
-        model_tell(model, "%s", why);
+        model_tell(model, "%s", reason);
         return false;
     }
     model_close_session(model);
@@ -109,33 +111,33 @@ bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed
     if (!on_call_of(model)->oncall) {
         text_clear(&text);
         error_add(&text, &error, model->language);
-        model_tell(model, "%s", why);
+        model_tell(model, "%s", reason);
         return false;
     }
     on_call_group_find(model);
     *oncall_group(on_call_of(model)->oncall) = on_call_of(model)->group;
-    on_call_of(model)->stage = ONCALL_QUIET;
+    on_call_of(model)->stage = ONCALL_BEFORE_PAGE;
     on_call_of(model)->started_ms = now_ms(model);
-    model_show(model, PLACE_PHONE);
+    model_show(model, PLACE_PAGER);
     return true;
 }
 
-void on_call_retry(struct model *model, int64_t failed)
+void on_call_retry(struct model *model, int64_t predicted_failures)
 {
     struct on_call *call = on_call_of(model);
     struct error error = {0};
     model->asking = FIELD_NONE;
-    call->betting = call->counted = false;
-    call->said = 0;
-    oncall_again(call->oncall, failed, &error);
-    on_call_follow(model);
+    call->is_predicting = call->responses_simulated = false;
+    call->transcript_count = 0;
+    oncall_replay(call->oncall, predicted_failures, &error);
+    on_call_sync_screen(model);
 }
 
-static void language_changed(struct model *model)
+static void on_language_changed(struct model *model)
 {
-    on_call_of(model)->previewed = 0;
+    on_call_of(model)->preview_number = 0;
     if (on_call_of(model)->oncall)
-        oncall_language(on_call_of(model)->oncall, model->language);
+        oncall_set_language(on_call_of(model)->oncall, model->language);
 }
 
 /* --- Following the incident's stage ----------------------------------------------------------- */
@@ -143,21 +145,22 @@ static void language_changed(struct model *model)
 /* An open field is left as it is, so that typed text is not lost when the stage changes. */
 static void field_open(struct model *model)
 {
-    if (model->asking == FIELD_CALL)
+    if (model->asking == FIELD_CONSOLE)
         return;
     field_clear(&model->field);
-    model->asking = FIELD_CALL;
+    model->asking = FIELD_CONSOLE;
 }
 
 static void leave_broken_incident(struct model *model)
 {
-    char words[sizeof model->message];
-    error_add(&TEXT_CLEARED(words), oncall_trouble(on_call_of(model)->oncall), model->language);
+    char message[sizeof model->message];
+    error_add(&TEXT_CLEARED(message), oncall_script_error(on_call_of(model)->oncall),
+              model->language);
     model_home(model);
-    model_tell(model, "%s", words);
+    model_tell(model, "%s", message);
 }
 
-static void stage_follow(struct model *model)
+static void sync_stage(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     enum oncall_stage stage = oncall_stage(call->oncall);
@@ -166,44 +169,44 @@ static void stage_follow(struct model *model)
     call->stage = stage;
     model->redraw = true;
     switch (stage) {
-    case ONCALL_QUIET:
+    case ONCALL_BEFORE_PAGE:
     case ONCALL_RINGING:
-        model->screen = PLACE_PHONE;
+        model->screen = PLACE_PAGER;
         model->asking = FIELD_NONE;
         call->scroll = 0;
         break;
     case ONCALL_WORKING:
     case ONCALL_WAITING:
-    case ONCALL_ASLEEP:
+    case ONCALL_RESOLVED:
     case ONCALL_PAUSED:
-        model->screen = PLACE_CALL;
+        model->screen = PLACE_CONSOLE;
         field_open(model);
         break;
-    case ONCALL_OVER:
+    case ONCALL_RETROSPECTIVE:
         model->screen = PLACE_RETRO;
         call->step = RETRO_RESULT;
         call->scroll = 0;
         field_clear(&model->field);
         model->asking = FIELD_RETRO; /* The three questions come first. */
         break;
-    case ONCALL_BROKEN:
+    case ONCALL_SCRIPT_FAILED:
         leave_broken_incident(model);
         break;
     }
 }
 
-void on_call_follow(struct model *model)
+void on_call_sync_screen(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     if (!call->oncall)
         return;
     oncall_chat_run_queued(call->oncall);
-    stage_follow(model);
-    uint32_t said = call->oncall ? oncall_said_count(call->oncall) : 0;
-    if (said == call->said || model->screen != PLACE_CALL)
+    sync_stage(model);
+    uint32_t transcript_count = call->oncall ? oncall_entry_count(call->oncall) : 0;
+    if (transcript_count == call->transcript_count || model->screen != PLACE_CONSOLE)
         return;
-    known_update(call, call->said, model->language);
-    call->said = said;
+    known_components_update(call, call->transcript_count, model->language);
+    call->transcript_count = transcript_count;
     call->scroll = 0;
     model->message[0] = 0;
 }
@@ -212,33 +215,33 @@ void on_call_follow(struct model *model)
 
 static bool is_simulating_responses(const struct on_call *call)
 {
-    return call->stage == ONCALL_OVER && !call->counted &&
-           oncall_retro_asked(call->oncall) == ONCALL_QUESTIONS;
+    return call->stage == ONCALL_RETROSPECTIVE && !call->responses_simulated &&
+           oncall_retro_current_question(call->oncall) == ONCALL_QUESTIONS;
 }
 
 /* The preview takes about a second, so it runs only if the event loop works in time slices. */
 static bool wants_preview(const struct model *model)
 {
     const struct on_call *call = on_call_of(model);
-    return model->slices && model->screen == PLACE_CALLS && call->offer_count &&
-           (call->previewed != call->cursor + 1 ||
-            (call->preview && oncall_stage(call->preview) == ONCALL_QUIET));
+    return model->slices && model->screen == PLACE_INCIDENT_LIST && call->incident_count &&
+           (call->preview_number != call->cursor + 1 ||
+            (call->preview && oncall_stage(call->preview) == ONCALL_BEFORE_PAGE));
 }
 
 static void preview_work(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    char why[LINE_BYTES];
+    char reason[LINE_BYTES];
     struct error error;
-    if (call->previewed != call->cursor + 1) {
+    if (call->preview_number != call->cursor + 1) {
         struct incident *incident =
-            oncall_find(call->offers[call->cursor].id, model->language, &TEXT(why));
+            oncall_find(call->incidents[call->cursor].id, model->language, &TEXT(reason));
         oncall_close(call->preview);
         call->preview =
             incident ? oncall_open(incident, &(struct oncall_options){.language = model->language},
                                    &error)
                      : NULL;
-        call->previewed = call->cursor + 1;
+        call->preview_number = call->cursor + 1;
     } else {
         oncall_advance(call->preview, 0, SLICE_EVENTS);
     }
@@ -258,40 +261,42 @@ static void time_passed(struct model *model, uint64_t elapsed_ns)
     if (!call->oncall || call->stage >= ONCALL_PAUSED)
         return;
     oncall_advance(call->oncall, elapsed_ns, SLICE_EVENTS);
-    if (call->ahead[0] && !oncall_busy(call->oncall) && !oncall_chat_queued_count(call->oncall) &&
-        oncall_type(call->oncall, call->ahead)) /* The typed-ahead line has been accepted. */
-        call->ahead[0] = 0;
-    on_call_follow(model);
+    if (call->typeahead[0] && !oncall_busy(call->oncall) &&
+        !oncall_chat_queued_count(call->oncall) &&
+        oncall_submit_line(call->oncall,
+                           call->typeahead)) /* The typed-ahead line has been accepted. */
+        call->typeahead[0] = 0;
+    on_call_sync_screen(model);
     model->redraw = true;
 }
 
-static bool work(struct model *model)
+static bool do_work(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     if (wants_preview(model))
         preview_work(model);
     if (!call->oncall)
         return wants_preview(model);
-    if (call->stage != ONCALL_OVER)
+    if (call->stage != ONCALL_RETROSPECTIVE)
         release_system_snapshot(call);
     if (is_simulating_responses(call)) {
         take_system_snapshot(call);
-        call->counted = !oncall_retro_work(call->oncall, SLICE_EVENTS);
-        if (call->counted)
+        call->responses_simulated = !oncall_retro_step(call->oncall, SLICE_EVENTS);
+        if (call->responses_simulated)
             oncall_store_progress(call->oncall, model->progress, call->started_ms, now_ms(model));
         model->redraw = true;
-        return !call->counted;
+        return !call->responses_simulated;
     }
-    if (call->stage != ONCALL_QUIET)
+    if (call->stage != ONCALL_BEFORE_PAGE)
         return false;
     oncall_advance(call->oncall, 0, SLICE_EVENTS);
-    on_call_follow(model);
-    return call->oncall && call->stage == ONCALL_QUIET;
+    on_call_sync_screen(model);
+    return call->oncall && call->stage == ONCALL_BEFORE_PAGE;
 }
 
 const struct listener on_call_listener = {.holds = on_call_warn_before_leaving,
                                           .closed = close_all,
-                                          .language = language_changed,
+                                          .language = on_language_changed,
                                           .moves = moves,
                                           .time = time_passed,
-                                          .work = work};
+                                          .work = do_work};

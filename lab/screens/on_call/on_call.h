@@ -10,14 +10,14 @@
 bool on_call_open(struct model *model, const char *name);
 /* Like on_call_open(), but with a seed. A seed of 0 selects the incident's own seed. */
 bool on_call_open_with_seed(struct model *model, const char *name, uint64_t seed);
-void on_call_retry(struct model *model, int64_t failed);
+void on_call_retry(struct model *model, int64_t predicted_failures);
 void on_call_list(struct model *model);
 /* Uses the participants of the last meeting as the group, unless a group is already known. */
 void on_call_group_find(struct model *model);
 void on_call_copy_link(struct model *model, const char *id, uint64_t seed);
 
 /* Shows the screen of the incident's current stage. */
-void on_call_follow(struct model *model);
+void on_call_sync_screen(struct model *model);
 /* Warns once before a running incident is abandoned. Returns true if it has just warned. */
 bool on_call_warn_before_leaving(struct model *model);
 

@@ -8,44 +8,44 @@
 #include "lab/course/incident/play/shared_results.h"
 #include "lab/session/snapshot/metric_name.h"
 
-enum { MAX_MOMENTS = 256, MAX_WAYS = 32, LOSS_COLUMNS = 10, TEXT_BYTES = 4096 };
+enum { MAX_TIMELINE_EVENTS = 256, MAX_RESPONSES = 32, LOSS_COLUMNS = 10, TEXT_BYTES = 4096 };
 
-static const char *colon(const char *who)
+static const char *author_separator(const char *author)
 {
-    return *who ? ": " : "";
+    return *author ? ": " : "";
 }
 
 /* Writes the text that `append` produces, if it produces any. */
 static void write_lines(struct document *document, enum style style,
-                        void (*add)(struct oncall *oncall, struct text *to))
+                        void (*append)(struct oncall *oncall, struct text *to))
 {
     char text[TEXT_BYTES] = "";
-    add(document->oncall, &TEXT(text));
+    append(document->oncall, &TEXT(text));
     if (*text)
         document_paragraph(document, 0, style, text);
 }
 
 /* --- The timeline and the questions ----------------------------------------------------------- */
 
-static void write_moments(struct document *document)
+static void write_timeline_events(struct document *document)
 {
-    static struct oncall_moment moments[MAX_MOMENTS];
+    static struct oncall_timeline_entry events[MAX_TIMELINE_EVENTS];
     enum language language = document->model->language;
-    uint32_t count = oncall_moments(document->oncall, moments, MAX_MOMENTS);
+    uint32_t count = oncall_list_timeline(document->oncall, events, MAX_TIMELINE_EVENTS);
     document_heading(document,
                      tr(language, "Timeline, relative to the alert", "타임라인 (온콜 호출 기준)"));
-    for (const struct oncall_moment *moment = moments; moment < moments + count; moment++) {
+    for (const struct oncall_timeline_entry *event = events; event < events + count; event++) {
         char time[24], text[TEXT_BYTES];
-        oncall_since_add(&TEXT(time), moment->from_page_ns);
+        oncall_relative_time_add(&TEXT(time), event->from_page_ns);
         text_printf(
-            &TEXT(text), UI_YOU("%s") "%s" UI_STYLED("%s") "   " UI_MUTED("%s"), moment->who,
-            colon(moment->who), UI_LETTER(moment->fault ? STYLE_BAD : STYLE_TEXT),
-            *moment->words
-                ? moment->words
+            &TEXT(text), UI_YOU("%s") "%s" UI_STYLED("%s") "   " UI_MUTED("%s"), event->author,
+            author_separator(event->author), UI_LETTER(event->is_fault ? STYLE_BAD : STYLE_TEXT),
+            *event->text
+                ? event->text
                 : tr(language, UI_HIDDEN UI_MUTED(" the fault, revealed after the questions"),
                      UI_HIDDEN UI_MUTED(" 장애 원인 (질문에 답하면 공개)")),
-            moment->fault && *moment->words ? tr(language, "(the fault)", "(장애 원인)")
-                                            : moment->found);
+            event->is_fault && *event->text ? tr(language, "(the fault)", "(장애 원인)")
+                                            : event->graph_change);
         document_item(document, time, 8, text);
     }
 }
@@ -54,13 +54,14 @@ static void write_answers(struct document *document, const char *heading)
 {
     const struct oncall *oncall = document->oncall;
     char text[TEXT_BYTES];
-    write_moments(document);
+    write_timeline_events(document);
     document_heading(document, heading);
     for (uint32_t i = 0; i < ONCALL_QUESTIONS; i++) {
-        const char *who = oncall_retro_writer(oncall, i), *answer = oncall_retro_answer(oncall, i);
-        text_printf(&TEXT(text), UI_YOU("%s") "%s" UI_MUTED("%s") " %s", who, colon(who),
-                    oncall_retro_question(oncall, i),
-                    *answer || i >= oncall_retro_asked(oncall)
+        const char *author = oncall_retro_writer(oncall, i),
+                   *answer = oncall_retro_answer(oncall, i);
+        text_printf(&TEXT(text), UI_YOU("%s") "%s" UI_MUTED("%s") " %s", author,
+                    author_separator(author), oncall_retro_question(oncall, i),
+                    *answer || i >= oncall_retro_current_question(oncall)
                         ? answer
                         : tr(document->model->language, "(skipped)", "(건너뜀)"));
         document_item(document, GROUPED(i + 1), 3, text);
@@ -106,40 +107,42 @@ static void write_table_heading(struct document *document, const char *title)
 }
 
 static void write_table_row(struct document *document, const char *mark, const char *text,
-                            bool yours, const int64_t losses[INCIDENT_LOSSES], uint64_t downtime_s)
+                            bool is_own, const int64_t losses[INCIDENT_LOSSES], uint64_t downtime_s)
 {
     char downtime[40];
     struct document probe = *document;
-    if (yours)
+    if (is_own)
         ui_selection(document->canvas, (struct rect){document_row(&probe), document->area.column, 1,
                                                      document->area.columns});
     document->area.columns -= INCIDENT_LOSSES * LOSS_COLUMNS - 1;
-    int row = document_paragraph(document, 4, yours ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, text);
+    int row = document_paragraph(document, 4, is_own ? STYLE_YOU | STYLE_BOLD : STYLE_TEXT, text);
     document->area.columns += INCIDENT_LOSSES * LOSS_COLUMNS - 1;
     ui_text(document->canvas, row, document->area.column + 2, 0, STYLE_TEXT, mark);
     text_printf(&TEXT(downtime), tr(document->model->language, "%s s", "%s초"),
                 GROUPED(downtime_s));
-    cells_draw(document, row, yours ? STYLE_STRONG : STYLE_TEXT,
+    cells_draw(document, row, is_own ? STYLE_STRONG : STYLE_TEXT,
                (const char *const[]){oncall_loss_digits(losses[INCIDENT_LOST]).digits,
                                      oncall_loss_digits(losses[INCIDENT_FAILED]).digits, downtime});
 }
 
 static void write_group_results(struct document *document)
 {
-    static struct night rows[NIGHT_ROWS_MAX];
-    uint32_t count = nights_rows(document->oncall, rows);
+    static struct shared_result rows[SHARED_ROWS_MAX];
+    uint32_t count = shared_results_list_rows(document->oncall, rows);
     if (!count)
         return;
-    write_table_heading(document, nights_heading(document->oncall));
-    for (const struct night *row = rows; row < rows + count; row++) {
+    write_table_heading(document, shared_results_heading(document->oncall));
+    for (const struct shared_result *row = rows; row < rows + count; row++) {
         char text[TEXT_BYTES];
-        text_printf(&TEXT(text), UI_YOU("%s") "%s%s", row->name, *row->name ? "  " : "", row->did);
-        write_table_row(document, "", text, false, row->of, (uint64_t)row->of[INCIDENT_DOWNTIME]);
+        text_printf(&TEXT(text), UI_YOU("%s") "%s%s", row->name, *row->name ? "  " : "",
+                    row->changes);
+        write_table_row(document, "", text, false, row->losses,
+                        (uint64_t)row->losses[INCIDENT_DOWNTIME]);
     }
-    document_paragraph(document, 4, STYLE_MUTED, nights_remark(document->oncall));
+    document_paragraph(document, 4, STYLE_MUTED, shared_results_remark(document->oncall));
 }
 
-static void write_prediction(struct document *document, const char *who, int64_t predicted,
+static void write_prediction(struct document *document, const char *author, int64_t predicted,
                              int64_t failed)
 {
     char text[TEXT_BYTES];
@@ -149,7 +152,7 @@ static void write_prediction(struct document *document, const char *who, int64_t
            "%s%sFailed requests since the page: predicted " UI_YOU("%s") ", actual " UI_STRONG(
                "%s") ".",
            "%s%s호출 이후 실패한 요청: 예측 " UI_YOU("%s") "건, 실제 " UI_STRONG("%s") "건"),
-        who, colon(who), GROUPED((uint64_t)predicted), GROUPED((uint64_t)failed));
+        author, author_separator(author), GROUPED((uint64_t)predicted), GROUPED((uint64_t)failed));
     document_paragraph(document, 0, STYLE_TEXT, text);
 }
 
@@ -169,10 +172,11 @@ static void write_progress(struct document *document)
                  percent, done, 100, .style = STYLE_FLOW});
     document_heading(document, tr(language, "Meanwhile: which of these would do the most damage?",
                                   "기다리는 동안: 어느 방법의 피해가 가장 클까요?"));
-    for (uint32_t i = 0; i < incident->way_count; i++)
+    for (uint32_t i = 0; i < incident->mitigation_count; i++)
         document_item(document, "-", 2,
-                      incident->ways[i].words[language] ? incident->ways[i].words[language]
-                                                        : incident->ways[i].name);
+                      incident->mitigations[i].description[language]
+                          ? incident->mitigations[i].description[language]
+                          : incident->mitigations[i].name);
 }
 
 static void write_result(struct document *document)
@@ -181,50 +185,52 @@ static void write_result(struct document *document)
     const struct on_call *call = on_call_of(document->model);
     const struct incident *incident = oncall_incident(call->oncall);
     enum language language = document->model->language;
-    struct oncall_way ways[MAX_WAYS], yours = {0};
+    struct oncall_response responses[MAX_RESPONSES], own_response = {0};
     struct oncall_result result;
-    char words[TEXT_BYTES];
+    char text[TEXT_BYTES];
     oncall_result(call->oncall, &result);
     write_lines(document, STYLE_STRONG, oncall_verdict_add);
     for (uint32_t i = 0; i < call->guess_count; i++)
-        write_prediction(document, call->guesses[i].who, call->guesses[i].failed,
-                         result.all.of[INCIDENT_FAILED]);
-    if (oncall_again_bet(call->oncall) >= 0)
-        write_prediction(document, "", oncall_again_bet(call->oncall),
-                         result.all.of[INCIDENT_FAILED]);
+        write_prediction(document, call->guesses[i].author, call->guesses[i].failed,
+                         result.total.totals[INCIDENT_FAILED]);
+    if (oncall_replay_prediction(call->oncall) >= 0)
+        write_prediction(document, "", oncall_replay_prediction(call->oncall),
+                         result.total.totals[INCIDENT_FAILED]);
     write_group_results(document);
     struct oncall_period periods[ONCALL_PERIODS];
     for (uint32_t i = 0, count = oncall_earlier_periods(call->oncall, periods); i < count; i++) {
         if (i == 0)
             write_table_heading(document, tr(language, "Before any response", "대응 이전"));
-        write_table_row(document, "", periods[i].words, false, periods[i].losses.of,
-                        (uint64_t)periods[i].losses.of[INCIDENT_DOWNTIME] / SECOND_NS);
+        write_table_row(document, "", periods[i].label, false, periods[i].losses.totals,
+                        (uint64_t)periods[i].losses.totals[INCIDENT_DOWNTIME] / SECOND_NS);
     }
-    oncall_compared_period_add(call->oncall, &TEXT(words));
-    write_table_heading(document, words);
-    for (uint32_t i = 0, count = oncall_ways(call->oncall, ways, MAX_WAYS); i < count; i++) {
-        yours = ways[i].yours ? ways[i] : yours;
-        write_table_row(document, marks[ways[i].met], ways[i].words, ways[i].yours,
-                        ways[i].losses.of,
-                        (uint64_t)ways[i].losses.of[INCIDENT_DOWNTIME] / SECOND_NS);
-        oncall_missed_goals_add(call->oncall, &TEXT_CLEARED(words), &ways[i]);
-        if (*words)
-            document_paragraph(document, 6, STYLE_MUTED, words);
+    oncall_compared_period_add(call->oncall, &TEXT(text));
+    write_table_heading(document, text);
+    for (uint32_t i = 0, count = oncall_list_responses(call->oncall, responses, MAX_RESPONSES);
+         i < count; i++) {
+        own_response = responses[i].is_player ? responses[i] : own_response;
+        write_table_row(document, marks[responses[i].goals_met], responses[i].description,
+                        responses[i].is_player, responses[i].losses.totals,
+                        (uint64_t)responses[i].losses.totals[INCIDENT_DOWNTIME] / SECOND_NS);
+        oncall_missed_goals_add(call->oncall, &TEXT_CLEARED(text), &responses[i]);
+        if (*text)
+            document_paragraph(document, 6, STYLE_MUTED, text);
     }
-    const struct metric_name counted = metric_name_of(incident->counted[INCIDENT_FAILED]);
-    if (counted.scope == OWNER_COMPONENT) { /* Other clients may fail too. */
-        text_printf(&TEXT(words),
+    const struct metric_name failure_metric =
+        metric_name_of(incident->loss_metrics[INCIDENT_FAILED]);
+    if (failure_metric.scope == OWNER_COMPONENT) { /* Other clients may fail too. */
+        text_printf(&TEXT(text),
                     tr(language, "Failed requests are counted on %s only.",
                        "실패한 요청은 %s에서만 집계했습니다."),
-                    counted.owner);
-        document_paragraph(document, 0, STYLE_MUTED, words);
+                    failure_metric.owner);
+        document_paragraph(document, 0, STYLE_MUTED, text);
     }
     document_heading(document, tr(language, "Goals for that time", "이 구간의 목표"));
     for (uint32_t i = 0; i < incident->goal_count; i++) {
-        incident_goal_add(&TEXT(words), &incident->goals[i], language);
-        ui_text(document->canvas, document_paragraph(document, 4, STYLE_TEXT, words),
+        incident_goal_add(&TEXT(text), &incident->goals[i], language);
+        ui_text(document->canvas, document_paragraph(document, 4, STYLE_TEXT, text),
                 document->area.column + 2, 0, STYLE_TEXT,
-                marks[incident_goal_met(&incident->goals[i], &yours.losses)]);
+                marks[incident_goal_met(&incident->goals[i], &own_response.losses)]);
     }
     document->lines++;
     write_lines(document, STYLE_MUTED, oncall_remarks_add);
@@ -233,10 +239,10 @@ static void write_result(struct document *document)
 /* --- The root cause --------------------------------------------------------------------------- */
 
 /* A single snapshot has no rates, and would show each of them as 0. */
-static void drop_rates(void *user, struct frame_context *frame, const struct part *part,
+static void drop_rates(void *user, struct frame_context *frame, const struct part *component,
                        struct ui_box *box)
 {
-    (void)user, (void)frame, (void)part;
+    (void)user, (void)frame, (void)component;
     for (int i = 0; i < UI_BOX_LINES; i++)
         if (box->topics[i] == UI_TOPIC_RATE)
             box->lines[i] = box->short_lines[i] = NULL;
@@ -248,38 +254,40 @@ static void write_system(struct document *document)
 {
     static struct frame_context frame; /* It is too large for the stack. */
     const struct map_options options = {.hosts = true, .edit = drop_rates};
-    struct canvas part;
+    struct canvas offscreen;
     frame_context_init(&frame, document->model);
-    frame.looks[0] = on_call_of(document->model)->truth;
-    frame.before[0] = NULL;
+    frame.looks[0] = on_call_of(document->model)->system_snapshot;
+    frame.pre_fault[0] = NULL;
     struct rect area = {.columns = document->area.columns};
     area.rows = map_height(&frame, area.columns, document->canvas->large ? 20 : 12, &options);
     document_heading(document, tr(document->model->language, "The system before your first change",
                                   "첫 변경 직전의 시스템"));
-    if (!ui_part_begin(&part, document->canvas, area))
+    if (!ui_part_begin(&offscreen, document->canvas, area))
         return;
     if (document->area.rows)
-        map_show(&frame, &part, area, &options);
+        map_show(&frame, &offscreen, area, &options);
     for (int i = 0; i < area.rows; i++) {
-        struct canvas line = part;
+        struct canvas line = offscreen;
         int row = document_row(document);
         line.cells += (size_t)i * (size_t)area.columns;
         line.rows = row >= 0;
         canvas_paste(document->canvas, row, document->area.column, &line);
     }
-    canvas_release(&part);
+    canvas_release(&offscreen);
 }
 
 static void write_cause(struct document *document)
 {
     enum language language = document->model->language;
-    for (size_t i = 0; i < ONCALL_OPENED; i++) {
-        if (!oncall_incident(document->oncall)->text[language].block_count[oncall_opened[i].part])
+    for (size_t i = 0; i < ONCALL_REVEALED_SECTIONS; i++) {
+        if (!oncall_incident(document->oncall)
+                 ->text[language]
+                 .block_count[oncall_revealed_section[i].section])
             continue;
-        document_heading(document, oncall_opened[i].heading.in[language]);
-        document_part(document, oncall_opened[i].part);
+        document_heading(document, oncall_revealed_section[i].heading.in[language]);
+        document_section(document, oncall_revealed_section[i].section);
     }
-    if (on_call_of(document->model)->truth)
+    if (on_call_of(document->model)->system_snapshot)
         write_system(document);
 }
 
@@ -289,18 +297,19 @@ static void question_draw(const struct model *model, struct canvas *canvas, stru
 {
     const struct on_call *call = on_call_of(model);
     enum language language = model->language;
-    uint32_t asked = oncall_retro_asked(call->oncall);
-    const char *question = call->betting ? tr(language, "How many requests will fail this time?",
-                                              "이번에는 요청이 몇 건 실패할까요?")
-                                         : oncall_retro_question(call->oncall, asked);
+    uint32_t question_index = oncall_retro_current_question(call->oncall);
+    const char *question = call->is_predicting
+                               ? tr(language, "How many requests will fail this time?",
+                                    "이번에는 요청이 몇 건 실패할까요?")
+                               : oncall_retro_question(call->oncall, question_index);
     struct ui_button button = {"Enter",
-                               call->betting       ? tr(language, "Retry", "다시 도전")
+                               call->is_predicting ? tr(language, "Retry", "다시 도전")
                                : model->field.used ? tr(language, "Submit", "제출")
                                                    : tr(language, "Continue", "계속"),
                                .primary = true, .padded = canvas->large, .columns = 19};
     struct rect inside =
         ui_frame(canvas, area, 1 + canvas->large,
-                 &(struct ui_frame){question, oncall_retro_writer(call->oncall, asked),
+                 &(struct ui_frame){question, oncall_retro_writer(call->oncall, question_index),
                                     .border = STYLE_YOU});
     int row = inside.row + canvas->large, columns = inside.columns - button.columns;
     input_draw(canvas, (struct rect){row, inside.column, 1, columns - 2}, "›", &model->field);
@@ -315,32 +324,35 @@ void view_retro(const struct model *model, struct canvas *canvas)
     enum language language = model->language;
     const struct page_tab tabs[RETRO_STEPS] = {
         {tr(language, "Questions", "질문"), NULL},
-        {tr(language, "Result", "결과"), call->counted && !model->asking ? "1" : NULL},
-        {tr(language, "Root cause", "근본 원인"), call->counted && !model->asking ? "2" : NULL},
-        {tr(language, "Timeline", "타임라인"), call->counted && !model->asking ? "3" : NULL}};
+        {tr(language, "Result", "결과"), call->responses_simulated && !model->asking ? "1" : NULL},
+        {tr(language, "Root cause", "근본 원인"),
+         call->responses_simulated && !model->asking ? "2" : NULL},
+        {tr(language, "Timeline", "타임라인"),
+         call->responses_simulated && !model->asking ? "3" : NULL}};
     const char *const next[RETRO_STEPS] = {NULL,
                                            tr(language, "See the root cause", "근본 원인 보기"),
                                            tr(language, "See the timeline", "타임라인 보기"),
                                            tr(language, "Next incident", "다음 장애")};
-    enum retro_step step =
-        oncall_retro_asked(call->oncall) < ONCALL_QUESTIONS ? RETRO_QUESTIONS : call->step;
+    enum retro_step step = oncall_retro_current_question(call->oncall) < ONCALL_QUESTIONS
+                               ? RETRO_QUESTIONS
+                               : call->step;
     struct rect body = home_body(canvas);
     int large = canvas->large, end = body.row + body.rows,
         rows = model->asking == FIELD_RETRO ? 3 + 2 * large : 1 + 2 * large;
     page_header(canvas, &(struct page_header){tr(language, "Retrospective", "회고"),
                                               oncall_incident(call->oncall)->text[language].title,
                                               .tabs = tabs, .tab_count = RETRO_STEPS,
-                                              .current = (int)step, .steps = true});
+                                              .current = (int)step, .has_steps = true});
     body.rows -= rows + large;
-    int lines =
-        document_show(model, canvas, body,
-                      step == RETRO_RESULT && !call->counted ? write_progress : writers[step])
-            .lines;
+    int lines = document_show(model, canvas, body,
+                              step == RETRO_RESULT && !call->responses_simulated ? write_progress
+                                                                                 : writers[step])
+                    .lines;
     /* The button or input field is directly below the text. */
     end = ui_min(end, body.row + lines + 1 + rows);
     if (model->asking == FIELD_RETRO) {
         question_draw(model, canvas, (struct rect){end - rows, body.column, rows, body.columns});
-    } else if (call->counted) {
+    } else if (call->responses_simulated) {
         int column =
             ui_button(canvas, end - 1 - large, body.column,
                       &(struct ui_button){"Enter", next[step], .primary = true, .padded = large});

@@ -17,12 +17,12 @@ static void press_acknowledge(struct model *model)
 {
     if (on_call_of(model)->stage == ONCALL_RINGING)
         oncall_acknowledge(on_call_of(model)->oncall);
-    on_call_follow(model);
+    on_call_sync_screen(model);
 }
 
 static void press_rotate_roles(struct model *model)
 {
-    oncall_group(on_call_of(model)->oncall)->turn++;
+    oncall_group(on_call_of(model)->oncall)->rotations++;
 }
 
 static void copy_link(struct model *model)
@@ -38,10 +38,10 @@ static void copy_link(struct model *model)
 static bool submit_console_line(struct model *model, const char *line)
 {
     struct on_call *call = on_call_of(model);
-    bool accepted = oncall_type(call->oncall, line);
+    bool accepted = oncall_submit_line(call->oncall, line);
     bool is_busy = oncall_busy(call->oncall) || call->stage == ONCALL_WAITING;
-    if (!accepted && is_busy && !call->ahead[0]) {
-        snprintf(call->ahead, sizeof call->ahead, "%s", line);
+    if (!accepted && is_busy && !call->typeahead[0]) {
+        snprintf(call->typeahead, sizeof call->typeahead, "%s", line);
         accepted = true;
     }
     if (!accepted) {
@@ -61,7 +61,7 @@ static bool submit_console_line(struct model *model, const char *line)
     }
     field_clear(&model->field);
     call->first_choice = 0;
-    on_call_follow(model);
+    on_call_sync_screen(model);
     return true;
 }
 
@@ -70,7 +70,7 @@ static void submit_retro_field(struct model *model)
 {
     struct on_call *call = on_call_of(model);
     int64_t failed = -1;
-    if (call->betting) {
+    if (call->is_predicting) {
         if (model->field.used && !lesson_guess_number(model->field.text, &failed)) {
             model_tell(model, "%s",
                        tr(model->language, "Enter a number, such as 1,500 or 2k.",
@@ -83,7 +83,7 @@ static void submit_retro_field(struct model *model)
     }
     oncall_retro_write(call->oncall, model->field.text);
     field_clear(&model->field);
-    if (oncall_retro_asked(call->oncall) == ONCALL_QUESTIONS) {
+    if (oncall_retro_current_question(call->oncall) == ONCALL_QUESTIONS) {
         model->asking = FIELD_NONE;
         call->scroll = 0;
     }
@@ -94,12 +94,12 @@ static void expand_output(struct model *model)
 {
     const struct oncall *oncall = on_call_of(model)->oncall;
     const char *output = NULL;
-    for (uint32_t i = oncall_said_count(oncall);
+    for (uint32_t i = oncall_entry_count(oncall);
          i-- > 0 && oncall_stage(oncall) != ONCALL_PAUSED;) {
-        struct oncall_said said = oncall_said(oncall, i);
-        output = !output && said.kind == ONCALL_ANSWER ? said.words : output;
-        if (output && said.kind == ONCALL_TYPED) {
-            text_printf(&TEXT(model->last_command), "%s", said.words);
+        struct oncall_entry entry = oncall_entry(oncall, i);
+        output = !output && entry.kind == ONCALL_OUTPUT ? entry.text : output;
+        if (output && entry.kind == ONCALL_TYPED) {
+            text_printf(&TEXT(model->last_command), "%s", entry.text);
             text_printf(&TEXT(model->answer), "%s", output);
             model->overlay = OVERLAY_ANSWER;
             model->scroll = 0;
@@ -112,7 +112,8 @@ void console_submit(struct model *model)
 {
     char line[LINE_BYTES];
     snprintf(line, sizeof line, "%s", model->field.text);
-    if (!line[strspn(line, " ")] && oncall_asks(on_call_of(model)->oncall) == ONCALL_ASKS_COMMAND)
+    if (!line[strspn(line, " ")] &&
+        oncall_prompt_state(on_call_of(model)->oncall) == ONCALL_PROMPT_COMMAND)
         expand_output(model);
     else if (submit_console_line(model, line))
         prompt_history_append(model, line);
@@ -129,22 +130,22 @@ static bool press_prediction(struct model *model, const struct key *key)
 }
 
 /* Space and ? are shortcuts only on an empty line. Otherwise they are typed as text. */
-static bool press_call_pause(struct model *model, const struct key *key)
+static bool press_console_pause(struct model *model, const struct key *key)
 {
     (void)key;
     struct on_call *call = on_call_of(model);
     uint64_t now_ms = model->wall_ms ? model->wall_ms() : 0;
-    if (model->field.used || oncall_asks(call->oncall) != ONCALL_ASKS_COMMAND)
+    if (model->field.used || oncall_prompt_state(call->oncall) != ONCALL_PROMPT_COMMAND)
         return false;
     if (call->stage == ONCALL_PAUSED)
         oncall_resume(call->oncall, now_ms);
     else if (!oncall_pause(call->oncall, now_ms))
         return false;
-    on_call_follow(model);
+    on_call_sync_screen(model);
     return true;
 }
 
-static bool press_call_help(struct model *model, const struct key *key)
+static bool press_console_help(struct model *model, const struct key *key)
 {
     (void)key;
     if (model->field.used)
@@ -154,24 +155,24 @@ static bool press_call_help(struct model *model, const struct key *key)
 }
 
 /* Ctrl-C interrupts a slow command, as in a shell. */
-static void press_call_stop(struct model *model)
+static void press_interrupt(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    call->ahead[0] = 0;
+    call->typeahead[0] = 0;
     oncall_chat_clear(call->oncall);
     if (oncall_busy(call->oncall))
         oncall_cancel(call->oncall);
     else
         field_clear(&model->field);
-    on_call_follow(model);
+    on_call_sync_screen(model);
 }
 
 bool on_call_warn_before_leaving(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    if (model->screen != PLACE_CALL || call->leaving == call->said + 1)
+    if (model->screen != PLACE_CONSOLE || call->leave_warned_at == call->transcript_count + 1)
         return false;
-    call->leaving = call->said + 1;
+    call->leave_warned_at = call->transcript_count + 1;
     model_tell(model, "%s",
                tr(model->language,
                   "Press Esc again to abandon this incident, or type " UI_CODE(
@@ -183,21 +184,21 @@ bool on_call_warn_before_leaving(struct model *model)
 
 /* Esc clears the typed line. If the line is empty, Esc asks for confirmation once, and then
  * leaves the incident. */
-static void press_call_leave(struct model *model)
+static void press_leave(struct model *model)
 {
     struct on_call *call = on_call_of(model);
-    bool working = model->screen == PLACE_CALL;
+    bool in_console = model->screen == PLACE_CONSOLE;
     if (model->field.used || call->first_choice) {
         field_clear(&model->field);
         call->first_choice = 0;
         return;
     }
-    if (working && oncall_dismiss_question(call->oncall)) {
-        on_call_follow(model);
+    if (in_console && oncall_dismiss_question(call->oncall)) {
+        on_call_sync_screen(model);
         return;
     }
-    if (call->betting) {
-        call->betting = false;
+    if (call->is_predicting) {
+        call->is_predicting = false;
         model->asking = FIELD_NONE;
         return;
     }
@@ -211,16 +212,16 @@ static void press_call_leave(struct model *model)
 
 static void press_retry(struct model *model)
 {
-    on_call_of(model)->betting = true;
+    on_call_of(model)->is_predicting = true;
     field_clear(&model->field);
     model->asking = FIELD_RETRO;
 }
 
-static void change_step(struct model *model, int by)
+static void change_step(struct model *model, int delta)
 {
     struct on_call *call = on_call_of(model);
     call->step =
-        (enum retro_step)ui_max(RETRO_RESULT, ui_min((int)call->step + by, RETRO_TIMELINE));
+        (enum retro_step)ui_max(RETRO_RESULT, ui_min((int)call->step + delta, RETRO_TIMELINE));
     call->scroll = 0;
 }
 
@@ -233,7 +234,7 @@ static bool choose_step(struct model *model, const struct key *key)
 static void press_next(struct model *model)
 {
     if (on_call_of(model)->step == RETRO_TIMELINE)
-        press_call_leave(model);
+        press_leave(model);
     else
         change_step(model, 1);
 }
@@ -246,56 +247,56 @@ static bool press_save(struct model *model, const struct key *key)
 
 /* --- Key tables ------------------------------------------------------------------------------- */
 
-static bool is_ringing(const struct model *model)
+static bool is_paging(const struct model *model)
 {
     return on_call_of(model)->stage == ONCALL_RINGING;
 }
 
-static bool is_counted(const struct model *model)
+static bool has_results(const struct model *model)
 {
-    return on_call_of(model)->counted;
+    return on_call_of(model)->responses_simulated;
 }
 
-static enum oncall_asks asks(const struct model *model)
+static enum oncall_prompt_state prompt_kind(const struct model *model)
 {
-    return oncall_asks(on_call_of(model)->oncall);
+    return oncall_prompt_state(on_call_of(model)->oncall);
 }
 
-static bool is_asked(const struct model *model)
+static bool has_open_question(const struct model *model)
 {
-    return asks(model) != ONCALL_ASKS_COMMAND;
+    return prompt_kind(model) != ONCALL_PROMPT_COMMAND;
 }
 
-static bool asks_prediction(const struct model *model)
+static bool is_asking_prediction(const struct model *model)
 {
-    return oncall_bet_graphs(on_call_of(model)->oncall) != 0;
+    return oncall_predictable_graphs(on_call_of(model)->oncall) != 0;
 }
 
 static bool is_group(const struct model *model)
 {
-    return oncall_role_person(on_call_of(model)->oncall, ONCALL_HANDS)[0] != 0;
+    return oncall_role_person(on_call_of(model)->oncall, ONCALL_OPERATOR)[0] != 0;
 }
 
-static const char *console_enter_label(const struct model *model, uint32_t scroll_most)
+static const char *console_enter_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     const struct oncall *oncall = on_call_of(model)->oncall;
-    bool has_output = oncall_said(oncall, oncall_said_count(oncall) - 1).kind == ONCALL_ANSWER;
-    return asks(model) > ONCALL_ASKS_BET ? tr(model->language, "next", "다음")
-           : !is_asked(model) && !model->field.used && has_output
+    bool has_output = oncall_entry(oncall, oncall_entry_count(oncall) - 1).kind == ONCALL_OUTPUT;
+    return prompt_kind(model) > ONCALL_PROMPT_PREDICTION ? tr(model->language, "next", "다음")
+           : !has_open_question(model) && !model->field.used && has_output
                ? tr(model->language, "expand the output", "출력 크게 보기")
                : NULL;
 }
 
-static const char *console_pause_label(const struct model *model, uint32_t scroll_most)
+static const char *console_pause_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return on_call_of(model)->stage == ONCALL_PAUSED ? tr(model->language, "resume", "재개") : NULL;
 }
 
 static bool can_pause(const struct model *model)
 {
-    return !is_asked(model) && !model->field.used;
+    return !has_open_question(model) && !model->field.used;
 }
 
 static bool has_link(const struct model *model)
@@ -303,42 +304,43 @@ static bool has_link(const struct model *model)
     return on_call_of(model)->oncall && oncall_incident(on_call_of(model)->oncall)->id[0];
 }
 
-static void scroll_document(struct model *model, int by)
+static void scroll_document(struct model *model, int delta)
 {
     struct on_call *call = on_call_of(model);
-    call->scroll = ui_max(-INT16_MAX, ui_min(call->scroll + by, INT16_MAX));
+    call->scroll = ui_max(-INT16_MAX, ui_min(call->scroll + delta, INT16_MAX));
 }
 
 /* The wheel expects PgUp to have a positive step. */
-static void scroll_back(struct model *model, int by)
+static void scroll_back(struct model *model, int delta)
 {
-    scroll_document(model, -by);
+    scroll_document(model, -delta);
 }
 
-static bool only_scrolls(int by)
+static bool only_scrolls(int delta)
 {
-    (void)by;
+    (void)delta;
     return true;
 }
 
-static void complete(struct model *model, const char *line, prompt_candidate *found, void *user)
+static void complete_command(struct model *model, const char *line, prompt_candidate *on_candidate,
+                             void *user)
 {
-    oncall_complete(on_call_of(model)->oncall, line, found, user);
+    oncall_complete(on_call_of(model)->oncall, line, on_candidate, user);
 }
 
 static void press_complete(struct model *model)
 {
-    prompt_complete(model, complete);
+    prompt_complete(model, complete_command);
 }
 
-static const struct action earlier_keys[] = {
+static const struct action scrollback_keys[] = {
     {"PgUp", IN_HELP, {"scroll up", "위로 스크롤"}, .step = scroll_back, .by = 5},
     {"PgDn", IN_HELP, {"scroll down", "아래로 스크롤"}, .step = scroll_back, .by = -5},
     {0}};
 static const struct action leave_keys[] = {
-    {"Esc", ON_LINE, {"leave", "나가기"}, .call = press_call_leave}, {0}};
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = press_leave}, {0}};
 
-static const struct action call_keys[] = {
+static const struct action console_keys[] = {
     {"Enter",
      ON_LINE,
      {"run the command", "명령 실행"},
@@ -348,13 +350,13 @@ static const struct action call_keys[] = {
      IN_HELP,
      {"predict a graph", "그래프 예측"},
      .act = press_prediction,
-     .here = asks_prediction},
-    {"Esc", ON_LINE, {"cancel", "취소"}, .call = press_call_leave, .here = is_asked},
+     .here = is_asking_prediction},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = press_leave, .here = has_open_question},
     {.also = history_keys, .line = IF_ROOM},
     {"Space",
      ON_LINE,
      {"pause", "일시 정지"},
-     .act = press_call_pause,
+     .act = press_console_pause,
      .useful = can_pause,
      .says = console_pause_label},
     {"Tab", IN_HELP, {"complete", "자동 완성"}, .call = press_complete},
@@ -363,31 +365,31 @@ static const struct action call_keys[] = {
      {"rotate roles", "역할 교대"},
      .call = press_rotate_roles,
      .here = is_group},
-    {.also = earlier_keys},
-    {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = press_call_stop},
-    {"?", ON_LINE, {"help", "도움말"}, .act = press_call_help},
+    {.also = scrollback_keys},
+    {"Ctrl-C", IN_HELP, {"interrupt the command", "명령 중단"}, .call = press_interrupt},
+    {"?", ON_LINE, {"help", "도움말"}, .act = press_console_help},
     {.also = leave_keys},
     {0}};
-static const struct action line_keys[] = {
+static const struct action retro_field_keys[] = {
     {"Enter", ON_LINE, {"continue", "계속"}, .call = submit_retro_field},
-    {.also = earlier_keys},
-    {"?", ON_LINE, {"help", "도움말"}, .act = press_call_help},
+    {.also = scrollback_keys},
+    {"?", ON_LINE, {"help", "도움말"}, .act = press_console_help},
     {.also = leave_keys},
     {0}};
 
-const struct screen call_field = {.shows = SHOWS_SHELL,
-                                  .keys = call_keys,
-                                  .chat = &call_chat,
-                                  .step = link_count,
-                                  .row_clicked = link_follow};
-const struct screen retro_field = {.keys = line_keys, .chat = &retro_chat};
+const struct screen console_field = {.shows = SHOWS_SHELL,
+                                     .keys = console_keys,
+                                     .chat = &console_chat,
+                                     .step = link_record_click,
+                                     .row_clicked = link_follow};
+const struct screen retro_field = {.keys = retro_field_keys, .chat = &retro_chat};
 
-static const struct action phone_keys[] = {
+static const struct action pager_keys[] = {
     {"Enter",
      ON_LINE,
      {"acknowledge", "호출 확인"},
      .call = press_acknowledge,
-     .useful = is_ringing},
+     .useful = is_paging},
     {.also = scroll_keys},
     {"Tab", ON_LINE, {"rotate roles", "역할 교대"}, .call = press_rotate_roles, .here = is_group},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link, .here = has_link},
@@ -397,14 +399,14 @@ static const struct action phone_keys[] = {
 const struct screen phone_screen = {.name = "phone",
                                     .shows = SHOWS_WORK,
                                     .back = TO_HOME,
-                                    .draw = view_phone,
-                                    .keys = phone_keys,
-                                    .chat = &call_chat,
+                                    .draw = view_pager,
+                                    .keys = pager_keys,
+                                    .chat = &console_chat,
                                     .step = scroll_document,
-                                    .scrolls = only_scrolls};
+                                    .is_scroll_step = only_scrolls};
 
 const struct screen call_screen = {
-    .name = "call", .shows = SHOWS_WORK, .back = TO_HOME, .draw = view_call};
+    .name = "call", .shows = SHOWS_WORK, .back = TO_HOME, .draw = view_console};
 
 static const struct action result_keys[] = {
     {"Enter", ON_LINE, {"continue", "계속"}, .call = press_next},
@@ -414,17 +416,17 @@ static const struct action result_keys[] = {
     {"R", IN_HELP, {"retry this incident", "다시 도전"}, .call = press_retry},
     {"w", ON_LINE, {"save as Markdown", "Markdown 저장"}, .act = press_save},
     {"W", IN_HELP, {"save a replay file", "재현 파일 저장"}, .act = press_save},
-    {.also = night_line_keys},
+    {.also = result_line_keys},
     {"Y", IN_HELP, {"copy a link", "링크 복사"}, .call = copy_link, .here = has_link},
     {0}};
 static const struct action retro_keys[] = {
-    {.also = result_keys, .here = is_counted}, {.also = scroll_keys}, {.also = leave_keys}, {0}};
+    {.also = result_keys, .here = has_results}, {.also = scroll_keys}, {.also = leave_keys}, {0}};
 
 const struct screen retro_screen = {.name = "retro",
                                     .shows = SHOWS_WORK,
                                     .back = TO_HOME,
                                     .draw = view_retro,
                                     .keys = retro_keys,
-                                    .chat = &night_reader,
+                                    .chat = &result_line_reader,
                                     .step = scroll_document,
-                                    .scrolls = only_scrolls};
+                                    .is_scroll_step = only_scrolls};

@@ -10,67 +10,68 @@
 #include "lab/course/incident/play/retro.h"
 #include "lab/course/incident/play/incident_list.h"
 
-#define ONCALL_OFFERS_MAX 64
-#define KNOWN_MAX         48
+#define ONCALL_INCIDENTS_MAX 64
+#define KNOWN_COMPONENTS_MAX 48
 
 /* A component whose name has appeared on the screen, and what commands have printed about it. */
-struct known {
-    char name[NAME_BYTES], kind[2 * NAME_BYTES], calls[NAME_BYTES], facts[2][64];
+struct known_component {
+    char name[NAME_BYTES], kind[2 * NAME_BYTES], upstream[NAME_BYTES], facts[2][64];
     uint64_t inspected_ns; /* 0 if no command has printed anything about the component. */
-    bool unanswered;
+    bool is_unresponsive;
 };
 
 enum retro_step { RETRO_QUESTIONS, RETRO_RESULT, RETRO_CAUSE, RETRO_TIMELINE, RETRO_STEPS };
 
 struct on_call {
-    struct oncall_offer *offers;
+    struct oncall_listing *incidents;
     /* The result of oncall_outcome_read() for each incident's latest attempt. */
-    int outcomes[ONCALL_OFFERS_MAX];
-    bool played[ONCALL_OFFERS_MAX];
-    uint32_t offer_count, cursor, typed_number;
-    struct oncall *preview; /* The selected incident, which runs until its page. */
-    uint32_t previewed;     /* The index of the previewed incident, plus 1. */
+    int outcomes[ONCALL_INCIDENTS_MAX];
+    bool played[ONCALL_INCIDENTS_MAX];
+    uint32_t incident_count, cursor, typed_number;
+    struct oncall *preview;  /* The selected incident, which runs until its page. */
+    uint32_t preview_number; /* The index of the previewed incident, plus 1. */
 
     struct oncall *oncall;   /* NULL if no incident is open. */
     enum oncall_stage stage; /* The stage that the screen currently shows. */
     uint64_t started_ms;
-    uint32_t said;          /* The number of transcript entries that the screen has processed. */
-    uint32_t leaving;       /* `transcript_count` + 1 at the time when Esc asked for confirmation. */
-    char ahead[LINE_BYTES]; /* A line that was typed while a command was running. */
-    int scroll;             /* Lines from the document's anchor. Drawing keeps it in range. */
-    int clicked;            /* The link that was clicked. See LINK_COMMAND. */
+    uint32_t transcript_count; /* The number of transcript entries that the screen has processed. */
+    uint32_t
+        leave_warned_at; /* `transcript_count` + 1 at the time when Esc asked for confirmation. */
+    char typeahead[LINE_BYTES]; /* A line that was typed while a command was running. */
+    int scroll;                 /* Lines from the document's anchor. Drawing keeps it in range. */
+    int clicked_link;           /* The link that was clicked. See LINK_COMMAND. */
     int first_choice; /* The index + 1 of the first choice shown after a click on "more", or 0. */
-    struct known known[KNOWN_MAX];
-    uint32_t known_count;
+    struct known_component components[KNOWN_COMPONENTS_MAX];
+    uint32_t component_count;
 
     enum retro_step step;
-    bool counted;       /* The other responses have been simulated. */
-    struct look *truth; /* The whole system before the first change, or NULL. */
-    bool betting;       /* The field asks how many requests the retry will fail. */
+    bool responses_simulated;     /* The other responses have been simulated. */
+    struct look *system_snapshot; /* The whole system before the first change, or NULL. */
+    bool is_predicting;           /* The field asks how many requests the retry will fail. */
     struct {
-        char who[ONCALL_NAME_BYTES];
+        char author[ONCALL_NAME_BYTES];
         int64_t failed;
     } guesses[ONCALL_GROUP_MAX];
     uint32_t guess_count;
     struct oncall_group group; /* The group is kept from one incident to the next. */
-    bool of_meeting;           /* The group's names come from the last meeting. */
+    bool group_from_meeting;   /* The group's names come from the last meeting. */
 };
 
-extern const struct screen calls_screen, phone_screen, call_screen, retro_screen;
-extern const struct screen call_field, retro_field;
-#define FIELD_CALL  (&call_field)
-#define FIELD_RETRO (&retro_field)
-#define PLACE_CALLS (&calls_screen)
-#define PLACE_PHONE (&phone_screen)
-#define PLACE_CALL  (&call_screen)
-#define PLACE_RETRO (&retro_screen)
+extern const struct screen incident_list_screen, phone_screen, call_screen, retro_screen;
+extern const struct screen console_field, retro_field;
+#define FIELD_CONSOLE       (&console_field)
+#define FIELD_RETRO         (&retro_field)
+#define PLACE_INCIDENT_LIST (&incident_list_screen)
+#define PLACE_PAGER         (&phone_screen)
+#define PLACE_CONSOLE       (&call_screen)
+#define PLACE_RETRO         (&retro_screen)
 
-extern const struct chat_reader call_chat, retro_chat, night_reader;
-extern const struct action night_line_keys[];
+extern const struct chat_reader console_chat, retro_chat, result_line_reader;
+extern const struct action result_line_keys[];
 
 static inline struct on_call *on_call_of(const struct model *model)
 {
-    return screen_state(model, &calls_screen);
+    return screen_state(model, &incident_list_screen);
 }
 
 #endif

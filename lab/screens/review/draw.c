@@ -7,8 +7,8 @@
 
 #define TR(en, ko) tr(model->language, en, ko)
 
-static void fix_add(struct text *to, const struct model *model,
-                    const struct review_finding *finding, const struct review_fix *fix)
+static void append_fix(struct text *to, const struct model *model,
+                       const struct review_finding *finding, const struct review_fix *fix)
 {
     text_printf(to, fix->is_recommended ? "\n" UI_GOOD_BOLD("%s:") : "\n" UI_MUTED("%s:"),
                 review_fix_label(finding, fix, model->language));
@@ -35,10 +35,10 @@ void project_view_describe(struct text *to, const struct model *model,
     }
     text_add(to, finding->fix_count || finding->remark[0] ? gap : "");
     if (main_fix)
-        fix_add(to, model, finding, main_fix);
+        append_fix(to, model, finding, main_fix);
     for (uint32_t i = 0; is_full && i < finding->fix_count; i++)
         if (&finding->fixes[i] != main_fix)
-            fix_add(to, model, finding, &finding->fixes[i]);
+            append_fix(to, model, finding, &finding->fixes[i]);
     if (finding->remark[0])
         text_printf(to, "\n%s", finding->remark);
     if (is_full && finding->lesson)
@@ -50,9 +50,11 @@ static void list_draw(const struct model *model, struct canvas *canvas, struct r
     const struct project_view *view = project_view_of(model);
     int count = (int)view->review->finding_count, cursor = (int)view->cursor;
     int first = ui_max(0, ui_min(cursor - area.rows / 2, count - area.rows));
-    int end = area.column + area.columns - 2, titles = area.column + 17, results = titles;
+    int end = area.column + area.columns - 2, title_column = area.column + 17,
+        result_column = title_column;
     for (int i = 0; i < count; i++)
-        results = ui_max(results, titles + ui_width(view->review->findings[i].title) + 3);
+        result_column =
+            ui_max(result_column, title_column + ui_width(view->review->findings[i].title) + 3);
     for (int i = first; i < first + area.rows; i++) {
         const struct review_finding *finding = &view->review->findings[i];
         int row = area.row + i - first;
@@ -63,9 +65,9 @@ static void list_draw(const struct model *model, struct canvas *canvas, struct r
                   : finding->severity == SEVERITY_HIGH ? "%2d  " UI_BAD_BOLD("%s")
                                                        : "%2d  " UI_WARN("%s"),
                   i + 1, finding_label(finding, model->language));
-        ui_text_ellipsis(canvas, row, titles, end, STYLE_STRONG, finding->title);
-        if (end - results >= 40)
-            ui_text_ellipsis(canvas, row, results, end, STYLE_MUTED, finding->consequence);
+        ui_text_ellipsis(canvas, row, title_column, end, STYLE_STRONG, finding->title);
+        if (end - result_column >= 40)
+            ui_text_ellipsis(canvas, row, result_column, end, STYLE_MUTED, finding->consequence);
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - cursor));
     }
     ui_scrollbar(canvas, area.row, end + 1, area.rows, first, area.rows, count);
@@ -76,14 +78,14 @@ static void selection_draw(const struct model *model, struct canvas *canvas, str
 {
     const struct project_view *view = project_view_of(model);
     const struct review_finding *finding = &view->review->findings[view->cursor];
-    char words[ANSWER_BYTES];
+    char text[ANSWER_BYTES];
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     int room = area.rows - 2 - 2 * canvas->large;
-    project_view_describe(&TEXT_CLEARED(words), model, finding, true);
-    bool fits = ui_paragraph_rows(area.columns, words) <= room;
-    project_view_describe(&TEXT_CLEARED(words), model, finding, fits);
-    int rows = ui_min(room, ui_paragraph_rows(area.columns, words));
-    ui_paragraph(canvas, live_take_rows(&area, rows), 0, STYLE_TEXT, words);
+    project_view_describe(&TEXT_CLEARED(text), model, finding, true);
+    bool fits = ui_paragraph_rows(area.columns, text) <= room;
+    project_view_describe(&TEXT_CLEARED(text), model, finding, fits);
+    int rows = ui_min(room, ui_paragraph_rows(area.columns, text));
+    ui_paragraph(canvas, live_take_rows(&area, rows), 0, STYLE_TEXT, text);
     struct ui_button button = {"Enter", TR("Replay this failure", "이 장애 재현"), .primary = true,
                                .padded = canvas->large};
     int row = area.row + 1 + canvas->large;
@@ -99,7 +101,7 @@ static const char *format_review_summary(struct frame_context *frame,
 {
     const struct model *model = frame->model;
     const struct review *review = view->review;
-    if (!view->is_searched)
+    if (!view->is_search_done)
         return frame_context_print(
             frame,
             TR(UI_STRONG("%s") " Runs: %u of %u.\nEach fault is injected into each component, and "
@@ -110,8 +112,8 @@ static const char *format_review_summary(struct frame_context *frame,
                               : TR("The search is paused.", "탐색을 중단했습니다."),
             review->runs_done, review->runs_planned);
     const char *result =
-        review->trouble[0]
-            ? review->trouble
+        review->error_message[0]
+            ? review->error_message
             : frame_context_print(frame,
                                   TR(UI_STRONG("Findings: %u.") " Simulated faults: %u.",
                                      UI_STRONG("발견 항목 %u개") ", 시뮬레이션한 장애 %u개."),
@@ -124,7 +126,7 @@ static const char *format_review_summary(struct frame_context *frame,
         review_scope(model->language));
 }
 
-static const char *model_note(struct frame_context *frame, const struct project_view *view)
+static const char *header_note(struct frame_context *frame, const struct project_view *view)
 {
     const struct variables *files = view->review ? &view->review->facts.deployment : NULL;
     return files && files->count > 0
@@ -139,17 +141,17 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
     frame_context_init(&frame, model);
     struct rect body =
         page_header(canvas, &(struct page_header){.title = TR("Review", "프로젝트 검토"),
-                                                  .note = model_note(&frame, view)});
+                                                  .note = header_note(&frame, view)});
     if (!view->review)
         return;
     live_take_last_rows(&body, live_foot_rows(model, canvas));
-    const char *words = format_review_summary(&frame, view);
-    ui_paragraph(canvas, live_take_rows(&body, ui_paragraph_rows(body.columns, words) + 1), 0,
-                 STYLE_TEXT, words);
-    int count = view->is_searched ? (int)view->review->finding_count : 0;
-    int listed = ui_min(count, body.rows / 4);
+    const char *text = format_review_summary(&frame, view);
+    ui_paragraph(canvas, live_take_rows(&body, ui_paragraph_rows(body.columns, text) + 1), 0,
+                 STYLE_TEXT, text);
+    int count = view->is_search_done ? (int)view->review->finding_count : 0;
+    int list_rows = ui_min(count, body.rows / 4);
     /* The map gets the rows that remain after the list and a typical finding. */
-    int spare = body.rows - (count ? listed + 18 : 0);
+    int spare = body.rows - (count ? list_rows + 18 : 0);
     struct map_options options = {.selected = count ? view->review->findings[view->cursor].component
                                                     : NULL};
     int rows =
@@ -158,7 +160,7 @@ void project_view_draw(const struct model *model, struct canvas *canvas)
     live_take_rows(&body, rows > 0);
     if (count == 0)
         return;
-    list_draw(model, canvas, live_take_rows(&body, listed));
+    list_draw(model, canvas, live_take_rows(&body, list_rows));
     live_take_rows(&body, 1);
     selection_draw(model, canvas, body);
 }

@@ -18,7 +18,7 @@
 static bool has_findings(const struct model *model)
 {
     const struct project_view *view = project_view_of(model);
-    return view->is_searched && view->review->finding_count > 0;
+    return view->is_search_done && view->review->finding_count > 0;
 }
 
 /* Replaces the sandbox's world.  What the user has built there is saved first. */
@@ -41,7 +41,7 @@ static bool open_world(struct model *model, const char *script)
     return true;
 }
 
-static void replay(struct model *model)
+static void replay_finding(struct model *model)
 {
     const struct project_view *view = project_view_of(model);
     const struct review_finding *finding = &view->review->findings[view->cursor];
@@ -76,24 +76,24 @@ static void search_end(struct model *model, void *state, enum task_outcome outco
 {
     const struct review *review = state;
     struct project_view *view = project_view_of(model);
-    uint32_t wanted = view->wanted;
-    view->wanted = 0;
-    view->is_searched = outcome == TASK_DONE;
-    if (!view->is_searched)
+    uint32_t number = view->replay_finding;
+    view->replay_finding = 0;
+    view->is_search_done = outcome == TASK_DONE;
+    if (!view->is_search_done)
         return;
     if (view->cursor >= review->finding_count)
         view->cursor = 0;
-    if (wanted > review->finding_count) {
-        model_tell(model, TR("There is no finding %u.", "%u번 항목은 없습니다."), wanted);
-    } else if (wanted > 0) {
-        view->cursor = wanted - 1;
-        replay(model);
+    if (number > review->finding_count) {
+        model_tell(model, TR("There is no finding %u.", "%u번 항목은 없습니다."), number);
+    } else if (number > 0) {
+        view->cursor = number - 1;
+        replay_finding(model);
     }
 }
 
 /* Shows the list and completes the search. A review's texts are in one language, so switching
  * the language needs a new review. */
-static void show(struct model *model)
+static void show_findings(struct model *model)
 {
     static const struct long_task task = {.step = search_step, .end = search_end};
     struct project_view *view = project_view_of(model);
@@ -103,12 +103,12 @@ static void show(struct model *model)
     if (translated) {
         review_close(view->review);
         view->review = translated;
-        view->is_searched = false;
+        view->is_search_done = false;
     }
     drive_play(model, false);
     if (model->screen != &project_screen)
         model_show(model, &project_screen);
-    if (!view->is_searched)
+    if (!view->is_search_done)
         task_begin(model, &task, view->review);
 }
 
@@ -126,20 +126,20 @@ bool project_view_open(struct model *model, const char *folder, uint32_t finding
 {
     struct project_view *view = project_view_of(model);
     model_home(model);
-    char *real = realpath(folder, NULL);
+    char *real_path = realpath(folder, NULL);
     struct text name = TEXT_CLEARED(view->name);
-    text_add(&name, real ? strrchr(real, '/') + 1 : "");
+    text_add(&name, real_path ? strrchr(real_path, '/') + 1 : "");
     language_clean(&name, 0);
-    free(real);
+    free(real_path);
     view->folder = xstrdup(folder);
-    view->wanted = finding;
+    view->replay_finding = finding;
     view->review =
         review_open(&(struct review_options){.language = model->language, .folder = view->folder});
     if (!view->review || !open_world(model, view->review->world)) {
         close_project_review(model);
         return false;
     }
-    show(model);
+    show_findings(model);
     return true;
 }
 
@@ -152,7 +152,7 @@ static void show_world(struct model *model)
         model_back(model);
 }
 
-static void show_answer(struct model *model, const char *title)
+static void show_overlay(struct model *model, const char *title)
 {
     text_add(&TEXT_CLEARED(model->last_command), title);
     model->overlay = OVERLAY_ANSWER;
@@ -187,7 +187,7 @@ static void show_assumptions(struct model *model)
         for (uint32_t i = 0; i < lists[list].names->count; i++)
             text_printf(&to, "- %s\n", lists[list].names->rows[i].name);
     }
-    show_answer(model, TR("Assumptions", "가정"));
+    show_overlay(model, TR("Assumptions", "가정"));
 }
 
 static void show_details(struct model *model)
@@ -197,20 +197,20 @@ static void show_details(struct model *model)
     char styled[ANSWER_BYTES];
     project_view_describe(&TEXT_CLEARED(styled), model, finding, true);
     ui_unstyled(model->answer, sizeof model->answer, styled);
-    show_answer(model, finding->title);
+    show_overlay(model, finding->title);
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     struct project_view *view = project_view_of(model);
     if (has_findings(model))
-        view->cursor = step_within(view->cursor, by, view->review->finding_count - 1);
+        view->cursor = step_within(view->cursor, delta, view->review->finding_count - 1);
 }
 
 static void follow_language(struct model *model)
 {
     if (model->screen == &project_screen)
-        show(model);
+        show_findings(model);
 }
 
 static bool has_replay(const struct model *model)
@@ -219,14 +219,14 @@ static bool has_replay(const struct model *model)
     return has_findings(model) && view->review->findings[view->cursor].script;
 }
 
-static bool is_searched(const struct model *model)
+static bool is_search_done(const struct model *model)
 {
-    return project_view_of(model)->is_searched;
+    return project_view_of(model)->is_search_done;
 }
 
-static bool is_stopped(const struct model *model)
+static bool is_search_incomplete(const struct model *model)
 {
-    return !is_searched(model);
+    return !is_search_done(model);
 }
 
 static bool has_project(const struct model *model)
@@ -235,17 +235,17 @@ static bool has_project(const struct model *model)
 }
 
 static const struct action keys[] = {
-    {"Enter", ON_LINE, {"replay", "재현"}, .call = replay, .here = has_replay},
-    {"Enter", ON_LINE, {"resume", "재개"}, .call = show, .here = is_stopped},
+    {"Enter", ON_LINE, {"replay", "재현"}, .call = replay_finding, .here = has_replay},
+    {"Enter", ON_LINE, {"resume", "재개"}, .call = show_findings, .here = is_search_incomplete},
     {.also = select_keys, .here = has_findings},
     {"i", ON_LINE, {"details", "상세 보기"}, .call = show_details, .here = has_findings},
-    {"a", ON_LINE, {"assumptions", "가정"}, .call = show_assumptions, .here = is_searched},
+    {"a", ON_LINE, {"assumptions", "가정"}, .call = show_assumptions, .here = is_search_done},
     {"Esc", ON_LINE, {"sandbox", "샌드박스"}, .call = show_world},
     {0}};
 static const struct action offers[] = {{"F",
                                         ON_LINE,
                                         {"findings", "발견 항목"},
-                                        .call = show,
+                                        .call = show_findings,
                                         .on = SHOWS_WORLD,
                                         .group = KEYS_ANALYZE,
                                         .here = has_project},
@@ -259,6 +259,6 @@ const struct screen project_screen = {.name = "project",
                                       .back = TO_BELOW,
                                       .draw = project_view_draw,
                                       .keys = keys,
-                                      .offers = offers,
+                                      .entry_keys = offers,
                                       .step = step,
                                       .listener = &listener};

@@ -13,10 +13,11 @@ struct project_view {
     char *folder;
     char name[NAME_BYTES]; /* This is not a path, so nothing can be saved into the project. */
     uint32_t cursor;
-    uint32_t wanted;   /* The finding to replay after the search, counted from 1, or 0 for none. */
-    bool is_searched;  /* The findings are complete. */
-    bool is_replay;    /* The sandbox has a finding's script instead of the plain world. */
-    bool is_switching; /* The world is being replaced by another one of the same review. */
+    uint32_t
+        replay_finding; /* The finding to replay after the search, counted from 1, or 0 for none. */
+    bool is_search_done; /* The findings are complete. */
+    bool is_replay;      /* The sandbox has a finding's script instead of the plain world. */
+    bool is_switching;   /* The world is being replaced by another one of the same review. */
 };
 
 extern const struct screen project_screen;

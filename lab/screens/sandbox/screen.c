@@ -25,9 +25,9 @@ static void show_list(struct model *model)
     model_show(model, PLACE_SANDBOX);
 }
 
-static void open_list(struct model *model, uint64_t which)
+static void open_list(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     show_list(model);
 }
 
@@ -63,9 +63,9 @@ static enum plain_way choose_world(struct model *model)
         printf("%u  %s\n", i, sandbox->worlds[i].title[model->language]);
     }
     for (;;) {
-        enum plain_way way = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
-        if (way != PLAIN_LINE || !line[0])
-            return way == PLAIN_OVER ? way : PLAIN_HOME;
+        enum plain_way status = plain_read(model, line, sizeof line, PLAIN_AT_HOME);
+        if (status != PLAIN_LINE || !line[0])
+            return status == PLAIN_OVER ? status : PLAIN_HOME;
         if (lesson_guess_number(line, &number) && number >= 0 && number < sandbox->count &&
             sandbox_open(model, (uint32_t)number))
             return PLAIN_LINE;
@@ -83,7 +83,7 @@ static void release_sandbox_state(struct model *model)
 
 static bool do_background_work(struct model *model)
 {
-    return_to_sandbox_list_if_pending(model);
+    finish_return_to_sandbox_list(model);
     return spof_marks_advance_search(model);
 }
 
@@ -97,7 +97,7 @@ static const struct action offers[] = {
     {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
 static const struct listener listener = {.left = disable_return_to_sandbox_list,
                                          .closed = release_sandbox_state,
-                                         .looked = sandbox_update_view_after_edit,
+                                         .on_snapshot = sandbox_update_view_after_edit,
                                          .work = do_background_work};
 
 const struct screen sandbox_screen = {.name = "sandbox",
@@ -106,7 +106,7 @@ const struct screen sandbox_screen = {.name = "sandbox",
                                       .back = TO_HOME,
                                       .draw = view_sandbox,
                                       .keys = keys,
-                                      .offers = offers,
+                                      .entry_keys = offers,
                                       .step = sandbox_step,
                                       .open = open_list,
                                       .listener = &listener,

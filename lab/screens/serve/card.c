@@ -8,7 +8,8 @@
 #define SAY(en, ko) tr(view->language, en, ko)
 #define CARD_ROWS   9 /* With a border.  A small screen has none. */
 
-static struct rect card_take(struct canvas *canvas, struct rect *body, const char *title, int rows)
+static struct rect reserve_card_area(struct canvas *canvas, struct rect *body, const char *title,
+                                     int rows)
 {
     if (!canvas->large || body->rows < CARD_ROWS + 3)
         return live_take_last_rows(body, rows);
@@ -20,11 +21,11 @@ static struct rect card_take(struct canvas *canvas, struct rect *body, const cha
 
 static void guess_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct rect area = card_take(canvas, body, SAY("Guess", "예측"), 4);
+    struct rect area = reserve_card_area(canvas, body, SAY("Guess", "예측"), 4);
     bool tall = area.rows > 4;
-    uint32_t keys = serving_at_stake(view->model);
+    uint32_t keys = serving_key_count(view->model);
     const char *question = frame_context_print(
-        &view->stage,
+        &view->frame,
         SAY(keys == 1 ? "Redis has acknowledged %u key. How many will be lost or rolled back?"
                       : "Redis has acknowledged %u keys. How many will be lost or rolled back?",
             "Redis에 키 %u개를 쓰는 데 성공했습니다. 이 장애로 몇 개가 유실될까요?"),
@@ -35,18 +36,18 @@ static void guess_draw(struct served_view *view, struct canvas *canvas, struct r
     ui_field(canvas, (struct rect){area.row, area.column, tall ? UI_DIGIT_ROWS : 1, 26},
              &(struct ui_field){
                  .text = view->model->field.text, .unit = SAY("keys", "개"), .focused = true});
-    const char *line = view->serving->line;
+    const char *line = view->serving->pending_fault;
     struct script_line fault;
     script_parse_line(&fault, line);
-    const char *run =
+    const char *label =
         script_line_is(&fault, "power-cut")
-            ? frame_context_print(&view->stage,
+            ? frame_context_print(&view->frame,
                                   SAY("Cut the power to host %s", "호스트 %s 전원 차단"),
                                   command_word(&fault.command, 1))
-            : frame_context_print(&view->stage, SAY("Run %s", "%s 실행"), line);
+            : frame_context_print(&view->frame, SAY("Run %s", "%s 실행"), line);
     ui_button(canvas, area.row + tall, area.column + 29,
               &(struct ui_button){
-                  "Enter", UI_FIT(area.columns - 42, run, SAY("Inject the fault", "장애 주입")),
+                  "Enter", UI_FIT(area.columns - 42, label, SAY("Inject the fault", "장애 주입")),
                   .primary = true, .padded = tall});
 }
 
@@ -56,7 +57,7 @@ static void verdict_draw(struct served_view *view, struct canvas *canvas, struct
     const struct serving *serving = view->serving;
     uint32_t lost = view->keys.counts.lost;
     int column = area.column, end = area.column + area.columns;
-    if (serving->faults == 1 && !serving->skipped) {
+    if (serving->fault_count == 1 && !serving->guess_skipped) {
         column =
             2 + ui_badge(canvas, area.row, column, serving->guess == lost ? STYLE_GOOD : STYLE_LINE,
                          serving->guess == lost  ? SAY("Right", "정답")
@@ -67,14 +68,14 @@ static void verdict_draw(struct served_view *view, struct canvas *canvas, struct
     }
     ui_printf(canvas, area.row, column, end, STYLE_TEXT,
               SAY("Keys lost: %u of %u.", "유실된 키: %u개 (전체 %u개)"), lost,
-              lost > serving->keys ? lost : serving->keys);
+              lost > serving->keys_before_fault ? lost : serving->keys_before_fault);
 }
 
 static void result_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
-    struct rect area = card_take(canvas, body, SAY("Result", "결과"), 3);
+    struct rect area = reserve_card_area(canvas, body, SAY("Result", "결과"), 3);
     struct panel_row reruns[PANEL_MAX];
-    unsigned count = serving_offers_rerun(view->model) ? serving_panel(view->model, reruns) : 0;
+    unsigned count = serving_can_rerun(view->model) ? serving_panel(view->model, reruns) : 0;
     uint32_t lost = view->keys.counts.lost;
     bool tall = area.rows > 3;
     if (area.rows < 2)
@@ -85,7 +86,7 @@ static void result_draw(struct served_view *view, struct canvas *canvas, struct 
     if (tall) {
         enum style style = lost ? STYLE_BAD : STYLE_GOOD;
         column =
-            2 + ui_digits(canvas, area.row, column, style, frame_context_count(&view->stage, lost));
+            2 + ui_digits(canvas, area.row, column, style, frame_context_count(&view->frame, lost));
         column = 4 + ui_text(canvas, row, column, 0, style,
                              SAY(lost == 1 ? "key lost" : "keys lost", "개 유실"));
     }
@@ -107,9 +108,9 @@ void served_card_draw(struct served_view *view, struct canvas *canvas, struct re
         guess_draw(view, canvas, body);
     else if (view->phase == SERVING_RECOVERED)
         result_draw(view, canvas, body);
-    else if (spare >= CONNECT_MIN_ROWS && connect_port(view->model, view->store))
+    else if (spare >= CONNECT_MIN_ROWS && connect_port(view->model, view->redis))
         connect_draw(
             canvas,
             live_take_last_rows(body, spare >= CONNECT_ROWS ? CONNECT_ROWS : CONNECT_MIN_ROWS),
-            view->model, view->store);
+            view->model, view->redis);
 }

@@ -18,36 +18,36 @@
 #include "lab/tui/term/stdin_reader.h"
 #include "lab/tui/term/wall_clock.h"
 
-#define TYPED_BYTES 8192
+#define INPUT_LINE_BYTES 8192
 
 struct service {
     struct model model;
     struct serve *serve;
     bool has_printed; /* The current command has printed output. */
-    bool over;
+    bool is_done;
     int status;
 };
 
 /* --- Output ----------------------------------------------------------------------------------- */
 
-static void say(const char *words)
+static void print_line(const char *message)
 {
-    size_t bytes = strlen(words);
-    fputs(words, stdout);
-    if (bytes == 0 || words[bytes - 1] != '\n')
+    size_t bytes = strlen(message);
+    fputs(message, stdout);
+    if (bytes == 0 || message[bytes - 1] != '\n')
         putchar('\n');
     fflush(stdout);
 }
 
-static void on_text(void *user, int variant, const char *words)
+static void on_text(void *user, int variant, const char *message)
 {
     struct service *service = user;
-    const struct variant *of =
+    const struct variant *source =
         variant < 0 ? NULL : session_variant(service->model.session, (uint32_t)variant);
     service->has_printed = true;
-    if (of && of->name[0])
-        printf("[%s]\n", of->name);
-    say(words);
+    if (source && source->name[0])
+        printf("[%s]\n", source->name);
+    print_line(message);
 }
 
 static void on_external_app_output(void *user, const struct external_app_output *output)
@@ -57,17 +57,17 @@ static void on_external_app_output(void *user, const struct external_app_output 
         serve_handle_output(service->serve, output);
 }
 
-static void on_news(void *user, const char *words)
+static void on_serve_event(void *user, const char *message)
 {
     (void)user;
-    say(words);
+    print_line(message);
 }
 
 static void print_serve_error(const struct service *service, const struct error *error)
 {
     char line[2048];
     error_add(&TEXT_CLEARED(line), error, service->model.language);
-    say(line);
+    print_line(line);
 }
 
 /* --- Commands --------------------------------------------------------------------------------- */
@@ -75,38 +75,39 @@ static void print_serve_error(const struct service *service, const struct error 
 static void run_line(struct service *service, char *line)
 {
     struct model *model = &service->model;
-    struct app_answer answer;
+    struct app_answer response;
     trim_input_line(line);
     if (line[0] == '\0')
         return;
     service->has_printed = false;
-    app_answer(model, line, &answer);
+    app_answer(model, line, &response);
     /* Update the ports before printing the confirmation, so that its reader finds them up to
      * date. */
-    serve_set_ports(service->serve);
-    if (answer.meaning == MEANS_LEAVE || answer.meaning == MEANS_HOME) {
-        service->over = true;
-        service->status = answer.meaning == MEANS_HOME ? SERVED_HOME : 0;
-    } else if (answer.meaning == MEANS_HELP) {
+    serve_update_ports(service->serve);
+    if (response.meaning == MEANS_LEAVE || response.meaning == MEANS_HOME) {
+        service->is_done = true;
+        service->status = response.meaning == MEANS_HOME ? SERVED_HOME : 0;
+    } else if (response.meaning == MEANS_HELP) {
         plain_help(model, PLAIN_AT_COMMANDS | PLAIN_SERVING);
-    } else if (answer.meaning != MEANS_DONE || !service->has_printed || lab_command_writes(line)) {
-        plain_show(model, &answer);
+    } else if (response.meaning != MEANS_DONE || !service->has_printed ||
+               lab_command_writes(line)) {
+        plain_show(model, &response);
     }
     fflush(stdout);
 }
 
-static void run(struct service *service)
+static void run_event_loop(struct service *service)
 {
-    char line[TYPED_BYTES];
+    char line[INPUT_LINE_BYTES];
     struct stdin_reader reader = {.line = line, .size = sizeof line};
     stdin_reader_watch(&reader, serve_descriptor(service->serve), false);
-    while (!service->over) {
+    while (!service->is_done) {
         enum stdin_status status = stdin_read_line(&reader);
         if (status == STDIN_SIGNAL) {
             service->status = 128 + reader.signal;
             break;
         }
-        service->over = status == STDIN_END;
+        service->is_done = status == STDIN_END;
         if (status == STDIN_LINE)
             run_line(service, line);
         if (!serve_turn(service->serve)) {
@@ -146,8 +147,8 @@ static bool world_open_file(struct model *model, const char *path)
 
 static int serve_world(struct service *service, const char *path, uint16_t port)
 {
-    char words[300];
-    struct text text = TEXT(words);
+    char message[300];
+    struct text text = TEXT(message);
     struct error error;
     if (!world_open_file(&service->model, path))
         return STATUS_WRONG;
@@ -155,32 +156,32 @@ static int serve_world(struct service *service, const char *path, uint16_t port)
                                 &(struct serve_options){.port = port,
                                                         .date_ms = wall_ms(),
                                                         .wall_ns = wall_ns,
-                                                        .news = on_news,
+                                                        .news = on_serve_event,
                                                         .user = service,
                                                         .language = service->model.language},
                                 &error);
     if (!service->serve) {
         text_clear(&text);
         error_add(&text, &error, service->model.language);
-        fprintf(stderr, "outage: %s\n", words);
+        fprintf(stderr, "outage: %s\n", message);
         return STATUS_WRONG;
     }
     for (uint32_t i = 0; serve_port(service->serve, i); i++) {
         text_clear(&text);
         serve_port_describe(service->serve, serve_port(service->serve, i), &text);
-        say(words);
+        print_line(message);
     }
     if (isatty(STDIN_FILENO))
-        say(tr(service->model.language,
-               "Type a command, such as `power-cut redis-1`, `power-on redis-1` or `help`.",
-               "명령을 입력하세요. 예: `power-cut redis-1`, `power-on redis-1`, `help`"));
-    run(service);
+        print_line(tr(service->model.language,
+                      "Type a command, such as `power-cut redis-1`, `power-on redis-1` or `help`.",
+                      "명령을 입력하세요. 예: `power-cut redis-1`, `power-on redis-1`, `help`"));
+    run_event_loop(service);
     serve_close(service->serve);
     return service->status;
 }
 
-int served_lines(const struct screen *const *screens, const struct serve_arguments *asked,
-                 enum language language)
+int serve_plain(const struct screen *const *screens, const struct serve_arguments *arguments,
+                enum language language)
 {
     static struct service service;
     struct model *model = &service.model;
@@ -189,7 +190,7 @@ int served_lines(const struct screen *const *screens, const struct serve_argumen
     model->hear = on_external_app_output;
     model->say = on_text;
     batch_guard();
-    int status = serve_world(&service, asked->path, asked->port);
+    int status = serve_world(&service, arguments->path, arguments->port);
     model_release(model);
     return status == SERVED_HOME ? status : batch_flush(status, language);
 }

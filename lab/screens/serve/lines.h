@@ -12,7 +12,7 @@
 #define SERVED_HOME (-1)
 
 /* Returns the exit status, or SERVED_HOME. */
-int served_lines(const struct screen *const *screens, const struct serve_arguments *asked,
-                 enum language language);
+int serve_plain(const struct screen *const *screens, const struct serve_arguments *arguments,
+                enum language language);
 
 #endif

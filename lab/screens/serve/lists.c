@@ -16,41 +16,41 @@ static const char *sanitize_app_text(struct served_view *view, const char *untru
     struct text text = TEXT(copy);
     text_add(&text, untrusted);
     language_clean(&text, 0);
-    return frame_context_print(&view->stage, "%s", copy);
+    return frame_context_print(&view->frame, "%s", copy);
 }
 
 static void commands_draw(struct served_view *view, struct canvas *canvas, struct rect area)
 {
-    struct frame_context *stage = &view->stage;
+    struct frame_context *frame = &view->frame;
     int end = area.column + area.columns, time_columns = 0;
     const struct world *world = model_world(view->model);
-    struct external_app_logged_command said;
+    struct external_app_logged_command entry;
     uint32_t first = 0;
     /* The clock and the counters come from a snapshot, which the list must not be ahead of. */
-    while (external_app_logged_command(world, view->app->id, first, &said) &&
-           said.asked_ns > view->model->look.now_ns && first < UI_TABLE_ROWS)
+    while (external_app_logged_command(world, view->app->id, first, &entry) &&
+           entry.sent_ns > view->model->look.now_ns && first < UI_TABLE_ROWS)
         first++;
     first = first < UI_TABLE_ROWS ? first : 0; /* A busy app would otherwise have an empty list. */
     for (int i = 0; i < area.rows &&
-                    external_app_logged_command(world, view->app->id, first + (uint32_t)i, &said);
+                    external_app_logged_command(world, view->app->id, first + (uint32_t)i, &entry);
          i++) {
-        const char *time = live_time(stage, said.asked_ns),
-                   *response = sanitize_app_text(view, said.answer);
-        const char *command = sanitize_app_text(view, said.words);
-        bool slow = !said.blocks &&
-                    (!said.answered_ns || said.answered_ns - said.asked_ns > SERVED_SLOW_NS);
-        if (!said.answered_ns)
+        const char *time = live_time(frame, entry.sent_ns),
+                   *response = sanitize_app_text(view, entry.reply);
+        const char *command = sanitize_app_text(view, entry.text);
+        bool slow = !entry.is_blocking &&
+                    (!entry.replied_ns || entry.replied_ns - entry.sent_ns > SERVED_SLOW_NS);
+        if (!entry.replied_ns)
             response = SAY("waiting", "대기 중");
-        else if (slow && *response && !view->serving->no_values)
+        else if (slow && *response && !view->serving->hide_values)
             response =
-                frame_context_print(stage, "%s (%s)", response,
-                                    frame_context_age(stage, said.answered_ns - said.asked_ns));
+                frame_context_print(frame, "%s (%s)", response,
+                                    frame_context_age(frame, entry.replied_ns - entry.sent_ns));
         else if (slow)
-            response = frame_context_age(stage, said.answered_ns - said.asked_ns);
-        else if (view->serving->no_values)
+            response = frame_context_age(frame, entry.replied_ns - entry.sent_ns);
+        else if (view->serving->hide_values)
             response = "***";
-        if (view->serving->no_values)
-            command = frame_context_print(stage, "%.*s ***", (int)strcspn(command, " "), command);
+        if (view->serving->hide_values)
+            command = frame_context_print(frame, "%.*s ***", (int)strcspn(command, " "), command);
         time_columns = ui_max(time_columns, ui_width(time));
         int response_at = end - ui_min(ui_width(response), (1 + slow) * area.columns / 3);
         ui_right(canvas, area.row + i, area.column + time_columns, STYLE_MUTED, time);
@@ -66,17 +66,17 @@ static const char *key_state(struct served_view *view, const struct external_app
     static const char *const states[][LANGUAGES] = {
         [EXTERNAL_APP_KEY_SAFE] = {UI_GOOD("✓ on disk"), UI_GOOD("✓ 저장됨")},
         [EXTERNAL_APP_KEY_AT_RISK] = {UI_WARN("not yet"), UI_WARN("저장 전")},
-        [EXTERNAL_APP_KEY_OLD] = {UI_WARN("older value"), UI_WARN("이전 값만")},
+        [EXTERNAL_APP_KEY_UPDATE_AT_RISK] = {UI_WARN("older value"), UI_WARN("이전 값만")},
         [EXTERNAL_APP_KEY_LOST] = {UI_BAD("× lost"), UI_BAD("× 유실")},
         [EXTERNAL_APP_KEY_REVERTED] = {UI_BAD("× reverted"), UI_BAD("× 이전 값")},
         [EXTERNAL_APP_KEY_RESURRECTED] = {UI_BAD("× back"), UI_BAD("× 되살아남")},
-        [EXTERNAL_APP_KEY_UNDELETE] = {UI_WARN("not yet"), UI_WARN("저장 전")}};
+        [EXTERNAL_APP_KEY_DELETE_AT_RISK] = {UI_WARN("not yet"), UI_WARN("저장 전")}};
     if (!view->serving->guessed && view->phase != SERVING_RECOVERED)
         return UI_HIDDEN;
     if (key->rewritten)
         return SAY(UI_BAD("× lost, rewritten"), UI_BAD("× 유실 후 다시 씀"));
     if (view->wiped &&
-        (key->state == EXTERNAL_APP_KEY_AT_RISK || key->state == EXTERNAL_APP_KEY_UNDELETE))
+        (key->state == EXTERNAL_APP_KEY_AT_RISK || key->state == EXTERNAL_APP_KEY_DELETE_AT_RISK))
         return SAY(UI_BAD("no"), UI_BAD("저장 안 됨"));
     return states[key->state][view->language];
 }
@@ -85,10 +85,10 @@ static const char *key_state(struct served_view *view, const struct external_app
 static const char *key_value(struct served_view *view, const struct external_app_key *key)
 {
     struct world *world = model_world(view->model);
-    char written[80] = "", now[80] = "";
+    char written[80] = "", current[80] = "";
     bool deleted =
-        key->state == EXTERNAL_APP_KEY_RESURRECTED || key->state == EXTERNAL_APP_KEY_UNDELETE;
-    if (view->serving->no_values)
+        key->state == EXTERNAL_APP_KEY_RESURRECTED || key->state == EXTERNAL_APP_KEY_DELETE_AT_RISK;
+    if (view->serving->hide_values)
         return "***";
     if (!deleted)
         store_write_value(&TEXT(written), world, key->write);
@@ -96,8 +96,8 @@ static const char *key_value(struct served_view *view, const struct external_app
     if (key->rewritten ||
         (key->state != EXTERNAL_APP_KEY_REVERTED && key->state != EXTERNAL_APP_KEY_RESURRECTED))
         return value;
-    store_key_value(&TEXT(now), world, key->store, key->key);
-    return frame_context_print(&view->stage, "%s → %s", value, sanitize_app_text(view, now));
+    store_key_value(&TEXT(current), world, key->redis, key->key);
+    return frame_context_print(&view->frame, "%s → %s", value, sanitize_app_text(view, current));
 }
 
 static void keys_draw(struct served_view *view, struct canvas *canvas, struct rect area)
@@ -121,7 +121,7 @@ static void keys_draw(struct served_view *view, struct canvas *canvas, struct re
     }
     if (count < area.rows)
         ui_hidden_rows(canvas, area.row + count, area.column + 2, first,
-                       ui_max(total, (int)view->keys.counts.all) - first - count, view->language);
+                       ui_max(total, (int)view->keys.counts.total) - first - count, view->language);
 }
 
 void served_lists_draw(struct served_view *view, struct canvas *canvas, struct rect area)
@@ -137,7 +137,7 @@ void served_lists_draw(struct served_view *view, struct canvas *canvas, struct r
                                                 : SAY("on disk?", "디스크 저장"));
     live_take_rows(&area, area.rows >= 7 && canvas->large ? 2 : 1);
     area.rows = ui_min(area.rows - (canvas->large && area.rows > 5), UI_TABLE_ROWS);
-    if (view->phase == SERVING_WAITS)
+    if (view->phase == SERVING_WAITING)
         ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
                 SAY("No commands yet", "아직 없습니다."));
     if (view->keys.count == 0)

@@ -33,10 +33,10 @@ static bool can_serve(const struct model *model)
 static void submit_fault_guess(struct model *model)
 {
     struct serving *serving = serving_of(model);
-    const char *words = model->field.text;
-    uint32_t keys = serving_at_stake(model);
+    const char *text = model->field.text;
+    uint32_t keys = serving_key_count(model);
     char *end;
-    unsigned long number = strtoul(words, &end, 10);
+    unsigned long number = strtoul(text, &end, 10);
     if (*end || number > keys) {
         model_tell(model,
                    tr(model->language, "Enter a number from 0 to %u.",
@@ -47,9 +47,9 @@ static void submit_fault_guess(struct model *model)
     }
     serving->guess = (uint32_t)number;
     serving->guessed = true;
-    serving->skipped = end == words;
+    serving->guess_skipped = end == text;
     model->asking = FIELD_NONE;
-    model_command(model, serving->line);
+    model_command(model, serving->pending_fault);
 }
 
 /* Opens the trace of the write to the selected key. */
@@ -79,15 +79,15 @@ static bool dismiss_served_result(struct model *model, const struct key *key)
     (void)key;
     if (serving_stage(model) != SERVING_RECOVERED)
         return false;
-    serving_of(model)->pulled_ns = 0;
-    serving_of(model)->seen_ns = model->look.now_ns;
+    serving_of(model)->fault_ns = 0;
+    serving_of(model)->dismissed_ns = model->look.now_ns;
     return true;
 }
 
 /* Values can be hidden, because other people may be watching the screen. */
 static void toggle_served_values(struct model *model)
 {
-    serving_of(model)->no_values = !serving_of(model)->no_values;
+    serving_of(model)->hide_values = !serving_of(model)->hide_values;
 }
 
 static bool has_recovered(const struct model *model)
@@ -102,7 +102,7 @@ static bool has_not_recovered(const struct model *model)
 
 static bool press_result(struct model *model, const struct key *key)
 {
-    return serving_offers_rerun(model) ? panel_press(model, 0) : dismiss_served_result(model, key);
+    return serving_can_rerun(model) ? panel_press(model, 0) : dismiss_served_result(model, key);
 }
 
 static bool press_rerun(struct model *model, const struct key *key)
@@ -123,7 +123,7 @@ static const struct action keys[] = {
      IN_HELP,
      {"rerun with another setting", "다른 설정으로 재실행"},
      .act = press_rerun,
-     .here = serving_offers_rerun},
+     .here = serving_can_rerun},
     {.also = recover_keys},
     {.also = select_keys},
     {"i", ON_LINE, {"trace the write", "쓰기 추적"}, .call = trace_selected_key},
@@ -150,9 +150,9 @@ static const struct action offers[] = {{"o",
                                         .group = KEYS_ANALYZE},
                                        {0}};
 static const struct listener listener = {.closed = serving_reset,
-                                         .guards = serving_intercept_fault,
-                                         .takes = serving_handle_command,
-                                         .did = serving_after_command};
+                                         .rejects_command = serving_intercept_fault,
+                                         .intercept_command = serving_handle_command,
+                                         .after_command = serving_after_command};
 
 const struct screen served_screen = {.name = "served",
                                      .bytes = sizeof(struct serving),
@@ -162,7 +162,7 @@ const struct screen served_screen = {.name = "served",
                                      .back = TO_BELOW,
                                      .draw = view_served,
                                      .keys = keys,
-                                     .offers = offers,
+                                     .entry_keys = offers,
                                      .step = serving_step,
                                      .panel = serving_panel,
                                      .enters = serving_open,

@@ -14,16 +14,16 @@
 #define SERVING_KEYS 200u
 
 enum serving_stage {
-    SERVING_WAITS,    /* No app has sent a command yet. */
-    SERVING_RUNS,     /* The app is running, and no result of a fault is pending. */
-    SERVING_BROKEN,   /* The Redis that the app uses is not responding. */
+    SERVING_WAITING,  /* No app has sent a command yet. */
+    SERVING_RUNNING,  /* The app is running, and no result of a fault is pending. */
+    SERVING_DOWN,     /* The Redis that the app uses is not responding. */
     SERVING_RECOVERED /* Redis responds again, and the lost keys are shown. */
 };
 
 /* Returns the app's component ID, or 0 if there is none. */
 uint32_t serving_app(const struct model *model);
 /* Returns the Redis that the app uses, or NULL. */
-const struct part *serving_store(const struct model *model);
+const struct part *serving_redis(const struct model *model);
 enum serving_stage serving_stage(const struct model *model);
 
 /* The app's keys: first the lost keys, then those at risk. */
@@ -34,12 +34,12 @@ struct served_keys {
 };
 void serving_keys(const struct model *model, struct served_keys *keys);
 /* Returns the number of keys that a fault could affect now. */
-uint32_t serving_at_stake(const struct model *model);
+uint32_t serving_key_count(const struct model *model);
 
 /* Shows the screen if the component is the user's app, and returns whether it is. */
-bool serving_open(struct model *model, const struct part *part);
+bool serving_open(struct model *model, const struct part *component);
 void serving_show(struct model *model, uint64_t unused);
-void serving_step(struct model *model, int by);
+void serving_step(struct model *model, int delta);
 void serving_begin(struct model *model); /* Called when the ports have been opened. */
 void serving_reset(struct model *model); /* Called when the world is closed. */
 
@@ -53,7 +53,7 @@ void serving_after_command(struct model *model,
 bool serving_handle_command(struct model *model, const char *line);
 
 /* Returns whether the digit keys offer a rerun with another setting. */
-bool serving_offers_rerun(const struct model *model);
+bool serving_can_rerun(const struct model *model);
 /* Fills in the actions that the digit keys run now, and returns their number. */
 unsigned serving_panel(const struct model *model, struct panel_row rows[PANEL_MAX]);
 

@@ -9,18 +9,19 @@
 struct serving {
     /* The user has asked for the ports, and the main loop opens them on its next iteration. */
     bool wanted;
-    bool guessed;         /* The first guess was made, so the disk's contents are shown. */
-    bool skipped;         /* No guess applies to the result. */
-    bool no_values;       /* Values are hidden, because others may be watching. */
+    bool guessed;       /* The first guess was made, so the disk's contents are shown. */
+    bool guess_skipped; /* No guess applies to the result. */
+    bool hide_values;   /* Values are hidden, because others may be watching. */
     /* The user's guess, and the number of keys that the app had before the last fault. */
-    uint32_t guess, keys;
-    uint32_t faults; /* The number of faults since the guess, which applies only to the first. */
+    uint32_t guess, keys_before_fault;
+    uint32_t
+        fault_count; /* The number of faults since the guess, which applies only to the first. */
     /* Counts of half-open connections, which the main loop keeps up to date. */
     struct serve_half_open deaf;
     /* The time of the last fault + 1, or 0 if there was none or its result was dismissed. */
-    uint64_t pulled_ns;
-    uint64_t seen_ns;      /* When the last list of losses was dismissed. */
-    char line[LINE_BYTES]; /* The fault command that waits for the guess. */
+    uint64_t fault_ns;
+    uint64_t dismissed_ns;          /* When the last list of losses was dismissed. */
+    char pending_fault[LINE_BYTES]; /* The fault command that waits for the guess. */
 };
 
 extern const struct screen served_screen;

@@ -9,13 +9,13 @@
 #define SERVED_SLOW_NS (SECOND_NS / 2) /* A longer wait for a response is shown in red. */
 
 struct served_view {
-    struct frame_context stage;
+    struct frame_context frame;
     const struct model *model;
     const struct serving *serving;
     enum language language;
     enum serving_stage phase;
     bool wiped; /* The Redis process is gone, and its memory with it. */
-    const struct part *app, *store;
+    const struct part *app, *redis;
     struct served_keys keys;
 };
 

@@ -14,34 +14,34 @@
 
 enum { FAULT_COLUMNS = 13, MAX_NAME_COLUMNS = 24, WORDS_BYTES = 500 };
 
-static const char *format_availability(struct frame_context *frame, uint64_t share)
+static const char *format_availability(struct frame_context *frame, uint64_t availability)
 {
-    return share == SPOF_UNKNOWN
+    return availability == SPOF_UNKNOWN
                ? "-"
-               : frame_context_print(frame, "%u%%", (unsigned)(share / PERCENT_ONE));
+               : frame_context_print(frame, "%u%%", (unsigned)(availability / PERCENT_ONE));
 }
 
 static const char *format_spof_reason(struct frame_context *frame, const struct spof *spof,
-                                      const struct spof_part *part)
+                                      const struct spof_part *component)
 {
-    char words[WORDS_BYTES] = "";
-    spof_why(&TEXT(words), spof, part, frame->model->language);
-    return frame_context_print(frame, "%s", words);
+    char text[WORDS_BYTES] = "";
+    spof_why(&TEXT(text), spof, component, frame->model->language);
+    return frame_context_print(frame, "%s", text);
 }
 
-static void mark_spof(void *user, struct frame_context *frame, const struct part *part,
+static void mark_spof(void *user, struct frame_context *frame, const struct part *component,
                       struct ui_box *box)
 {
     const struct spof *spof = singles_of(frame->model)->spof;
     (void)user;
     for (uint32_t i = 0; i < spof->count; i++)
-        if (spof->parts[i].spof && strcmp(spof->parts[i].name, part->name) == 0)
+        if (spof->parts[i].spof && strcmp(spof->parts[i].name, component->name) == 0)
             box->legend = UI_BAD_BOLD("SPOF");
 }
 
 /* A cell that covers several slices shows the worst of them. */
 static void slices_draw(struct canvas *canvas, int row, int column, int columns,
-                        const struct spof_part *part)
+                        const struct spof_part *component)
 {
     static const char *const glyphs[] = {[SLICE_QUIET] = UI_LINE("·"),
                                          [SLICE_WELL] = UI_FLOW("━"),
@@ -50,7 +50,7 @@ static void slices_draw(struct canvas *canvas, int row, int column, int columns,
     for (int i = 0; i < columns; i++) {
         int worst = SLICE_QUIET;
         for (int k = i * SPOF_SLICES / columns; k < (i + 1) * SPOF_SLICES / columns; k++)
-            worst = ui_max(worst, part->slices[k]);
+            worst = ui_max(worst, component->slices[k]);
         ui_text(canvas, row, column + i, 0, STYLE_TEXT, glyphs[worst]);
     }
 }
@@ -59,42 +59,46 @@ static void table_draw(struct frame_context *frame, struct canvas *canvas, struc
 {
     const struct spof *spof = singles_of(frame->model)->spof;
     int count = (int)spof->count, cursor = (int)singles_of(frame->model)->cursor;
-    int names = ui_width(TR("Component", "구성 요소")), end = area.column + area.columns - 2;
+    int name_columns = ui_width(TR("Component", "구성 요소")), end = area.column + area.columns - 2;
     for (int i = 0; i < count; i++)
-        names = ui_max(names, ui_min(ui_width(spof->parts[i].name), MAX_NAME_COLUMNS));
+        name_columns =
+            ui_max(name_columns, ui_min(ui_width(spof->parts[i].name), MAX_NAME_COLUMNS));
     const char *availability =
         frame_context_print(frame, TR("Availability, last %d s", "가용성(마지막 %d초)"),
                             (int)(SPOF_GOES_ON_NS / SECOND_NS));
-    int faults = area.column + 4 + names, shares = faults + FAULT_COLUMNS + ui_width(availability),
-        strip = shares + 8;
-    int slices = area.columns >= 160 ? SPOF_SLICES : ui_min(SPOF_SLICES / 3, end - strip),
-        why = strip + slices + 2;
-    bool explains = end - why >= 36;
+    int fault_column = area.column + 4 + name_columns,
+        availability_end = fault_column + FAULT_COLUMNS + ui_width(availability),
+        slices_column = availability_end + 8;
+    int slices = area.columns >= 160 ? SPOF_SLICES : ui_min(SPOF_SLICES / 3, end - slices_column),
+        reason_column = slices_column + slices + 2;
+    bool shows_reason = end - reason_column >= 36;
     int visible = ui_min(count, area.rows - 1),
         first = ui_max(0, ui_min(cursor - visible / 2, count - visible));
     ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, TR("Component", "구성 요소"));
-    ui_text(canvas, area.row, faults, 0, STYLE_MUTED, TR("Worst fault", "최악의 장애"));
-    ui_right(canvas, area.row, shares, STYLE_MUTED, availability);
-    ui_printf(canvas, area.row, strip, 0, STYLE_MUTED, TR("Requests over %d s", "%d초 동안의 요청"),
+    ui_text(canvas, area.row, fault_column, 0, STYLE_MUTED, TR("Worst fault", "최악의 장애"));
+    ui_right(canvas, area.row, availability_end, STYLE_MUTED, availability);
+    ui_printf(canvas, area.row, slices_column, 0, STYLE_MUTED,
+              TR("Requests over %d s", "%d초 동안의 요청"),
               (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS));
-    ui_text(canvas, area.row, why, 0, STYLE_MUTED, explains ? TR("Result", "결과") : NULL);
+    ui_text(canvas, area.row, reason_column, 0, STYLE_MUTED,
+            shows_reason ? TR("Result", "결과") : NULL);
     for (int i = first; i < first + visible; i++) {
-        const struct spof_part *part = &spof->parts[i];
+        const struct spof_part *component = &spof->parts[i];
         int row = area.row + 1 + i - first;
-        enum style style = part->spof ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT;
+        enum style style = component->spof ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT;
         if (i == cursor)
             ui_selection(canvas, (struct rect){row, area.column, 1, area.columns - 1});
-        ui_text_ellipsis(canvas, row, area.column + 2, area.column + 2 + names, STYLE_STRONG,
-                         part->name);
-        ui_text(canvas, row, faults, 0, STYLE_TEXT,
-                spof_fault_label(part->fault, frame->model->language));
-        ui_right(canvas, row, shares, style,
-                 format_availability(frame, spof_shown_availability(spof, part)));
-        ui_text(canvas, row, shares + 2, 0, style, part->spof ? "SPOF" : NULL);
-        slices_draw(canvas, row, strip, slices, part);
-        if (explains)
-            ui_text_ellipsis(canvas, row, why, end, STYLE_TEXT,
-                             format_spof_reason(frame, spof, part));
+        ui_text_ellipsis(canvas, row, area.column + 2, area.column + 2 + name_columns, STYLE_STRONG,
+                         component->name);
+        ui_text(canvas, row, fault_column, 0, STYLE_TEXT,
+                spof_fault_label(component->fault, frame->model->language));
+        ui_right(canvas, row, availability_end, style,
+                 format_availability(frame, spof_shown_availability(spof, component)));
+        ui_text(canvas, row, availability_end + 2, 0, style, component->spof ? "SPOF" : NULL);
+        slices_draw(canvas, row, slices_column, slices, component);
+        if (shows_reason)
+            ui_text_ellipsis(canvas, row, reason_column, end, STYLE_TEXT,
+                             format_spof_reason(frame, spof, component));
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - cursor));
     }
     ui_scrollbar(canvas, area.row + 1, end + 1, visible, first, visible, count);
@@ -103,30 +107,30 @@ static void table_draw(struct frame_context *frame, struct canvas *canvas, struc
 /* Describes the selected row in full, with each client's availability if there are several
  * clients. */
 static const char *describe_selected_spof(struct frame_context *frame, const struct spof *spof,
-                                          const struct spof_part *part)
+                                          const struct spof_part *component)
 {
-    const char *words = frame_context_print(
-        frame, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."), part->name,
-        format_spof_reason(frame, spof, part));
-    if (part->acked_lost > 0)
-        words = frame_context_print(
+    const char *text = frame_context_print(
+        frame, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
+        component->name, format_spof_reason(frame, spof, component));
+    if (component->acked_lost > 0)
+        text = frame_context_print(
             frame,
             TR("%s Acknowledged writes lost: " UI_BAD("%s") ".", "%s 유실: " UI_BAD("%s건") "."),
-            words, GROUPED((uint64_t)part->acked_lost));
+            text, GROUPED((uint64_t)component->acked_lost));
     for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
-        words = frame_context_print(frame, "%s%s %s %s", words,
-                                    i ? "," : TR(" Availability:", " 가용성:"), spof->clients[i],
-                                    format_availability(frame, part->answered[i]));
-    return words;
+        text = frame_context_print(frame, "%s%s %s %s", text,
+                                   i ? "," : TR(" Availability:", " 가용성:"), spof->clients[i],
+                                   format_availability(frame, component->answered[i]));
+    return text;
 }
 
 static void summary_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
     const struct spof *spof = singles_of(frame->model)->spof;
-    char sum[WORDS_BYTES] = "", warning[WORDS_BYTES] = "";
-    spof_sum(&TEXT(sum), spof, frame->model->language);
+    char summary[WORDS_BYTES] = "", warning[WORDS_BYTES] = "";
+    spof_sum(&TEXT(summary), spof, frame->model->language);
     spof_warning(&TEXT(warning), spof, frame->model->language);
-    const char *words = frame_context_print(
+    const char *text = frame_context_print(
         frame,
         TR(UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
                            "Availability "
@@ -134,16 +138,16 @@ static void summary_draw(struct frame_context *frame, struct canvas *canvas, str
            UI_STRONG("%s") "\n구성 요소마다 강제 종료, 프리즈, 전원 차단을 %d초씩 주입했습니다. "
                            "가용성은 마지막 %d초의 "
                            "측정값입니다.%s" UI_WARN("%s")),
-        sum, (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
+        summary, (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
         (int)(SPOF_GOES_ON_NS / SECOND_NS), warning[0] ? "\n" : "", warning);
-    ui_paragraph(canvas, live_take_rows(body, ui_paragraph_rows(body->columns, words) + 1), 0,
-                 STYLE_TEXT, words);
+    ui_paragraph(canvas, live_take_rows(body, ui_paragraph_rows(body->columns, text) + 1), 0,
+                 STYLE_TEXT, text);
 }
 
 void spof_screen_draw(const struct model *model, struct canvas *canvas)
 {
-    static struct frame_context shown; /* It is too large for the web page's stack. */
-    struct frame_context *frame = &shown;
+    static struct frame_context context; /* It is too large for the web page's stack. */
+    struct frame_context *frame = &context;
     const struct spof *spof = singles_of(model)->spof;
     frame_context_init(frame, model);
     struct rect body = live_header(
@@ -154,9 +158,8 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     summary_draw(frame, canvas, &body);
     if (singles_of(model)->cursor >= spof->count)
         return;
-    const char *words =
-        describe_selected_spof(frame, spof, &spof->parts[singles_of(model)->cursor]);
-    struct rect foot = live_take_last_rows(&body, 3 + 3 * canvas->large);
+    const char *text = describe_selected_spof(frame, spof, &spof->parts[singles_of(model)->cursor]);
+    struct rect footer = live_take_last_rows(&body, 3 + 3 * canvas->large);
     const struct map_options options = {.selected = model->selected, .edit = mark_spof};
     int spare = body.rows - 3 - ui_min((int)spof->count, body.rows / 2);
     int rows = spare >= 4 ? map_height(frame, body.columns, spare, &options) : 0;
@@ -164,9 +167,9 @@ void spof_screen_draw(const struct model *model, struct canvas *canvas)
     live_take_rows(&body, rows > 0);
     struct rect table = live_take_rows(&body, ui_min(body.rows - 1, (int)spof->count + 1));
     table_draw(frame, canvas, table);
-    foot.row = table.row + table.rows + 1;
-    ui_paragraph(canvas, live_take_rows(&foot, 2 + canvas->large), 0, STYLE_TEXT, words);
-    ui_button(canvas, foot.row + canvas->large, foot.column,
+    footer.row = table.row + table.rows + 1;
+    ui_paragraph(canvas, live_take_rows(&footer, 2 + canvas->large), 0, STYLE_TEXT, text);
+    ui_button(canvas, footer.row + canvas->large, footer.column,
               &(struct ui_button){.key = "Enter",
                                   .label = TR("Replay this failure", "이 장애 재현"),
                                   .primary = true,

@@ -19,35 +19,35 @@
 
 /* Rewinds only to the time at which the search removed the components, so that what a lesson's
  * step has run is kept. */
-static void go_back(struct model *model)
+static void rewind_to_search_time(struct model *model)
 {
     drive_rewind(model, singles_of(model)->at_ns);
     singles_of(model)->replay = false;
 }
 
 /* Selects the component at the cursor in the picture. */
-static void follow_cursor(struct model *model)
+static void select_at_cursor(struct model *model)
 {
-    const struct singles *singles = singles_of(model);
-    if (!singles->spof || singles->cursor >= singles->spof->count)
+    const struct singles *state = singles_of(model);
+    if (!state->spof || state->cursor >= state->spof->count)
         return;
-    const struct part *part = look_part(&model->look, singles->spof->parts[singles->cursor].name);
-    if (part)
-        memcpy(model->selected, part->name, sizeof model->selected);
+    const struct part *component = look_part(&model->look, state->spof->parts[state->cursor].name);
+    if (component)
+        memcpy(model->selected, component->name, sizeof model->selected);
 }
 
-static void show(struct model *model)
+static void show_report(struct model *model)
 {
     drive_play(model, false);
-    follow_cursor(model);
+    select_at_cursor(model);
     if (model->screen != PLACE_SPOF)
         model_show(model, PLACE_SPOF);
 }
 
-static void show_found(struct model *model)
+static void show_if_found(struct model *model)
 {
     if (singles_find(model))
-        show(model);
+        show_report(model);
 }
 
 static void repeat_last_command(struct model *model)
@@ -77,40 +77,39 @@ static bool handle_spof_command(struct model *model, const char *line)
     if (!lab_same_line(line, "report spof"))
         return reads_spof_metric(line) && singles_search(model, repeat_last_command);
     if (singles_of(model)->replay && session_now(model->session) >= singles_of(model)->at_ns)
-        go_back(model);
-    else if (singles_search(model, show_found))
+        rewind_to_search_time(model);
+    else if (singles_search(model, show_if_found))
         return true;
     else if (!singles_find(model))
         return false;
-    show(model);
+    show_report(model);
     return true;
 }
 
 static void spof_screen_replay(struct model *model)
 {
-    const struct singles *singles = singles_of(model);
-    if (!singles->spof || singles->cursor >= singles->spof->count)
+    const struct singles *state = singles_of(model);
+    if (!state->spof || state->cursor >= state->spof->count)
         return;
-    const struct spof_part *part = &singles->spof->parts[singles->cursor];
+    const struct spof_part *component = &state->spof->parts[state->cursor];
     model_back(model);
-    if (part->for_good[0])
-        model_command(model, part->for_good);
-    if (!model_command(model, part->command))
+    if (component->for_good[0])
+        model_command(model, component->for_good);
+    if (!model_command(model, component->command))
         return;
     singles_of(model)->replay = true;
     model->drive.speed = SPEED_REPLAY;
     drive_play(model, true);
 }
 
-static void spof_screen_step(struct model *model, int by)
+static void spof_screen_step(struct model *model, int delta)
 {
-    struct singles *singles = singles_of(model);
-    singles->cursor =
-        step_within(singles->cursor, by, singles->spof ? singles->spof->count - 1 : 0);
-    follow_cursor(model);
+    struct singles *state = singles_of(model);
+    state->cursor = step_within(state->cursor, delta, state->spof ? state->spof->count - 1 : 0);
+    select_at_cursor(model);
 }
 
-static void tell(const struct model *model, struct text *to)
+static void append_report(const struct model *model, struct text *to)
 {
     spof_report(singles_of(model)->spof, to, model->language);
 }
@@ -120,7 +119,8 @@ static const struct action keys[] = {
     {.also = select_keys},
     {.also = escape_keys},
     {0}};
-static const struct listener listener = {.closed = singles_forget, .takes = handle_spof_command};
+static const struct listener listener = {.closed = singles_forget,
+                                         .intercept_command = handle_spof_command};
 
 const struct screen spof_report_screen = {.name = "singles",
                                           .shows = SHOWS_DETAIL | SHOWS_WORK,
@@ -129,4 +129,4 @@ const struct screen spof_report_screen = {.name = "singles",
                                           .keys = keys,
                                           .step = spof_screen_step,
                                           .listener = &listener,
-                                          .tell = tell};
+                                          .tell = append_report};

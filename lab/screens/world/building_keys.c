@@ -1,5 +1,5 @@
 /*
- * Implements the keys that edit the sandbox's system, and the `save` and `add` commands at its
+ * Implements the keys that edit the sandbox's system, and the `save_as` and `add` commands at its
  * prompt.
  */
 #include "lab/screens/world/building_keys.h"
@@ -16,7 +16,7 @@
 
 static struct plan plan; /* It is static because it is large, and keys are handled one at a time. */
 
-/* Keeps the message of `save` until the other screens have accepted the line. */
+/* Keeps the message of `save_as` until the other screens have accepted the line. */
 static char save_message[LINE_BYTES];
 
 static bool has_part(const struct model *model)
@@ -36,9 +36,9 @@ static void remove_part(struct model *model)
     plan_remove(&plan, model_world(model), model->selected);
     for (uint32_t i = 0; i < plan.change_count; i++) {
         const char *name = plan.changes[i].name;
-        const struct part *part = look_part(&model->look, name);
+        const struct part *component = look_part(&model->look, name);
         if (plan.changes[i].action != PLAN_REMOVE ||
-            (text.used && part && part->kind == KIND_MACHINE))
+            (text.used && component && component->kind == KIND_MACHINE))
             continue;
         text_add(&text, text.used ? ", " : "");
         text_add(&text, name);
@@ -67,13 +67,13 @@ const struct action building_keys[] = {
 
 /* --- Typed commands --------------------------------------------------------------------------- */
 
-/* Returns everything after `save` as the name, or NULL if the line is another command. */
+/* Returns everything after `save_as` as the name, or NULL if the line is another command. */
 static const char *name_to_save(const struct model *model, const char *line)
 {
     return is_sandbox(model) ? line_text_after(line, "save") : NULL;
 }
 
-static bool save(struct model *model, const char *typed)
+static bool save_as(struct model *model, const char *typed)
 {
     char name[LINE_BYTES];
     size_t bytes = strlen(typed);
@@ -85,7 +85,7 @@ static bool save(struct model *model, const char *typed)
     if (extension && extension > name && strcmp(extension, ".lab") == 0)
         *extension = 0;
     if (!*name)
-        building_name(model, name);
+        building_suggest_name(model, name);
     bool saved = building_save(model, name);
     memcpy(save_message, model->message, sizeof save_message);
     return saved;
@@ -114,48 +114,48 @@ static void offer_to_create_host(struct model *model)
 {
     struct text to = TEXT(model->message);
     const char *name = plan.changes[0].name; /* plan_machine adds the host first. */
-    const char *const words[4] = {name, nearest_part(model_world(model), name, KIND_MACHINE)};
+    const char *const arguments[4] = {name, nearest_part(model_world(model), name, KIND_MACHINE)};
     text_add_template(&to,
                       tr(model->language, "There is no host `{0}`. Press Enter again to create it.",
                          "`{0}` 호스트가 없습니다. Enter를 한 번 더 누르면 만듭니다."),
-                      words);
-    if (words[1])
+                      arguments);
+    if (arguments[1])
         text_add_template(
-            &to, tr(model->language, " Or did you mean `{1}`?", " 비슷한 이름: `{1}`"), words);
+            &to, tr(model->language, " Or did you mean `{1}`?", " 비슷한 이름: `{1}`"), arguments);
 }
 
 /* Work that can fail is done in this callback, so that the prompt stays open and shows the
  * reason. */
-static bool guards(struct model *model, const char *line)
+static bool intercept_command(struct model *model, const char *line)
 {
     struct building *building = building_of(model);
     const char *name = name_to_save(model, line);
     if (name)
-        return !save(model, name);
-    building->leaves = building->made = false;
+        return !save_as(model, name);
+    building->leave_after_save = building->created_machine = false;
     if (!plan_machine(model, line))
         return false;
-    if (strcmp(building->offered, line) == 0) {
-        building->made = building_apply_plan(model, &plan);
-        return !building->made;
+    if (strcmp(building->pending_command, line) == 0) {
+        building->created_machine = building_apply_plan(model, &plan);
+        return !building->created_machine;
     }
-    snprintf(building->offered, sizeof building->offered, "%s", line);
+    snprintf(building->pending_command, sizeof building->pending_command, "%s", line);
     offer_to_create_host(model);
     return true;
 }
 
-static bool takes(struct model *model, const char *line)
+static bool handle_command(struct model *model, const char *line)
 {
-    bool saved = name_to_save(model, line) != NULL, made = building_of(model)->made;
-    building_of(model)->made = false;
-    if (saved && building_of(model)->leaves)
+    bool saved = name_to_save(model, line) != NULL, created = building_of(model)->created_machine;
+    building_of(model)->created_machine = false;
+    if (saved && building_of(model)->leave_after_save)
         model_home(model);
     if (saved)
         model_tell(model, "%s", save_message);
-    return saved || made;
+    return saved || created;
 }
 
-static bool holds(struct model *model)
+static bool confirm_close(struct model *model)
 {
     if (model->screen == screen_named(model, "menu") || !building_is_unsaved(model))
         return false;
@@ -163,16 +163,19 @@ static bool holds(struct model *model)
     return true;
 }
 
-static void looked(struct model *model)
+static void on_snapshot(struct model *model)
 {
     struct building *building = building_of(model);
     if (!is_sandbox(model))
         return;
     /* Stays set only while the name is being typed. */
-    building->leaves = building->leaves && model->asking;
+    building->leave_after_save = building->leave_after_save && model->asking;
     building_advance_to_components(model);
-    broken_find(&building->broken, model_world(model), model->selected);
+    broken_find(&building->active_faults, model_world(model), model->selected);
 }
 
-const struct listener building_listener = {
-    .closed = building_release, .looked = looked, .guards = guards, .takes = takes, .holds = holds};
+const struct listener building_listener = {.closed = building_release,
+                                           .on_snapshot = on_snapshot,
+                                           .rejects_command = intercept_command,
+                                           .intercept_command = handle_command,
+                                           .holds = confirm_close};

@@ -10,11 +10,12 @@ enum { MAX_OTHER_VARIANTS = 3 };
 
 /* Describes how the first watched metric differs, because that metric is what a file's variants
  * are about. Client metrics are skipped, because the costs already cover them. */
-static const char *watched_difference(struct frame_context *frame)
+static const char *describe_watched_difference(struct frame_context *frame)
 {
     const struct look *a = frame->looks[0], *b = frame->looks[1];
-    const struct part *part = a->chart_count ? look_part_of(a, a->charts[0].name) : NULL;
-    if (frame->model->guide || !a->chart_count || !b->chart_count || (part && part_is_user(part)))
+    const struct part *component = a->chart_count ? look_part_of(a, a->charts[0].name) : NULL;
+    if (frame->model->guide || !a->chart_count || !b->chart_count ||
+        (component && part_is_user(component)))
         return "";
     const char *before = watched_value(frame, a, a->charts),
                *after = watched_value(frame, b, b->charts);
@@ -25,17 +26,18 @@ static const char *watched_difference(struct frame_context *frame)
 }
 
 /* The measurements that differ most come first, and as many follow as fit in one row. */
-static const char *differences(struct frame_context *frame, int columns)
+static const char *describe_differences(struct frame_context *frame, int columns)
 {
-    struct twins_item items[TWINS_ITEMS];
-    const char *text = watched_difference(frame);
-    for (unsigned i = 0, count = twins_costs(frame->model, items); i < count; i++) {
-        const struct twins_item *item = &items[i];
-        const char *longer = frame_context_print(
-            frame, "%s%s " UI_MUTED("%s") " %s → %s%s%s%s",
-            *text ? text : "A → B:", *text ? "," : "", item->label, item->words[0], item->words[1],
-            item->who[0] ? " (" : "", item->who, item->who[0] ? ")" : "");
-        if (strcmp(item->words[0], item->words[1]) != 0 && ui_width(longer) <= columns)
+    struct comparison_item items[COMPARISON_ITEMS_MAX];
+    const char *text = describe_watched_difference(frame);
+    for (unsigned i = 0, count = comparison_list_costs(frame->model, items); i < count; i++) {
+        const struct comparison_item *item = &items[i];
+        const char *longer =
+            frame_context_print(frame, "%s%s " UI_MUTED("%s") " %s → %s%s%s%s",
+                                *text ? text : "A → B:", *text ? "," : "", item->label,
+                                item->values[0], item->values[1], item->clients[0] ? " (" : "",
+                                item->clients, item->clients[0] ? ")" : "");
+        if (strcmp(item->values[0], item->values[1]) != 0 && ui_width(longer) <= columns)
             text = longer;
     }
     return *text ? text
@@ -46,10 +48,10 @@ static const char *differences(struct frame_context *frame, int columns)
 
 static void caption_draw(struct frame_context *frame, struct canvas *canvas, struct rect *body)
 {
-    const struct twins *twins = &frame->model->twins;
+    const struct twins *comparison = &frame->model->twins;
     enum language language = frame->model->language;
     struct live_event last;
-    bool identical = !twins->changes[0] && !twins->changes[1];
+    bool identical = !comparison->changes[0] && !comparison->changes[1];
     if (identical && live_events_collect(frame, &last, 1) && last.command[0] && last.time_ns > 0 &&
         last.time_ns == frame->looks[0]->now_ns)
         live_caption(canvas, body,
@@ -63,7 +65,7 @@ static void caption_draw(struct frame_context *frame, struct canvas *canvas, str
                          tr(language,
                             "Rates are from before the last event (%s: %s). Faults affect A and B.",
                             "수치는 이벤트(%s: %s) 이전 값입니다. 장애는 양쪽에 적용됩니다."),
-                         last.who, last.what));
+                         last.source, last.description));
     else if (identical)
         live_caption(
             canvas, body, tr(language, "A and B are still identical.", "A와 B는 아직 같습니다."),
@@ -73,7 +75,7 @@ static void caption_draw(struct frame_context *frame, struct canvas *canvas, str
                    "a") "로 B를 바꿔 보세요. 장애 주입은 A와 B에 함께 적용됩니다."));
     else
         live_caption(
-            canvas, body, differences(frame, ui_min(body->columns, PAGE_TEXT_COLUMNS)),
+            canvas, body, describe_differences(frame, ui_min(body->columns, PAGE_TEXT_COLUMNS)),
             tr(language,
                "Faults affect both A and B. To break only B, press " UI_YOU("Shift-B") " first.",
                "장애 키는 A와 B 모두에 적용됩니다. B에만 주입하려면 먼저 " UI_YOU(
@@ -93,10 +95,10 @@ static void variant_table_draw(struct frame_context *frame, struct canvas *canva
                tr(model->language, UI_CODE(":twins NAME NAME") " compares two variants",
                   UI_CODE(":twins 이름 이름") "으로 두 변형 비교"));
     for (int i = 0; i < count; i++) {
-        const struct look *look = &model->twins.looks[i];
+        const struct look *snapshot = &model->twins.looks[i];
         int row = area.row + 1 + i % rows, column = area.column + i / rows * (columns + 4);
         int start = ui_right(canvas, row, column + ui_min(columns, 37), STYLE_STRONG,
-                             watched_value(frame, look, look->charts));
+                             watched_value(frame, snapshot, snapshot->charts));
         ui_text_ellipsis(canvas, row, column, start - 1, STYLE_TEXT,
                          session_variant(model->session, (uint32_t)i)->name);
     }
@@ -146,7 +148,7 @@ static void charts_draw(struct frame_context *frame, struct canvas *canvas, stru
         return;
     }
     if (area.rows < PANEL_CHART_ROWS && (watched == 1 || area.rows < 2)) {
-        live_events(frame, canvas, area, false, false);
+        live_events_draw(frame, canvas, area, false, false);
         return;
     }
     for (unsigned side = 0; side < FRAME_CONTEXT_SIDES; side++) {
@@ -154,7 +156,7 @@ static void charts_draw(struct frame_context *frame, struct canvas *canvas, stru
                             columns};
         if (watched > 1 &&
             (half.rows < PANEL_CHART_ROWS || half.rows >= PANEL_CHART_ROWS + watched))
-            panels_watched(frame, side, canvas, live_take_last_rows(&half, watched));
+            panels_draw_watched(frame, side, canvas, live_take_last_rows(&half, watched));
         if (half.rows < PANEL_CHART_ROWS)
             continue;
         ui_heading(canvas, live_take_rows(&half, 1).row, half.column, half.columns,
@@ -168,8 +170,8 @@ static void charts_draw(struct frame_context *frame, struct canvas *canvas, stru
 
 void compare_draw(struct frame_context *frame, struct canvas *canvas, struct rect body)
 {
-    frame->cases[0] = "A";
-    frame->cases[1] = "B";
+    frame->case_names[0] = "A";
+    frame->case_names[1] = "B";
     live_status_bar(frame, canvas, &body);
     caption_draw(frame, canvas, &body);
     if (!canvas->large) /* The headings separate the caption from the diagrams. */

@@ -71,12 +71,12 @@ static const char *host_note(struct frame_context *frame, const char *command)
 }
 
 /* Finds the periods in which requests failed, and returns their number. */
-static int failure_spans(const struct look *look, struct ui_span spans[MAX_SPANS])
+static int failure_spans(const struct look *snapshot, struct ui_span spans[MAX_SPANS])
 {
-    const struct system_status *samples = look->tracks.status.samples;
-    uint32_t end = status_history_until(&look->tracks.status, look->now_ns);
+    const struct system_status *samples = snapshot->tracks.status.samples;
+    uint32_t end = status_history_until(&snapshot->tracks.status, snapshot->now_ns);
     int count = 0;
-    for (uint32_t i = 1; i < end && !look->status.hidden[STATUS_FAILURES]; i++) {
+    for (uint32_t i = 1; i < end && !snapshot->status.hidden[STATUS_FAILURES]; i++) {
         if (samples[i].values[STATUS_FAILURES] == samples[i - 1].values[STATUS_FAILURES])
             continue;
         if (count == 0 || (count < MAX_SPANS && spans[count - 1].end_ns < samples[i - 1].now_ns))
@@ -90,35 +90,36 @@ static int failure_spans(const struct look *look, struct ui_span spans[MAX_SPANS
 static void row_draw(struct log *log, int index, struct canvas *canvas, struct rect area)
 {
     struct frame_context *frame = &log->frame;
-    const char *first = tr(frame->model->language, "branch", "브랜치"), *text, *command;
+    const char *label = tr(frame->model->language, "branch", "브랜치"), *text, *command;
     int end = area.column + area.columns - 2, column = area.column + 2 + TIME_COLUMNS;
     if (index < log->branch_count) {
         text = branch_text(frame, &log->branches[index]);
         command = log->branches[index].head->first;
     } else {
         const struct live_event *event = &log->events[index - log->branch_count];
-        first = live_time(frame, event->time_ns);
+        label = live_time(frame, event->time_ns);
         text = frame_context_print(frame, UI_STYLED("%s") "%s: %s", UI_LETTER(event->style),
-                                   event->who, host_note(frame, event->command), event->what);
+                                   event->source, host_note(frame, event->command),
+                                   event->description);
         command = event->command;
     }
     if (index == log->selected)
         ui_selection(canvas, area);
-    ui_right(canvas, area.row, column, STYLE_MUTED, first);
+    ui_right(canvas, area.row, column, STYLE_MUTED, label);
     column = ui_text_ellipsis(canvas, area.row, column + 2, end, STYLE_MUTED, text);
     ui_right(canvas, area.row, end, STYLE_CODE, UI_FIT(end - column - 2, command));
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_row(index - log->selected));
 }
 
-static void draw(const struct model *model, struct canvas *canvas)
+static void draw_event_log(const struct model *model, struct canvas *canvas)
 {
     enum language language = model->language;
     struct log *log = build_event_log(model);
     struct frame_context *frame = &log->frame;
     struct ui_marker markers[UI_MAX_MARKERS];
     struct ui_span spans[MAX_SPANS];
-    frame->cases[0] = "A";
-    frame->cases[1] = "B";
+    frame->case_names[0] = "A";
+    frame->case_names[1] = "B";
     struct rect body = live_header(
         frame, canvas, &(struct live_header){.title = tr(language, "Event log", "이벤트 로그")});
     uint64_t end_ns = past_of(model)->end_ns > SECOND_NS ? past_of(model)->end_ns : SECOND_NS;
@@ -142,11 +143,11 @@ static void draw(const struct model *model, struct canvas *canvas)
                    language);
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     const struct log *log = build_event_log(model);
     if (log->count > 0)
-        *cursor_of(model) = step_within((uint32_t)log->selected, by, (uint32_t)log->count - 1);
+        *cursor_of(model) = step_within((uint32_t)log->selected, delta, (uint32_t)log->count - 1);
 }
 
 static bool has_rows(const struct model *model)
@@ -168,10 +169,10 @@ static void go_to_selected(struct model *model)
     }
 }
 
-static const char *event_log_enter_label(const struct model *model, uint32_t scroll_most)
+static const char *event_log_enter_label(const struct model *model, uint32_t max_scroll)
 {
     const struct log *log = build_event_log(model);
-    (void)scroll_most;
+    (void)max_scroll;
     return log->selected < log->branch_count ? tr(model->language, "switch branch", "브랜치 전환")
                                              : NULL;
 }
@@ -182,9 +183,9 @@ static void seek(struct model *model, uint64_t time_ns)
     drive_rewind(model, time_ns < end_ns ? time_ns : end_ns);
 }
 
-static void open_log(struct model *model, uint64_t which)
+static void open_log(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     *cursor_of(model) = 0;
     model_show(model, &event_log_screen);
 }
@@ -205,7 +206,7 @@ const struct screen event_log_screen = {.name = "events",
                                         .bytes = sizeof(uint32_t),
                                         .shows = SHOWS_WORK,
                                         .back = TO_BELOW,
-                                        .draw = draw,
+                                        .draw = draw_event_log,
                                         .keys = keys,
                                         .step = step,
                                         .seek = seek,

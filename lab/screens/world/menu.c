@@ -117,7 +117,7 @@ bool menu_has_commands(const struct model *model)
 }
 
 /* Stores the field in the plan, and loads the command that is `delta` lines further. */
-static void edit_step(struct model *model, int by)
+static void edit_step(struct model *model, int delta)
 {
     /* It is static because it is large, and keys are handled one at a time. */
     static struct plan old;
@@ -131,10 +131,10 @@ static void edit_step(struct model *model, int by)
     if (strcmp(old.lines, menu->plan.lines) != 0) {
         menu->cost[0] = 0;
         if (menu->changes_system)
-            menu_cost_add(&TEXT(menu->cost), model);
+            menu_append_cost(&TEXT(menu->cost), model);
     }
     menu->edited_line =
-        1 + step_within(menu->edited_line ? menu->edited_line - 1 : 0, by, count - 1);
+        1 + step_within(menu->edited_line ? menu->edited_line - 1 : 0, delta, count - 1);
     size_t at = 0;
     for (unsigned i = 0; i < menu->edited_line && plan_next(&menu->plan, &at, line); i++)
         field_set(&model->field, line);
@@ -170,7 +170,7 @@ static void begin_edit(struct model *model)
 {
     model->asking = &edit_field;
     const struct plan_change *host = plan_find(&menu_of(model)->plan, PLAN_ADD_HOST, NULL);
-    edit_step(model, host && host->at == 0);
+    edit_step(model, host && host->offset == 0);
 }
 
 /* --- The screen ------------------------------------------------------------------------------- */
@@ -205,9 +205,9 @@ static const struct action keys[] = {
     {":", IN_HELP, {"type a command", "명령 입력"}, .call = open_prompt, .second = ';'},
     {0}};
 
-static void open_faults(struct model *model, uint64_t which)
+static void open_faults(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     menu_open_faults(model);
 }
 
@@ -227,10 +227,10 @@ static void translate(struct model *model)
 static void refresh_plan(struct model *model)
 {
     if (model->screen == &menu_screen && !model->asking && menu_of(model)->count)
-        menu_plan(model, &menu_of(model)->rows[menu_of(model)->cursor]);
+        menu_build_plan(model, &menu_of(model)->rows[menu_of(model)->cursor]);
 }
 
-static const struct listener listener = {.language = translate, .looked = refresh_plan};
+static const struct listener listener = {.language = translate, .on_snapshot = refresh_plan};
 
 const struct screen menu_screen = {.name = "menu",
                                    .bytes = sizeof(struct menu),

@@ -10,8 +10,8 @@ enum { MAX_COLUMNS = 98, EXTRA_COMMAND_ROWS = 5, DIGIT_COLUMNS = 5 };
 /* Nothing here depends on the selected row, so the overlay keeps its shape while the user moves. */
 struct layout {
     int group_columns, label_columns;
-    int tab_rows, list_rows, about_rows, command_rows, button_rows;
-    bool gaps; /* An empty line separates the groups. */
+    int tab_rows, list_rows, description_rows, command_rows, button_rows;
+    bool has_group_gaps; /* An empty line separates the groups. */
 };
 
 static bool starts_group(const struct menu *menu, uint32_t index)
@@ -19,10 +19,10 @@ static bool starts_group(const struct menu *menu, uint32_t index)
     return index > 0 && menu->rows[index].group != menu->rows[index - 1].group;
 }
 
-static struct layout measure(const struct menu *menu, bool large, int rows, int columns)
+static struct layout measure_layout(const struct menu *menu, bool large, int rows, int columns)
 {
     struct layout layout = {.tab_rows = (menu->tabs[0] ? 2 : 0) + large * (menu->tabs[0] ? 2 : 1),
-                            .button_rows = large ? 4 : 2 + menu->long_plans};
+                            .button_rows = large ? 4 : 2 + menu->has_long_plans};
     int note_columns = 0, gaps = 0;
     for (uint32_t i = 0; i < menu->count; i++) {
         const struct menu_row *row = &menu->rows[i];
@@ -30,21 +30,21 @@ static struct layout measure(const struct menu *menu, bool large, int rows, int 
             ui_max(layout.group_columns, row->group ? ui_width(row->group) + 2 : 0);
         layout.label_columns = ui_max(layout.label_columns, ui_width(row->label) + 2);
         note_columns = ui_max(note_columns, ui_width(row->note));
-        if (row->about)
-            layout.about_rows =
-                ui_max(layout.about_rows, ui_paragraph_rows(columns, row->about) + 1);
+        if (row->description)
+            layout.description_rows =
+                ui_max(layout.description_rows, ui_paragraph_rows(columns, row->description) + 1);
         gaps += starts_group(menu, i);
     }
     layout.label_columns = ui_min(layout.label_columns, columns / 2);
     if (layout.group_columns + DIGIT_COLUMNS + layout.label_columns + note_columns > columns)
         layout.group_columns = 0;
     if (menu->edited_line)
-        layout.command_rows = 3 + large + menu->long_plans;
+        layout.command_rows = 3 + large + menu->has_long_plans;
     int room =
-        rows - layout.tab_rows - layout.about_rows - layout.command_rows - layout.button_rows;
-    layout.gaps = (int)menu->count + gaps <= room;
-    layout.list_rows = ui_min(room, (int)menu->count + (layout.gaps ? gaps : 0));
-    if (menu->edited_line && menu->long_plans)
+        rows - layout.tab_rows - layout.description_rows - layout.command_rows - layout.button_rows;
+    layout.has_group_gaps = (int)menu->count + gaps <= room;
+    layout.list_rows = ui_min(room, (int)menu->count + (layout.has_group_gaps ? gaps : 0));
+    if (menu->edited_line && menu->has_long_plans)
         layout.command_rows += ui_min(room - layout.list_rows, EXTRA_COMMAND_ROWS);
     return layout;
 }
@@ -104,7 +104,7 @@ static void draw_list(struct canvas *canvas, struct rect area, const struct menu
     int count = (int)menu->count, shown = count > area.rows ? area.rows - 1 : count;
     int first = ui_max(0, ui_min((int)menu->cursor - shown + 2, count - shown)), row = area.row;
     for (uint32_t i = (uint32_t)first; i < (uint32_t)(first + shown); i++, row++) {
-        row += layout->gaps && starts_group(menu, i);
+        row += layout->has_group_gaps && starts_group(menu, i);
         if (layout->group_columns && (i == (uint32_t)first || starts_group(menu, i)))
             ui_text(canvas, row, area.column, 0, STYLE_STRONG, menu->rows[i].group);
         draw_row(canvas,
@@ -122,7 +122,7 @@ static void draw_list(struct canvas *canvas, struct rect area, const struct menu
 
 /* Commands wrap, so this returns the first command to show such that the edited command still
  * fits. */
-static int first_command(const struct menu *menu, int rows, int columns)
+static int first_visible_command(const struct menu *menu, int rows, int columns)
 {
     char line[COMMAND_BYTES];
     int first = 0, used = 0;
@@ -140,7 +140,7 @@ static void draw_commands(struct canvas *canvas, struct rect area, const struct 
 {
     char line[COMMAND_BYTES], title[80];
     int count = 0, rows = area.rows - 1;
-    int first = first_command(menu, rows, area.columns), shown = 0, used = 0;
+    int first = first_visible_command(menu, rows, area.columns), shown = 0, used = 0;
     for (size_t at = 0; plan_next(&menu->plan, &at, line); count++) {
         if (count < first)
             continue;
@@ -189,9 +189,9 @@ void menu_draw(const struct model *model, struct canvas *canvas)
     canvas->scroll_most = 0;
     int columns = ui_min(MAX_COLUMNS, canvas->columns), top = large ? 1 : 0;
     int max_rows = canvas->rows - top - 2; /* The prompt and the key line stay free. */
-    struct layout layout = measure(menu, large, max_rows - 2, columns - (large ? 8 : 4));
-    int rows = 2 + layout.tab_rows + layout.list_rows + layout.about_rows + layout.command_rows +
-               layout.button_rows;
+    struct layout layout = measure_layout(menu, large, max_rows - 2, columns - (large ? 8 : 4));
+    int rows = 2 + layout.tab_rows + layout.list_rows + layout.description_rows +
+               layout.command_rows + layout.button_rows;
     struct rect frame = {top + ui_min(2, max_rows - rows), (canvas->columns - columns) / 2, rows,
                          columns};
     struct rect area =
@@ -202,11 +202,11 @@ void menu_draw(const struct model *model, struct canvas *canvas)
     area.rows = layout.list_rows;
     draw_list(canvas, area, menu, &layout, model->language);
     area.row += layout.list_rows;
-    ui_paragraph(
-        canvas,
-        (struct rect){area.row + 1, area.column, ui_max(0, layout.about_rows - 1), area.columns}, 0,
-        STYLE_TEXT, menu->rows[menu->cursor].about);
-    area.row += layout.about_rows;
+    ui_paragraph(canvas,
+                 (struct rect){area.row + 1, area.column, ui_max(0, layout.description_rows - 1),
+                               area.columns},
+                 0, STYLE_TEXT, menu->rows[menu->cursor].description);
+    area.row += layout.description_rows;
     if (layout.command_rows)
         draw_commands(
             canvas,

@@ -32,12 +32,13 @@ static int suggestions_draw(struct frame_context *frame, struct canvas *canvas, 
                    tr(frame->model->language, "press the number", "번호를 누르면 실행"));
     for (int i = 0; i < count; i++) {
         int row = area.row + heading + i;
-        const char *key = frame_context_print(frame, "%d", i + 1), *words = rows[i].words;
+        const char *key = frame_context_print(frame, "%d", i + 1), *label = rows[i].words;
         const char *line = frame_context_print(frame, UI_CODE("%s"), rows[i].line);
-        const char *both = frame_context_print(frame, "%s%s%s", words, *words ? "  " : "", line);
+        const char *combined =
+            frame_context_print(frame, "%s%s%s", label, *label ? "  " : "", line);
         int column = ui_text(canvas, row, area.column, end, STYLE_YOU | STYLE_BOLD, key) + 2;
         ui_text_ellipsis(canvas, row, column, end, STYLE_TEXT,
-                         ui_width(both) <= end - column || !*words ? both : words);
+                         ui_width(combined) <= end - column || !*label ? combined : label);
         canvas_spot(canvas, row, area.column, 1, area.columns, spot_key(key));
     }
     return heading + count;
@@ -45,31 +46,32 @@ static int suggestions_draw(struct frame_context *frame, struct canvas *canvas, 
 
 /* --- Watched metrics -------------------------------------------------------------------------- */
 
-const char *watched_name(struct frame_context *frame, const struct look *look,
+const char *watched_name(struct frame_context *frame, const struct look *snapshot,
                          const struct chart *chart)
 {
     char label[LINE_BYTES];
-    if (append_metric_label(&TEXT(label), look, &chart->metric, frame->model->language))
+    if (append_metric_label(&TEXT(label), snapshot, &chart->metric, frame->model->language))
         return frame_context_print(frame, "%s", label);
     /* A total must not be read as a rate or as the current value. */
-    const struct metric *row = metric_name_row(look, &chart->metric);
-    if (!row || row->type != METRIC_COUNTER || chart->metric.form != METRIC_NOW)
+    const struct metric *metric = metric_name_row(snapshot, &chart->metric);
+    if (!metric || metric->type != METRIC_COUNTER || chart->metric.form != METRIC_NOW)
         return chart->name;
     return frame_context_print(frame, tr(frame->model->language, "%s total", "%s 누적"),
                                chart->name);
 }
 
-const char *watched_value(struct frame_context *frame, const struct look *look,
+const char *watched_value(struct frame_context *frame, const struct look *snapshot,
                           const struct chart *chart)
 {
-    const struct figure *figure = look_figure(look, chart->name);
+    const struct figure *figure = look_figure(snapshot, chart->name);
     struct track track = {.chart = chart, .unit = chart->unit};
     if (chart->hidden)
         return UI_HIDDEN;
-    if (figure ? !figure->known || figure->counting
-               : !track_at(&track, (uint32_t)(look->now_ns / chart->step_ns) - 1, &track.now))
+    if (figure
+            ? !figure->known || figure->counting
+            : !track_at(&track, (uint32_t)(snapshot->now_ns / chart->step_ns) - 1, &track.current))
         return tr(frame->model->language, "no data", "값 없음");
-    int64_t number = figure ? figure->value.number : track.now;
+    int64_t number = figure ? figure->value.number : track.current;
     char digits[32];
     if (chart->unit == UNIT_DURATION) {
         status_duration_add(&TEXT(digits), number, frame->model->language);
@@ -83,8 +85,8 @@ const char *watched_value(struct frame_context *frame, const struct look *look,
 }
 
 /* The samples cover the run up to the present.  Compared variants share the scale. */
-static void watched_sparkline(const struct frame_context *frame, unsigned side, uint32_t index,
-                              struct canvas *canvas, struct rect area)
+static void draw_watched_sparkline(const struct frame_context *frame, unsigned side, uint32_t index,
+                                   struct canvas *canvas, struct rect area)
 {
     struct ui_series series = {.max = 1, .style = STYLE_FLOW};
     const int64_t *current = NULL;
@@ -116,22 +118,23 @@ static void watched_sparkline(const struct frame_context *frame, unsigned side, 
 }
 
 /* The status bar adds up all clients, so it has a client's figures only if there is no other. */
-static bool is_shown_elsewhere(const struct look *look, const struct metric_name *metric)
+static bool is_shown_elsewhere(const struct look *snapshot, const struct metric_name *metric)
 {
-    static const char *const of_only_client[] = {"throughput",   "last_latency_p99", "failed",
-                                                 "availability", "deliveries",       "missed"};
-    const struct part *owner = look_part(look, metric->owner);
+    static const char *const status_bar_metrics[] = {"throughput",   "last_latency_p99", "failed",
+                                                     "availability", "deliveries",       "missed"};
+    const struct part *owner = look_part(snapshot, metric->owner);
     if (!owner || metric->form != METRIC_NOW)
         return false;
     /* These two are in the diagram's boxes. */
     if ((owner->kind == KIND_BALANCER && strcmp(metric->name, "backends_up") == 0) ||
         (owner->stays && strcmp(metric->name, "connections") == 0))
         return true;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if ((part->kind == KIND_CLIENT) != (part == owner))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if ((component->kind == KIND_CLIENT) != (component == owner))
             return false;
-    for (size_t i = 0; i < sizeof of_only_client / sizeof *of_only_client; i++)
-        if (strcmp(metric->name, of_only_client[i]) == 0)
+    for (size_t i = 0; i < sizeof status_bar_metrics / sizeof *status_bar_metrics; i++)
+        if (strcmp(metric->name, status_bar_metrics[i]) == 0)
             return true;
     return false;
 }
@@ -149,28 +152,28 @@ static bool is_watched_by_default(const struct model *model, const char *name)
 }
 
 /* Until something happens, a chart is a flat line and a count of problems is zero. */
-static bool is_eventful(const struct frame_context *frame)
+static bool has_notable_event(const struct frame_context *frame)
 {
-    const struct look *look = frame->looks[0];
-    const struct status_history *history = &look->tracks.status;
-    for (uint32_t i = 0; i < frame->news_count; i++)
-        if (frame_context_has_news(frame, 0, &frame->news[i]) &&
-            (trace_roles(frame->news[i].what) & TRACE_IS_FAULT))
+    const struct look *snapshot = frame->looks[0];
+    const struct status_history *history = &snapshot->tracks.status;
+    for (uint32_t i = 0; i < frame->event_count; i++)
+        if (frame_context_has_event(frame, 0, &frame->events[i]) &&
+            (trace_roles(frame->events[i].what) & TRACE_IS_FAULT))
             return true;
-    for (uint32_t i = status_history_until(history, look->now_ns); i-- > 0;)
-        if (!look->status.hidden[STATUS_LATENCY] &&
+    for (uint32_t i = status_history_until(history, snapshot->now_ns); i-- > 0;)
+        if (!snapshot->status.hidden[STATUS_LATENCY] &&
             (uint64_t)history->samples[i].values[STATUS_LATENCY] >=
                 STATUS_SLOW_NS(STATUS_DEFAULT_GOAL_NS))
             return true;
-    return typed_count(frame->model->session) > 0 ||
-           (!look->status.hidden[STATUS_FAILURES] && look->status.values[STATUS_FAILURES] > 0);
+    return typed_count(frame->model->session) > 0 || (!snapshot->status.hidden[STATUS_FAILURES] &&
+                                                      snapshot->status.values[STATUS_FAILURES] > 0);
 }
 
-static bool is_unused_counter(const struct look *look, const struct chart *chart)
+static bool is_unused_counter(const struct look *snapshot, const struct chart *chart)
 {
-    const struct metric *row = metric_name_row(look, &chart->metric);
-    const struct figure *figure = look_figure(look, chart->name);
-    return row && row->type == METRIC_COUNTER && row->sense == SENSE_HARM && figure &&
+    const struct metric *metric = metric_name_row(snapshot, &chart->metric);
+    const struct figure *figure = look_figure(snapshot, chart->name);
+    return metric && metric->type == METRIC_COUNTER && metric->sense == SENSE_HARM && figure &&
            !chart->hidden && figure->value.number == 0;
 }
 
@@ -178,14 +181,14 @@ static bool is_unused_counter(const struct look *look, const struct chart *chart
 static int list_watched(const struct frame_context *frame, unsigned side,
                         uint32_t indexes[LOOK_CHARTS])
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     int count = 0;
-    for (uint32_t i = 0; i < look->chart_count; i++) {
-        const struct chart *chart = &look->charts[i];
-        bool adds_nothing =
-            is_shown_elsewhere(look, &chart->metric) ||
-            (frame->sides == 1 && is_unused_counter(look, chart) && !is_eventful(frame));
-        if (!adds_nothing || !is_watched_by_default(frame->model, chart->name))
+    for (uint32_t i = 0; i < snapshot->chart_count; i++) {
+        const struct chart *chart = &snapshot->charts[i];
+        bool is_redundant =
+            is_shown_elsewhere(snapshot, &chart->metric) ||
+            (frame->sides == 1 && is_unused_counter(snapshot, chart) && !has_notable_event(frame));
+        if (!is_redundant || !is_watched_by_default(frame->model, chart->name))
             indexes[count++] = i;
     }
     return count;
@@ -197,12 +200,12 @@ int panels_count_watched(const struct frame_context *frame)
     return list_watched(frame, 0, indexes);
 }
 
-int panels_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,
-                   struct rect area)
+int panels_draw_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                        struct rect area)
 {
-    const struct look *look = frame->looks[side];
+    const struct look *snapshot = frame->looks[side];
     uint32_t indexes[LOOK_CHARTS];
-    int count = list_watched(frame, side, indexes), names = 0;
+    int count = list_watched(frame, side, indexes), name_columns = 0;
     count = ui_min(count, area.rows - 1);
     if (count <= 0)
         return 0;
@@ -211,17 +214,18 @@ int panels_watched(struct frame_context *frame, unsigned side, struct canvas *ca
                frame->sides > 1 ? frame_context_print(frame, "%c  %s", 'A' + side, title) : title,
                NULL);
     for (int i = 0; i < count; i++)
-        names = ui_max(names, ui_width(watched_name(frame, look, &look->charts[indexes[i]])));
-    int values_end = area.column + ui_min(names + 1 + VALUE_COLUMNS, area.columns);
+        name_columns = ui_max(
+            name_columns, ui_width(watched_name(frame, snapshot, &snapshot->charts[indexes[i]])));
+    int values_end = area.column + ui_min(name_columns + 1 + VALUE_COLUMNS, area.columns);
     for (int i = 0; i < count; i++) {
         int row = area.row + 1 + i;
-        const struct chart *chart = &look->charts[indexes[i]];
+        const struct chart *chart = &snapshot->charts[indexes[i]];
         int start =
-            ui_right(canvas, row, values_end, STYLE_TEXT, watched_value(frame, look, chart));
+            ui_right(canvas, row, values_end, STYLE_TEXT, watched_value(frame, snapshot, chart));
         ui_text_ellipsis(canvas, row, area.column, start - 1, STYLE_MUTED,
-                         watched_name(frame, look, chart));
+                         watched_name(frame, snapshot, chart));
         if (!chart->hidden)
-            watched_sparkline(
+            draw_watched_sparkline(
                 frame, side, indexes[i], canvas,
                 (struct rect){row, values_end + 2, 1, area.column + area.columns - values_end - 2});
     }
@@ -229,16 +233,16 @@ int panels_watched(struct frame_context *frame, unsigned side, struct canvas *ca
 }
 
 /* Draws names and values without sparklines, as many per row as fit. */
-static int watched_inline(struct frame_context *frame, struct canvas *canvas, struct rect area)
+static int draw_watched_inline(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
-    const struct look *look = frame->looks[0];
+    const struct look *snapshot = frame->looks[0];
     int rows = 0, column = area.column, end = area.column + area.columns;
     uint32_t indexes[LOOK_CHARTS];
     for (int i = 0, count = list_watched(frame, 0, indexes); i < count; i++) {
-        const struct chart *chart = &look->charts[indexes[i]];
+        const struct chart *chart = &snapshot->charts[indexes[i]];
         const char *text =
-            frame_context_print(frame, "%s " UI_TEXT("%s"), watched_name(frame, look, chart),
-                                watched_value(frame, look, chart));
+            frame_context_print(frame, "%s " UI_TEXT("%s"), watched_name(frame, snapshot, chart),
+                                watched_value(frame, snapshot, chart));
         if (rows == 0 || column + ui_width(text) > end) {
             if (rows == area.rows || ui_width(text) > area.columns)
                 break;
@@ -274,46 +278,46 @@ static void draw_latency(struct frame_context *frame, struct canvas *canvas, str
     status_chart_draw(canvas, area, &bar, 0, STATUS_LATENCY, true);
 }
 
-static void side_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                      bool watched)
+static void draw_sidebar(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                         bool watched)
 {
     struct rect rows = area;
     rows.rows = ui_max(area.rows - 4, area.rows / 2);
     skip_panel(&area, suggestions_draw(frame, canvas, rows, true));
     if (watched)
-        skip_panel(&area, panels_watched(frame, 0, canvas, area));
-    live_events(frame, canvas, area, true, true);
+        skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
+    live_events_draw(frame, canvas, area, true, true);
 }
 
 void panels_draw(struct frame_context *frame, struct canvas *canvas, struct rect area, bool tall)
 {
     int columns = ui_min(ui_max(area.columns * 2 / 5 - 1, 34), MAX_SIDE_COLUMNS);
-    struct rect side = {area.row, area.column + area.columns - columns, area.rows, columns};
+    struct rect sidebar = {area.row, area.column + area.columns - columns, area.rows, columns};
     area.columns -= columns + (canvas->large ? GAP_COLUMNS : 3);
     if (tall) {
         struct ui_marker markers[UI_MAX_MARKERS];
         const struct status_bar bar = live_status(frame, markers);
         status_charts_draw(canvas, area, &bar);
-        live_take_rows(&side, area.rows > STATUS_CHART_ROWS);
-        skip_panel(&side,
-                   live_utilization(frame, canvas,
-                                    (struct rect){side.row, side.column, side.rows / 4, columns}));
+        live_take_rows(&sidebar, area.rows > STATUS_CHART_ROWS);
+        skip_panel(&sidebar, live_utilization(frame, canvas,
+                                              (struct rect){sidebar.row, sidebar.column,
+                                                            sidebar.rows / 4, columns}));
     } else {
         /* The row that a message may cover counts as spare, so that a message never displaces
          * the chart. */
-        int foot = live_foot_rows(frame->model, canvas);
-        skip_panel(&area, panels_watched(frame, 0, canvas, area));
-        if (area.rows + foot > PANEL_CHART_ROWS && area.rows >= PANEL_CHART_ROWS &&
-            is_eventful(frame))
+        int footer_rows = live_foot_rows(frame->model, canvas);
+        skip_panel(&area, panels_draw_watched(frame, 0, canvas, area));
+        if (area.rows + footer_rows > PANEL_CHART_ROWS && area.rows >= PANEL_CHART_ROWS &&
+            has_notable_event(frame))
             draw_latency(frame, canvas, live_take_rows(&area, MAX_CHART_ROWS));
     }
-    side_draw(frame, canvas, side, tall);
+    draw_sidebar(frame, canvas, sidebar, tall);
 }
 
 int panels_full_rows(const struct frame_context *frame)
 {
     int watched = panels_count_watched(frame);
-    if (is_eventful(frame))
+    if (has_notable_event(frame))
         return (watched ? watched + 2 : 0) + PANEL_CHART_ROWS + 3;
     struct panel_row rows[PANEL_MAX];
     int suggestions = (int)panel_suggestions(frame->model, rows);
@@ -332,6 +336,6 @@ void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, str
     live_take_rows(&area, suggestions_draw(frame, canvas, area, false));
     struct rect watched = area;
     watched.rows = area.rows > 2 ? 2 : ui_min(area.rows, 1);
-    live_take_rows(&area, watched_inline(frame, canvas, watched));
-    live_events(frame, canvas, area, false, false);
+    live_take_rows(&area, draw_watched_inline(frame, canvas, watched));
+    live_events_draw(frame, canvas, area, false, false);
 }

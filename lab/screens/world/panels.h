@@ -5,7 +5,8 @@
 #include "lab/app/view/live.h"
 
 #define PANEL_CHART_ROWS                                                                           \
-    6 /* A heading, three gridlines with a row between them, and the labels. */
+    6 /* A heading, three gridlines with a row between them, and the labels.                       \
+       */
 
 /* Draws the metrics, the latency and the events. With `tall`, which needs STATUS_CHART_ROWS
  * rows, the charts replace the status bar. */
@@ -18,13 +19,13 @@ void panels_draw_compact(struct frame_context *frame, struct canvas *canvas, str
 int panels_compact_rows(const struct frame_context *frame);
 /* Draws the watched metrics that are not shown elsewhere on the screen, with a heading. Returns
  * the number of rows used. */
-int panels_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,
-                   struct rect area);
+int panels_draw_watched(struct frame_context *frame, unsigned side, struct canvas *canvas,
+                        struct rect area);
 int panels_count_watched(const struct frame_context *frame);
 /* Returns the metric's label, or its identifier if it has none. */
-const char *watched_name(struct frame_context *frame, const struct look *look,
+const char *watched_name(struct frame_context *frame, const struct look *snapshot,
                          const struct chart *chart);
-const char *watched_value(struct frame_context *frame, const struct look *look,
+const char *watched_value(struct frame_context *frame, const struct look *snapshot,
                           const struct chart *chart);
 
 /* Draws both variants below the title row. */

@@ -13,7 +13,7 @@
 #include "lab/app/diagram/system.h"
 #include "lab/screens/world/building_keys.h"
 
-static bool compares(const struct model *model)
+static bool can_compare(const struct model *model)
 {
     (void)model;
     return true;
@@ -46,22 +46,22 @@ static const char *shorten_label(const struct model *model, const char *en, cons
                                                                   : NULL;
 }
 
-static const char *compare_key_label(const struct model *model, uint32_t scroll_most)
+static const char *compare_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return twins_exist(model) ? tr(model->language, "end the comparison", "비교 끝내기")
                               : shorten_label(model, "compare", "비교");
 }
 
-static const char *share_key_label(const struct model *model, uint32_t scroll_most)
+static const char *share_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return shorten_label(model, "share", "공유");
 }
 
-static const char *inspect_key_label(const struct model *model, uint32_t scroll_most)
+static const char *inspect_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return shorten_label(model, "inspect", "상세");
 }
 
@@ -82,12 +82,12 @@ static bool has_load(const struct model *model)
 static bool has_findings(const struct model *model)
 {
     const struct screen *project = screen_named(model, "project");
-    return project && project->offers->here(model);
+    return project && project->entry_keys->here(model);
 }
 
-static const char *limit_key_label(const struct model *model, uint32_t scroll_most)
+static const char *limit_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return shorten_label(model, "limit", "한계");
 }
 
@@ -136,12 +136,13 @@ static const struct action keys[] = {
     {0}};
 
 const struct screen world_screen = {.name = "world",
-                                    .shows = SHOWS_WORLD | SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,
+                                    .shows =
+                                        SHOWS_WORLD | SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
                                     .back = TO_HOME,
                                     .draw = view_world,
                                     .keys = keys,
-                                    .step = system_step,
+                                    .step = diagram_move_selection,
                                     .listener = &building_listener,
                                     .records = sandbox_get_recording_flags,
-                                    .compares = compares,
+                                    .compares_variants = can_compare,
                                     .lines = plain_world};

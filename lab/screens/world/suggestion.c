@@ -30,7 +30,7 @@ static void plan_replacing_call_target(struct plan *plan, const struct suggestio
         while (text_list_next(&list, name, sizeof name))
             text_printf(&text, "%s%s", text.used ? "," : "",
                         strcmp(name, suggestion->old_target) == 0 ? suggestion->new_target : name);
-        pair_add(&all, keys[i], targets);
+        pair_append(&all, keys[i], targets);
     }
     if (all.used)
         plan_line(plan, "set %s%s", suggestion->component, pairs);

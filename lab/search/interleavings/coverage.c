@@ -40,7 +40,7 @@ static void inspect_reached_route(struct race_coverage *coverage, struct route_c
     route->lines = (uint32_t)((UINT64_C(1) << code->line_count) - 1);
     route->writes =
         route_facts_list_writes(code, route_facts_get_code(world, requests[!side].route));
-    coverage->has_private_terms |=
+    coverage->has_per_request_terms |=
         route_facts_find_term(code, TERM_USER) >= 0 || route_facts_find_term(code, TERM_ID) >= 0;
     int random_line = route_facts_find_term(code, TERM_RANDOM);
     if (random_line >= 0)
@@ -55,7 +55,7 @@ static void inspect_reached_route(struct race_coverage *coverage, struct route_c
             text_add(&TEXT(scope->warned_route), route->name);
 }
 
-static void list_used_row(struct race_subject *subject, const char *table, int64_t key)
+static void record_used_row(struct race_subject *subject, const char *table, int64_t key)
 {
     for (int i = 0; i < subject->row_count; i++)
         if (subject->rows[i].key == key && strcmp(subject->rows[i].table, table) == 0)
@@ -105,8 +105,8 @@ void coverage_record_event(struct race_coverage *coverage, const struct race_run
         /* The request that starts first gets the lower id, so only one of the cases is listed. */
         if (step_is_sql(step) && (event->flags & REQUEST_EVENT_HAS_KEY) &&
             (run->order[0] == 'a' || !run->race->requests[0].client))
-            list_used_row(&coverage->scope.subjects[side], name_text(world, step->name),
-                          event->key);
+            record_used_row(&coverage->scope.subjects[side], name_text(world, step->name),
+                            event->key);
         if (route_facts_can_read_stale_data(world, event->process, code, line, step))
             keep_first_gap(&gaps[RACE_GAP_REPLICA_LAG], side, route->name, line);
         if (step->type == STEP_LOCK && step->targets == NAME_NONE)
@@ -214,7 +214,7 @@ void coverage_record_order(struct race_coverage *coverage, const struct race_run
     for (int side = 0; side < RACE_SIDES; side++)
         record_request_end(coverage, run, side);
     record_conflicts(coverage, run);
-    coverage->scope.has_excused_order |= run->is_excused;
+    coverage->scope.has_excused_order |= run->is_violation_excused;
     coverage->has_two_processes |=
         run->sides[0].run.process != run->sides[1].run.process && !race_has_played_fault(run);
 }
@@ -287,6 +287,7 @@ void coverage_finish(struct race_coverage *coverage, const struct race *race, bo
         (race->requests[0].has_server_choice || race->requests[1].has_server_choice))
         gaps[RACE_GAP_ONE_SERVER] = coverage->local_lock;
     if (verdict_find_first_gap(&coverage->scope) == RACE_GAP_KINDS)
-        gaps[RACE_GAP_DIFFERENT_ROWS].is_found =
-            coverage->has_private_terms && !coverage->has_conflict && !race->requests[1].is_retry;
+        gaps[RACE_GAP_DIFFERENT_ROWS].is_found = coverage->has_per_request_terms &&
+                                                 !coverage->has_conflict &&
+                                                 !race->requests[1].is_retry;
 }

@@ -21,7 +21,8 @@ struct race_coverage {
         bool has_started, has_ended_as_intended;
         struct race_gap failure;
     } requests[RACE_SIDES];
-    bool has_success, has_conflict, has_effective_conflict, has_private_terms, has_two_processes;
+    bool has_success, has_conflict, has_effective_conflict, has_per_request_terms,
+        has_two_processes;
     struct race_gap local_lock;
 };
 

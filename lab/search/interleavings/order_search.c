@@ -9,7 +9,7 @@
 #include "lab/search/interleavings/coverage.h"
 #include "lab/search/interleavings/stall.h"
 
-#define FIRST_CAPACITY 64
+#define INITIAL_CAPACITY 64
 
 struct order_search {
     const struct race *race;
@@ -27,7 +27,7 @@ struct order_search {
 };
 
 /* Returns false if the set has the signature already. */
-static bool insert_signature_into_hash_set(uint64_t *slots, uint32_t slot_count, uint64_t signature)
+static bool insert_signature(uint64_t *slots, uint32_t slot_count, uint64_t signature)
 {
     uint32_t slot = (uint32_t)(signature >> 32) % slot_count;
     assert(signature != 0);
@@ -40,18 +40,18 @@ static bool insert_signature_into_hash_set(uint64_t *slots, uint32_t slot_count,
 
 static void grow_search_capacity(struct order_search *search)
 {
-    uint32_t capacity = search->capacity ? 2 * search->capacity : FIRST_CAPACITY;
+    uint32_t capacity = search->capacity ? 2 * search->capacity : INITIAL_CAPACITY;
     uint64_t *slots = xcalloc(2 * (size_t)capacity, sizeof *slots);
     for (uint32_t i = 0; i < 2 * search->capacity; i++)
         if (search->signatures[i])
-            insert_signature_into_hash_set(slots, 2 * capacity, search->signatures[i]);
+            insert_signature(slots, 2 * capacity, search->signatures[i]);
     free(search->signatures);
     search->signatures = slots;
     search->prefixes = xrealloc(search->prefixes, capacity * sizeof *search->prefixes);
     search->capacity = capacity;
 }
 
-static void queue_execution_order_prefix(struct order_search *search, const char *order, char move)
+static void enqueue_prefix(struct order_search *search, const char *order, char move)
 {
     if (search->prefix_count == search->limit) {
         search->has_gaps = true;
@@ -70,7 +70,7 @@ struct order_search *order_search_open(const struct race *race, uint32_t limit)
     assert(limit > 0);
     search->race = race;
     search->limit = limit;
-    queue_execution_order_prefix(search, "", 0);
+    enqueue_prefix(search, "", 0);
     return search;
 }
 
@@ -94,7 +94,7 @@ static void play_default_moves(struct order_search *search)
             move = 'b';
         for (const char *other = letters; *other; other++)
             if (*other != move && !(*other == RACE_STALL && stall_is_redundant(run)))
-                queue_execution_order_prefix(search, run->order, *other);
+                enqueue_prefix(search, run->order, *other);
         race_play_move(run, move);
     }
 }
@@ -107,7 +107,7 @@ static int count_request_switches(const char *order)
     return count;
 }
 
-static void keep_execution_order_if_shortest(char shortest[ORDER_BYTES], const char *order)
+static void keep_if_shortest(char shortest[ORDER_BYTES], const char *order)
 {
     size_t length = strlen(order), best = strlen(shortest);
     if (!best || length < best ||
@@ -115,7 +115,7 @@ static void keep_execution_order_if_shortest(char shortest[ORDER_BYTES], const c
         memcpy(shortest, order, length + 1);
 }
 
-static void count_execution_order_outcome(struct order_search *search)
+static void count_outcome(struct order_search *search)
 {
     const struct race_run *run = &search->run;
     struct order_counts *counts = &search->counts;
@@ -127,17 +127,16 @@ static void count_execution_order_outcome(struct order_search *search)
     coverage_record_order(&search->coverage, run);
     search->has_harmful_deadlock |=
         run->outcome == ORDER_DEADLOCK && !race_has_harmless_deadlock(run);
-    if (run->outcome == ORDER_BROKEN || run->outcome == ORDER_DEADLOCK)
-        keep_execution_order_if_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
-                                                                      : counts->shortest_deadlock,
-                                         run->order);
+    if (run->outcome == ORDER_VIOLATION || run->outcome == ORDER_DEADLOCK)
+        keep_if_shortest(run->outcome == ORDER_VIOLATION ? counts->shortest_violation
+                                                         : counts->shortest_deadlock,
+                         run->order);
     /* Each played order adds at most one signature, so the set always has a free slot. */
     assert(counts->orders < search->capacity);
-    if (!insert_signature_into_hash_set(search->signatures, 2 * search->capacity,
-                                        race_hash_execution_order(run) | 1))
+    if (!insert_signature(search->signatures, 2 * search->capacity, race_hash_order(run) | 1))
         return;
     counts->orders++;
-    counts->broken += run->outcome == ORDER_BROKEN;
+    counts->violations += run->outcome == ORDER_VIOLATION;
     counts->deadlocks += run->outcome == ORDER_DEADLOCK;
 }
 
@@ -149,8 +148,8 @@ static void decide_search_verdict(struct order_search *search)
     counts->scope = search->coverage.scope;
     const bool is_covered = verdict_find_first_gap(&counts->scope) == RACE_GAP_KINDS;
     counts->needs_only_retry =
-        counts->deadlocks && !counts->broken && !search->has_harmful_deadlock && is_covered;
-    if (counts->broken || counts->deadlocks)
+        counts->deadlocks && !counts->violations && !search->has_harmful_deadlock && is_covered;
+    if (counts->violations || counts->deadlocks)
         counts->verdict = RACE_UNSAFE;
     else if (!is_covered)
         counts->verdict = RACE_INCONCLUSIVE;
@@ -158,7 +157,7 @@ static void decide_search_verdict(struct order_search *search)
         counts->verdict = RACE_SAFE;
 }
 
-const struct race_run *order_search_play_next_execution_order(struct order_search *search)
+const struct race_run *order_search_play_next(struct order_search *search)
 {
     if (search->next == search->prefix_count || search->counts.error.id) {
         decide_search_verdict(search);
@@ -170,7 +169,7 @@ const struct race_run *order_search_play_next_execution_order(struct order_searc
          *move && search->run.outcome == ORDER_UNFINISHED; move++)
         race_play_move(&search->run, *move);
     play_default_moves(search);
-    count_execution_order_outcome(search);
+    count_outcome(search);
     return &search->run;
 }
 

@@ -16,7 +16,7 @@
 
 struct order_counts {
     uint32_t orders; /* The number of orders with distinct signatures. See race_hash_order(). */
-    uint32_t broken, deadlocks;
+    uint32_t violations, deadlocks;
     bool is_complete;          /* Every order was played. */
     enum race_verdict verdict; /* This and `scope` are set when the search is over. */
     /* The verdict is "unsafe" only for deadlocks that the database ends with the data intact. */
@@ -24,7 +24,7 @@ struct order_counts {
     struct race_scope scope;
     /* The shortest order of each kind. A tie goes to the order that switches between requests
      * least often. */
-    char shortest_broken[ORDER_BYTES], shortest_deadlock[ORDER_BYTES];
+    char shortest_violation[ORDER_BYTES], shortest_deadlock[ORDER_BYTES];
     struct error error; /* `id` is NULL unless an order has failed, which ends the search. */
 };
 
@@ -35,7 +35,7 @@ struct order_search *order_search_open(const struct race *race, uint32_t limit);
 void order_search_close(struct order_search *search); /* Accepts NULL. */
 /* Plays one more order and returns its run, which is valid until the next call. Returns NULL
  * when the search is over. */
-const struct race_run *order_search_play_next_execution_order(struct order_search *search);
+const struct race_run *order_search_play_next(struct order_search *search);
 const struct order_counts *order_search_get_counts(const struct order_search *search);
 
 #endif

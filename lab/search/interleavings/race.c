@@ -73,9 +73,9 @@ static bool can_run_next_line(const struct race_run *run, int side)
 
 static bool can_make_move(const struct race_run *run, const struct race_move *move)
 {
-    if (strchr(run->order, move->key) ||
-        (move->during != RACE_NO_SIDE &&
-         (!run->sides[move->during].line_count || run->sides[move->during].state == SIDE_ENDED)))
+    if (strchr(run->order, move->key) || (move->during_request != RACE_NO_SIDE &&
+                                          (!run->sides[move->during_request].line_count ||
+                                           run->sides[move->during_request].state == SIDE_ENDED)))
         return false;
     return !move->condition ||
            session_holds_in(run->session, 0, move->condition, &(struct value){0}, &(bool){false});
@@ -111,8 +111,8 @@ static bool is_any_request_waiting(const struct race_run *run)
 
 bool race_has_harmless_deadlock(const struct race_run *run)
 {
-    return run->outcome == ORDER_DEADLOCK && run->met_deadlock && !run->met_timeout_deadlock &&
-           !run->broken && !is_any_request_waiting(run);
+    return run->outcome == ORDER_DEADLOCK && run->had_deadlock && !run->had_timeout_deadlock &&
+           !run->violated && !is_any_request_waiting(run);
 }
 
 static void check_invariants(struct race_run *run)
@@ -120,13 +120,13 @@ static void check_invariants(struct race_run *run)
     for (int i = 0; i < run->race->invariant_count; i++) {
         const struct race_invariant *invariant = &run->race->invariants[i];
         struct error error;
-        struct value found;
+        struct value value;
         bool known = false;
-        if (!session_holds_in(run->session, 0, invariant->condition, &found, &known))
-            run->broken |= 1u << i;
+        if (!session_holds_in(run->session, 0, invariant->condition, &value, &known))
+            run->violated |= 1u << i;
         if (known)
             continue;
-        if (session_holds(run->session, invariant->condition, &known, &found, &error))
+        if (session_holds(run->session, invariant->condition, &known, &value, &error))
             error_set(&error, ERROR_RACE_NO_VALUE, 0, invariant->condition);
         fail_run(run, &error, invariant->line);
     }
@@ -143,14 +143,14 @@ static enum order_outcome classify_finished_order(const struct race_run *run)
                     (side->has_failed && side->has_timed_out_in_deadlock);
         has_success |= race_has_request_succeeded(run, i);
     }
-    if (run->broken && !is_fatal)
-        return ORDER_BROKEN;
-    if (is_fatal || run->met_deadlock || run->met_timeout_deadlock)
+    if (run->violated && !is_fatal)
+        return ORDER_VIOLATION;
+    if (is_fatal || run->had_deadlock || run->had_timeout_deadlock)
         return ORDER_DEADLOCK;
     return has_success || race_has_played_fault(run) ? ORDER_SAFE : ORDER_INCONCLUSIVE;
 }
 
-static void decide_execution_order_outcome(struct race_run *run)
+static void decide_order_outcome(struct race_run *run)
 {
     assert(run->outcome == ORDER_UNFINISHED);
     struct world *world = race_get_world(run);
@@ -165,9 +165,10 @@ static void decide_execution_order_outcome(struct race_run *run)
         check_invariants(run);
     /* An invariant such as `stock.sum == 8` assumes that both requests do their work.  If one gave
      * up, the other ran alone, and nothing raced. */
-    run->is_excused = run->broken && stall_find_request_that_gave_up(run) != RACE_NO_SIDE;
-    if (run->is_excused)
-        run->broken = 0;
+    run->is_violation_excused =
+        run->violated && stall_find_request_that_gave_up(run) != RACE_NO_SIDE;
+    if (run->is_violation_excused)
+        run->violated = 0;
     if (run->outcome != ORDER_ERROR)
         run->outcome = classify_finished_order(run);
 }
@@ -203,29 +204,30 @@ static void wait_until_move_possible(struct race_run *run)
 }
 
 /* The line of the move comes first, so that the lines that it has released follow it. */
-static void record_finished_steps(struct race_run *run, const int pending[RACE_SIDES], int mover)
+static void record_finished_steps(struct race_run *run, const int pending[RACE_SIDES],
+                                  int moving_side)
 {
     for (int i = 0; i < RACE_SIDES; i++) {
-        int side = mover == 1 ? !i : i;
+        int side = moving_side == 1 ? !i : i;
         if (pending[side] >= 0 && run->sides[side].step < 0)
             race_finish_step(run, pending[side]);
     }
 }
 
-static void finish_move(struct race_run *run, int mover, uint64_t wait_ns)
+static void finish_move(struct race_run *run, int moving_side, uint64_t wait_ns)
 {
     const int pending[RACE_SIDES] = {run->sides[0].step, run->sides[1].step};
     if (wait_ns)
         race_advance_time(run, wait_ns);
     race_wait_until_idle(run);
-    if (mover != RACE_NO_SIDE && run->sides[mover].step >= 0)
-        run->steps[run->sides[mover].step].has_waited = true;
+    if (moving_side != RACE_NO_SIDE && run->sides[moving_side].step >= 0)
+        run->steps[run->sides[moving_side].step].has_waited = true;
     wait_until_move_possible(run);
-    record_finished_steps(run, pending, mover);
+    record_finished_steps(run, pending, moving_side);
     if (run->outcome != ORDER_UNFINISHED)
         return;
     if (!has_line_to_run(run) && !has_wait_move_available(run))
-        decide_execution_order_outcome(run);
+        decide_order_outcome(run);
     else if (run->move_count == ORDER_MAX_MOVES)
         run->outcome = ORDER_TOO_LONG;
 }
@@ -304,7 +306,7 @@ void race_play_move(struct race_run *run, char letter)
     struct order_step *step = &run->steps[run->move_count];
     uint64_t wait_ns = move ? move->wait_ns : 0;
     *step = (struct order_step){
-        .side = side, .status = side == RACE_NO_SIDE ? ORDER_STEP_DONE : ORDER_STEP_UNDER_WAY};
+        .side = side, .status = side == RACE_NO_SIDE ? ORDER_STEP_DONE : ORDER_STEP_IN_PROGRESS};
     if (letter == RACE_STALL) {
         step->stall = *stall_find_deadline(run);
         wait_ns = step->stall.time_ns - session_now(run->session);
@@ -319,7 +321,7 @@ void race_play_move(struct race_run *run, char letter)
     finish_move(run, side, wait_ns);
 }
 
-int race_play_execution_order(struct race_run *run, const char *order)
+int race_play_order(struct race_run *run, const char *order)
 {
     int count = 0;
     for (; race_allows_move(run, order[count]); count++)
@@ -327,14 +329,14 @@ int race_play_execution_order(struct race_run *run, const char *order)
     return count;
 }
 
-uint64_t race_hash_execution_order(const struct race_run *run)
+uint64_t race_hash_order(const struct race_run *run)
 {
     uint64_t hash = hash_add_bytes(HASH_START, &run->outcome, sizeof run->outcome);
     for (int i = 0; i < run->finished_count; i++) {
         const struct order_step *step = &run->steps[run->finished[i]];
-        const int64_t facts[] = {run->order[run->finished[i]], step->line, step->status,
-                                 step->has_result, step->result};
-        hash = hash_add_bytes(hash, facts, sizeof facts);
+        const int64_t fields[] = {run->order[run->finished[i]], step->line, step->status,
+                                  step->has_result, step->result};
+        hash = hash_add_bytes(hash, fields, sizeof fields);
         hash = hash_add_bytes(hash, step->error, strlen(step->error));
     }
     return hash;

@@ -29,14 +29,14 @@ struct race_request {
     /* The client that sends the request. If it is 0, the process starts the route by itself. */
     uint32_t client;
     uint32_t process; /* Used only if there is no client. */
-    bool is_retry;    /* The request repeats request A, so it can start only after A's first line. */
+    bool is_retry; /* The request repeats request A, so it can start only after A's first line. */
     bool has_server_choice; /* A load balancer picks one of several servers for it. */
 };
 
 /* An event that can happen once in an order, such as a crash. */
 struct race_move {
     char key;
-    int during;                       /* The request that must be in progress, or RACE_NO_SIDE. */
+    int during_request;               /* The request that must be in progress, or RACE_NO_SIDE. */
     const char *condition;            /* A precondition of the move, or NULL. */
     char commands[2 * COMMAND_BYTES]; /* Each ends with a newline. */
     uint64_t wait_ns;                 /* The time that passes after the commands. */
@@ -60,7 +60,7 @@ struct race {
 };
 
 enum order_step_status {
-    ORDER_STEP_UNDER_WAY, /* The line is waiting for the other request. */
+    ORDER_STEP_IN_PROGRESS, /* The line is waiting for the other request. */
     ORDER_STEP_DONE,
     ORDER_STEP_SKIPPED, /* Its `if` was false, or its list was empty. */
     ORDER_STEP_FAILED,
@@ -110,8 +110,8 @@ struct race_side {
 enum order_outcome {
     ORDER_UNFINISHED,
     ORDER_SAFE,
-    ORDER_BROKEN,   /* An invariant does not hold. */
-    ORDER_DEADLOCK, /* The database or a timeout ended a deadlock, or a request waits forever. */
+    ORDER_VIOLATION, /* An invariant does not hold. */
+    ORDER_DEADLOCK,  /* The database or a timeout ended a deadlock, or a request waits forever. */
     ORDER_INCONCLUSIVE, /* The invariants hold, but no request succeeded even without a fault. */
     ORDER_TOO_LONG,     /* The order has reached ORDER_MAX_MOVES moves without finishing. */
     ORDER_ERROR
@@ -131,12 +131,13 @@ struct race_run {
     uint8_t
         finished[ORDER_MAX_MOVES]; /* The indexes of the steps, in the order in which they ended. */
     int finished_count;
-    bool met_deadlock;              /* The database has detected a deadlock. */
-    bool met_timeout_deadlock;      /* Only a timeout or an expired lease has ended a deadlock. */
+    bool had_deadlock;              /* The database has detected a deadlock. */
+    bool had_timeout_deadlock;      /* Only a timeout or an expired lease has ended a deadlock. */
     struct race_coverage *coverage; /* A search sets it after race_run_open(). May be NULL. */
     enum order_outcome outcome;
-    bool is_excused; /* An invariant is violated only because a request gave up its wait. */
-    uint32_t broken; /* A bit for each violated invariant. */
+    bool is_violation_excused; /* An invariant is violated only because a request gave up its wait.
+                                */
+    uint32_t violated;         /* A bit for each violated invariant. */
     struct error error;
 };
 
@@ -150,10 +151,10 @@ bool race_allows_move(const struct race_run *run, char letter);
 /* Plays a move that is possible. If none is possible afterwards, the order gets its outcome. */
 void race_play_move(struct race_run *run, char letter);
 /* Plays the moves up to the first that is impossible, and returns how many there were. */
-int race_play_execution_order(struct race_run *run, const char *order);
+int race_play_order(struct race_run *run, const char *order);
 /* Two orders have the same signature if the same steps ended in the same sequence with the same
  * results, so that they differ at most in when a wait began. */
-uint64_t race_hash_execution_order(const struct race_run *run);
+uint64_t race_hash_order(const struct race_run *run);
 
 /* Returns NULL if no move has this key. */
 const struct race_move *race_find_move(const struct race *race, char key);

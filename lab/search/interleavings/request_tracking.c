@@ -35,7 +35,7 @@ static void record_step_event(struct race_run *run, struct order_step *step,
     } else if (event->kind == REQUEST_STEP_FAILED) {
         step->status = ORDER_STEP_FAILED;
         text_add(&TEXT_CLEARED(step->error), event->name);
-        run->met_deadlock |= name_lookup(race_get_world(run), event->name) == NAME_DEADLOCK;
+        run->had_deadlock |= name_lookup(race_get_world(run), event->name) == NAME_DEADLOCK;
     }
 }
 
@@ -50,9 +50,10 @@ static bool is_waiting_for_resource(const struct race_run *run, int index)
 /* Between two polls, a request can still be waiting for a lock that is free already. */
 static bool is_polling_for_lock(const struct race_run *run, int index)
 {
-    const struct origin at = run->sides[index].run.origin;
-    const struct route_definition *code = route_facts_get_code(race_get_world(run), at.route);
-    return at.line < code->line_count && step_has(&code->lines[at.line].step, OPTION_POLL);
+    const struct origin origin = run->sides[index].run.origin;
+    const struct route_definition *code = route_facts_get_code(race_get_world(run), origin.route);
+    return origin.line < code->line_count &&
+           step_has_option(&code->lines[origin.line].step, OPTION_POLL);
 }
 
 /* Returns true if no line of either request could end this request's wait, because the other one
@@ -74,7 +75,7 @@ static void record_request_error(struct race_run *run, int index, const char *er
     const name_id name = name_lookup(race_get_world(run), error);
     side->failed_step = side->step;
     if ((name == NAME_LOCK_TIMEOUT || name == NAME_TIMEOUT) && is_waiting_in_cycle(run, index))
-        run->met_timeout_deadlock = side->has_timed_out_in_deadlock = true;
+        run->had_timeout_deadlock = side->has_timed_out_in_deadlock = true;
 }
 
 void race_record_event(void *user, const struct world *world, const struct request_event *event)
@@ -87,7 +88,7 @@ void race_record_event(void *user, const struct world *world, const struct reque
         if (event->kind == REQUEST_LEASE_EXPIRED &&
             event->origin.request == side->run.origin.request && is_waiting_in_cycle(run, i) &&
             is_waiting_in_cycle(run, !i))
-            run->met_timeout_deadlock = true;
+            run->had_timeout_deadlock = true;
         if (!side->run.origin.run || event->origin.run != side->run.origin.run)
             continue;
         stall_record_event(run, i, event);
@@ -111,13 +112,12 @@ void race_finish_step(struct race_run *run, int index)
 {
     assert(run->finished_count < run->move_count);
     assert(index >= 0 && index < run->move_count);
-    assert(run->steps[index].status != ORDER_STEP_UNDER_WAY);
+    assert(run->steps[index].status != ORDER_STEP_IN_PROGRESS);
     run->steps[index].ended_at = run->move_count - 1;
     run->finished[run->finished_count++] = (uint8_t)index;
 }
 
-static bool is_paused_handler_of_request(const struct race_run *run, int index,
-                                         const struct held_run *held)
+static bool is_request_handler(const struct race_run *run, int index, const struct held_run *held)
 {
     const struct race_request *request = &run->race->requests[index];
     const struct race_side *side = &run->sides[index];
@@ -132,7 +132,7 @@ static bool is_paused_handler_of_request(const struct race_run *run, int index,
 }
 
 /* A client's request is sent by its first move, which then runs its first line. */
-static void attach_paused_handler_to_request(struct race_run *run, int index, struct held_run *held)
+static void attach_request_handler(struct race_run *run, int index, struct held_run *held)
 {
     struct world *world = race_get_world(run);
     assert(!run->sides[index].run.origin.run);
@@ -163,10 +163,10 @@ static enum side_state find_request_state(struct race_run *run, int index)
     struct race_side *side = &run->sides[index];
     uint32_t client = run->race->requests[index].client;
     for (struct held_run held = {0}; hold_find_next_run(race_get_world(run), &held);) {
-        if (!is_paused_handler_of_request(run, index, &held))
+        if (!is_request_handler(run, index, &held))
             continue;
         if (!side->run.origin.run)
-            attach_paused_handler_to_request(run, index, &held);
+            attach_request_handler(run, index, &held);
         side->run = held;
         return held.state == HOLD_READY  ? SIDE_READY
                : held.state == HOLD_BUSY ? SIDE_BUSY
@@ -188,7 +188,7 @@ static void update_request_state(struct race_run *run, int index)
     if (side->step < 0 || (side->state != SIDE_READY && side->state != SIDE_ENDED))
         return;
     struct order_step *step = &run->steps[side->step];
-    if (step->status == ORDER_STEP_UNDER_WAY)
+    if (step->status == ORDER_STEP_IN_PROGRESS)
         step->status = side->state == SIDE_ENDED && !side->outcome[0] ? ORDER_STEP_INTERRUPTED
                                                                       : ORDER_STEP_SKIPPED;
     side->step = -1;

@@ -50,23 +50,23 @@ static bool has_step_on_item(const struct route_definition *code, enum step_type
 }
 
 /* A writer that overwrites the cached value is meant to keep the reader from ever filling it. */
-static bool is_fill_beside_write_through(const struct route_step *step,
-                                         const struct route_definition *code,
-                                         const struct route_definition *rival)
+static bool is_redundant_cache_fill(const struct route_step *step,
+                                    const struct route_definition *code,
+                                    const struct route_definition *other)
 {
     return step->type == STEP_SET && has_step_on_item(code, STEP_GET, step->name) &&
-           has_step_on_item(rival, STEP_SET, step->name) &&
-           has_step_on_item(rival, STEP_UPDATE, step->name) &&
-           !has_step_on_item(rival, STEP_GET, step->name);
+           has_step_on_item(other, STEP_SET, step->name) &&
+           has_step_on_item(other, STEP_UPDATE, step->name) &&
+           !has_step_on_item(other, STEP_GET, step->name);
 }
 
 uint32_t route_facts_list_writes(const struct route_definition *code,
-                                 const struct route_definition *rival)
+                                 const struct route_definition *other)
 {
     uint32_t lines = 0;
     for (unsigned i = 0; i < code->line_count; i++)
         if (route_facts_may_write(&code->lines[i].step) &&
-            !is_fill_beside_write_through(&code->lines[i].step, code, rival))
+            !is_redundant_cache_fill(&code->lines[i].step, code, other))
             lines |= 1u << i;
     return lines;
 }

@@ -14,7 +14,7 @@ bool route_facts_can_interleave(const struct route_definition *code);
 /* Returns a bit for each line that writes or calls, and that a search therefore has to exercise.
  * `other` is the code of the other request. */
 uint32_t route_facts_list_writes(const struct route_definition *code,
-                                 const struct route_definition *rival);
+                                 const struct route_definition *other);
 /* Returns true if this process sends the step to a replica, and some route changes what it reads.
  */
 bool route_facts_can_read_stale_data(const struct world *world, uint32_t process,

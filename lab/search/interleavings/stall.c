@@ -56,7 +56,7 @@ void stall_record_event(struct race_run *run, int side, const struct request_eve
         /* Redis counts a TTL in whole milliseconds, and `jitter` can lengthen it. */
         const uint64_t ttl_ns = step->options[OPTION_TTL];
         deadline.time_ns =
-            world->now_ns + ttl_ns + (step_has(step, OPTION_JITTER) ? ttl_ns : MS_NS);
+            world->now_ns + ttl_ns + (step_has_option(step, OPTION_JITTER) ? ttl_ns : MS_NS);
         deadline.is_lease = true;
         deadlines[find_release_of_key(code, line)] = deadline;
     }
@@ -81,7 +81,7 @@ static bool may_still_lock(const struct race_run *run, int side)
     bool may_repeat = false;
     for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < code->line_count; i++) {
         const struct route_step *step = &code->lines[i].step;
-        may_repeat |= step_has(step, OPTION_RETRY);
+        may_repeat |= step_has_option(step, OPTION_RETRY);
         if ((step->type == STEP_LOCK || (step->flags & STEP_NX) != 0) &&
             (may_repeat || i >= run->sides[side].run.origin.line))
             return true;

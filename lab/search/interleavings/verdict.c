@@ -60,12 +60,12 @@ static const struct {
                                    "A와 B는 user와 id가 달라 같은 행을 두고 경쟁하지 않았습니다. "
                                    "중복 클릭을 검사하려면 둘 다 1인 key를 쓰세요."}}}};
 
-const char *verdict_get_word(enum race_verdict verdict, enum language language)
+const char *verdict_get_label(enum race_verdict verdict, enum language language)
 {
-    static const struct words words[] = {[RACE_INCONCLUSIVE] = {{"inconclusive", "판단 불가"}},
-                                         [RACE_UNSAFE] = {{"unsafe", "위험"}},
-                                         [RACE_SAFE] = {{"safe", "안전"}}};
-    return words[verdict].in[language];
+    static const struct words labels[] = {[RACE_INCONCLUSIVE] = {{"inconclusive", "판단 불가"}},
+                                          [RACE_UNSAFE] = {{"unsafe", "위험"}},
+                                          [RACE_SAFE] = {{"safe", "안전"}}};
+    return labels[verdict].in[language];
 }
 
 enum race_gap_kind verdict_find_first_gap(const struct race_scope *scope)
@@ -93,11 +93,11 @@ void verdict_append_gap(struct text *to, const struct race_scope *scope, enum ra
 void verdict_append_unreached_lines(struct text *to, const struct race_scope *scope,
                                     enum language language)
 {
-    static const struct words one = {{"Line {0} of {1} never ran with this data.",
-                                      "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}},
-                              many = {
-                                  {"Lines {0} of {1} never ran with this data.",
-                                   "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}};
+    static const struct words
+        singular = {{"Line {0} of {1} never ran with this data.",
+                     "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}},
+        plural = {{"Lines {0} of {1} never ran with this data.",
+                   "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}};
     for (int i = 0; i < scope->unreached_count; i++) {
         const uint32_t lines = scope->unreached[i].lines;
         char numbers[4 * ROUTE_LINES_MAX] = "";
@@ -106,7 +106,7 @@ void verdict_append_unreached_lines(struct text *to, const struct race_scope *sc
             if (lines >> line & 1)
                 text_printf(&list, "%s%u", list.used ? ", " : "", line + 1);
         text_add(to, to->used ? " " : "");
-        TEXT_TEMPLATE(to, (lines & (lines - 1) ? many : one).in[language], numbers,
+        TEXT_TEMPLATE(to, (lines & (lines - 1) ? plural : singular).in[language], numbers,
                       scope->unreached[i].route);
     }
 }

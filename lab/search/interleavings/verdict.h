@@ -62,7 +62,7 @@ struct race_scope {
 };
 
 /* The English label is also the value in JSON. */
-const char *verdict_get_word(enum race_verdict verdict, enum language language);
+const char *verdict_get_label(enum race_verdict verdict, enum language language);
 /* Returns RACE_GAP_KINDS if nothing was left untested. */
 enum race_gap_kind verdict_find_first_gap(const struct race_scope *scope);
 const char *verdict_get_gap_name(enum race_gap_kind kind);

@@ -20,7 +20,7 @@ struct backlog {
     /* For a table: the relay's route, the number of processes that run it, and its `limit`. */
     uint32_t relay, instances, batch;
     uint64_t runs; /* The relay's runs before the step. */
-    int64_t min, max, min_before;
+    int64_t min, max, previous_min;
 };
 
 /* --- Relays ----------------------------------------------------------------------------------- */
@@ -32,8 +32,8 @@ static const struct route_definition *definition_of(const struct world *world, u
 
 static uint32_t scheduled_route(const struct world *world, uint32_t process)
 {
-    int row = parameter_find(component_kind(world, process), "scheduled");
-    return row < 0 ? 0 : component_find(world, parameter_text(world, process, (unsigned)row));
+    int index = parameter_find(component_kind(world, process), "scheduled");
+    return index < 0 ? 0 : component_find(world, parameter_text(world, process, (unsigned)index));
 }
 
 /* Returns the route's step that reads a batch of the table's keys, or NULL. */
@@ -51,7 +51,8 @@ static const struct route_step *batch_step(const struct world *world, uint32_t r
 
 /* Returns whether the route deletes the table's rows (STEP_DELETE) or publishes them
  * (STEP_PUBLISH). */
-static bool consumes(const struct world *world, uint32_t route, uint32_t table, enum step_type type)
+static bool consumes_table(const struct world *world, uint32_t route, uint32_t table,
+                           enum step_type type)
 {
     const struct route_definition *definition = definition_of(world, route);
     for (unsigned i = 0; i < 2 * definition->line_count; i++) {
@@ -64,17 +65,18 @@ static bool consumes(const struct world *world, uint32_t route, uint32_t table, 
 
 /* Returns the table's metric that counts the rows waiting for this route, or NULL if the route
  * is not a relay. A scheduled relay may leave the deletion to a consumer, or advance an offset. */
-static const char *drained_metric(const struct world *world, uint32_t route, uint32_t table,
+static const char *backlog_metric(const struct world *world, uint32_t route, uint32_t table,
                                   bool is_scheduled)
 {
     const struct route_step *select = batch_step(world, route, table);
     if (!select)
         return NULL;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_ROUTE)) != 0;)
-        if ((other == route || (is_scheduled && consumes(world, route, table, STEP_PUBLISH))) &&
-            consumes(world, other, table, STEP_DELETE))
+        if ((other == route ||
+             (is_scheduled && consumes_table(world, route, table, STEP_PUBLISH))) &&
+            consumes_table(world, other, table, STEP_DELETE))
             return "rows";
-    return select->key.type == TERM_VARIABLE && consumes(world, route, table, STEP_PUBLISH)
+    return select->key.type == TERM_VARIABLE && consumes_table(world, route, table, STEP_PUBLISH)
                ? "rows_without_event"
                : NULL;
 }
@@ -83,7 +85,7 @@ bool backlogs_has_relay(const struct world *world, uint32_t process)
 {
     uint32_t route = scheduled_route(world, process);
     for (uint32_t table = 0; route && (table = component_next(world, table, KIND_TABLE)) != 0;)
-        if (drained_metric(world, route, table, true))
+        if (backlog_metric(world, route, table, true))
             return true;
     return false;
 }
@@ -96,7 +98,7 @@ static bool relay_find(const struct world *world, struct backlog *backlog)
         for (uint32_t id = 0; select && (id = component_next(world, id, KIND_NONE)) != 0;)
             instances += scheduled_route(world, id) == route;
         backlog->runs = route_of(world, route)->runs;
-        backlog->metric = drained_metric(world, route, backlog->id, instances > 0);
+        backlog->metric = backlog_metric(world, route, backlog->id, instances > 0);
         /* A client may trigger the relay instead of a schedule, but something must run it. */
         if (!select || !backlog->metric || (instances == 0 && backlog->runs == 0))
             continue;
@@ -139,24 +141,24 @@ static int64_t backlog_read(struct world *world, const struct backlog *backlog)
     return metric_by_name(world, backlog->id, backlog->metric);
 }
 
-void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
+void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t measured_ns,
                      uint64_t planned_ns)
 {
     /* The periods are the second and the fourth quarter of the run. */
-    bool is_between = counted_ns <= planned_ns / 4 ||
-                      (counted_ns > planned_ns / 2 && counted_ns <= planned_ns / 4 * 3);
+    bool is_outside_period = measured_ns <= planned_ns / 4 ||
+                             (measured_ns > planned_ns / 2 && measured_ns <= planned_ns / 4 * 3);
     for (uint32_t i = 0; i < backlogs->count; i++) {
         struct backlog *backlog = &backlogs->list[i];
         int64_t value = backlog_read(world, backlog);
-        backlog->min = is_between || value < backlog->min ? value : backlog->min;
+        backlog->min = is_outside_period || value < backlog->min ? value : backlog->min;
         backlog->max = value > backlog->max ? value : backlog->max;
     }
 }
 
-void backlogs_half(struct backlogs *backlogs)
+void backlogs_mark_halfway(struct backlogs *backlogs)
 {
     for (uint32_t i = 0; i < backlogs->count; i++)
-        backlogs->list[i].min_before = backlogs->list[i].min;
+        backlogs->list[i].previous_min = backlogs->list[i].min;
 }
 
 bool backlogs_are_negligible(const struct backlogs *backlogs, struct world *world)
@@ -178,19 +180,19 @@ void backlogs_end(struct backlogs *backlogs)
 enum trend { TREND_STEADY, TREND_UNCLEAR, TREND_GROWS };
 
 /* The periods are half a run apart, so a lag that gains 1/80 of the run is a 2.5% overload. */
-static enum trend lag_trend(const struct backlog *backlog, uint64_t counted_ns, bool may_continue)
+static enum trend lag_trend(const struct backlog *backlog, uint64_t measured_ns, bool may_continue)
 {
-    int64_t grown = backlog->min - backlog->min_before;
-    if (grown <= 0 || backlog->min <= LAG_NOISE_NS)
+    int64_t increase = backlog->min - backlog->previous_min;
+    if (increase <= 0 || backlog->min <= LAG_NOISE_NS)
         return TREND_STEADY;
-    if (grown > LAG_CERTAIN_NS ||
-        (!may_continue && grown > LAG_NOISE_NS && grown > (int64_t)counted_ns / 80))
+    if (increase > LAG_CERTAIN_NS ||
+        (!may_continue && increase > LAG_NOISE_NS && increase > (int64_t)measured_ns / 80))
         return TREND_GROWS;
     return TREND_UNCLEAR;
 }
 
 static enum trend count_trend(const struct backlog *backlog, struct world *world,
-                              uint64_t counted_ns, int64_t requests, bool may_continue)
+                              uint64_t measured_ns, int64_t requests, bool may_continue)
 {
     bool is_table = backlog->kind == GOAL_TABLE_GROWS;
     if (is_table && may_continue && component_at(world, backlog->relay)->kind == KIND_ROUTE &&
@@ -198,30 +200,30 @@ static enum trend count_trend(const struct backlog *backlog, struct world *world
             (uint64_t)RELAY_RUNS_MIN * backlog->instances)
         return TREND_UNCLEAR;
     /* A sample can miss the lowest value by the requests that arrive between two samples. */
-    int64_t per_second = requests * 1000 / (int64_t)(counted_ns / MS_NS);
-    if (backlog->min - backlog->min_before > GOALS_GROWTH_MIN + per_second / 4)
+    int64_t per_second = requests * 1000 / (int64_t)(measured_ns / MS_NS);
+    if (backlog->min - backlog->previous_min > GOALS_GROWTH_MIN + per_second / 4)
         return TREND_GROWS;
     bool has_headroom = is_table ? backlog->max <= backlog->batch / 2 : backlog->min == 0;
     return has_headroom || requests >= REQUESTS_MIN ||
-                   (!is_table && backlog->min <= backlog->min_before + per_second / 100)
+                   (!is_table && backlog->min <= backlog->previous_min + per_second / 100)
                ? TREND_STEADY
                : TREND_UNCLEAR;
 }
 
-bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
-                    bool may_continue, struct goals_judged *judged)
+bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t measured_ns,
+                    bool may_continue, struct goals_judgment *judgment)
 {
     bool is_decided = true;
     for (uint32_t i = 0; i < backlogs->count; i++) {
         const struct backlog *backlog = &backlogs->list[i];
         enum trend trend =
             backlog->kind == GOAL_LAG_GROWS
-                ? lag_trend(backlog, counted_ns, may_continue)
-                : count_trend(backlog, world, counted_ns, judged->asked, may_continue);
+                ? lag_trend(backlog, measured_ns, may_continue)
+                : count_trend(backlog, world, measured_ns, judgment->requests, may_continue);
         is_decided = is_decided && (trend != TREND_UNCLEAR || !may_continue);
         if (trend == TREND_GROWS)
-            goals_fail(judged, component_at(world, backlog->id), backlog->metric, backlog->kind,
-                       backlog_read(world, backlog), backlog->min_before);
+            goals_add_violation(judgment, component_at(world, backlog->id), backlog->metric,
+                                backlog->kind, backlog_read(world, backlog), backlog->previous_min);
     }
     return is_decided;
 }

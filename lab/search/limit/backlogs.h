@@ -20,14 +20,14 @@ bool backlogs_has_relay(const struct world *world, uint32_t process);
 
 void backlogs_begin(struct backlogs *backlogs, struct world *world);
 /* Call this at regular intervals. */
-void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
+void backlogs_sample(struct backlogs *backlogs, struct world *world, uint64_t measured_ns,
                      uint64_t planned_ns);
 /* Call this when half of the planned time is over, or before the run's length is doubled. */
-void backlogs_half(struct backlogs *backlogs);
+void backlogs_mark_halfway(struct backlogs *backlogs);
 /* Adds the growing backlogs to `judgment`. Returns false if the run is too short to decide and
  * `may_continue` is set. */
-bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t counted_ns,
-                    bool may_continue, struct goals_judged *judged);
+bool backlogs_judge(const struct backlogs *backlogs, struct world *world, uint64_t measured_ns,
+                    bool may_continue, struct goals_judgment *judgment);
 /* Returns whether every backlog is within random noise. For a lag in nanoseconds, that means no
  * lag. */
 bool backlogs_are_negligible(const struct backlogs *backlogs, struct world *world);

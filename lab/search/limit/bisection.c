@@ -9,7 +9,7 @@
 
 #include <assert.h>
 
-#define AIMED_RUNS 3 /* Two confirm an exact estimate, and the third allows for a near miss. */
+#define GUIDED_RUNS 3 /* Two confirm an exact estimate, and the third allows for a near miss. */
 
 static uint64_t bisect_loads(uint64_t low, uint64_t high)
 {
@@ -30,7 +30,7 @@ uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start,
     uint64_t low = gap->first_low, high = gap->first_high;
     for (uint64_t load; (load = bisect_loads(low, high));) {
         bool is_unknown = load > gap->low && load < gap->high;
-        if (is_unknown && !gap->aimed_runs)
+        if (is_unknown && !gap->guided_runs)
             return load;
         *((is_unknown ? load <= gap->estimate : load <= gap->low) ? &low : &high) = load;
     }
@@ -38,23 +38,22 @@ uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start,
     return high < gap->high ? high : low > gap->low ? low : 0;
 }
 
-void bisection_record_load_verdict(struct bisection *gap, uint64_t load,
-                                   const struct limit_verdict *verdict)
+void bisection_record(struct bisection *gap, uint64_t load, const struct limit_verdict *verdict)
 {
     assert(load != 0); /* A bound of 0 means that it is not known yet. */
-    bool held = !verdict || verdict->held;
-    *(held ? &gap->low : &gap->high) = load;
-    *(held ? &gap->held : &gap->broke) = verdict;
-    gap->aimed_runs -= gap->aimed_runs > 0;
+    bool passed = !verdict || verdict->has_passed;
+    *(passed ? &gap->low : &gap->high) = load;
+    *(passed ? &gap->low_verdict : &gap->high_verdict) = verdict;
+    gap->guided_runs -= gap->guided_runs > 0;
     if (!gap->low || !gap->high)
         return;
     if (!gap->first_high) {
         gap->first_low = gap->low;
         gap->first_high = gap->high;
     }
-    uint64_t estimate = gap->broke->estimate;
+    uint64_t estimate = gap->high_verdict->estimate;
     if (!gap->estimate && estimate >= gap->low && estimate < gap->high) {
         gap->estimate = estimate;
-        gap->aimed_runs = AIMED_RUNS;
+        gap->guided_runs = GUIDED_RUNS;
     }
 }

@@ -8,16 +8,15 @@
 
 struct bisection {
     uint64_t low, high; /* Either is 0 until a run has passed or failed. */
-    const struct limit_verdict *held, *broke;
+    const struct limit_verdict *low_verdict, *high_verdict;
     uint64_t first_low, first_high; /* The bounds at which the bisection began. */
     uint64_t estimate;              /* The limit that a failed run suggests, or 0. */
-    unsigned aimed_runs;            /* The number of further runs that follow the estimate. */
+    unsigned guided_runs;           /* The number of further runs that follow the estimate. */
 };
 
 /* Returns the load to try next, or 0 if the gap is as small as it will be. */
 uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start, uint64_t max);
 /* Moves one of the bounds to `load`.  `verdict` is NULL for a pass that is only assumed. */
-void bisection_record_load_verdict(struct bisection *gap, uint64_t load,
-                                   const struct limit_verdict *verdict);
+void bisection_record(struct bisection *gap, uint64_t load, const struct limit_verdict *verdict);
 
 #endif

@@ -18,14 +18,15 @@
  * *is_generator is set if the fix holds settings of the load generator, which is not part of the
  * system. The caller should then search again with those settings.
  */
-bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *before,
-                           uint64_t limit, uint64_t breaks_at, bool is_first,
-                           struct limit_wall *wall, bool *of_generator);
+bool limit_bottleneck_find(struct limit_trial_pool *pool, const struct limit_changes *prior_changes,
+                           uint64_t limit, uint64_t failing_load, bool is_first,
+                           struct limit_bottleneck *bottleneck, bool *is_generator);
 
 /* Does the same for a load that failed only in a longer run or with another seed, as `retest`
  * did. */
 bool limit_bottleneck_find_for_retest(struct limit_trial_pool *pool,
-                                      const struct limit_step *retest, struct limit_wall *wall);
+                                      const struct limit_step *retest,
+                                      struct limit_bottleneck *bottleneck);
 
 /* Tests recovery from a load above result->limit, and fills in recovery_tested, recovers_at,
  * recovers_after_ns and recovers_easily. */
@@ -39,6 +40,6 @@ void limit_recovery_append(struct text *text, const struct limit_result *result,
                            enum language language);
 /* Returns whether the system kept failing after an overload, although the load was below its
  * limit. */
-bool limit_recovery_is_hard(const struct limit_result *result);
+bool limit_recovery_is_poor(const struct limit_result *result);
 
 #endif

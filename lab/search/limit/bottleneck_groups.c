@@ -19,7 +19,7 @@ _Static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a
 
 /* --- Identical components --------------------------------------------------------------------- */
 
-static uint64_t mix_likeness_hash(uint64_t hash, uint64_t number)
+static uint64_t mix_hash(uint64_t hash, uint64_t number)
 {
     hash = (hash ^ number) * 0x9e3779b97f4a7c15u;
     return hash ^ hash >> 29;
@@ -29,8 +29,9 @@ static bool has_caller(const struct world *world, uint32_t target)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct kind *kind = component_kind(world, id);
-        for (uint32_t i = 0, to; kind->leads_to && (to = kind->leads_to(world, id, i)) != 0; i++)
-            if (to == target)
+        for (uint32_t i = 0, callee; kind->leads_to && (callee = kind->leads_to(world, id, i)) != 0;
+             i++)
+            if (callee == target)
                 return true;
     }
     return false;
@@ -41,20 +42,20 @@ static bool has_caller(const struct world *world, uint32_t target)
 static uint64_t hash_component_config(const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    uint64_t hash = mix_likeness_hash(1, component_at(world, id)->kind);
+    uint64_t hash = mix_hash(1, component_at(world, id)->kind);
     if (kind->role == ROLE_USER)
-        return mix_likeness_hash(hash, id);
+        return mix_hash(hash, id);
     /* An idle server or database is not identical to a busy one. */
     if (component_at(world, id)->kind == KIND_SERVER ||
         sql_is_database(component_at(world, id)->kind))
-        hash = mix_likeness_hash(hash, has_caller(world, id));
+        hash = mix_hash(hash, has_caller(world, id));
     for (unsigned i = 0; kind->process && i < kind->parameter_count; i++) {
-        char words[256];
-        struct text text = TEXT_CLEARED(words);
+        char buffer[256];
+        struct text text = TEXT_CLEARED(buffer);
         if (strcmp(kind->parameters[i].name, "join") != 0)
             parameter_add(&text, world, &kind->parameters[i], parameter_get(world, id, i));
         for (size_t k = 0; k <= text.used; k++)
-            hash = mix_likeness_hash(hash, (unsigned char)words[k]);
+            hash = mix_hash(hash, (unsigned char)buffer[k]);
     }
     return hash;
 }
@@ -67,17 +68,19 @@ static bool hash_all_components(struct bottleneck_groups *groups)
     uint32_t last = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         last = id > last ? id : last;
-    groups->likeness = calloc(last + 1u, sizeof *groups->likeness);
-    for (uint32_t id = 0; groups->likeness && (id = component_next(world, id, KIND_NONE)) != 0;) {
-        const struct component *part = component_at(world, id);
+    groups->config_hash = calloc(last + 1u, sizeof *groups->config_hash);
+    for (uint32_t id = 0;
+         groups->config_hash && (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, id);
         bool is_process = component_is_process(world, id);
-        if (part->kind == KIND_MACHINE || (is_process && !part->up))
+        if (component->kind == KIND_MACHINE || (is_process && !component->up))
             continue;
-        groups->likeness[id] = part->kind == KIND_LINK ? id : hash_component_config(world, id);
+        groups->config_hash[id] =
+            component->kind == KIND_LINK ? id : hash_component_config(world, id);
         if (is_process)
-            groups->likeness[part->machine] += groups->likeness[id];
+            groups->config_hash[component->machine] += groups->config_hash[id];
     }
-    return groups->likeness != NULL;
+    return groups->config_hash != NULL;
 }
 
 /* --- Values ----------------------------------------------------------------------------------- */
@@ -88,44 +91,45 @@ static bool get_effective_setting(const struct bottleneck_groups *groups, uint32
                                   const char *key, struct text *to)
 {
     const struct kind *kind = component_kind(groups->world, id);
-    int row = parameter_find(kind, key);
+    int index = parameter_find(kind, key);
     text_clear(to);
-    if (row < 0)
+    if (index < 0)
         return false;
-    for (uint32_t i = groups->before ? groups->before->count : 0; i-- > 0;) {
-        const struct limit_change *change = &groups->before->list[i];
-        if (strcmp(change->part, component_at(groups->world, id)->name) == 0 &&
-            parameter_find(kind, change->key) == row) {
+    for (uint32_t i = groups->prior_changes ? groups->prior_changes->count : 0; i-- > 0;) {
+        const struct limit_change *change = &groups->prior_changes->list[i];
+        if (strcmp(change->component, component_at(groups->world, id)->name) == 0 &&
+            parameter_find(kind, change->key) == index) {
             text_add(to, change->value);
             return true;
         }
     }
-    uint64_t value = parameter_get(groups->world, id, (unsigned)row);
+    uint64_t value = parameter_get(groups->world, id, (unsigned)index);
     if (kind == &server_kind) {
         const uint64_t cores =
             parameter_get(groups->world, component_at(groups->world, id)->machine, MACHINE_CORES);
-        if (row == SERVER_LOOPS)
+        if (index == SERVER_LOOPS)
             value = server_loop_count(value, cores);
-        else if (row == SERVER_INBOUND_THREADS || row == SERVER_OUTBOUND_THREADS)
+        else if (index == SERVER_INBOUND_THREADS || index == SERVER_OUTBOUND_THREADS)
             value = server_stomp_thread_count(value, cores);
     }
-    parameter_add(to, groups->world, &kind->parameters[row], value);
+    parameter_add(to, groups->world, &kind->parameters[index], value);
     return !to->cut;
 }
 
 /* Appends the raised value, raising each item if it is a list. Returns false if the setting is
  * off or unlimited. */
 static bool append_raised_value(struct text *to, const struct bottleneck_row *row,
-                                const struct parameter *setting, const char *was, uint64_t min)
+                                const struct parameter *setting, const char *old_value,
+                                uint64_t min)
 {
     char item[32];
-    while (text_list_next(&was, item, sizeof item)) {
+    while (text_list_next(&old_value, item, sizeof item)) {
         struct error error;
         uint64_t number;
         if (!value_parse(item, setting->unit, setting->named, &number, &error) || number == 0 ||
             number > setting->maximum)
             return false;
-        number = number * row->times / row->over;
+        number = number * row->multiplier / row->divisor;
         number = number < min ? min : number;
         text_add(to, to->used != 0 ? "," : "");
         value_add_exact(to, number < setting->maximum ? number : setting->maximum, setting->unit,
@@ -135,15 +139,16 @@ static bool append_raised_value(struct text *to, const struct bottleneck_row *ro
 }
 
 /* In a text such as "rate=10r/s burst=20", raises each number that begins a value. */
-static void numbers_raise(struct text *to, const struct bottleneck_row *row, const char *was)
+static void append_raised_numbers(struct text *to, const struct bottleneck_row *row,
+                                  const char *old_value)
 {
-    for (const char *at = was; *at;) {
+    for (const char *at = old_value; *at;) {
         char *end;
-        if (*at < '0' || *at > '9' || (at != was && at[-1] != '=')) {
+        if (*at < '0' || *at > '9' || (at != old_value && at[-1] != '=')) {
             text_add_char(to, *at++);
             continue;
         }
-        text_add_u64(to, strtoull(at, &end, 10) * row->times / row->over);
+        text_add_u64(to, strtoull(at, &end, 10) * row->multiplier / row->divisor);
         at = end;
     }
 }
@@ -172,27 +177,28 @@ static bool init_bottleneck_group(const struct bottleneck_groups *groups,
 {
     const struct world *world = groups->world;
     const struct kind *kind = component_kind(world, id);
-    struct text was = TEXT(group->was), value = TEXT(group->value);
-    *group = (struct bottleneck_group){.row = row, .first = id, .likeness = groups->likeness[id]};
-    if (group->likeness == 0 || !get_effective_setting(groups, id, row->key, &was) ||
-        (row->counts && !row->counts(world, id)))
+    struct text old_value = TEXT(group->old_value), value = TEXT(group->value);
+    *group =
+        (struct bottleneck_group){.row = row, .first = id, .config_hash = groups->config_hash[id]};
+    if (group->config_hash == 0 || !get_effective_setting(groups, id, row->key, &old_value) ||
+        (row->applies && !row->applies(world, id)))
         return false;
     int parameter_index = parameter_find(kind, row->key);
-    if (strcmp(component_at(world, id)->name, groups->raised->part) == 0 &&
-        parameter_find(kind, groups->raised->key) == parameter_index)
+    if (strcmp(component_at(world, id)->name, groups->load_setting->component) == 0 &&
+        parameter_find(kind, groups->load_setting->key) == parameter_index)
         return false;
-    if (bottleneck_is_generator(group) && strcmp(group->was, "auto") == 0) {
-        text_clear(&was);
-        text_add(&was, AUTO_CONNECTIONS);
+    if (bottleneck_is_generator(group) && strcmp(group->old_value, "auto") == 0) {
+        text_clear(&old_value);
+        text_add(&old_value, AUTO_CONNECTIONS);
     }
     if (strcmp(row->key, "ip_local_port_range") == 0)
         text_add(&value, ALL_PORTS);
     else if (kind->parameters[parameter_index].unit == UNIT_TEXT)
-        numbers_raise(&value, row, group->was);
-    else if (!append_raised_value(&value, row, &kind->parameters[parameter_index], group->was,
+        append_raised_numbers(&value, row, group->old_value);
+    else if (!append_raised_value(&value, row, &kind->parameters[parameter_index], group->old_value,
                                   min_raised_value(groups, row, id)))
         return false;
-    return strcmp(group->was, group->value) != 0;
+    return strcmp(group->old_value, group->value) != 0;
 }
 
 /* --- Groups ----------------------------------------------------------------------------------- */
@@ -204,7 +210,8 @@ bool bottleneck_is_generator(const struct bottleneck_group *group)
 
 static bool are_groups_identical(const struct bottleneck_group *a, const struct bottleneck_group *b)
 {
-    return a->row == b->row && a->likeness == b->likeness && strcmp(a->was, b->was) == 0;
+    return a->row == b->row && a->config_hash == b->config_hash &&
+           strcmp(a->old_value, b->old_value) == 0;
 }
 
 static void add_groups_for_row(struct bottleneck_groups *groups, const struct bottleneck_row *row)
@@ -221,20 +228,20 @@ static void add_groups_for_row(struct bottleneck_groups *groups, const struct bo
 }
 
 struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *pool,
-                                                 const struct limit_changes *before)
+                                                 const struct limit_changes *prior_changes)
 {
     struct bottleneck_groups *groups = calloc(1, sizeof *groups);
     if (groups == NULL)
         return NULL;
     groups->world = limit_trial_pool_world(pool);
-    groups->raised = limit_trial_pool_raised(pool);
-    groups->before = before;
+    groups->load_setting = limit_trial_pool_setting(pool);
+    groups->prior_changes = prior_changes;
     if (!hash_all_components(groups)) {
         free(groups);
         return NULL;
     }
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++)
-        if (row->times != 0)
+        if (row->multiplier != 0)
             add_groups_for_row(groups, row);
     return groups;
 }
@@ -242,14 +249,14 @@ struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *pool,
 void bottleneck_groups_close(struct bottleneck_groups *groups)
 {
     if (groups)
-        free(groups->likeness);
+        free(groups->config_hash);
     free(groups);
 }
 
-static bool signs_have(const struct bottleneck_signs *signs, struct bottleneck_sign sign)
+static bool signs_contain(const struct bottleneck_signs *signs, struct bottleneck_sign sign)
 {
     for (uint32_t i = 0; i < signs->count; i++)
-        if (signs->list[i].part == sign.part && signs->list[i].row == sign.row)
+        if (signs->list[i].component == sign.component && signs->list[i].row == sign.row)
             return true;
     return false;
 }
@@ -257,8 +264,8 @@ static bool signs_have(const struct bottleneck_signs *signs, struct bottleneck_s
 static bool is_saturated(const struct bottleneck_signs *signs, const struct bottleneck_group *group,
                          uint32_t id)
 {
-    return signs_have(signs,
-                      (struct bottleneck_sign){id, (uint32_t)(group->row - bottleneck_rows)});
+    return signs_contain(signs,
+                         (struct bottleneck_sign){id, (uint32_t)(group->row - bottleneck_rows)});
 }
 
 uint32_t bottleneck_group_next(const struct bottleneck_groups *groups,
@@ -268,19 +275,19 @@ uint32_t bottleneck_group_next(const struct bottleneck_groups *groups,
     if (id == 0)
         return group->first;
     while ((id = component_next(groups->world, id, group->row->kind)) != 0)
-        if (groups->likeness[id] == group->likeness &&
+        if (groups->config_hash[id] == group->config_hash &&
             init_bottleneck_group(groups, group->row, id, &other) &&
             are_groups_identical(group, &other) &&
-            (!group->only || is_saturated(group->only, group, id)))
+            (!group->filter || is_saturated(group->filter, group, id)))
             break;
     return id;
 }
 
-static void copy_zero_padded(char *to, size_t bytes, const char *words)
+static void copy_zero_padded(char *to, size_t bytes, const char *source)
 {
     struct text text = {.at = to, .bytes = bytes};
     memset(to, 0, bytes);
-    text_add(&text, words);
+    text_add(&text, source);
 }
 
 bool bottleneck_group_add(const struct bottleneck_groups *groups,
@@ -291,10 +298,11 @@ bool bottleneck_group_add(const struct bottleneck_groups *groups,
         if (count == LIMIT_CHANGES_MAX)
             return false;
         struct limit_change *change = &to->list[count];
-        copy_zero_padded(change->part, sizeof change->part, component_at(groups->world, id)->name);
+        copy_zero_padded(change->component, sizeof change->component,
+                         component_at(groups->world, id)->name);
         copy_zero_padded(change->key, sizeof change->key, group->row->key);
         copy_zero_padded(change->value, sizeof change->value, group->value);
-        copy_zero_padded(change->was, sizeof change->was, group->was);
+        copy_zero_padded(change->old_value, sizeof change->old_value, group->old_value);
     }
     to->count = count;
     return true;
@@ -306,24 +314,25 @@ static void record_saturation_sign(struct bottleneck_signs *signs, const struct 
                                    uint32_t id, const char *setting)
 {
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++) {
-        if (row->hint == HINT_NONE || strcmp(row->sign ? row->sign : row->key, setting) != 0)
+        if (row->hint == HINT_NONE ||
+            strcmp(row->usage_setting ? row->usage_setting : row->key, setting) != 0)
             continue;
         struct bottleneck_sign sign = {row->kind == KIND_MACHINE ? component_at(world, id)->machine
                                                                  : id,
                                        (uint32_t)(row - bottleneck_rows)};
-        if (signs->count < sizeof signs->list / sizeof *signs->list && !signs_have(signs, sign))
+        if (signs->count < sizeof signs->list / sizeof *signs->list && !signs_contain(signs, sign))
             signs->list[signs->count++] = sign;
     }
 }
 
-void bottleneck_signs_record(struct session *session, uint64_t counted_ns, void *notes)
+void bottleneck_signs_record(struct session *session, uint64_t measured_ns, void *notes)
 {
     const struct world *world = session_variant(session, 0)->world;
-    struct resource_usage sights[RESOURCE_USAGES_MAX];
-    for (uint32_t id = 0; counted_ns != 0 && (id = component_next(world, id, KIND_NONE)) != 0;)
-        for (unsigned i = 0, count = component_resource_usage(world, id, sights); i < count; i++)
-            if (sights[i].full || sights[i].refused != 0)
-                record_saturation_sign(notes, world, id, sights[i].setting);
+    struct resource_usage usages[RESOURCE_USAGES_MAX];
+    for (uint32_t id = 0; measured_ns != 0 && (id = component_next(world, id, KIND_NONE)) != 0;)
+        for (unsigned i = 0, count = component_resource_usage(world, id, usages); i < count; i++)
+            if (usages[i].is_saturated || usages[i].failures != 0)
+                record_saturation_sign(notes, world, id, usages[i].setting);
 }
 
 bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bottleneck_group *group,
@@ -338,7 +347,7 @@ bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bott
     if (first == 0 || idle == 0)
         return false;
     group->first = first;
-    group->only = signs;
+    group->filter = signs;
     return true;
 }
 

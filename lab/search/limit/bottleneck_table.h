@@ -21,13 +21,13 @@ struct bottleneck_row {
     const char *key;
     /* The value is multiplied by multiplier / divisor. If `multiplier` is 0, the row is not a
      * setting. */
-    uint32_t times, over;
+    uint32_t multiplier, divisor;
     /* The `setting` of the matching struct resource_usage, or NULL if that equals `key`. */
-    const char *sign;
+    const char *usage_setting;
     enum bottleneck_hint hint;
     /* Returns whether the row applies to this component. NULL means always. */
-    bool (*counts)(const struct world *world, uint32_t id);
-    const char *words[LANGUAGES]; /* A noun phrase, in which {0} stands for the components. */
+    bool (*applies)(const struct world *world, uint32_t id);
+    const char *description[LANGUAGES]; /* A noun phrase, in which {0} stands for the components. */
 };
 extern const struct bottleneck_row bottleneck_rows[]; /* The table ends with a NULL key. */
 /* Returns whether the component calls a database. */
@@ -36,30 +36,30 @@ bool bottleneck_has_pool(const struct world *world, uint32_t id);
 /* One setting of a component and of all components that are identical to it. */
 struct bottleneck_group {
     const struct bottleneck_row *row;
-    uint32_t first;    /* The first component of the group. */
-    uint64_t likeness; /* The hash that identical components share. */
-    char was[64], value[64];
+    uint32_t first;       /* The first component of the group. */
+    uint64_t config_hash; /* The hash that identical components share. */
+    char old_value[64], value[64];
     /* The row's hint if the overloaded step saw the group saturated, or else HINT_NONE. */
     enum bottleneck_hint hint;
-    bool raised;
+    bool is_raised;
     /* Unless NULL, the group includes only the components that are saturated in these signs. */
-    const struct bottleneck_signs *only;
+    const struct bottleneck_signs *filter;
 };
 
 #define BOTTLENECK_GROUPS_MAX 1024
 
 struct bottleneck_groups {
     const struct world *world;
-    const struct limit_changes *before;
-    const struct limit_raised *raised;
-    uint64_t *likeness; /* A hash for each component ID, or 0 if the component is not running. */
+    const struct limit_changes *prior_changes;
+    const struct limit_load_setting *load_setting;
+    uint64_t *config_hash; /* A hash for each component ID, or 0 if the component is not running. */
     uint32_t count;
     struct bottleneck_group list[BOTTLENECK_GROUPS_MAX]; /* In the order of the table. */
 };
 
 /* Returns NULL if memory runs out. */
 struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *pool,
-                                                 const struct limit_changes *before);
+                                                 const struct limit_changes *prior_changes);
 void bottleneck_groups_close(struct bottleneck_groups *groups);
 /* Iterates over the group's components. Start with an `id` of 0; a result of 0 marks the end. */
 uint32_t bottleneck_group_next(const struct bottleneck_groups *groups,
@@ -74,10 +74,10 @@ bool bottleneck_is_generator(const struct bottleneck_group *group);
 struct bottleneck_signs {
     uint32_t count;
     struct bottleneck_sign {
-        uint32_t part, row;
+        uint32_t component, row;
     } list[LIMIT_NOTES_BYTES / 8 - 1];
 };
-void bottleneck_signs_record(struct session *session, uint64_t counted_ns, void *notes);
+void bottleneck_signs_record(struct session *session, uint64_t measured_ns, void *notes);
 /* Narrows the group to its saturated components. Returns false if that is all or none of them. */
 bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bottleneck_group *group,
                              const struct bottleneck_signs *signs);
@@ -88,13 +88,16 @@ bool bottleneck_signs_include(const struct bottleneck_signs *signs,
 /* --- bottleneck_text.c --- */
 
 /* Describes the bottleneck as the groups that are raised. */
-void bottleneck_describe_groups(struct limit_wall *wall, const struct bottleneck_groups *groups,
+void bottleneck_describe_groups(struct limit_bottleneck *bottleneck,
+                                const struct bottleneck_groups *groups,
                                 const struct bottleneck_signs *signs);
 /* Names a relay or a replica that no setting helps to keep up. Returns false if another goal was
  * missed. */
-bool bottleneck_describe_backlog(struct limit_wall *wall, const struct goals_judged *judged);
+bool bottleneck_describe_backlog(struct limit_bottleneck *bottleneck,
+                                 const struct goals_judgment *judgment);
 /* Names the saturated resource when no setting helps. Returns false if there is none to name. */
-bool bottleneck_describe_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
+bool bottleneck_describe_signs(struct limit_bottleneck *bottleneck,
+                               const struct bottleneck_groups *groups,
                                const struct bottleneck_signs *signs);
 
 #endif

@@ -19,8 +19,8 @@ static void id_set_add(struct id_set *id_set, uint32_t id)
     id_set->count++;
 }
 
-static void names_add(struct text *text, const struct world *world, const struct id_set *id_set,
-                      enum language language)
+static void append_names(struct text *text, const struct world *world, const struct id_set *id_set,
+                         enum language language)
 {
     const bool ko = language == LANGUAGE_KO;
     const uint32_t listed = id_set->count <= MAX_LISTED_NAMES ? id_set->count : 1;
@@ -47,36 +47,40 @@ static struct id_set processes_on(const struct world *world, const struct id_set
 }
 
 /* Appends "CPU on web-1 (cores=2)". A phrase that does not fit is omitted entirely. */
-static void clause_add(struct limit_wall *wall, const struct world *world,
-                       const struct bottleneck_row *row, const struct id_set *id_set,
-                       const char *was)
+static void append_clause(struct limit_bottleneck *bottleneck, const struct world *world,
+                          const struct bottleneck_row *row, const struct id_set *id_set,
+                          const char *old_value)
 {
     for (enum language language = 0; language < LANGUAGES; language++) {
-        char names[2 * MAX_LISTED_NAMES * (NAME_BYTES + 8)] = "", *words = wall->words[language];
-        const size_t used = strlen(words);
-        struct text text = {.at = words, .bytes = sizeof wall->words[0], .used = used};
-        const char *quote = strchr(was, ' ') && was[0] != '"' ? "\"" : "";
-        const struct id_set processes = *was ? processes_on(world, id_set) : (struct id_set){0};
+        char names[2 * MAX_LISTED_NAMES * (NAME_BYTES + 8)] = "",
+                                                        *description =
+                                                            bottleneck->description[language];
+        const size_t used = strlen(description);
+        struct text text = {
+            .at = description, .bytes = sizeof bottleneck->description[0], .used = used};
+        const char *quote = strchr(old_value, ' ') && old_value[0] != '"' ? "\"" : "";
+        const struct id_set processes =
+            *old_value ? processes_on(world, id_set) : (struct id_set){0};
         struct text subject = TEXT(names);
         if (processes.count && language == LANGUAGE_KO) {
-            names_add(&subject, world, &processes, language);
+            append_names(&subject, world, &processes, language);
             text_add(&subject, " 호스트(");
         }
-        names_add(&subject, world, id_set, language);
+        append_names(&subject, world, id_set, language);
         text_add(&subject, processes.count ? tr(language, "", ")") : "");
         text_add(&text, used ? tr(language, ", and ", " 및 ") : "");
-        TEXT_TEMPLATE(&text, row->words[language], names);
-        if (*was) {
-            text_printf(&text, tr(language, " (%s=%s%s%s", "(%s=%s%s%s"), row->key, quote, was,
-                        quote);
+        TEXT_TEMPLATE(&text, row->description[language], names);
+        if (*old_value) {
+            text_printf(&text, tr(language, " (%s=%s%s%s", "(%s=%s%s%s"), row->key, quote,
+                        old_value, quote);
             if (processes.count && language == LANGUAGE_EN) {
                 text_add(&text, "; hosting ");
-                names_add(&text, world, &processes, language);
+                append_names(&text, world, &processes, language);
             }
             text_add_char(&text, ')');
         }
         if (text.cut)
-            words[used] = '\0';
+            description[used] = '\0';
     }
 }
 
@@ -90,22 +94,23 @@ static struct id_set find_saturated_components(const struct world *world,
     for (const struct bottleneck_sign *sign = signs->list; sign < signs->list + signs->count;
          sign++)
         if (&bottleneck_rows[sign->row] == row &&
-            (machine == 0 || component_at(world, sign->part)->machine == machine))
-            id_set_add(&id_set, sign->part);
+            (machine == 0 || component_at(world, sign->component)->machine == machine))
+            id_set_add(&id_set, sign->component);
     return id_set;
 }
 
-static void append_group_clause(struct limit_wall *wall, const struct bottleneck_groups *groups,
+static void append_group_clause(struct limit_bottleneck *bottleneck,
+                                const struct bottleneck_groups *groups,
                                 const struct bottleneck_group *group)
 {
     struct id_set id_set = {0};
     for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0;)
         id_set_add(&id_set, id);
-    clause_add(wall, groups->world, group->row, &id_set, group->was);
+    append_clause(bottleneck, groups->world, group->row, &id_set, group->old_value);
 }
 
 /* A faster disk or CPU shortens the time for which a lock is held, but the lock is the cause. */
-static void append_contention_clause(struct limit_wall *wall,
+static void append_contention_clause(struct limit_bottleneck *bottleneck,
                                      const struct bottleneck_groups *groups,
                                      const struct bottleneck_signs *signs, const char *lock,
                                      uint32_t machine)
@@ -115,48 +120,51 @@ static void append_contention_clause(struct limit_wall *wall,
         row++;
     struct id_set id_set = find_saturated_components(groups->world, signs, row, machine);
     if (id_set.count != 0)
-        clause_add(wall, groups->world, row, &id_set, "");
+        append_clause(bottleneck, groups->world, row, &id_set, "");
 }
 
-void bottleneck_describe_groups(struct limit_wall *wall, const struct bottleneck_groups *groups,
+void bottleneck_describe_groups(struct limit_bottleneck *bottleneck,
+                                const struct bottleneck_groups *groups,
                                 const struct bottleneck_signs *signs)
 {
-    append_contention_clause(wall, groups, signs, WALL_ROUTE_LOCK, 0);
+    append_contention_clause(bottleneck, groups, signs, BOTTLENECK_ROUTE_LOCK, 0);
     for (const struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
          group++) {
-        if (!group->raised)
+        if (!group->is_raised)
             continue;
         if (strcmp(group->row->key, "fsync") == 0)
-            append_contention_clause(wall, groups, signs, WALL_LOCKS, group->first);
-        append_group_clause(wall, groups, group);
+            append_contention_clause(bottleneck, groups, signs, BOTTLENECK_LOCKS, group->first);
+        append_group_clause(bottleneck, groups, group);
     }
 }
 
-bool bottleneck_describe_backlog(struct limit_wall *wall, const struct goals_judged *judged)
+bool bottleneck_describe_backlog(struct limit_bottleneck *bottleneck,
+                                 const struct goals_judgment *judgment)
 {
-    const struct goal_broken *broken = judged->broken;
-    bool is_table = broken->kind == GOAL_TABLE_GROWS;
-    if (judged->count == 0 ||
-        (!is_table && broken->kind != GOAL_LAG_GROWS && broken->kind != GOAL_WRITES_BEHIND))
+    const struct goal_violation *violation = judgment->violations;
+    bool is_table = violation->kind == GOAL_TABLE_GROWS;
+    if (judgment->count == 0 ||
+        (!is_table && violation->kind != GOAL_LAG_GROWS && violation->kind != GOAL_WRITES_BEHIND))
         return false;
     for (enum language language = 0; language < LANGUAGES; language++)
-        text_printf(&TEXT(wall->words[language]),
+        text_printf(&TEXT(bottleneck->description[language]),
                     is_table ? tr(language, "the relay that drains %s", "%s 테이블의 릴레이")
                              : tr(language, "replication to %s", "%s의 복제"),
-                    broken->part);
+                    violation->component);
     return true;
 }
 
 /* Prefers a resource that has no setting, and then one with a hard hint. Thread and connection
  * pools are not named, because raising them would have helped. */
-bool bottleneck_describe_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
+bool bottleneck_describe_signs(struct limit_bottleneck *bottleneck,
+                               const struct bottleneck_groups *groups,
                                const struct bottleneck_signs *signs)
 {
     const struct bottleneck_group *best = NULL;
     for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++) {
         struct id_set id_set = find_saturated_components(groups->world, signs, row, 0);
-        if (row->times == 0 && id_set.count != 0) {
-            clause_add(wall, groups->world, row, &id_set, "");
+        if (row->multiplier == 0 && id_set.count != 0) {
+            append_clause(bottleneck, groups->world, row, &id_set, "");
             return true;
         }
     }
@@ -169,6 +177,6 @@ bool bottleneck_describe_signs(struct limit_wall *wall, const struct bottleneck_
         return false;
     struct bottleneck_group saturated = *best;
     (void)bottleneck_group_narrow(groups, &saturated, signs);
-    append_group_clause(wall, groups, &saturated);
+    append_group_clause(bottleneck, groups, &saturated);
     return true;
 }

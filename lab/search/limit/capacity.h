@@ -21,7 +21,7 @@ enum capacity_outcome {
     CAPACITY_KEEPS_UP,
     CAPACITY_CANNOT_CONNECT,
     CAPACITY_OUT_OF_MEMORY,
-    CAPACITY_PILES_UP,
+    CAPACITY_OVERLOADED,
     CAPACITY_TOO_SLOW,
     CAPACITY_NO_HEADROOM,
     CAPACITY_OUTCOMES
@@ -44,7 +44,7 @@ struct capacity_verdict {
     enum capacity_outcome outcome;
     /* If the server keeps up, this is the resource that will run out first. */
     enum capacity_cause cause;
-    uint64_t estimate;         /* An estimate of the limit. It is exact for CAPACITY_CONNECTIONS. */
+    uint64_t estimate; /* An estimate of the limit. It is exact for CAPACITY_CONNECTIONS. */
 };
 
 /* --- One trial (capacity_trial.c) ------------------------------------------------------------- */
@@ -53,16 +53,16 @@ struct capacity_trial {
     struct session *session; /* The caller opens and closes it. */
     struct capacity_verdict verdict;
 
-    enum { CAPACITY_CONNECTING, CAPACITY_WARMING, CAPACITY_COUNTING, CAPACITY_JUDGED } phase;
+    enum { CAPACITY_CONNECTING, CAPACITY_WARMING_UP, CAPACITY_MEASURING, CAPACITY_JUDGED } phase;
     uint32_t client, server;
-    uint64_t send_rate, until_ns, counted_from_ns, window_ns;
-    uint64_t max_connected, grew_ns;
-    double empty_use[CAPACITY_THREADS]; /* The utilization before the first user connects. */
+    uint64_t send_rate, until_ns, measure_start_ns, window_ns;
+    uint64_t max_connected, last_growth_ns;
+    double idle_use[CAPACITY_THREADS]; /* The utilization before the first user connects. */
     /* These three members hold the values from the start of the measurement. */
     struct resource_list resources;
     uint64_t cpu_ns;
     int64_t deliveries;
-    struct goals_count count;
+    struct goals_measurement measurement;
 };
 
 /* The session must be at 0 s, and loses its scheduled commands. `users` may be 0 for the client's
@@ -81,8 +81,8 @@ struct capacity_search {
     unsigned trial_count;
     bool is_done;
     uint64_t next_users;
-    struct capacity_verdict own;
-    uint64_t passed; /* The highest number of users with which the server has kept up. */
+    struct capacity_verdict initial;
+    uint64_t max_passed; /* The highest number of users with which the server has kept up. */
     /* The trial with the fewest users that failed. `users` is 0 until a trial has failed. */
     struct capacity_verdict failed;
 };

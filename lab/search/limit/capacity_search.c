@@ -28,11 +28,13 @@ uint64_t capacity_round_down(uint64_t users)
 
 uint64_t capacity_search_get_limit(const struct capacity_search *search)
 {
-    if (search->failed.cause == CAPACITY_CONNECTIONS && search->failed.estimate == search->passed)
-        return search->passed;
+    if (search->failed.cause == CAPACITY_CONNECTIONS &&
+        search->failed.estimate == search->max_passed)
+        return search->max_passed;
     /* The limit must not appear to be below a load that has passed. */
-    uint64_t own = search->own.outcome == CAPACITY_KEEPS_UP ? search->own.users : 0;
-    return max_u64(own, capacity_round_down(search->passed));
+    uint64_t initial_users =
+        search->initial.outcome == CAPACITY_KEEPS_UP ? search->initial.users : 0;
+    return max_u64(initial_users, capacity_round_down(search->max_passed));
 }
 
 /* Returns 0 if nothing is left to try. */
@@ -43,11 +45,11 @@ static uint64_t choose_next_users(const struct capacity_search *search,
     uint64_t end = failed->users ? failed->users : CAPACITY_MAX_USERS + 1;
     if (failed->users && failed->cause == CAPACITY_CONNECTIONS && failed->estimate < end)
         end = failed->estimate + 1;
-    bool is_exact = last->cause == CAPACITY_CONNECTIONS && last->estimate > search->passed &&
+    bool is_exact = last->cause == CAPACITY_CONNECTIONS && last->estimate > search->max_passed &&
                     last->estimate < end;
     if (is_exact)
         return last->estimate;
-    uint64_t lowest = capacity_round_down(search->passed) + get_grid_step(search->passed);
+    uint64_t lowest = capacity_round_down(search->max_passed) + get_grid_step(search->max_passed);
     uint64_t highest = capacity_round_down(end - 1), target = last->estimate;
     if (lowest > highest)
         return 0;
@@ -59,11 +61,11 @@ static uint64_t choose_next_users(const struct capacity_search *search,
 void capacity_search_record(struct capacity_search *search, const struct capacity_verdict *verdict)
 {
     if (search->trial_count++ == 0)
-        search->own = *verdict;
+        search->initial = *verdict;
     if (verdict->outcome != CAPACITY_KEEPS_UP) {
         search->failed = *verdict;
     } else {
-        search->passed = verdict->users;
+        search->max_passed = verdict->users;
         /* The server has reached its configured maximum, so no further trial is needed. */
         if (verdict->cause == CAPACITY_CONNECTIONS && verdict->estimate == verdict->users)
             search->failed = (struct capacity_verdict){verdict->users + 1, CAPACITY_CANNOT_CONNECT,

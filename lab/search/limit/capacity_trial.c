@@ -81,13 +81,14 @@ static uint64_t measure_held_resources(const struct capacity_trial *trial, doubl
     uint64_t max_connections = UINT64_MAX;
     use[CAPACITY_CONNECTIONS] = use[CAPACITY_HEAP] = 0;
     component_resources(world, trial->server, &list);
-    for (const struct resource *at = list.items; at < list.items + list.count; at++) {
-        double share = (double)at->used / (double)at->limit;
-        if (at->type == RESOURCE_HEAP)
+    for (const struct resource *resource = list.items; resource < list.items + list.count;
+         resource++) {
+        double share = (double)resource->used / (double)resource->limit;
+        if (resource->type == RESOURCE_HEAP)
             use[CAPACITY_HEAP] = share;
-        if ((at->type == RESOURCE_CONNECTIONS || at->type == RESOURCE_FILES) &&
-            at->limit - at->used < max_connections) {
-            max_connections = at->limit - at->used;
+        if ((resource->type == RESOURCE_CONNECTIONS || resource->type == RESOURCE_FILES) &&
+            resource->limit - resource->used < max_connections) {
+            max_connections = resource->limit - resource->used;
             use[CAPACITY_CONNECTIONS] = share;
         }
     }
@@ -112,15 +113,17 @@ static void measure_busy_resources(const struct capacity_trial *trial, double *u
     use[CAPACITY_CPU] = (double)(component_at(world, trial->server)->cpu_ns - trial->cpu_ns) *
                         per_busy_ns / (double)get_machine_parameter(trial, "cores");
     component_resources(world, trial->server, &list);
-    for (const struct resource *at = list.items; at < list.items + list.count; at++) {
-        enum capacity_cause cause = at->type == RESOURCE_POOL ? CAPACITY_POOL : CAPACITY_THREADS;
-        uint64_t busy_ns = at->busy_ns;
-        for (uint32_t i = 0; at->has_busy_ns && i < trial->resources.count; i++)
-            if (trial->resources.items[i].type == at->type &&
-                trial->resources.items[i].instance == at->instance)
+    for (const struct resource *resource = list.items; resource < list.items + list.count;
+         resource++) {
+        enum capacity_cause cause =
+            resource->type == RESOURCE_POOL ? CAPACITY_POOL : CAPACITY_THREADS;
+        uint64_t busy_ns = resource->busy_ns;
+        for (uint32_t i = 0; resource->has_busy_ns && i < trial->resources.count; i++)
+            if (trial->resources.items[i].type == resource->type &&
+                trial->resources.items[i].instance == resource->instance)
                 busy_ns -= min_u64(busy_ns, trial->resources.items[i].busy_ns);
-        double share = (double)busy_ns * per_busy_ns / (double)at->limit;
-        if (at->has_busy_ns && share > use[cause])
+        double share = (double)busy_ns * per_busy_ns / (double)resource->limit;
+        if (resource->has_busy_ns && share > use[cause])
             use[cause] = share;
     }
 }
@@ -171,14 +174,14 @@ static double estimate_max_use_with_bursts(const struct capacity_trial *trial, d
     return max > 0 ? max : 0;
 }
 
-static bool judge_counted_window(struct capacity_trial *trial, bool has_piled_up)
+static bool judge_window(struct capacity_trial *trial, bool is_overloaded)
 {
     const double users = (double)trial->verdict.users;
     double use[CAPACITY_CAUSES];
-    struct goals_judged judged;
+    struct goals_judgment judgment;
     uint64_t max_connections = measure_held_resources(trial, use);
     measure_busy_resources(trial, use);
-    goals_judge(&trial->count, trial->session, &judged);
+    goals_judge(&trial->measurement, trial->session, &judgment);
 
     enum capacity_cause cause = find_busiest_resource(use);
     double busy = 0, with_bursts;
@@ -187,22 +190,22 @@ static bool judge_counted_window(struct capacity_trial *trial, bool has_piled_up
     with_bursts = estimate_max_use_with_bursts(trial, busy);
     double allowed = with_bursts < max_use[cause] ? with_bursts : max_use[cause];
     double estimate = busy > 0 ? users * allowed / busy : CAPACITY_MAX_USERS;
-    if (has_piled_up || busy >= 1)
-        return conclude_trial(trial, CAPACITY_PILES_UP, cause, estimate);
+    if (is_overloaded || busy >= 1)
+        return conclude_trial(trial, CAPACITY_OVERLOADED, cause, estimate);
     bool has_headroom = busy <= allowed;
-    for (enum capacity_cause held = CAPACITY_HEAP; held <= CAPACITY_RAM; held++) {
-        double per_user = (use[held] - trial->empty_use[held]) / users;
-        double fitting = (max_use[held] - trial->empty_use[held]) / per_user;
-        has_headroom &= use[held] <= max_use[held];
-        if (per_user > 0 && fitting < estimate) {
-            estimate = fitting > 0 ? fitting : 0;
-            cause = held;
+    for (enum capacity_cause memory = CAPACITY_HEAP; memory <= CAPACITY_RAM; memory++) {
+        double per_user = (use[memory] - trial->idle_use[memory]) / users;
+        double max_users = (max_use[memory] - trial->idle_use[memory]) / per_user;
+        has_headroom &= use[memory] <= max_use[memory];
+        if (per_user > 0 && max_users < estimate) {
+            estimate = max_users > 0 ? max_users : 0;
+            cause = memory;
         }
     }
-    if (judged.count)
+    if (judgment.count)
         return conclude_trial(trial, CAPACITY_TOO_SLOW, cause,
                               estimate < users ? estimate : users * LATENCY_MARGIN);
-    if (!has_headroom || (double)judged.p99_ns > LATENCY_MARGIN * (double)GOALS_P99_NS)
+    if (!has_headroom || (double)judgment.p99_ns > LATENCY_MARGIN * (double)GOALS_P99_NS)
         return conclude_trial(trial, CAPACITY_NO_HEADROOM, cause, estimate);
     if ((double)max_connections <= estimate)
         return conclude_trial(trial, CAPACITY_KEEPS_UP, CAPACITY_CONNECTIONS,
@@ -215,11 +218,11 @@ static bool judge_counted_window(struct capacity_trial *trial, bool has_piled_up
 static void set_client_parameter(struct capacity_trial *trial, unsigned parameter, uint64_t value)
 {
     struct world *world = world_of(trial->session);
-    const struct parameter *row = &catalog[KIND_CLIENT]->parameters[parameter];
+    const struct parameter *definition = &catalog[KIND_CLIENT]->parameters[parameter];
     char line[128] = "";
     struct text text = TEXT(line);
-    text_printf(&text, "set %s %s=", component_at(world, trial->client)->name, row->name);
-    parameter_add(&text, world, row, value);
+    text_printf(&text, "set %s %s=", component_at(world, trial->client)->name, definition->name);
+    parameter_add(&text, world, definition, value);
     session_line(trial->session, line, &(struct error){0});
 }
 
@@ -230,13 +233,13 @@ static bool check_connecting_users(struct capacity_trial *trial)
     uint64_t connected = (uint64_t)metric_by_name(world, trial->client, "connections");
     if (connected > trial->max_connected) {
         trial->max_connected = connected;
-        trial->grew_ns = world->now_ns;
+        trial->last_growth_ns = world->now_ns;
     }
     if (judge_memory(trial))
         return true;
     if (connected >= trial->verdict.users) {
         set_client_parameter(trial, CLIENT_SEND, trial->send_rate);
-        trial->phase = CAPACITY_WARMING;
+        trial->phase = CAPACITY_WARMING_UP;
         trial->until_ns = world->now_ns + WARM_UP_NS;
         return false;
     }
@@ -244,7 +247,7 @@ static bool check_connecting_users(struct capacity_trial *trial)
     if (connected >= max_connections)
         return conclude_trial(trial, CAPACITY_CANNOT_CONNECT, CAPACITY_CONNECTIONS,
                               (double)max_connections);
-    if (world->now_ns < trial->grew_ns + STALL_NS)
+    if (world->now_ns < trial->last_growth_ns + STALL_NS)
         return false;
     if (use[CAPACITY_HEAP] > max_use[CAPACITY_HEAP])
         return conclude_trial(trial, CAPACITY_OUT_OF_MEMORY, CAPACITY_HEAP,
@@ -254,17 +257,17 @@ static bool check_connecting_users(struct capacity_trial *trial)
                           (double)trial->max_connected);
 }
 
-static void begin_counting(struct capacity_trial *trial)
+static void begin_measuring(struct capacity_trial *trial)
 {
     struct world *world = world_of(trial->session);
-    if (!goals_begin(&trial->count, &default_goals, trial->session))
+    if (!goals_begin(&trial->measurement, &default_goals, trial->session))
         abort();
     component_resources(world, trial->server, &trial->resources);
     trial->cpu_ns = component_at(world, trial->server)->cpu_ns;
     trial->deliveries = metric_by_name(world, trial->client, "deliveries");
-    trial->counted_from_ns = world->now_ns;
+    trial->measure_start_ns = world->now_ns;
     trial->window_ns = choose_window_ns(trial);
-    trial->phase = CAPACITY_COUNTING;
+    trial->phase = CAPACITY_MEASURING;
 }
 
 /* Returns true once there is a verdict. */
@@ -276,14 +279,13 @@ static bool check_trial(struct capacity_trial *trial)
         return check_connecting_users(trial);
     if (judge_memory(trial))
         return true;
-    if (trial->phase == CAPACITY_WARMING) {
-        begin_counting(trial);
+    if (trial->phase == CAPACITY_WARMING_UP) {
+        begin_measuring(trial);
         return false;
     }
-    uint64_t counted_ns = world->now_ns - trial->counted_from_ns;
-    bool has_piled_up = counted_ns >= MIN_SAMPLE_NS && step_queue_buildup(world) != 0;
-    return (has_piled_up || counted_ns >= trial->window_ns) &&
-           judge_counted_window(trial, has_piled_up);
+    uint64_t measured_ns = world->now_ns - trial->measure_start_ns;
+    bool is_overloaded = measured_ns >= MIN_SAMPLE_NS && step_queue_buildup(world) != 0;
+    return (is_overloaded || measured_ns >= trial->window_ns) && judge_window(trial, is_overloaded);
 }
 
 bool capacity_trial_begin(struct capacity_trial *trial, struct session *session, const char *client,
@@ -307,7 +309,7 @@ bool capacity_trial_begin(struct capacity_trial *trial, struct session *session,
     if (users)
         set_client_parameter(trial, CLIENT_CONNECTIONS, users);
     trial->verdict.users = parameter_get(world, id, CLIENT_CONNECTIONS);
-    measure_held_resources(trial, trial->empty_use);
+    measure_held_resources(trial, trial->idle_use);
     return true;
 }
 
@@ -327,5 +329,5 @@ bool capacity_trial_advance(struct capacity_trial *trial, uint64_t max_events)
 
 void capacity_trial_end(struct capacity_trial *trial)
 {
-    goals_end(&trial->count);
+    goals_end(&trial->measurement);
 }

@@ -17,7 +17,7 @@
 #define CLEAR_LINE        "\r\033[K"
 
 struct option_values {
-    const char *at[OPTION_VALUES_MAX + 1];
+    const char *items[OPTION_VALUES_MAX + 1];
     unsigned count;
 };
 
@@ -25,7 +25,7 @@ struct limit_args {
     struct limit_options options;
     struct option_values untils, withs, sets;
     uint32_t jobs;
-    bool json, shows_progress, printed_answer;
+    bool json, shows_progress, printed_headline;
     uint64_t began_ns;
 };
 
@@ -56,12 +56,12 @@ static bool parse_bounded_option(const struct limit_args *limit_args, const char
     return false;
 }
 
-static bool append_option_value(const struct limit_args *limit_args, struct option_values *words,
+static bool append_option_value(const struct limit_args *limit_args, struct option_values *values,
                                 const char *value)
 {
-    if (words->count == OPTION_VALUES_MAX)
+    if (values->count == OPTION_VALUES_MAX)
         return batch_usage(value, "limit", limit_args->options.language) == STATUS_HELD;
-    words->at[words->count++] = value;
+    values->items[values->count++] = value;
     return true;
 }
 
@@ -79,8 +79,8 @@ static bool parse_limit_option(void *user, const struct manual_row *option, cons
     case 'p':
         return append_option_value(limit_args, &limit_args->sets, value);
     case 'a':
-        return parse_bounded_option(limit_args, "--walls", value, 0, LIMIT_WALLS_MAX,
-                                    &limit_args->options.walls);
+        return parse_bounded_option(limit_args, "--walls", value, 0, LIMIT_BOTTLENECKS_MAX,
+                                    &limit_args->options.max_bottlenecks);
     case 's':
         return parse_bounded_option(limit_args, "--seeds", value, 1, LIMIT_SEEDS_MAX,
                                     &limit_args->options.seeds);
@@ -102,30 +102,31 @@ static void print_limit_progress(const struct limit_result *result, enum languag
         [LIMIT_TESTING_RECOVERY] = {"Testing recovery from a load above ",
                                     "과부하 후 회복 테스트 중, 한계: "},
         [LIMIT_TESTING_FIXES] = {"Testing the fix at ", "해결책 적용 후 테스트 중: "}};
-    char words[256];
-    struct text text = TEXT(words);
-    bool rises = result->stage == LIMIT_SEARCHING || result->stage == LIMIT_VERIFYING ||
-                 result->stage == LIMIT_TESTING_FIXES;
+    char buffer[256];
+    struct text text = TEXT(buffer);
+    bool is_varying_load = result->stage == LIMIT_SEARCHING || result->stage == LIMIT_VERIFYING ||
+                           result->stage == LIMIT_TESTING_FIXES;
     uint64_t load = result->limit;
-    if (result->stage == LIMIT_TESTING_FIXES && result->tried_count)
-        load = result->tried[result->tried_count - 1].load;
+    if (result->stage == LIMIT_TESTING_FIXES && result->trial_count)
+        load = result->trials[result->trial_count - 1].load;
     text_add(&text, stages[result->stage][language]);
-    limit_load_add(&text, &result->raised, rises && result->trying ? result->trying : load,
-                   language);
+    limit_append_load(&text, &result->load_setting,
+                      is_varying_load && result->pending_load ? result->pending_load : load,
+                      language);
     fprintf(stderr,
             language == LANGUAGE_KO ? CLEAR_LINE "%s (%u번째 실행)" : CLEAR_LINE "%s (run %u)",
-            words, result->runs + 1);
+            buffer, result->runs + 1);
 }
 
-static void print_limit_answer(struct limit_args *limit_args, const struct limit_result *result)
+static void print_limit_headline(struct limit_args *limit_args, const struct limit_result *result)
 {
-    char words[2048];
-    if (limit_args->printed_answer || limit_args->json || result->outcome == LIMIT_FAILED)
+    char buffer[2048];
+    if (limit_args->printed_headline || limit_args->json || result->outcome == LIMIT_FAILED)
         return;
-    limit_args->printed_answer = true;
-    limit_head_add(&TEXT_CLEARED(words), result, &limit_args->options);
+    limit_args->printed_headline = true;
+    limit_append_headline(&TEXT_CLEARED(buffer), result, &limit_args->options);
     fputs(limit_args->shows_progress ? CLEAR_LINE : "", stderr);
-    puts(words);
+    puts(buffer);
     fflush(stdout);
 }
 
@@ -133,7 +134,7 @@ static bool on_limit_progress(void *user, const struct limit_result *result)
 {
     struct limit_args *limit_args = user;
     if (result->stage > LIMIT_VERIFYING)
-        print_limit_answer(limit_args, result);
+        print_limit_headline(limit_args, result);
     if (limit_args->shows_progress && result->stage != LIMIT_DONE)
         print_limit_progress(result, limit_args->options.language);
     return !caught_signal && !ferror(stdout);
@@ -141,10 +142,11 @@ static bool on_limit_progress(void *user, const struct limit_result *result)
 
 static void print_limit_report(struct limit_args *limit_args, const struct limit_result *result)
 {
-    static char words[REPORT_BYTES];
-    print_limit_answer(limit_args, result);
-    limit_rows_add(&TEXT(words), result, &limit_args->options, wall_ns() - limit_args->began_ns);
-    fputs(words, stdout);
+    static char buffer[REPORT_BYTES];
+    print_limit_headline(limit_args, result);
+    limit_append_rows(&TEXT(buffer), result, &limit_args->options,
+                      wall_ns() - limit_args->began_ns);
+    fputs(buffer, stdout);
 }
 
 /* Prints the results so far, and then raises the signal again so that the parent process sees
@@ -152,23 +154,23 @@ static void print_limit_report(struct limit_args *limit_args, const struct limit
 static void exit_on_signal(struct limit_args *limit_args, const struct limit_result *result)
 {
     enum language language = limit_args->options.language;
-    char words[256];
-    struct text text = TEXT_CLEARED(words);
-    uint64_t held = 0;
+    char buffer[256];
+    struct text text = TEXT_CLEARED(buffer);
+    uint64_t passed_load = 0;
     if (!limit_args->json && result->stage > LIMIT_SEARCHING)
         print_limit_report(limit_args, result);
     fflush(stdout);
-    for (uint32_t i = 0; result->stage == LIMIT_SEARCHING && i < result->tried_count; i++)
-        held = result->tried[i].held ? result->tried[i].load : held;
-    if (held) {
+    for (uint32_t i = 0; result->stage == LIMIT_SEARCHING && i < result->trial_count; i++)
+        passed_load = result->trials[i].has_passed ? result->trials[i].load : passed_load;
+    if (passed_load) {
         text_add(&text,
                  tr(language, "; the highest load that passed was ", ", 통과한 최대 부하: "));
-        limit_load_add(&text, &result->raised, held, language);
+        limit_append_load(&text, &result->load_setting, passed_load, language);
     }
     fprintf(stderr,
             tr(language, "outage: interrupted after %u runs%s\n",
                "outage: 탐색을 중단했습니다. 완료한 실행: %u회%s\n"),
-            result->runs, words);
+            result->runs, buffer);
     raise(caught_signal);
 }
 
@@ -201,16 +203,16 @@ static int search_all(struct limit_args *limit_args, struct limit_search *search
 static int script_search(struct limit_args *limit_args, const char *script, size_t bytes)
 {
     const struct limit_options *options = &limit_args->options;
-    struct limit_trouble trouble;
+    struct limit_error limit_error;
     struct error error = {0};
     if (bytes > strlen(SEALED) && memcmp(script, SEALED, strlen(SEALED)) == 0) {
         error_set(&error, ERROR_SEAL_RUN, 0, options->file);
         batch_error(options->file, NULL, &error, options->language);
         return STATUS_WRONG;
     }
-    struct limit_search *search = limit_open(script, bytes, options, &trouble);
+    struct limit_search *search = limit_open(script, bytes, options, &limit_error);
     if (!search) {
-        fprintf(stderr, "%s\n", trouble.words);
+        fprintf(stderr, "%s\n", limit_error.message);
         return STATUS_WRONG;
     }
     int status = search_all(limit_args, search, script);
@@ -220,16 +222,17 @@ static int script_search(struct limit_args *limit_args, const char *script, size
 
 int limit_command(int argc, char **argv, enum language language)
 {
-    struct limit_args limit_args = {
-        .options = {.language = language, .walls = LIMIT_WALLS, .seeds = LIMIT_SEEDS},
-        .shows_progress = isatty(STDERR_FILENO),
-        .began_ns = wall_ns()};
+    struct limit_args limit_args = {.options = {.language = language,
+                                                .max_bottlenecks = LIMIT_BOTTLENECKS,
+                                                .seeds = LIMIT_SEEDS},
+                                    .shows_progress = isatty(STDERR_FILENO),
+                                    .began_ns = wall_ns()};
     size_t bytes;
     batch_guard();
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
-    limit_args.options.untils = limit_args.untils.at;
-    limit_args.options.withs = limit_args.withs.at;
-    limit_args.options.sets = limit_args.sets.at;
+    limit_args.options.untils = limit_args.untils.items;
+    limit_args.options.withs = limit_args.withs.items;
+    limit_args.options.sets = limit_args.sets.items;
     int file = batch_options("limit", argc, argv,
                              &(struct option_taker){language, parse_limit_option, &limit_args});
     if (!file)

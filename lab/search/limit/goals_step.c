@@ -20,22 +20,22 @@ static bool condition_of(const struct search_goal *goal, struct session *session
            condition_read(session, 0, &command, 0, condition, &end, &error);
 }
 
-static enum reading reading_of(struct session *session, struct metric_ref metric)
+static enum reading read_mode_of(struct session *session, struct metric_ref metric)
 {
     struct world *world = session_variant(session, 0)->world;
-    const struct metric *row = session_metric_row(session, 0, metric);
+    const struct metric *definition = session_metric_row(session, 0, metric);
     char name[NAME_BYTES + 80];
     struct error error;
     if (metric_is_of_run(metric) || metric.form != METRIC_NOW)
         return READ_CURRENT;
-    if (row->type != METRIC_GAUGE)
+    if (definition->type != METRIC_GAUGE)
         return READ_INCREASE;
-    if (strcmp(row->name, "availability") == 0)
+    if (strcmp(definition->name, "availability") == 0)
         return READ_AVAILABILITY;
-    if (row->flags & METRIC_CONNECT)
+    if (definition->flags & METRIC_CONNECT)
         return READ_CURRENT; /* The step's users connect before the measurement begins. */
     snprintf(name, sizeof name, "%s.%s.since", component_at(world, metric.component)->name,
-             row->name);
+             definition->name);
     return world_metric(world, name, &metric, &error) ? READ_SINCE_MARK : READ_CURRENT;
 }
 
@@ -48,7 +48,7 @@ static int64_t count_client_responses(struct world *world, uint32_t id, bool goo
         if (client != id && component_at(world, id)->kind == KIND_CLIENT)
             continue;
         sum += metric_by_name(world, client, good ? "deliveries" : "missed");
-        if (client != id || !goals_is_crowd(world, client))
+        if (client != id || !goals_has_ws_users(world, client))
             sum += metric_by_name(world, client, good ? "acked" : "failed");
     }
     return sum;
@@ -58,7 +58,7 @@ static int64_t read_metric_baseline(struct session *session, struct metric_ref m
 {
     struct world *world = session_variant(session, 0)->world;
     struct value value;
-    switch (reading_of(session, metric)) {
+    switch (read_mode_of(session, metric)) {
     case READ_INCREASE:
         return session_read(session, 0, metric, &value) ? value.number : 0;
     case READ_AVAILABILITY: /* A warmed-up world has had no failures. */
@@ -72,16 +72,17 @@ static int64_t read_metric_baseline(struct session *session, struct metric_ref m
     }
 }
 
-void goals_base_take(struct goals_base *base, const struct goals *goals, struct session *session)
+void goals_take_baseline(struct goals_baseline *baseline, const struct goals *goals,
+                         struct session *session)
 {
     struct condition condition;
-    memset(base, 0, sizeof *base);
+    memset(baseline, 0, sizeof *baseline);
     for (uint32_t i = 0; i < goals->count; i++) {
-        if (!condition_of(&goals->own[i], session, &condition))
+        if (!condition_of(&goals->custom[i], session, &condition))
             continue;
-        base->before[i][0] = read_metric_baseline(session, condition.left);
+        baseline->before[i][0] = read_metric_baseline(session, condition.left);
         if (condition.right_is_metric)
-            base->before[i][1] = read_metric_baseline(session, condition.right);
+            baseline->before[i][1] = read_metric_baseline(session, condition.right);
     }
 }
 
@@ -89,36 +90,36 @@ static bool read_metric_over_step(struct session *session, struct metric_ref met
                                   struct value *value)
 {
     struct world *world = session_variant(session, 0)->world;
-    enum reading reading = reading_of(session, metric);
-    if (reading == READ_SINCE_MARK)
+    enum reading read_mode = read_mode_of(session, metric);
+    if (read_mode == READ_SINCE_MARK)
         metric.form = METRIC_SINCE;
     if (!session_read(session, 0, metric, value))
         return false;
-    if (reading == READ_INCREASE)
+    if (read_mode == READ_INCREASE)
         value->number -= before;
-    if (reading != READ_AVAILABILITY)
+    if (read_mode != READ_AVAILABILITY)
         return true;
     int64_t good = count_client_responses(world, metric.component, true) - before;
-    int64_t ended = good + count_client_responses(world, metric.component, false);
-    value->number = ended ? good * (int64_t)(100 * PERCENT_ONE) / ended : 0;
-    return ended != 0;
+    int64_t total = good + count_client_responses(world, metric.component, false);
+    value->number = total ? good * (int64_t)(100 * PERCENT_ONE) / total : 0;
+    return total != 0;
 }
 
-bool goals_step_holds(const struct goals_count *count, uint32_t own, struct session *session,
-                      bool *holds, struct value *found)
+bool goals_step_holds(const struct goals_measurement *measurement, uint32_t goal_index,
+                      struct session *session, bool *holds, struct value *value)
 {
-    const int64_t *before = count->base->before[own];
+    const int64_t *before = measurement->baseline->before[goal_index];
     struct condition condition;
     bool known;
-    if (!condition_of(&count->goals->own[own], session, &condition) ||
-        !read_metric_over_step(session, condition.left, before[0], found))
+    if (!condition_of(&measurement->goals->custom[goal_index], session, &condition) ||
+        !read_metric_over_step(session, condition.left, before[0], value))
         return false;
     struct value right = {.number = condition.number};
-    if (unit_is_words((enum unit)found->unit))
-        *holds = condition_holds(session, 0, &condition, found, &known);
+    if (unit_is_words((enum unit)value->unit))
+        *holds = condition_holds(session, 0, &condition, value, &known);
     else
         *holds = (!condition.right_is_metric ||
                   read_metric_over_step(session, condition.right, before[1], &right)) &&
-                 condition_compare(found->number, right.number, &condition);
+                 condition_compare(value->number, right.number, &condition);
     return true;
 }

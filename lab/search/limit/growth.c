@@ -67,10 +67,10 @@ static void growth_sample_ports(struct growth *growth, const struct limit_setup 
         return;
     tcp_ports_resource(world, process, NULL, &list);
     /* The search widens the load generator's range, but a run of the user's file does not. */
-    bool is_widened = strcmp(component_at(world, host)->name, setup->ports.part) == 0;
+    bool is_widened = strcmp(component_at(world, host)->name, setup->ports.component) == 0;
     growth_record(growth, host, is_widened ? GROWTH_GENERATOR_PORTS : GROWTH_PORTS,
                   (int64_t)list.items[0].used,
-                  (int64_t)(is_widened ? setup->own_ports : list.items[0].limit));
+                  (int64_t)(is_widened ? setup->original_ports : list.items[0].limit));
 }
 
 /* A JVM touches more and more of its heap, but stops at -Xmx.  If the whole heap fits in the memory
@@ -127,7 +127,7 @@ static void growth_sample_resources(struct growth *growth, struct world *world, 
  * hide jitter. */
 static int64_t growth_measure_pending(struct world *world, uint32_t client)
 {
-    if (!goals_is_crowd(world, client))
+    if (!goals_has_ws_users(world, client))
         return metric_by_name(world, client, "in_flight");
     return 1 + metric_by_name(world, client, "last_latency_p99") / (int64_t)GROWTH_LATENCY_STEP_NS;
 }
@@ -145,12 +145,12 @@ static void growth_downsample(struct growth *growth)
 }
 
 void growth_sample(struct growth *growth, const struct limit_setup *setup, struct world *world,
-                   uint64_t counted_ns)
+                   uint64_t measured_ns)
 {
     int64_t pending = 0;
     if (!growth->interval_ns)
-        growth->interval_ns = counted_ns;
-    if (counted_ns < (growth->sample_count + 1) * growth->interval_ns)
+        growth->interval_ns = measured_ns;
+    if (measured_ns < (growth->sample_count + 1) * growth->interval_ns)
         return;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
@@ -238,9 +238,9 @@ static uint64_t growth_find_latency_goal_ns(const struct goals *goals, const str
 {
     uint64_t goal_ns = 0;
     for (uint32_t i = 0; i < goals->count; i++) {
-        uint64_t own_ns = goal_p99_limit_ns(&goals->own[i].parsed);
-        if (own_ns && (!goal_ns || own_ns < goal_ns))
-            goal_ns = own_ns;
+        uint64_t limit_ns = goal_p99_limit_ns(&goals->custom[i].parsed);
+        if (limit_ns && (!goal_ns || limit_ns < goal_ns))
+            goal_ns = limit_ns;
     }
     for (uint32_t id = 0; !goals->count && (id = component_next(world, id, KIND_CLIENT)) != 0;)
         if ((uint64_t)goals_max_p99_ns(world, id) > goal_ns)
@@ -271,14 +271,14 @@ static void growth_predict_latency(const struct growth *growth, const struct gro
 }
 
 /* Copy-on-write can double the memory of Redis while it saves, and no trend predicts that. */
-static bool growth_fork_may_exhaust_memory(struct world *world, uint32_t store)
+static bool growth_fork_may_exhaust_memory(struct world *world, uint32_t redis)
 {
-    if (!parameter_text(world, store, STORE_SAVE)[0] &&
-        !parameter_get(world, store, STORE_APPENDONLY))
+    if (!parameter_text(world, redis, STORE_SAVE)[0] &&
+        !parameter_get(world, redis, STORE_APPENDONLY))
         return false;
-    uint32_t host = component_at(world, store)->machine;
-    uint64_t bytes = memory_of(world, store);
-    uint64_t container_bytes = container_setting(world, store, CONTAINER_MEMORY);
+    uint32_t host = component_at(world, redis)->machine;
+    uint64_t bytes = memory_of(world, redis);
+    uint64_t container_bytes = container_setting(world, redis, CONTAINER_MEMORY);
     return (container_bytes && 2 * bytes > container_bytes) ||
            (uint64_t)metric_by_name(world, host, "ram_used") + bytes >
                parameter_get(world, host, MACHINE_RAM);
@@ -296,14 +296,14 @@ struct growth_forecast growth_predict(const struct growth *growth, const struct 
     for (uint32_t i = 0; i < growth->series_count; i++) {
         const struct growth_series *series = &growth->series[i];
         double slope = growth_compute_slope(growth, series);
-        int64_t left = series->capacity - series->samples[growth->sample_count - 1];
+        int64_t remaining = series->capacity - series->samples[growth->sample_count - 1];
         if (series->resource == GROWTH_LATENCY)
             pending = series;
         else if (slope > 0 && component_at(world, series->owner)->kind != KIND_NONE &&
                  !growth_is_bounded(series, world, slope))
             growth_keep_earliest(&forecast, series->resource,
                                  component_at(world, series->owner)->name,
-                                 run_ns + (double)left / slope);
+                                 run_ns + (double)remaining / slope);
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
         forecast.is_fork_at_risk |= growth_fork_may_exhaust_memory(world, id);
@@ -330,7 +330,7 @@ bool growth_needs_soak(const struct growth_forecast *forecast)
 /* In the clauses, {0} is the owner. */
 static const struct {
     const char *name, *clause[LANGUAGES];
-} growth_words[] = {
+} growth_texts[] = {
     [GROWTH_PORTS] = {"ports", {"{0} runs out of ephemeral ports", "{0}의 임시 포트가 고갈됩니다"}},
     [GROWTH_GENERATOR_PORTS] = {"ports",
                                 {"{0} would run out of ports with its original range",
@@ -357,7 +357,7 @@ static const struct {
 
 const char *growth_resource_name(enum growth_resource resource)
 {
-    return growth_words[resource].name;
+    return growth_texts[resource].name;
 }
 
 void growth_forecast_append(struct text *text, const struct growth_forecast *forecast,
@@ -371,7 +371,7 @@ void growth_forecast_append(struct text *text, const struct growth_forecast *for
         count = (count + 30) / 60;
         unit = tr(language, " min", "분");
     }
-    TEXT_TEMPLATE(&TEXT_CLEARED(clause), growth_words[forecast->resource].clause[language],
+    TEXT_TEMPLATE(&TEXT_CLEARED(clause), growth_texts[forecast->resource].clause[language],
                   forecast->owner);
     TEXT_TEMPLATE(
         text, tr(language, "At this load, {0} in about {1}{2}.", "이 부하에서는 약 {1}{2} 뒤 {0}."),

@@ -47,7 +47,7 @@ struct limit_setup;
 
 /* Call this at regular intervals, starting with a zeroed `growth`. */
 void growth_sample(struct growth *growth, const struct limit_setup *setup, struct world *world,
-                   uint64_t counted_ns);
+                   uint64_t measured_ns);
 struct growth_forecast growth_predict(const struct growth *growth, const struct goals *goals,
                                       struct world *world, int64_t p99_ns);
 void growth_release(struct growth *growth);

@@ -1,44 +1,46 @@
 /* Runs a step that overloads the system, lowers the load again and watches the recovery. */
 #include "lab/search/limit/worker.h"
 
-#define WAVE_PART_NS    (10 * SECOND_NS)
-#define WAVE_BACK_NS    (30 * SECOND_NS)
-#define MIN_RECOVERY_NS (4 * SECOND_NS) /* A recovery has to last this long. */
-#define WAVE_REQUESTS   50000           /* This many requests give a short run its baseline. */
-#define WAVE_WAITING    50
+#define OVERLOAD_PHASE_NS   (10 * SECOND_NS)
+#define RECOVERY_TIMEOUT_NS (30 * SECOND_NS)
+#define MIN_RECOVERY_NS     (4 * SECOND_NS) /* A recovery has to last this long. */
+#define BASELINE_REQUESTS   50000           /* This many requests give a short run its baseline. */
+#define BACKLOG_TOLERANCE   50
 
 /* Returns whether the system was healthy in the last second. Before the overload, it only
  * records the baseline. */
-static bool is_last_second_healthy(struct limit_worker *worker, bool learns)
+static bool is_last_second_healthy(struct limit_worker *worker, bool is_baseline)
 {
     struct world *world = world_of(worker->session);
-    struct wave *wave = &worker->wave;
-    int64_t asked = clients_sum(world, goals_request_count),
+    struct overload_state *overload = &worker->overload;
+    int64_t requests = clients_sum(world, goals_request_count),
             failed = clients_sum(world, goals_failed);
-    int64_t waiting = goals_unprocessed(world), people = (int64_t)worker->step.wave.down;
-    bool well = (failed - wave->failed) * GOALS_FAIL_ONE_IN <= asked - wave->asked &&
-                clients_sum(world, goals_unconnected_users) * GOALS_FAIL_ONE_IN < people &&
-                (worker->setup->goals.count || !step_queue_buildup(world));
-    wave->asked = asked;
-    wave->failed = failed;
+    int64_t waiting = goals_unprocessed(world),
+            users = (int64_t)worker->step.overload.recovery_load;
+    bool is_healthy =
+        (failed - overload->failed) * GOALS_FAIL_ONE_IN <= requests - overload->requests &&
+        clients_sum(world, goals_unconnected_users) * GOALS_FAIL_ONE_IN < users &&
+        (worker->setup->goals.count || !step_queue_buildup(world));
+    overload->requests = requests;
+    overload->failed = failed;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
         int64_t p99_ns = metric_by_name(world, id, "last_latency_p99");
-        if (learns && p99_ns > wave->usual_p99_ns)
-            wave->usual_p99_ns = p99_ns;
-        well &= p99_ns <= wave->usual_p99_ns || p99_ns <= goals_max_p99_ns(world, id);
+        if (is_baseline && p99_ns > overload->baseline_p99_ns)
+            overload->baseline_p99_ns = p99_ns;
+        is_healthy &= p99_ns <= overload->baseline_p99_ns || p99_ns <= goals_max_p99_ns(world, id);
     }
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE));) {
-        int64_t here = goals_waiting(world, id);
-        waiting = here > waiting ? here : waiting;
+        int64_t backlog = goals_waiting(world, id);
+        waiting = backlog > waiting ? backlog : waiting;
     }
-    if (learns && waiting > wave->usual_waiting)
-        wave->usual_waiting = waiting;
-    bool overloaded = !wave->down_ns;
-    if (well && waiting < wave->min_waiting)
-        wave->drained_ns = worker->verdict.counted_ns;
-    if (overloaded || waiting < wave->min_waiting)
-        wave->min_waiting = waiting;
-    return well && waiting <= wave->usual_waiting + WAVE_WAITING;
+    if (is_baseline && waiting > overload->baseline_waiting)
+        overload->baseline_waiting = waiting;
+    bool overloaded = !overload->end_ns;
+    if (is_healthy && waiting < overload->min_waiting)
+        overload->drained_ns = worker->verdict.measured_ns;
+    if (overloaded || waiting < overload->min_waiting)
+        overload->min_waiting = waiting;
+    return is_healthy && waiting <= overload->baseline_waiting + BACKLOG_TOLERANCE;
 }
 
 static int64_t count_retries(struct world *world)
@@ -53,51 +55,55 @@ static int64_t count_retries(struct world *world)
  * sustain itself, and that takes time, so with them it always has its full length. */
 static bool overload_may_end(const struct limit_worker *worker)
 {
-    const struct wave *wave = &worker->wave;
-    return wave->asked - wave->asked_at_peak >= COUNT_REQUESTS &&
-           wave->failed > wave->failed_at_peak &&
-           count_retries(world_of(worker->session)) == wave->retries_at_peak;
+    const struct overload_state *overload = &worker->overload;
+    return overload->requests - overload->requests_at_peak >= MEASURE_REQUESTS &&
+           overload->failed > overload->failed_at_peak &&
+           count_retries(world_of(worker->session)) == overload->retries_at_peak;
 }
 
-static void wave_change_load(struct limit_worker *worker)
+static void advance_overload_phase(struct limit_worker *worker)
 {
-    struct wave *wave = &worker->wave;
-    uint64_t now_ns = worker->verdict.counted_ns;
+    struct overload_state *overload = &worker->overload;
+    uint64_t now_ns = worker->verdict.measured_ns;
     bool is_short = worker->step.short_ns != 0;
-    if (!wave->peak_ns) {
-        if (now_ns < WAVE_PART_NS && !(is_short && step_count_requests(worker) >= WAVE_REQUESTS))
+    if (!overload->start_ns) {
+        if (now_ns < OVERLOAD_PHASE_NS &&
+            !(is_short && step_count_requests(worker) >= BASELINE_REQUESTS))
             return;
-        wave->peak_ns = now_ns;
-        wave->asked_at_peak = wave->asked;
-        wave->failed_at_peak = wave->failed;
-        wave->retries_at_peak = count_retries(world_of(worker->session));
-        step_load_set(worker, worker->session, worker->step.wave.peak);
-    } else if (now_ns - wave->peak_ns == WAVE_PART_NS || (is_short && overload_may_end(worker))) {
-        wave->down_ns = now_ns;
-        worker->verdict.overload_ns = now_ns - wave->peak_ns;
-        step_load_set(worker, worker->session, worker->step.wave.down);
+        overload->start_ns = now_ns;
+        overload->requests_at_peak = overload->requests;
+        overload->failed_at_peak = overload->failed;
+        overload->retries_at_peak = count_retries(world_of(worker->session));
+        step_set_load(worker, worker->session, worker->step.overload.peak_load);
+    } else if (now_ns - overload->start_ns == OVERLOAD_PHASE_NS ||
+               (is_short && overload_may_end(worker))) {
+        overload->end_ns = now_ns;
+        worker->verdict.overload_ns = now_ns - overload->start_ns;
+        step_set_load(worker, worker->session, worker->step.overload.recovery_load);
     }
 }
 
-void wave_tick(struct limit_worker *worker)
+void overload_tick(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
-    uint64_t now_ns = verdict->counted_ns, down_ns = worker->wave.down_ns;
+    uint64_t now_ns = verdict->measured_ns, overload_end_ns = worker->overload.end_ns;
     if (now_ns % SECOND_NS)
         return;
-    if (!is_last_second_healthy(worker, !worker->wave.peak_ns) || !down_ns)
-        worker->wave.ill_ns = now_ns;
+    if (!is_last_second_healthy(worker, !worker->overload.start_ns) || !overload_end_ns)
+        worker->overload.last_unhealthy_ns = now_ns;
     step_observe(worker);
-    if (!down_ns) {
-        wave_change_load(worker);
+    if (!overload_end_ns) {
+        advance_overload_phase(worker);
         return;
     }
-    uint64_t well_ns = verdict->overload_ns < WAVE_PART_NS ? MIN_RECOVERY_NS / 2 : MIN_RECOVERY_NS;
-    verdict->held = now_ns - worker->wave.ill_ns >= well_ns;
-    if (verdict->held)
-        verdict->well_after_ns = worker->wave.ill_ns - down_ns;
+    uint64_t required_ns =
+        verdict->overload_ns < OVERLOAD_PHASE_NS ? MIN_RECOVERY_NS / 2 : MIN_RECOVERY_NS;
+    verdict->has_passed = now_ns - worker->overload.last_unhealthy_ns >= required_ns;
+    if (verdict->has_passed)
+        verdict->recovery_ns = worker->overload.last_unhealthy_ns - overload_end_ns;
     /* A backlog that keeps shrinking is a recovery, however long it takes. */
-    bool draining = now_ns - worker->wave.drained_ns < MIN_RECOVERY_NS;
-    if (verdict->held || (worker->wave.ill_ns > down_ns + WAVE_BACK_NS && !draining))
-        worker->phase = PHASE_OVER;
+    bool draining = now_ns - worker->overload.drained_ns < MIN_RECOVERY_NS;
+    if (verdict->has_passed ||
+        (worker->overload.last_unhealthy_ns > overload_end_ns + RECOVERY_TIMEOUT_NS && !draining))
+        worker->phase = PHASE_FINISHED;
 }

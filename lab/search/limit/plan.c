@@ -18,12 +18,12 @@
 #define SHORT_SEARCH_NS (1500 * MS_NS)
 
 /* A run that would end the search by passing gets its full length immediately. */
-static void step_choose_length(const struct limit_trial_pool *bench, struct bisection gap,
+static void step_choose_length(const struct limit_trial_pool *pool, struct bisection gap,
                                struct limit_step *step)
 {
-    bisection_record_load_verdict(&gap, step->load, NULL);
-    bool is_last = bisection_choose_next_load(&gap, 0, bench->setup.raised.most) == 0;
-    step->short_ns = !limit_allows_short_run(bench, step->load)     ? 0
+    bisection_record(&gap, step->load, NULL);
+    bool is_last = bisection_choose_next_load(&gap, 0, pool->setup.load_setting.max) == 0;
+    step->short_ns = !limit_allows_short_run(pool, step->load)      ? 0
                      : is_last && step->purpose == LIMIT_FOR_SEARCH ? TIME_NEVER
                                                                     : SHORT_SEARCH_NS;
 }
@@ -31,129 +31,135 @@ static void step_choose_length(const struct limit_trial_pool *bench, struct bise
 /* Lets other cores continue as if this step passed. A step that fails usually does so early, so
  * little of their work is wasted. While the load is doubling they go only one step ahead,
  * because worlds grow with the load. */
-static void prefetch_next_steps(struct limit_trial_pool *bench, struct bisection gap,
+static void prefetch_next_steps(struct limit_trial_pool *pool, struct bisection gap,
                                 struct limit_step step)
 {
-    bisection_record_load_verdict(&gap, step.load, NULL);
-    for (unsigned unknown = 0; unknown < (gap.high ? MAX_SPECULATIVE_STEPS : 1);) {
-        if (!(step.load = bisection_choose_next_load(&gap, 0, bench->setup.raised.most)))
+    bisection_record(&gap, step.load, NULL);
+    for (unsigned pending = 0; pending < (gap.high ? MAX_SPECULATIVE_STEPS : 1);) {
+        if (!(step.load = bisection_choose_next_load(&gap, 0, pool->setup.load_setting.max)))
             return;
-        step_choose_length(bench, gap, &step);
-        const struct limit_verdict *verdict = limit_prefetch_step(bench, &step);
-        bisection_record_load_verdict(&gap, step.load, verdict);
-        unknown += !verdict;
+        step_choose_length(pool, gap, &step);
+        const struct limit_verdict *verdict = limit_prefetch_step(pool, &step);
+        bisection_record(&gap, step.load, verdict);
+        pending += !verdict;
     }
 }
 
 /* Requests the step. With `needs_full_run`, also requests its full run if the verdict came from
  * a short run. */
-static const struct limit_verdict *request_search_step(struct limit_trial_pool *bench,
-                                                       struct limit_step step, bool in_full)
+static const struct limit_verdict *request_search_step(struct limit_trial_pool *pool,
+                                                       struct limit_step step, bool needs_full_run)
 {
-    const struct limit_verdict *verdict = limit_request_step(bench, &step);
+    const struct limit_verdict *verdict = limit_request_step(pool, &step);
     step.short_ns = 0;
-    return verdict && verdict->is_short && in_full ? limit_request_step(bench, &step) : verdict;
+    return verdict && verdict->is_short && needs_full_run ? limit_request_step(pool, &step)
+                                                          : verdict;
 }
 
-struct limit_tried *limit_record_run(struct limit_result *result, uint64_t load, uint32_t moved,
+struct limit_trial *limit_record_run(struct limit_result *result, uint64_t load, uint32_t fix_count,
                                      const struct limit_verdict *verdict)
 {
-    if (result->tried_count == LIMIT_TRIED_MAX)
+    if (result->trial_count == LIMIT_TRIALS_MAX)
         return NULL;
-    struct limit_tried *tried = &result->tried[result->tried_count++];
-    *tried = (struct limit_tried){load, moved, verdict->held, .judged = verdict->judged};
-    memcpy(tried->busiest, verdict->busiest, sizeof tried->busiest);
-    memcpy(tried->max_percent, verdict->max_percent, sizeof tried->max_percent);
-    return tried;
+    struct limit_trial *trial = &result->trials[result->trial_count++];
+    *trial =
+        (struct limit_trial){load, fix_count, verdict->has_passed, .judgment = verdict->judgment};
+    memcpy(trial->busiest, verdict->busiest, sizeof trial->busiest);
+    memcpy(trial->max_percent, verdict->max_percent, sizeof trial->max_percent);
+    return trial;
 }
 
-static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t moved, bool in_full,
-                       struct bisection *gap)
+static bool narrow_gap(struct limit_search *search, uint64_t start, uint32_t fix_count,
+                       bool needs_full_run, struct bisection *gap)
 {
     struct limit_result *result = &search->result;
     struct limit_step step = {.changes = &search->changes,
-                              .purpose = moved ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
+                              .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
     *gap = (struct bisection){0};
-    while ((step.load = bisection_choose_next_load(gap, start, result->raised.most))) {
-        step_choose_length(&search->bench, *gap, &step);
-        const struct limit_verdict *verdict = request_search_step(&search->bench, step, in_full);
+    while ((step.load = bisection_choose_next_load(gap, start, result->load_setting.max))) {
+        step_choose_length(&search->pool, *gap, &step);
+        const struct limit_verdict *verdict =
+            request_search_step(&search->pool, step, needs_full_run);
         if (!verdict) {
-            result->trying = result->trying ? result->trying : step.load;
-            prefetch_next_steps(&search->bench, *gap, step);
+            result->pending_load = result->pending_load ? result->pending_load : step.load;
+            prefetch_next_steps(&search->pool, *gap, step);
             return false;
         }
-        bisection_record_load_verdict(gap, step.load, verdict);
+        bisection_record(gap, step.load, verdict);
         /* After a fix, the search begins at twice the load that passed, and that load may be
          * rejected. */
-        bool may_be_rejected = moved && moved != WITHOUT_MITIGATIONS && step.load == start;
-        if (verdict->refused ? !may_be_rejected : gap->broke && gap->broke->refused)
+        bool may_be_rejected = fix_count && fix_count != WITHOUT_MITIGATIONS && step.load == start;
+        if (verdict->refused ? !may_be_rejected : gap->high_verdict && gap->high_verdict->refused)
             break;
-        if (!verdict->refused && moved != WITHOUT_MITIGATIONS)
-            limit_record_run(result, step.load, moved, verdict);
+        if (!verdict->refused && fix_count != WITHOUT_MITIGATIONS)
+            limit_record_run(result, step.load, fix_count, verdict);
     }
     return true;
 }
 
 /* Repeats a bound at full length if a short run set it.  Returns false until that run is done. */
-static bool bound_confirm(struct limit_search *search, uint32_t moved, uint64_t load,
+static bool confirm_bound(struct limit_search *search, uint32_t fix_count, uint64_t load,
                           const struct limit_verdict **bound)
 {
     struct limit_result *result = &search->result;
     const struct limit_step step = {.load = load,
                                     .changes = &search->changes,
-                                    .purpose = moved ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
+                                    .purpose = fix_count ? LIMIT_FOR_FIX : LIMIT_FOR_SEARCH};
     if (!*bound || !(*bound)->is_short)
         return true;
-    if (!(*bound = limit_request_step(&search->bench, &step))) {
-        result->trying = result->trying ? result->trying : load;
+    if (!(*bound = limit_request_step(&search->pool, &step))) {
+        result->pending_load = result->pending_load ? result->pending_load : load;
         return false;
     }
-    for (uint32_t i = 0; i < result->tried_count; i++)
-        if (result->tried[i].load == load && result->tried[i].moved == moved)
-            result->tried[i].judged = (*bound)->judged;
+    for (uint32_t i = 0; i < result->trial_count; i++)
+        if (result->trials[i].load == load && result->trials[i].fix_count == fix_count)
+            result->trials[i].judgment = (*bound)->judgment;
     return true;
 }
 
 /* Short runs narrow the gap, and full runs confirm its bounds.  If they disagree, short runs are
  * misleading for this system, and the search is repeated without them. */
-static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved,
+static bool find_gap(struct limit_search *search, uint64_t start, uint32_t fix_count,
                      struct bisection *gap)
 {
-    uint32_t tried_count = search->result.tried_count;
-    if (!gap_narrow(search, start, moved, false, gap))
+    uint32_t trial_count = search->result.trial_count;
+    if (!narrow_gap(search, start, fix_count, false, gap))
         return false;
     /* After a fix, a limit on the number of users is evident from the users who could and could
      * not connect, and a longer run would only repeat the messages of the connected users. */
-    if (moved && moved != WITHOUT_MITIGATIONS && gap->broke && gap->broke->judged.count &&
-        gap->broke->judged.broken[0].kind == GOAL_LEFT_OUT)
+    if (fix_count && fix_count != WITHOUT_MITIGATIONS && gap->high_verdict &&
+        gap->high_verdict->judgment.count &&
+        gap->high_verdict->judgment.violations[0].kind == GOAL_NOT_CONNECTED)
         return true;
-    bool low_is_known = bound_confirm(search, moved, gap->low, &gap->held);
-    if (!bound_confirm(search, moved, gap->high, &gap->broke) || !low_is_known)
+    bool low_is_known = confirm_bound(search, fix_count, gap->low, &gap->low_verdict);
+    if (!confirm_bound(search, fix_count, gap->high, &gap->high_verdict) || !low_is_known)
         return false;
-    if ((!gap->held || gap->held->held) && (!gap->broke || !gap->broke->held))
+    if ((!gap->low_verdict || gap->low_verdict->has_passed) &&
+        (!gap->high_verdict || !gap->high_verdict->has_passed))
         return true;
-    search->result.tried_count = tried_count;
-    return gap_narrow(search, start, moved, true, gap);
+    search->result.trial_count = trial_count;
+    return narrow_gap(search, start, fix_count, true, gap);
 }
 
 static enum limit_outcome outcome_of(const struct limit_setup *setup, const struct bisection *gap)
 {
     /* The simulator's capacity or the setting's range was exceeded. */
-    if (gap->broke && gap->broke->refused)
+    if (gap->high_verdict && gap->high_verdict->refused)
         return gap->low ? LIMIT_NEVER_FAILS : LIMIT_FAILED;
     if (!gap->low)
         return LIMIT_NEVER_PASSES;
-    if (!gap->broke)
-        return setup->ports_end_it ? LIMIT_NO_PORTS : LIMIT_NEVER_FAILS;
-    return gap->broke->free_ports == 0 && !setup->raised.with_people ? LIMIT_NO_PORTS : LIMIT_FOUND;
+    if (!gap->high_verdict)
+        return setup->is_port_limited ? LIMIT_NO_PORTS : LIMIT_NEVER_FAILS;
+    return gap->high_verdict->free_ports == 0 && !setup->load_setting.raises_people ? LIMIT_NO_PORTS
+                                                                                    : LIMIT_FOUND;
 }
 
-static void changes_join(struct limit_changes *to, const struct limit_changes *more)
+static void merge_changes(struct limit_changes *to, const struct limit_changes *extra)
 {
-    for (uint32_t i = 0; i < more->count; i++) {
-        const struct limit_change *change = &more->list[i];
+    for (uint32_t i = 0; i < extra->count; i++) {
+        const struct limit_change *change = &extra->list[i];
         uint32_t at = 0;
-        while (at < to->count && (strcmp(to->list[at].part, change->part) != 0 ||
+        while (at < to->count && (strcmp(to->list[at].component, change->component) != 0 ||
                                   strcmp(to->list[at].key, change->key) != 0))
             at++;
         if (at < to->count)
@@ -165,69 +171,69 @@ static void changes_join(struct limit_changes *to, const struct limit_changes *m
 
 void limit_record_pass(struct limit_search *search, const struct limit_verdict *verdict)
 {
-    const struct limit_setup *setup = &search->bench.setup;
+    const struct limit_setup *setup = &search->pool.setup;
     struct limit_result *result = &search->result;
-    result->held = verdict->passed;
+    result->at_limit = verdict->last_pass;
     result->outcomes = verdict->outcomes;
     result->forecast = verdict->forecast;
-    result->min_run_ns = result->max_run_ns = verdict->passed_ns;
-    bool has_ports = result->helped.count > search->changes.count;
-    if (!has_ports && setup->ports.part[0] && verdict->free_ports <= LIMIT_PORTS_MAX &&
-        LIMIT_PORTS_MAX - verdict->free_ports >= setup->own_ports &&
-        result->helped.count < LIMIT_CHANGES_MAX)
-        result->helped.list[result->helped.count++] = setup->ports;
+    result->min_run_ns = result->max_run_ns = verdict->last_pass_ns;
+    bool has_ports = result->generator_changes.count > search->changes.count;
+    if (!has_ports && setup->ports.component[0] && verdict->free_ports <= LIMIT_PORTS_MAX &&
+        LIMIT_PORTS_MAX - verdict->free_ports >= setup->original_ports &&
+        result->generator_changes.count < LIMIT_CHANGES_MAX)
+        result->generator_changes.list[result->generator_changes.count++] = setup->ports;
 }
 
 static void record_limit_result(struct limit_search *search, const struct bisection *gap)
 {
-    const struct limit_setup *setup = &search->bench.setup;
+    const struct limit_setup *setup = &search->pool.setup;
     struct limit_result *result = &search->result;
     result->stage = LIMIT_DIAGNOSING;
     result->outcome = outcome_of(setup, gap);
     result->limit = result->lowest = result->highest = gap->low;
-    result->breaks_at = gap->broke && !gap->broke->refused ? gap->high : 0;
+    result->failing_load = gap->high_verdict && !gap->high_verdict->refused ? gap->high : 0;
     result->seeds = 1;
-    result->helped = search->changes;
-    if (gap->broke) {
-        result->broke = gap->broke->judged;
-        result->breaks_within_ns = gap->broke->plain_run_ns;
-        result->error = gap->broke->error;
+    result->generator_changes = search->changes;
+    if (gap->high_verdict) {
+        result->at_failure = gap->high_verdict->judgment;
+        result->reproduce_ns = gap->high_verdict->plain_run_ns;
+        result->error = gap->high_verdict->error;
     }
-    if (gap->held)
-        limit_record_pass(search, gap->held);
+    if (gap->low_verdict)
+        limit_record_pass(search, gap->low_verdict);
 }
 
-enum found { FOUND_NOTHING, FOUND_GAP, FOUND_WALL };
+enum found { FOUND_NOTHING, FOUND_GAP, FOUND_BOTTLENECK };
 
 /* Finds the limit with the first `fix_count` bottlenecks fixed, and the bottleneck at that
  * limit. If the bottleneck is the load generator, its settings are raised and the search
  * continues. */
 static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_t start,
-                                            uint32_t moved, struct bisection *gap)
+                                            uint32_t fix_count, struct bisection *gap)
 {
     struct limit_result *result = &search->result;
-    struct limit_wall *wall = &result->walls[moved];
+    struct limit_bottleneck *bottleneck = &result->bottlenecks[fix_count];
     for (uint32_t generator_fixes = 0;; generator_fixes++) {
-        bool of_generator = false;
-        if (!moved)
+        bool is_generator = false;
+        if (!fix_count)
             result->stage = LIMIT_SEARCHING;
-        if (!gap_find(search, start, moved, gap))
+        if (!find_gap(search, start, fix_count, gap))
             return FOUND_NOTHING;
-        if (!moved)
+        if (!fix_count)
             record_limit_result(search, gap);
-        if (outcome_of(&search->bench.setup, gap) != LIMIT_FOUND)
-            return FOUND_WALL;
-        memset(wall, 0, sizeof *wall);
-        wall->limit = LIMIT_UNKNOWN;
-        if (!limit_bottleneck_find(&search->bench, &search->changes, gap->low, gap->high,
-                                   moved == 0, wall, &of_generator))
+        if (outcome_of(&search->pool.setup, gap) != LIMIT_FOUND)
+            return FOUND_BOTTLENECK;
+        memset(bottleneck, 0, sizeof *bottleneck);
+        bottleneck->limit = LIMIT_UNKNOWN;
+        if (!limit_bottleneck_find(&search->pool, &search->changes, gap->low, gap->high,
+                                   fix_count == 0, bottleneck, &is_generator))
             return FOUND_GAP;
-        if (!of_generator || generator_fixes == MAX_GENERATOR_FIXES) {
+        if (!is_generator || generator_fixes == MAX_GENERATOR_FIXES) {
             /* If no bottlenecks were requested, this only checked for the load generator. */
-            result->wall_count = search->walls ? moved + 1 : 0;
-            return FOUND_WALL;
+            result->bottleneck_count = search->max_bottlenecks ? fix_count + 1 : 0;
+            return FOUND_BOTTLENECK;
         }
-        changes_join(&search->changes, &wall->moved);
+        merge_changes(&search->changes, &bottleneck->fix);
         start = gap->low;
     }
 }
@@ -235,23 +241,27 @@ static enum found find_limit_and_bottleneck(struct limit_search *search, uint64_
 static bool search_after_fixes(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
-    uint64_t held = result->highest;
-    for (uint32_t moved = 1; moved < search->walls && moved <= result->wall_count; moved++) {
-        struct limit_wall *wall = &result->walls[moved - 1];
+    uint64_t passed_load = result->highest;
+    for (uint32_t fix_count = 1;
+         fix_count < search->max_bottlenecks && fix_count <= result->bottleneck_count;
+         fix_count++) {
+        struct limit_bottleneck *bottleneck = &result->bottlenecks[fix_count - 1];
         struct bisection gap;
-        if (wall->moved.count == 0)
+        if (bottleneck->fix.count == 0)
             break;
-        changes_join(&search->changes, &wall->moved);
+        merge_changes(&search->changes, &bottleneck->fix);
         /* The load that passed before the fix is tried only if twice that load fails. */
-        uint64_t start = held * 2 <= result->raised.most ? held * 2 : held;
-        enum found found = find_limit_and_bottleneck(search, start, moved, &gap);
+        uint64_t start =
+            passed_load * 2 <= result->load_setting.max ? passed_load * 2 : passed_load;
+        enum found found = find_limit_and_bottleneck(search, start, fix_count, &gap);
         if (found == FOUND_NOTHING)
             return false;
-        wall->limit = gap.low ? gap.low : LIMIT_UNKNOWN;
-        wall->breaks_at = outcome_of(&search->bench.setup, &gap) == LIMIT_FOUND ? gap.high : 0;
+        bottleneck->limit = gap.low ? gap.low : LIMIT_UNKNOWN;
+        bottleneck->failing_load =
+            outcome_of(&search->pool.setup, &gap) == LIMIT_FOUND ? gap.high : 0;
         if (found == FOUND_GAP)
             return false;
-        held = gap.low;
+        passed_load = gap.low;
     }
     return true;
 }
@@ -260,22 +270,22 @@ static bool search_after_fixes(struct limit_search *search)
  * settings. */
 static bool search_without_mitigations(struct limit_search *search)
 {
-    struct limit_result *result = &search->result, *bare = &search->bare;
+    struct limit_result *result = &search->result, *unmitigated = &search->unmitigated;
     struct bisection gap;
-    if (result->cures.count == 0)
+    if (result->mitigations.count == 0)
         return true;
-    search->changes = result->helped;
-    changes_join(&search->changes, &result->cures);
-    if (!gap_find(search, result->raised.start, WITHOUT_MITIGATIONS, &gap))
+    search->changes = result->generator_changes;
+    merge_changes(&search->changes, &result->mitigations);
+    if (!find_gap(search, result->load_setting.start, WITHOUT_MITIGATIONS, &gap))
         return false;
-    bare->outcome = outcome_of(&search->bench.setup, &gap);
-    bare->limit = bare->highest = gap.low;
-    bare->went_back = false;
-    if (bare->outcome == LIMIT_FOUND && !search->no_way_back &&
-        !limit_recovery_find(&search->bench, &search->changes, bare))
+    unmitigated->outcome = outcome_of(&search->pool.setup, &gap);
+    unmitigated->limit = unmitigated->highest = gap.low;
+    unmitigated->recovery_tested = false;
+    if (unmitigated->outcome == LIMIT_FOUND && !search->skip_recovery &&
+        !limit_recovery_find(&search->pool, &search->changes, unmitigated))
         return false;
-    result->without = limit_brief_of(bare);
-    result->without.known = bare->outcome != LIMIT_FAILED;
+    result->unmitigated = limit_summary_of(unmitigated);
+    result->unmitigated.known = unmitigated->outcome != LIMIT_FAILED;
     return true;
 }
 
@@ -285,36 +295,38 @@ static void run_search_stages(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
     struct bisection gap;
-    enum found found = find_limit_and_bottleneck(search, result->raised.start, 0, &gap);
-    if (found != FOUND_WALL)
+    enum found found = find_limit_and_bottleneck(search, result->load_setting.start, 0, &gap);
+    if (found != FOUND_BOTTLENECK)
         return;
-    bool seeded = result->outcome != LIMIT_FOUND || limit_verify(search, gap.held);
+    bool is_verified = result->outcome != LIMIT_FOUND || limit_verify(search, gap.low_verdict);
     if (result->outcome != LIMIT_FOUND) {
         result->stage = LIMIT_DONE;
         return;
     }
-    bool back = search->no_way_back ||
-                (seeded && limit_recovery_find(&search->bench, &search->changes, result));
-    bool moved = search_after_fixes(search);
-    moved = search_without_mitigations(search) && moved;
-    result->stage = !seeded  ? LIMIT_VERIFYING
-                    : !back  ? LIMIT_TESTING_RECOVERY
-                    : !moved ? LIMIT_TESTING_FIXES
-                             : LIMIT_DONE;
+    bool recovery_done =
+        search->skip_recovery ||
+        (is_verified && limit_recovery_find(&search->pool, &search->changes, result));
+    bool fixes_done = search_after_fixes(search);
+    fixes_done = search_without_mitigations(search) && fixes_done;
+    result->stage = !is_verified     ? LIMIT_VERIFYING
+                    : !recovery_done ? LIMIT_TESTING_RECOVERY
+                    : !fixes_done    ? LIMIT_TESTING_FIXES
+                                     : LIMIT_DONE;
 }
 
 void limit_plan(struct limit_search *search)
 {
-    const struct limit_setup *setup = &search->bench.setup;
+    const struct limit_setup *setup = &search->pool.setup;
     struct limit_result *result = &search->result;
     memset(result, 0, sizeof *result);
-    result->raised = setup->raised;
+    result->load_setting = setup->load_setting;
     result->goals = setup->goals;
-    result->plans = setup->plans;
+    result->schedule = setup->schedule;
     memcpy(result->generator, setup->generator, sizeof result->generator);
-    limit_mitigations_find(&result->cures, limit_trial_pool_world(&search->bench), &setup->raised);
+    limit_mitigations_find(&result->mitigations, limit_trial_pool_world(&search->pool),
+                           &setup->load_setting);
     search->changes.count = 0;
-    limit_trial_pool_begin_pass(&search->bench);
+    limit_trial_pool_begin_pass(&search->pool);
     run_search_stages(search);
-    result->runs = search->bench.asked;
+    result->runs = search->pool.done_count;
 }

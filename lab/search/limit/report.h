@@ -7,15 +7,16 @@
 #include "lab/search/limit/limit.h"
 
 /* Appends the headline. If no load passes, it includes the command that reproduces the failure. */
-void limit_head_add(struct text *text, const struct limit_result *result,
-                    const struct limit_options *options);
+void limit_append_headline(struct text *text, const struct limit_result *result,
+                           const struct limit_options *options);
 /* Appends the rows that the screen shares with the command. `previous` is an earlier search, or
  * NULL. Without `include_next`, everything after the first bottleneck is withheld. */
-void limit_findings_add(struct text *text, const struct limit_result *result,
-                        const struct limit_brief *before, bool next, enum language language);
+void limit_append_findings(struct text *text, const struct limit_result *result,
+                           const struct limit_summary *previous, bool include_next,
+                           enum language language);
 /* Appends the rows below the headline, as far as they are known. */
-void limit_rows_add(struct text *text, const struct limit_result *result,
-                    const struct limit_options *options, uint64_t took_ns);
+void limit_append_rows(struct text *text, const struct limit_result *result,
+                       const struct limit_options *options, uint64_t elapsed_ns);
 void limit_write_json(FILE *file, const struct limit_result *result, const char *name,
                       const char *script);
 

@@ -11,18 +11,19 @@ static uint32_t clamp_search_option(uint32_t number, uint32_t min, uint32_t max)
 }
 
 struct limit_search *limit_open(const char *script, size_t bytes,
-                                const struct limit_options *options, struct limit_trouble *trouble)
+                                const struct limit_options *options, struct limit_error *error)
 {
     struct limit_search *search = calloc(1, sizeof *search);
     if (!search)
         abort();
-    if (!limit_setup_open(&search->bench, script, bytes, options, trouble)) {
+    if (!limit_setup_open(&search->pool, script, bytes, options, error)) {
         limit_close(search);
         return NULL;
     }
-    search->walls = clamp_search_option(options->walls, 0, LIMIT_WALLS_MAX);
+    search->max_bottlenecks =
+        clamp_search_option(options->max_bottlenecks, 0, LIMIT_BOTTLENECKS_MAX);
     search->seeds = clamp_search_option(options->seeds, 1, LIMIT_SEEDS_MAX);
-    search->no_way_back = options->no_way_back;
+    search->skip_recovery = options->skip_recovery;
     limit_plan(search);
     return search;
 }
@@ -32,7 +33,7 @@ void limit_close(struct limit_search *search)
     if (!search)
         return;
     runner_close(search->runner);
-    limit_trial_pool_close(&search->bench);
+    limit_trial_pool_close(&search->pool);
     free(search);
 }
 
@@ -45,10 +46,10 @@ static bool step_start(void *user, void *worker, uint64_t index)
 {
     struct limit_search *search = user;
     struct limit_entry *entry =
-        search->result.stage == LIMIT_DONE ? NULL : limit_trial_pool_take(&search->bench);
+        search->result.stage == LIMIT_DONE ? NULL : limit_trial_pool_take(&search->pool);
     (void)index;
     if (entry)
-        limit_worker_begin(worker, &search->bench.setup, entry);
+        limit_worker_begin(worker, &search->pool.setup, entry);
     return entry != NULL;
 }
 
@@ -63,9 +64,9 @@ static bool step_sync(void *user, void *state)
 {
     const struct limit_search *search = user;
     struct limit_entry *entry = ((struct limit_worker *)state)->entry;
-    if (search->result.stage == LIMIT_DONE || !limit_trial_pool_wants(&search->bench, entry))
-        entry->state = STEP_WAITS;
-    return entry->state == STEP_RUNS;
+    if (search->result.stage == LIMIT_DONE || !limit_trial_pool_needs(&search->pool, entry))
+        entry->state = STEP_PENDING;
+    return entry->state == STEP_RUNNING;
 }
 
 static bool step_finish(void *user, void *state)
@@ -94,15 +95,16 @@ bool limit_work(struct limit_search *search, uint64_t budget)
 static bool report_progress(void *user)
 {
     const struct limit_search *search = user;
-    return !search->goes_on || search->goes_on(search->user, &search->result);
+    return !search->should_continue || search->should_continue(search->user, &search->result);
 }
 
 bool limit_work_all(struct limit_search *search, unsigned jobs,
-                    bool (*goes_on)(void *user, const struct limit_result *result), void *user)
+                    bool (*should_continue)(void *user, const struct limit_result *result),
+                    void *user)
 {
     runner_close(search->runner);
     search->runner = NULL;
-    search->goes_on = goes_on;
+    search->should_continue = should_continue;
     search->user = user;
     struct runner *runner = runner_open(&limit_ops, search, jobs);
     bool complete = runner_run(runner, report_progress);
@@ -115,31 +117,32 @@ bool limit_work_all(struct limit_search *search, unsigned jobs,
 static void append_setup_lines(struct text *text, const struct limit_lines *lines)
 {
     for (uint32_t i = 0; i < lines->count; i++)
-        text_printf(text, "%s\n", lines->at[i]);
+        text_printf(text, "%s\n", lines->items[i]);
 }
 
 static void append_change_commands(struct text *text, const struct limit_changes *changes)
 {
     for (uint32_t i = 0; i < changes->count; i++) {
-        limit_set_add(text, changes->list[i].part, changes->list[i].key, changes->list[i].value);
+        limit_append_set_command(text, changes->list[i].component, changes->list[i].key,
+                                 changes->list[i].value);
         text_add_char(text, '\n');
     }
 }
 
-void limit_script_add(struct text *text, const struct limit_search *search, uint64_t load,
-                      uint32_t moved)
+void limit_append_script(struct text *text, const struct limit_search *search, uint64_t load,
+                         uint32_t fix_count)
 {
-    const struct limit_setup *setup = &search->bench.setup;
+    const struct limit_setup *setup = &search->pool.setup;
     size_t bytes = strlen(setup->script);
     while (bytes > 0 && setup->script[bytes - 1] == '\n')
         bytes--;
     text_add_bytes(text, setup->script, bytes);
     text_add_char(text, '\n');
-    append_setup_lines(text, &setup->start);
-    append_change_commands(text, &search->result.helped);
-    for (uint32_t i = 0; i < moved && i < search->result.wall_count; i++)
-        append_change_commands(text, &search->result.walls[i].moved);
-    limit_setup_load_add(text, setup, load);
+    append_setup_lines(text, &setup->start_commands);
+    append_change_commands(text, &search->result.generator_changes);
+    for (uint32_t i = 0; i < fix_count && i < search->result.bottleneck_count; i++)
+        append_change_commands(text, &search->result.bottlenecks[i].fix);
+    limit_append_load_command(text, setup, load);
     text_add_char(text, '\n');
-    append_setup_lines(text, &setup->later);
+    append_setup_lines(text, &setup->timed_commands);
 }

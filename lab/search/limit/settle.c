@@ -13,138 +13,141 @@
 #include "lab/search/limit/worker.h"
 #include "sim/client/client.h"
 
-#define SETTLE_FAULT_NS  (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
-#define SETTLE_MAX_NS    (3600 * SECOND_NS)
-#define WARM_UP_MIN_NS   (5 * SECOND_NS)
-#define WARM_UP_REQUESTS 20000
+#define FAULT_DETECTION_NS (45 * SECOND_NS) /* Sentinels take 30 s to declare a failure. */
+#define STARTUP_MAX_NS     (3600 * SECOND_NS)
+#define WARM_UP_MIN_NS     (5 * SECOND_NS)
+#define WARM_UP_REQUESTS   20000
 /* The mean backlog over these ticks is the normal backlog for the load. */
-#define FIRST_TICKS 50
-#define LOADS_TRIED 4
+#define BASELINE_TICKS    50
+#define MAX_WARM_UP_LOADS 4
 /* How long to wait for a moment without a queue. */
-#define CALM_WAIT_NS (6 * SECOND_NS)
+#define DRAIN_WAIT_NS (6 * SECOND_NS)
 
 /* --- Pausing and resuming the clients --------------------------------------------------------- */
 
-uint64_t connecting_ns(const struct world *world, uint32_t client)
+uint64_t client_connect_duration_ns(const struct world *world, uint32_t client)
 {
     uint64_t rate = parameter_get(world, client, CLIENT_CONNECT_RATE);
-    if (!goals_is_crowd(world, client) || rate == 0 || rate == CLIENT_RATE_MAX)
+    if (!goals_has_ws_users(world, client) || rate == 0 || rate == CLIENT_RATE_MAX)
         return 0;
     uint64_t seconds = parameter_get(world, client, CLIENT_CONNECTIONS) * RATE_ONE / rate;
-    return seconds < SETTLE_MAX_NS / SECOND_NS ? seconds * SECOND_NS : SETTLE_MAX_NS;
+    return seconds < STARTUP_MAX_NS / SECOND_NS ? seconds * SECOND_NS : STARTUP_MAX_NS;
 }
 
 /* Saves each client's rate. Returns the time by which all clients have started and connected. */
-static uint64_t save_client_rates(struct settled *settled)
+static uint64_t save_client_rates(struct warm_up *warm_up)
 {
-    struct world *world = world_of(settled->session);
+    struct world *world = world_of(warm_up->session);
     uint64_t longest_ns = 0;
-    free(settled->voices);
-    settled->voice_count = 0;
-    if (!(settled->voices = calloc(world->components + 1, sizeof *settled->voices)))
+    free(warm_up->saved_rates);
+    warm_up->saved_rate_count = 0;
+    if (!(warm_up->saved_rates = calloc(world->components + 1, sizeof *warm_up->saved_rates)))
         abort();
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));) {
-        unsigned row = goals_is_crowd(world, id) ? CLIENT_SEND : CLIENT_RATE;
-        uint64_t takes_ns = parameter_get(world, id, CLIENT_START) + connecting_ns(world, id);
-        settled->voices[settled->voice_count++] =
-            (struct voice){.client = id, .row = row, .value = parameter_get(world, id, row)};
-        longest_ns = takes_ns > longest_ns ? takes_ns : longest_ns;
+        unsigned parameter = goals_has_ws_users(world, id) ? CLIENT_SEND : CLIENT_RATE;
+        uint64_t startup_ns =
+            parameter_get(world, id, CLIENT_START) + client_connect_duration_ns(world, id);
+        warm_up->saved_rates[warm_up->saved_rate_count++] = (struct saved_rate){
+            .client = id, .parameter = parameter, .value = parameter_get(world, id, parameter)};
+        longest_ns = startup_ns > longest_ns ? startup_ns : longest_ns;
     }
-    return longest_ns < SETTLE_MAX_NS ? longest_ns : SETTLE_MAX_NS;
+    return longest_ns < STARTUP_MAX_NS ? longest_ns : STARTUP_MAX_NS;
 }
 
-void settle_pause_clients(struct limit_worker *worker, struct session *session)
+void warm_up_pause_clients(struct limit_worker *worker, struct session *session)
 {
-    for (uint32_t i = 0; i < worker->settled.voice_count; i++) {
-        const struct voice *voice = &worker->settled.voices[i];
-        step_set(worker, session, component_at(world_of(session), voice->client)->name,
-                 catalog[KIND_CLIENT]->parameters[voice->row].name, "0/s");
+    for (uint32_t i = 0; i < worker->warm_up.saved_rate_count; i++) {
+        const struct saved_rate *saved = &worker->warm_up.saved_rates[i];
+        step_set(worker, session, component_at(world_of(session), saved->client)->name,
+                 catalog[KIND_CLIENT]->parameters[saved->parameter].name, "0/s");
     }
 }
 
-void settle_resume_clients(struct limit_worker *worker, struct session *session)
+void warm_up_resume_clients(struct limit_worker *worker, struct session *session)
 {
     const struct limit_setup *setup = worker->setup;
     struct world *world = world_of(session);
     char value[48];
     struct text text = TEXT(value);
-    for (uint32_t i = 0; i < worker->settled.voice_count; i++) {
-        const struct voice *voice = &worker->settled.voices[i];
-        const struct parameter *row = &catalog[KIND_CLIENT]->parameters[voice->row];
-        const char *name = component_at(world, voice->client)->name;
-        bool rises = setup->raised_is_load && strcmp(name, setup->raised.part) == 0 &&
-                     strcmp(row->name, setup->raised.key) == 0;
+    for (uint32_t i = 0; i < worker->warm_up.saved_rate_count; i++) {
+        const struct saved_rate *saved = &worker->warm_up.saved_rates[i];
+        const struct parameter *parameter = &catalog[KIND_CLIENT]->parameters[saved->parameter];
+        const char *name = component_at(world, saved->client)->name;
+        bool is_load_setting = setup->varies_load &&
+                               strcmp(name, setup->load_setting.component) == 0 &&
+                               strcmp(parameter->name, setup->load_setting.key) == 0;
         /* A client with `count` keeps its requests for the step. */
-        bool waits = worker->phase == PHASE_WARMS &&
-                     parameter_get(world, voice->client, CLIENT_REQUESTS) != UINT64_MAX;
-        if (rises || waits || parameter_get(world, voice->client, voice->row) == voice->value)
+        bool stays_paused = worker->phase == PHASE_WARMING_UP &&
+                            parameter_get(world, saved->client, CLIENT_REQUESTS) != UINT64_MAX;
+        if (is_load_setting || stays_paused ||
+            parameter_get(world, saved->client, saved->parameter) == saved->value)
             continue;
         text_clear(&text);
-        parameter_add(&text, world, row, voice->value);
-        step_set(worker, session, name, row->name, value);
+        parameter_add(&text, world, parameter, saved->value);
+        step_set(worker, session, name, parameter->name, value);
     }
 }
 
 /* --- Choosing the warm-up load ---------------------------------------------------------------- */
 
 /* The result depends only on the step, and not on the steps that this worker ran before. */
-static unsigned halvings_for(const struct limit_worker *worker)
+static unsigned choose_halvings(const struct limit_worker *worker)
 {
-    uint64_t own = worker->setup->raised.start;
+    uint64_t start_load = worker->setup->load_setting.start;
     unsigned first = 0;
-    if (!worker->setup->raised_is_load) /* There is no load to halve. */
-        return worker->settled.too_much ? SETTLED_SILENT : 0;
-    while (own >> first > worker->step.load)
+    if (!worker->setup->varies_load) /* There is no load to halve. */
+        return worker->warm_up.failed_halvings ? WARM_UP_NO_LOAD : 0;
+    while (start_load >> first > worker->step.load)
         first++;
-    for (unsigned i = first; i < first + LOADS_TRIED && own >> i; i++)
-        if (!(worker->settled.too_much >> i & 1))
+    for (unsigned i = first; i < first + MAX_WARM_UP_LOADS && start_load >> i; i++)
+        if (!(worker->warm_up.failed_halvings >> i & 1))
             return i;
-    return SETTLED_SILENT;
+    return WARM_UP_NO_LOAD;
 }
 
-bool settled_fits(const struct limit_worker *worker)
+bool warm_up_is_reusable(const struct limit_worker *worker)
 {
-    return worker->settled.is_ready && worker->settled.halvings == halvings_for(worker);
+    return worker->warm_up.is_ready && worker->warm_up.halvings == choose_halvings(worker);
 }
 
-void settle_begin(struct limit_worker *worker)
+void warm_up_begin(struct limit_worker *worker)
 {
     const struct limit_setup *setup = worker->setup;
-    struct settled *settled = &worker->settled;
-    settled->is_ready = false;
-    session_close(settled->session);
-    settled->session = limit_setup_build(setup, settled->seed, &worker->verdict.error);
-    if (!settled->session) {
+    struct warm_up *warm_up = &worker->warm_up;
+    warm_up->is_ready = false;
+    session_close(warm_up->session);
+    warm_up->session = limit_setup_build(setup, warm_up->seed, &worker->verdict.error);
+    if (!warm_up->session) {
         step_refuse(worker);
         return;
     }
-    worker->phase = PHASE_SETTLES;
+    worker->phase = PHASE_STARTING;
     /* A spike belongs to the step, so the warm-up has no load. */
-    if (world_of(settled->session)->shapes.count)
-        settled->too_much = UINT64_MAX;
-    settled->halvings = halvings_for(worker);
-    for (uint32_t i = 0; settled->changes && i < settled->changes->count; i++) {
-        const struct limit_change *change = &settled->changes->list[i];
-        step_set(worker, settled->session, change->part, change->key, change->value);
+    if (world_of(warm_up->session)->shapes.count)
+        warm_up->failed_halvings = UINT64_MAX;
+    warm_up->halvings = choose_halvings(worker);
+    for (uint32_t i = 0; warm_up->changes && i < warm_up->changes->count; i++) {
+        const struct limit_change *change = &warm_up->changes->list[i];
+        step_set(worker, warm_up->session, change->component, change->key, change->value);
     }
-    if (!setup->raised_is_load)
-        step_load_set(worker, settled->session, worker->step.load);
+    if (!setup->varies_load)
+        step_set_load(worker, warm_up->session, worker->step.load);
     else
-        step_set(worker, settled->session, setup->raised.part, "count", "unlimited");
-    uint64_t load = setup->raised.start >> settled->halvings;
-    if (setup->raised.unit == LIMIT_USERS || setup->raised.unit == LIMIT_CONNECTIONS)
-        step_load_set(worker, settled->session, load ? load : 1);
-    settled->lead_ns = save_client_rates(settled) + (setup->has_faults ? SETTLE_FAULT_NS : 0);
-    settle_pause_clients(worker, settled->session);
-    worker->until_ns = settled->lead_ns + (setup->has_faults ? 0 : SETTLE_NS);
+        step_set(worker, warm_up->session, setup->load_setting.component, "count", "unlimited");
+    uint64_t load = setup->load_setting.start >> warm_up->halvings;
+    if (setup->load_setting.unit == LIMIT_USERS || setup->load_setting.unit == LIMIT_CONNECTIONS)
+        step_set_load(worker, warm_up->session, load ? load : 1);
+    warm_up->lead_ns = save_client_rates(warm_up) + (setup->has_faults ? FAULT_DETECTION_NS : 0);
+    warm_up_pause_clients(worker, warm_up->session);
+    worker->until_ns = warm_up->lead_ns + (setup->has_faults ? 0 : STARTUP_WAIT_NS);
 }
 
-bool settle_retry_with_lower_load(struct limit_worker *worker)
+bool warm_up_retry_lower_load(struct limit_worker *worker)
 {
-    if (worker->settled.halvings == SETTLED_SILENT)
+    if (worker->warm_up.halvings == WARM_UP_NO_LOAD)
         return false;
-    worker->settled.too_much |= (uint64_t)1 << worker->settled.halvings;
-    settle_begin(worker);
+    worker->warm_up.failed_halvings |= (uint64_t)1 << worker->warm_up.halvings;
+    warm_up_begin(worker);
     return true;
 }
 
@@ -173,71 +176,74 @@ static int64_t backlog_of(struct world *world, int64_t *queued)
     return backlog;
 }
 
-static void load_begin(struct limit_worker *worker)
+static void start_warm_up_load(struct limit_worker *worker)
 {
-    const struct limit_raised *raised = &worker->setup->raised;
-    struct settled *settled = &worker->settled;
-    struct world *world = world_of(settled->session);
-    worker->phase = PHASE_WARMS;
-    settled->asked = clients_sum(world, goals_request_count);
-    settled->harm = clients_sum(world, count_failures_and_losses);
-    settled->backlog_sum = 0;
-    settled->warm_ns = 0;
-    for (struct voice *at = settled->voices; at < settled->voices + settled->voice_count; at++)
-        at->arrivals = client_of(world, at->client)->arrivals;
-    if (worker->setup->raised_is_load && raised->kept_as == UNIT_RATE)
-        step_load_set(worker, settled->session, raised->start >> settled->halvings);
-    settle_resume_clients(worker, settled->session);
+    const struct limit_load_setting *load_setting = &worker->setup->load_setting;
+    struct warm_up *warm_up = &worker->warm_up;
+    struct world *world = world_of(warm_up->session);
+    worker->phase = PHASE_WARMING_UP;
+    warm_up->requests = clients_sum(world, goals_request_count);
+    warm_up->failures = clients_sum(world, count_failures_and_losses);
+    warm_up->backlog_sum = 0;
+    warm_up->warm_ns = 0;
+    for (struct saved_rate *saved = warm_up->saved_rates;
+         saved < warm_up->saved_rates + warm_up->saved_rate_count; saved++)
+        saved->arrivals = client_of(world, saved->client)->arrivals;
+    if (worker->setup->varies_load && load_setting->value_unit == UNIT_RATE)
+        step_set_load(worker, warm_up->session, load_setting->start >> warm_up->halvings);
+    warm_up_resume_clients(worker, warm_up->session);
 }
 
 /* Rewinds the random streams, so that a step draws its inter-arrival times from their beginning.
  * Its arrivals then do not depend on the warm-up load, and `outage run` at the same load has the
  * same bursts. The key streams are not rewound, because repeated keys would all be in the cache. */
-static void arrivals_rewind(const struct settled *settled)
+static void rewind_arrivals(const struct warm_up *warm_up)
 {
-    struct world *world = world_of(settled->session);
-    for (uint32_t i = 0; i < settled->voice_count; i++)
+    struct world *world = world_of(warm_up->session);
+    for (uint32_t i = 0; i < warm_up->saved_rate_count; i++)
         /* WebSocket and location users would repeat their draws. */
-        if (!goals_is_crowd(world, settled->voices[i].client))
-            client_of(world, settled->voices[i].client)->arrivals = settled->voices[i].arrivals;
+        if (!goals_has_ws_users(world, warm_up->saved_rates[i].client))
+            client_of(world, warm_up->saved_rates[i].client)->arrivals =
+                warm_up->saved_rates[i].arrivals;
 }
 
 /* Checks the warm-up, and marks the world as ready when it is. Returns false if the load is too
  * high. */
 static bool check_warm_up(struct limit_worker *worker)
 {
-    struct settled *settled = &worker->settled;
-    struct world *world = world_of(settled->session);
-    uint64_t ran_ns = world->now_ns - settled->loaded_ns;
+    struct warm_up *warm_up = &worker->warm_up;
+    struct world *world = world_of(warm_up->session);
+    uint64_t elapsed_ns = world->now_ns - warm_up->load_start_ns;
     int64_t queued, backlog = backlog_of(world, &queued);
     if (step_queue_buildup(world) ||
-        clients_sum(world, count_failures_and_losses) > settled->harm ||
+        clients_sum(world, count_failures_and_losses) > warm_up->failures ||
         clients_sum(world, goals_unconnected_users))
         return false;
-    if (ran_ns <= FIRST_TICKS * TICK_NS)
-        settled->backlog_sum += backlog;
-    bool enough = clients_sum(world, goals_request_count) - settled->asked >= WARM_UP_REQUESTS;
-    if (!settled->warm_ns && ran_ns >= (enough ? WARM_UP_MIN_NS : WARM_UP_MAX_NS))
-        settled->warm_ns = ran_ns;
-    if (!settled->warm_ns)
+    if (elapsed_ns <= BASELINE_TICKS * TICK_NS)
+        warm_up->backlog_sum += backlog;
+    bool has_enough_requests =
+        clients_sum(world, goals_request_count) - warm_up->requests >= WARM_UP_REQUESTS;
+    if (!warm_up->warm_ns && elapsed_ns >= (has_enough_requests ? WARM_UP_MIN_NS : WARM_UP_MAX_NS))
+        warm_up->warm_ns = elapsed_ns;
+    if (!warm_up->warm_ns)
         return true;
-    settled->is_ready = queued == 0 && backlog * FIRST_TICKS <= settled->backlog_sum;
-    if (settled->is_ready)
-        arrivals_rewind(settled);
-    return settled->is_ready || ran_ns < settled->warm_ns + CALM_WAIT_NS;
+    warm_up->is_ready = queued == 0 && backlog * BASELINE_TICKS <= warm_up->backlog_sum;
+    if (warm_up->is_ready)
+        rewind_arrivals(warm_up);
+    return warm_up->is_ready || elapsed_ns < warm_up->warm_ns + DRAIN_WAIT_NS;
 }
 
-void settle_tick(struct limit_worker *worker)
+void warm_up_tick(struct limit_worker *worker)
 {
     worker->until_ns += TICK_NS;
-    if (worker->phase == PHASE_WARMS) {
+    if (worker->phase == PHASE_WARMING_UP) {
         if (!check_warm_up(worker))
-            settle_retry_with_lower_load(worker);
+            warm_up_retry_lower_load(worker);
         return;
     }
-    worker->settled.loaded_ns = session_now(worker->settled.session);
-    if (worker->settled.halvings == SETTLED_SILENT)
-        worker->settled.is_ready = true;
+    worker->warm_up.load_start_ns = session_now(worker->warm_up.session);
+    if (worker->warm_up.halvings == WARM_UP_NO_LOAD)
+        worker->warm_up.is_ready = true;
     else
-        load_begin(worker);
+        start_warm_up_load(worker);
 }

@@ -8,48 +8,51 @@
 
 #include "lab/base/files/grow.h"
 
-static bool changes_equal(const struct limit_kept *kept, const struct limit_changes *changes)
+static bool changes_equal(const struct interned_changes *interned,
+                          const struct limit_changes *changes)
 {
-    if (kept->count != changes->count)
+    if (interned->count != changes->count)
         return false;
-    for (uint32_t i = 0; i < kept->count; i++) {
-        const struct limit_change *a = &kept->list[i], *b = &changes->list[i];
-        if (strcmp(a->part, b->part) != 0 || strcmp(a->key, b->key) != 0 ||
+    for (uint32_t i = 0; i < interned->count; i++) {
+        const struct limit_change *a = &interned->list[i], *b = &changes->list[i];
+        if (strcmp(a->component, b->component) != 0 || strcmp(a->key, b->key) != 0 ||
             strcmp(a->value, b->value) != 0)
             return false;
     }
     return true;
 }
 
-static const struct limit_kept *intern_changes(struct limit_trial_pool *bench,
-                                               const struct limit_changes *changes)
+static const struct interned_changes *intern_changes(struct limit_trial_pool *pool,
+                                                     const struct limit_changes *changes)
 {
     if (!changes || changes->count == 0)
         return NULL;
-    for (const struct limit_kept *kept = bench->kept; kept; kept = kept->next)
+    for (const struct interned_changes *kept = pool->interned; kept; kept = kept->next)
         if (changes_equal(kept, changes))
             return kept;
     size_t bytes = changes->count * sizeof *changes->list;
-    struct limit_kept *kept = malloc(sizeof *kept + bytes);
-    if (!kept)
+    struct interned_changes *interned = malloc(sizeof *interned + bytes);
+    if (!interned)
         abort();
-    kept->next = bench->kept;
-    kept->count = changes->count;
-    memcpy(kept->list, changes->list, bytes);
-    return bench->kept = kept;
+    interned->next = pool->interned;
+    interned->count = changes->count;
+    memcpy(interned->list, changes->list, bytes);
+    return pool->interned = interned;
 }
 
-static struct limit_entry *find_or_add_step_entry(struct limit_trial_pool *bench,
+static struct limit_entry *find_or_add_step_entry(struct limit_trial_pool *pool,
                                                   const struct limit_step *step)
 {
-    const struct limit_kept *changes = intern_changes(bench, step->changes);
-    for (uint32_t i = 0; i < bench->entry_count; i++) {
-        const struct limit_step *old = &bench->entries[i]->step;
-        if (old->load == step->load && old->seed == step->seed && old->look == step->look &&
-            bench->entries[i]->changes == changes && old->wave.peak == step->wave.peak &&
-            old->wave.down == step->wave.down && old->enough_ns == step->enough_ns &&
-            old->short_ns == step->short_ns && old->is_soak == step->is_soak)
-            return bench->entries[i];
+    const struct interned_changes *changes = intern_changes(pool, step->changes);
+    for (uint32_t i = 0; i < pool->entry_count; i++) {
+        const struct limit_step *old = &pool->entries[i]->step;
+        if (old->load == step->load && old->seed == step->seed && old->observer == step->observer &&
+            pool->entries[i]->changes == changes &&
+            old->overload.peak_load == step->overload.peak_load &&
+            old->overload.recovery_load == step->overload.recovery_load &&
+            old->early_pass_ns == step->early_pass_ns && old->short_ns == step->short_ns &&
+            old->is_soak == step->is_soak)
+            return pool->entries[i];
     }
     struct limit_entry *entry = calloc(1, sizeof *entry);
     if (!entry)
@@ -57,86 +60,87 @@ static struct limit_entry *find_or_add_step_entry(struct limit_trial_pool *bench
     entry->step = *step;
     entry->step.changes = NULL;
     entry->changes = changes;
-    bench->entries =
-        (struct limit_entry **)array_grow((void *)bench->entries, bench->entry_count,
-                                          &bench->entry_room, sizeof(struct limit_entry *));
-    return bench->entries[bench->entry_count++] = entry;
+    pool->entries =
+        (struct limit_entry **)array_grow((void *)pool->entries, pool->entry_count,
+                                          &pool->entry_capacity, sizeof(struct limit_entry *));
+    return pool->entries[pool->entry_count++] = entry;
 }
 
-const struct limit_verdict *limit_request_step(struct limit_trial_pool *bench,
+const struct limit_verdict *limit_request_step(struct limit_trial_pool *pool,
                                                const struct limit_step *step)
 {
-    struct limit_entry *entry = find_or_add_step_entry(bench, step);
-    if (entry->asked_in != bench->pass) {
-        entry->asked_in = bench->pass;
-        entry->place = bench->places++;
-        bench->asked += entry->state == STEP_DONE;
+    struct limit_entry *entry = find_or_add_step_entry(pool, step);
+    if (entry->requested_pass != pool->pass) {
+        entry->requested_pass = pool->pass;
+        entry->position = pool->next_position++;
+        pool->done_count += entry->state == STEP_DONE;
     }
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-const struct limit_verdict *limit_prefetch_step(struct limit_trial_pool *bench,
+const struct limit_verdict *limit_prefetch_step(struct limit_trial_pool *pool,
                                                 const struct limit_step *step)
 {
-    struct limit_entry *entry = find_or_add_step_entry(bench, step);
-    if (!limit_trial_pool_wants(bench, entry)) {
-        entry->foreseen_in = bench->pass;
-        entry->place = bench->places++;
+    struct limit_entry *entry = find_or_add_step_entry(pool, step);
+    if (!limit_trial_pool_needs(pool, entry)) {
+        entry->prefetched_pass = pool->pass;
+        entry->position = pool->next_position++;
     }
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-void limit_trial_pool_begin_pass(struct limit_trial_pool *bench)
+void limit_trial_pool_begin_pass(struct limit_trial_pool *pool)
 {
-    bench->pass++;
-    bench->places = bench->asked = 0;
+    pool->pass++;
+    pool->next_position = pool->done_count = 0;
 }
 
-bool limit_trial_pool_wants(const struct limit_trial_pool *bench, const struct limit_entry *entry)
+bool limit_trial_pool_needs(const struct limit_trial_pool *pool, const struct limit_entry *entry)
 {
-    return entry->asked_in == bench->pass || entry->foreseen_in == bench->pass;
+    return entry->requested_pass == pool->pass || entry->prefetched_pass == pool->pass;
 }
 
 /* The first requested step has priority. The others follow in the order in which they were
  * requested or prefetched, because an earlier prefetch brings the next verdict closer. */
-struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *bench)
+struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *pool)
 {
-    struct limit_entry *first = NULL, *asked = NULL;
-    for (uint32_t i = 0; i < bench->entry_count; i++) {
-        struct limit_entry *entry = bench->entries[i];
-        if (entry->state == STEP_DONE || !limit_trial_pool_wants(bench, entry))
+    struct limit_entry *first = NULL, *requested = NULL;
+    for (uint32_t i = 0; i < pool->entry_count; i++) {
+        struct limit_entry *entry = pool->entries[i];
+        if (entry->state == STEP_DONE || !limit_trial_pool_needs(pool, entry))
             continue;
-        if (entry->asked_in == bench->pass && (!asked || entry->place < asked->place))
-            asked = entry;
-        if (entry->state == STEP_WAITS && (!first || entry->place < first->place))
+        if (entry->requested_pass == pool->pass &&
+            (!requested || entry->position < requested->position))
+            requested = entry;
+        if (entry->state == STEP_PENDING && (!first || entry->position < first->position))
             first = entry;
     }
-    if (asked && asked->state == STEP_WAITS)
-        first = asked;
+    if (requested && requested->state == STEP_PENDING)
+        first = requested;
     if (first)
-        first->state = STEP_RUNS;
+        first->state = STEP_RUNNING;
     return first;
 }
 
-struct world *limit_trial_pool_world(const struct limit_trial_pool *bench)
+struct world *limit_trial_pool_world(const struct limit_trial_pool *pool)
 {
-    return session_variant(bench->built, 0)->world;
+    return session_variant(pool->session, 0)->world;
 }
 
-const struct limit_raised *limit_trial_pool_raised(const struct limit_trial_pool *bench)
+const struct limit_load_setting *limit_trial_pool_setting(const struct limit_trial_pool *pool)
 {
-    return &bench->setup.raised;
+    return &pool->setup.load_setting;
 }
 
-void limit_trial_pool_close(struct limit_trial_pool *bench)
+void limit_trial_pool_close(struct limit_trial_pool *pool)
 {
-    for (uint32_t i = 0; i < bench->entry_count; i++)
-        free(bench->entries[i]);
-    free((void *)bench->entries);
-    while (bench->kept) {
-        struct limit_kept *next = bench->kept->next;
-        free(bench->kept);
-        bench->kept = next;
+    for (uint32_t i = 0; i < pool->entry_count; i++)
+        free(pool->entries[i]);
+    free((void *)pool->entries);
+    while (pool->interned) {
+        struct interned_changes *next = pool->interned->next;
+        free(pool->interned);
+        pool->interned = next;
     }
-    limit_setup_close(bench);
+    limit_setup_close(pool);
 }

@@ -14,8 +14,8 @@ void usage_reset(struct limit_worker *worker)
 
 /* Inserts a resource into the sorted list. Of two equally busy resources, the one that a request
  * needs later is the cause, so it comes first. */
-static void rank(struct limit_usage *busiest, const char *owner, enum resource_type type,
-                 unsigned percent)
+static void insert_ranked(struct limit_usage *busiest, const char *owner, enum resource_type type,
+                          unsigned percent)
 {
     unsigned at = LIMIT_USAGES;
     while (at > 0 && (busiest[at - 1].percent < percent ||
@@ -28,11 +28,12 @@ static void rank(struct limit_usage *busiest, const char *owner, enum resource_t
     text_add(&TEXT(busiest[at].owner), owner);
 }
 
-static void visit(void *user, uint32_t id, const struct resource *resource, int percent)
+static void record_utilization(void *user, uint32_t id, const struct resource *resource,
+                               int percent)
 {
     struct limit_worker *worker = user;
-    if (id < worker->usage_count && percent > worker->usage[id][resource->type].now)
-        worker->usage[id][resource->type].now = percent;
+    if (id < worker->usage_count && percent > worker->usage[id][resource->type].current)
+        worker->usage[id][resource->type].current = percent;
 }
 
 /* As in the sandbox, a host that runs only one component is shown under that component's name. */
@@ -59,7 +60,7 @@ static void record_max_percent(struct limit_worker *worker, uint32_t id, enum re
         worker->verdict.max_percent[type] = (uint8_t)(mean < 100 ? mean : 100);
 }
 
-void usage_sample(struct limit_worker *worker, bool last)
+void usage_sample(struct limit_worker *worker, bool is_last)
 {
     struct world *world = world_of(worker->session);
     struct system_status status = {0};
@@ -69,7 +70,8 @@ void usage_sample(struct limit_worker *worker, bool last)
         if (!(worker->usage = calloc(worker->usage_count, sizeof *worker->usage)))
             abort();
     }
-    status_take_capacity(&status, world, NULL, &(struct status_visitor){visit, worker});
+    status_take_capacity(&status, world, NULL,
+                         &(struct status_visitor){record_utilization, worker});
     worker->usage_samples++;
     for (const struct status_resource *listed = status.resources;
          listed < status.resources + STATUS_RESOURCES && listed->component; listed++)
@@ -79,33 +81,35 @@ void usage_sample(struct limit_worker *worker, bool last)
          (id = component_next(world, id, KIND_NONE)) != 0 && id < worker->usage_count;)
         for (enum resource_type type = 0; type < RESOURCE_TYPES; type++) {
             struct usage_sum *sum = &worker->usage[id][type];
-            sum->total += sum->now;
-            sum->now = 0;
-            if (last)
+            sum->total += sum->current;
+            sum->current = 0;
+            if (is_last)
                 record_max_percent(worker, id, type);
-            if (last && sum->listed)
-                rank(worker->verdict.busiest, owner_name(world, id), type,
-                     (unsigned)((sum->total + worker->usage_samples / 2) / worker->usage_samples));
+            if (is_last && sum->listed)
+                insert_ranked(
+                    worker->verdict.busiest, owner_name(world, id), type,
+                    (unsigned)((sum->total + worker->usage_samples / 2) / worker->usage_samples));
         }
 }
 
-void outcomes_count(struct limit_worker *worker, int sign)
+void count_route_outcomes(struct limit_worker *worker, int sign)
 {
     const struct world *world = world_of(worker->session);
-    struct route_outcomes *all = &worker->verdict.outcomes;
+    struct route_outcomes *outcomes = &worker->verdict.outcomes;
     const char *name;
     uint64_t runs;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_ROUTE)) != 0;)
         for (unsigned i = 0; (name = route_outcome_at(world, id, i, &runs)) != NULL; i++) {
             const char *route = component_at(world, id)->name;
-            struct route_outcome *at = all->list, *end = all->list + all->count;
-            while (at < end && (strcmp(at->route, route) != 0 || strcmp(at->name, name) != 0))
-                at++;
-            if (runs == 0 || at == all->list + LIMIT_OUTCOMES_MAX)
+            struct route_outcome *outcome = outcomes->list, *end = outcomes->list + outcomes->count;
+            while (outcome < end &&
+                   (strcmp(outcome->route, route) != 0 || strcmp(outcome->name, name) != 0))
+                outcome++;
+            if (runs == 0 || outcome == outcomes->list + LIMIT_OUTCOMES_MAX)
                 continue;
-            all->count += at == end;
-            text_printf(&TEXT(at->route), "%s", route);
-            text_printf(&TEXT(at->name), "%s", name);
-            at->runs += sign * (int64_t)runs;
+            outcomes->count += outcome == end;
+            text_printf(&TEXT(outcome->route), "%s", route);
+            text_printf(&TEXT(outcome->name), "%s", name);
+            outcome->runs += sign * (int64_t)runs;
         }
 }

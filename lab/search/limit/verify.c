@@ -19,17 +19,17 @@ static bool verify_first_seed(struct limit_search *search, uint64_t load, struct
 {
     const struct limit_step step = {.load = load, .changes = &search->changes, .is_soak = true};
     if (!check->first ||
-        (growth_needs_soak(&check->first->forecast) && check->first->passed_ns < LIMIT_SOAK_NS))
-        check->first = limit_request_step(&search->bench, &step);
+        (growth_needs_soak(&check->first->forecast) && check->first->last_pass_ns < LIMIT_SOAK_NS))
+        check->first = limit_request_step(&search->pool, &step);
     const struct limit_verdict *run = check->first;
     if (!run)
         return false;
     /* A lower load would only fill the resource later, so the result names it instead.  A run that
      * outgrew the simulator counts for as long as it passed. */
-    bool is_explained = growth_runs_out_soon(&run->forecast) || (run->refused && run->passed_ns);
-    if (!run->held && !is_explained)
+    bool is_explained = growth_runs_out_soon(&run->forecast) || (run->refused && run->last_pass_ns);
+    if (!run->has_passed && !is_explained)
         check->failed = run;
-    check->min_run_ns = check->max_run_ns = run->passed_ns;
+    check->min_run_ns = check->max_run_ns = run->last_pass_ns;
     return true;
 }
 
@@ -38,24 +38,26 @@ static bool verify_other_seeds(struct limit_search *search, uint64_t load, struc
     const struct limit_result *result = &search->result;
     struct limit_step step = {.load = load, .changes = &search->changes, .purpose = LIMIT_FOR_SEED};
     /* A seed may pass early only if the first one was never close to failing. */
-    if (limit_allows_short_run(&search->bench, load) && limit_failure_is_overload(&result->broke) &&
-        !check->first->was_at_risk && !growth_runs_out_soon(&check->first->forecast))
-        step.short_ns = result->raised.unit == LIMIT_USERS ? LIMIT_SHORT_CROWD_NS : SHORT_SEED_NS;
+    if (limit_allows_short_run(&search->pool, load) &&
+        limit_failure_is_overload(&result->at_failure) && !check->first->was_at_risk &&
+        !growth_runs_out_soon(&check->first->forecast))
+        step.short_ns =
+            result->load_setting.unit == LIMIT_USERS ? LIMIT_SHORT_USERS_NS : SHORT_SEED_NS;
     for (step.seed = 1; step.seed < search->seeds && !check->failed; step.seed++) {
-        const struct limit_verdict *run = limit_request_step(&search->bench, &step);
+        const struct limit_verdict *run = limit_request_step(&search->pool, &step);
         if (!run) {
             while (++step.seed < search->seeds)
-                limit_prefetch_step(&search->bench, &step);
+                limit_prefetch_step(&search->pool, &step);
             return false;
         }
-        if (!run->held) {
+        if (!run->has_passed) {
             check->failed = run;
             check->failed_seed = step.seed;
         }
-        if (run->counted_ns < check->min_run_ns)
-            check->min_run_ns = run->counted_ns;
-        if (run->counted_ns > check->max_run_ns)
-            check->max_run_ns = run->counted_ns;
+        if (run->measured_ns < check->min_run_ns)
+            check->min_run_ns = run->measured_ns;
+        if (run->measured_ns > check->max_run_ns)
+            check->max_run_ns = run->measured_ns;
     }
     return true;
 }
@@ -66,12 +68,12 @@ static bool verify_one_user_fewer(struct limit_search *search, uint64_t *load,
                                   struct load_check *check)
 {
     const struct limit_result *result = &search->result;
-    if (check->failed || result->raised.unit != LIMIT_CONNECTIONS ||
-        limit_failure_is_overload(&result->broke))
+    if (check->failed || result->load_setting.unit != LIMIT_CONNECTIONS ||
+        limit_failure_is_overload(&result->at_failure))
         return true;
     const struct limit_step step = {.load = *load - 1, .changes = &search->changes};
-    const struct limit_verdict *run = limit_request_step(&search->bench, &step);
-    if (run && !run->held) {
+    const struct limit_verdict *run = limit_request_step(&search->pool, &step);
+    if (run && !run->has_passed) {
         *load = step.load;
         *check = (struct load_check){.first = run, .failed = run};
     }
@@ -82,23 +84,23 @@ static void verify_record_check(struct limit_result *result, uint64_t load,
                                 const struct load_check *check)
 {
     const struct limit_verdict *failed = check->failed;
-    struct limit_tried *tried = NULL;
+    struct limit_trial *trial = NULL;
     if (failed || load != result->highest) {
-        tried = limit_record_run(result, load, 0, check->first);
+        trial = limit_record_run(result, load, 0, check->first);
     } else {
-        for (uint32_t i = 0; i < result->tried_count; i++)
-            if (result->tried[i].load == load)
-                tried = &result->tried[i];
+        for (uint32_t i = 0; i < result->trial_count; i++)
+            if (result->trials[i].load == load)
+                trial = &result->trials[i];
     }
-    if (tried) {
-        tried->held = !failed;
-        tried->judged = failed ? failed->judged : check->first->passed;
+    if (trial) {
+        trial->has_passed = !failed;
+        trial->judgment = failed ? failed->judgment : check->first->last_pass;
     }
     if (failed)
         result->retest = (struct limit_retest){.load = load,
                                                .seed = LIMIT_SEED_FIRST + check->failed_seed,
-                                               .after_ns = failed->counted_ns,
-                                               .judged = failed->judged};
+                                               .after_ns = failed->measured_ns,
+                                               .judgment = failed->judgment};
 }
 
 /* Steps down until a load passes, and then bisects.  Returns 0 when no load is left to test. */
@@ -121,7 +123,7 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
         struct load_check check = {.first = steps == 1 ? first : NULL};
         if (!verify_first_seed(search, load, &check) || !verify_other_seeds(search, load, &check) ||
             (load - 1 > passed && !verify_one_user_fewer(search, &load, &check))) {
-            result->trying = load;
+            result->pending_load = load;
             return false;
         }
         verify_record_check(result, load, &check);
@@ -130,10 +132,10 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
             passed = load;
         } else if (load == 1) {
             result->outcome = LIMIT_NEVER_PASSES;
-            result->broke = check.failed->judged;
-            result->breaks_at = load;
-            result->breaks_within_ns = check.failed->plain_run_ns;
-            result->wall_count = 0;
+            result->at_failure = check.failed->judgment;
+            result->failing_load = load;
+            result->reproduce_ns = check.failed->plain_run_ns;
+            result->bottleneck_count = 0;
             result->forecast = (struct growth_forecast){0};
         }
         if (steps > VERIFY_SMALL_STEPS && percent < 100)
@@ -147,12 +149,12 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
     result->min_run_ns = best.min_run_ns;
     result->max_run_ns = best.max_run_ns;
     /* The bottleneck of the first runs does not explain a much lower limit. */
-    if (passed == 0 || result->wall_count == 0 || passed * 5 >= result->highest * 4)
+    if (passed == 0 || result->bottleneck_count == 0 || passed * 5 >= result->highest * 4)
         return true;
     const uint32_t seed = result->retest.seed - LIMIT_SEED_FIRST;
     const struct limit_step retest = {.load = result->retest.load,
                                       .seed = seed,
                                       .changes = &search->changes,
                                       .is_soak = seed == 0};
-    return limit_bottleneck_find_for_retest(&search->bench, &retest, &result->walls[0]);
+    return limit_bottleneck_find_for_retest(&search->pool, &retest, &result->bottlenecks[0]);
 }

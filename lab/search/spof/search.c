@@ -10,92 +10,94 @@
 
 /* --- Building the sets of faults -------------------------------------------------------------- */
 
-static void line_add(struct worst_set *set, const char *line, uint64_t after_ns)
+static void add_fault(struct worst_set *set, const char *line, uint64_t after_ns)
 {
     struct worst_fault *fault = &set->faults[set->count++];
     text_add(&TEXT(fault->line), line);
     fault->after_ns = after_ns;
 }
 
-static void part_add(const struct worst_search *search, struct worst_set *set, uint32_t row,
-                     uint64_t after_ns)
+static void add_component_faults(const struct worst_search *search, struct worst_set *set,
+                                 uint32_t index, uint64_t after_ns)
 {
-    const struct spof_part *part = &search->parts[row];
-    if (part->for_good[0])
-        line_add(set, part->for_good, after_ns);
-    line_add(set, part->command, after_ns);
-    set->parts[set->part_count++] = row;
+    const struct spof_part *component = &search->components[index];
+    if (component->for_good[0])
+        add_fault(set, component->for_good, after_ns);
+    add_fault(set, component->command, after_ns);
+    set->components[set->component_count++] = index;
 }
 
-static uint32_t orders_of(uint32_t gap)
+static uint32_t order_count(uint32_t gap)
 {
     return gap ? 2 : 1;
 }
 
-static void set_make(const struct worst_search *search, uint32_t which, struct worst_set *set)
+static void build_set(const struct worst_search *search, uint32_t index, struct worst_set *set)
 {
     *set = (struct worst_set){.settle_ns = search->options->spof->settle_ns,
-                              .place = search->round_place + which};
-    if (search->worst->stage == WORST_SINGLES) {
-        part_add(search, set, which, 0);
+                              .position = search->round_start + index};
+    if (search->result->stage == WORST_SINGLES) {
+        add_component_faults(search, set, index, 0);
         return;
     }
-    const struct worst_pair *pair = &search->pairs[which / orders_of(search->gap)];
-    bool reversed = which % orders_of(search->gap);
-    part_add(search, set, reversed ? pair->second : pair->first, 0);
-    part_add(search, set, reversed ? pair->first : pair->second, search->gaps_ns[search->gap]);
+    const struct worst_pair *pair = &search->pairs[index / order_count(search->gap)];
+    bool reversed = index % order_count(search->gap);
+    add_component_faults(search, set, reversed ? pair->second : pair->first, 0);
+    add_component_faults(search, set, reversed ? pair->first : pair->second,
+                         search->gaps_ns[search->gap]);
 }
 
 /* --- Keeping the results ---------------------------------------------------------------------- */
 
-static void set_keep(struct worst *worst, const struct worst_set *set)
+static void record_set(struct worst *result, const struct worst_set *set)
 {
-    worst->sets = array_grow(worst->sets, worst->count, &worst->room, sizeof *set);
-    worst->sets[worst->count++] = *set;
+    result->sets = array_grow(result->sets, result->count, &result->capacity, sizeof *set);
+    result->sets[result->count++] = *set;
 }
 
 static int compare_fault_sets(const void *a, const void *b)
 {
     const struct worst_set *x = a, *y = b;
-    if (x->part_count != y->part_count)
-        return x->part_count < y->part_count ? -1 : 1;
-    return (x->place > y->place) - (x->place < y->place);
+    if (x->component_count != y->component_count)
+        return x->component_count < y->component_count ? -1 : 1;
+    return (x->position > y->position) - (x->position < y->position);
 }
 
 /* Drops each set and pair that contains all components of an earlier set. covered[a][a] marks a
  * single fault. */
 static void prune_redundant_sets(struct worst_search *search)
 {
-    struct worst *worst = search->worst;
-    size_t parts = search->part_count;
-    bool *named = calloc(parts * parts + 1, sizeof *named);
+    struct worst *result = search->result;
+    size_t count = search->component_count;
+    bool *covered = calloc(count * count + 1, sizeof *covered);
     uint32_t kept = 0;
-    if (!named)
+    if (!covered)
         abort();
-    if (worst->count)
-        qsort(worst->sets, worst->count, sizeof *worst->sets, compare_fault_sets);
-    for (uint32_t i = 0; i < worst->count; i++) {
-        size_t a = worst->sets[i].parts[0], b = worst->sets[i].parts[worst->sets[i].part_count - 1];
-        if (named[a * parts + a] || named[b * parts + b] || named[a * parts + b])
+    if (result->count)
+        qsort(result->sets, result->count, sizeof *result->sets, compare_fault_sets);
+    for (uint32_t i = 0; i < result->count; i++) {
+        size_t a = result->sets[i].components[0],
+               b = result->sets[i].components[result->sets[i].component_count - 1];
+        if (covered[a * count + a] || covered[b * count + b] || covered[a * count + b])
             continue;
-        named[a * parts + b] = named[b * parts + a] = true;
-        memmove(&worst->sets[kept++], &worst->sets[i], sizeof *worst->sets);
+        covered[a * count + b] = covered[b * count + a] = true;
+        memmove(&result->sets[kept++], &result->sets[i], sizeof *result->sets);
     }
-    worst->count = kept;
+    result->count = kept;
     kept = 0;
     for (uint32_t i = 0; i < search->pair_count; i++) {
         size_t a = search->pairs[i].first, b = search->pairs[i].second;
-        if (!named[a * parts + a] && !named[b * parts + b] && !named[a * parts + b])
+        if (!covered[a * count + a] && !covered[b * count + b] && !covered[a * count + b])
             search->pairs[kept++] = search->pairs[i];
     }
     search->pair_count = kept;
-    free(named);
+    free(covered);
 }
 
 /* --- Rounds ----------------------------------------------------------------------------------- */
 
 struct set_worker {
-    struct worst_try try;
+    struct worst_trial trial;
     struct worst_set set, single;
     unsigned singles_tried;
 };
@@ -104,11 +106,11 @@ static bool set_start(void *user, void *state, uint64_t index)
 {
     const struct worst_search *search = user;
     struct set_worker *worker = state;
-    if (index >= search->tries)
+    if (index >= search->trial_count)
         return false;
-    set_make(search, (uint32_t)index, &worker->set);
+    build_set(search, (uint32_t)index, &worker->set);
     worker->singles_tried = 0;
-    worst_try_begin(&worker->try, &worker->set);
+    worst_trial_begin(&worker->trial, &worker->set);
     return true;
 }
 
@@ -120,20 +122,20 @@ static bool set_step(void *user, void *state, uint64_t max_events)
     const struct worst_search *search = user;
     struct set_worker *worker = state;
     struct worst_set *set = &worker->set, *single = &worker->single;
-    if (!worst_try_step(search, &worker->try, max_events))
+    if (!worst_trial_step(search, &worker->trial, max_events))
         return false;
-    if (worker->singles_tried && single->judged.count) {
+    if (worker->singles_tried && single->judgment.count) {
         *set = *single;
         return true;
     }
-    if (worker->try.failed || !set->judged.count || !search->gap || worker->singles_tried == 2)
+    if (worker->trial.failed || !set->judgment.count || !search->gap || worker->singles_tried == 2)
         return true;
     unsigned i = worker->singles_tried++;
     uint64_t gap_ns = search->gaps_ns[search->gap];
-    *single =
-        (struct worst_set){.settle_ns = set->settle_ns + (i ? 0 : gap_ns), .place = set->place};
-    part_add(search, single, set->parts[i], i ? gap_ns : 0);
-    worst_try_begin(&worker->try, single);
+    *single = (struct worst_set){.settle_ns = set->settle_ns + (i ? 0 : gap_ns),
+                                 .position = set->position};
+    add_component_faults(search, single, set->components[i], i ? gap_ns : 0);
+    worst_trial_begin(&worker->trial, single);
     return false;
 }
 
@@ -141,18 +143,18 @@ static bool set_finish(void *user, void *state)
 {
     struct worst_search *search = user;
     const struct set_worker *worker = state;
-    if (worker->try.failed)
-        return worst_fail(search, worker->try.failed_place, &worker->try.error);
-    search->worst->tried++;
-    search->worst->not_tried--;
-    if (worker->set.judged.count)
-        set_keep(search->worst, &worker->set);
+    if (worker->trial.failed)
+        return worst_fail(search, worker->trial.error_location, &worker->trial.error);
+    search->result->tried++;
+    search->result->not_tried--;
+    if (worker->set.judgment.count)
+        record_set(search->result, &worker->set);
     return true;
 }
 
 static void set_release(void *state)
 {
-    worst_try_release(&((struct set_worker *)state)->try);
+    worst_trial_release(&((struct set_worker *)state)->trial);
 }
 
 /* After a failure the runner still finishes the earlier trials, so only `should_continue`
@@ -161,41 +163,42 @@ static bool round_poll(void *user)
 {
     const struct worst_search *search = user;
     const struct worst_options *options = search->options;
-    return !options->goes_on || options->goes_on(options->user, search->worst);
+    return !options->should_continue || options->should_continue(options->user, search->result);
 }
 
 /* Returns the number of trials in the rounds of pairs from `gap` on, assuming that no further
  * pair violates a goal. */
-static uint64_t tries_from(const struct worst_search *search, uint32_t gap)
+static uint64_t count_trials_from(const struct worst_search *search, uint32_t gap)
 {
-    uint64_t tries = 0;
+    uint64_t trials = 0;
     for (; gap < search->gap_count; gap++)
-        tries += (uint64_t)search->pair_count * orders_of(gap);
-    return tries;
+        trials += (uint64_t)search->pair_count * order_count(gap);
+    return trials;
 }
 
-static void round_run(struct worst_search *search, uint32_t tries, uint32_t next_gap)
+static void round_run(struct worst_search *search, uint32_t trials, uint32_t next_gap)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct set_worker),
                                           .start = set_start,
                                           .step = set_step,
                                           .finish = set_finish,
                                           .release = set_release};
-    struct worst *worst = search->worst;
+    struct worst *result = search->result;
     struct runner *runner = runner_open(&ops, search, search->options->spof->jobs);
-    search->tries = tries;
-    search->round_place = worst->tried;
-    worst->not_tried = tries + tries_from(search, next_gap);
+    search->trial_count = trials;
+    search->round_start = result->tried;
+    result->not_tried = trials + count_trials_from(search, next_gap);
     runner_run(runner, round_poll);
     runner_close(runner);
-    search->ended = worst->tried < search->round_place + tries;
+    search->ended = result->tried < search->round_start + trials;
     prune_redundant_sets(search);
-    worst->not_tried = search->round_place + tries - worst->tried + tries_from(search, next_gap);
+    result->not_tried =
+        search->round_start + trials - result->tried + count_trials_from(search, next_gap);
 }
 
 /* The second fault comes simultaneously, before the first is detected, in the middle of a
  * failover, and after it. */
-static void gaps_choose(struct worst_search *search)
+static void choose_gaps(struct worst_search *search)
 {
     const uint64_t settle_ns = search->options->spof->settle_ns;
     const uint64_t gaps_ns[] = {SECOND_NS, settle_ns / 3 / SECOND_NS * SECOND_NS, settle_ns};
@@ -209,19 +212,19 @@ static void gaps_choose(struct worst_search *search)
  * because a goal is already violated. */
 static bool check_baseline_run(struct worst_search *search)
 {
-    struct worst *worst = search->worst;
-    struct worst_set none = {.settle_ns = search->options->spof->settle_ns};
-    if (!worst_try(search, &none))
+    struct worst *result = search->result;
+    struct worst_set baseline = {.settle_ns = search->options->spof->settle_ns};
+    if (!worst_trial(search, &baseline))
         return false;
-    worst->untouched = none.availability;
-    if (search->given.count)
+    result->untouched = baseline.availability;
+    if (search->given_set.count)
         return true;
-    if (none.judged.count) {
-        set_keep(worst, &none);
-        worst->not_tried = 0;
+    if (baseline.judgment.count) {
+        record_set(result, &baseline);
+        result->not_tried = 0;
         return false;
     }
-    if (none.judged.asked == 0 && !worst->goals.count)
+    if (baseline.judgment.requests == 0 && !result->goals.count)
         return worst_refuse(
             search, search->options->spof->file,
             "No client sends requests during the measurement. Make sure that at least one client "
@@ -233,35 +236,35 @@ static bool check_baseline_run(struct worst_search *search)
 
 static void try_given_faults(struct worst_search *search)
 {
-    struct worst *worst = search->worst;
-    search->given.settle_ns = search->options->spof->settle_ns;
-    worst->not_tried = 1;
-    if (!worst_try(search, &search->given) || !check_baseline_run(search))
+    struct worst *result = search->result;
+    search->given_set.settle_ns = search->options->spof->settle_ns;
+    result->not_tried = 1;
+    if (!worst_trial(search, &search->given_set) || !check_baseline_run(search))
         return;
-    set_keep(worst, &search->given);
-    worst->tried = 1;
-    worst->not_tried = 0;
+    record_set(result, &search->given_set);
+    result->tried = 1;
+    result->not_tried = 0;
 }
 
 static void try_all_faults(struct worst_search *search)
 {
-    struct worst *worst = search->worst;
-    gaps_choose(search);
+    struct worst *result = search->result;
+    choose_gaps(search);
     worst_pairs_list(search);
-    worst->not_tried = search->part_count + tries_from(search, 0);
+    result->not_tried = search->component_count + count_trials_from(search, 0);
     if (!check_baseline_run(search))
         return;
-    worst->stage = WORST_SINGLES;
-    round_run(search, search->part_count, 0);
+    result->stage = WORST_SINGLES;
+    round_run(search, search->component_count, 0);
     for (; !search->ended && search->gap < search->gap_count; search->gap++) {
-        worst->stage = search->gap ? WORST_TIMES : WORST_PAIRS;
-        round_run(search, search->pair_count * orders_of(search->gap), search->gap + 1);
+        result->stage = search->gap ? WORST_TIMES : WORST_PAIRS;
+        round_run(search, search->pair_count * order_count(search->gap), search->gap + 1);
     }
 }
 
 bool worst_find(struct worst_search *search)
 {
-    (search->given.count ? try_given_faults : try_all_faults)(search);
-    search->worst->whole = !search->ended;
-    return !search->worst->trouble[0];
+    (search->given_set.count ? try_given_faults : try_all_faults)(search);
+    search->result->is_complete = !search->ended;
+    return !search->result->trouble[0];
 }

@@ -11,12 +11,12 @@ struct worst_pair {
 };
 
 struct worst_search {
-    struct worst *worst;
+    struct worst *result;
     const struct worst_options *options;
-    struct session *settled;
-    struct worst_set given; /* The set of faults from `withs`. */
-    struct spof_part *parts;
-    uint32_t part_count;
+    struct session *warm_session;
+    struct worst_set given_set; /* The set of faults from `withs`. */
+    struct spof_part *components;
+    uint32_t component_count;
     /* The pairs that have not violated a goal so far, the most likely first. */
     struct worst_pair *pairs;
     uint32_t pair_count;
@@ -24,8 +24,8 @@ struct worst_search {
     uint64_t gaps_ns[WORST_GAPS_MAX];
     uint32_t gap_count, gap;
 
-    uint32_t tries;       /* The number of trials in the current round. */
-    uint64_t round_place; /* The position of that round's first trial. */
+    uint32_t trial_count; /* The number of trials in the current round. */
+    uint64_t round_start; /* The position of that round's first trial. */
     bool ended;
 };
 
@@ -33,14 +33,15 @@ struct worst_search {
 
 bool worst_should_continue(struct worst_search *search);
 /* Both end the search, and return false. */
-bool worst_fail(struct worst_search *search, const char *place, const struct error *error);
-bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko);
+bool worst_fail(struct worst_search *search, const char *location, const struct error *error);
+bool worst_refuse(struct worst_search *search, const char *location, const char *en,
+                  const char *ko);
 
 /* --- trial.c ------------------------------------------------------------------------------------
  */
 
 /* Advances `warm_session`. Returns false if the search has ended. */
-bool worst_settle_until(struct worst_search *search, uint64_t until_ns);
+bool worst_warm_up_until(struct worst_search *search, uint64_t until_ns);
 
 /* --- pairs.c ---------------------------------------------------------------------------------- */
 

@@ -14,7 +14,7 @@ static struct client_counts read_client_counts(struct world *world)
     return rows[0];
 }
 
-static int64_t clients_lost(struct world *world)
+static int64_t count_lost_writes(struct world *world)
 {
     int64_t lost = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT));)
@@ -24,120 +24,125 @@ static int64_t clients_lost(struct world *world)
 
 /* Requests may fail during the time allowed for failover, but acknowledged writes must not be
  * lost even then. */
-static void losses_judge(struct goals_judged *judged, int64_t lost)
+static void judge_losses(struct goals_judgment *judgment, int64_t lost)
 {
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < judged->count; i++)
-        if (judged->broken[i].kind != GOAL_LOST)
-            judged->broken[kept++] = judged->broken[i];
-    judged->count = kept;
+    for (uint32_t i = 0; i < judgment->count; i++)
+        if (judgment->violations[i].kind != GOAL_LOST)
+            judgment->violations[kept++] = judgment->violations[i];
+    judgment->count = kept;
     if (lost <= 0)
         return;
-    judged->count += kept < GOALS_BROKEN_MAX;
-    judged->broken[judged->count - 1] = (struct goal_broken){.kind = GOAL_LOST, .found = lost};
+    judgment->count += kept < GOALS_VIOLATIONS_MAX;
+    judgment->violations[judgment->count - 1] =
+        (struct goal_violation){.kind = GOAL_LOST, .actual = lost};
 }
 
-static bool try_fail(struct worst_try *try, const char *place)
+static bool fail_trial(struct worst_trial *trial, const char *location)
 {
-    try->failed = true;
-    try->failed_place = place;
+    trial->failed = true;
+    trial->error_location = location;
     return true;
 }
 
 /* Aims for the next fault, or for the end of the recovery time after the last one. */
-static void schedule_fault(const struct worst_search *search, struct worst_try *try)
+static void schedule_fault(const struct worst_search *search, struct worst_trial *trial)
 {
-    const struct worst_set *set = try->set;
-    try->phase = try->fault < set->count ? TRY_FAULTS : TRY_SETTLING;
-    try->until_ns = try->phase == TRY_FAULTS
-                        ? search->worst->taken_ns + set->faults[try->fault].after_ns
-                        : session_now(try->session) + set->settle_ns;
+    const struct worst_set *set = trial->set;
+    trial->phase = trial->fault < set->count ? TRIAL_FAULTS : TRIAL_RECOVERING;
+    trial->until_ns = trial->phase == TRIAL_FAULTS
+                          ? search->result->taken_ns + set->faults[trial->fault].after_ns
+                          : session_now(trial->session) + set->settle_ns;
 }
 
-static void judge(const struct worst_search *search, struct worst_try *try, struct world *world)
+static void judge_trial(const struct worst_search *search, struct worst_trial *trial,
+                        struct world *world)
 {
-    struct worst_set *set = try->set;
-    goals_judge(&try->count, try->session, &set->judged);
-    goals_end(&try->count);
+    struct worst_set *set = trial->set;
+    goals_judge(&trial->measurement, trial->session, &set->judgment);
+    goals_end(&trial->measurement);
     const struct client_counts end = read_client_counts(world);
-    set->availability = spof_availability_between(&try->settled, &end);
-    set->acked_lost = end.lost > try->first.lost ? (uint64_t)(end.lost - try->first.lost) : 0;
-    if (!search->worst->goals.count)
-        losses_judge(&set->judged, clients_lost(world) - try->lost_before);
+    set->availability = spof_availability_between(&trial->recovered_counts, &end);
+    set->acked_lost = end.lost > trial->initial_counts.lost
+                          ? (uint64_t)(end.lost - trial->initial_counts.lost)
+                          : 0;
+    if (!search->result->goals.count)
+        judge_losses(&set->judgment, count_lost_writes(world) - trial->lost_before);
 }
 
-void worst_try_begin(struct worst_try *try, struct worst_set *set)
+void worst_trial_begin(struct worst_trial *trial, struct worst_set *set)
 {
-    *try = (struct worst_try){.set = set, .session = try->session};
+    *trial = (struct worst_trial){.set = set, .session = trial->session};
 }
 
-bool worst_try_step(const struct worst_search *search, struct worst_try *try, uint64_t max_events)
+bool worst_trial_step(const struct worst_search *search, struct worst_trial *trial,
+                      uint64_t max_events)
 {
     const char *file = search->options->spof->file;
-    if (try->phase == TRY_NEW) {
-        const struct session_options options = {.alone = true, .spare = try->session};
-        if (!(try->session = session_copy(search->settled, 0, &options, &try->error)))
-            return try_fail(try, file);
-    } else if (!session_approach(try->session, try->until_ns, max_events)) {
+    if (trial->phase == TRIAL_NEW) {
+        const struct session_options options = {.alone = true, .spare = trial->session};
+        if (!(trial->session = session_copy(search->warm_session, 0, &options, &trial->error)))
+            return fail_trial(trial, file);
+    } else if (!session_approach(trial->session, trial->until_ns, max_events)) {
         return false;
-    } else if (!spof_go_to(try->session, try->until_ns, &try->error)) {
-        return try_fail(try, file);
+    } else if (!spof_go_to(trial->session, trial->until_ns, &trial->error)) {
+        return fail_trial(trial, file);
     }
-    struct world *world = session_variant(try->session, 0)->world;
-    switch (try->phase) {
-    case TRY_NEW:
-        try->first = read_client_counts(world);
-        try->lost_before = clients_lost(world);
-        schedule_fault(search, try);
+    struct world *world = session_variant(trial->session, 0)->world;
+    switch (trial->phase) {
+    case TRIAL_NEW:
+        trial->initial_counts = read_client_counts(world);
+        trial->lost_before = count_lost_writes(world);
+        schedule_fault(search, trial);
         return false;
     /* A component may have died with its machine, so only --with commands have to succeed. */
-    case TRY_FAULTS:
-        if (!session_line(try->session, try->set->faults[try->fault++].line, &try->error) &&
-            try->set == &search->given)
-            return try_fail(try, "--with");
-        schedule_fault(search, try);
+    case TRIAL_FAULTS:
+        if (!session_line(trial->session, trial->set->faults[trial->fault++].line, &trial->error) &&
+            trial->set == &search->given_set)
+            return fail_trial(trial, "--with");
+        schedule_fault(search, trial);
         return false;
-    case TRY_SETTLING:
-        try->settled = read_client_counts(world);
-        if (!goals_begin(&try->count, &search->worst->goals, try->session))
+    case TRIAL_RECOVERING:
+        trial->recovered_counts = read_client_counts(world);
+        if (!goals_begin(&trial->measurement, &search->result->goals, trial->session))
             abort();
-        try->phase = TRY_FIRST_HALF;
-        try->until_ns = session_now(try->session) + SPOF_GOES_ON_NS / 2;
+        trial->phase = TRIAL_FIRST_HALF;
+        trial->until_ns = session_now(trial->session) + SPOF_GOES_ON_NS / 2;
         return false;
-    case TRY_FIRST_HALF:
-        goals_half(&try->count, try->session);
-        try->phase = TRY_SECOND_HALF;
-        try->until_ns += SPOF_GOES_ON_NS / 2;
+    case TRIAL_FIRST_HALF:
+        goals_mark_halfway(&trial->measurement, trial->session);
+        trial->phase = TRIAL_SECOND_HALF;
+        trial->until_ns += SPOF_GOES_ON_NS / 2;
         return false;
-    case TRY_SECOND_HALF:
-        judge(search, try, world);
+    case TRIAL_SECOND_HALF:
+        judge_trial(search, trial, world);
     }
     return true;
 }
 
-void worst_try_release(struct worst_try *try)
+void worst_trial_release(struct worst_trial *trial)
 {
-    goals_end(&try->count);
-    session_close(try->session);
+    goals_end(&trial->measurement);
+    session_close(trial->session);
 }
 
-bool worst_try(struct worst_search *search, struct worst_set *set)
+bool worst_trial(struct worst_search *search, struct worst_set *set)
 {
-    struct worst_try try = {.set = set};
-    while (worst_should_continue(search) && !worst_try_step(search, &try, RUNNER_SLICE_EVENTS))
+    struct worst_trial trial = {.set = set};
+    while (worst_should_continue(search) && !worst_trial_step(search, &trial, RUNNER_SLICE_EVENTS))
         continue;
-    if (try.failed)
-        worst_fail(search, try.failed_place, &try.error);
-    worst_try_release(&try);
+    if (trial.failed)
+        worst_fail(search, trial.error_location, &trial.error);
+    worst_trial_release(&trial);
     return !search->ended;
 }
 
-bool worst_settle_until(struct worst_search *search, uint64_t until_ns)
+bool worst_warm_up_until(struct worst_search *search, uint64_t until_ns)
 {
     struct error error;
     while (worst_should_continue(search))
-        if (session_approach(search->settled, until_ns, RUNNER_SLICE_EVENTS))
-            return spof_go_to(search->settled, until_ns, &error) ||
+        if (session_approach(search->warm_session, until_ns, RUNNER_SLICE_EVENTS))
+            return spof_go_to(search->warm_session, until_ns, &error) ||
                    worst_fail(search, search->options->spof->file, &error);
     return false;
 }

@@ -6,25 +6,26 @@
 #include "lab/search/spof/search.h"
 
 /* The run of one set of faults. Start with a zeroed struct; later trials reuse its memory. */
-struct worst_try {
+struct worst_trial {
     struct worst_set *set; /* Receives the result. */
     struct session *session;
-    enum { TRY_NEW, TRY_FAULTS, TRY_SETTLING, TRY_FIRST_HALF, TRY_SECOND_HALF } phase;
+    enum { TRIAL_NEW, TRIAL_FAULTS, TRIAL_RECOVERING, TRIAL_FIRST_HALF, TRIAL_SECOND_HALF } phase;
     uint32_t fault;    /* The index of the next fault to inject. */
     uint64_t until_ns; /* The end of the phase, or the time of that fault. */
-    struct client_counts first, settled;
+    struct client_counts initial_counts, recovered_counts;
     int64_t lost_before;
-    struct goals_count count;
+    struct goals_measurement measurement;
     bool failed;
-    const char *failed_place;
+    const char *error_location;
     struct error error;
 };
 
-void worst_try_begin(struct worst_try *try, struct worst_set *set);
+void worst_trial_begin(struct worst_trial *trial, struct worst_set *set);
 /* Simulates about `max_events` events and returns true when the trial is over or has failed. */
-bool worst_try_step(const struct worst_search *search, struct worst_try *try, uint64_t max_events);
-void worst_try_release(struct worst_try *try);
+bool worst_trial_step(const struct worst_search *search, struct worst_trial *trial,
+                      uint64_t max_events);
+void worst_trial_release(struct worst_trial *trial);
 /* Runs a whole trial on the caller's thread. Returns false if the search has ended. */
-bool worst_try(struct worst_search *search, struct worst_set *set);
+bool worst_trial(struct worst_search *search, struct worst_set *set);
 
 #endif

@@ -25,10 +25,10 @@ struct worst_set {
     struct worst_fault faults[WORST_FAULTS_MAX]; /* The earliest fault comes first. */
     uint32_t count;
     /* The components that the faults take down, as indexes into the result of spof_parts(). */
-    uint32_t parts[2], part_count;
+    uint32_t components[2], component_count;
     uint64_t settle_ns; /* The time from the last fault to the start of the measurement. */
-    uint64_t place;     /* The position in the order of the trials. */
-    struct goals_judged judged;
+    uint64_t position;  /* The position in the order of the trials. */
+    struct goals_judgment judgment;
     uint64_t availability; /* The availability during the measurement. PERCENT_ONE is 1%. */
     uint64_t acked_lost;   /* Acknowledged writes lost since the first fault. */
 };
@@ -42,10 +42,10 @@ struct worst {
     uint64_t untouched; /* The availability without a fault, or SPOF_UNKNOWN. */
     /* The sets that violate a goal, the smallest first. With `withs`, only that set. */
     struct worst_set *sets;
-    uint32_t count, room;
+    uint32_t count, capacity;
     enum worst_stage stage;
     uint64_t tried, not_tried;
-    bool whole;        /* The search did not end early. */
+    bool is_complete;  /* The search did not end early. */
     char trouble[640]; /* The reason why there is no result. */
 };
 
@@ -55,26 +55,27 @@ struct worst_options {
     /* If given, only this set is tried. It is a NULL-terminated list of "[after D] COMMAND". */
     const char *const *withs;
     /* Optional.  Called often, on the caller's thread; returning false cancels the search. */
-    bool (*goes_on)(void *user, const struct worst *worst);
+    bool (*should_continue)(void *user, const struct worst *worst_case);
     void *user;
 };
 
 /* Builds the world and warms it up. On failure, returns NULL with the reason in the result's
- * `error_message`. Call worst_free() in either case. */
-struct worst_search *worst_open(struct worst *worst, const char *script,
+ * `trouble`. Call worst_free() in either case. */
+struct worst_search *worst_open(struct worst *worst_case, const char *script,
                                 const struct worst_options *options);
-/* Runs the search. On failure, returns false with the reason in the result's `error_message`.
+/* Runs the search. On failure, returns false with the reason in the result's `trouble`.
  * Without threads, all trials run on the caller's thread. */
 bool worst_find(struct worst_search *search);
 void worst_close(struct worst_search *search);
-void worst_free(struct worst *worst);
+void worst_free(struct worst *worst_case);
 
 /* --- report.c --------------------------------------------------------------------------------- */
 
 struct json;
-void worst_write_report(FILE *file, const struct worst *worst, const struct worst_options *options);
+void worst_write_report(FILE *file, const struct worst *worst_case,
+                        const struct worst_options *options);
 /* Writes fields into an open JSON object. */
-void worst_write_json(struct json *json, const struct worst *worst,
+void worst_write_json(struct json *json, const struct worst *worst_case,
                       const struct worst_options *options);
 
 /* The entry point of `outage spof FILE`. */

@@ -16,24 +16,25 @@
 /* The number of combinations that are built in advance to find warnings. */
 #define WARNING_BUILDS 256
 #define OUTPUT_BYTES   65536 /* Larger than a line, so that each line is written whole. */
-#define SEEDS          "1..100"
+#define DEFAULT_SEEDS  "1..100"
 
 struct sweep {
     struct sweep_plan plan;
-    struct sweep_form form;
+    struct sweep_output output;
     struct sweep_results results;
     struct sweep_tally tally;
     const char *metrics[SWEEP_METRICS_MAX];
     uint32_t metric_count;
     uint64_t shard, shards;
-    bool said[SWEEP_COMBINATIONS_MAX]; /* Whether an error has been printed for this combination. */
+    bool error_printed[SWEEP_COMBINATIONS_MAX]; /* Whether an error has been printed for this
+                                                   combination. */
     uint32_t expects_left;
-    uint64_t taken; /* The number of runs whose results are in the output. */
+    uint64_t collected; /* The number of runs whose results are in the output. */
 };
 
 /* --- Options ---------------------------------------------------------------------------------- */
 
-static bool usage(const struct sweep *sweep, const char *word)
+static bool report_usage_error(const struct sweep *sweep, const char *word)
 {
     return batch_usage(word, "sweep", sweep->plan.language) == STATUS_HELD;
 }
@@ -41,7 +42,7 @@ static bool usage(const struct sweep *sweep, const char *word)
 static bool parse_metric_option(struct sweep *sweep, const char *name)
 {
     if (sweep->metric_count == SWEEP_METRICS_MAX)
-        return usage(sweep, name);
+        return report_usage_error(sweep, name);
     sweep->metrics[sweep->metric_count++] = name;
     return true;
 }
@@ -105,49 +106,50 @@ static bool parse_sweep_value(struct sweep *sweep, int option, struct error *err
 /* On failure, prints the reason to standard error and returns false. */
 static bool parse_sweep_option(struct sweep *sweep, int option, const char *name)
 {
-    char words[32];
+    char buffer[32];
     struct error error = {0};
-    if (sweep_form_parse_option(&sweep->form, option, optarg))
+    if (sweep_output_parse_option(&sweep->output, option, optarg))
         return true;
     if (option == 'm')
         return parse_metric_option(sweep, optarg);
     if (parse_sweep_value(sweep, option, &error))
         return true;
-    text_printf(&TEXT(words), "--%s", name);
-    batch_error(words, NULL, &error, sweep->plan.language);
+    text_printf(&TEXT(buffer), "--%s", name);
+    batch_error(buffer, NULL, &error, sweep->plan.language);
     return false;
 }
 
-static bool options_read(struct sweep *sweep, int argc, char **argv)
+static bool parse_options(struct sweep *sweep, int argc, char **argv)
 {
-    int option, place = 0;
+    int option, option_index = 0;
     opterr = 0;
     optind = 0;
-    while ((option = getopt_long(argc, argv, ":", options, &place)) != -1) {
+    while ((option = getopt_long(argc, argv, ":", options, &option_index)) != -1) {
         if (option == ':')
             return batch_misuse(ERROR_OPTION_VALUE, argv[optind - 1], NULL, "sweep",
                                 sweep->plan.language) == STATUS_HELD;
         if (option == '?')
-            return usage(sweep, argv[optind - 1]);
-        if (!parse_sweep_option(sweep, option, options[place].name))
+            return report_usage_error(sweep, argv[optind - 1]);
+        if (!parse_sweep_option(sweep, option, options[option_index].name))
             return false;
     }
     if (argc - optind != 1)
-        return usage(sweep, argc - optind > 1 ? argv[optind + 1] : "");
+        return report_usage_error(sweep, argc - optind > 1 ? argv[optind + 1] : "");
     int file = optind;
     earlier_world_substitute(argc, argv, file, options, sweep->plan.language);
     sweep->plan.file = argv[file];
-    return sweep_form_open(&sweep->form, sweep->plan.file);
+    return sweep_output_open(&sweep->output, sweep->plan.file);
 }
 
 /* --- Collecting results ----------------------------------------------------------------------- */
 
 static void print_sweep_run_error(struct sweep *sweep, const struct sweep_run *run,
-                                  const char *said)
+                                  const char *message)
 {
-    char words[4096];
-    sweep_command_add(&TEXT(words), &sweep->results.columns, run);
-    fprintf(stderr, "%s%s\n  %s\n", sweep->plan.tells ? "\r\033[K" : "", PRINTABLE(said), words);
+    char buffer[4096];
+    sweep_append_command(&TEXT(buffer), &sweep->results.columns, run);
+    fprintf(stderr, "%s%s\n  %s\n", sweep->plan.shows_progress ? "\r\033[K" : "",
+            PRINTABLE(message), buffer);
 }
 
 /* Handles the results of one run number, which are written immediately as CSV lines or kept for
@@ -161,7 +163,7 @@ static bool collect_sweep_outcome(void *user, uint64_t number, struct sweep_outc
     labels[SWEEP_FILE] = sweep->plan.file;
     labels[SWEEP_UNTIL] = sweep->plan.until;
     labels[SWEEP_VERSION] = OUTAGE_VERSION;
-    sweep_sets(&sweep->plan, combination, labels + SWEEP_SETTINGS);
+    sweep_get_settings(&sweep->plan, combination, labels + SWEEP_SETTINGS);
     for (uint32_t i = 0; i < results->columns.setting_count; i++)
         labels[SWEEP_SETTINGS + i] += strlen(results->columns.settings[i]) + 1;
     for (uint32_t i = 0; i < outcome->count; i++) {
@@ -169,30 +171,30 @@ static bool collect_sweep_outcome(void *user, uint64_t number, struct sweep_outc
         labels[SWEEP_VARIANT] = outcome->variants[i];
         run->group = sweep_group(results, combination * outcome->count + i + 1, labels);
         sweep_tally_add(&sweep->tally, &results->columns, run);
-        if (i == 0 && outcome->said && !sweep->said[combination])
-            print_sweep_run_error(sweep, run, outcome->said);
-        if (sweep->form.csv)
+        if (i == 0 && outcome->error_message && !sweep->error_printed[combination])
+            print_sweep_run_error(sweep, run, outcome->error_message);
+        if (sweep->output.csv)
             sweep_write_csv_line(stdout, &results->columns, run);
-        if (sweep->form.csv && !sweep->form.svg)
+        if (sweep->output.csv && !sweep->output.svg)
             sweep_run_free(run);
         else
             sweep_add_run(results, run);
     }
-    sweep->taken++;
-    sweep->said[combination] |= outcome->said != NULL;
+    sweep->collected++;
+    sweep->error_printed[combination] |= outcome->error_message != NULL;
     sweep->expects_left |= outcome->expects_left;
-    free(outcome->said);
+    free(outcome->error_message);
     free(outcome);
-    return !sweep->form.csv || fflush(stdout) == 0;
+    return !sweep->output.csv || fflush(stdout) == 0;
 }
 
 /* --- Running the sweep ------------------------------------------------------------------------ */
 
-static bool prepare(struct sweep *sweep)
+static bool prepare_sweep(struct sweep *sweep)
 {
     struct sweep_plan *plan = &sweep->plan;
     struct error error = {0};
-    if (!plan->seeds_count && !sweep_parse_seeds(plan, SEEDS, &error))
+    if (!plan->seeds_count && !sweep_parse_seeds(plan, DEFAULT_SEEDS, &error))
         return false;
     if (!sweep_plan_count(plan, sweep->shard, sweep->shards, &error)) {
         batch_error("--vary", NULL, &error, plan->language);
@@ -212,34 +214,34 @@ static bool prepare(struct sweep *sweep)
 /* Threads may still be running, so the program exits without freeing anything. */
 static _Noreturn void exit_sweep_early(struct sweep *sweep)
 {
-    int number = sweep_signal();
-    if (number && !sweep->form.csv && !sweep->form.json) {
+    int signal_number = sweep_signal();
+    if (signal_number && !sweep->output.csv && !sweep->output.json) {
         sweep_sort_runs(&sweep->results);
-        sweep_table(&sweep->results, sweep->plan.language);
+        sweep_print_table(&sweep->results, sweep->plan.language);
     }
-    if (number)
+    if (signal_number)
         fprintf(stderr,
                 sweep->plan.language == LANGUAGE_KO
                     ? "outage: 중단했습니다. 완료한 실행: %" PRIu64 "/%" PRIu64 "\n"
                     : "outage: interrupted after %" PRIu64 " of %" PRIu64 " runs\n",
-                sweep->taken, sweep->plan.end - sweep->plan.first);
+                sweep->collected, sweep->plan.end - sweep->plan.first);
     int status = batch_flush(STATUS_WRONG, sweep->plan.language);
     output_files_remove();
-    if (number) { /* Raise the signal again, so that the parent process sees it. */
-        signal(number, SIG_DFL);
-        raise(number);
+    if (signal_number) { /* Raise the signal again, so that the parent process sees it. */
+        signal(signal_number, SIG_DFL);
+        raise(signal_number);
     }
     _exit(status);
 }
 
 /* Prints each warning once. A warning that the first combination does not have is followed by
  * the settings that cause it. */
-static void warnings_print(const struct sweep_plan *plan)
+static void print_warnings(const struct sweep_plan *plan)
 {
     uint32_t printed[WARNINGS_MAX][3], count = 0;
     const char *sets[SWEEP_SETTINGS_MAX + 1];
     for (uint32_t index = 0; index < plan->combinations && index < WARNING_BUILDS; index++) {
-        sweep_sets(plan, index, sets);
+        sweep_get_settings(plan, index, sets);
         struct session *session = batch_build(plan->script, sweep_options(plan, sets, 1));
         for (uint32_t i = 0; session && session_warning(session, i) && count < WARNINGS_MAX; i++) {
             struct warning warning = *session_warning(session, i);
@@ -259,43 +261,43 @@ static void warnings_print(const struct sweep_plan *plan)
     }
 }
 
-static int sweep_all(struct sweep *sweep)
+static int run_sweep(struct sweep *sweep)
 {
     struct sweep_plan *plan = &sweep->plan;
-    if (!prepare(sweep))
+    if (!prepare_sweep(sweep))
         return STATUS_WRONG;
-    warnings_print(plan);
+    print_warnings(plan);
     plan->columns = &sweep->results.columns;
-    plan->tells = isatty(STDERR_FILENO) && !(sweep->form.csv && isatty(STDOUT_FILENO));
-    if (sweep->form.csv && !sweep->form.no_header)
+    plan->shows_progress = isatty(STDERR_FILENO) && !(sweep->output.csv && isatty(STDOUT_FILENO));
+    if (sweep->output.csv && !sweep->output.no_header)
         sweep_write_csv_header(stdout, plan->columns);
     if (fflush(stdout) != 0 || !sweep_run_all(plan, collect_sweep_outcome, sweep))
         exit_sweep_early(sweep);
     sweep_sort_runs(&sweep->results);
-    if (sweep->form.json)
-        sweep_json(stdout, &sweep->results);
-    else if (!sweep->form.csv)
-        sweep_table(&sweep->results, plan->language);
+    if (sweep->output.json)
+        sweep_write_json(stdout, &sweep->results);
+    else if (!sweep->output.csv)
+        sweep_print_table(&sweep->results, plan->language);
     if (sweep->expects_left)
         fprintf(stderr,
                 tr(plan->language, "%s: expect lines skipped because they come after --until: %u\n",
                    "%s: --until 이후에 있어 검사하지 않은 expect: %u개\n"),
                 plan->file, sweep->expects_left);
-    return sweep_form_close(&sweep->form, &sweep->results,
-                            sweep_tally_print(&sweep->tally, &sweep->form));
+    return sweep_output_close(&sweep->output, &sweep->results,
+                              sweep_tally_print(&sweep->tally, &sweep->output));
 }
 
 int batch_sweep(int argc, char **argv, enum language language)
 {
     static struct sweep sweep = {.shard = 1, .shards = 1};
-    sweep.plan.language = sweep.form.language = language;
-    sweep.form.command = "sweep";
+    sweep.plan.language = sweep.output.language = language;
+    sweep.output.command = "sweep";
     sweep.plan.until_ns = TIME_NEVER;
     batch_guard();
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
     setvbuf(stdout, NULL, _IOFBF, OUTPUT_BYTES);
-    int status = options_read(&sweep, argc, argv) ? sweep_all(&sweep) : STATUS_WRONG;
-    output_file_discard(sweep.form.svg);
+    int status = parse_options(&sweep, argc, argv) ? run_sweep(&sweep) : STATUS_WRONG;
+    output_file_discard(sweep.output.svg);
     sweep_plan_close(&sweep.plan);
     sweep_close(&sweep.results);
     return batch_flush(status, language);

@@ -42,7 +42,7 @@ enum sweep_label {
 struct sweep_group {
     uint32_t number;      /* The combination's number, from 1, in the order of the command line. */
     uint32_t label_count; /* SWEEP_SETTINGS plus the number of settings. */
-    uint32_t place;       /* The group's index after sorting. */
+    uint32_t index;       /* The group's index after sorting. */
     uint32_t run_count;
     struct sweep_run **runs; /* Ordered by seed after sorting. */
     char *labels[];
@@ -61,9 +61,9 @@ struct sweep_results {
     struct sweep_columns columns;
     void *tree; /* A tsearch() tree of the groups. */
     struct sweep_group **groups;
-    uint32_t group_count, group_limit;
+    uint32_t group_count, group_capacity;
     struct sweep_run **runs;
-    uint32_t run_count, run_limit;
+    uint32_t run_count, run_capacity;
     struct sweep_run **by_group;
 };
 
@@ -71,7 +71,7 @@ struct sweep_results {
 
 /* Both functions abort if memory runs out. */
 void *sweep_alloc(size_t bytes); /* Returns zeroed memory. */
-char *sweep_copy_string(const char *words, size_t bytes);
+char *sweep_copy_string(const char *source, size_t bytes);
 
 struct sweep_run *sweep_run_new(const struct sweep_columns *columns);
 void sweep_run_free(struct sweep_run *run);
@@ -93,22 +93,23 @@ void sweep_close(struct sweep_results *results);
 struct sweep_statistics {
     uint32_t runs; /* The number of runs that have a value. */
     /* The 5th, 50th and 95th percentiles, each the value of an actual run. */
-    int64_t low, median, high;
+    int64_t p5, median, p95;
     int64_t worst, best; /* The extremes. The metric's sense decides which one is the worst. */
     /* The run with the worst value. On a tie, it has the smallest seed. */
-    const struct sweep_run *at;
+    const struct sweep_run *worst_run;
 };
 struct sweep_statistics sweep_statistics(const struct sweep_group *group,
                                          const struct sweep_columns *columns, uint32_t metric);
-bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t than);
+bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t other);
 /* Returns the statistics of every group, which the caller frees. *worst receives the group with
  * the worst run. */
-struct sweep_statistics *sweep_statistics_of_all(const struct sweep_results *results,
-                                                 uint32_t metric, uint32_t *worst);
+struct sweep_statistics *sweep_group_statistics(const struct sweep_results *results,
+                                                uint32_t metric, uint32_t *worst);
 /* Returns whether every run of every group has the same value for the metric. */
-bool sweep_is_constant(const struct sweep_results *results, const struct sweep_statistics *found);
+bool sweep_is_constant(const struct sweep_results *results,
+                       const struct sweep_statistics *statistics);
 /* Returns whether this label differs between the groups. */
-bool sweep_differs(const struct sweep_results *results, uint32_t label);
+bool sweep_label_differs(const struct sweep_results *results, uint32_t label);
 
 /* --- sweep_lines.c: CSV ----------------------------------------------------------------------- */
 void sweep_write_csv_header(FILE *file, const struct sweep_columns *columns);
@@ -119,14 +120,14 @@ void sweep_write_csv_line(FILE *file, const struct sweep_columns *columns,
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error);
 
 /* --- sweep_table.c, sweep_document.c, sweep_chart.c, sweep_output.c --------------------------- */
-void sweep_table(const struct sweep_results *results, enum language language);
-void sweep_json(FILE *file, const struct sweep_results *results);
+void sweep_print_table(const struct sweep_results *results, enum language language);
+void sweep_write_json(FILE *file, const struct sweep_results *results);
 /* Appends the shell command that opens this run alone. */
-void sweep_command_add(struct text *text, const struct sweep_columns *columns,
-                       const struct sweep_run *run);
+void sweep_append_command(struct text *text, const struct sweep_columns *columns,
+                          const struct sweep_run *run);
 
 /* The output options. */
-struct sweep_form {
+struct sweep_output {
     enum language language;
     const char *command; /* "sweep" or "merge", for the help that usage errors refer to. */
     bool csv, json, no_header;
@@ -134,24 +135,25 @@ struct sweep_form {
     struct output_file *svg; /* Opened before the runs, so that a bad path does not waste them. */
 };
 /* Reads --csv, --no-header, --json or --svg by its letter; false for any other option. */
-bool sweep_form_parse_option(struct sweep_form *form, int option, const char *argument);
+bool sweep_output_parse_option(struct sweep_output *output, int option, const char *argument);
 /* Call this after all options are read. `input` is the file that is read. Prints the reason and
  * returns false if the options conflict or a file cannot be written. */
-bool sweep_form_open(struct sweep_form *form, const char *input);
+bool sweep_output_open(struct sweep_output *output, const char *input);
 /* Draws the distribution of each metric if a chart was requested. Returns `status`, or prints
  * the reason and returns STATUS_WRONG if the chart could not be written. */
-int sweep_form_close(struct sweep_form *form, const struct sweep_results *results, int status);
-void sweep_chart(FILE *file, const struct sweep_results *results, enum language language);
+int sweep_output_close(struct sweep_output *output, const struct sweep_results *results,
+                       int status);
+void sweep_write_chart(FILE *file, const struct sweep_results *results, enum language language);
 
 /* Counts how the runs ended. Runs are added in order. */
 struct sweep_tally {
     int status; /* The most severe exit status. */
-    uint64_t runs, failed, ended;
-    char first[4096]; /* The command of the first run with a failed expect. */
+    uint64_t runs, failed, errors;
+    char first_failure[4096]; /* The command of the first run with a failed expect. */
 };
 void sweep_tally_add(struct sweep_tally *tally, const struct sweep_columns *columns,
                      const struct sweep_run *run);
 /* Prints a summary of each kind of failure, and returns the exit status. */
-int sweep_tally_print(const struct sweep_tally *tally, const struct sweep_form *form);
+int sweep_tally_print(const struct sweep_tally *tally, const struct sweep_output *output);
 
 #endif

@@ -31,17 +31,17 @@ static void write_statistics_json(struct json *json, const struct sweep_columns 
     json_open(json, "metrics", '{');
     for (uint32_t i = 0; i < columns->metric_count; i++) {
         const struct sweep_metric *metric = &columns->metrics[i];
-        struct sweep_statistics found = sweep_statistics(group, columns, i);
-        if (!found.runs)
-            found.median = found.low = found.high = found.worst = SWEEP_NO_VALUE;
+        struct sweep_statistics statistics = sweep_statistics(group, columns, i);
+        if (!statistics.runs)
+            statistics.median = statistics.p5 = statistics.p95 = statistics.worst = SWEEP_NO_VALUE;
         json_open(json, metric->name, '{');
-        json_u64(json, "runs", found.runs);
-        write_metric_value_json(json, "median", metric, found.median);
-        write_metric_value_json(json, "p5", metric, found.low);
-        write_metric_value_json(json, "p95", metric, found.high);
-        write_metric_value_json(json, "worst", metric, found.worst);
-        if (found.runs)
-            json_u64(json, "worst_seed", found.at->seed);
+        json_u64(json, "runs", statistics.runs);
+        write_metric_value_json(json, "median", metric, statistics.median);
+        write_metric_value_json(json, "p5", metric, statistics.p5);
+        write_metric_value_json(json, "p95", metric, statistics.p95);
+        write_metric_value_json(json, "worst", metric, statistics.worst);
+        if (statistics.runs)
+            json_u64(json, "worst_seed", statistics.worst_run->seed);
         else
             json_null(json, "worst_seed");
         json_close(json, '}');
@@ -52,10 +52,10 @@ static void write_statistics_json(struct json *json, const struct sweep_columns 
 static void write_combination_json(struct json *json, const struct sweep_columns *columns,
                                    const struct sweep_group *group)
 {
-    uint32_t failed = 0, ended = 0;
+    uint32_t failed = 0, errors = 0;
     for (uint32_t i = 0; i < group->run_count; i++) {
         failed += group->runs[i]->expects_failed > 0;
-        ended += group->runs[i]->error != NULL;
+        errors += group->runs[i]->error != NULL;
     }
     json_open(json, NULL, '{');
     json_string(json, "file", group->labels[SWEEP_FILE]);
@@ -69,7 +69,7 @@ static void write_combination_json(struct json *json, const struct sweep_columns
     json_close(json, '}');
     json_u64(json, "runs", group->run_count);
     json_u64(json, "runs_with_failed_expects", failed);
-    json_u64(json, "runs_with_errors", ended);
+    json_u64(json, "runs_with_errors", errors);
     write_statistics_json(json, columns, group);
     json_close(json, '}');
 }
@@ -82,7 +82,7 @@ static void write_sweep_run_json(struct json *json, const struct sweep_columns *
     text_add_hex(&hex, run->digest, 16);
     json_open(json, NULL, '{');
     json_u64(json, "seed", run->seed);
-    json_u64(json, "combination", run->group->place);
+    json_u64(json, "combination", run->group->index);
     json_u64(json, "expects_failed", run->expects_failed);
     if (run->error)
         json_string(json, "error", run->error);
@@ -95,7 +95,7 @@ static void write_sweep_run_json(struct json *json, const struct sweep_columns *
     json_close(json, '}');
 }
 
-void sweep_json(FILE *file, const struct sweep_results *results)
+void sweep_write_json(FILE *file, const struct sweep_results *results)
 {
     struct json json = {.file = file};
     json_open(&json, NULL, '{');

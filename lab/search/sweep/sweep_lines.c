@@ -16,11 +16,11 @@
 #include "lab/output/export/document.h"
 #include "lab/session/snapshot/metric_name.h"
 
-#define FIRST       "file,variant,until,combination,seed"
-#define LAST        "expects_failed,error,digest,version,columns"
-#define FIRST_CELLS 5
-#define LAST_CELLS  5
-#define CELLS_MAX   (FIRST_CELLS + SWEEP_SETTINGS_MAX + SWEEP_METRICS_MAX + LAST_CELLS)
+#define FIRST          "file,variant,until,combination,seed"
+#define LAST           "expects_failed,error,digest,version,columns"
+#define LEADING_CELLS  5
+#define TRAILING_CELLS 5
+#define CELLS_MAX      (LEADING_CELLS + SWEEP_SETTINGS_MAX + SWEEP_METRICS_MAX + TRAILING_CELLS)
 
 /* The units that a numeric metric can have. They are matched by unit_name(). */
 static const enum unit units[] = {UNIT_COUNT,   UNIT_DURATION, UNIT_SIZE,
@@ -80,11 +80,11 @@ static void write_columns_cell(FILE *to, const struct sweep_columns *columns)
 
 static void write_csv_value(FILE *file, const struct sweep_metric *metric, int64_t number)
 {
-    char words[32];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[32];
+    struct text text = TEXT_CLEARED(buffer);
     if (number != SWEEP_NO_VALUE)
         text_add_decimal(&text, number, decimals_of(metric));
-    fputs(words, file);
+    fputs(buffer, file);
 }
 
 void sweep_write_csv_line(FILE *file, const struct sweep_columns *columns,
@@ -145,7 +145,7 @@ static uint32_t split_csv_cells(char *line, char *cells[CELLS_MAX])
     }
 }
 
-static bool metric_read_name(struct sweep_metric *metric, const char *word, size_t bytes)
+static bool parse_metric_column(struct sweep_metric *metric, const char *word, size_t bytes)
 {
     const char *colon = NULL; /* The last colon. */
     for (size_t i = 0; i < bytes; i++)
@@ -168,79 +168,80 @@ static bool metric_read_name(struct sweep_metric *metric, const char *word, size
 }
 
 /* Parses the last cell of a line, which names its columns. */
-static bool columns_read(struct sweep_columns *columns, const char *words)
+static bool parse_columns(struct sweep_columns *columns, const char *text)
 {
-    while (*words) {
-        size_t bytes = strcspn(words, " ");
-        if (bytes > 1 && words[bytes - 1] == '=' && columns->setting_count < SWEEP_SETTINGS_MAX &&
+    while (*text) {
+        size_t bytes = strcspn(text, " ");
+        if (bytes > 1 && text[bytes - 1] == '=' && columns->setting_count < SWEEP_SETTINGS_MAX &&
             !columns->metric_count)
-            columns->settings[columns->setting_count++] = sweep_copy_string(words, bytes - 1);
+            columns->settings[columns->setting_count++] = sweep_copy_string(text, bytes - 1);
         else if (columns->metric_count == SWEEP_METRICS_MAX ||
-                 !metric_read_name(&columns->metrics[columns->metric_count++], words, bytes))
+                 !parse_metric_column(&columns->metrics[columns->metric_count++], text, bytes))
             return false;
-        words += bytes + (words[bytes] == ' ');
+        text += bytes + (text[bytes] == ' ');
     }
     return columns->metric_count > 0;
 }
 
-static bool number_read(const char *words, int base, uint64_t *number)
+static bool number_read(const char *text, int base, uint64_t *number)
 {
     char *end;
-    *number = strtoull(words, &end, base);
-    return words[0] >= '0' && words[0] <= (base == 16 ? 'f' : '9') && *end == 0;
+    *number = strtoull(text, &end, base);
+    return text[0] >= '0' && text[0] <= (base == 16 ? 'f' : '9') && *end == 0;
 }
 
 /* Parses a fixed-point value. For a percentage, "99.5" becomes 99500. */
-static bool value_read(const char *words, const struct sweep_metric *metric, int64_t *number)
+static bool parse_value(const char *text, const struct sweep_metric *metric, int64_t *number)
 {
     unsigned decimals = decimals_of(metric);
-    bool negative = *words == '-', point = false, digit = false;
+    bool negative = *text == '-', has_point = false, has_digit = false;
     uint64_t sum = 0;
     *number = SWEEP_NO_VALUE;
-    if (!*words)
+    if (!*text)
         return true;
-    for (words += negative; *words; words++) {
-        if (*words == '.' && !point && decimals) {
-            point = true;
+    for (text += negative; *text; text++) {
+        if (*text == '.' && !has_point && decimals) {
+            has_point = true;
             continue;
         }
-        if (*words < '0' || *words > '9' || (point && decimals == 0) || sum > INT64_MAX / 10 - 9)
+        if (*text < '0' || *text > '9' || (has_point && decimals == 0) || sum > INT64_MAX / 10 - 9)
             return false;
-        sum = sum * 10 + (uint64_t)(*words - '0');
-        decimals -= point;
-        digit = true;
+        sum = sum * 10 + (uint64_t)(*text - '0');
+        decimals -= has_point;
+        has_digit = true;
     }
     while (decimals-- > 0)
         sum *= 10;
     *number = negative ? -(int64_t)sum : (int64_t)sum;
-    return digit;
+    return has_digit;
 }
 
-static struct sweep_run *run_read(struct sweep_results *results, char *const *cells)
+static struct sweep_run *parse_run(struct sweep_results *results, char *const *cells)
 {
     const struct sweep_columns *columns = &results->columns;
     const char *labels[SWEEP_SETTINGS + SWEEP_SETTINGS_MAX];
-    char *const *values = cells + FIRST_CELLS + columns->setting_count;
-    char *const *last = values + columns->metric_count; /* expects_failed, error, digest, version */
+    char *const *values = cells + LEADING_CELLS + columns->setting_count;
+    char *const *trailing =
+        values + columns->metric_count; /* expects_failed, error, digest, version */
     uint64_t number, failed;
     struct sweep_run *run = sweep_run_new(columns);
     bool valid = number_read(cells[3], 10, &number) && number <= UINT32_MAX &&
-                 number_read(cells[4], 10, &run->seed) && number_read(last[0], 10, &failed) &&
-                 failed <= UINT32_MAX && strlen(last[2]) == 16 &&
-                 number_read(last[2], 16, &run->digest);
+                 number_read(cells[4], 10, &run->seed) && number_read(trailing[0], 10, &failed) &&
+                 failed <= UINT32_MAX && strlen(trailing[2]) == 16 &&
+                 number_read(trailing[2], 16, &run->digest);
     for (uint32_t i = 0; valid && i < columns->metric_count; i++)
-        valid = value_read(values[i], &columns->metrics[i], &run->values[i]);
+        valid = parse_value(values[i], &columns->metrics[i], &run->values[i]);
     if (!valid) {
         sweep_run_free(run);
         return NULL;
     }
     run->expects_failed = (uint32_t)failed;
-    run->error = last[1][0] ? sweep_copy_string(last[1], strlen(last[1])) : NULL;
+    run->error = trailing[1][0] ? sweep_copy_string(trailing[1], strlen(trailing[1])) : NULL;
     for (unsigned i = SWEEP_FILE; i <= SWEEP_UNTIL; i++)
         labels[i] = cells[i];
-    labels[SWEEP_VERSION] = last[3];
+    labels[SWEEP_VERSION] = trailing[3];
     for (uint32_t i = 0; i < columns->setting_count; i++)
-        labels[SWEEP_SETTINGS + i] = cells[FIRST_CELLS + i];
+        labels[SWEEP_SETTINGS + i] = cells[LEADING_CELLS + i];
     run->group = sweep_group(results, (uint32_t)number, labels);
     return run;
 }
@@ -264,8 +265,9 @@ static bool line_read(struct sweep_results *results, char *line, struct error *e
     char *cells[CELLS_MAX];
     uint32_t count = split_csv_cells(line, cells);
     struct sweep_columns columns = {0};
-    bool valid = count > FIRST_CELLS + LAST_CELLS && columns_read(&columns, cells[count - 1]) &&
-                 count == FIRST_CELLS + LAST_CELLS + columns.setting_count + columns.metric_count;
+    bool valid =
+        count > LEADING_CELLS + TRAILING_CELLS && parse_columns(&columns, cells[count - 1]) &&
+        count == LEADING_CELLS + TRAILING_CELLS + columns.setting_count + columns.metric_count;
     bool first = results->columns.metric_count == 0;
     bool same = first || is_same_columns(&columns, &results->columns);
     if (valid && first) {
@@ -276,7 +278,7 @@ static bool line_read(struct sweep_results *results, char *line, struct error *e
     }
     if (valid && !same)
         return error_set(error, ERROR_SWEEP_COLUMNS, 0, NULL);
-    struct sweep_run *run = valid ? run_read(results, cells) : NULL;
+    struct sweep_run *run = valid ? parse_run(results, cells) : NULL;
     if (run)
         sweep_add_run(results, run);
     else
@@ -293,15 +295,15 @@ static bool has_open_quote(const char *text)
 }
 
 /* Reads like getline, but continues while a quoted cell contains a line break. */
-static ssize_t record_read(char **record, size_t *room, FILE *file, uint32_t *lines)
+static ssize_t record_read(char **record, size_t *capacity, FILE *file, uint32_t *lines)
 {
     char *line = NULL;
-    size_t line_room = 0;
-    ssize_t bytes = getline(record, room, file), more;
+    size_t line_capacity = 0;
+    ssize_t bytes = getline(record, capacity, file), more;
     bool is_open = bytes > 0 && has_open_quote(*record);
-    for (*lines = 1; is_open && (more = getline(&line, &line_room, file)) > 0; ++*lines) {
-        if ((size_t)(bytes + more) >= *room)
-            *record = xrealloc(*record, *room = 2 * (size_t)(bytes + more));
+    for (*lines = 1; is_open && (more = getline(&line, &line_capacity, file)) > 0; ++*lines) {
+        if ((size_t)(bytes + more) >= *capacity)
+            *record = xrealloc(*record, *capacity = 2 * (size_t)(bytes + more));
         memcpy(*record + bytes, line, (size_t)more + 1);
         bytes += more;
         is_open = !has_open_quote(line);
@@ -313,11 +315,11 @@ static ssize_t record_read(char **record, size_t *room, FILE *file, uint32_t *li
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error)
 {
     char *line = NULL;
-    size_t room = 0;
+    size_t capacity = 0;
     ssize_t bytes;
     uint32_t number = 0, next = 1, lines;
     bool valid = true;
-    while (valid && (bytes = record_read(&line, &room, file, &lines)) > 0) {
+    while (valid && (bytes = record_read(&line, &capacity, file, &lines)) > 0) {
         char *at = line;
         number = next;
         next += lines;

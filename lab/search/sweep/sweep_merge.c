@@ -10,7 +10,7 @@
 #include "lab/base/errors.h"
 #include "lab/search/sweep/sweep.h"
 
-static bool options_read(struct sweep_form *form, int argc, char **argv)
+static bool options_read(struct sweep_output *output, int argc, char **argv)
 {
     static const struct option options[] = {{"csv", no_argument, NULL, 'c'},
                                             {"no-header", no_argument, NULL, 'h'},
@@ -23,24 +23,24 @@ static bool options_read(struct sweep_form *form, int argc, char **argv)
     while ((option = getopt_long(argc, argv, ":", options, NULL)) != -1) {
         if (option == ':')
             return batch_misuse(ERROR_OPTION_VALUE, argv[optind - 1], NULL, "merge",
-                                form->language) == STATUS_HELD;
-        if (!sweep_form_parse_option(form, option, optarg))
-            return batch_usage(argv[optind - 1], "merge", form->language) == STATUS_HELD;
+                                output->language) == STATUS_HELD;
+        if (!sweep_output_parse_option(output, option, optarg))
+            return batch_usage(argv[optind - 1], "merge", output->language) == STATUS_HELD;
     }
     if (optind == argc)
-        return batch_usage("", "merge", form->language) == STATUS_HELD;
-    return sweep_form_open(form, argv[optind]);
+        return batch_usage("", "merge", output->language) == STATUS_HELD;
+    return sweep_output_open(output, argv[optind]);
 }
 
 static bool file_read(struct sweep_results *results, const char *path, enum language language)
 {
     struct error error = {0};
-    bool input = strcmp(path, "-") == 0;
-    FILE *file = input ? stdin : fopen(path, "r");
+    bool is_stdin = strcmp(path, "-") == 0;
+    FILE *file = is_stdin ? stdin : fopen(path, "r");
     bool succeeded = file && sweep_lines_read(results, file, &error);
     if (!file || ferror(file))
         succeeded = error_set(&error, ERROR_NO_FILE, 0, path, strerror(errno));
-    if (file && !input)
+    if (file && !is_stdin)
         fclose(file);
     if (!succeeded)
         batch_error(path, NULL, &error, language);
@@ -56,40 +56,40 @@ static bool files_read(struct sweep_results *results, char **paths, enum languag
     const struct sweep_run *conflict = sweep_sort_runs(results);
     if (!conflict)
         return true;
-    char words[4096];
-    sweep_command_add(&TEXT(words), &results->columns, conflict);
+    char command[4096];
+    sweep_append_command(&TEXT(command), &results->columns, conflict);
     batch_misuse(ERROR_SWEEP_TWICE, NULL, NULL, "", language);
-    fprintf(stderr, "  %s\n", words);
+    fprintf(stderr, "  %s\n", command);
     return false;
 }
 
-static int merge(struct sweep_results *results, struct sweep_form *form)
+static int merge(struct sweep_results *results, struct sweep_output *output)
 {
     struct sweep_tally tally = {0};
-    if (form->csv && !form->no_header && results->run_count)
+    if (output->csv && !output->no_header && results->run_count)
         sweep_write_csv_header(stdout, &results->columns);
     for (uint32_t i = 0; i < results->run_count; i++) {
         sweep_tally_add(&tally, &results->columns, results->runs[i]);
-        if (form->csv)
+        if (output->csv)
             sweep_write_csv_line(stdout, &results->columns, results->runs[i]);
     }
-    if (form->json)
-        sweep_json(stdout, results);
-    else if (!form->csv)
-        sweep_table(results, form->language);
-    return sweep_form_close(form, results, sweep_tally_print(&tally, form));
+    if (output->json)
+        sweep_write_json(stdout, results);
+    else if (!output->csv)
+        sweep_print_table(results, output->language);
+    return sweep_output_close(output, results, sweep_tally_print(&tally, output));
 }
 
 int batch_merge(int argc, char **argv, enum language language)
 {
     struct sweep_results results = {0};
-    struct sweep_form form = {.language = language, .command = "merge"};
+    struct sweep_output output = {.language = language, .command = "merge"};
     int status = STATUS_WRONG;
     batch_guard();
     signal(SIGPIPE, SIG_DFL); /* Exit when the reader closes the pipe. */
-    if (options_read(&form, argc, argv) && files_read(&results, argv + optind, language))
-        status = merge(&results, &form);
-    output_file_discard(form.svg);
+    if (options_read(&output, argc, argv) && files_read(&results, argv + optind, language))
+        status = merge(&results, &output);
+    output_file_discard(output.svg);
     sweep_close(&results);
     return batch_flush(status, language);
 }

@@ -37,12 +37,13 @@ static void on_error(void *user, const struct command *command, const struct err
 }
 
 /* Prints the reason and returns NULL if the combination cannot be built. */
-static struct session *build(struct column_chooser *column_chooser, uint32_t combination)
+static struct session *build_combination(struct column_chooser *column_chooser,
+                                         uint32_t combination)
 {
     const struct sweep_plan *plan = column_chooser->plan;
     const char *sets[SWEEP_SETTINGS_MAX + 1];
     struct error error;
-    sweep_sets(plan, combination, sets);
+    sweep_get_settings(plan, combination, sets);
     struct session_options options = sweep_options(plan, sets, sweep_seed_of(plan, 0));
     options.output.user = column_chooser;
     options.output.error = on_error;
@@ -80,23 +81,23 @@ static bool metric_add(struct column_chooser *column_chooser, const char *name, 
 }
 
 /* A metric that is not numeric in this world is skipped. */
-static void metric_offer(void *column_chooser, const char *name)
+static void try_add_metric(void *column_chooser, const char *name)
 {
     struct error error;
     metric_add(column_chooser, name, &error);
 }
 
-static bool columns_choose(struct column_chooser *column_chooser, struct session *session,
-                           const char *const *wanted, uint32_t wanted_count)
+static bool choose_metrics(struct column_chooser *column_chooser, struct session *session,
+                           const char *const *requested, uint32_t requested_count)
 {
     struct error error;
-    for (uint32_t i = 0; i < wanted_count; i++)
-        if (!metric_add(column_chooser, wanted[i], &error)) {
+    for (uint32_t i = 0; i < requested_count; i++)
+        if (!metric_add(column_chooser, requested[i], &error)) {
             batch_error("--metric", NULL, &error, column_chooser->plan->language);
             return false;
         }
-    if (!wanted_count)
-        key_metrics_offer(session, metric_offer, column_chooser);
+    if (!requested_count)
+        key_metrics_offer(session, try_add_metric, column_chooser);
     if (column_chooser->columns->metric_count)
         return true;
     error_set(&error, ERROR_SWEEP_NO_METRIC, 0, "--metric redis-1.cpu");
@@ -104,19 +105,19 @@ static bool columns_choose(struct column_chooser *column_chooser, struct session
     return false;
 }
 
-bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *wanted,
-                          uint32_t wanted_count, struct sweep_columns *columns)
+bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *requested,
+                          uint32_t requested_count, struct sweep_columns *columns)
 {
     struct column_chooser column_chooser = {.plan = plan, .columns = columns};
     for (uint32_t i = 0; i < plan->setting_count; i++)
         columns->settings[columns->setting_count++] =
             sweep_copy_string(plan->settings[i].name, strlen(plan->settings[i].name));
     for (uint32_t i = 0; i < plan->combinations; i++) {
-        struct session *session = build(&column_chooser, i);
+        struct session *session = build_combination(&column_chooser, i);
         if (!session)
             return false;
         column_chooser.world = session_variant(session, 0)->world;
-        bool valid = i > 0 || columns_choose(&column_chooser, session, wanted, wanted_count);
+        bool valid = i > 0 || choose_metrics(&column_chooser, session, requested, requested_count);
         session_close(session);
         if (!valid)
             return false;

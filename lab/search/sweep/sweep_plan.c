@@ -24,17 +24,17 @@ static void value_add(struct sweep_setting *setting, const char *value)
             return;
         }
     setting->sets =
-        array_grow(setting->sets, setting->count, &setting->limit, sizeof *setting->sets);
+        array_grow(setting->sets, setting->count, &setting->capacity, sizeof *setting->sets);
     setting->sets[setting->count++] = set;
 }
 
 /* Reads one value of a list and removes its quotes. Advances *text to the following comma or to
  * the end. */
-static bool value_next(const char **words, char value[VALUE_BYTES])
+static bool read_next_value(const char **text, char value[VALUE_BYTES])
 {
     bool quoted = false;
     size_t used = 0;
-    const char *at = *words;
+    const char *at = *text;
     for (; *at && (quoted || *at != ','); at++) {
         if (*at == '"') {
             quoted = !quoted;
@@ -47,18 +47,18 @@ static bool value_next(const char **words, char value[VALUE_BYTES])
         value[used++] = *at;
     }
     value[used] = 0;
-    *words = at;
+    *text = at;
     return !quoted;
 }
 
-bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied,
+bool sweep_parse_setting(struct sweep_plan *plan, const char *text, bool varied,
                          struct error *error)
 {
-    const char *sign = strchr(words, '=');
-    if (!sign || sign == words)
-        return error_set(error, ERROR_NOT_KEY_VALUE, 0, words,
+    const char *equals = strchr(text, '=');
+    if (!equals || equals == text)
+        return error_set(error, ERROR_NOT_KEY_VALUE, 0, text,
                          varied ? "cache.appendfsync=everysec,always" : "cache.appendfsync=always");
-    char *name = sweep_copy_string(words, (size_t)(sign - words));
+    char *name = sweep_copy_string(text, (size_t)(equals - text));
     for (uint32_t i = 0; i < plan->setting_count; i++)
         if (text_same_key(plan->settings[i].name, name)) {
             error_set(error, ERROR_SWEEP_SETTING, 0, name);
@@ -67,17 +67,17 @@ bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied
         }
     if (plan->setting_count == SWEEP_SETTINGS_MAX) {
         free(name);
-        return error_set(error, ERROR_UNKNOWN_OPTION, 0, words);
+        return error_set(error, ERROR_UNKNOWN_OPTION, 0, text);
     }
     struct sweep_setting *setting = &plan->settings[plan->setting_count++];
     *setting = (struct sweep_setting){.varied = varied, .name = name};
     if (!varied) {
-        value_add(setting, sign + 1);
+        value_add(setting, equals + 1);
         return true;
     }
-    for (const char *at = sign + 1;; at++) {
+    for (const char *at = equals + 1;; at++) {
         char value[VALUE_BYTES];
-        if (!value_next(&at, value))
+        if (!read_next_value(&at, value))
             return error_set(error, ERROR_OPEN_QUOTE, 0, NULL);
         value_add(setting, value);
         if (!*at)
@@ -85,8 +85,8 @@ bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied
     }
 }
 
-void sweep_sets(const struct sweep_plan *plan, uint32_t combination,
-                const char *sets[SWEEP_SETTINGS_MAX + 1])
+void sweep_get_settings(const struct sweep_plan *plan, uint32_t combination,
+                        const char *sets[SWEEP_SETTINGS_MAX + 1])
 {
     for (uint32_t i = plan->setting_count; i-- > 0;) {
         const struct sweep_setting *setting = &plan->settings[i];
@@ -112,26 +112,26 @@ static void seeds_add(struct sweep_plan *plan, struct sweep_seeds seeds)
             seeds.to = plan->seeds[after].to;
     }
     plan->seeds =
-        array_grow(plan->seeds, plan->seeds_count, &plan->seeds_limit, sizeof *plan->seeds);
+        array_grow(plan->seeds, plan->seeds_count, &plan->seeds_capacity, sizeof *plan->seeds);
     memmove(plan->seeds + at + 1, plan->seeds + after,
             (plan->seeds_count - after) * sizeof *plan->seeds);
     plan->seeds_count = plan->seeds_count + 1 - (after - at);
     plan->seeds[at] = seeds;
 }
 
-static bool seed_read(const char **words, uint64_t *seed)
+static bool seed_read(const char **text, uint64_t *seed)
 {
     char *end;
-    if (**words < '0' || **words > '9')
+    if (**text < '0' || **text > '9')
         return false;
-    *seed = strtoull(*words, &end, 10);
-    *words = end;
+    *seed = strtoull(*text, &end, 10);
+    *text = end;
     return *seed > 0 && *seed <= INT64_MAX;
 }
 
-bool sweep_parse_seeds(struct sweep_plan *plan, const char *words, struct error *error)
+bool sweep_parse_seeds(struct sweep_plan *plan, const char *text, struct error *error)
 {
-    for (const char *at = words;; at++) {
+    for (const char *at = text;; at++) {
         struct sweep_seeds seeds;
         bool valid = seed_read(&at, &seeds.from);
         seeds.to = seeds.from;
@@ -140,7 +140,7 @@ bool sweep_parse_seeds(struct sweep_plan *plan, const char *words, struct error 
             valid = seed_read(&at, &seeds.to) && seeds.to >= seeds.from;
         }
         if (!valid || (*at && *at != ','))
-            return error_set(error, ERROR_BAD_VALUE, 0, words, "seeds", "1..200 or 1,5,9");
+            return error_set(error, ERROR_BAD_VALUE, 0, text, "seeds", "1..200 or 1,5,9");
         seeds_add(plan, seeds);
         if (!*at)
             return true;
@@ -149,16 +149,16 @@ bool sweep_parse_seeds(struct sweep_plan *plan, const char *words, struct error 
 
 uint64_t sweep_seed_of(const struct sweep_plan *plan, uint64_t run)
 {
-    uint64_t place = run / plan->combinations;
+    uint64_t index = run / plan->combinations;
     const struct sweep_seeds *seeds = plan->seeds;
-    for (; place > seeds->to - seeds->from; seeds++)
-        place -= seeds->to - seeds->from + 1;
-    return seeds->from + place;
+    for (; index > seeds->to - seeds->from; seeds++)
+        index -= seeds->to - seeds->from + 1;
+    return seeds->from + index;
 }
 
 /* --- Runs ------------------------------------------------------------------------------------- */
 
-static bool combinations_count(struct sweep_plan *plan, struct error *error)
+static bool count_combinations(struct sweep_plan *plan, struct error *error)
 {
     char number[24], max[24];
     uint64_t count = 1;
@@ -175,14 +175,14 @@ static bool combinations_count(struct sweep_plan *plan, struct error *error)
 /* Returns the first run of a shard. The shards' sizes differ by at most one run. */
 static uint64_t shard_first_run(uint64_t runs, uint64_t shard, uint64_t shards)
 {
-    uint64_t each = runs / shards, more = runs % shards;
-    return each * shard + (shard < more ? shard : more);
+    uint64_t per_shard = runs / shards, remainder = runs % shards;
+    return per_shard * shard + (shard < remainder ? shard : remainder);
 }
 
 bool sweep_plan_count(struct sweep_plan *plan, uint64_t shard, uint64_t shards, struct error *error)
 {
     uint64_t runs = 0;
-    if (!combinations_count(plan, error))
+    if (!count_combinations(plan, error))
         return false;
     for (uint32_t i = 0; i < plan->seeds_count; i++)
         runs += plan->seeds[i].to - plan->seeds[i].from + 1;

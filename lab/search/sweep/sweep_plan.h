@@ -17,7 +17,7 @@ struct sweep_setting {
     bool varied;
     char *name;
     char **sets; /* For example, "cache.appendfsync=always". */
-    uint32_t count, limit;
+    uint32_t count, capacity;
 };
 
 struct sweep_seeds {
@@ -34,10 +34,10 @@ struct sweep_plan {
     struct sweep_setting settings[SWEEP_SETTINGS_MAX];
     uint32_t setting_count, combinations;
     struct sweep_seeds *seeds; /* Sorted, without duplicates. */
-    uint32_t seeds_count, seeds_limit;
+    uint32_t seeds_count, seeds_capacity;
     uint64_t first, end; /* The range of this shard's run numbers. `end` is exclusive. */
     uint32_t jobs;       /* The number of threads, or 0 for one per core. */
-    bool tells;          /* Print the progress to standard error. */
+    bool shows_progress; /* Print the progress to standard error. */
     const struct sweep_columns *columns;
 };
 
@@ -45,9 +45,9 @@ struct sweep_plan {
 
 /* Parses "NAME.PARAM=VALUE,VALUE". A value with commas or spaces is quoted. For --set,
  * everything after the equals sign is the value. */
-bool sweep_parse_setting(struct sweep_plan *plan, const char *words, bool varied,
+bool sweep_parse_setting(struct sweep_plan *plan, const char *text, bool varied,
                          struct error *error);
-bool sweep_parse_seeds(struct sweep_plan *plan, const char *words,
+bool sweep_parse_seeds(struct sweep_plan *plan, const char *text,
                        struct error *error); /* Parses a list such as "1..9,12". */
 /* Counts the combinations and the runs, and selects the runs of shard `shard` (from 1) out of
  * `shards`. Runs are numbered by seed, and then by combination. */
@@ -56,16 +56,16 @@ bool sweep_plan_count(struct sweep_plan *plan, uint64_t shard, uint64_t shards,
 uint64_t sweep_seed_of(const struct sweep_plan *plan, uint64_t run);
 /* Fills `sets` with the NULL-terminated settings of a combination, counted from 0, for
  * session_options. */
-void sweep_sets(const struct sweep_plan *plan, uint32_t combination,
-                const char *sets[SWEEP_SETTINGS_MAX + 1]);
+void sweep_get_settings(const struct sweep_plan *plan, uint32_t combination,
+                        const char *sets[SWEEP_SETTINGS_MAX + 1]);
 void sweep_plan_close(struct sweep_plan *plan);
 
 /* --- sweep_metrics.c -------------------------------------------------------------------------- */
 
 /* Builds each combination, and chooses the metrics to record: `requested`, or else the world's
  * key metrics. Prints the reason and returns false if a setting or a metric is invalid. */
-bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *wanted,
-                          uint32_t wanted_count, struct sweep_columns *columns);
+bool sweep_choose_columns(const struct sweep_plan *plan, const char *const *requested,
+                          uint32_t requested_count, struct sweep_columns *columns);
 
 /* --- sweep_tree.c ----------------------------------------------------------------------------- */
 
@@ -86,12 +86,12 @@ struct sweep_tree {
 };
 void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan);
 /* Returns the number of the run at this position. */
-uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place);
+uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t position);
 /* Returns the position after all runs that are identical to this one up to times_ns[level]. */
-uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t place, uint32_t level);
+uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t position, uint32_t level);
 /* Skips runs of other shards. Returns the next position of this shard from `position` on, or
  * `end`. */
-uint64_t sweep_tree_wanted(const struct sweep_tree *tree, uint64_t place, uint64_t end);
+uint64_t sweep_tree_next_in_shard(const struct sweep_tree *tree, uint64_t position, uint64_t end);
 
 /* --- sweep_run.c ------------------------------------------------------------------------------ */
 
@@ -100,7 +100,7 @@ struct sweep_outcome {
     uint32_t count;
     char variants[VARIANTS_MAX][32];
     struct sweep_run *runs[VARIANTS_MAX]; /* Their groups are not set yet. */
-    char *said;            /* Why the run ended early, in the user's language, or NULL. */
+    char *error_message;   /* Why the run ended early, in the user's language, or NULL. */
     uint32_t expects_left; /* The number of expect lines that were not reached. */
     /* The time of the copy from which the run continued, or 0 if it ran from the start. */
     uint64_t shared_ns;
@@ -123,7 +123,7 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
  * on the caller's thread. Returns false if `deliver` returned false or a signal ended the sweep
  * (see sweep_signal()). */
 bool sweep_run_all(const struct sweep_plan *plan,
-                   bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome),
+                   bool (*deliver)(void *user, uint64_t run, struct sweep_outcome *outcome),
                    void *user);
 int sweep_signal(void); /* Returns the signal that ended the sweep, or 0. */
 

@@ -15,10 +15,10 @@ void *sweep_alloc(size_t bytes)
     return memory;
 }
 
-char *sweep_copy_string(const char *words, size_t bytes)
+char *sweep_copy_string(const char *source, size_t bytes)
 {
     char *copy = sweep_alloc(bytes + 1);
-    memcpy(copy, words, bytes);
+    memcpy(copy, source, bytes);
     return copy;
 }
 
@@ -80,15 +80,15 @@ struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
     group->label_count = count;
     for (uint32_t i = 0; i < count; i++)
         group->labels[i] = sweep_copy_string(labels[i], strlen(labels[i]));
-    void *found = tsearch(group, &results->tree, group_compare);
-    if (!found)
+    void *node = tsearch(group, &results->tree, group_compare);
+    if (!node)
         abort();
-    struct sweep_group *kept = *(struct sweep_group **)found;
-    if (kept != group) {
+    struct sweep_group *existing = *(struct sweep_group **)node;
+    if (existing != group) {
         group_free(group);
-        return kept;
+        return existing;
     }
-    results->groups = array_grow(results->groups, results->group_count, &results->group_limit,
+    results->groups = array_grow(results->groups, results->group_count, &results->group_capacity,
                                  sizeof(struct sweep_group *));
     return results->groups[results->group_count++] = group;
 }
@@ -97,7 +97,7 @@ struct sweep_group *sweep_group(struct sweep_results *results, uint32_t number,
 
 void sweep_add_run(struct sweep_results *results, struct sweep_run *run)
 {
-    results->runs = array_grow(results->runs, results->run_count, &results->run_limit,
+    results->runs = array_grow(results->runs, results->run_count, &results->run_capacity,
                                sizeof(struct sweep_run *));
     results->runs[results->run_count++] = run;
 }
@@ -107,13 +107,13 @@ static int run_compare(const void *a, const void *b)
     const struct sweep_run *x = *(struct sweep_run *const *)a, *y = *(struct sweep_run *const *)b;
     if (x->seed != y->seed)
         return x->seed < y->seed ? -1 : 1;
-    return x->group->place < y->group->place ? -1 : x->group->place > y->group->place;
+    return x->group->index < y->group->index ? -1 : x->group->index > y->group->index;
 }
 
-static bool is_same(const struct sweep_run *a, const struct sweep_run *b, uint32_t metrics)
+static bool has_same_result(const struct sweep_run *a, const struct sweep_run *b, uint32_t metrics)
 {
-    bool error = a->error && b->error ? strcmp(a->error, b->error) == 0 : a->error == b->error;
-    return error && a->digest == b->digest && a->expects_failed == b->expects_failed &&
+    bool same_error = a->error && b->error ? strcmp(a->error, b->error) == 0 : a->error == b->error;
+    return same_error && a->digest == b->digest && a->expects_failed == b->expects_failed &&
            memcmp(a->values, b->values, metrics * sizeof *a->values) == 0;
 }
 
@@ -126,7 +126,7 @@ static const struct sweep_run *drop_duplicate_runs(struct sweep_results *results
     for (uint32_t i = 0; i < results->run_count; i++) {
         struct sweep_run *run = results->runs[i], *last = kept ? results->runs[kept - 1] : NULL;
         bool is_duplicate = last && last->seed == run->seed && last->group == run->group;
-        bool same = is_duplicate && is_same(last, run, results->columns.metric_count);
+        bool same = is_duplicate && has_same_result(last, run, results->columns.metric_count);
         if (is_duplicate && !same && !conflict)
             conflict = run;
         if (same)
@@ -166,7 +166,7 @@ const struct sweep_run *sweep_sort_runs(struct sweep_results *results)
         qsort(results->groups, results->group_count, sizeof(struct sweep_group *),
               group_pointer_compare);
     for (uint32_t i = 0; i < results->group_count; i++)
-        results->groups[i]->place = i;
+        results->groups[i]->index = i;
     if (results->run_count)
         qsort(results->runs, results->run_count, sizeof(struct sweep_run *), run_compare);
     const struct sweep_run *conflict = drop_duplicate_runs(results);
@@ -193,9 +193,9 @@ void sweep_close(struct sweep_results *results)
 
 /* --- Statistics ------------------------------------------------------------------------------- */
 
-bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t than)
+bool sweep_is_worse(const struct sweep_metric *metric, int64_t value, int64_t other)
 {
-    return metric->sense == SENSE_BENEFIT ? value < than : value > than;
+    return metric->sense == SENSE_BENEFIT ? value < other : value > other;
 }
 
 static int value_compare(const void *a, const void *b)
@@ -214,56 +214,59 @@ static int64_t percentile(const int64_t *values, uint32_t count, uint32_t percen
 struct sweep_statistics sweep_statistics(const struct sweep_group *group,
                                          const struct sweep_columns *columns, uint32_t metric)
 {
-    struct sweep_statistics found = {0};
-    const struct sweep_metric *of = &columns->metrics[metric];
+    struct sweep_statistics statistics = {0};
+    const struct sweep_metric *definition = &columns->metrics[metric];
     int64_t *values = sweep_alloc((group->run_count + 1) * sizeof *values);
     for (uint32_t i = 0; i < group->run_count; i++) {
         int64_t value = group->runs[i]->values[metric];
         if (value == SWEEP_NO_VALUE)
             continue;
-        values[found.runs++] = value;
-        if (found.runs == 1 || sweep_is_worse(of, value, found.worst)) {
-            found.worst = value;
-            found.at = group->runs[i];
+        values[statistics.runs++] = value;
+        if (statistics.runs == 1 || sweep_is_worse(definition, value, statistics.worst)) {
+            statistics.worst = value;
+            statistics.worst_run = group->runs[i];
         }
-        if (found.runs == 1 || sweep_is_worse(of, found.best, value))
-            found.best = value;
+        if (statistics.runs == 1 || sweep_is_worse(definition, statistics.best, value))
+            statistics.best = value;
     }
-    if (found.runs) {
-        qsort(values, found.runs, sizeof *values, value_compare);
-        found.low = percentile(values, found.runs, 5);
-        found.median = percentile(values, found.runs, 50);
-        found.high = percentile(values, found.runs, 95);
+    if (statistics.runs) {
+        qsort(values, statistics.runs, sizeof *values, value_compare);
+        statistics.p5 = percentile(values, statistics.runs, 5);
+        statistics.median = percentile(values, statistics.runs, 50);
+        statistics.p95 = percentile(values, statistics.runs, 95);
     }
     free(values);
-    return found;
+    return statistics;
 }
 
-struct sweep_statistics *sweep_statistics_of_all(const struct sweep_results *results,
-                                                 uint32_t metric, uint32_t *worst)
+struct sweep_statistics *sweep_group_statistics(const struct sweep_results *results,
+                                                uint32_t metric, uint32_t *worst)
 {
-    const struct sweep_metric *of = &results->columns.metrics[metric];
-    struct sweep_statistics *found = sweep_alloc((results->group_count + 1) * sizeof *found);
+    const struct sweep_metric *definition = &results->columns.metrics[metric];
+    struct sweep_statistics *statistics =
+        sweep_alloc((results->group_count + 1) * sizeof *statistics);
     *worst = 0;
     for (uint32_t i = 0; i < results->group_count; i++) {
-        found[i] = sweep_statistics(results->groups[i], &results->columns, metric);
-        if (found[i].runs &&
-            (!found[*worst].runs || sweep_is_worse(of, found[i].worst, found[*worst].worst)))
+        statistics[i] = sweep_statistics(results->groups[i], &results->columns, metric);
+        if (statistics[i].runs &&
+            (!statistics[*worst].runs ||
+             sweep_is_worse(definition, statistics[i].worst, statistics[*worst].worst)))
             *worst = i;
     }
-    return found;
+    return statistics;
 }
 
-bool sweep_is_constant(const struct sweep_results *results, const struct sweep_statistics *found)
+bool sweep_is_constant(const struct sweep_results *results,
+                       const struct sweep_statistics *statistics)
 {
     for (uint32_t i = 0; i < results->group_count; i++)
-        if (found[i].runs != results->groups[i]->run_count || found[i].worst != found[0].worst ||
-            found[i].best != found[0].worst)
+        if (statistics[i].runs != results->groups[i]->run_count ||
+            statistics[i].worst != statistics[0].worst || statistics[i].best != statistics[0].worst)
             return false;
     return true;
 }
 
-bool sweep_differs(const struct sweep_results *results, uint32_t label)
+bool sweep_label_differs(const struct sweep_results *results, uint32_t label)
 {
     for (uint32_t i = 1; i < results->group_count; i++)
         if (strcmp(results->groups[i]->labels[label], results->groups[0]->labels[label]) != 0)

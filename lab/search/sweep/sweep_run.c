@@ -32,10 +32,10 @@ struct session_options sweep_options(const struct sweep_plan *plan, const char *
 static char *format_run_error(const char *file, const struct command *command,
                               const struct error *error, enum language language)
 {
-    char words[SENTENCE_BYTES];
-    struct text text = TEXT(words);
+    char message[SENTENCE_BYTES];
+    struct text text = TEXT(message);
     language_error(&text, file, command, error, language);
-    return sweep_copy_string(words, text.used);
+    return sweep_copy_string(message, text.used);
 }
 
 /* Keeps only the last error, which is the reason why the run ended. */
@@ -44,9 +44,10 @@ static void on_error(void *user, const struct command *command, const struct err
     struct sweep_running *running = user;
     const char *file = command && !command->line ? "--set" : running->plan->file;
     free(running->error);
-    free(running->outcome->said);
+    free(running->outcome->error_message);
     running->error = format_run_error(file, command, error, LANGUAGE_EN);
-    running->outcome->said = format_run_error(file, command, error, running->plan->language);
+    running->outcome->error_message =
+        format_run_error(file, command, error, running->plan->language);
 }
 
 static void values_read(const struct sweep_columns *columns, struct world *world,
@@ -76,36 +77,36 @@ static void start_tracking_peaks(const struct sweep_columns *columns, struct ses
 
 static void check_world_for_defects(struct sweep_running *running, struct world *world)
 {
-    char words[SENTENCE_BYTES];
-    struct text text = TEXT(words);
+    char message[SENTENCE_BYTES];
+    struct text text = TEXT(message);
     text_add(&text, "defect: ");
     if (world_check(world, &text))
         return;
     free(running->error);
-    free(running->outcome->said);
-    running->error = sweep_copy_string(words, text.used);
-    running->outcome->said = sweep_copy_string(words, text.used);
+    free(running->outcome->error_message);
+    running->error = sweep_copy_string(message, text.used);
+    running->outcome->error_message = sweep_copy_string(message, text.used);
 }
 
 static void record_variant_result(struct sweep_running *running, struct session *session,
-                                  uint32_t variant, bool over)
+                                  uint32_t variant, bool timed_out)
 {
     struct sweep_outcome *outcome = running->outcome;
     struct sweep_run *run = outcome->runs[variant] = sweep_run_new(running->plan->columns);
-    const struct variant *of = session_variant(session, variant);
-    memcpy(outcome->variants[variant], of->name, sizeof of->name);
-    run->expects_failed = over;
+    const struct variant *source = session_variant(session, variant);
+    memcpy(outcome->variants[variant], source->name, sizeof source->name);
+    run->expects_failed = timed_out;
     for (uint32_t i = 0; i < session_expectations(session); i++) {
         const struct expectation *expectation = session_expectation(session, i);
         /* An expectation of a variant that no longer exists counts for the first variant. */
-        uint32_t where = expectation->variant < 0 ? 0 : (uint32_t)expectation->variant;
-        run->expects_failed += !expectation->held && where == variant;
+        uint32_t target_variant = expectation->variant < 0 ? 0 : (uint32_t)expectation->variant;
+        run->expects_failed += !expectation->held && target_variant == variant;
     }
     run->digest = session_digest(session);
     if (running->error)
         run->error = sweep_copy_string(running->error, strlen(running->error));
     else
-        values_read(running->plan->columns, of->world, run);
+        values_read(running->plan->columns, source->world, run);
 }
 
 struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t run,
@@ -116,7 +117,7 @@ struct sweep_running *sweep_run_begin(const struct sweep_plan *plan, uint64_t ru
     running->plan = plan;
     running->seed = sweep_seed_of(plan, run);
     running->outcome = sweep_alloc(sizeof *running->outcome);
-    sweep_sets(plan, (uint32_t)(run % plan->combinations), running->sets);
+    sweep_get_settings(plan, (uint32_t)(run % plan->combinations), running->sets);
     struct session_options options = sweep_options(plan, running->sets, running->seed);
     options.output.user = running;
     options.output.error = on_error;
@@ -148,8 +149,8 @@ static void finish(struct sweep_running *running)
     /* Any error so far did not end the run, and a failed expect reports it. */
     if (state != SESSION_FAILED) {
         free(running->error);
-        free(outcome->said);
-        running->error = outcome->said = NULL;
+        free(outcome->error_message);
+        running->error = outcome->error_message = NULL;
         for (uint32_t i = 0; i < session_variants(session); i++)
             check_world_for_defects(running, session_variant(session, i)->world);
         outcome->expects_left = state == SESSION_OVER ? 0 : session_expects_left(session);

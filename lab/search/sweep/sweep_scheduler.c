@@ -36,13 +36,13 @@ struct sweep_checkpoint {
 /* A run's first step copies its checkpoint. Each later step advances it to the next time at
  * which other runs branch off, and the last step runs it to its end. */
 struct sweep_worker {
-    uint64_t place, run;
+    uint64_t position, run;
     uint32_t level;
     struct sweep_running *running;   /* NULL before the first step. */
     struct sweep_checkpoint *source; /* The run is copied from this checkpoint. */
     struct sweep_checkpoint
         *created; /* The last step made this checkpoint, and run_sync() publishes it. */
-    struct sweep_checkpoint *used_up; /* The next step frees this checkpoint, outside the lock. */
+    struct sweep_checkpoint *exhausted; /* The next step frees this checkpoint, outside the lock. */
     struct sweep_outcome *outcome;
 };
 
@@ -50,7 +50,7 @@ struct sweep_scheduler {
     const struct sweep_plan *plan;
     struct sweep_tree tree;
     struct sweep_checkpoint root, *checkpoints; /* The list starts with the newest checkpoint. */
-    bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome);
+    bool (*deliver)(void *user, uint64_t run, struct sweep_outcome *outcome);
     void *user;
     uint64_t first; /* The first run whose outcome has not been delivered. */
     uint64_t finished;
@@ -78,7 +78,7 @@ int sweep_signal(void)
     return sweep_caught_signal;
 }
 
-static void signals_catch(void)
+static void install_signal_handlers(void)
 {
     struct sigaction action = {.sa_handler = on_signal};
     sigaction(SIGINT, &action, NULL);
@@ -89,21 +89,21 @@ static void signals_catch(void)
 
 static void print_sweep_progress(struct sweep_scheduler *sweep_scheduler, uint64_t now_ns)
 {
-    uint64_t all = sweep_scheduler->plan->end - sweep_scheduler->plan->first,
+    uint64_t total = sweep_scheduler->plan->end - sweep_scheduler->plan->first,
              done = sweep_scheduler->finished;
     bool ko = sweep_scheduler->plan->language == LANGUAGE_KO;
-    char left[32] = "?";
-    struct text text = TEXT(left);
+    char remaining[32] = "?";
+    struct text text = TEXT(remaining);
     if (done) {
         uint64_t seconds =
-            (now_ns - sweep_scheduler->began_ns) / done * (all - done) / SECOND_NS + 1;
+            (now_ns - sweep_scheduler->began_ns) / done * (total - done) / SECOND_NS + 1;
         text_clear(&text);
         clock_add(&text, seconds * SECOND_NS, 0);
     }
     fprintf(stderr,
             ko ? "\r\033[K실행 %" PRIu64 "/%" PRIu64 ", 남은 시간 약 %s"
                : "\r\033[K%" PRIu64 " of %" PRIu64 " runs, about %s remaining",
-            done, all, left);
+            done, total, remaining);
     sweep_scheduler->printed_ns = now_ns;
 }
 
@@ -138,11 +138,11 @@ static bool run_start(void *user, void *state, uint64_t index)
     (void)index;
     if (!sweep_checkpoint)
         return false;
-    *worker = (struct sweep_worker){.place = sweep_checkpoint->next,
+    *worker = (struct sweep_worker){.position = sweep_checkpoint->next,
                                     .run = sweep_tree_run(tree, sweep_checkpoint->next),
                                     .level = sweep_checkpoint->level,
                                     .source = sweep_checkpoint};
-    sweep_checkpoint->next = sweep_tree_wanted(
+    sweep_checkpoint->next = sweep_tree_next_in_shard(
         tree, sweep_tree_end(tree, sweep_checkpoint->next, sweep_checkpoint->level),
         sweep_checkpoint->end);
     sweep_checkpoint->readers++;
@@ -155,8 +155,9 @@ static struct sweep_checkpoint *make_checkpoint(const struct sweep_tree *tree,
                                                 const struct sweep_worker *worker)
 {
     uint32_t level = worker->level;
-    uint64_t end = sweep_tree_end(tree, worker->place, level);
-    uint64_t next = sweep_tree_wanted(tree, sweep_tree_end(tree, worker->place, level + 1), end);
+    uint64_t end = sweep_tree_end(tree, worker->position, level);
+    uint64_t next =
+        sweep_tree_next_in_shard(tree, sweep_tree_end(tree, worker->position, level + 1), end);
     if (next == end)
         return NULL;
     struct sweep_checkpoint *sweep_checkpoint = sweep_alloc(sizeof *sweep_checkpoint);
@@ -175,10 +176,10 @@ static bool run_step(void *user, void *state, uint64_t max_events)
     const struct sweep_scheduler *sweep_scheduler = user;
     struct sweep_worker *worker = state;
     (void)max_events;
-    if (worker->used_up)
-        session_close(worker->used_up->session);
-    free(worker->used_up);
-    worker->used_up = NULL;
+    if (worker->exhausted)
+        session_close(worker->exhausted->session);
+    free(worker->exhausted);
+    worker->exhausted = NULL;
     if (!worker->running) {
         worker->running =
             sweep_run_begin(sweep_scheduler->plan, worker->run, worker->source->session);
@@ -202,7 +203,7 @@ static bool run_sync(void *user, void *state)
         while (*link != source)
             link = &(*link)->older;
         *link = source->older;
-        worker->used_up = source;
+        worker->exhausted = source;
     }
     if (worker->created) {
         worker->created->older = sweep_scheduler->checkpoints;
@@ -229,17 +230,17 @@ static bool deliver_outcomes(void *user)
          !sweep_caught_signal &&
          (outcome = sweep_scheduler->ring[sweep_scheduler->first % OUTCOME_RING_SIZE]);) {
         sweep_scheduler->ring[sweep_scheduler->first % OUTCOME_RING_SIZE] = NULL;
-        if (!sweep_scheduler->take(sweep_scheduler->user, sweep_scheduler->first++, outcome))
+        if (!sweep_scheduler->deliver(sweep_scheduler->user, sweep_scheduler->first++, outcome))
             return false;
     }
-    if (sweep_scheduler->plan->tells &&
+    if (sweep_scheduler->plan->shows_progress &&
         wall_ns() - sweep_scheduler->printed_ns >= PROGRESS_INTERVAL_MS * MS_NS)
         print_sweep_progress(sweep_scheduler, wall_ns());
     return !sweep_caught_signal;
 }
 
 bool sweep_run_all(const struct sweep_plan *plan,
-                   bool (*take)(void *user, uint64_t run, struct sweep_outcome *outcome),
+                   bool (*deliver)(void *user, uint64_t run, struct sweep_outcome *outcome),
                    void *user)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct sweep_worker),
@@ -248,18 +249,21 @@ bool sweep_run_all(const struct sweep_plan *plan,
                                           .sync = run_sync,
                                           .finish = run_finish};
     struct sweep_scheduler *sweep_scheduler = sweep_alloc(sizeof *sweep_scheduler);
-    *sweep_scheduler = (struct sweep_scheduler){
-        .plan = plan, .take = take, .user = user, .first = plan->first, .began_ns = wall_ns()};
+    *sweep_scheduler = (struct sweep_scheduler){.plan = plan,
+                                                .deliver = deliver,
+                                                .user = user,
+                                                .first = plan->first,
+                                                .began_ns = wall_ns()};
     sweep_tree_make(&sweep_scheduler->tree, plan);
     sweep_scheduler->root.end =
         (plan->end + plan->combinations - 1) / plan->combinations * plan->combinations;
-    sweep_scheduler->root.next =
-        sweep_tree_wanted(&sweep_scheduler->tree, plan->first - plan->first % plan->combinations,
-                          sweep_scheduler->root.end);
-    signals_catch();
+    sweep_scheduler->root.next = sweep_tree_next_in_shard(
+        &sweep_scheduler->tree, plan->first - plan->first % plan->combinations,
+        sweep_scheduler->root.end);
+    install_signal_handlers();
     struct runner *runner = runner_open(&ops, sweep_scheduler, plan->jobs);
     bool complete = runner_run(runner, deliver_outcomes);
-    if (plan->tells)
+    if (plan->shows_progress)
         fputs("\r\033[K", stderr);
     if (!complete)
         return false; /* The program exits next, so it does not wait for the runs in progress. */

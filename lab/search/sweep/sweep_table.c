@@ -18,12 +18,12 @@ static const char *const names[SWEEP_SETTINGS] = {"file", "variant", "until", "v
 
 /* --- Commands and values ---------------------------------------------------------------------- */
 
-void sweep_command_add(struct text *text, const struct sweep_columns *columns,
-                       const struct sweep_run *run)
+void sweep_append_command(struct text *text, const struct sweep_columns *columns,
+                          const struct sweep_run *run)
 {
     char *const *labels = run->group->labels;
-    char words[LINE_BYTES];
-    struct text setting = TEXT(words);
+    char buffer[LINE_BYTES];
+    struct text setting = TEXT(buffer);
     text_add(text, "outage run ");
     shell_word_append(text, labels[SWEEP_FILE]);
     text_printf(text, " --seed %" PRIu64, run->seed);
@@ -37,11 +37,11 @@ void sweep_command_add(struct text *text, const struct sweep_columns *columns,
         text_add_char(&setting, '=');
         text_add(&setting, labels[SWEEP_SETTINGS + i]);
         text_add(text, " --set ");
-        shell_word_append(text, words);
+        shell_word_append(text, buffer);
     }
 }
 
-static void sweep_value_add(struct text *text, const struct sweep_metric *metric, int64_t number)
+static void append_value(struct text *text, const struct sweep_metric *metric, int64_t number)
 {
     const struct value value = {.unit = metric->unit, .number = number};
     if (metric->unit == UNIT_BOOLEAN)
@@ -66,7 +66,7 @@ static const char *label_name(const struct sweep_results *results, uint32_t labe
 }
 
 /* Appends a setting in the syntax of a .lab file, for example cache.save="60 1000". */
-static void label_add(struct text *text, const char *name, const char *value)
+static void append_label(struct text *text, const char *name, const char *value)
 {
     const char *quote = !value[0] || strpbrk(value, " #") ? "\"" : "";
     text_printf(text, "%s=%s%s%s", name, quote, value, quote);
@@ -74,8 +74,8 @@ static void label_add(struct text *text, const char *name, const char *value)
 
 /* Appends the labels that differ between the rows or, if `differing` is false, the labels that
  * all rows share. */
-static void labels_add(struct text *text, const struct table *table,
-                       const struct sweep_group *group, bool differing)
+static void append_labels(struct text *text, const struct table *table,
+                          const struct sweep_group *group, bool differing)
 {
     for (uint32_t i = 0; i < group->label_count; i++) {
         bool shown = differing || (group->labels[i][0] && i != SWEEP_VARIANT && i != SWEEP_VERSION);
@@ -86,7 +86,7 @@ static void labels_add(struct text *text, const struct table *table,
         if (i == SWEEP_FILE)
             text_add(text, group->labels[i]);
         else
-            label_add(text, label_name(table->results, i), group->labels[i]);
+            append_label(text, label_name(table->results, i), group->labels[i]);
     }
     make_printable(text->at);
 }
@@ -95,7 +95,7 @@ static void append_group_name(struct text_table *out, const struct table *table,
                               const struct sweep_group *group)
 {
     char name[LINE_BYTES] = "";
-    labels_add(&TEXT(name), table, group, true);
+    append_labels(&TEXT(name), table, group, true);
     text_printf(text_table_cell(out), "  %s",
                 name[0] ? name : tr(table->language, "all runs", "모든 실행"));
 }
@@ -120,15 +120,15 @@ static void flush_table_rows(struct text_table *out)
 }
 
 static void append_statistics(struct text_table *out, const struct sweep_metric *metric,
-                              const struct sweep_statistics *found)
+                              const struct sweep_statistics *statistics)
 {
-    text_add_grouped(text_table_cell(out), found->runs);
-    if (found->runs) {
-        sweep_value_add(text_table_cell(out), metric, found->median);
-        sweep_value_add(text_table_cell(out), metric, found->low);
-        sweep_value_add(text_table_cell(out), metric, found->high);
-        sweep_value_add(text_table_cell(out), metric, found->worst);
-        text_add_u64(text_table_cell(out), found->at->seed);
+    text_add_grouped(text_table_cell(out), statistics->runs);
+    if (statistics->runs) {
+        append_value(text_table_cell(out), metric, statistics->median);
+        append_value(text_table_cell(out), metric, statistics->p5);
+        append_value(text_table_cell(out), metric, statistics->p95);
+        append_value(text_table_cell(out), metric, statistics->worst);
+        text_add_u64(text_table_cell(out), statistics->worst_run->seed);
     }
     text_table_end_row(out);
 }
@@ -138,32 +138,32 @@ static void print_metric(struct text_table *out, const struct table *table, uint
     const struct sweep_results *results = table->results;
     const struct sweep_metric *metric = &results->columns.metrics[m];
     uint32_t worst;
-    struct sweep_statistics *found = sweep_statistics_of_all(results, m, &worst);
-    if (found[worst].runs) {
+    struct sweep_statistics *statistics = sweep_group_statistics(results, m, &worst);
+    if (statistics[worst].runs) {
         putchar('\n');
         text_add(text_table_cell(out), metric->name);
     }
-    if (found[worst].runs && sweep_is_constant(results, found)) {
-        sweep_value_add(text_table_cell(out), metric, found->worst);
+    if (statistics[worst].runs && sweep_is_constant(results, statistics)) {
+        append_value(text_table_cell(out), metric, statistics->worst);
         text_add(text_table_cell(out), tr(out->language, "in every run", "(모든 실행)"));
         text_table_end_row(out);
-    } else if (found[worst].runs) {
+    } else if (statistics[worst].runs) {
         text_table_heading(out, tr(out->language, "runs\tmedian\tp5\tp95\tworst\tseed",
                                    "실행 횟수\t중앙값\tp5\tp95\t최악\t시드"));
         for (uint32_t g = 0; g < results->group_count; g++) {
             append_group_name(out, table, results->groups[g]);
-            append_statistics(out, metric, &found[g]);
+            append_statistics(out, metric, &statistics[g]);
             flush_table_rows(out);
         }
         text_add(out->text, tr(out->language, "  worst run: ", "  최악의 실행: "));
-        sweep_command_add(out->text, &results->columns, found[worst].at);
+        sweep_append_command(out->text, &results->columns, statistics[worst].worst_run);
         text_add_char(out->text, '\n');
     }
     flush_table_rows(out);
-    free(found);
+    free(statistics);
 }
 
-void sweep_table(const struct sweep_results *results, enum language language)
+void sweep_print_table(const struct sweep_results *results, enum language language)
 {
     struct table table = {.results = results, .language = language};
     char lines[4 * LINE_BYTES] = ""; /* This holds a heading and a row with the longest name. */
@@ -173,11 +173,11 @@ void sweep_table(const struct sweep_results *results, enum language language)
     if (!results->run_count)
         return;
     for (uint32_t i = 0; i < SWEEP_SETTINGS + results->columns.setting_count; i++)
-        table.differs[i] = sweep_differs(results, i);
+        table.differs[i] = sweep_label_differs(results, i);
     TEXT_TABLE_COLUMNS(&out, {.fit = true}, number, number, number, number, number,
                        {.width = NUMBER_COLUMN_WIDTH - 1, .right = true});
     text_table_fit(&out, append_all_names, &table);
-    labels_add(&text, &table, results->groups[0], false);
+    append_labels(&text, &table, results->groups[0], false);
     printf("%s%s%u", lines, text.used ? ": " : "", results->run_count);
     puts(tr(language, results->run_count == 1 ? " run" : " runs", "회 실행"));
     text_clear(&text);

@@ -16,13 +16,13 @@ void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan)
 {
     /* Under ulimit -v, a world that is kept as a branch point would use up address space that a
      * run needs. */
-    bool branches = memory_address_space_left() == UINT64_MAX;
+    bool can_branch = memory_address_space_left() == UINT64_MAX;
     uint64_t ranks[SWEEP_VARIED_MAX];
     uint32_t stride = plan->combinations;
     *tree = (struct sweep_tree){.plan = plan, .spans = {plan->combinations}};
     for (uint32_t i = 0; i < plan->setting_count; i++) {
         const struct sweep_setting *setting = &plan->settings[i];
-        uint64_t rank = branches ? setting_time_rank(setting) : 0;
+        uint64_t rank = can_branch ? setting_time_rank(setting) : 0;
         stride /= setting->count;
         if (setting->count == 1)
             continue;
@@ -43,9 +43,9 @@ void sweep_tree_make(struct sweep_tree *tree, const struct sweep_plan *plan)
     }
 }
 
-uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place)
+uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t position)
 {
-    uint64_t rest = place % tree->plan->combinations, run = place - rest;
+    uint64_t rest = position % tree->plan->combinations, run = position - rest;
     for (uint32_t i = tree->digit_count; i-- > 0;) {
         run += rest % tree->digits[i].values * tree->digits[i].stride;
         rest /= tree->digits[i].values;
@@ -53,17 +53,17 @@ uint64_t sweep_tree_run(const struct sweep_tree *tree, uint64_t place)
     return run;
 }
 
-uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t place, uint32_t level)
+uint64_t sweep_tree_end(const struct sweep_tree *tree, uint64_t position, uint32_t level)
 {
-    return (place / tree->spans[level] + 1) * tree->spans[level];
+    return (position / tree->spans[level] + 1) * tree->spans[level];
 }
 
-uint64_t sweep_tree_wanted(const struct sweep_tree *tree, uint64_t place, uint64_t end)
+uint64_t sweep_tree_next_in_shard(const struct sweep_tree *tree, uint64_t position, uint64_t end)
 {
-    for (; place < end; place++) {
-        uint64_t run = sweep_tree_run(tree, place);
+    for (; position < end; position++) {
+        uint64_t run = sweep_tree_run(tree, position);
         if (run >= tree->plan->first && run < tree->plan->end)
             break;
     }
-    return place;
+    return position;
 }

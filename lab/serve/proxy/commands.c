@@ -14,24 +14,24 @@ struct proxy_command {
     uint64_t delay_ns;     /* 0 leaves the delay unchanged. */
 };
 
-void through_print_addresses(const struct through *through, enum language language, FILE *to)
+void proxy_print_addresses(const struct proxy *proxy, enum language language, FILE *to)
 {
-    struct line_snapshot snapshot;
-    for (uint32_t i = 0; i < fault_proxy_lines(through); i++) {
-        fault_proxy_snapshot(through, i, &snapshot);
+    struct endpoint_snapshot snapshot;
+    for (uint32_t i = 0; i < fault_proxy_endpoint_count(proxy); i++) {
+        fault_proxy_snapshot(proxy, i, &snapshot);
         fprintf(to,
                 tr(language, "%s: point your app at 127.0.0.1:%u instead of %s\n",
                    "%s: 앱을 127.0.0.1:%u에 연결하세요 (%s 대신)\n"),
-                snapshot.target->name, snapshot.port, snapshot.target->words);
+                snapshot.target->name, snapshot.port, snapshot.target->address_text);
     }
 }
 
 static void help_print(enum language language, FILE *to)
 {
-    for (enum line_state state = 0; state < LINE_STATES; state++)
-        fprintf(to, "  %-6s %-15s %s\n", line_words(state)->verb,
-                state == LINE_SLOW ? "[NAME] [250ms]" : "[NAME]",
-                line_words(state)->app_sees[language]);
+    for (enum line_state state = 0; state < ENDPOINT_STATES; state++)
+        fprintf(to, "  %-6s %-15s %s\n", endpoint_state_text(state)->verb,
+                state == ENDPOINT_SLOW ? "[NAME] [250ms]" : "[NAME]",
+                endpoint_state_text(state)->app_effect[language]);
     fputs(tr(language,
              "  status [NAME]          Lists the connections and their wait times.\n  quit\n"
              "Without NAME, a command applies to all servers.\n",
@@ -40,28 +40,30 @@ static void help_print(enum language language, FILE *to)
           to);
 }
 
-static void status_print(const struct line_snapshot *snapshot, enum language language, FILE *to)
+static void status_print(const struct endpoint_snapshot *snapshot, enum language language, FILE *to)
 {
-    static const char *const states[][2] = {[LINK_WAITS] = {"waiting", "대기"},
+    static const char *const states[][2] = {[LINK_WAITING] = {"waiting", "대기"},
                                             [LINK_CLOSED] = {"closed by the app", "앱이 닫음"},
                                             [LINK_IDLE] = {"idle", "유휴"}};
-    const struct line_counts *counts = &snapshot->counts;
+    const struct endpoint_counts *counts = &snapshot->counts;
     fprintf(to,
             tr(language,
                "  connections %u, waiting %u, idle %u, longest wait %s, app timeouts %llu, "
                "dropped responses %llu, rejected %llu\n",
                "  커넥션 %u, 대기 %u, 유휴 %u, 최장 대기 %s, 앱 타임아웃 %llu, 응답 손실 %llu, "
                "거절 %llu\n"),
-            snapshot->links, snapshot->in_state[LINK_WAITS], snapshot->in_state[LINK_IDLE],
-            wait_words(snapshot->longest_ns, language).at, (unsigned long long)counts->gave_up,
-            (unsigned long long)counts->lost, (unsigned long long)counts->turned_away);
+            snapshot->links, snapshot->in_state[LINK_WAITING], snapshot->in_state[LINK_IDLE],
+            duration_text(snapshot->longest_ns, language).text,
+            (unsigned long long)counts->timeouts, (unsigned long long)counts->lost,
+            (unsigned long long)counts->rejected);
     for (const struct link_snapshot *row = snapshot->rows;
          row < snapshot->rows + snapshot->row_count; row++)
         fprintf(to,
                 tr(language, "  :%u %s %s, sent %llu B, received %llu B\n",
                    "  :%u %s %s, 송신 %llu B, 수신 %llu B\n"),
-                row->from, states[row->state][language], wait_words(row->for_ns, language).at,
-                (unsigned long long)row->sent, (unsigned long long)row->received);
+                row->source_port, states[row->state][language],
+                duration_text(row->duration_ns, language).text, (unsigned long long)row->sent,
+                (unsigned long long)row->received);
     if (snapshot->links > snapshot->row_count)
         fprintf(to, tr(language, "  and %u more\n", "  외 %u개\n"),
                 snapshot->links - snapshot->row_count);
@@ -83,19 +85,19 @@ static uint64_t delay_read(const char *word)
 }
 
 /* Parses the arguments after the verb. Returns false if one is neither a server nor a delay. */
-static bool parse_proxy_arguments(const struct through *through, char **rest,
+static bool parse_proxy_arguments(const struct proxy *proxy, char **rest,
                                   struct proxy_command *proxy_command)
 {
-    bool named = false;
+    bool has_name = false;
     for (const char *word; (word = strtok_r(NULL, BLANKS, rest)) != NULL;) {
-        uint32_t i = 0, lines = fault_proxy_lines(through);
-        while (i < lines && strcmp(fault_proxy_target(through, i)->name, word) != 0)
+        uint32_t i = 0, endpoints = fault_proxy_endpoint_count(proxy);
+        while (i < endpoints && strcmp(fault_proxy_target(proxy, i)->name, word) != 0)
             i++;
-        if (i < lines && !named) {
-            named = true;
+        if (i < endpoints && !has_name) {
+            has_name = true;
             proxy_command->first = i;
             proxy_command->end = i + 1;
-        } else if (proxy_command->state == LINE_SLOW && !proxy_command->delay_ns &&
+        } else if (proxy_command->state == ENDPOINT_SLOW && !proxy_command->delay_ns &&
                    delay_read(word)) {
             proxy_command->delay_ns = delay_read(word);
         } else {
@@ -105,64 +107,64 @@ static bool parse_proxy_arguments(const struct through *through, char **rest,
     return true;
 }
 
-static void execute_proxy_command(struct through *through,
-                                  const struct proxy_command *proxy_command, enum language language,
-                                  FILE *to)
+static void execute_proxy_command(struct proxy *proxy, const struct proxy_command *proxy_command,
+                                  enum language language, FILE *to)
 {
-    struct line_snapshot snapshot;
+    struct endpoint_snapshot snapshot;
     for (uint32_t i = proxy_command->first; i < proxy_command->end; i++) {
         if (proxy_command->delay_ns)
-            fault_proxy_set_delay(through, i, proxy_command->delay_ns);
-        if (proxy_command->state != LINE_STATES &&
-            !fault_proxy_set(through, i, proxy_command->state))
-            fprintf(to, "%s\n", line_port_taken_words(language));
-        fault_proxy_snapshot(through, i, &snapshot);
-        fprintf(to, "%s: %s", snapshot.target->name, line_words(snapshot.state)->is[language]);
-        if (snapshot.state == LINE_SLOW)
-            fprintf(to, " +%s", wait_words(snapshot.delay_ns, language).at);
-        fprintf(to, ". %s\n", line_app_sees(&snapshot, language));
-        if (proxy_command->state == LINE_STATES)
+            fault_proxy_set_delay(proxy, i, proxy_command->delay_ns);
+        if (proxy_command->state != ENDPOINT_STATES &&
+            !fault_proxy_set(proxy, i, proxy_command->state))
+            fprintf(to, "%s\n", proxy_port_taken_message(language));
+        fault_proxy_snapshot(proxy, i, &snapshot);
+        fprintf(to, "%s: %s", snapshot.target->name,
+                endpoint_state_text(snapshot.state)->label[language]);
+        if (snapshot.state == ENDPOINT_SLOW)
+            fprintf(to, " +%s", duration_text(snapshot.delay_ns, language).text);
+        fprintf(to, ". %s\n", endpoint_describe_effect(&snapshot, language));
+        if (proxy_command->state == ENDPOINT_STATES)
             status_print(&snapshot, language, to);
     }
 }
 
-static void misuse_print(const struct through *through, enum line_state state,
-                         enum language language, FILE *to)
+static void print_usage_error(const struct proxy *proxy, enum line_state state,
+                              enum language language, FILE *to)
 {
     fputs(tr(language, "Invalid argument. Omit the server name, or use one of:",
              "인자가 올바르지 않습니다. 서버 이름은 생략하거나 다음 중 하나를 지정하세요:"),
           to);
-    for (uint32_t i = 0; i < fault_proxy_lines(through); i++)
-        fprintf(to, " %s", fault_proxy_target(through, i)->name);
-    if (state == LINE_SLOW)
+    for (uint32_t i = 0; i < fault_proxy_endpoint_count(proxy); i++)
+        fprintf(to, " %s", fault_proxy_target(proxy, i)->name);
+    if (state == ENDPOINT_SLOW)
         fputs(tr(language, ". The delay must be between 1ms and 10min.",
                  ". 지연 시간은 1ms~10min 범위여야 합니다."),
               to);
     fputc('\n', to);
 }
 
-bool through_run_command(struct through *through, char *line, enum language language, FILE *to)
+bool proxy_run_command(struct proxy *proxy, char *line, enum language language, FILE *to)
 {
     char *rest;
     const char *verb = strtok_r(line, BLANKS, &rest);
-    struct proxy_command proxy_command = {.end = fault_proxy_lines(through)};
+    struct proxy_command proxy_command = {.end = fault_proxy_endpoint_count(proxy)};
     if (!verb || verb[0] == '#')
         return true;
     if (strcmp(verb, "quit") == 0 || strcmp(verb, "q") == 0 || strcmp(verb, "exit") == 0)
         return false;
-    while (proxy_command.state < LINE_STATES &&
-           strcmp(line_words(proxy_command.state)->verb, verb) != 0)
+    while (proxy_command.state < ENDPOINT_STATES &&
+           strcmp(endpoint_state_text(proxy_command.state)->verb, verb) != 0)
         proxy_command.state++;
-    if (proxy_command.state == LINE_STATES && strcmp(verb, "status") != 0) {
+    if (proxy_command.state == ENDPOINT_STATES && strcmp(verb, "status") != 0) {
         if (strcmp(verb, "help") != 0 && strcmp(verb, "?") != 0)
             fputs(tr(language, "Unknown command. Available commands:\n",
                      "알 수 없는 명령입니다. 사용할 수 있는 명령:\n"),
                   to);
         help_print(language, to);
-    } else if (parse_proxy_arguments(through, &rest, &proxy_command)) {
-        execute_proxy_command(through, &proxy_command, language, to);
+    } else if (parse_proxy_arguments(proxy, &rest, &proxy_command)) {
+        execute_proxy_command(proxy, &proxy_command, language, to);
     } else {
-        misuse_print(through, proxy_command.state, language, to);
+        print_usage_error(proxy, proxy_command.state, language, to);
     }
     return true;
 }

@@ -7,9 +7,9 @@
 #include "lab/serve/proxy/fault_proxy.h"
 
 /* Prints, for each server, the address that the app must connect to. */
-void through_print_addresses(const struct through *through, enum language language, FILE *to);
+void proxy_print_addresses(const struct proxy *proxy, enum language language, FILE *to);
 /* Executes one command and prints the response. `line` is modified by tokenizing. Returns false
  * for `quit`. */
-bool through_run_command(struct through *through, char *line, enum language language, FILE *to);
+bool proxy_run_command(struct proxy *proxy, char *line, enum language language, FILE *to);
 
 #endif

@@ -4,22 +4,23 @@
 
 #include "lab/serve/proxy/fault_proxy.h"
 
-struct line_words {
-    const char *verb;          /* The command that the user types. */
-    const char *is[LANGUAGES]; /* The state's label, such as "FROZEN". */
-    const char *app_sees[LANGUAGES];
+struct endpoint_state_text {
+    const char *verb;             /* The command that the user types. */
+    const char *label[LANGUAGES]; /* The state's label, such as "FROZEN". */
+    const char *app_effect[LANGUAGES];
 };
-const struct line_words *line_words(enum line_state state);
+const struct endpoint_state_text *endpoint_state_text(enum line_state state);
 
 /* Returns a sentence that describes what the app currently experiences. */
-const char *line_app_sees(const struct line_snapshot *look, enum language language);
-const char *line_news_words(enum line_news news, enum language language);
-const char *line_port_taken_words(enum language language);
+const char *endpoint_describe_effect(const struct endpoint_snapshot *snapshot,
+                                     enum language language);
+const char *proxy_event_message(enum proxy_event event, enum language language);
+const char *proxy_port_taken_message(enum language language);
 
 /* A formatted duration, such as "250 ms" or "12.3 s". */
-struct wait_words {
-    char at[32];
+struct duration_text {
+    char text[32];
 };
-struct wait_words wait_words(uint64_t time_ns, enum language language);
+struct duration_text duration_text(uint64_t time_ns, enum language language);
 
 #endif

@@ -1,37 +1,37 @@
 /* A min-heap of the proxied connections that have work to do, ordered by due time. */
 #include "lab/serve/proxy/state.h"
 
-static void due_heap_set(struct through *through, struct link *link, uint32_t place)
+static void due_heap_set(struct proxy *proxy, struct link *link, uint32_t index)
 {
-    through->due[place] = link;
-    link->place = place;
+    proxy->due[index] = link;
+    link->heap_index = index;
 }
 
-static void due_heap_sift(struct through *through, struct link *link, uint32_t place)
+static void due_heap_sift(struct proxy *proxy, struct link *link, uint32_t index)
 {
-    struct link **due = through->due;
-    for (; place > 1 && due[place / 2]->due_ns > link->due_ns; place /= 2)
-        due_heap_set(through, due[place / 2], place);
-    for (uint32_t child = place * 2; child <= through->due_count; child = place * 2) {
-        child += child < through->due_count && due[child + 1]->due_ns < due[child]->due_ns;
+    struct link **due = proxy->due;
+    for (; index > 1 && due[index / 2]->due_ns > link->due_ns; index /= 2)
+        due_heap_set(proxy, due[index / 2], index);
+    for (uint32_t child = index * 2; child <= proxy->due_count; child = index * 2) {
+        child += child < proxy->due_count && due[child + 1]->due_ns < due[child]->due_ns;
         if (due[child]->due_ns >= link->due_ns)
             break;
-        due_heap_set(through, due[child], place);
-        place = child;
+        due_heap_set(proxy, due[child], index);
+        index = child;
     }
-    due_heap_set(through, link, place);
+    due_heap_set(proxy, link, index);
 }
 
-void link_schedule(struct through *through, struct link *link, uint64_t due_ns)
+void link_schedule(struct proxy *proxy, struct link *link, uint64_t due_ns)
 {
-    uint32_t place = link->place;
+    uint32_t index = link->heap_index;
     link->due_ns = due_ns;
     if (due_ns != DUE_NEVER) {
-        due_heap_sift(through, link, place ? place : ++through->due_count);
-    } else if (place) {
-        struct link *last = through->due[through->due_count--];
-        link->place = 0;
+        due_heap_sift(proxy, link, index ? index : ++proxy->due_count);
+    } else if (index) {
+        struct link *last = proxy->due[proxy->due_count--];
+        link->heap_index = 0;
         if (last != link)
-            due_heap_sift(through, last, place);
+            due_heap_sift(proxy, last, index);
     }
 }

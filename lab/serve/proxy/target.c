@@ -23,57 +23,57 @@ static const char *number_read(const char *at, uint32_t max, uint32_t *number)
 static bool host_read(const char *host, const char *end, struct target *target)
 {
     size_t bytes = (size_t)(end - host);
-    target->either = bytes == 9 && strncasecmp(host, "localhost", bytes) == 0;
-    target->at.six = (bytes == 5 && memcmp(host, "[::1]", bytes) == 0) ||
-                     (bytes == 3 && memcmp(host, "::1", bytes) == 0);
-    target->at.host = 1;
-    if (target->either || target->at.six)
+    target->is_localhost = bytes == 9 && strncasecmp(host, "localhost", bytes) == 0;
+    target->address.is_ipv6 = (bytes == 5 && memcmp(host, "[::1]", bytes) == 0) ||
+                              (bytes == 3 && memcmp(host, "::1", bytes) == 0);
+    target->address.host = 1;
+    if (target->is_localhost || target->address.is_ipv6)
         return true;
     if (strncmp(host, "127", 3) != 0)
         return false;
-    target->at.host = 0;
+    target->address.host = 0;
     host += 3;
     for (int i = 0; i < 3; i++) {
         uint32_t number;
         host = *host == '.' ? number_read(host + 1, UINT8_MAX, &number) : NULL;
         if (!host)
             return false;
-        target->at.host = target->at.host << 8 | number;
+        target->address.host = target->address.host << 8 | number;
     }
     return host == end;
 }
 
-enum target_error targets_add(struct targets *targets, const char *words)
+enum target_error targets_add(struct targets *targets, const char *text)
 {
     struct target target = {0};
-    const char *equals = strchr(words, '='), *colon = strrchr(words, ':');
+    const char *equals = strchr(text, '='), *colon = strrchr(text, ':');
     uint32_t port;
     if (!equals || !colon || colon < equals)
         return TARGET_BAD_FORM;
-    size_t bytes = (size_t)(equals - words);
-    if (bytes == 0 || bytes >= sizeof target.name || strspn(words, TARGET_NAME_CHARACTERS) != bytes)
+    size_t bytes = (size_t)(equals - text);
+    if (bytes == 0 || bytes >= sizeof target.name || strspn(text, TARGET_NAME_CHARACTERS) != bytes)
         return TARGET_BAD_NAME;
     if (!host_read(equals + 1, colon, &target))
         return TARGET_NOT_LOCAL;
     const char *end = number_read(colon + 1, UINT16_MAX, &port);
     if (!end || *end || port == 0)
         return TARGET_BAD_PORT;
-    target.at.port = (uint16_t)port;
-    memcpy(target.name, words, bytes);
-    snprintf(target.words, sizeof target.words, "%.23s", equals + 1);
+    target.address.port = (uint16_t)port;
+    memcpy(target.name, text, bytes);
+    snprintf(target.address_text, sizeof target.address_text, "%.23s", equals + 1);
     for (uint32_t i = 0; i < targets->count; i++)
-        if (strcmp(targets->at[i].name, target.name) == 0)
+        if (strcmp(targets->items[i].name, target.name) == 0)
             return TARGET_DUPLICATE_NAME;
     if (targets->count == TARGETS_MAX)
         return TARGET_TOO_MANY;
-    targets->at[targets->count++] = target;
+    targets->items[targets->count++] = target;
     return TARGET_OK;
 }
 
 bool targets_have_port(const struct targets *targets, uint32_t port)
 {
     for (uint32_t i = 0; i < targets->count; i++)
-        if (targets->at[i].at.port == port)
+        if (targets->items[i].address.port == port)
             return true;
     return false;
 }
@@ -89,9 +89,9 @@ enum target_error targets_check_ports(const struct targets *targets, uint16_t fi
     return TARGET_OK;
 }
 
-const char *target_error_words(enum target_error error, enum language language)
+const char *target_error_message(enum target_error error, enum language language)
 {
-    static const char *const words[][2] = {
+    static const char *const messages[][2] = {
         [TARGET_OK] = {"", ""},
         [TARGET_BAD_FORM] = {"expected NAME=HOST:PORT, such as db=127.0.0.1:5432",
                              "db=127.0.0.1:5432처럼 NAME=HOST:PORT 형식으로 입력하세요"},
@@ -112,5 +112,5 @@ const char *target_error_words(enum target_error error, enum language language)
                              "프록시 포트가 65535를 넘습니다. --port에 더 작은 값을 지정하세요"},
         [TARGET_WITH_FILE] = {"this option cannot be combined with a world file",
                               "이 옵션은 시나리오 파일과 함께 쓸 수 없습니다"}};
-    return words[error][language == LANGUAGE_KO];
+    return messages[error][language == LANGUAGE_KO];
 }

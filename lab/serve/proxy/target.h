@@ -13,13 +13,13 @@
 
 struct target {
     char name[TARGET_NAME_BYTES];
-    char words[24];     /* For example "127.0.0.1:5432". */
-    struct loopback at; /* 127.0.0.1 for `localhost`. */
-    bool either;        /* Set for `localhost`: try ::1 if 127.0.0.1 refuses. */
+    char address_text[24];   /* For example "127.0.0.1:5432". */
+    struct loopback address; /* 127.0.0.1 for `localhost`. */
+    bool is_localhost;       /* Set for `localhost`: try ::1 if 127.0.0.1 refuses. */
 };
 
 struct targets {
-    struct target at[TARGETS_MAX];
+    struct target items[TARGETS_MAX];
     uint32_t count;
 };
 
@@ -37,11 +37,11 @@ enum target_error {
 };
 
 /* Parses NAME=HOST:PORT and adds it to the targets. */
-enum target_error targets_add(struct targets *targets, const char *words);
+enum target_error targets_add(struct targets *targets, const char *text);
 /* Checks that the proxy can listen on `first` and the following ports. With 0, the proxy chooses
  * its own ports. */
 enum target_error targets_check_ports(const struct targets *targets, uint16_t first);
 bool targets_have_port(const struct targets *targets, uint32_t port);
-const char *target_error_words(enum target_error error, enum language language);
+const char *target_error_message(enum target_error error, enum language language);
 
 #endif

@@ -12,19 +12,19 @@
 #define VARINT_CONTINUE 0x80u
 
 /* The first byte of an input holds its kind and these flags. */
-#define KIND_BITS     0x0fu
-#define HAS_REPEATED  0x10u
-#define HAS_SAME_TIME 0x20u /* Same time and event count as the previous input. */
+#define KIND_BITS      0x0fu
+#define FLAG_REPLAYED  0x10u
+#define FLAG_SAME_TIME 0x20u /* Same time and event count as the previous input. */
 
-struct input_log_piece {
+struct input_log_chunk {
     uint32_t refs; /* Number of segments that refer to this chunk. */
-    uint32_t used, limit;
+    uint32_t used, capacity;
     unsigned char bytes[];
 };
 
 /* The range of a chunk that belongs to one log. */
-struct input_log_stretch {
-    struct input_log_piece *piece;
+struct input_log_segment {
+    struct input_log_chunk *chunk;
     uint32_t from, to;
     uint64_t first;           /* Index of its first input. */
     uint64_t time_ns, events; /* Position of the input before the segment. */
@@ -53,79 +53,80 @@ static uint64_t input_log_read_varint(const unsigned char **at)
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
-static void release_log_chunk(struct input_log *tape, struct input_log_piece *piece)
+static void release_log_chunk(struct input_log *log, struct input_log_chunk *chunk)
 {
-    if (--piece->refs > 0)
+    if (--chunk->refs > 0)
         return;
-    tape->memory->bytes -= sizeof *piece + piece->limit;
-    free(piece);
+    log->memory->bytes -= sizeof *chunk + chunk->capacity;
+    free(chunk);
 }
 
-static struct input_log_stretch *last_of(const struct input_log *tape)
+static struct input_log_segment *last_of(const struct input_log *log)
 {
-    return tape->stretch_count == 0 ? NULL : &tape->stretches[tape->stretch_count - 1];
+    return log->segment_count == 0 ? NULL : &log->segments[log->segment_count - 1];
 }
 
-static struct input_log_stretch *stretch_new(struct input_log *tape)
+static struct input_log_segment *reserve_segment(struct input_log *log)
 {
-    if (tape->stretch_count == tape->stretch_limit) {
-        uint32_t limit = tape->stretch_limit == 0 ? 16 : tape->stretch_limit * 2;
-        void *larger = realloc(tape->stretches, limit * sizeof *tape->stretches);
+    if (log->segment_count == log->segment_capacity) {
+        uint32_t capacity = log->segment_capacity == 0 ? 16 : log->segment_capacity * 2;
+        void *larger = realloc(log->segments, capacity * sizeof *log->segments);
         if (larger == NULL)
             return NULL;
-        tape->stretches = larger;
-        tape->stretch_limit = limit;
+        log->segments = larger;
+        log->segment_capacity = capacity;
     }
-    return &tape->stretches[tape->stretch_count];
+    return &log->segments[log->segment_count];
 }
 
 /* Returns a segment with room for `bytes` at its end, or NULL if out of memory. `ignore_limit`
  * exempts it from the memory limit. */
-static struct input_log_stretch *reserve_log_bytes(struct input_log *tape, uint32_t bytes,
-                                                   bool always)
+static struct input_log_segment *reserve_log_bytes(struct input_log *log, uint32_t bytes,
+                                                   bool ignore_limit)
 {
-    struct input_log_stretch *last = last_of(tape);
-    struct input_log_memory *memory = tape->memory;
+    struct input_log_segment *last = last_of(log);
+    struct input_log_memory *memory = log->memory;
     /* Another log that shares the chunk may already have appended to it. */
-    if (last != NULL && last->to == last->piece->used && bytes <= last->piece->limit - last->to)
+    if (last != NULL && last->to == last->chunk->used && bytes <= last->chunk->capacity - last->to)
         return last;
-    uint32_t limit = bytes > PIECE_BYTES ? bytes : PIECE_BYTES;
-    uint64_t all = sizeof *last->piece + limit;
-    if ((!always && memory->bytes + all > memory->most) || stretch_new(tape) == NULL)
+    uint32_t capacity = bytes > PIECE_BYTES ? bytes : PIECE_BYTES;
+    uint64_t total_bytes = sizeof *last->chunk + capacity;
+    if ((!ignore_limit && memory->bytes + total_bytes > memory->most) ||
+        reserve_segment(log) == NULL)
         return NULL;
-    struct input_log_piece *piece = malloc(all);
-    if (piece == NULL)
+    struct input_log_chunk *chunk = malloc(total_bytes);
+    if (chunk == NULL)
         return NULL;
-    *piece = (struct input_log_piece){.refs = 1, .limit = limit};
-    memory->bytes += all;
-    last = &tape->stretches[tape->stretch_count++];
-    *last = (struct input_log_stretch){
-        .piece = piece, .first = tape->count, .time_ns = tape->time_ns, .events = tape->events};
+    *chunk = (struct input_log_chunk){.refs = 1, .capacity = capacity};
+    memory->bytes += total_bytes;
+    last = &log->segments[log->segment_count++];
+    *last = (struct input_log_segment){
+        .chunk = chunk, .first = log->count, .time_ns = log->time_ns, .events = log->events};
     return last;
 }
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static unsigned char *write_input_header(unsigned char *to, const struct input_log *tape,
+static unsigned char *write_input_header(unsigned char *to, const struct input_log *log,
                                          const struct input_log_input *input)
 {
     const struct external_app_input *app_input = &input->input;
-    bool same = input->time_ns == tape->time_ns && input->events == tape->events;
-    *to++ = (unsigned char)(app_input->kind | (input->repeated ? HAS_REPEATED : 0) |
-                            (same ? HAS_SAME_TIME : 0));
+    bool same = input->time_ns == log->time_ns && input->events == log->events;
+    *to++ = (unsigned char)(app_input->kind | (input->is_replayed ? FLAG_REPLAYED : 0) |
+                            (same ? FLAG_SAME_TIME : 0));
     if (!same) {
-        to = input_log_write_varint(to, input->time_ns - tape->time_ns);
-        to = input_log_write_varint(to, input->events - tape->events);
+        to = input_log_write_varint(to, input->time_ns - log->time_ns);
+        to = input_log_write_varint(to, input->events - log->events);
     }
     if (app_input->kind == EXTERNAL_APP_DATE)
         return input_log_write_varint(to, app_input->date_ms);
-    if (app_input->kind != EXTERNAL_APP_SERVES)
+    if (app_input->kind != EXTERNAL_APP_EXPOSE_PORT)
         to = input_log_write_varint(to, app_input->number);
-    if (app_input->kind == EXTERNAL_APP_SERVES || app_input->kind == EXTERNAL_APP_OPENS)
+    if (app_input->kind == EXTERNAL_APP_EXPOSE_PORT || app_input->kind == EXTERNAL_APP_CONNECT)
         to = input_log_write_varint(to, app_input->to);
-    if (app_input->kind == EXTERNAL_APP_SERVES)
+    if (app_input->kind == EXTERNAL_APP_EXPOSE_PORT)
         to = input_log_write_varint(to, app_input->port);
-    if (app_input->kind == EXTERNAL_APP_SENDS) {
+    if (app_input->kind == EXTERNAL_APP_SEND) {
         to = input_log_write_varint(to, app_input->wire_bytes);
         to = input_log_write_varint(to, app_input->bytes);
     }
@@ -135,62 +136,64 @@ static unsigned char *write_input_header(unsigned char *to, const struct input_l
 /* Returns true for inputs that close a connection, which are exempt from the memory limit. */
 static bool closes_connection(uint32_t kind)
 {
-    return kind == EXTERNAL_APP_CLOSES || kind == EXTERNAL_APP_LEAVES;
+    return kind == EXTERNAL_APP_CLOSE || kind == EXTERNAL_APP_CLOSE_NOW;
 }
 
 bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
-                    uint32_t tapes)
+                    uint32_t log_count)
 {
-    uint64_t words = input->kind == EXTERNAL_APP_SENDS ? input->bytes : 0;
-    uint64_t each = sizeof(struct input_log_piece) + HEAD_BYTES + words + PIECE_BYTES;
-    return closes_connection(input->kind) || memory->bytes + tapes * each <= memory->most;
+    uint64_t argument_bytes = input->kind == EXTERNAL_APP_SEND ? input->bytes : 0;
+    uint64_t bytes_per_log =
+        sizeof(struct input_log_chunk) + HEAD_BYTES + argument_bytes + PIECE_BYTES;
+    return closes_connection(input->kind) ||
+           memory->bytes + log_count * bytes_per_log <= memory->most;
 }
 
-bool input_log_append(struct input_log *tape, const struct input_log_input *input)
+bool input_log_append(struct input_log *log, const struct input_log_input *input)
 {
-    uint32_t words = input->input.kind == EXTERNAL_APP_SENDS ? input->input.bytes : 0;
-    struct input_log_stretch *last =
-        reserve_log_bytes(tape, HEAD_BYTES + words, closes_connection(input->input.kind));
+    uint32_t argument_bytes = input->input.kind == EXTERNAL_APP_SEND ? input->input.bytes : 0;
+    struct input_log_segment *last =
+        reserve_log_bytes(log, HEAD_BYTES + argument_bytes, closes_connection(input->input.kind));
     if (last == NULL)
         return false;
-    unsigned char *to = last->piece->bytes + last->to;
-    uint32_t head_bytes = (uint32_t)(write_input_header(to, tape, input) - to);
-    if (words != 0)
-        memcpy(to + head_bytes, input->input.words, words);
-    last->to += head_bytes + words;
-    last->piece->used = last->to;
-    tape->time_ns = input->time_ns;
-    tape->events = input->events;
-    tape->count++;
+    unsigned char *to = last->chunk->bytes + last->to;
+    uint32_t header_bytes = (uint32_t)(write_input_header(to, log, input) - to);
+    if (argument_bytes != 0)
+        memcpy(to + header_bytes, input->input.packed_args, argument_bytes);
+    last->to += header_bytes + argument_bytes;
+    last->chunk->used = last->to;
+    log->time_ns = input->time_ns;
+    log->events = input->events;
+    log->count++;
     return true;
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static void stretch_enter(struct input_log_reader *reader, uint32_t i)
+static void enter_segment(struct input_log_reader *reader, uint32_t i)
 {
-    const struct input_log_stretch *stretch = &reader->tape->stretches[i];
-    reader->stretch = i;
-    reader->at = stretch->from;
-    reader->number = stretch->first;
-    reader->time_ns = stretch->time_ns;
-    reader->events = stretch->events;
+    const struct input_log_segment *segment = &reader->tape->segments[i];
+    reader->segment = i;
+    reader->at = segment->from;
+    reader->number = segment->first;
+    reader->time_ns = segment->time_ns;
+    reader->events = segment->events;
 }
 
 bool input_log_next(struct input_log_reader *reader, struct input_log_input *input)
 {
-    const struct input_log *tape = reader->tape;
-    if (reader->number >= tape->count)
+    const struct input_log *log = reader->tape;
+    if (reader->number >= log->count)
         return false;
-    if (reader->number == 0 || reader->at == tape->stretches[reader->stretch].to)
-        stretch_enter(reader, reader->number == 0 ? 0 : reader->stretch + 1);
-    const unsigned char *bytes = tape->stretches[reader->stretch].piece->bytes;
+    if (reader->number == 0 || reader->at == log->segments[reader->segment].to)
+        enter_segment(reader, reader->number == 0 ? 0 : reader->segment + 1);
+    const unsigned char *bytes = log->segments[reader->segment].chunk->bytes;
     const unsigned char *at = bytes + reader->at;
-    unsigned head = *at++;
-    *input = (struct input_log_input){.repeated = (head & HAS_REPEATED) != 0,
-                                      .input.kind = head & KIND_BITS};
+    unsigned header = *at++;
+    *input = (struct input_log_input){.is_replayed = (header & FLAG_REPLAYED) != 0,
+                                      .input.kind = header & KIND_BITS};
     struct external_app_input *app_input = &input->input;
-    if ((head & HAS_SAME_TIME) == 0) {
+    if ((header & FLAG_SAME_TIME) == 0) {
         reader->time_ns += input_log_read_varint(&at);
         reader->events += input_log_read_varint(&at);
     }
@@ -198,16 +201,16 @@ bool input_log_next(struct input_log_reader *reader, struct input_log_input *inp
     input->events = reader->events;
     if (app_input->kind == EXTERNAL_APP_DATE)
         app_input->date_ms = input_log_read_varint(&at);
-    else if (app_input->kind != EXTERNAL_APP_SERVES)
+    else if (app_input->kind != EXTERNAL_APP_EXPOSE_PORT)
         app_input->number = (uint32_t)input_log_read_varint(&at);
-    if (app_input->kind == EXTERNAL_APP_SERVES || app_input->kind == EXTERNAL_APP_OPENS)
+    if (app_input->kind == EXTERNAL_APP_EXPOSE_PORT || app_input->kind == EXTERNAL_APP_CONNECT)
         app_input->to = (uint32_t)input_log_read_varint(&at);
-    if (app_input->kind == EXTERNAL_APP_SERVES)
+    if (app_input->kind == EXTERNAL_APP_EXPOSE_PORT)
         app_input->port = (uint32_t)input_log_read_varint(&at);
-    if (app_input->kind == EXTERNAL_APP_SENDS) {
+    if (app_input->kind == EXTERNAL_APP_SEND) {
         app_input->wire_bytes = (uint32_t)input_log_read_varint(&at);
         app_input->bytes = (uint32_t)input_log_read_varint(&at);
-        app_input->words = (const char *)at;
+        app_input->packed_args = (const char *)at;
         at += app_input->bytes;
     }
     reader->at = (uint32_t)(at - bytes);
@@ -215,39 +218,39 @@ bool input_log_next(struct input_log_reader *reader, struct input_log_input *inp
     return true;
 }
 
-struct input_log_reader input_log_at(const struct input_log *tape, uint64_t number)
+struct input_log_reader input_log_at(const struct input_log *log, uint64_t number)
 {
-    struct input_log_reader reader = {.tape = tape};
+    struct input_log_reader reader = {.tape = log};
     struct input_log_input input;
-    uint32_t low = 0, high = tape->stretch_count;
+    uint32_t low = 0, high = log->segment_count;
     while (high - low > 1) {
         uint32_t middle = low + (high - low) / 2;
-        if (tape->stretches[middle].first <= number)
+        if (log->segments[middle].first <= number)
             low = middle;
         else
             high = middle;
     }
-    if (number > 0 && tape->stretch_count > 0)
-        stretch_enter(&reader, low);
+    if (number > 0 && log->segment_count > 0)
+        enter_segment(&reader, low);
     while (reader.number < number && input_log_next(&reader, &input))
         ;
     return reader;
 }
 
-uint64_t input_log_before(const struct input_log *tape, uint64_t time_ns)
+uint64_t input_log_before(const struct input_log *log, uint64_t time_ns)
 {
     struct input_log_input input;
-    uint32_t low = 0, high = tape->stretch_count;
+    uint32_t low = 0, high = log->segment_count;
     while (high - low > 1) {
         uint32_t middle = low + (high - low) / 2;
-        if (tape->stretches[middle].time_ns < time_ns)
+        if (log->segments[middle].time_ns < time_ns)
             low = middle;
         else
             high = middle;
     }
-    struct input_log_reader reader = {.tape = tape};
+    struct input_log_reader reader = {.tape = log};
     if (low > 0)
-        stretch_enter(&reader, low);
+        enter_segment(&reader, low);
     uint64_t before = reader.number;
     while (input_log_next(&reader, &input) && input.time_ns < time_ns)
         before = reader.number;
@@ -256,59 +259,59 @@ uint64_t input_log_before(const struct input_log *tape, uint64_t time_ns)
 
 /* --- Truncating and sharing ------------------------------------------------------------------- */
 
-void input_log_truncate(struct input_log *tape, uint64_t count)
+void input_log_truncate(struct input_log *log, uint64_t count)
 {
-    if (count >= tape->count)
+    if (count >= log->count)
         return;
-    struct input_log_reader end = input_log_at(tape, count);
-    bool whole = count == 0 || end.at == tape->stretches[end.stretch].from;
-    uint32_t kept = count == 0 ? 0 : end.stretch + !whole;
-    while (tape->stretch_count > kept)
-        release_log_chunk(tape, tape->stretches[--tape->stretch_count].piece);
-    tape->count = count;
-    tape->time_ns = count == 0 ? 0 : end.time_ns;
-    tape->events = count == 0 ? 0 : end.events;
-    if (whole)
+    struct input_log_reader end = input_log_at(log, count);
+    bool at_boundary = count == 0 || end.at == log->segments[end.segment].from;
+    uint32_t kept = count == 0 ? 0 : end.segment + !at_boundary;
+    while (log->segment_count > kept)
+        release_log_chunk(log, log->segments[--log->segment_count].chunk);
+    log->count = count;
+    log->time_ns = count == 0 ? 0 : end.time_ns;
+    log->events = count == 0 ? 0 : end.events;
+    if (at_boundary)
         return;
-    struct input_log_stretch *last = last_of(tape);
+    struct input_log_segment *last = last_of(log);
     last->to = end.at;
-    if (last->piece->refs == 1)
-        last->piece->used = end.at;
+    if (last->chunk->refs == 1)
+        last->chunk->used = end.at;
 }
 
-void input_log_clear(struct input_log *tape)
+void input_log_clear(struct input_log *log)
 {
-    input_log_truncate(tape, 0);
-    free(tape->stretches);
-    *tape = (struct input_log){.memory = tape->memory};
+    input_log_truncate(log, 0);
+    free(log->segments);
+    *log = (struct input_log){.memory = log->memory};
 }
 
-bool input_log_join(struct input_log *tape, const struct input_log *after)
+bool input_log_join(struct input_log *log, const struct input_log *after)
 {
-    uint64_t before = tape->count;
-    for (uint32_t i = 0; i < after->stretch_count; i++) {
-        struct input_log_stretch *stretch = stretch_new(tape);
-        if (stretch == NULL)
+    uint64_t before = log->count;
+    for (uint32_t i = 0; i < after->segment_count; i++) {
+        struct input_log_segment *segment = reserve_segment(log);
+        if (segment == NULL)
             return false;
-        *stretch = after->stretches[i];
-        stretch->piece->refs++;
-        stretch->first += before;
-        tape->stretch_count++;
+        *segment = after->segments[i];
+        segment->chunk->refs++;
+        segment->first += before;
+        log->segment_count++;
     }
     if (after->count != 0) {
-        tape->count += after->count;
-        tape->time_ns = after->time_ns;
-        tape->events = after->events;
+        log->count += after->count;
+        log->time_ns = after->time_ns;
+        log->events = after->events;
     }
     return true;
 }
 
-bool input_log_share(struct input_log *tape, const struct input_log *from, uint64_t count)
+bool input_log_share(struct input_log *log, const struct input_log *from, uint64_t count)
 {
-    if (!input_log_join(tape, from)) {
-        input_log_clear(tape);
+    if (!input_log_join(log, from)) {
+        input_log_clear(log);
         return false;
     }
-    input_log_truncate(tape, count);
+    input_log_truncate(log, count);
     return true;
 }

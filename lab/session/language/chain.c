@@ -31,8 +31,9 @@ static void copy_words(struct command *to, const struct command *from, unsigned 
 static unsigned find_end(const struct command *line, unsigned verb)
 {
     const char *name = command_word(line, verb);
-    const struct lab_command *row = lab_command_find(name);
-    if (row && ((row->flags & COMMAND_LESSON) || word_listed(name, "variant again act heard")))
+    const struct lab_command *definition = lab_command_find(name);
+    if (definition &&
+        ((definition->flags & COMMAND_LESSON) || word_listed(name, "variant again act heard")))
         return line->count;
     for (unsigned i = verb + 1; i < line->count; i++) {
         const char *next = command_word(line, i + 1);

@@ -8,9 +8,9 @@
 
 const struct lab_command *lab_command_find(const char *name)
 {
-    for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (row->name[0] == name[0] && strcmp(row->name, name) == 0)
-            return row;
+    for (const struct lab_command *definition = lab_commands; definition->name; definition++)
+        if (definition->name[0] == name[0] && strcmp(definition->name, name) == 0)
+            return definition;
     return NULL;
 }
 
@@ -18,10 +18,11 @@ bool lab_command_writes(const char *line)
 {
     struct command command;
     struct error error;
-    const struct lab_command *row = language_split(&command, line, 0, &error) && command.count
-                                        ? lab_command_find(command_word(&command, 0))
-                                        : NULL;
-    return row && (row->flags & COMMAND_FILES) != 0;
+    const struct lab_command *definition =
+        language_split(&command, line, 0, &error) && command.count
+            ? lab_command_find(command_word(&command, 0))
+            : NULL;
+    return definition && (definition->flags & COMMAND_FILES) != 0;
 }
 
 bool line_is_of_experiment(const char *line)
@@ -32,13 +33,13 @@ bool line_is_of_experiment(const char *line)
         line += language_blank_bytes(line);
     for (; *line && *line != '\n' && !language_blank_bytes(line) && !text.cut; line++)
         text_add_char(&text, *line);
-    const struct lab_command *row = lab_command_find(name);
-    return row && (row->flags & COMMAND_EXPERIMENT);
+    const struct lab_command *definition = lab_command_find(name);
+    return definition && (definition->flags & COMMAND_EXPERIMENT);
 }
 
-bool lab_command_is_supported(const struct lab_command *row)
+bool lab_command_is_supported(const struct lab_command *definition)
 {
-    return !(row->flags & COMMAND_FOLDER) || !host_is_page();
+    return !(definition->flags & COMMAND_FOLDER) || !host_is_page();
 }
 
 bool lab_same_line(const char *a, const char *b)

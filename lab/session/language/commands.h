@@ -16,14 +16,14 @@ enum {
     /* Changes what happens or what is measured, so a shared run records it. */
     COMMAND_CHANGES = 2,
     COMMAND_LESSON = 4,      /* Allowed only in lessons. */
-    COMMAND_HOLDS_TIMED = 8, /* The nested command after `nested_at` words may be COMMAND_TIMED. */
+    COMMAND_HOLDS_TIMED = 8, /* The nested command after `holds` words may be COMMAND_TIMED. */
     COMMAND_FILES = 16,      /* Writes a file on this computer. */
     COMMAND_FOLDER = 32,     /* Writes a whole folder, which the browser build cannot offer. */
     COMMAND_EXPERIMENT = 64  /* Only Explore reads such a line, and a session skips it. */
 };
 
 /* What a command's arguments name, for completion at the prompt. */
-enum command_names {
+enum command_completion {
     NAMES_PARTS,
     NAMES_METRICS,
     NAMES_UNTIL, /* `until`, then a metric */
@@ -40,7 +40,7 @@ struct lab_command {
     uint32_t flags;
     /* Number of words before a nested command (2 for `at TIME COMMAND`), or 0 if there is none. */
     unsigned holds;
-    enum command_names names;
+    enum command_completion names;
 };
 extern const struct lab_command lab_commands[]; /* Terminated by a NULL name. */
 
@@ -61,7 +61,7 @@ bool lab_command_writes(const char *line);
 /* Only the first word is read, because such a line may have more words than a command can. */
 bool line_is_of_experiment(const char *line);
 /* Returns true if this platform supports the command. */
-bool lab_command_is_supported(const struct lab_command *row);
+bool lab_command_is_supported(const struct lab_command *definition);
 /* Returns true if the lines are the same command, ignoring spacing and quoting. */
 bool lab_same_line(const char *a, const char *b);
 /* Returns true for the words that users type to quit a program. */

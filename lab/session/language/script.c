@@ -134,32 +134,34 @@ const char *line_text_after(const char *text, const char *name)
     return after_blanks(text + bytes);
 }
 
-static bool line_runs(const struct command *line, const char *name, const char *argument);
+static bool line_contains_command(const struct command *line, const char *name,
+                                  const char *argument);
 
-static bool command_runs(const struct command *command, const char *name, const char *argument)
+static bool command_matches(const struct command *command, const char *name, const char *argument)
 {
-    struct command held;
+    struct command nested;
     for (unsigned i = 0; i < command->count;) {
         const char *word = command_word(command, i);
-        const struct lab_command *row = lab_command_find(word);
+        const struct lab_command *definition = lab_command_find(word);
         if (strcmp(word, name) == 0)
             return !argument || strcmp(command_word(command, i + 1), argument) == 0;
-        if (!names_a_variant(word) && !(row && row->holds))
+        if (!names_a_variant(word) && !(definition && definition->holds))
             return false;
-        i += row ? row->holds : 1;
+        i += definition ? definition->holds : 1;
         if (strcmp(word, "variant") == 0) {
-            command_tail(&held, command, i);
-            return line_runs(&held, name, argument);
+            command_tail(&nested, command, i);
+            return line_contains_command(&nested, name, argument);
         }
     }
     return false;
 }
 
-static bool line_runs(const struct command *line, const char *name, const char *argument)
+static bool line_contains_command(const struct command *line, const char *name,
+                                  const char *argument)
 {
     struct command command;
     for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &command);)
-        if (command_runs(&command, name, argument))
+        if (command_matches(&command, name, argument))
             return true;
     return false;
 }
@@ -171,7 +173,7 @@ bool script_runs(const char *script, const char *name, const char *argument)
         size_t bytes = language_line_bytes(text);
         /* A recorded run may have a million lines, so only the candidates are split. */
         if (memmem(text, bytes, name, strlen(name)) && script_parse_line(&line, text) &&
-            line_runs(&line.whole, name, argument))
+            line_contains_command(&line.whole, name, argument))
             return true;
         text += bytes;
     }

@@ -144,24 +144,25 @@ bool script_expression_evaluate(const struct script_fields *fields, const char *
 
 /* --- Formatting ------------------------------------------------------------------------------- */
 
-struct spelling {
+struct scaled_number {
     int64_t thousandths;
     const char *unit;
 };
 
 /* Takes the largest unit in which two decimals are exact, so 8 GB and 8 GiB both stay as typed. */
-static struct spelling choose_unit(int64_t number, const char *const *units)
+static struct scaled_number choose_unit(int64_t number, const char *const *units)
 {
     for (; units[1]; units++) {
         int64_t scale = amount_find_unit(*units)->scale;
-        bool is_in_reach = number >= scale || (number > 0 && strcmp(*units, "ms") == 0);
-        if (is_in_reach && number % scale * 100 % scale == 0)
-            return (struct spelling){number / scale * 1000 + number % scale * 1000 / scale, *units};
+        bool is_large_enough = number >= scale || (number > 0 && strcmp(*units, "ms") == 0);
+        if (is_large_enough && number % scale * 100 % scale == 0)
+            return (struct scaled_number){number / scale * 1000 + number % scale * 1000 / scale,
+                                          *units};
     }
-    return (struct spelling){number * 1000, *units};
+    return (struct scaled_number){number * 1000, *units};
 }
 
-static struct spelling format_field_quantity(struct quantity quantity)
+static struct scaled_number format_field_quantity(struct quantity quantity)
 {
     static const char *const sizes[] = {"TB", "GB", "GiB", "MB", "MiB", "KB", "KiB", "B", NULL};
     static const char *const durations[] = {"s", "ms", "us", "ns", NULL};
@@ -172,31 +173,32 @@ static struct spelling format_field_quantity(struct quantity quantity)
         return choose_unit(whole, sizes);
     if (quantity.time > 0)
         return choose_unit(whole, durations);
-    return (struct spelling){quantity.time ? (int64_t)(number * 1000 + 0.5) : whole * 1000, ""};
+    return (struct scaled_number){quantity.time ? (int64_t)(number * 1000 + 0.5) : whole * 1000,
+                                  ""};
 }
 
 void quantity_append_exact(struct text *to, struct quantity quantity)
 {
-    const struct spelling spelling = format_field_quantity(quantity);
+    const struct scaled_number scaled_number = format_field_quantity(quantity);
     double per_second = quantity.number * (double)SECOND_NS;
     /* A slow rate, such as one message in ten minutes, needs more decimals. */
     if (quantity.time < 0 && !quantity.bytes && per_second < 1)
         text_add_decimal(to, (int64_t)(per_second * 1e7 + 0.5), 7);
     else
-        text_add_decimal(to, spelling.thousandths, 3);
-    text_printf(to, "%s%s", spelling.unit, quantity.time < 0 ? "/s" : "");
+        text_add_decimal(to, scaled_number.thousandths, 3);
+    text_printf(to, "%s%s", scaled_number.unit, quantity.time < 0 ? "/s" : "");
 }
 
 void quantity_append_readable(struct text *to, struct quantity quantity, enum language language)
 {
-    const struct spelling spelling = format_field_quantity(quantity);
-    if (spelling.thousandths % 1000)
-        text_add_decimal(to, spelling.thousandths, 3);
+    const struct scaled_number scaled_number = format_field_quantity(quantity);
+    if (scaled_number.thousandths % 1000)
+        text_add_decimal(to, scaled_number.thousandths, 3);
     else
-        text_add_grouped(to, (uint64_t)spelling.thousandths / 1000);
-    if (language == LANGUAGE_KO && strcmp(spelling.unit, "s") == 0)
+        text_add_grouped(to, (uint64_t)scaled_number.thousandths / 1000);
+    if (language == LANGUAGE_KO && strcmp(scaled_number.unit, "s") == 0)
         text_add(to, "초");
-    else if (spelling.unit[0])
-        text_printf(to, " %s", spelling.unit);
+    else if (scaled_number.unit[0])
+        text_printf(to, " %s", scaled_number.unit);
     text_add(to, quantity.time < 0 ? "/s" : "");
 }

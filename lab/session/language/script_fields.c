@@ -118,22 +118,24 @@ static bool read_field_name(const struct script_fields *fields, struct script_fi
 }
 
 static bool read_field_label(char label[SCRIPT_FIELD_LABEL_BYTES], const struct command *line,
-                             uint16_t word, const char *words, struct error *error)
+                             uint16_t word, const char *text, struct error *error)
 {
-    if (!words[0] || !line->words[word].quoted)
+    if (!text[0] || !line->words[word].quoted)
         return error_set(error, ERROR_EXPLORE_LABEL, word, SCRIPT_FIELD_USAGE);
-    if (text_cells(words, strlen(words)) > LABEL_MAX_CELLS ||
-        strlen(words) >= SCRIPT_FIELD_LABEL_BYTES)
+    if (text_cells(text, strlen(text)) > LABEL_MAX_CELLS ||
+        strlen(text) >= SCRIPT_FIELD_LABEL_BYTES)
         return error_set(error, ERROR_EXPLORE_LONG, word, GROUPED(LABEL_MAX_CELLS));
-    memcpy(label, words, strlen(words) + 1);
+    memcpy(label, text, strlen(text) + 1);
     return true;
 }
 
 /* The way the default is written decides the field's unit. */
-static bool read_field_numbers(struct script_field *field, const char *first, const char *range)
+static bool read_field_numbers(struct script_field *field, const char *default_text,
+                               const char *range)
 {
     char unit[VALUE_BYTES] = "", min[VALUE_BYTES] = "";
-    const char *suffix = first + strspn(first, "0123456789,."), *dots = strstr(range, "..");
+    const char *suffix = default_text + strspn(default_text, "0123456789,."),
+               *dots = strstr(range, "..");
     text_add_bytes(&TEXT(unit), suffix, strcspn(suffix, "/"));
     text_add_bytes(&TEXT(min), range, dots ? (size_t)(dots - range) : 0);
     field->unit = amount_find_unit(unit);
@@ -141,7 +143,7 @@ static bool read_field_numbers(struct script_field *field, const char *first, co
     if (field->unit && field->unit->kept != UNIT_SIZE &&
         (field->unit->kept != UNIT_DURATION || field->is_per_second))
         return false;
-    if (!dots || !read_field_value(field, first, &field->default_value) ||
+    if (!dots || !read_field_value(field, default_text, &field->default_value) ||
         !read_field_value(field, min, &field->min) ||
         !read_field_value(field, dots + 2, &field->max))
         return false;
@@ -170,10 +172,10 @@ static bool read_field_line(struct script_fields *fields, const struct command *
                           has_korean ? korean + strlen("ko=") : command_word(line, 2), error))
         return false;
     if (!read_field_numbers(&field, command_word(line, first), command_word(line, first + 1U))) {
-        char words[sizeof error->arguments[0]] = "";
-        text_printf(&TEXT(words), "%s %s", command_word(line, first),
+        char text[sizeof error->arguments[0]] = "";
+        text_printf(&TEXT(text), "%s %s", command_word(line, first),
                     command_word(line, first + 1U));
-        return error_set(error, ERROR_FIELD_RANGE, first, words);
+        return error_set(error, ERROR_FIELD_RANGE, first, text);
     }
     fields->items[fields->count++] = field;
     return true;
@@ -229,9 +231,9 @@ static bool expand_line(struct text *to, const struct script_fields *fields, con
         struct quantity quantity;
         if (!close || !script_expression_evaluate(fields, at + 2, (size_t)(close - at - 2),
                                                   &quantity, NULL)) {
-            char words[sizeof error->arguments[0]] = "";
-            text_add_bytes(&TEXT(words), at, (size_t)((close ? close + 1 : end) - at));
-            error_set(error, ERROR_FIELD_EXPRESSION, 0, words);
+            char expression[sizeof error->arguments[0]] = "";
+            text_add_bytes(&TEXT(expression), at, (size_t)((close ? close + 1 : end) - at));
+            error_set(error, ERROR_FIELD_EXPRESSION, 0, expression);
             error->column = 1;
             for (const char *before = line; before < at; before++)
                 error->column += (*before & 0xC0) != 0x80;
@@ -247,10 +249,10 @@ char *script_fields_expand(const struct script_fields *fields, const char *scrip
                            struct error *error)
 {
     const char *end = script + bytes;
-    size_t room = bytes + 1;
+    size_t capacity = bytes + 1;
     for (const char *at = script; at < end; at++)
-        room += *at == '$' ? VALUE_BYTES : 0;
-    struct text expanded = {xcalloc(room, 1), room, 0, false};
+        capacity += *at == '$' ? VALUE_BYTES : 0;
+    struct text expanded = {xcalloc(capacity, 1), capacity, 0, false};
     for (uint32_t number = 1; script < end; number++) {
         const char *line_end = find_line_end(script, end);
         line_end += line_end < end;

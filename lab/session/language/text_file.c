@@ -11,11 +11,11 @@
 
 /* --- UTF-16 --------------------------------------------------------------------------------- */
 
-enum order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
+enum byte_order { ORDER_NONE, ORDER_LITTLE, ORDER_BIG };
 
 /* Detects UTF-16 and its byte order from the byte-order mark, or from the NUL bytes in the first
  * two characters. */
-static enum order detect_utf16_order(const unsigned char *at, size_t bytes)
+static enum byte_order detect_utf16_order(const unsigned char *at, size_t bytes)
 {
     if (bytes < 2 || bytes % 2 != 0)
         return ORDER_NONE;
@@ -31,24 +31,26 @@ static enum order detect_utf16_order(const unsigned char *at, size_t bytes)
 }
 
 /* Converts UTF-16 to UTF-8. Returns NULL if the conversion fails. */
-static char *convert_utf16_to_utf8(const unsigned char *at, size_t *bytes, enum order order)
+static char *convert_utf16_to_utf8(const unsigned char *at, size_t *bytes,
+                                   enum byte_order byte_order)
 {
-    size_t units = *bytes / 2, room = 0;
+    size_t units = *bytes / 2, length = 0;
     uint16_t *wide = malloc(*bytes + 1);
     if (!wide)
         return NULL;
     for (size_t i = 0; i < units; i++) {
         unsigned first = at[2 * i], second = at[2 * i + 1];
-        wide[i] = (uint16_t)(order == ORDER_LITTLE ? second << 8 | first : first << 8 | second);
+        wide[i] =
+            (uint16_t)(byte_order == ORDER_LITTLE ? second << 8 | first : first << 8 | second);
     }
-    size_t mark = wide[0] == 0xFEFF;
-    uint8_t *narrow = u16_to_u8(wide + mark, units - mark, NULL, &room);
+    size_t bom_units = wide[0] == 0xFEFF;
+    uint8_t *narrow = u16_to_u8(wide + bom_units, units - bom_units, NULL, &length);
     free(wide);
-    char *text = narrow ? realloc(narrow, room + 1) : NULL;
+    char *text = narrow ? realloc(narrow, length + 1) : NULL;
     if (!text)
         return NULL;
-    text[room] = 0;
-    *bytes = room;
+    text[length] = 0;
+    *bytes = length;
     return text;
 }
 
@@ -84,13 +86,14 @@ char *text_file_read(const char *path, size_t *bytes, struct error *error)
         error_set(error, ERROR_NO_FILE, 0, path, strerror(errno));
         return NULL;
     }
-    enum order order = detect_utf16_order((unsigned char *)text, *bytes);
-    char *changed = order ? convert_utf16_to_utf8((unsigned char *)text, bytes, order) : NULL;
-    if (changed)
+    enum byte_order byte_order = detect_utf16_order((unsigned char *)text, *bytes);
+    char *converted =
+        byte_order ? convert_utf16_to_utf8((unsigned char *)text, bytes, byte_order) : NULL;
+    if (converted)
         free(text);
     else if (*bytes >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0)
         memmove(text, text + 3, (*bytes -= 3) + 1);
-    text = changed ? changed : text;
+    text = converted ? converted : text;
     normalize_cr_line_endings(text, *bytes);
     return text;
 }

@@ -30,7 +30,7 @@ uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind
     uint32_t count = 0;
     for (uint32_t i = 0; count < ANOMALY_PAIRS_MAX && (pair = anomaly_pair(world, kind, i)) != NULL;
          i++)
-        if (route == 0 || pair->at.route == route)
+        if (route == 0 || pair->origin.route == route)
             pairs[count++] = *pair;
     return count;
 }
@@ -38,10 +38,10 @@ uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind
 enum anomaly_kind race_replay_first_kind(struct world *world, uint32_t route)
 {
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
-    enum anomaly_kind first = ANOMALY_KINDS;
+    enum anomaly_kind first = ANOMALY_KIND_COUNT;
     uint64_t first_ns = TIME_NEVER;
-    for (enum anomaly_kind kind = 0; kind < ANOMALY_KINDS; kind++) {
-        if (kind >= ANOMALY_ROW_WITHOUT_EVENT && first != ANOMALY_KINDS)
+    for (enum anomaly_kind kind = 0; kind < ANOMALY_KIND_COUNT; kind++) {
+        if (kind >= ANOMALY_ROW_WITHOUT_EVENT && first != ANOMALY_KIND_COUNT)
             break; /* These two may only be work in progress. */
         if (race_replay_list(world, route, kind, pairs) != 0 && pairs[0].time_ns < first_ns) {
             first = kind;
@@ -71,17 +71,17 @@ enum anomaly_kind race_replay_kind_of_metric(const char *name)
     for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++)
         if (strcmp(metrics[i].name, name) == 0)
             return metrics[i].kind;
-    return ANOMALY_KINDS;
+    return ANOMALY_KIND_COUNT;
 }
 
 /* A delayed call that arrives while a later attempt is also waiting is first attributed to that
  * attempt. The response reveals the real caller. */
-void race_replay_callee_claim(struct race_replay_trace *trace, struct traced_run *run)
+void race_replay_claim_callee(struct race_replay_trace *trace, struct traced_run *run)
 {
     for (struct traced_run *callee = trace->runs + trace->run_count; --callee > run;) {
         struct traced_run *assumed = callee->caller;
         if (callee->live || callee->origin.request != run->origin.request || assumed == NULL ||
-            !assumed->calls || assumed->origin.route != run->origin.route)
+            !assumed->is_calling || assumed->origin.route != run->origin.route)
             continue;
         if (assumed->callee == callee)
             assumed->callee = NULL;
@@ -100,16 +100,16 @@ static bool descends_from(const struct traced_run *run, const struct traced_run 
 
 /* If both sides are attempts of one request, each side has the run that took effect, and the runs
  * that called it.  A caller of both, which retried its call, is on A's side. */
-static void sides_assign(struct race_replay_trace *trace)
+static void assign_sides(struct race_replay_trace *trace)
 {
     const struct anomaly *pair = &trace->pair;
     const struct traced_run *a = NULL, *b = NULL;
     struct traced_run *const end = trace->runs + trace->run_count;
     for (const struct traced_run *run = trace->runs; run != end; run++)
-        if (run->origin.run == pair->at.run)
+        if (run->origin.run == pair->origin.run)
             b = run;
     for (const struct traced_run *run = trace->runs; run != end && a == NULL; run++)
-        if (run != b && run->affected &&
+        if (run != b && run->has_effect &&
             (b == NULL || pair->kind != ANOMALY_DUPLICATED || run->scope == b->scope))
             a = run;
     while (b != NULL && b->caller != NULL && !descends_from(a, b->caller))
@@ -137,7 +137,7 @@ static void sides_assign(struct race_replay_trace *trace)
     }
 }
 
-static void bars_fill(struct race_replay_trace *trace, struct traced_row *row)
+static void fill_bars(struct race_replay_trace *trace, struct traced_row *row)
 {
     if (row->run != NULL)
         row->run->bar = row->row.bars[0];
@@ -146,31 +146,31 @@ static void bars_fill(struct race_replay_trace *trace, struct traced_row *row)
         if (run->side >= 0 && run->bar > row->row.bars[run->side])
             row->row.bars[run->side] = run->bar;
     if (row->run != NULL)
-        row->run->bar = row->after;
+        row->run->bar = row->bar_after;
 }
 
 /* A trace that is too long keeps the rows around the last one marked `is_anomaly`, and notes how
  * many are omitted. */
-static void rows_copy(struct race_replay_trace *trace, struct race_replay *collision)
+static void copy_rows(struct race_replay_trace *trace, struct race_replay *replay)
 {
     uint32_t count = 0, focus = 0;
     for (uint32_t i = 0; i < trace->row_count; i++) {
-        bars_fill(trace, &trace->rows[i]);
+        fill_bars(trace, &trace->rows[i]);
         if (trace->rows[i].hidden)
             continue;
-        focus = trace->rows[i].row.wrong ? count : focus;
+        focus = trace->rows[i].row.is_anomaly ? count : focus;
         trace->rows[count++] = trace->rows[i];
     }
     const uint32_t shown = count <= RACE_REPLAY_ROWS_MAX ? count : RACE_REPLAY_ROWS_MAX - 1;
     const uint32_t end = focus + 8 < shown ? shown : focus + 8 < count ? focus + 8 : count;
-    collision->start_ns = trace->rows[end - shown].row.time_ns;
+    replay->start_ns = trace->rows[end - shown].row.time_ns;
     for (uint32_t i = end - shown; i < end; i++) {
-        collision->rows[collision->row_count] = trace->rows[i].row;
-        collision->rows[collision->row_count++].time_ns -= collision->start_ns;
+        replay->rows[replay->row_count] = trace->rows[i].row;
+        replay->rows[replay->row_count++].time_ns -= replay->start_ns;
     }
     if (shown == count)
         return;
-    struct race_replay_row *gap = &collision->rows[collision->row_count++];
+    struct race_replay_row *gap = &replay->rows[replay->row_count++];
     *gap = (struct race_replay_row){.time_ns = gap[-1].time_ns, .side = RACE_REPLAY_BETWEEN};
     text_printf(&TEXT(gap->note),
                 tr(trace->language, "%u other rows are not shown", "나머지 %u줄은 생략했습니다"),
@@ -193,20 +193,20 @@ static void on_record(void *user, struct world *world, const struct record *reco
     if (trace->stall != NULL && trace->stall->row.time_ns == record->time_ns)
         trace->stall->hidden = true; /* The `break` was a kill or a pause, which this row names. */
     struct traced_row *row = race_replay_append(trace, NULL, record->time_ns);
-    struct text words = TEXT(row->row.fault.words);
-    row->row.tone = NOTE_WAITS;
+    struct text description = TEXT(row->row.fault.description);
+    row->row.tone = NOTE_WAITING;
     text_add(&TEXT(row->row.fault.process), component_at(world, record->who)->name);
     trace->stall = record->what == TRACE_ROUTE_BREAK ? row : NULL;
     if (trace->stall != NULL)
-        text_add(&words, tr(trace->language, "a request stalls", "요청 하나가 멈춤"));
+        text_add(&description, tr(trace->language, "a request stalls", "요청 하나가 멈춤"));
     else
-        trace_event_add(&words, record->what, trace_whom(world, record), trace->language);
-    text_printf(&TEXT(row->row.note), "%s: %s", row->row.fault.process, row->row.fault.words);
+        trace_event_add(&description, record->what, trace_whom(world, record), trace->language);
+    text_printf(&TEXT(row->row.note), "%s: %s", row->row.fault.process, row->row.fault.description);
 }
 
 /* Returns false if out of memory. */
-static bool replay(const struct variant *variant, struct race_replay_trace *trace,
-                   uint64_t until_ns)
+static bool replay_pair(const struct variant *variant, struct race_replay_trace *trace,
+                        uint64_t until_ns)
 {
     const struct anomaly *pair = &trace->pair;
     struct request_watch watch = {pair->a, pair->b, race_replay_on_event, trace};
@@ -219,7 +219,7 @@ static bool replay(const struct variant *variant, struct race_replay_trace *trac
 }
 
 bool race_replay_read(struct session *session, uint32_t variant, const struct anomaly *pair,
-                      const char *label, struct race_replay *collision)
+                      const char *label, struct race_replay *replay)
 {
     const struct variant *source = &session->variants[variant];
     struct race_replay_trace *trace = calloc(1, sizeof *trace);
@@ -229,21 +229,21 @@ bool race_replay_read(struct session *session, uint32_t variant, const struct an
     trace->label = label;
     trace->language = session->options.language;
     if (pair->a == 0 && pair->kind == ANOMALY_STALE_READ)
-        trace->pair.a = pair->at.request; /* Nobody cached the value, so A is the reader. */
+        trace->pair.a = pair->origin.request; /* Nobody cached the value, so A is the reader. */
     if (pair->table != 0)
         text_add(&TEXT(trace->table), component_at(source->world, pair->table)->name);
     /* Both requests usually end soon after the anomaly, which saves most of a long replay. */
     const bool is_gauge = pair->kind >= ANOMALY_ROW_WITHOUT_EVENT;
-    bool done = replay(source, trace, pair->time_ns + (is_gauge ? LONG_REPLAY_NS : SECOND_NS)),
+    bool done = replay_pair(source, trace, pair->time_ns + (is_gauge ? LONG_REPLAY_NS : SECOND_NS)),
          live = false;
     for (uint32_t i = 0; i < trace->run_count; i++)
         live |= trace->runs[i].live;
     if (done && live && !is_gauge)
-        done = replay(source, trace, pair->time_ns + LONG_REPLAY_NS);
-    *collision = (struct race_replay){.kind = pair->kind};
-    sides_assign(trace);
-    race_replay_explain(trace, collision);
-    rows_copy(trace, collision);
+        done = replay_pair(source, trace, pair->time_ns + LONG_REPLAY_NS);
+    *replay = (struct race_replay){.kind = pair->kind};
+    assign_sides(trace);
+    race_replay_explain(trace, replay);
+    copy_rows(trace, replay);
     free(trace);
     return done;
 }

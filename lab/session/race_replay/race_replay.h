@@ -17,8 +17,8 @@
 
 enum race_replay_side { RACE_REPLAY_A, RACE_REPLAY_B, RACE_REPLAY_BETWEEN };
 /* The bar beside a request.  A side with several runs shows the greatest of their values. */
-enum race_replay_bar { BAR_ABSENT, BAR_RUNS, BAR_HOLDS_LOCK, BAR_WAITS };
-enum race_replay_tone { NOTE_PLAIN, NOTE_VALUE, NOTE_WAITS, NOTE_SUCCESS, NOTE_FAILURE };
+enum race_replay_bar { BAR_ABSENT, BAR_RUNNING, BAR_HOLDS_LOCK, BAR_WAITING };
+enum race_replay_tone { NOTE_PLAIN, NOTE_VALUE, NOTE_WAITING, NOTE_SUCCESS, NOTE_FAILURE };
 /* A read points from the shared state to the row's side, and a write points the other way. */
 enum race_replay_arrow { ARROW_ABSENT, ARROW_READ, ARROW_WRITE };
 
@@ -37,7 +37,7 @@ struct race_replay_row {
     enum race_replay_bar bars[2];
     enum race_replay_tone tone; /* The tone of the note. */
     enum race_replay_arrow arrow;
-    bool wrong;      /* The row is part of the anomaly, and is drawn in red. */
+    bool is_anomaly; /* The row is part of the anomaly, and is drawn in red. */
     char code[128];  /* The step with its operands, such as "update coupons 1 = 99", or "". */
     char note[160];  /* "100", "waits for A", "✓ committed" or "". */
     char shared[96]; /* The shared state at the arrow. */
@@ -46,7 +46,7 @@ struct race_replay_row {
     struct route_command command; /* The step of `code`, as the program sends it. */
     struct {
         char process[NAME_BYTES]; /* The affected component, or "" if the row is not a fault. */
-        char words[128];          /* The note without that name. */
+        char description[128];    /* The note without that name. */
     } fault;
 };
 
@@ -73,23 +73,22 @@ extern const struct words race_replay_none, race_replay_coverage;
 /* Lists the kept pairs of a kind that `route` counted, or that any route did if it is 0. */
 uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind kind,
                           struct anomaly pairs[ANOMALY_PAIRS_MAX]);
-/* Returns the kind that occurred first, or ANOMALY_KINDS if none was detected. */
+/* Returns the kind that occurred first, or ANOMALY_KIND_COUNT if none was detected. */
 enum anomaly_kind race_replay_first_kind(struct world *world, uint32_t route);
-/* Returns the kind that a metric such as "lost_updates" counts, or else ANOMALY_KINDS. */
+/* Returns the kind that a metric such as "lost_updates" counts, or else ANOMALY_KIND_COUNT. */
 enum anomaly_kind race_replay_kind_of_metric(const char *name);
 /* Replays a pair, with text in the session's language. The result has no rows if the history
  * does not reach back to the requests. `label` names the shared row, or is NULL. Returns false
  * if out of memory. */
 bool race_replay_read(struct session *session, uint32_t variant, const struct anomaly *pair,
-                      const char *label, struct race_replay *collision);
+                      const char *label, struct race_replay *replay);
 
 /* A lesson's callout names a row as "a.unlock", as "b.select.2" for B's second select, or as
  * "event" for the first fault or timeout between the requests. */
 bool race_replay_is_row_name(const char *name);
 /* Appends the name of a row, or nothing if it has none. */
-void race_replay_append_row_name(struct text *to, const struct race_replay *collision,
-                                 uint32_t row);
+void race_replay_append_row_name(struct text *to, const struct race_replay *replay, uint32_t row);
 /* Returns the index of the row with this name, or -1. */
-int race_replay_find_row(const struct race_replay *collision, const char *name);
+int race_replay_find_row(const struct race_replay *replay, const char *name);
 
 #endif

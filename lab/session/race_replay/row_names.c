@@ -26,28 +26,28 @@ static const char *row_keyword(const struct race_replay_row *row)
     return row->side == RACE_REPLAY_BETWEEN && row->tone == NOTE_PLAIN ? "" : EVENT_NAME;
 }
 
-void race_replay_append_row_name(struct text *to, const struct race_replay *collision, uint32_t row)
+void race_replay_append_row_name(struct text *to, const struct race_replay *replay, uint32_t row)
 {
-    const struct race_replay_row *named = &collision->rows[row];
-    const char *keyword = row_keyword(named);
+    const struct race_replay_row *target = &replay->rows[row];
+    const char *keyword = row_keyword(target);
     unsigned occurrence = 1;
     if (!keyword[0])
         return;
-    for (const struct race_replay_row *other = collision->rows; other < named; other++)
-        occurrence += other->side == named->side && strcmp(row_keyword(other), keyword) == 0;
-    if (named->side != RACE_REPLAY_BETWEEN)
-        text_printf(to, "%c.", 'a' + named->side);
+    for (const struct race_replay_row *other = replay->rows; other < target; other++)
+        occurrence += other->side == target->side && strcmp(row_keyword(other), keyword) == 0;
+    if (target->side != RACE_REPLAY_BETWEEN)
+        text_printf(to, "%c.", 'a' + target->side);
     text_add(to, keyword);
     if (occurrence > 1)
         text_printf(to, ".%u", occurrence);
 }
 
-int race_replay_find_row(const struct race_replay *collision, const char *name)
+int race_replay_find_row(const struct race_replay *replay, const char *name)
 {
-    for (uint32_t row = 0; row < collision->row_count; row++) {
-        char found[NAME_BYTES] = "";
-        race_replay_append_row_name(&TEXT(found), collision, row);
-        if (found[0] && strcmp(found, name) == 0)
+    for (uint32_t row = 0; row < replay->row_count; row++) {
+        char row_name[NAME_BYTES] = "";
+        race_replay_append_row_name(&TEXT(row_name), replay, row);
+        if (row_name[0] && strcmp(row_name, name) == 0)
             return (int)row;
     }
     return -1;

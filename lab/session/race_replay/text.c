@@ -11,7 +11,7 @@
 /* In the templates, {0} is the row, key or lock, and {1} is the age of a stale value. */
 static const struct explanation {
     struct words shared, mark, headline, concept, advice;
-} templates[ANOMALY_KINDS] = {
+} templates[ANOMALY_KIND_COUNT] = {
     [ANOMALY_LOST_UPDATE] =
         {{{"committed {0}", "커밋된 {0}"}},
          {{"× overwrites A's update", "× A의 갱신을 덮어씀"}},
@@ -133,25 +133,26 @@ const struct words race_replay_coverage = {
      "메시지의 불일치를 감지합니다. 그 밖의 check-then-act 경쟁 상태와 쓰기 스큐(write skew)는 "
      "감지하지 않으므로 요청의 결과와 행을 직접 확인하세요."}};
 
-#define RACES (1u << ANOMALY_LOST_UPDATE | 1u << ANOMALY_DUPLICATED | 1u << ANOMALY_DUPLICATE_ROW)
+#define RACE_KINDS                                                                                 \
+    (1u << ANOMALY_LOST_UPDATE | 1u << ANOMALY_DUPLICATED | 1u << ANOMALY_DUPLICATE_ROW)
 
 /* A rule explains only the kinds of anomaly that it can cause. */
 static const struct {
     unsigned kinds;
     struct words cause;
 } rules[RACE_REPLAY_RULES] = {
-    [RULE_LEASE_EXPIRED] = {RACES | 1u << ANOMALY_LOCK_OVERLAP,
+    [RULE_LEASE_EXPIRED] = {RACE_KINDS | 1u << ANOMALY_LOCK_OVERLAP,
                             {{"The lock's lease expired during the critical section, but the "
                               "request kept running without the lock.",
                               "작업이 끝나기 전에 락의 TTL이 만료되었지만, 락을 잡았던 요청은 이를 "
                               "모른 채 계속 실행했습니다."}}},
     [RULE_UNLOCK_BEFORE_COMMIT] =
-        {RACES & ~(1u << ANOMALY_DUPLICATED),
+        {RACE_KINDS & ~(1u << ANOMALY_DUPLICATED),
          {{"The route unlocks before it commits, as a synchronized method does inside the "
            "@Transactional proxy, so the next request can read the old data.",
            "@Transactional 프록시 안의 synchronized 메서드처럼 커밋 전에 락을 해제하므로, 다음 "
            "요청이 이전 데이터를 읽을 수 있습니다."}}},
-    [RULE_READ_BEFORE_LOCK] = {RACES & ~(1u << ANOMALY_DUPLICATED),
+    [RULE_READ_BEFORE_LOCK] = {RACE_KINDS & ~(1u << ANOMALY_DUPLICATED),
                                {{"The route reads before it acquires the lock, so its value or "
                                  "snapshot can already be stale when the lock is granted.",
                                  "락을 잡기 전에 읽으므로, 락을 획득했을 때는 읽은 값이나 스냅샷이 "
@@ -197,7 +198,7 @@ static struct traced_row *row_before(struct race_replay_trace *trace, const stru
 }
 
 /* Returns the row at which the anomaly happened, or NULL if the trace does not have it. */
-static struct traced_row *wrong_row(struct race_replay_trace *trace)
+static struct traced_row *find_anomaly_row(struct race_replay_trace *trace)
 {
     const uint32_t kind = trace->pair.kind;
     for (struct traced_row *row = trace->rows; row != trace->rows + trace->row_count; row++)
@@ -223,7 +224,7 @@ static struct traced_row *wrong_row(struct race_replay_trace *trace)
     return a != NULL && a > b && anomaly_is_duplicate(kind) ? a : b;
 }
 
-static void lost_update_explain(struct race_replay_trace *trace, struct race_replay *collision,
+static void explain_lost_update(struct race_replay_trace *trace, struct race_replay *replay,
                                 const struct traced_row *overwrite, const char *item)
 {
     struct traced_row *read = row_before(trace, overwrite, RACE_REPLAY_B, ARROW_READ);
@@ -232,62 +233,63 @@ static void lost_update_explain(struct race_replay_trace *trace, struct race_rep
         return;
     /* The value was still current if A had not yet sent its write. */
     for (const struct traced_row *row = trace->rows; row < read; row++)
-        read->row.wrong |= row->row.side == RACE_REPLAY_A &&
-                           (row->row.arrow == ARROW_WRITE || row->row.step.type == STEP_UPDATE);
-    if (read->row.wrong) {
+        read->row.is_anomaly |=
+            row->row.side == RACE_REPLAY_A &&
+            (row->row.arrow == ARROW_WRITE || row->row.step.type == STEP_UPDATE);
+    if (read->row.is_anomaly) {
         read->row.tone = NOTE_FAILURE;
         text_printf(&TEXT(read->row.note), tr(trace->language, "%s, stale", "%s (오래된 값)"),
                     read->row.shared);
     }
     if (write != NULL && read < write && strcmp(write->row.shared, overwrite->row.shared) == 0)
-        text_printf(&TEXT(collision->headline),
+        text_printf(&TEXT(replay->headline),
                     tr(trace->language,
                        "B read %s before A's %s had finished, so both requests wrote %s.",
                        "B가 %s 값을 읽었을 때 A의 %s 처리가 끝나지 않아서, 두 요청이 같은 값(%s)을 "
                        "썼습니다."),
-                    item, trace->pair.store != 0 ? "SET" : "COMMIT", write->row.shared);
+                    item, trace->pair.redis != 0 ? "SET" : "COMMIT", write->row.shared);
 }
 
 /* Moves a row that was reported late to its time.  A run holds no lock after its lease's end. */
-static void rows_sort(struct race_replay_trace *trace)
+static void sort_rows(struct race_replay_trace *trace)
 {
     for (struct traced_row *next = trace->rows; next != trace->rows + trace->row_count; next++) {
         struct traced_row late = *next, *row = next;
         for (; row != trace->rows && row[-1].row.time_ns > late.row.time_ns; row--) {
             *row = row[-1];
-            if (row->run != late.run || late.after == BAR_HOLDS_LOCK)
+            if (row->run != late.run || late.bar_after == BAR_HOLDS_LOCK)
                 continue;
-            late.row.bars[0] = late.after = BAR_RUNS;
-            row->after = row->after == BAR_HOLDS_LOCK ? BAR_RUNS : row->after;
-            row->row.bars[0] = row->row.bars[0] == BAR_HOLDS_LOCK ? BAR_RUNS : row->row.bars[0];
+            late.row.bars[0] = late.bar_after = BAR_RUNNING;
+            row->bar_after = row->bar_after == BAR_HOLDS_LOCK ? BAR_RUNNING : row->bar_after;
+            row->row.bars[0] = row->row.bars[0] == BAR_HOLDS_LOCK ? BAR_RUNNING : row->row.bars[0];
         }
         *row = late;
     }
 }
 
 /* The stale reader is a third request, which the watch does not include. */
-static void stale_read_append(struct race_replay_trace *trace)
+static void append_stale_read(struct race_replay_trace *trace)
 {
     struct traced_row *read = row_before(trace, NULL, RACE_REPLAY_A, ARROW_READ);
-    if (trace->pair.a == trace->pair.at.request && read != NULL) {
-        read->row.wrong = true;
+    if (trace->pair.a == trace->pair.origin.request && read != NULL) {
+        read->row.is_anomaly = true;
         return;
     }
     if (trace->row_count == 0)
         return;
     struct race_replay_row *row = &race_replay_append(trace, NULL, trace->pair.time_ns)->row;
     row->side = RACE_REPLAY_BETWEEN;
-    row->wrong = true;
+    row->is_anomaly = true;
     row->tone = NOTE_FAILURE;
     text_printf(
         &TEXT(row->note),
         tr(trace->language, "× request %u reads the old value", "× 이전 값을 읽음: 요청 %u"),
-        trace->pair.at.request);
+        trace->pair.origin.request);
 }
 
 static bool is_in_title(const struct traced_run *run)
 {
-    return run->side >= 0 && run->affected && !run->caller;
+    return run->side >= 0 && run->has_effect && !run->caller;
 }
 
 /* Returns whether the side's title already names this run's process. Its first run is always
@@ -306,34 +308,35 @@ static bool process_is_named(const struct race_replay_trace *trace, const struct
 }
 
 /* Returns a bit for each rule that the code of a visible run matches. */
-static unsigned sides_describe(const struct race_replay_trace *trace, struct race_replay *collision)
+static unsigned describe_sides(const struct race_replay_trace *trace, struct race_replay *replay)
 {
     unsigned matched = 0;
     for (const struct traced_run *run = trace->runs; run != trace->runs + trace->run_count; run++) {
         matched |= run->side >= 0 ? run->rules : 0;
         /* A consumer continues its publisher's request, so the title names both processes. */
-        char *names = collision->sides[run->side > 0].process;
+        char *names = replay->sides[run->side > 0].process;
         if (is_in_title(run) && *names && !process_is_named(trace, run))
             text_printf(&(struct text){names, NAME_BYTES, strlen(names), false}, ", %s",
                         run->process);
-        if (run->side < 0 || collision->sides[run->side].title[0] != 0)
+        if (run->side < 0 || replay->sides[run->side].title[0] != 0)
             continue;
         const bool is_retry = run->side == RACE_REPLAY_B && trace->pair.a == trace->pair.b;
-        collision->is_retry |= is_retry;
-        text_printf(&TEXT(collision->sides[run->side].title),
+        replay->is_retry |= is_retry;
+        text_printf(&TEXT(replay->sides[run->side].title),
                     is_retry ? tr(trace->language, "%c: request %u again", "%c: 요청 %u 재시도")
                              : tr(trace->language, "%c: request %u", "%c: 요청 %u"),
                     'A' + run->side, run->origin.request);
-        text_add(&TEXT(collision->sides[run->side].process), run->process);
+        text_add(&TEXT(replay->sides[run->side].process), run->process);
     }
     return matched;
 }
 
-void race_replay_explain(struct race_replay_trace *trace, struct race_replay *collision)
+void race_replay_explain(struct race_replay_trace *trace, struct race_replay *replay)
 {
     const struct anomaly *pair = &trace->pair;
     const enum language language = trace->language;
-    const struct explanation *words = pair->is_gap ? &gap_deadlock : &templates[pair->kind];
+    const struct explanation *explanation =
+        pair->is_gap_lock ? &gap_deadlock : &templates[pair->kind];
     char item[NAME_BYTES + 24], age[32];
     if (trace->label != NULL || pair->name[0] != 0)
         text_add(&TEXT(item), trace->label != NULL ? trace->label : pair->name);
@@ -344,25 +347,25 @@ void race_replay_explain(struct race_replay_trace *trace, struct race_replay *co
     if (language == LANGUAGE_KO && strstr(age, " s") != NULL)
         memcpy(strstr(age, " s"), "초", sizeof "초");
     const char *const arguments[4] = {item, age};
-    text_add_template(&TEXT(collision->shared_title), words->shared.in[language], arguments);
-    text_add_template(&TEXT(collision->headline), words->headline.in[language], arguments);
-    text_add(&TEXT(collision->concept), words->concept.in[language]);
-    text_add(&TEXT(collision->advice), words->advice.in[language]);
-    if (pair->is_gap)
-        text_add(&TEXT(collision->cause), gap_cause.in[language]);
-    const unsigned matched = sides_describe(trace, collision);
-    for (unsigned i = 0; i < RACE_REPLAY_RULES && collision->cause[0] == 0; i++)
+    text_add_template(&TEXT(replay->shared_title), explanation->shared.in[language], arguments);
+    text_add_template(&TEXT(replay->headline), explanation->headline.in[language], arguments);
+    text_add(&TEXT(replay->concept), explanation->concept.in[language]);
+    text_add(&TEXT(replay->advice), explanation->advice.in[language]);
+    if (pair->is_gap_lock)
+        text_add(&TEXT(replay->cause), gap_cause.in[language]);
+    const unsigned matched = describe_sides(trace, replay);
+    for (unsigned i = 0; i < RACE_REPLAY_RULES && replay->cause[0] == 0; i++)
         if ((matched >> i & 1) && (rules[i].kinds >> pair->kind & 1))
-            text_add(&TEXT(collision->cause), rules[i].cause.in[language]);
-    struct traced_row *wrong = wrong_row(trace);
-    if (wrong != NULL) {
-        wrong->row.wrong = true;
-        wrong->row.tone = NOTE_FAILURE;
-        text_add(&TEXT(wrong->row.note), words->mark.in[language]);
+            text_add(&TEXT(replay->cause), rules[i].cause.in[language]);
+    struct traced_row *anomaly_row = find_anomaly_row(trace);
+    if (anomaly_row != NULL) {
+        anomaly_row->row.is_anomaly = true;
+        anomaly_row->row.tone = NOTE_FAILURE;
+        text_add(&TEXT(anomaly_row->row.note), explanation->mark.in[language]);
     }
-    if (wrong != NULL && pair->kind == ANOMALY_LOST_UPDATE)
-        lost_update_explain(trace, collision, wrong, item);
+    if (anomaly_row != NULL && pair->kind == ANOMALY_LOST_UPDATE)
+        explain_lost_update(trace, replay, anomaly_row, item);
     if (pair->kind == ANOMALY_STALE_READ)
-        stale_read_append(trace);
-    rows_sort(trace);
+        append_stale_read(trace);
+    sort_rows(trace);
 }

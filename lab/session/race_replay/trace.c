@@ -10,10 +10,10 @@
 
 static enum race_replay_bar bar_of(const struct traced_run *run)
 {
-    return !run->live   ? BAR_ABSENT
-           : run->waits ? BAR_WAITS
-           : run->locks ? BAR_HOLDS_LOCK
-                        : BAR_RUNS;
+    return !run->live        ? BAR_ABSENT
+           : run->is_waiting ? BAR_WAITING
+           : run->locks      ? BAR_HOLDS_LOCK
+                             : BAR_RUNNING;
 }
 
 struct traced_row *race_replay_append(struct race_replay_trace *trace, struct traced_run *run,
@@ -22,7 +22,7 @@ struct traced_row *race_replay_append(struct race_replay_trace *trace, struct tr
     struct traced_row *row = &trace->rows[trace->row_count];
     trace->row_count += trace->row_count < TRACED_ROWS_MAX;
     *row = (struct traced_row){.row.time_ns = time_ns, .run = run};
-    row->row.bars[0] = row->after = run != NULL ? bar_of(run) : BAR_ABSENT;
+    row->row.bars[0] = row->bar_after = run != NULL ? bar_of(run) : BAR_ABSENT;
     return row;
 }
 
@@ -52,27 +52,27 @@ static struct traced_run *run_find(struct race_replay_trace *trace, struct origi
 
 /* A worker inherits the ID of a message's publisher, but its runs matter only if they can use
  * the shared state. Otherwise a relay's batch would hide the race among unrelated rows. */
-static bool is_bystander(struct race_replay_trace *trace, const struct world *world,
-                         const struct request_event *event)
+static bool is_unrelated_run(struct race_replay_trace *trace, const struct world *world,
+                             const struct request_event *event)
 {
     const struct route_definition *definition = route_definition_at(world, event->definition);
     const struct traced_run *publisher =
         run_find(trace, (struct origin){.request = event->origin.request});
-    bool matters = publisher == NULL || event->origin.route == trace->pair.at.route ||
-                   component_at(world, event->process)->kind != KIND_WORKER;
+    bool is_relevant = publisher == NULL || event->origin.route == trace->pair.origin.route ||
+                       component_at(world, event->process)->kind != KIND_WORKER;
     for (unsigned i = 0; i < definition->line_count; i++) {
         const char *name = name_text(world, definition->lines[i].step.name);
-        matters |= name[0] != 0 && (strcmp(name, trace->table) == 0 ||
-                                    strncmp(name, trace->pair.name, strlen(name)) == 0);
+        is_relevant |= name[0] != 0 && (strcmp(name, trace->table) == 0 ||
+                                        strncmp(name, trace->pair.name, strlen(name)) == 0);
     }
-    return !matters;
+    return !is_relevant;
 }
 
 static struct traced_run *run_add(struct race_replay_trace *trace, const struct world *world,
                                   const struct request_event *event)
 {
     if (trace->run_count == TRACED_RUNS_MAX || event->definition == 0 ||
-        is_bystander(trace, world, event))
+        is_unrelated_run(trace, world, event))
         return NULL;
     struct traced_run *run = &trace->runs[trace->run_count++];
     *run = (struct traced_run){.origin = event->origin,
@@ -84,7 +84,7 @@ static struct traced_run *run_add(struct race_replay_trace *trace, const struct 
      */
     for (uint32_t i = trace->run_count - 1; i-- > 0 && run->caller == NULL;) {
         struct traced_run *other = &trace->runs[i];
-        if (other->origin.request == run->origin.request && other->calls &&
+        if (other->origin.request == run->origin.request && other->is_calling &&
             other->origin.route != run->origin.route &&
             (other->callee == NULL || !other->callee->live)) {
             run->caller = other;
@@ -96,26 +96,26 @@ static struct traced_run *run_add(struct race_replay_trace *trace, const struct 
 
 /* --- The shared state ------------------------------------------------------------------------- */
 
-static void transaction_began(const struct world *world, struct traced_run *run,
-                              const struct route_step *begin)
+static void on_transaction_begin(const struct world *world, struct traced_run *run,
+                                 const struct route_step *begin)
 {
     const uint32_t table = route_step_target(world, begin);
     const uint32_t db = table != 0 && component_at(world, table)->kind == KIND_TABLE
                             ? table_database(world, table)
                             : 0;
-    run->wrote &= run->transactions++ != 0;
+    run->has_written &= run->transactions++ != 0;
     run->serializable =
-        step_has(begin, OPTION_ISOLATION)
+        step_has_option(begin, OPTION_ISOLATION)
             ? begin->options[OPTION_ISOLATION] == ROUTE_SERIALIZABLE
             : db != 0 && parameter_is_set_to(world, db, "transaction_isolation", "serializable");
-    run->syncs =
+    run->needs_fsync =
         db != 0 && (parameter_is_set_to(world, db, "innodb_flush_log_at_trx_commit", "1") ||
                     parameter_is_set_to(world, db, "synchronous_commit",
                                         "local remote_write on remote_apply"));
 }
 
-static void item_add(struct text *text, const struct world *world, const struct traced_run *run,
-                     const struct route_step *step)
+static void append_item_name(struct text *text, const struct world *world,
+                             const struct traced_run *run, const struct route_step *step)
 {
     text_add(text, name_text(world, step->name));
     if (run->operands & REQUEST_EVENT_HAS_KEY)
@@ -141,7 +141,7 @@ static bool is_shared(const struct race_replay_trace *trace, const struct world 
                                                 pair->kind == ANOMALY_EVENT_WITHOUT_ROW);
     if (step->type == STEP_EXPIRE) /* It neither reads nor changes the value. */
         return false;
-    item_add(&TEXT(item), world, run, step);
+    append_item_name(&TEXT(item), world, run, step);
     const bool is_lock = pair->kind == ANOMALY_LOCK_OVERLAP;
     /* A no longer owns the lock that overlaps, so its `unlock` does not release it. */
     return step_class_of(step->type) == (is_lock ? STEP_CLASS_LOCK : STEP_CLASS_REDIS) &&
@@ -157,21 +157,21 @@ static bool finds_no_row(const struct route_step *step, const struct request_eve
 }
 
 /* Describes what a step reads or writes.  `result` is NULL until the step has ended. */
-static void shared_add(struct text *text, const struct race_replay_trace *trace,
-                       const struct world *world, const struct traced_run *run,
-                       const struct route_step *step, const struct request_event *result)
+static void append_shared_state(struct text *text, const struct race_replay_trace *trace,
+                                const struct world *world, const struct traced_run *run,
+                                const struct route_step *step, const struct request_event *result)
 {
     const enum language language = trace->language;
     const uint32_t kind = trace->pair.kind;
     const char *side = run->origin.request == trace->pair.a ? "A" : "B";
     if (kind == ANOMALY_LOCK_OVERLAP) {
         text_add(text, step->type == STEP_LOCK ? side : "-");
-    } else if (trace->pair.is_gap && finds_no_row(step, result)) {
+    } else if (trace->pair.is_gap_lock && finds_no_row(step, result)) {
         char item[NAME_BYTES + 24];
-        item_add(&TEXT(item), world, run, step);
+        append_item_name(&TEXT(item), world, run, step);
         text_printf(text, tr(language, "gap at %s %s", "%s 갭 %s"), item, side);
     } else if (kind == ANOMALY_DEADLOCK) {
-        item_add(text, world, run, step);
+        append_item_name(text, world, run, step);
         text_printf(text, " %s%s", side,
                     step->type == STEP_SELECT && !(step->flags & STEP_FOR_UPDATE) ? " (S)"
                                                                                   : " (X)");
@@ -194,13 +194,13 @@ static void shared_add(struct text *text, const struct race_replay_trace *trace,
     }
 }
 
-static void write_commit(struct race_replay_trace *trace, struct traced_run *run,
+static void commit_write(struct race_replay_trace *trace, struct traced_run *run,
                          struct traced_row *row)
 {
     if (!run->has_write)
         return;
     run->has_write = false;
-    run->affected = true;
+    run->has_effect = true;
     row->row.arrow = ARROW_WRITE;
     if (anomaly_is_duplicate(trace->pair.kind))
         text_add_u64(&TEXT(row->row.shared), ++trace->writes);
@@ -216,9 +216,9 @@ static bool uses_row_value(const struct route_expression *value)
 }
 
 /* Prints the step into the row, together with the facts that a screen needs to shorten it. */
-static void code_write(struct race_replay_row *row, const struct race_replay_trace *trace,
-                       const struct world *world, const struct traced_run *run,
-                       const struct request_event *event, const struct route_step *step)
+static void write_step_code(struct race_replay_row *row, const struct race_replay_trace *trace,
+                            const struct world *world, const struct traced_run *run,
+                            const struct request_event *event, const struct route_step *step)
 {
     const struct route_definition *definition = route_definition_at(world, event->definition);
     const unsigned variable = definition->lines[event->origin.line].variable;
@@ -236,12 +236,12 @@ static void code_write(struct race_replay_row *row, const struct race_replay_tra
     route_print_step(&code, world, definition, step);
     route_command_take_step(&row->command, world, definition, step);
     for (unsigned i = 0; i < STEP_OPTIONS && !step_has_trait(step->type, TRAIT_DURATION); i++)
-        row->step.option_count += step_has(step, i);
+        row->step.option_count += step_has_option(step, i);
 }
 
-static void step_started(struct race_replay_trace *trace, const struct world *world,
-                         struct traced_run *run, const struct request_event *event,
-                         struct route_step step)
+static void on_step_started(struct race_replay_trace *trace, const struct world *world,
+                            struct traced_run *run, const struct request_event *event,
+                            struct route_step step)
 {
     run->operands = event->kind == REQUEST_STEP_STARTED ? event->flags : 0;
     if (step.value.left.type == TERM_ABSENT || uses_row_value(&step.value))
@@ -249,10 +249,10 @@ static void step_started(struct race_replay_trace *trace, const struct world *wo
     run->key = event->key;
     run->value = event->value;
     run->applied = false;
-    run->calls = step.type == STEP_CALL;
-    const bool syncs = step.type == STEP_COMMIT && run->wrote && run->syncs &&
-                       !(run->operands & REQUEST_EVENT_ROLLBACK);
-    run->waits = syncs && run->locks == 0;
+    run->is_calling = step.type == STEP_CALL;
+    const bool needs_fsync = step.type == STEP_COMMIT && run->has_written && run->needs_fsync &&
+                             !(run->operands & REQUEST_EVENT_ROLLBACK);
+    run->is_waiting = needs_fsync && run->locks == 0;
     if ((run->operands & REQUEST_EVENT_HAS_KEY) && step.key.type != TERM_ABSENT &&
         !step.key.is_list)
         step.key = (struct route_term){.number = event->key, .type = TERM_NUMBER};
@@ -260,13 +260,13 @@ static void step_started(struct race_replay_trace *trace, const struct world *wo
         step.value =
             (struct route_expression){.left = {.number = event->value, .type = TERM_NUMBER}};
     struct traced_row *row = run->step = race_replay_append(trace, run, world->now_ns);
-    code_write(&row->row, trace, world, run, event, &step);
+    write_step_code(&row->row, trace, world, run, event, &step);
     row->hidden = event->origin.iteration != 0 && !is_shared(trace, world, run, &step);
     if (step.type == STEP_PUBLISH && trace->pair.kind == ANOMALY_DUPLICATE_ROW &&
         event->key == trace->pair.key)
         row->hidden = false; /* This message probably caused the insert. */
-    if (syncs)
-        note_set(row, NOTE_WAITS, tr(trace->language, "waits for fsync", "fsync 대기"));
+    if (needs_fsync)
+        note_set(row, NOTE_WAITING, tr(trace->language, "waits for fsync", "fsync 대기"));
 }
 
 static bool step_is_long(const struct traced_run *run, const struct route_step *step)
@@ -281,7 +281,7 @@ static struct traced_row *step_end(struct race_replay_trace *trace, const struct
     struct traced_row *start = run->step;
     const bool is_long = step_is_long(run, step);
     run->step = NULL;
-    run->calls = run->waits = false;
+    run->is_calling = run->is_waiting = false;
     if (start->hidden && start + 1 == trace->rows + trace->row_count) {
         trace->row_count--; /* A long loop must not use up the rows. */
         return &trace->rows[TRACED_ROWS_MAX];
@@ -297,22 +297,22 @@ static struct traced_row *step_end(struct race_replay_trace *trace, const struct
     return row;
 }
 
-static void commit_done(struct race_replay_trace *trace, struct traced_run *run,
-                        struct traced_row *row)
+static void on_commit(struct race_replay_trace *trace, struct traced_run *run,
+                      struct traced_row *row)
 {
     const bool rolls_back = (run->operands & REQUEST_EVENT_ROLLBACK) != 0;
     run->transactions -= run->transactions != 0;
     run->has_write &= !rolls_back;
-    write_commit(trace, run, row);
+    commit_write(trace, run, row);
     note_set(row, rolls_back ? NOTE_PLAIN : NOTE_SUCCESS,
              rolls_back ? tr(trace->language, "rolled back", "롤백됨")
                         : tr(trace->language, "✓ committed", "✓ 커밋됨"));
 }
 
 /* A change to a row in a transaction reaches the shared state only with the commit. */
-static void shared_used(struct race_replay_trace *trace, const struct world *world,
-                        struct traced_run *run, const struct request_event *event,
-                        const struct route_step *step, struct traced_row *row)
+static void record_shared_access(struct race_replay_trace *trace, const struct world *world,
+                                 struct traced_run *run, const struct request_event *event,
+                                 const struct route_step *step, struct traced_row *row)
 {
     const bool reads = step_has_trait(step->type, TRAIT_READS);
     const bool is_deferred =
@@ -321,46 +321,46 @@ static void shared_used(struct race_replay_trace *trace, const struct world *wor
         row->row.arrow = reads ? ARROW_READ : ARROW_WRITE;
         row->row.arrow_replaces_note = reads && trace->pair.kind != ANOMALY_LOCK_OVERLAP &&
                                        trace->pair.kind < ANOMALY_ROW_WITHOUT_EVENT;
-        shared_add(&TEXT(row->row.shared), trace, world, run, step, event);
+        append_shared_state(&TEXT(row->row.shared), trace, world, run, step, event);
         return;
     }
     run->has_write = true;
-    shared_add(&TEXT(run->write), trace, world, run, step, event);
+    append_shared_state(&TEXT(run->write), trace, world, run, step, event);
     if (!is_deferred)
-        write_commit(trace, run, row);
+        commit_write(trace, run, row);
 }
 
-static void step_done(struct race_replay_trace *trace, const struct world *world,
-                      struct traced_run *run, const struct request_event *event,
-                      const struct route_step *step)
+static void on_step_done(struct race_replay_trace *trace, const struct world *world,
+                         struct traced_run *run, const struct request_event *event,
+                         const struct route_step *step)
 {
     const enum language language = trace->language;
     const bool has_value = (event->flags & REQUEST_EVENT_HAS_VALUE) != 0;
     const bool waited = step_is_long(run, step);
     /* An `unlock` after the lease has expired changes nothing either. */
-    const bool is_void = step->type == STEP_UNLOCK
-                             ? run->locks == 0
-                             : has_value && event->value == 0 &&
-                                   (step->type == STEP_UPDATE || step->type == STEP_DELETE ||
-                                    step->type == STEP_SET || step->type == STEP_EXPIRE);
+    const bool is_no_op = step->type == STEP_UNLOCK
+                              ? run->locks == 0
+                              : has_value && event->value == 0 &&
+                                    (step->type == STEP_UPDATE || step->type == STEP_DELETE ||
+                                     step->type == STEP_SET || step->type == STEP_EXPIRE);
     run->locks += step->type == STEP_LOCK;
-    run->wrote |= step_is_sql(step) && step->type != STEP_SELECT && !is_void;
+    run->has_written |= step_is_sql(step) && step->type != STEP_SELECT && !is_no_op;
     if (step->type == STEP_CALL && run->callee == NULL)
-        race_replay_callee_claim(trace, run);
+        race_replay_claim_callee(trace, run);
     struct traced_row *row = step_end(trace, world, run, step);
     if (step->type == STEP_INSERT && has_value) { /* The key may be from AUTO_INCREMENT. */
         run->operands |= REQUEST_EVENT_HAS_KEY;
         run->key = event->value;
     }
-    if (is_void) {
+    if (is_no_op) {
         note_set(row, NOTE_VALUE, tr(language, "no change", "변경 없음"));
     } else if (step->type == STEP_BEGIN) {
-        transaction_began(world, run, step);
+        on_transaction_begin(world, run, step);
     } else if (step->type == STEP_COMMIT) {
-        commit_done(trace, run, row);
+        on_commit(trace, run, row);
     } else if (step->type == STEP_UNLOCK) {
         run->locks--;
-        row->after = bar_of(run);
+        row->bar_after = bar_of(run);
     } else if (step_has_trait(step->type, TRAIT_READS) || step->type == STEP_INCR) {
         struct text note = note_begin(row, NOTE_VALUE);
         text_printf(&note, has_value ? "%" PRId64 : "nil", event->value);
@@ -369,72 +369,74 @@ static void step_done(struct race_replay_trace *trace, const struct world *world
         note_set(row, NOTE_PLAIN,
                  step->type == STEP_LOCK ? tr(language, "gets the lock", "락 획득")
                                          : tr(language, "done", "완료"));
-    if ((!is_void || trace->pair.is_gap) && step->type != STEP_COMMIT &&
+    if ((!is_no_op || trace->pair.is_gap_lock) && step->type != STEP_COMMIT &&
         is_shared(trace, world, run, step))
-        shared_used(trace, world, run, event, step, row);
+        record_shared_access(trace, world, run, event, step, row);
 }
 
-static void step_waits(struct race_replay_trace *trace, const struct world *world,
-                       struct traced_run *run, const struct request_event *event)
+static void on_step_waiting(struct race_replay_trace *trace, const struct world *world,
+                            struct traced_run *run, const struct request_event *event)
 {
     const enum language language = trace->language;
     const struct anomaly *pair = &trace->pair;
     if (run->step == NULL || run->step->row.note[0] != 0)
         return;
-    run->waits = true;
-    run->step->row.bars[0] = run->step->after = BAR_WAITS;
-    struct text note = note_begin(run->step, NOTE_WAITS);
+    run->is_waiting = true;
+    run->step->row.bars[0] = run->step->bar_after = BAR_WAITING;
+    struct text note = note_begin(run->step, NOTE_WAITING);
     if (event->kind == REQUEST_WAITS_FOR_CONNECTION)
         text_add(&note, tr(language, "waits for a connection", "커넥션 대기"));
-    else if (event->other != 0 && pair->a != pair->b && request_is_traced(world, event->other))
+    else if (event->lock_holder != 0 && pair->a != pair->b &&
+             request_is_traced(world, event->lock_holder))
         text_printf(&note,
                     tr(language, "waits for %s",
-                       event->kind == REQUEST_WAITS_FOR_ROW && !pair->is_gap ? "%s의 행 락 대기"
-                                                                             : "%s의 락 대기"),
-                    event->other == pair->a ? "A" : "B");
+                       event->kind == REQUEST_WAITS_FOR_ROW && !pair->is_gap_lock
+                           ? "%s의 행 락 대기"
+                           : "%s의 락 대기"),
+                    event->lock_holder == pair->a ? "A" : "B");
     else
-        text_add(&note, event->kind == REQUEST_WAITS_FOR_ROW && !pair->is_gap
+        text_add(&note, event->kind == REQUEST_WAITS_FOR_ROW && !pair->is_gap_lock
                             ? tr(language, "waits for a row lock", "행 락 대기")
                             : tr(language, "waits for the lock", "락 대기"));
 }
 
 /* A write can take effect although its run saw an error or died. */
-static void write_unconfirmed(struct race_replay_trace *trace, const struct world *world,
-                              struct traced_run *run)
+static void record_unconfirmed_write(struct race_replay_trace *trace, const struct world *world,
+                                     struct traced_run *run)
 {
     struct traced_row *row = race_replay_append(trace, run, world->now_ns);
     note_set(row, NOTE_PLAIN,
              tr(trace->language, "applied without a response", "응답 없이 반영됨"));
     run->applied = false;
-    write_commit(trace, run, row);
+    commit_write(trace, run, row);
 }
 
 /* A pipeline starts all its commands at once, and reports only the end of the last one. */
-static void command_pipelined(struct race_replay_trace *trace, const struct world *world,
-                              struct traced_run *run, const struct route_step *step)
+static void end_pipelined_command(struct race_replay_trace *trace, const struct world *world,
+                                  struct traced_run *run, const struct route_step *step)
 {
     struct traced_row *row = step_end(trace, world, run, step);
     if ((step->type == STEP_SET || step->type == STEP_DEL) && is_shared(trace, world, run, step))
-        shared_used(trace, world, run, NULL, step, row);
+        record_shared_access(trace, world, run, NULL, step, row);
 }
 
-static void step_event(struct race_replay_trace *trace, const struct world *world,
-                       struct traced_run *run, const struct request_event *event)
+static void on_step_event(struct race_replay_trace *trace, const struct world *world,
+                          struct traced_run *run, const struct request_event *event)
 {
     const struct route_line *line =
         &route_definition_at(world, event->definition)->lines[event->origin.line];
     const struct route_step *step =
         event->flags & REQUEST_EVENT_CAUGHT ? &line->handler : &line->step;
     if (event->kind == REQUEST_STEP_STARTED && run->step != NULL && step_is_pipelined(step))
-        command_pipelined(trace, world, run, step);
+        end_pipelined_command(trace, world, run, step);
     run->origin = event->origin;
     run->scope = request_run_scope(world, event->origin.run);
     if (step->type == STEP_ABSENT)
         return;
     if (event->kind == REQUEST_STEP_STARTED || run->step == NULL)
-        step_started(trace, world, run, event, *step);
+        on_step_started(trace, world, run, event, *step);
     if (event->kind == REQUEST_STEP_DONE)
-        step_done(trace, world, run, event, step);
+        on_step_done(trace, world, run, event, step);
     if (event->kind != REQUEST_STEP_FAILED)
         return;
     struct traced_row *row = step_end(trace, world, run, step);
@@ -442,7 +444,7 @@ static void step_event(struct race_replay_trace *trace, const struct world *worl
     text_printf(&note, "× %s", event->name);
     run->transactions -= step->type == STEP_COMMIT && run->transactions != 0;
     if (run->applied)
-        write_unconfirmed(trace, world, run);
+        record_unconfirmed_write(trace, world, run);
 }
 
 /* Drops a run for another message of the batch, which would hide the race and use up the slots. */
@@ -462,26 +464,26 @@ static void run_ended(struct race_replay_trace *trace, const struct world *world
     struct traced_row *row = race_replay_append(trace, run, world->now_ns);
     note_set(row, NOTE_FAILURE, tr(trace->language, "× the process died", "× 프로세스 종료"));
     row->hidden = event->name != NULL;
-    row->after = BAR_ABSENT;
-    run->live = run->calls = false;
+    row->bar_after = BAR_ABSENT;
+    run->live = run->is_calling = false;
     if (run->step != NULL && run->applied)
-        write_unconfirmed(trace, world, run);
+        record_unconfirmed_write(trace, world, run);
     run->step = NULL;
     if (event->name != NULL && anomaly_is_duplicate(trace->pair.kind) && run->scope != 0 &&
-        !run->affected && run->callee == NULL)
+        !run->has_effect && run->callee == NULL)
         run_drop(trace, run);
 }
 
-static void write_applied(struct race_replay_trace *trace, const struct world *world,
-                          struct traced_run *run, struct origin origin)
+static void on_write_applied(struct race_replay_trace *trace, const struct world *world,
+                             struct traced_run *run, struct origin origin)
 {
     const struct anomaly *pair = &trace->pair;
-    if (anomaly_is_duplicate(pair->kind) && anomaly_is_at(pair, origin) && !run->affected)
+    if (anomaly_is_duplicate(pair->kind) && anomaly_is_at(pair, origin) && !run->has_effect)
         run->has_write = true;
     run->applied = true;
     if (run->has_write &&
         (!run->live || (origin.line != run->origin.line && run->transactions == 0)))
-        write_unconfirmed(trace, world, run);
+        record_unconfirmed_write(trace, world, run);
 }
 
 void race_replay_on_event(void *user, const struct world *world, const struct request_event *event)
@@ -489,7 +491,7 @@ void race_replay_on_event(void *user, const struct world *world, const struct re
     struct race_replay_trace *trace = user;
     struct traced_run *run = run_find(trace, event->origin);
     if (event->kind == REQUEST_ATTEMPT_ENDED && event->value != 0) {
-        struct text note = note_begin(race_replay_append(trace, NULL, world->now_ns), NOTE_WAITS);
+        struct text note = note_begin(race_replay_append(trace, NULL, world->now_ns), NOTE_WAITING);
         text_printf(&note,
                     event->value == REFUSED_TIMED_OUT
                         ? tr(trace->language, "%s: request %u timed out", "%s: 요청 %u 타임아웃")
@@ -502,7 +504,7 @@ void race_replay_on_event(void *user, const struct world *world, const struct re
     if (event->kind == REQUEST_RUN_ENDED) {
         run_ended(trace, world, run, event);
     } else if (event->kind == REQUEST_WRITE_APPLIED) {
-        write_applied(trace, world, run, event->origin);
+        on_write_applied(trace, world, run, event->origin);
     } else if (event->kind == REQUEST_LEASE_EXPIRED) {
         run->rules |= 1u << RULE_LEASE_EXPIRED;
         run->locks -= run->locks != 0;
@@ -510,8 +512,8 @@ void race_replay_on_event(void *user, const struct world *world, const struct re
         note_set(race_replay_append(trace, run, (uint64_t)event->value), NOTE_FAILURE,
                  tr(trace->language, "× the lease expires", "× 락 TTL 만료"));
     } else if (event->kind >= REQUEST_WAITS_FOR_LOCK) {
-        step_waits(trace, world, run, event);
+        on_step_waiting(trace, world, run, event);
     } else if (event->kind != REQUEST_RUN_STARTED) {
-        step_event(trace, world, run, event);
+        on_step_event(trace, world, run, event);
     }
 }

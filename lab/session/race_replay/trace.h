@@ -27,10 +27,10 @@ struct traced_run {
     uint32_t operands;       /* REQUEST_EVENT_HAS_KEY and so on. */
     unsigned rules;          /* A bit for each rule that its code matches. */
     unsigned locks, transactions;
-    bool live, calls, waits;
-    bool serializable, syncs, wrote; /* These describe its transaction. */
+    bool live, is_calling, is_waiting;
+    bool serializable, needs_fsync, has_written; /* These describe its transaction. */
     bool applied;             /* A database or Redis has applied the write of the current step. */
-    bool affected;            /* The run has changed the shared state. */
+    bool has_effect;          /* The run has changed the shared state. */
     bool has_write;           /* The run has an uncommitted change to the shared state. */
     char write[96];           /* The description of that change. */
     enum race_replay_bar bar; /* The current bar while the rows are laid out. */
@@ -41,7 +41,7 @@ struct traced_row {
     struct race_replay_row row;
     struct traced_run *run; /* NULL for a row between the requests. */
     /* The run's bar after this row. row.bars[0] is its bar in the row itself. */
-    enum race_replay_bar after;
+    enum race_replay_bar bar_after;
     bool hidden;
 };
 
@@ -63,12 +63,12 @@ void race_replay_on_event(void *user, const struct world *world, const struct re
 struct traced_row *race_replay_append(struct race_replay_trace *trace, struct traced_run *run,
                                       uint64_t time_ns);
 /* Finds the callee of a run whose call has just succeeded without a known one. */
-void race_replay_callee_claim(struct race_replay_trace *trace, struct traced_run *run);
+void race_replay_claim_callee(struct race_replay_trace *trace, struct traced_run *run);
 struct route_definition;
 /* Returns a bit for each rule that the code matches. */
 unsigned race_replay_rules(const struct route_definition *definition);
 /* Marks the rows of the anomaly, and writes the titles and the explanation. */
-void race_replay_explain(struct race_replay_trace *trace, struct race_replay *collision);
+void race_replay_explain(struct race_replay_trace *trace, struct race_replay *replay);
 
 static inline bool anomaly_is_duplicate(uint32_t kind)
 {
@@ -79,8 +79,8 @@ static inline bool anomaly_is_duplicate(uint32_t kind)
  * `iteration` to tell the servers apart. */
 static inline bool anomaly_is_at(const struct anomaly *pair, struct origin origin)
 {
-    return origin.route == pair->at.route && origin_site(origin) == origin_site(pair->at) &&
-           (origin.route == 0 || origin.iteration == pair->at.iteration);
+    return origin.route == pair->origin.route && origin_site(origin) == origin_site(pair->origin) &&
+           (origin.route == 0 || origin.iteration == pair->origin.iteration);
 }
 
 #endif

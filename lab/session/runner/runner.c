@@ -65,12 +65,12 @@ static void step_run(struct runner *runner, struct worker *worker, uint64_t max_
 {
     const struct runner_ops *ops = runner->ops;
     pthread_mutex_unlock(&runner->lock);
-    bool over = ops->step(runner->search, worker->state, max_events);
+    bool is_done = ops->step(runner->search, worker->state, max_events);
     pthread_mutex_lock(&runner->lock);
     if (!runner->stopped && worker->index < runner->failed_index) {
-        if (!over && (!ops->sync || ops->sync(runner->search, worker->state)))
+        if (!is_done && (!ops->sync || ops->sync(runner->search, worker->state)))
             return;
-        if (over && !ops->finish(runner->search, worker->state))
+        if (is_done && !ops->finish(runner->search, worker->state))
             runner->failed_index = worker->index;
     }
     worker->busy = false;
@@ -120,28 +120,28 @@ static void *step_in_thread(void *user)
 
 bool runner_slice_in_parallel(struct runner *runner, uint64_t max_events)
 {
-    struct worker *own = NULL, *end = runner->workers + runner->worker_count;
+    struct worker *local = NULL, *end = runner->workers + runner->worker_count;
     pthread_mutex_lock(&runner->lock);
     for (struct worker *worker = runner->workers; worker < end; worker++) {
         if (!worker->busy && !start_run(runner, worker))
             continue;
-        worker->slice_events = own ? max_events : 0;
-        if (!own)
-            own = worker;
+        worker->slice_events = local ? max_events : 0;
+        if (!local)
+            local = worker;
         else if (!thread_start(&worker->thread, step_in_thread, worker)) {
             worker->slice_events = 0;
             step_run(runner, worker, max_events);
         }
     }
-    if (own)
-        step_run(runner, own, max_events);
+    if (local)
+        step_run(runner, local, max_events);
     pthread_mutex_unlock(&runner->lock);
     for (struct worker *worker = runner->workers; worker < end; worker++) {
         if (worker->slice_events)
             pthread_join(worker->thread, NULL);
         worker->slice_events = 0;
     }
-    return own != NULL;
+    return local != NULL;
 }
 
 static void *thread_main(void *user);

@@ -15,48 +15,49 @@
 
 /* --- The input of each world ------------------------------------------------------------------ */
 
-static void add_world_input(struct speeches *speeches, const struct world *world,
+static void add_world_input(struct speeches *writer, const struct world *world,
                             const struct history *history, const char *name)
 {
-    struct speech *speech = &speeches->speech[speeches->count];
+    struct input_source *source = &writer->sources[writer->count];
     if (!history)
         return;
-    speeches->count++;
-    speech->name = name;
-    speech->world = world;
-    speech->reader = input_log_at(history_tape(history, &speech->count), 0);
+    writer->count++;
+    source->name = name;
+    source->world = world;
+    source->reader = input_log_at(history_tape(history, &source->input_count), 0);
 }
 
-void speeches_open(const struct session *session, struct speeches *speeches)
+void speeches_open(const struct session *session, struct speeches *input_writer)
 {
-    speeches->count = 0;
+    input_writer->count = 0;
     if (session->forked)
-        add_world_input(speeches, session->base, session->base_history, "");
+        add_world_input(input_writer, session->base, session->base_history, "");
     for (uint32_t i = 0; i < session->variant_count; i++)
-        add_world_input(speeches, session->variants[i].world, session->variants[i].history,
+        add_world_input(input_writer, session->variants[i].world, session->variants[i].history,
                         variant_label(session, (int32_t)i));
 }
 
-void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_t *values)
+void speeches_count(const struct speeches *input_writer, uint64_t *requests, uint64_t *values)
 {
     struct input_log_input input;
     *requests = *values = 0;
-    for (uint32_t i = 0; i < speeches->count; i++) {
-        struct input_log_reader reader = speeches->speech[i].reader;
-        while (reader.number < speeches->speech[i].count && input_log_next(&reader, &input)) {
-            *requests += input.input.kind == EXTERNAL_APP_SENDS;
-            *values += values_count(&input.input);
+    for (uint32_t i = 0; i < input_writer->count; i++) {
+        struct input_log_reader reader = input_writer->sources[i].reader;
+        while (reader.number < input_writer->sources[i].input_count &&
+               input_log_next(&reader, &input)) {
+            *requests += input.input.kind == EXTERNAL_APP_SEND;
+            *values += count_data_values(&input.input);
         }
     }
 }
 
 /* --- Writing lines ---------------------------------------------------------------------------- */
 
-static void line_end(struct speeches *speeches, struct command *command)
+static void flush_line(struct speeches *writer, struct command *command)
 {
-    static char words[COMMAND_BYTES * 2 + COMMAND_WORDS * 4];
-    language_join(&TEXT(words), command);
-    speeches->line(speeches->user, words);
+    static char buffer[COMMAND_BYTES * 2 + COMMAND_WORDS * 4];
+    language_join(&TEXT(buffer), command);
+    writer->line(writer->user, buffer);
     command->count = command->used = 0;
 }
 
@@ -81,9 +82,9 @@ static void append_plain_word(struct command *command, const char *word)
 
 static void append_number_word(struct command *command, uint64_t number, enum unit unit)
 {
-    char words[40];
-    value_add_exact(&TEXT(words), number, unit, NULL);
-    append_plain_word(command, words);
+    char buffer[40];
+    value_add_exact(&TEXT(buffer), number, unit, NULL);
+    append_plain_word(command, buffer);
 }
 
 /* Returns true if the character needs no encoding. Control characters, bidi controls and `%`
@@ -121,14 +122,14 @@ static size_t append_encoded_character(struct command *command, const char *at, 
     return 1;
 }
 
-static void append_request_words(struct speeches *speeches, struct command *command,
+static void append_request_words(struct speeches *writer, struct command *command,
                                  const struct external_app_input *input)
 {
-    const char *at = input->words, *end = at + input->bytes;
+    const char *at = input->packed_args, *end = at + input->bytes;
     struct string word;
     while (string_next(&at, end, &word)) {
         if (command->count >= LINE_WORDS || command->used >= LINE_BYTES) {
-            line_end(speeches, command);
+            flush_line(writer, command);
             append_plain_word(command, "heard");
             append_plain_word(command, "more");
         }
@@ -136,7 +137,7 @@ static void append_request_words(struct speeches *speeches, struct command *comm
         for (size_t i = 0; i < word.bytes;) {
             if (command->used >= LINE_BYTES) {
                 word_end(command);
-                line_end(speeches, command);
+                flush_line(writer, command);
                 append_plain_word(command, "heard");
                 append_plain_word(command, "rest");
                 word_begin(command);
@@ -147,62 +148,62 @@ static void append_request_words(struct speeches *speeches, struct command *comm
     }
 }
 
-static void request_write(struct speeches *speeches, struct command *command,
+static void request_write(struct speeches *writer, struct command *command,
                           const struct external_app_input *input)
 {
-    struct external_app_input shown = *input;
-    char *hidden = speeches->hide ? values_hide(speeches->hide, &shown) : NULL;
-    bool typed = heard_wire_bytes(input->words, input->bytes) != input->wire_bytes;
-    append_plain_word(command, typed ? "inline" : "says");
-    if (typed)
+    struct external_app_input masked = *input;
+    char *masked_buffer = writer->hide ? value_masker_apply(writer->hide, &masked) : NULL;
+    bool is_inline = heard_wire_bytes(input->packed_args, input->bytes) != input->wire_bytes;
+    append_plain_word(command, is_inline ? "inline" : "says");
+    if (is_inline)
         append_number_word(command, input->wire_bytes, UNIT_COUNT);
-    append_request_words(speeches, command, &shown);
-    free(hidden);
+    append_request_words(writer, command, &masked);
+    free(masked_buffer);
 }
 
-static void input_write(struct speeches *speeches, const struct speech *speech,
-                        const struct input_log_input *heard)
+static void input_write(struct speeches *writer, const struct input_source *source,
+                        const struct input_log_input *entry)
 {
     static const char *const kinds[] = {
-        [EXTERNAL_APP_SERVES] = "serves", [EXTERNAL_APP_DATE] = "date",
-        [EXTERNAL_APP_OPENS] = "opens",   [EXTERNAL_APP_READS] = "reads",
-        [EXTERNAL_APP_WRITES] = "writes", [EXTERNAL_APP_STOPS_READING] = "rests",
-        [EXTERNAL_APP_CLOSES] = "closes", [EXTERNAL_APP_LEAVES] = "leaves",
-        [EXTERNAL_APP_PROBES] = "probes", [EXTERNAL_APP_PIPES] = "pipes"};
-    const struct external_app_input *input = &heard->input;
+        [EXTERNAL_APP_EXPOSE_PORT] = "serves",     [EXTERNAL_APP_DATE] = "date",
+        [EXTERNAL_APP_CONNECT] = "opens",          [EXTERNAL_APP_RESUME_READING] = "reads",
+        [EXTERNAL_APP_LEGACY_PIPELINE] = "writes", [EXTERNAL_APP_STOP_READING] = "rests",
+        [EXTERNAL_APP_CLOSE] = "closes",           [EXTERNAL_APP_CLOSE_NOW] = "leaves",
+        [EXTERNAL_APP_KEEPALIVE] = "probes",       [EXTERNAL_APP_PIPELINE] = "pipes"};
+    const struct external_app_input *input = &entry->input;
     struct command command = {.count = 0};
     append_plain_word(&command, "heard");
-    append_number_word(&command, heard->time_ns, UNIT_DURATION);
-    append_number_word(&command, heard->events, UNIT_COUNT);
-    if (speech->name[0]) {
-        append_plain_word(&command, speech->name);
+    append_number_word(&command, entry->time_ns, UNIT_DURATION);
+    append_number_word(&command, entry->events, UNIT_COUNT);
+    if (source->name[0]) {
+        append_plain_word(&command, source->name);
         command.bytes[command.used - 1] = ':';
         word_end(&command);
     }
-    if (input->kind != EXTERNAL_APP_SERVES && input->kind != EXTERNAL_APP_DATE)
+    if (input->kind != EXTERNAL_APP_EXPOSE_PORT && input->kind != EXTERNAL_APP_DATE)
         append_number_word(&command, input->number, UNIT_COUNT);
-    if (input->kind == EXTERNAL_APP_SENDS)
-        request_write(speeches, &command, input);
+    if (input->kind == EXTERNAL_APP_SEND)
+        request_write(writer, &command, input);
     else
         append_plain_word(&command, kinds[input->kind]);
     if (input->kind == EXTERNAL_APP_DATE)
         append_number_word(&command, input->date_ms, UNIT_COUNT);
-    if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_OPENS)
-        append_plain_word(&command, component_at(speech->world, input->to)->name);
-    if (input->kind == EXTERNAL_APP_SERVES)
+    if (input->kind == EXTERNAL_APP_EXPOSE_PORT || input->kind == EXTERNAL_APP_CONNECT)
+        append_plain_word(&command, component_at(source->world, input->to)->name);
+    if (input->kind == EXTERNAL_APP_EXPOSE_PORT)
         append_number_word(&command, input->port, UNIT_COUNT);
-    line_end(speeches, &command);
+    flush_line(writer, &command);
 }
 
-void speeches_write(struct speeches *speeches, const char *name, uint64_t until)
+void speeches_write(struct speeches *input_writer, const char *name, uint64_t until)
 {
-    for (uint32_t i = 0; i < speeches->count; i++) {
-        struct speech *speech = &speeches->speech[i];
-        struct input_log_input heard;
-        if (name && strcmp(speech->name, name) != 0)
+    for (uint32_t i = 0; i < input_writer->count; i++) {
+        struct input_source *source = &input_writer->sources[i];
+        struct input_log_input entry;
+        if (name && strcmp(source->name, name) != 0)
             continue;
-        while (speech->reader.number < until && speech->reader.number < speech->count &&
-               input_log_next(&speech->reader, &heard))
-            input_write(speeches, speech, &heard);
+        while (source->reader.number < until && source->reader.number < source->input_count &&
+               input_log_next(&source->reader, &entry))
+            input_write(input_writer, source, &entry);
     }
 }

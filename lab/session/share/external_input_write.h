@@ -9,25 +9,25 @@
 #include "lab/session/share/values.h"
 
 /* The input that one world received. `name` is the variant, or "" for the world before a fork. */
-struct speech {
+struct input_source {
     const char *name;
     const struct world *world;
     struct input_log_reader reader; /* Positioned after the inputs already written. */
-    uint64_t count;
+    uint64_t input_count;
 };
 
 struct speeches {
-    struct speech speech[HEARD_MAX];
+    struct input_source sources[HEARD_MAX];
     uint32_t count;
     struct values *hide; /* Masks the app's data, or NULL to write the data unchanged. */
     void (*line)(void *user, const char *words);
     void *user;
 };
 
-void speeches_open(const struct session *session, struct speeches *speeches);
-void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_t *values);
+void speeches_open(const struct session *session, struct speeches *input_writer);
+void speeches_count(const struct speeches *input_writer, uint64_t *requests, uint64_t *values);
 /* Writes the inputs of the named world, or of every world if `name` is NULL, up to input number
  * `until`. */
-void speeches_write(struct speeches *speeches, const char *name, uint64_t until);
+void speeches_write(struct speeches *input_writer, const char *name, uint64_t until);
 
 #endif

@@ -29,19 +29,19 @@ bool link_is_page_local(void)
 /* --- Building the link ------------------------------------------------------------------------ */
 
 struct lines {
-    struct text all;
+    struct text text;
     struct link *link;
 };
 
 /* Returns the length of a line without its comment. A `#` inside quotes does not start a
  * comment. */
-static size_t without_comment(const char *line)
+static size_t length_without_comment(const char *line)
 {
-    char cut[COMMAND_BYTES];
+    char prefix[COMMAND_BYTES];
     size_t bytes = strlen(line);
     for (const char *hash = line; (hash = strchr(hash, '#')) != NULL; hash++) {
-        snprintf(cut, sizeof cut, "%.*s", (int)(hash - line), line);
-        if (lab_same_line(cut, line)) {
+        snprintf(prefix, sizeof prefix, "%.*s", (int)(hash - line), line);
+        if (lab_same_line(prefix, line)) {
             bytes = (size_t)(hash - line);
             break;
         }
@@ -57,12 +57,12 @@ static void collect_link_line(void *user, const char *line)
     const char *contents = strncmp(line, "made-with ", 10) == 0 ? strstr(line, "# ") : NULL;
     if (contents)
         snprintf(lines->link->words, sizeof lines->link->words, "%s", contents + 2);
-    if (lines->all.cut)
+    if (lines->text.cut)
         return;
     line += strncmp(line, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
-    size_t bytes = without_comment(line);
-    text_add_bytes(&lines->all, line, bytes);
-    text_add(&lines->all, bytes ? "\n" : "");
+    size_t bytes = length_without_comment(line);
+    text_add_bytes(&lines->text, line, bytes);
+    text_add(&lines->text, bytes ? "\n" : "");
 }
 
 /* Appends the title comment, which is the only comment that is displayed and therefore the only
@@ -102,7 +102,7 @@ static void link_make(const struct session *session, const struct text *lines, s
     enum link_verdict state = link_check(lines->at);
     if (state != LINK_VALID) {
         snprintf(link->words, sizeof link->words, "%s",
-                 state == LINK_WRITES
+                 state == LINK_WRITES_FILE
                      ? tr(session->options.language,
                           "No link was created: a link cannot contain commands that write files.",
                           "파일을 쓰는 명령이 있어 링크를 만들 수 없습니다.")
@@ -124,25 +124,25 @@ static void link_make(const struct session *session, const struct text *lines, s
 bool session_append_link_lines(struct text *to, struct session *session)
 {
     struct link unused = {0};
-    struct lines lines = {.all = *to, .link = &unused};
-    title_add(&lines.all, session);
+    struct lines lines = {.text = *to, .link = &unused};
+    title_add(&lines.text, session);
     bool shared = session_share(session, collect_link_line, &lines);
-    *to = lines.all;
+    *to = lines.text;
     return shared;
 }
 
-bool session_link(struct session *session, bool no_values, struct link *link, struct error *error)
+bool session_link(struct session *session, bool hide_values, struct link *link, struct error *error)
 {
     struct lines lines = {{malloc(LINK_RUN_MAX_BYTES), LINK_RUN_MAX_BYTES, 0, false}, link};
-    if (!lines.all.at)
+    if (!lines.text.at)
         abort();
     *link = (struct link){0};
-    text_clear(&lines.all);
-    title_add(&lines.all, session);
-    bool shared = session_share_lines(session, no_values, collect_link_line, &lines, error);
+    text_clear(&lines.text);
+    title_add(&lines.text, session);
+    bool shared = session_share_lines(session, hide_values, collect_link_line, &lines, error);
     if (shared)
-        link_make(session, &lines.all, link);
-    free(lines.all.at);
+        link_make(session, &lines.text, link);
+    free(lines.text.at);
     return shared;
 }
 
@@ -155,7 +155,8 @@ static void find_unused_file_name(char *name, size_t bytes)
         snprintf(name, bytes, "run-%u.lab", i);
 }
 
-static void link_add(struct text *to, const struct session *session, const struct link *link)
+static void append_link_message(struct text *to, const struct session *session,
+                                const struct link *link)
 {
     bool page = host_is_page();
     text_add(to, page
@@ -172,19 +173,19 @@ static void link_add(struct text *to, const struct session *session, const struc
 
 /* Shares the run as a link and, if `path` is set, as a file. If there is no path and no link can
  * be created, writes a file with an unused name. */
-static bool share_linked(struct session *session, const char *path, bool no_values,
+static bool share_linked(struct session *session, const char *path, bool hide_values,
                          struct error *error)
 {
     char name[32], written[COMMAND_BYTES + 200];
     struct link link;
     struct text answer = TEXT(session->answer);
-    if (!session_link(session, no_values, &link, error))
+    if (!session_link(session, hide_values, &link, error))
         return false;
     if (!path && !link.url[0]) {
         find_unused_file_name(name, sizeof name);
         path = name;
     }
-    if (path && !session_share_file(session, path, no_values, error))
+    if (path && !session_share_file(session, path, hide_values, error))
         return false;
     text_clear(&answer);
     if (!link.url[0])
@@ -198,7 +199,7 @@ static bool share_linked(struct session *session, const char *path, bool no_valu
         host_link(link.url);
         if (session->options.output.shared)
             session->options.output.shared(session->options.output.user, link.url);
-        link_add(&answer, session, &link);
+        append_link_message(&answer, session, &link);
     }
     session_say(session, -1, session->answer);
     return true;
@@ -207,16 +208,17 @@ static bool share_linked(struct session *session, const char *path, bool no_valu
 bool act_share(struct session *session, struct call *call)
 {
     const struct command *command = call->command;
-    bool links = link_page() && call->source == SOURCE_TYPED;
-    bool named = !links || command->count > 2 ||
-                 (command->count == 2 && strcmp(command_word(command, 1), "no-values") != 0);
-    bool no_values = strcmp(command_word(command, 1u + named), "no-values") == 0;
-    if (named && !need_count(command, 2, 2u + no_values, "share FILE [no-values]", call->error))
+    bool makes_link = link_page() && call->source == SOURCE_TYPED;
+    bool has_path = !makes_link || command->count > 2 ||
+                    (command->count == 2 && strcmp(command_word(command, 1), "no-values") != 0);
+    bool hide_values = strcmp(command_word(command, 1u + has_path), "no-values") == 0;
+    if (has_path &&
+        !need_count(command, 2, 2u + hide_values, "share FILE [no-values]", call->error))
         return false;
-    if (links)
-        return share_linked(session, named ? command_word(command, 1) : NULL, no_values,
+    if (makes_link)
+        return share_linked(session, has_path ? command_word(command, 1) : NULL, hide_values,
                             call->error);
-    if (!session_share_file(session, command_word(command, 1), no_values, call->error))
+    if (!session_share_file(session, command_word(command, 1), hide_values, call->error))
         return false;
     session_say_written(session, call, &run_saved);
     return true;

@@ -13,7 +13,7 @@
 #define RESULT_CELLS_MAX (LINE_CELLS + FIXED_CELLS)
 
 static const char *const marks[2][2] = {[LINE_GUESS] = {"outage guess |", "outage 예측 |"},
-                                        [LINE_NIGHT] = {"outage night |", "outage 온콜 |"}};
+                                        [LINE_INCIDENT] = {"outage night |", "outage 온콜 |"}};
 
 /* Returns the length of the whitespace, control character or invalid byte at this position, or
  * 0. Chats copy spaces as U+00A0. */
@@ -28,7 +28,7 @@ static size_t blank_bytes(const char *at)
 }
 
 /* Appends as many whole characters as fit, with single spaces between the words. */
-static void words_add(struct text *to, const char *at, const char *end)
+static void append_normalized(struct text *to, const char *at, const char *end)
 {
     bool gap = false, begun = false;
     while (at < end) {
@@ -64,15 +64,15 @@ static void append_line_checksum(struct text *to, const char *at, const char *en
     text_add_hex(to, sum & 0xffff, CHECK_DIGITS);
 }
 
-static void cell_add(struct text *to, const char *words)
+static void cell_add(struct text *to, const char *text)
 {
     size_t before = to->used + 1;
     text_add_char(to, ' ');
-    words_add(to, words, words + strlen(words));
+    append_normalized(to, text, text + strlen(text));
     text_add(to, to->used == before ? "- |" : " |");
 }
 
-void result_line_add(struct text *to, const struct result_line *line, enum language language)
+void result_line_append(struct text *to, const struct result_line *line, enum language language)
 {
     size_t from = to->used;
     text_add(to, marks[line->kind][language == LANGUAGE_KO]);
@@ -86,20 +86,20 @@ void result_line_add(struct text *to, const struct result_line *line, enum langu
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
 
-static bool is_result_line_prefix(const char *at, enum line_kind *kind)
+static bool is_result_line_prefix(const char *at, enum result_line_kind *kind)
 {
     for (unsigned i = 0; *at == 'o' && i < 4; i++)
         if (strncmp(at, marks[i / 2][i % 2], strlen(marks[i / 2][i % 2])) == 0) {
-            *kind = (enum line_kind)(i / 2);
+            *kind = (enum result_line_kind)(i / 2);
             return true;
         }
     return false;
 }
 
-static void cell_read(struct text to, const char *const *bars, unsigned cell)
+static void parse_cell(struct text to, const char *const *bars, unsigned cell)
 {
     text_clear(&to);
-    words_add(&to, bars[cell - 1] + 1, bars[cell]);
+    append_normalized(&to, bars[cell - 1] + 1, bars[cell]);
 }
 
 /* Verifies the checksum that follows this `|` and returns the position after it, or NULL if it
@@ -109,23 +109,23 @@ static const char *verify_line_checksum(const char *begin, const char *bar)
     char sum[16];
     const char *at = bar + 1;
     append_line_checksum(&TEXT(sum), begin, at);
-    for (const char *want = sum; *want; want++) {
+    for (const char *expected = sum; *expected; expected++) {
         while (blank_bytes(at))
             at += blank_bytes(at);
-        if (*want != ' ' && *at++ != *want)
+        if (*expected != ' ' && *at++ != *expected)
             return NULL;
     }
     return at;
 }
 
-static bool cells_read(const char *const *bars, unsigned count, struct result_line *line)
+static bool parse_cells(const char *const *bars, unsigned count, struct result_line *line)
 {
     char seed[32], version[sizeof line->version + 1], *end;
-    cell_read(TEXT(line->subject), bars, 2);
+    parse_cell(TEXT(line->subject), bars, 2);
     for (unsigned i = 3; i + 2 < count; i++)
-        cell_read(TEXT(line->cells[i - 3]), bars, i);
-    cell_read(TEXT(version), bars, count - 2);
-    cell_read(TEXT(seed), bars, count - 1);
+        parse_cell(TEXT(line->cells[i - 3]), bars, i);
+    parse_cell(TEXT(version), bars, count - 2);
+    parse_cell(TEXT(seed), bars, count - 1);
     if (version[0] != 'v' || strncmp(seed, "seed ", 5) != 0)
         return false;
     memcpy(line->version, version + 1, strlen(version));
@@ -136,7 +136,7 @@ static bool cells_read(const char *const *bars, unsigned count, struct result_li
 const char *result_line_next(const char **at, struct result_line *line)
 {
     const char *begin = *at, *bars[RESULT_CELLS_MAX - 1], *end = NULL;
-    enum line_kind next;
+    enum result_line_kind next;
     unsigned count = 0;
     memset(line, 0, sizeof *line);
     while (*begin && !is_result_line_prefix(begin, &line->kind))
@@ -144,7 +144,7 @@ const char *result_line_next(const char **at, struct result_line *line)
     if (!*begin)
         return NULL;
     const char *c = begin + 1;
-    for (; *c && !end && count < RESULT_CELLS_MAX - 1 && c < begin + 2 * LINE_FOR_CHAT_BYTES; c++) {
+    for (; *c && !end && count < RESULT_CELLS_MAX - 1 && c < begin + 2 * RESULT_LINE_BYTES; c++) {
         if (is_result_line_prefix(c, &next))
             break;
         if (*c != '|')
@@ -152,15 +152,15 @@ const char *result_line_next(const char **at, struct result_line *line)
         bars[count++] = c;
         end = count >= FIXED_CELLS - 1 ? verify_line_checksum(begin, c) : NULL;
     }
-    size_t row = strcspn(begin, "\r\n");
-    if (count > 1 && (end || bars[1] < begin + row))
-        cell_read(TEXT(line->name), bars, 1);
-    line->whole = end && cells_read(bars, count, line);
-    *at = end ? end : begin + row < c ? begin + row : c;
+    size_t line_bytes = strcspn(begin, "\r\n");
+    if (count > 1 && (end || bars[1] < begin + line_bytes))
+        parse_cell(TEXT(line->name), bars, 1);
+    line->is_intact = end && parse_cells(bars, count, line);
+    *at = end ? end : begin + line_bytes < c ? begin + line_bytes : c;
     return begin;
 }
 
-char *link_lines_joined(const char *bytes, size_t count)
+char *result_lines_unwrap(const char *bytes, size_t count)
 {
     struct result_line line;
     char *copy = calloc(count + 1, 1);
@@ -169,7 +169,7 @@ char *link_lines_joined(const char *bytes, size_t count)
         return NULL;
     memcpy(copy, bytes, count);
     for (const char *begin; (begin = result_line_next(&at, &line)) != NULL;)
-        for (char *c = copy + (begin - copy); line.whole && c < at; c++)
+        for (char *c = copy + (begin - copy); line.is_intact && c < at; c++)
             if (*c == '\r' || *c == '\n')
                 *c = ' ';
     if (at != copy)
@@ -178,11 +178,12 @@ char *link_lines_joined(const char *bytes, size_t count)
     return NULL;
 }
 
-bool result_line_matches(const struct result_line *line, enum line_kind kind, const char *subject,
-                         uint64_t seed, enum language language, struct text *why)
+bool result_line_matches(const struct result_line *line, enum result_line_kind kind,
+                         const char *subject, uint64_t seed, enum language language,
+                         struct text *why)
 {
     enum { BROKEN, VERSION, SUBJECT, SEED, FITS };
-    static const char *const words[FITS][2] = {
+    static const char *const messages[FITS][2] = {
         [BROKEN] = {"{0}: the line is truncated or was edited. Copy the whole line again.",
                     "{0}: 줄이 잘렸거나 수정되었습니다. 줄 전체를 다시 복사하세요."},
         [VERSION] =
@@ -193,23 +194,23 @@ bool result_line_matches(const struct result_line *line, enum line_kind kind, co
         [SEED] = {"{0}: the line is from a different run (seed {1} instead of {2}).",
                   "{0}: 다른 실행에서 만든 줄입니다(seed {1}, 현재 seed {2})."}};
     char seeds[2][24];
-    int wrong = !line->whole                                                ? BROKEN
-                : strcmp(line->version, OUTAGE_VERSION) != 0                ? VERSION
-                : line->kind != kind || strcmp(line->subject, subject) != 0 ? SUBJECT
-                : line->seed != seed                                        ? SEED
-                                                                            : FITS;
-    if (wrong == FITS)
+    int mismatch = !line->is_intact                                            ? BROKEN
+                   : strcmp(line->version, OUTAGE_VERSION) != 0                ? VERSION
+                   : line->kind != kind || strcmp(line->subject, subject) != 0 ? SUBJECT
+                   : line->seed != seed                                        ? SEED
+                                                                               : FITS;
+    if (mismatch == FITS)
         return true;
     snprintf(seeds[0], sizeof seeds[0], "%llu", (unsigned long long)line->seed);
     snprintf(seeds[1], sizeof seeds[1], "%llu", (unsigned long long)seed);
     const char *const arguments[4] = {line->name[0] ? line->name : "?",
-                                      wrong == SEED      ? seeds[0]
-                                      : wrong == VERSION ? line->version
-                                                         : line->subject,
-                                      wrong == SEED      ? seeds[1]
-                                      : wrong == VERSION ? OUTAGE_VERSION
-                                                         : subject};
+                                      mismatch == SEED      ? seeds[0]
+                                      : mismatch == VERSION ? line->version
+                                                            : line->subject,
+                                      mismatch == SEED      ? seeds[1]
+                                      : mismatch == VERSION ? OUTAGE_VERSION
+                                                            : subject};
     text_add(why, why->used ? " " : "");
-    text_add_template(why, words[wrong][language == LANGUAGE_KO], arguments);
+    text_add_template(why, messages[mismatch][language == LANGUAGE_KO], arguments);
     return false;
 }

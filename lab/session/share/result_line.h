@@ -13,17 +13,17 @@
 
 #include "lab/session/session.h"
 
-#define LINE_FOR_CHAT_BYTES 1200
-#define LINE_NAME_BYTES     48
-#define LINE_CELLS          6
-#define LINE_CELL_BYTES     400
+#define RESULT_LINE_BYTES 1200
+#define LINE_NAME_BYTES   48
+#define LINE_CELLS        6
+#define LINE_CELL_BYTES   400
 
-enum line_kind { LINE_GUESS, LINE_NIGHT };
+enum result_line_kind { LINE_GUESS, LINE_INCIDENT };
 
 struct result_line {
-    enum line_kind kind;
+    enum result_line_kind kind;
     /* False if truncated or corrupt, in which case only `kind` and possibly `name` are valid. */
-    bool whole;
+    bool is_intact;
     char name[LINE_NAME_BYTES];
     char subject[LINE_NAME_BYTES];           /* The lesson or incident. */
     char cells[LINE_CELLS][LINE_CELL_BYTES]; /* Fields specific to the kind, terminated by "". */
@@ -33,17 +33,18 @@ struct result_line {
 
 /* Appends the line with this lab's version. A `|` or a control character in a cell becomes a
  * space. */
-void result_line_add(struct text *to, const struct result_line *line, enum language language);
+void result_line_append(struct text *to, const struct result_line *line, enum language language);
 /* Parses the next result line from *at and advances *at past it. Returns its start, or NULL if
  * there are no more. */
 const char *result_line_next(const char **at, struct result_line *line);
 /* Returns a copy of pasted text in which result lines that were wrapped, as in a mouse
  * selection, are joined again. The caller frees it. Returns NULL if the text contains no result
  * line. */
-char *link_lines_joined(const char *bytes, size_t count);
+char *result_lines_unwrap(const char *bytes, size_t count);
 /* Returns true if the line is intact and matches this version, kind, subject and seed. Otherwise
  * appends a sentence about the mismatch to `why`. */
-bool result_line_matches(const struct result_line *line, enum line_kind kind, const char *subject,
-                         uint64_t seed, enum language language, struct text *why);
+bool result_line_matches(const struct result_line *line, enum result_line_kind kind,
+                         const char *subject, uint64_t seed, enum language language,
+                         struct text *why);
 
 #endif

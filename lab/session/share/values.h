@@ -12,11 +12,11 @@
 
 struct values;
 struct values *values_open(void); /* Returns NULL if out of memory. */
-void values_close(struct values *values);
+void values_close(struct values *value_masker);
 
-uint32_t values_count(const struct external_app_input *input);
+uint32_t count_data_values(const struct external_app_input *input);
 /* Masks the data in `input`, which then points to the returned buffer. The caller frees the
  * buffer. Returns NULL if the input has no data. */
-char *values_hide(struct values *values, struct external_app_input *input);
+char *value_masker_apply(struct values *value_masker, struct external_app_input *input);
 
 #endif

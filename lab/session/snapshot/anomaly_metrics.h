@@ -5,6 +5,6 @@
 #include "lab/session/snapshot/status.h"
 
 /* The names from STATUS_LOST_UPDATES on; the other units have none. */
-extern const char *const wrong_metrics[STATUS_UNITS];
+extern const char *const anomaly_metric_names[STATUS_UNITS];
 
 #endif

@@ -29,9 +29,11 @@ static int64_t fan_out_count_commands(const struct route_definition *route, enum
     for (const struct route_line *line = route->lines; line < route->lines + route->line_count;
          line++) {
         const struct route_line_stats *stats = &line->stats;
-        if (stats->passes && step_class_of(line->step.type) == STEP_CLASS_REDIS &&
+        if (stats->executions && step_class_of(line->step.type) == STEP_CLASS_REDIS &&
             step_has_trait(line->step.type, trait))
-            count += line->iterator ? (stats->iterations + stats->passes / 2) / stats->passes : 1;
+            count += line->iterator
+                         ? (stats->iterations + stats->executions / 2) / stats->executions
+                         : 1;
     }
     return (int64_t)count;
 }
@@ -65,7 +67,7 @@ void measure_fan_out_traffic(struct look_fan_out *fan_out, const struct world *w
         const struct route_definition *route = fan_out_get_route(world, mix.routes[0]);
         bool writes = fan_out_route_has_write(route);
         struct fan_out_traffic *traffic = writes ? &fan_out->posts : &fan_out->reads;
-        uint64_t runs = route->line_count ? route->lines[0].stats.passes : 0;
+        uint64_t runs = route->line_count ? route->lines[0].stats.executions : 0;
         if (traffic->client && runs <= max_runs[writes])
             continue;
         max_runs[writes] = runs;

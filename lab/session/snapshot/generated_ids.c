@@ -59,7 +59,7 @@ static void id_generator_find(struct look_ids *ids, const struct world *world,
         const struct route_step *step = &route->lines[i].step;
         if (step->type == STEP_INCR && route->lines[i].variable) {
             ids->counter = route_step_target(world, step);
-            ids->counts_rarely = route->lines[i].condition.left.type != TERM_ABSENT;
+            ids->is_incr_conditional = route->lines[i].condition.left.type != TERM_ABSENT;
         }
         if (step->type == STEP_ASSIGN && step->value.op == OPERATOR_MULTIPLY &&
             step->value.right.type == TERM_NUMBER &&
@@ -130,8 +130,8 @@ static void id_record(struct look_ids *ids, const struct id_stream *stream, enum
     struct id_sample *sample =
         &ids->samples[index < IDS_INTERVALS ? index : IDS_INTERVALS - 1][id_class != ID_IN_ORDER];
     /* The first duplicate always stays visible, because it may be the only one. */
-    const bool keeps = sample->id_class == ID_DUPLICATE && ids->counts[ID_DUPLICATE] == 1;
-    if (!keeps)
+    const bool keep_existing = sample->id_class == ID_DUPLICATE && ids->counts[ID_DUPLICATE] == 1;
+    if (!keep_existing)
         *sample = recorded;
     /* Only the picture of several sources lists single IDs. */
     if (ids->source_count > 1) {

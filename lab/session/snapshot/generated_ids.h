@@ -33,8 +33,8 @@ struct look_ids {
     struct id_sample latest[IDS_LATEST]; /* The newest ID is the last one. */
     char table[NAME_BYTES];              /* The table of the first source. */
     uint32_t counter;                    /* The Redis server of the route's last `incr`, or 0. */
-    bool counts_rarely; /* That `incr` has a condition, as when it reserves a block. */
-    bool is_snowflake;  /* The route multiplies by SNOWFLAKE_TIME_UNIT. */
+    bool is_incr_conditional; /* That `incr` has a condition, as when it reserves a block. */
+    bool is_snowflake;        /* The route multiplies by SNOWFLAKE_TIME_UNIT. */
 };
 
 /* Follows the last `insert` of the first route that has one. The tables of that route's other

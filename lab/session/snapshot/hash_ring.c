@@ -31,9 +31,10 @@ static uint32_t ring_find_single_client(const struct world *world, uint32_t bala
 }
 
 /* people_address would allocate the addresses of a client that has not connected yet. */
-static uint32_t ring_count_people(const struct world *world, uint32_t client, uint32_t balancer)
+static uint32_t ring_count_users(const struct world *world, uint32_t client, uint32_t balancer)
 {
-    return client_uses_balancer(world, client, balancer) && client_of(world, client)->people.block
+    return client_uses_balancer(world, client, balancer) &&
+                   client_of(world, client)->people.address_block
                ? people_count(world, client)
                : 0;
 }
@@ -47,7 +48,7 @@ static uint32_t ring_sample_position(const struct hash_owners *owners, uint32_t 
 static bool owners_take(struct hash_owners *owners, const struct world *world, uint32_t balancer)
 {
     struct backend_view backends[RING_MAX_SERVERS + 1];
-    uint32_t count = backend_views(world, balancer, backends, RING_MAX_SERVERS + 1);
+    uint32_t count = backend_views_fill(world, balancer, backends, RING_MAX_SERVERS + 1);
     memset(owners, 0, sizeof *owners);
     if (count == 0 || count > RING_MAX_SERVERS)
         return false;
@@ -71,7 +72,7 @@ static bool owners_take(struct hash_owners *owners, const struct world *world, u
                     : balancer_address_owner(world, balancer, i);
     uint64_t users = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
-        users += ring_count_people(world, id, balancer);
+        users += ring_count_users(world, id, balancer);
     owners->user_count = users <= RING_MAX_USERS ? (uint32_t)users : 0;
     return true;
 }
@@ -80,10 +81,10 @@ static void owners_take_users(struct hash_owners *owners, struct world *world, u
 {
     uint32_t user = 0;
     for (uint32_t id = 0; owners->user_count && (id = component_next(world, id, KIND_CLIENT));) {
-        uint32_t people = ring_count_people(world, id, balancer);
-        for (uint32_t person = 1; person <= people; person++) {
+        uint32_t user_count = ring_count_users(world, id, balancer);
+        for (uint32_t user_number = 1; user_number <= user_count; user_number++) {
             uint32_t server =
-                balancer_address_owner(world, balancer, people_address(world, id, person));
+                balancer_address_owner(world, balancer, people_address(world, id, user_number));
             uint8_t index = 0;
             while (index < owners->server_count && owners->servers[index] != server)
                 index++;
@@ -110,8 +111,8 @@ void look_ring_take(struct look_ring *ring, struct world *world)
     uint32_t balancer = component_next(world, 0, KIND_BALANCER);
     struct hash_owners *owners = &ring->owners;
     memset(ring, 0, sizeof *ring);
-    ring->hashes = balancer && owners_take(owners, world, balancer);
-    if (!ring->hashes)
+    ring->is_hash_policy = balancer && owners_take(owners, world, balancer);
+    if (!ring->is_hash_policy)
         return;
     owners_take_users(owners, world, balancer);
     uint32_t single = ring_find_single_client(world, balancer);
@@ -150,31 +151,31 @@ void ring_history_rewind(struct ring_history *history, uint64_t time_ns)
 }
 
 const struct hash_owners *ring_history_previous(const struct ring_history *history,
-                                                const struct hash_owners *now, uint64_t now_ns)
+                                                const struct hash_owners *current, uint64_t now_ns)
 {
     for (uint32_t i = history->count; i-- > 0;) {
         const struct hash_owners *owners = &history->changes[i].owners;
         /* After a seek backwards, the history still holds later samples. */
-        if (history->changes[i].time_ns <= now_ns && !owners_equal(owners, now))
-            return owners->policy == now->policy && owners->center == now->center &&
-                           owners->user_count == now->user_count
+        if (history->changes[i].time_ns <= now_ns && !owners_equal(owners, current))
+            return owners->policy == current->policy && owners->center == current->center &&
+                           owners->user_count == current->user_count
                        ? owners
                        : NULL;
     }
     return NULL;
 }
 
-struct ring_share ring_count_share(const struct hash_owners *now,
+struct ring_share ring_count_share(const struct hash_owners *current,
                                    const struct hash_owners *previous, uint32_t index)
 {
     struct ring_share share = {0};
-    for (uint32_t user = 0; user < now->user_count; user++) {
-        if (now->users[user] != index)
+    for (uint32_t user = 0; user < current->user_count; user++) {
+        if (current->users[user] != index)
             continue;
         share.users++;
         share.moved_in +=
             previous && (previous->users[user] == previous->server_count ||
-                         previous->servers[previous->users[user]] != now->servers[index]);
+                         previous->servers[previous->users[user]] != current->servers[index]);
     }
     return share;
 }

@@ -24,7 +24,8 @@ struct hash_owners {
 };
 
 struct look_ring {
-    bool hashes; /* The policy chooses by the address.  Otherwise only the servers are known. */
+    bool is_hash_policy; /* The policy chooses by the address.  Otherwise only the servers are
+                            known. */
     /* It has no servers if there is no balancer, or if the balancer has too many. */
     struct hash_owners owners;
     bool has_point[RING_SAMPLES]; /* A virtual node of the sample's server lies in the sample. */
@@ -48,13 +49,13 @@ void ring_history_sample(struct ring_history *history, struct world *world);
 void ring_history_rewind(struct ring_history *history, uint64_t time_ns);
 /* Returns the assignment that `current` replaced, or NULL if there is none that is comparable. */
 const struct hash_owners *ring_history_previous(const struct ring_history *history,
-                                                const struct hash_owners *now, uint64_t now_ns);
+                                                const struct hash_owners *current, uint64_t now_ns);
 
 struct ring_share {
     int64_t users, moved_in; /* `moved_in` counts those of the users who had another server. */
 };
 /* Counts the users of current->servers[index]. `previous` may be NULL. */
-struct ring_share ring_count_share(const struct hash_owners *now,
+struct ring_share ring_count_share(const struct hash_owners *current,
                                    const struct hash_owners *previous, uint32_t index);
 
 #endif

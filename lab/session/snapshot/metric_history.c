@@ -11,48 +11,49 @@
 
 /* --- Sampling --------------------------------------------------------------------------------- */
 
-static bool is_named(const struct chart *chart, const char *part, const char *metric)
+static bool chart_has_name(const struct chart *chart, const char *component, const char *metric)
 {
-    size_t bytes = strlen(part);
-    return strncmp(chart->name, part, bytes) == 0 && chart->name[bytes] == '.' &&
+    size_t bytes = strlen(component);
+    return strncmp(chart->name, component, bytes) == 0 && chart->name[bytes] == '.' &&
            strcmp(chart->name + bytes + 1, metric) == 0;
 }
 
 /* Finds a chart, starting at `from`. Metrics are sampled in the same order each time, so that is
  * the most likely position. */
-static struct chart *find_metric_chart(const struct tracks *tracks, uint32_t from, const char *part,
-                                       const char *metric)
+static struct chart *find_metric_chart(const struct tracks *tracks, uint32_t from,
+                                       const char *component, const char *metric)
 {
     for (uint32_t i = 0; i < tracks->count; i++) {
         struct chart *chart = &tracks->all[(from + i) % tracks->count];
-        if (is_named(chart, part, metric))
+        if (chart_has_name(chart, component, metric))
             return chart;
     }
     return NULL;
 }
 
-static bool make_room(struct tracks *tracks, uint32_t wanted)
+static bool reserve_charts(struct tracks *tracks, uint32_t count)
 {
-    if (wanted <= tracks->room)
+    if (count <= tracks->room)
         return true;
-    uint32_t room = tracks->room ? tracks->room : 8;
-    while (room < wanted)
-        room *= 2;
-    struct chart *more = realloc(tracks->all, room * sizeof *more);
-    if (!more)
+    uint32_t capacity = tracks->room ? tracks->room : 8;
+    while (capacity < count)
+        capacity *= 2;
+    struct chart *resized = realloc(tracks->all, capacity * sizeof *resized);
+    if (!resized)
         return false;
-    tracks->all = more;
-    tracks->room = room;
+    tracks->all = resized;
+    tracks->room = capacity;
     return true;
 }
 
-static struct chart *add_metric_chart(struct tracks *tracks, const char *part, const char *metric)
+static struct chart *add_metric_chart(struct tracks *tracks, const char *component,
+                                      const char *metric)
 {
-    if (tracks->count == METRIC_HISTORY_MAX || !make_room(tracks, tracks->count + 1))
+    if (tracks->count == METRIC_HISTORY_MAX || !reserve_charts(tracks, tracks->count + 1))
         return NULL;
     struct chart *chart = &tracks->all[tracks->count++];
     memset(chart, 0, sizeof *chart);
-    snprintf(chart->name, sizeof chart->name, "%s.%s", part, metric);
+    snprintf(chart->name, sizeof chart->name, "%s.%s", component, metric);
     metric_name_parse(&chart->metric, chart->name);
     chart->step_ns = LOOK_SAMPLE_NS;
     return chart;
@@ -60,15 +61,15 @@ static struct chart *add_metric_chart(struct tracks *tracks, const char *part, c
 
 /* Returns the row of the first metric in a sum such as "a+b". Sets *rest to the remaining
  * metrics, or to NULL. */
-static int next_metric(const struct kind *kind, const char *words, const char **rest)
+static int next_metric(const struct kind *kind, const char *text, const char **rest)
 {
     char name[NAME_BYTES];
     *rest = NULL;
-    if (!words)
+    if (!text)
         return -1;
-    size_t bytes = strcspn(words, "+");
-    snprintf(name, sizeof name, "%.*s", (int)bytes, words);
-    *rest = words[bytes] ? words + bytes + 1 : NULL;
+    size_t bytes = strcspn(text, "+");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, text);
+    *rest = text[bytes] ? text + bytes + 1 : NULL;
     return metric_find(kind, name);
 }
 
@@ -99,10 +100,10 @@ static const char *const extra_counters[KIND_COUNT][3] = {
 static void sample(struct tracks *tracks, uint32_t *next, struct world *world, uint32_t id,
                    const char *metric, int64_t sum)
 {
-    const char *part = component_at(world, id)->name;
-    struct chart *chart = find_metric_chart(tracks, *next, part, metric);
+    const char *component = component_at(world, id)->name;
+    struct chart *chart = find_metric_chart(tracks, *next, component, metric);
     if (!chart && sum != NOT_KNOWN) /* A network card without a limit never has a value. */
-        chart = add_metric_chart(tracks, part, metric);
+        chart = add_metric_chart(tracks, component, metric);
     if (!chart)
         return;
     chart_sample(chart, world->now_ns, sum);
@@ -139,7 +140,7 @@ void metric_history_copy(struct tracks *to, const struct tracks *from)
     to->ring = from->ring;
     to->shards = from->shards;
     to->count = 0;
-    if (!from->count || !make_room(to, from->count))
+    if (!from->count || !reserve_charts(to, from->count))
         return;
     memcpy(to->all, from->all, from->count * sizeof *from->all);
     to->count = from->count;
@@ -155,18 +156,18 @@ void metric_history_release(struct tracks *tracks)
 /* --- Reading ---------------------------------------------------------------------------------- */
 
 /* Sums the current values of the metrics. Returns false if a prediction hides one of them. */
-static bool read_now(const struct look *look, const struct part *part, const char *metrics,
-                     struct track *track)
+static bool read_current(const struct look *snapshot, const struct part *component,
+                         const char *metrics, struct track *track)
 {
     while (metrics) {
-        int row = next_metric(catalog[part->kind], metrics, &metrics);
-        uint32_t at = part->first_figure + (uint32_t)row;
-        if (row < 0 || at >= look->figure_count)
+        int row = next_metric(catalog[component->kind], metrics, &metrics);
+        uint32_t at = component->first_figure + (uint32_t)row;
+        if (row < 0 || at >= snapshot->figure_count)
             continue;
-        const struct figure *figure = &look->figures[at];
+        const struct figure *figure = &snapshot->figures[at];
         if (figure->hidden)
             return false;
-        track->now += figure->known ? figure->value.number : 0;
+        track->current += figure->known ? figure->value.number : 0;
         track->known = track->known || figure->known;
     }
     return true;
@@ -181,18 +182,19 @@ static int64_t interpolate(struct chart_point before, struct chart_point after, 
 
 /* Replaces a counter's total with its growth in the last second, which is the status bar's window.
  * A counter that is younger than that is scaled to a second. */
-static bool take_rate(const struct look *look, struct track *track, bool can_fall)
+static bool take_rate(const struct look *snapshot, struct track *track, bool can_fall)
 {
     const struct chart *chart = track->chart;
     uint64_t step_ns = chart->step_ns, first_ns = chart->first ? (chart->first + 1) * step_ns : 0;
-    if (look->now_ns < SECOND_NS || look->now_ns < first_ns + LOOK_SAMPLE_NS)
+    if (snapshot->now_ns < SECOND_NS || snapshot->now_ns < first_ns + LOOK_SAMPLE_NS)
         return false;
-    uint64_t from_ns = look->now_ns - SECOND_NS > first_ns ? look->now_ns - SECOND_NS : first_ns;
+    uint64_t from_ns =
+        snapshot->now_ns - SECOND_NS > first_ns ? snapshot->now_ns - SECOND_NS : first_ns;
     uint64_t at = from_ns / step_ns;
     if (chart->count == 0 || at > chart->count)
         return false;
     struct chart_point before = {at * step_ns, at ? chart->samples[at - 1] : 0},
-                       after = {look->now_ns, track->now};
+                       after = {snapshot->now_ns, track->current};
     if (at < chart->count && before.time_ns + step_ns < after.time_ns)
         after = (struct chart_point){before.time_ns + step_ns, chart->samples[at]};
     for (const struct chart_point *point = chart->recent; point < chart->recent + 4; point++)
@@ -201,51 +203,56 @@ static bool take_rate(const struct look *look, struct track *track, bool can_fal
     if (before.value < 0 || (after.value < before.value && !can_fall))
         before.value = 0; /* Its process restarted in between. */
     int64_t start = interpolate(before, after, from_ns);
-    int64_t aligned = interpolate(before, after, look->status.window_start_ns);
+    int64_t aligned = interpolate(before, after, snapshot->status.window_start_ns);
     if (from_ns > before.time_ns && status_is_noise(aligned - start, after.value - before.value))
         start = aligned;
-    int64_t grown = track->now > start ? track->now - start : 0;
-    track->now = (int64_t)((double)grown * SECOND_NS / (double)(look->now_ns - from_ns) + 0.5);
+    int64_t increase = track->current > start ? track->current - start : 0;
+    track->current =
+        (int64_t)((double)increase * SECOND_NS / (double)(snapshot->now_ns - from_ns) + 0.5);
     return true;
 }
 
-static bool track_open(const struct look *look, const struct part *part, const char *metrics,
-                       const struct chart *chart, struct track *track)
+static bool track_open(const struct look *snapshot, const struct part *component,
+                       const char *metrics, const struct chart *chart, struct track *track)
 {
-    const struct kind *kind = catalog[part->kind];
+    const struct kind *kind = catalog[component->kind];
     const char *rest;
     int row = next_metric(kind, metrics, &rest);
     *track = (struct track){.chart = chart};
-    if (!chart || row < 0 || !read_now(look, part, metrics, track))
+    if (!chart || row < 0 || !read_current(snapshot, component, metrics, track))
         return false;
     const struct metric *metric = &kind->metrics[row];
     track->grows = metric->type == METRIC_COUNTER;
     track->unit = track->grows && metric->unit != UNIT_SIZE ? UNIT_PER_SECOND : metric->unit;
-    if (track->grows && !(track->known = take_rate(look, track, metric->read_monotonic != NULL)))
-        track->now = 0;
+    if (track->grows &&
+        !(track->known = take_rate(snapshot, track, metric->read_monotonic != NULL)))
+        track->current = 0;
     return true;
 }
 
-bool track_of(const struct look *look, const struct part *part, unsigned row, struct track *track)
+bool track_of(const struct look *snapshot, const struct part *component, unsigned row,
+              struct track *track)
 {
-    const char *metrics = catalog[part->kind]->over_time[row].metric;
-    return track_open(look, part, metrics, find_metric_chart(&look->tracks, 0, part->name, metrics),
-                      track);
+    const char *metrics = catalog[component->kind]->over_time[row].metric;
+    return track_open(snapshot, component, metrics,
+                      find_metric_chart(&snapshot->tracks, 0, component->name, metrics), track);
 }
 
-bool track_named(const struct look *look, const struct part *part, const char *metric,
+bool track_named(const struct look *snapshot, const struct part *component, const char *metric,
                  struct track *track)
 {
-    return track_open(look, part, metric, find_metric_chart(&look->tracks, 0, part->name, metric),
-                      track);
+    return track_open(snapshot, component, metric,
+                      find_metric_chart(&snapshot->tracks, 0, component->name, metric), track);
 }
 
-const struct part *track_watched(const struct look *look, uint32_t i, struct track *track)
+const struct part *track_watched(const struct look *snapshot, uint32_t i, struct track *track)
 {
-    const char *name = look->charts[i].name;
-    const struct part *part = look_part_of(look, name);
-    return part && track_open(look, part, strchr(name, '.') + 1, &look->charts[i], track) ? part
-                                                                                          : NULL;
+    const char *name = snapshot->charts[i].name;
+    const struct part *component = look_part_of(snapshot, name);
+    return component && track_open(snapshot, component, strchr(name, '.') + 1, &snapshot->charts[i],
+                                   track)
+               ? component
+               : NULL;
 }
 
 bool track_at(const struct track *track, uint32_t sample, int64_t *value)
@@ -256,7 +263,7 @@ bool track_at(const struct track *track, uint32_t sample, int64_t *value)
     *value = chart->samples[sample];
     if (!track->grows || *value < 0)
         return *value >= 0;
-    int64_t grown = *value - chart->samples[sample - 1]; /* Negative if its process restarted. */
-    *value = grown > 0 ? grown * (int64_t)SECOND_NS / (int64_t)chart->step_ns : 0;
+    int64_t increase = *value - chart->samples[sample - 1]; /* Negative if its process restarted. */
+    *value = increase > 0 ? increase * (int64_t)SECOND_NS / (int64_t)chart->step_ns : 0;
     return true;
 }

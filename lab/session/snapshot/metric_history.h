@@ -16,20 +16,21 @@ void metric_history_release(struct tracks *tracks);
 /* A metric's time series as the screen shows it, with a counter converted to a rate per second. */
 struct track {
     const struct chart *chart;
-    bool grows;     /* The metric is a counter. */
-    enum unit unit; /* For a byte counter, UNIT_SIZE means bytes per second. */
-    int64_t now;    /* The current value. For a counter, this is the rate over the last second. */
-    bool known;     /* A current value is available. */
+    bool grows;      /* The metric is a counter. */
+    enum unit unit;  /* For a byte counter, UNIT_SIZE means bytes per second. */
+    int64_t current; /* The current value. For a counter, this is the rate over the last second. */
+    bool known;      /* A current value is available. */
 };
 /* Gets the series for a row of the kind's over_time list. Returns false if it was never sampled
  * or a prediction hides it. */
-bool track_of(const struct look *look, const struct part *part, unsigned row, struct track *track);
+bool track_of(const struct look *snapshot, const struct part *component, unsigned row,
+              struct track *track);
 /* Like track_of, but by metric name. Also returns false if that metric is not tracked. */
-bool track_named(const struct look *look, const struct part *part, const char *metric,
+bool track_named(const struct look *snapshot, const struct part *component, const char *metric,
                  struct track *track);
 /* Gets the series of the script's watched metric `i`. Returns its component, or NULL where
  * track_of would return false. */
-const struct part *track_watched(const struct look *look, uint32_t i, struct track *track);
+const struct part *track_watched(const struct look *snapshot, uint32_t i, struct track *track);
 /* Gets the value of a sample. Returns false if there is no such sample. */
 bool track_at(const struct track *track, uint32_t sample, int64_t *value);
 

@@ -6,21 +6,21 @@
 void look_processes_take(struct look_processes *processes, const struct world *world)
 {
     processes->count = processes->connection_count = 0;
-    for (uint32_t id = 0; processes->count < LOOK_MAX_PROCESSES &&
+    for (uint32_t id = 0; processes->count < SNAPSHOT_MAX_PROCESSES &&
                           (id = component_next(world, id, KIND_NONE)) != 0;) {
-        struct look_process *process = &processes->list[processes->count];
+        struct process_snapshot *process = &processes->list[processes->count];
         process->id = id;
         processes->count += route_view_process(world, id, &process->view);
     }
     const uint32_t server = component_next(world, 0, KIND_SERVER);
     struct pool_connection_status connection;
-    for (uint32_t at = 0; processes->connection_count < LOOK_MAX_CONNECTIONS &&
+    for (uint32_t at = 0; processes->connection_count < SNAPSHOT_MAX_CONNECTIONS &&
                           pool_connection_status(world, server, &at, &connection);)
-        if (connection.state != POOL_LINE_CONNECTING)
+        if (connection.state != POOL_CONN_CONNECTING)
             processes->connections[processes->connection_count++] = connection;
 }
 
-struct process_view look_processes_find(const struct look_processes *processes, uint32_t id)
+struct process_view processes_snapshot_find(const struct look_processes *processes, uint32_t id)
 {
     for (uint32_t i = 0; i < processes->count; i++)
         if (processes->list[i].id == id)

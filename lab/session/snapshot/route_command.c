@@ -128,17 +128,17 @@ static void append_begin_statement(struct text *to, const struct route_step *ste
                                          [ROUTE_SERIALIZABLE] = "SERIALIZABLE",
                                          [ROUTE_READ_UNCOMMITTED] = "READ UNCOMMITTED"};
     text_add(to, "BEGIN");
-    if (step_has(step, OPTION_ISOLATION))
+    if (step_has_option(step, OPTION_ISOLATION))
         text_printf(to, " ISOLATION LEVEL %s", levels[step->options[OPTION_ISOLATION]]);
     text_add(to, step->flags & STEP_REQUIRES_NEW ? " -- REQUIRES_NEW" : "");
 }
 
 /* --- Redis, locks and messages ---------------------------------------------------------------- */
 
-static void append_key_name(const struct command_printer *printer, const char *before,
+static void append_key_name(const struct command_printer *printer, const char *prefix,
                             const struct route_step *step)
 {
-    text_printf(printer->to, "%s%s", before, name_text(printer->world, step->name));
+    text_printf(printer->to, "%s%s", prefix, name_text(printer->world, step->name));
     if (step->key.type == TERM_ABSENT)
         return;
     text_add(printer->to, ":");
@@ -156,7 +156,7 @@ static void append_expiry_option(struct text *to, uint64_t ttl_ns)
 static void append_redis_command(const struct command_printer *printer,
                                  const struct route_step *step)
 {
-    bool has_value = step->type == STEP_SET || step_has(step, OPTION_BY);
+    bool has_value = step->type == STEP_SET || step_has_option(step, OPTION_BY);
     append_key_name(printer,
                     step->type == STEP_GET   ? "GET "
                     : step->type == STEP_SET ? "SET "
@@ -186,7 +186,7 @@ static void append_named_lock_statement(const struct command_printer *printer,
                                         const struct route_step *step)
 {
     const struct world *world = printer->world;
-    const uint32_t database = sql_database_behind(world, route_step_target(world, step));
+    const uint32_t database = sql_resolve_database(world, route_step_target(world, step));
     char name[3 * NAME_BYTES] = "";
     struct command_printer name_printer = *printer;
     name_printer.to = &TEXT(name);
@@ -215,15 +215,15 @@ static void append_local_lock_method(struct text *to, const struct route_step *s
 static void append_lock_command(const struct command_printer *printer,
                                 const struct route_step *step)
 {
-    bool locks = step->type == STEP_LOCK;
+    bool is_lock = step->type == STEP_LOCK;
     if (step->targets == NAME_NONE) {
         append_key_name(printer, "", step);
         append_local_lock_method(printer->to, step);
         return;
     }
-    append_key_name(printer, locks ? "SET " : "DEL ", step);
-    text_add(printer->to, locks ? " token NX" : " if GET == token");
-    if (locks)
+    append_key_name(printer, is_lock ? "SET " : "DEL ", step);
+    text_add(printer->to, is_lock ? " token NX" : " if GET == token");
+    if (is_lock)
         append_expiry_option(printer->to, step_option(step, OPTION_LEASE, WATCHDOG_LEASE_NS));
 }
 
@@ -266,7 +266,7 @@ static uint8_t append_other_options(struct text *to, const struct route_step *st
     for (unsigned i = 0; i < STEP_OPTIONS && step_class_of(step->type) != STEP_CLASS_LOCAL; i++) {
         bool is_in_command = i == OPTION_ISOLATION || i == OPTION_BY || i == OPTION_LEASE ||
                              i == OPTION_CONFIRMS || (i == OPTION_TTL && step->type != STEP_INCR);
-        if (!step_has(step, i) || is_in_command)
+        if (!step_has_option(step, i) || is_in_command)
             continue;
         text_printf(to, " %s=", step_options[i].name);
         value_add_exact(to, step->options[i], step_options[i].unit, step_options[i].named);
@@ -298,8 +298,8 @@ void route_command_append_line(const struct command_printer *printer, unsigned i
     route_command_append_step(printer, &line->step, is_rollback);
     if (printer->prints_options)
         append_other_options(to, &line->step);
-    if (line->catches != NAME_NONE)
-        text_printf(to, " catch (%s)", name_text(printer->world, line->catches));
+    if (line->caught_error != NAME_NONE)
+        text_printf(to, " catch (%s)", name_text(printer->world, line->caught_error));
     if (line->handler.type != STEP_ABSENT) {
         text_add(to, " ");
         route_command_append_step(printer, &line->handler, false);

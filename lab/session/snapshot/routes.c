@@ -18,7 +18,8 @@ _Static_assert(CODE_LINES == ROUTE_LINES_MAX, "a listing holds a whole route");
 
 /* --- The processes that run a route ----------------------------------------------------------- */
 
-static uint32_t served_by(const struct world *world, uint32_t id, uint32_t routes[ROUTES_MAX])
+static uint32_t list_served_routes(const struct world *world, uint32_t id,
+                                   uint32_t routes[ROUTES_MAX])
 {
     unsigned kind = component_at(world, id)->kind;
     return kind == KIND_SERVER || kind == KIND_WORKER ? routes_served(world, id, routes) : 0;
@@ -28,7 +29,7 @@ static void take_owners(struct code_listing *listing, const struct world *world,
 {
     uint32_t routes[ROUTES_MAX];
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
-        for (uint32_t i = served_by(world, id, routes); i-- > 0;)
+        for (uint32_t i = list_served_routes(world, id, routes); i-- > 0;)
             if (routes[i] == route && listing->owner_count < CODE_OWNERS)
                 listing->owners[listing->owner_count++] = id;
 }
@@ -48,7 +49,7 @@ uint32_t code_next_route(const struct world *world, uint32_t process, uint32_t p
         return 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (!process || id == process)
-            next = first_after(previous, next, routes, served_by(world, id, routes));
+            next = first_after(previous, next, routes, list_served_routes(world, id, routes));
     /* A route that a scheduled `set` will request is already a part of the system's code. */
     for (uint32_t i = 0; !process && i < world->schedule.count; i++) {
         struct command command = {0};
@@ -142,19 +143,19 @@ static void take_brackets(struct code_listing *listing, const struct route_defin
 {
     struct route_bracket brackets[ROUTE_LINES_MAX];
     unsigned count = route_brackets(definition, brackets);
-    for (const struct route_bracket *at = brackets; at < brackets + count; at++) {
-        struct code_line *first = &listing->lines[at->first];
+    for (const struct route_bracket *bracket = brackets; bracket < brackets + count; bracket++) {
+        struct code_line *first = &listing->lines[bracket->first];
         uint32_t lane = 0;
         while (lane + 1 < CODE_LANES && first->brackets[lane])
             lane++;
-        for (unsigned i = at->first; i <= at->last; i++) {
-            listing->lines[i].brackets[lane] = i == at->first  ? BRACKET_OPENS
-                                               : i == at->last ? BRACKET_CLOSES
-                                                               : BRACKET_CONTINUES;
-            listing->lines[i].lock_lanes |= (uint8_t)(at->is_lock << lane);
+        for (unsigned i = bracket->first; i <= bracket->last; i++) {
+            listing->lines[i].brackets[lane] = i == bracket->first  ? BRACKET_OPENS
+                                               : i == bracket->last ? BRACKET_CLOSES
+                                                                    : BRACKET_CONTINUES;
+            listing->lines[i].lock_lanes |= (uint8_t)(bracket->is_lock << lane);
         }
-        first->locks = at->is_lock;
-        first->begins = !at->is_lock;
+        first->opens_lock = bracket->is_lock;
+        first->opens_transaction = !bracket->is_lock;
         listing->lanes = lane < listing->lanes ? listing->lanes : lane + 1;
     }
 }
@@ -173,7 +174,7 @@ static unsigned row_lock_end(const struct route_definition *definition, unsigned
  * hide that such a lock is released before the commit. */
 static void take_locks(struct code_listing *listing, const struct route_definition *definition)
 {
-    for (int writes = 0; writes < 2 && !listing->asks_for_lock; writes++)
+    for (int writes = 0; writes < 2 && !listing->has_explicit_lock; writes++)
         for (unsigned i = 0; i < definition->line_count; i++) {
             const struct route_step *step = &definition->lines[i].step;
             bool locks_row = writes ? step->type == STEP_UPDATE || step->type == STEP_DELETE
@@ -183,7 +184,7 @@ static void take_locks(struct code_listing *listing, const struct route_definiti
             unsigned last = locks_row ? row_lock_end(definition, i) : step->partner;
             for (unsigned k = i; k <= last; k++)
                 listing->lines[k].holds_lock = true;
-            listing->asks_for_lock = !writes;
+            listing->has_explicit_lock = !writes;
         }
 }
 
@@ -191,9 +192,9 @@ static bool is_synchronized_method(const struct route_definition *definition)
 {
     unsigned count = definition->line_count;
     const struct route_step *begin = &definition->lines[0].step, *lock = &definition->lines[1].step;
-    return count > 4 && begin->type == STEP_BEGIN && !begin->given && !begin->flags &&
+    return count > 4 && begin->type == STEP_BEGIN && !begin->given_options && !begin->flags &&
            begin->partner == count - 1 && lock->type == STEP_LOCK && !lock->targets &&
-           !lock->given && lock->key.type <= TERM_NUMBER && lock->partner == count - 2;
+           !lock->given_options && lock->key.type <= TERM_NUMBER && lock->partner == count - 2;
 }
 
 void code_listing_print(struct code_listing *listing, const struct world *world,
@@ -207,7 +208,7 @@ void code_listing_print(struct code_listing *listing, const struct world *world,
     for (unsigned i = 0; i < definition->line_count; i++) {
         route_print_line(&TEXT(listing->lines[i].text), world, definition, i);
         listing->lines[i].step_type = definition->lines[i].step.type;
-        listing->lines[i].loops = definition->lines[i].iterator != 0;
+        listing->lines[i].is_loop = definition->lines[i].iterator != 0;
         for (enum language language = 0; language < LANGUAGES; language++) {
             const char *name = spring_name(world, definition, i, language);
             struct text text = TEXT(listing->lines[i].spring[language]);
@@ -258,7 +259,7 @@ static bool take_fact(struct code_fact *fact, struct world *world, const struct 
 {
     uint32_t target = route_step_target(world, step);
     const struct kind *kind = target ? component_kind(world, target) : NULL;
-    *fact = (struct code_fact){.keeper = target};
+    *fact = (struct code_fact){.owner = target};
     if (!target)
         return false;
     text_add(&TEXT(fact->name), component_at(world, target)->name);
@@ -268,7 +269,7 @@ static bool take_fact(struct code_fact *fact, struct world *world, const struct 
         fact->kind = is_counter ? FACT_VALUE : FACT_ROWS;
         fact->initial =
             (int64_t)parameter_get(world, target, (unsigned)parameter_find(kind, "value"));
-        fact->keeper = table_database(world, target);
+        fact->owner = table_database(world, target);
         read_fact(fact, world, is_counter ? "sum" : "rows", hidden, user);
         return true;
     }
@@ -285,7 +286,7 @@ static bool take_fact(struct code_fact *fact, struct world *world, const struct 
         target = kind->leads_to(world, target, 0);
     if (!target || component_at(world, target)->kind != KIND_STORE)
         return false;
-    fact->keeper = target;
+    fact->owner = target;
     text_add(&TEXT(fact->name), component_at(world, target)->name);
     if (step->key.type > TERM_NUMBER) { /* Each request may have a key of its own. */
         fact->kind = FACT_KEYS;

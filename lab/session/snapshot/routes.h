@@ -16,14 +16,14 @@ enum code_bracket { BRACKET_NONE, BRACKET_OPENS, BRACKET_CONTINUES, BRACKET_CLOS
 
 struct code_line {
     char text[160];
-    struct route_command command; /* Only code_snapshot_take() fills it in. */
+    struct route_command command; /* Only look_code_take() fills it in. */
     char spring[LANGUAGES][32];   /* What the step is in a Spring application; empty if nothing. */
     uint8_t brackets[CODE_LANES]; /* enum code_bracket */
     uint8_t lock_lanes;           /* A bit for each lane whose bracket is that of a lock. */
     uint8_t step_type;            /* enum step_type */
     bool holds_lock;              /* A request on this line holds a lock, or waits for it. */
-    bool begins, locks;           /* It opens a transaction, or a lock. */
-    bool loops;                   /* It starts with `for`. */
+    bool opens_transaction, opens_lock; /* It opens a transaction, or a lock. */
+    bool is_loop;                       /* It starts with `for`. */
     struct line_view view;
     uint32_t anomaly; /* enum anomaly_kind, if there are `anomalies` */
     uint64_t anomalies;
@@ -33,7 +33,7 @@ struct code_listing {
     char name[NAME_BYTES]; /* It is empty for the steps of released parameters such as `calls=`. */
     uint32_t owners[CODE_OWNERS], owner_count; /* The processes that run it. */
     uint32_t line_count, lanes;
-    bool asks_for_lock; /* It has a `lock` step or a locking read. */
+    bool has_explicit_lock; /* It has a `lock` step or a locking read. */
     /* Its first and last two lines are what Spring makes of a @Transactional synchronized method.
      */
     bool is_synchronized_method;
@@ -44,7 +44,7 @@ struct code_listing {
 struct code_fact {
     enum { FACT_VALUE, FACT_ROWS, FACT_KEY, FACT_KEYS, FACT_QUEUE } kind;
     char name[NAME_BYTES];
-    uint32_t keeper; /* The database, Redis server or broker that holds it. */
+    uint32_t owner; /* The database, Redis server or broker that holds it. */
     int64_t value;
     int64_t initial; /* The value that a FACT_VALUE started with. */
     bool known, hidden;

@@ -16,11 +16,11 @@ static void shard_members_set(struct shard_members *members, uint32_t node, uint
 
 void shard_members_sample(struct shard_members *members, const struct world *world)
 {
-    struct cluster_master_info seats[SHARD_MAX_MEMBERS];
-    const unsigned count = cluster_list_masters(world, seats, SHARD_MAX_MEMBERS);
+    struct cluster_master_info masters[SHARD_MAX_MEMBERS];
+    const unsigned count = cluster_list_masters(world, masters, SHARD_MAX_MEMBERS);
     for (unsigned i = 0; i < count && i < SHARD_MAX_MEMBERS; i++) {
-        shard_members_set(members, seats[i].node, seats[i].first);
-        for (uint32_t k = 0, node; (node = cluster_replica(world, seats[i].node, k)) != 0; k++)
-            shard_members_set(members, node, seats[i].first);
+        shard_members_set(members, masters[i].node, masters[i].first);
+        for (uint32_t k = 0, node; (node = cluster_replica(world, masters[i].node, k)) != 0; k++)
+            shard_members_set(members, node, masters[i].first);
     }
 }

@@ -36,23 +36,24 @@ static void take_lost(struct system_status *status, struct world *world)
     }
 }
 
-const char *const wrong_metrics[STATUS_UNITS] = {[STATUS_LOST_UPDATES] = "lost_updates",
-                                                 [STATUS_DUPLICATES] = "duplicated",
-                                                 [STATUS_STALE_READS] = "stale_reads",
-                                                 [STATUS_ROWS_WITHOUT_EVENT] = "rows_without_event",
-                                                 [STATUS_EVENTS_WITHOUT_ROW] = "events_without_row",
-                                                 [STATUS_LOCK_OVERLAPS] = "lock_overlaps"};
+const char *const anomaly_metric_names[STATUS_UNITS] = {
+    [STATUS_LOST_UPDATES] = "lost_updates",
+    [STATUS_DUPLICATES] = "duplicated",
+    [STATUS_STALE_READS] = "stale_reads",
+    [STATUS_ROWS_WITHOUT_EVENT] = "rows_without_event",
+    [STATUS_EVENTS_WITHOUT_ROW] = "events_without_row",
+    [STATUS_LOCK_OVERLAPS] = "lock_overlaps"};
 
-static int64_t wrong_total(struct world *world, enum status_unit unit)
+static int64_t count_anomalies(struct world *world, enum status_unit unit)
 {
-    int64_t sum = 0, max = 0, shown = 0;
+    int64_t sum = 0, max = 0, per_recipient = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         unsigned kind = component_at(world, id)->kind;
         if (unit == STATUS_DUPLICATES && kind == KIND_CLIENT && client_of(world, id)->is_crowd)
-            shown += metric_by_name(world, id, wrong_metrics[unit]);
+            per_recipient += metric_by_name(world, id, anomaly_metric_names[unit]);
         if (kind != KIND_ROUTE && kind != KIND_TABLE && kind != KIND_STORE)
             continue;
-        int64_t count = metric_by_name(world, id, wrong_metrics[unit]);
+        int64_t count = metric_by_name(world, id, anomaly_metric_names[unit]);
         if (unit == STATUS_DUPLICATES && kind == KIND_TABLE)
             count = metric_by_name(world, id, "duplicate_events");
         sum += count;
@@ -60,16 +61,16 @@ static int64_t wrong_total(struct world *world, enum status_unit unit)
     }
     /* One repeated request is a duplicate in every route that it passes through.  A chat counts
      * its duplicates for each recipient, as it does its losses. */
-    return unit != STATUS_DUPLICATES ? sum : shown != 0 ? shown : max;
+    return unit != STATUS_DUPLICATES ? sum : per_recipient != 0 ? per_recipient : max;
 }
 
-static void take_wrong(struct system_status *status, struct world *world)
+static void take_anomalies(struct system_status *status, struct world *world)
 {
     if (!component_next(world, 0, KIND_ROUTE))
         return;
     for (enum status_unit unit = STATUS_LOST_UPDATES;
          unit < STATUS_UNITS && !status->values[STATUS_LOST]; unit++) {
-        int64_t total = wrong_total(world, unit);
+        int64_t total = count_anomalies(world, unit);
         /* The event counters include work in progress, so two seconds of requests are normal. */
         bool lags = unit == STATUS_ROWS_WITHOUT_EVENT || unit == STATUS_EVENTS_WITHOUT_ROW;
         if (total > (lags ? 2 * status->offered : 0)) {
@@ -182,20 +183,20 @@ static int64_t sent_in_window(const struct system_status *status, const struct w
 {
     const struct system_status *before = window->before, *after = window->after;
     int64_t others_before = before->sent - before->acked, others_after = after->sent - after->acked;
-    int64_t between = after->sent - before->sent;
+    int64_t sent_increase = after->sent - before->sent;
     int64_t arrived = status->sent - interpolate(window, before->sent, after->sent);
     int64_t derived = successful + status->sent - status->acked -
                       interpolate(window, others_before, others_after);
     /* A larger error comes from a backlog that built up and drained between the two samples. */
-    bool is_steady = 10 * llabs(others_after - others_before) <= between &&
-                     status_is_noise(derived - arrived, between);
+    bool is_steady = 10 * llabs(others_after - others_before) <= sent_increase &&
+                     status_is_noise(derived - arrived, sent_increase);
     return is_steady ? derived : arrived;
 }
 
 /* While every request succeeds quickly, the requests sent are those that succeeded. Samples half a
  * second apart would misjudge users who send in bunches by a tenth or more. */
-static bool keeps_up(const struct system_status *status, const struct window *window,
-                     const struct load *load)
+static bool is_keeping_up(const struct system_status *status, const struct window *window,
+                          const struct load *load)
 {
     const int64_t quick_ns = 100 * (int64_t)MS_NS;
     return load->successful > 0 && load->longest_wait_ns < quick_ns &&
@@ -249,7 +250,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
     bool known = find_window(&window, status, history);
     status->values[STATUS_LATENCY] = (int64_t)combined_p99(world);
     int64_t sent = !known ? load.configured
-                   : keeps_up(status, &window, &load)
+                   : is_keeping_up(status, &window, &load)
                        ? load.successful
                        : sent_in_window(status, &window, load.successful);
     status->window_start_ns = window_start(&window, status->acked - load.successful);
@@ -258,7 +259,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
     int64_t excess = status->values[STATUS_THROUGHPUT] - status->offered;
     if (excess > 0 && (excess <= 2 || 50 * excess < status->offered))
         status->offered += excess;
-    take_wrong(status, world);
+    take_anomalies(status, world);
     status->retrying = known && status->retries > window.before->retries;
     status->failing =
         known && status->values[STATUS_FAILURES] > window.before->values[STATUS_FAILURES];
@@ -274,7 +275,7 @@ void status_take_visiting(struct system_status *status, struct world *world,
 static const struct {
     const char *metric;
     unsigned fields;
-} revealing[] = {
+} revealing_metrics[] = {
     {"acked_lost", FIELD(LOST)},
     {"lost", FIELD(LOST)},
     {"at_risk", FIELD(LOST)},
@@ -304,18 +305,18 @@ void status_hide(struct system_status *status, struct world *world,
     struct resource_list list;
     unsigned fields = 0;
     bool has_routes = component_next(world, 0, KIND_ROUTE) != 0;
-    enum status_unit asked = STATUS_WRITES;
+    enum status_unit hidden_unit = STATUS_WRITES;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const char *owner = component_at(world, id)->name;
-        for (size_t i = 0; i < sizeof revealing / sizeof *revealing; i++) {
-            snprintf(name, sizeof name, "%s.%s", owner, revealing[i].metric);
+        for (size_t i = 0; i < sizeof revealing_metrics / sizeof *revealing_metrics; i++) {
+            snprintf(name, sizeof name, "%s.%s", owner, revealing_metrics[i].metric);
             if (is_hidden(user, name))
-                fields |= revealing[i].fields;
+                fields |= revealing_metrics[i].fields;
         }
         for (enum status_unit unit = STATUS_LOST_UPDATES; has_routes && unit < STATUS_UNITS;
              unit++) {
-            snprintf(name, sizeof name, "%s.%s", owner, wrong_metrics[unit]);
-            asked = is_hidden(user, name) ? unit : asked;
+            snprintf(name, sizeof name, "%s.%s", owner, anomaly_metric_names[unit]);
+            hidden_unit = is_hidden(user, name) ? unit : hidden_unit;
         }
         component_resources(world, id, &list);
         for (uint32_t i = 0; i < list.count; i++) {
@@ -329,7 +330,7 @@ void status_hide(struct system_status *status, struct world *world,
         status->hidden[field] = (fields >> field & 1) != 0;
     /* The label follows the question, because one that followed the data would reveal the answer.
      */
-    status->hidden[STATUS_LOST] |= asked != STATUS_WRITES;
-    if (asked != STATUS_WRITES || (status->hidden[STATUS_LOST] && status_is_wrong(status)))
-        status->lost_unit = asked;
+    status->hidden[STATUS_LOST] |= hidden_unit != STATUS_WRITES;
+    if (hidden_unit != STATUS_WRITES || (status->hidden[STATUS_LOST] && status_is_wrong(status)))
+        status->lost_unit = hidden_unit;
 }

@@ -118,9 +118,9 @@ void status_take_visiting(struct system_status *status, struct world *world,
                           const struct status_visitor *visitor);
 /* Returns whether random arrivals explain the difference between two estimates of a total, which
  * grew by `increase` from one sample to the next. They explain up to three standard deviations. */
-static inline bool status_is_noise(int64_t difference, int64_t between)
+static inline bool status_is_noise(int64_t difference, int64_t increase)
 {
-    return 4 * (double)difference * (double)difference <= 9 * (double)between + 16;
+    return 4 * (double)difference * (double)difference <= 9 * (double)increase + 16;
 }
 const char *resource_name(enum resource_type type, enum language language);
 /* The same, but a pool says what it connects to, because a server may have several: "Redis pool".

@@ -133,7 +133,7 @@ static struct words kind_name(const struct world *world, uint32_t id)
 }
 
 /* A Redis master and its replicas count as one Redis. */
-static bool is_only_one_of_its_kind(const struct world *world, uint32_t id)
+static bool is_only_instance(const struct world *world, uint32_t id)
 {
     unsigned kind = component_at(world, id)->kind, count = 0;
     for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
@@ -143,7 +143,7 @@ static bool is_only_one_of_its_kind(const struct world *world, uint32_t id)
 }
 
 /* A machine with a single process is named after that process. A Sentinel is too light to count. */
-static void name_owner(struct status_owner *to, const struct world *world, uint32_t id)
+static void set_owner_name(struct status_owner *to, const struct world *world, uint32_t id)
 {
     uint32_t hosted = 0, processes = 0;
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
@@ -156,7 +156,7 @@ static void name_owner(struct status_owner *to, const struct world *world, uint3
     id = processes == 1 ? hosted : id;
     const struct component *owner = component_at(world, id);
     const struct words kind = kind_name(world, id);
-    bool by_kind = kind.in[0] && is_only_one_of_its_kind(world, id);
+    bool by_kind = kind.in[0] && is_only_instance(world, id);
     for (int language = 0; language < LANGUAGES; language++) {
         if (!by_kind && strlen(owner->name) == 1) /* "a pool" would read as an article. */
             text_printf(&TEXT(to->in[language]), "%s %s",
@@ -207,9 +207,9 @@ static bool is_redundant(const struct world *world, struct status_resource resou
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
         if (other == id || component_at(world, other)->machine != id)
             continue;
-        bool reports =
+        bool reports_own_cpu =
             resource.type == RESOURCE_CPU && component_at(world, other)->kind == KIND_STORE;
-        if (component_kind(world, other)->role != ROLE_USER && !reports)
+        if (component_kind(world, other)->role != ROLE_USER && !reports_own_cpu)
             return false;
         any = true;
     }
@@ -278,12 +278,12 @@ void status_take_capacity(struct system_status *status, struct world *world,
                 percent_of(status, earlier, resource_key(id, &list.items[i]), &list.items[i]);
             if (visitor)
                 visitor->visit(visitor->user, id, &list.items[i], (int)percent);
-            bool counts = percent >= min_percent(type);
+            bool is_relevant = percent >= min_percent(type);
             bool busiest =
-                counts && (status->busiest == 0 || percent > *max ||
-                           (percent == *max && wins_tie(status, world, upstream, id, type)));
+                is_relevant && (status->busiest == 0 || percent > *max ||
+                                (percent == *max && wins_tie(status, world, upstream, id, type)));
             instant_update(status, world, id, &list.items[i], percent, busiest);
-            if (!counts)
+            if (!is_relevant)
                 continue;
             uint8_t peer_kind = peer_kind_of(world, &list.items[i]);
             resource_insert(
@@ -299,9 +299,9 @@ void status_take_capacity(struct system_status *status, struct world *world,
     }
     free(upstream);
     if (status->busiest != 0)
-        name_owner(&status->owner, world, status->busiest);
+        set_owner_name(&status->owner, world, status->busiest);
     if (status->instant.component == status->busiest)
         status->instant.owner = status->owner;
     else if (status->instant.component != 0)
-        name_owner(&status->instant.owner, world, status->instant.component);
+        set_owner_name(&status->instant.owner, world, status->instant.component);
 }

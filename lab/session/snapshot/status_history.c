@@ -6,7 +6,7 @@
 
 #define SAMPLES_MAX 4096u
 
-static bool reserve(struct status_history *history, uint32_t count)
+static bool reserve_samples(struct status_history *history, uint32_t count)
 {
     uint32_t capacity = history->capacity ? history->capacity : 64;
     if (count <= history->capacity)
@@ -23,7 +23,7 @@ static bool reserve(struct status_history *history, uint32_t count)
 
 /* Drops every other sample in the older half, so that a long run needs bounded memory and its
  * end stays exact. */
-static void thin_out(struct status_history *history)
+static void downsample(struct status_history *history)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < history->count; i++)
@@ -49,8 +49,8 @@ void status_history_sample(struct status_history *history, struct world *world)
 {
     history->count = world->now_ns ? status_history_until(history, world->now_ns - 1) : 0;
     if (history->count == SAMPLES_MAX)
-        thin_out(history);
-    if (!reserve(history, history->count + 1))
+        downsample(history);
+    if (!reserve_samples(history, history->count + 1))
         return;
     status_take(&history->samples[history->count], world, history);
     history->count++;
@@ -64,7 +64,7 @@ void status_history_rewind(struct status_history *history, uint64_t time_ns)
 void status_history_copy(struct status_history *to, const struct status_history *from)
 {
     to->count = 0;
-    if (from->count == 0 || !reserve(to, from->count))
+    if (from->count == 0 || !reserve_samples(to, from->count))
         return;
     memcpy(to->samples, from->samples, from->count * sizeof *from->samples);
     to->count = from->count;

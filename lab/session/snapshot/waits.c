@@ -11,8 +11,8 @@
 
 /* Collects a worker's partitions. The worker belongs to its configured group even if it is dead
  * or has no partitions. */
-static void share_take(struct look_share *share, const struct world *world, uint32_t broker,
-                       uint32_t worker)
+static void take_assignment(struct partition_assignment *assignment, const struct world *world,
+                            uint32_t broker, uint32_t worker)
 {
     const struct kind *kind = component_kind(world, worker);
     const char *name = parameter_text(world, worker, (unsigned)parameter_find(kind, "group"));
@@ -20,21 +20,22 @@ static void share_take(struct look_share *share, const struct world *world, uint
     name = name[0] ? name : component_at(world, worker)->name;
     while (group && strcmp(partition_group_name(world, group), name) != 0)
         group = partition_group_next(world, broker, group);
-    *share = (struct look_share){.worker = worker, .group = group, .since_ns = TIME_NEVER};
+    *assignment =
+        (struct partition_assignment){.worker = worker, .group = group, .since_ns = TIME_NEVER};
     for (uint32_t i = 0; group && i < partitions_count(world, broker); i++) {
-        const struct partition_reader reader = partition_reader(world, broker, group, i);
-        share->unread += !reader.worker;
-        share->unread_lag += reader.worker ? 0 : reader.lag;
+        const struct partition_consumer reader = partition_consumer(world, broker, group, i);
+        assignment->unassigned += !reader.worker;
+        assignment->unassigned_lag += reader.worker ? 0 : reader.lag;
         if (reader.worker != worker)
             continue;
-        share->partitions++;
-        share->lag += reader.lag;
-        if (reader.lag && reader.since_ns < share->since_ns)
-            share->since_ns = reader.since_ns;
+        assignment->partitions++;
+        assignment->lag += reader.lag;
+        if (reader.lag && reader.oldest_record_ns < assignment->since_ns)
+            assignment->since_ns = reader.oldest_record_ns;
     }
 }
 
-static void alert_take(struct look_alert *alert, struct world *world)
+static void alert_take(struct alert_snapshot *alert, struct world *world)
 {
     if (!monitor_most_urgent_alert(world, &alert->view))
         return;
@@ -87,16 +88,16 @@ void look_waits_take(struct look_waits *waits, struct world *world,
     uint32_t server = component_next(world, 0, KIND_SERVER);
     memset(waits, 0, sizeof *waits);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
-        waits->backend_count += backend_views(world, id, waits->backends + waits->backend_count,
-                                              WAITS_ROWS - waits->backend_count);
-    for (uint32_t id = 0; broker && waits->share_count < WAITS_ROWS &&
+        waits->backend_count += backend_views_fill(
+            world, id, waits->backends + waits->backend_count, WAITS_ROWS - waits->backend_count);
+    for (uint32_t id = 0; broker && waits->assignment_count < WAITS_ROWS &&
                           (id = component_next(world, id, KIND_WORKER)) != 0;)
-        share_take(&waits->shares[waits->share_count++], world, broker, id);
+        take_assignment(&waits->assignments[waits->assignment_count++], world, broker, id);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (lock_view_longest_queue(world, id, &waits->table))
             break;
     if (server)
-        queue_view_take(world, server, &waits->queue);
+        queue_view_compute(world, server, &waits->queue);
     alert_take(&waits->alert, world);
     take_rules(waits, world);
     take_scrapes(waits, world, server);

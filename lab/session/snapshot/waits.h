@@ -16,18 +16,18 @@
 #define WAITS_SCRAPES 64
 
 /* The partitions that a consumer group has assigned to one worker. */
-struct look_share {
+struct partition_assignment {
     uint32_t worker;
     uint32_t group; /* 0 if the group has not consumed yet. */
     uint32_t partitions;
     uint64_t lag;
-    uint32_t unread; /* Partitions of its group that are currently unassigned. */
-    uint64_t unread_lag;
+    uint32_t unassigned; /* Partitions of its group that are currently unassigned. */
+    uint64_t unassigned_lag;
     uint64_t since_ns; /* Time of the oldest waiting record, or TIME_NEVER if there is none. */
 };
 
 /* The alert that is closest to paging someone. */
-struct look_alert {
+struct alert_snapshot {
     char name[NAME_BYTES]; /* Empty if there is no alert. */
     char expression[120];
     struct alert_view view;
@@ -37,18 +37,18 @@ struct look_alert {
     bool hidden; /* A guess about its state is still open. */
 };
 
-struct look_rule {
+struct alert_rule_snapshot {
     char name[NAME_BYTES];
     enum alert_state state;
 };
 
 struct look_waits {
     struct backend_view backends[WAITS_ROWS];
-    struct look_share shares[WAITS_ROWS];
-    uint32_t backend_count, share_count;
-    struct look_alert alert;
-    struct scraped scrapes[WAITS_SCRAPES]; /* The first server's latest `up`, oldest first. */
-    struct look_rule rules[WAITS_RULES];   /* The first alerts that were defined. */
+    struct partition_assignment assignments[WAITS_ROWS];
+    uint32_t backend_count, assignment_count;
+    struct alert_snapshot alert;
+    struct graph_point scrapes[WAITS_SCRAPES]; /* The first server's latest `up`, oldest first. */
+    struct alert_rule_snapshot rules[WAITS_RULES]; /* The first alerts that were defined. */
     uint32_t scrape_count, rule_count;
     struct lock_queue_snapshot
         table;               /* The lock queue of the first database in which a lock is held. */

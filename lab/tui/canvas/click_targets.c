@@ -5,7 +5,7 @@
 
 /* Hashes a name with FNV-1a, because a cell has no room for the name. Code that handles a click
  * compares the hashes of the known names. */
-static int32_t digest_of(const char *name)
+static int32_t hash_name(const char *name)
 {
     uint32_t digest = 2166136261u;
     for (; *name; name++)
@@ -15,13 +15,13 @@ static int32_t digest_of(const char *name)
 
 struct spot spot_key(const char *label)
 {
-    bool several = label[0] >= '0' && label[0] <= '9' && label[1];
-    return label[0] && !several ? (struct spot){SPOT_KEY, digest_of(label)} : (struct spot){0};
+    bool is_key_range = label[0] >= '0' && label[0] <= '9' && label[1];
+    return label[0] && !is_key_range ? (struct spot){SPOT_KEY, hash_name(label)} : (struct spot){0};
 }
 
 struct spot spot_part(const char *name)
 {
-    return (struct spot){SPOT_PART, digest_of(name)};
+    return (struct spot){SPOT_PART, hash_name(name)};
 }
 
 struct spot spot_row(int steps)

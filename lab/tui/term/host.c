@@ -40,9 +40,9 @@ void host_copy(const char *text)
     screen_copy(text);
 }
 
-void host_mouse(bool selects)
+void host_mouse(bool is_selecting)
 {
-    screen_lend_mouse(selects);
+    screen_lend_mouse(is_selecting);
 }
 
 void host_screen(int min_columns, enum language language)

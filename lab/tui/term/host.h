@@ -10,9 +10,9 @@
 #include "sim/engine/language.h"
 
 bool host_is_page(void);
-void host_link(const char *url);  /* Sets the page's URL. */
-void host_copy(const char *text); /* Copies to the clipboard, if the host allows it. */
-void host_mouse(bool selects);    /* Leaves the mouse to the terminal, for selecting text. */
+void host_link(const char *url);    /* Sets the page's URL. */
+void host_copy(const char *text);   /* Copies to the clipboard, if the host allows it. */
+void host_mouse(bool is_selecting); /* Leaves the mouse to the terminal, for selecting text. */
 void host_file_written(const char *path); /* The page offers the closed file as a download. */
 void host_unsaved(bool unsaved);          /* Makes the page ask before its tab is closed. */
 /* Lets the page choose a font that fits `min_columns` and switch to the same language. */

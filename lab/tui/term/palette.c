@@ -7,7 +7,7 @@
 enum { GREY = 8, WHITE = 7, BRIGHT = 8 }; /* Values in the 16-color palette. */
 
 static const struct color {
-    short dark, light, of_16;
+    short dark, light, ansi;
     enum { NORMAL, BOLD, BOLD_WITHOUT_COLOR } weight;
 } colors[STYLE_COUNT] = {
     [STYLE_TEXT] = {252, 236, DEFAULT_COLOR, NORMAL},
@@ -32,9 +32,9 @@ static const struct color {
 
 static struct pen pen_of_256(bool light, const struct cell *cell)
 {
-    const struct color *ink = &colors[cell->style], *paper = &colors[cell->background];
-    struct pen pen = {.foreground = (short)(light ? ink->light : ink->dark),
-                      .background = (short)(light ? paper->light : paper->dark)};
+    const struct color *foreground = &colors[cell->style], *background = &colors[cell->background];
+    struct pen pen = {.foreground = (short)(light ? foreground->light : foreground->dark),
+                      .background = (short)(light ? background->light : background->dark)};
     if (cell->style == STYLE_MUTED && cell->width != 1) /* Hangul has thinner strokes. */
         pen.foreground = light ? 239 : 250;
     if (light && cell->style == STYLE_WARN && cell->background != STYLE_BASE)
@@ -47,7 +47,7 @@ static struct pen flat_pen(struct palette palette, const struct cell *cell)
 {
     bool filled = cell->background != STYLE_BASE && cell->background != STYLE_BAND &&
                   cell->background != STYLE_SURFACE;
-    short color = colors[filled ? cell->background : cell->style].of_16;
+    short color = colors[filled ? cell->background : cell->style].ansi;
     if (palette.theme == THEME_LIGHT && color > GREY) /* Bright colors vanish on white. */
         color -= BRIGHT;
     else if (palette.theme == THEME_LIGHT && color == WHITE)

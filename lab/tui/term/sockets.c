@@ -14,9 +14,9 @@
 
 #include "lab/tui/term/sockets_state.h"
 
-#define PIECE_BYTES (64u << 10) /* Maximum read per connection and iteration. */
-#define KEPT_BYTES  (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
-#define EVENTS      256
+#define READ_BUFFER_BYTES (64u << 10) /* Maximum read per connection and iteration. */
+#define KEPT_BYTES        (64u << 10) /* Maximum send buffer kept by a connection with no unsent data. */
+#define EVENTS            256
 
 static struct connection *connection_of(struct sockets *sockets, uint32_t number)
 {
@@ -30,12 +30,12 @@ static struct connection *connection_of(struct sockets *sockets, uint32_t number
 static void update_epoll_events(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
-    uint32_t wanted =
-        (connection->held || connection->ended ? 0 : EPOLLIN) | (connection->rests ? EPOLLOUT : 0);
+    uint32_t wanted = (connection->is_read_paused || connection->ended ? 0 : EPOLLIN) |
+                      (connection->is_blocked ? EPOLLOUT : 0);
     struct epoll_event event = {.events = wanted, .data.u32 = number};
-    if (wanted == connection->watched)
+    if (wanted == connection->epoll_events)
         return;
-    connection->watched = wanted;
+    connection->epoll_events = wanted;
     epoll_ctl(sockets->epoll, EPOLL_CTL_MOD, connection->descriptor, &event);
 }
 
@@ -43,9 +43,9 @@ void sockets_wake(struct sockets *sockets, uint64_t wall_ns)
 {
     struct itimerspec when = {.it_value = {.tv_sec = (time_t)(wall_ns / 1000000000),
                                            .tv_nsec = (long)(wall_ns % 1000000000)}};
-    if (wall_ns == sockets->wakes_ns)
+    if (wall_ns == sockets->wakeup_ns)
         return;
-    sockets->wakes_ns = wall_ns;
+    sockets->wakeup_ns = wall_ns;
     timerfd_settime(sockets->timer, TFD_TIMER_ABSTIME, &when, NULL);
 }
 
@@ -78,8 +78,8 @@ void sockets_connected(struct sockets *sockets, int descriptor, uint32_t port)
     }
     setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     sockets->connections[number - 1] =
-        (struct connection){.descriptor = descriptor, .watched = EPOLLIN};
-    sockets->callbacks.opened(sockets->callbacks.user, number, port);
+        (struct connection){.descriptor = descriptor, .epoll_events = EPOLLIN};
+    sockets->callbacks.on_open(sockets->callbacks.user, number, port);
 }
 
 static void handle_peer_disconnect(struct sockets *sockets, uint32_t number)
@@ -87,19 +87,20 @@ static void handle_peer_disconnect(struct sockets *sockets, uint32_t number)
     bool closed_by_owner = connection_of(sockets, number)->finishing;
     release_socket_connection(connection_of(sockets, number));
     if (!closed_by_owner)
-        sockets->callbacks.ended(sockets->callbacks.user, number, true);
+        sockets->callbacks.on_end(sockets->callbacks.user, number, true);
 }
 
 static void read_piece(struct sockets *sockets, uint32_t number)
 {
     struct connection *connection = connection_of(sockets, number);
-    ssize_t bytes = recv(connection->descriptor, sockets->piece, PIECE_BYTES, 0);
+    ssize_t bytes = recv(connection->descriptor, sockets->read_buffer, READ_BUFFER_BYTES, 0);
     if (bytes > 0) {
-        sockets->callbacks.said(sockets->callbacks.user, number, sockets->piece, (size_t)bytes);
+        sockets->callbacks.on_data(sockets->callbacks.user, number, sockets->read_buffer,
+                                   (size_t)bytes);
     } else if (bytes == 0) {
         connection->ended = true;
         update_epoll_events(sockets, number);
-        sockets->callbacks.ended(sockets->callbacks.user, number, false);
+        sockets->callbacks.on_end(sockets->callbacks.user, number, false);
     } else if (errno != EAGAIN && errno != EINTR) {
         handle_peer_disconnect(sockets, number);
     }
@@ -122,23 +123,23 @@ static void send_unsent(struct sockets *sockets, uint32_t number)
             break;
         connection->sent += (size_t)sent;
     }
-    bool rests = connection->sent < connection->bytes;
-    bool changed = rests != connection->rests;
-    if (!rests)
+    bool is_blocked = connection->sent < connection->bytes;
+    bool changed = is_blocked != connection->is_blocked;
+    if (!is_blocked)
         connection->sent = connection->bytes = 0;
-    if (!rests && connection->room > KEPT_BYTES) {
+    if (!is_blocked && connection->capacity > KEPT_BYTES) {
         free(connection->unsent);
         connection->unsent = NULL;
-        connection->room = 0;
+        connection->capacity = 0;
     }
-    connection->rests = rests;
-    if (!rests && connection->finishing) {
+    connection->is_blocked = is_blocked;
+    if (!is_blocked && connection->finishing) {
         release_socket_connection(connection);
         return;
     }
     update_epoll_events(sockets, number);
     if (changed && !connection->finishing)
-        sockets->callbacks.rests(sockets->callbacks.user, number, rests);
+        sockets->callbacks.on_blocked(sockets->callbacks.user, number, is_blocked);
 }
 
 void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size_t bytes)
@@ -146,50 +147,50 @@ void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size
     struct connection *connection = connection_of(sockets, number);
     if (!connection || connection->finishing)
         return;
-    if (connection->sent > 0 && connection->bytes + bytes > connection->room) {
+    if (connection->sent > 0 && connection->bytes + bytes > connection->capacity) {
         connection->bytes -= connection->sent;
         memmove(connection->unsent, connection->unsent + connection->sent, connection->bytes);
         connection->sent = 0;
     }
-    if (connection->bytes + bytes > connection->room) {
-        size_t room = connection->room ? connection->room : 256;
-        while (room < connection->bytes + bytes)
-            room *= 2;
-        char *moved = realloc(connection->unsent, room);
-        if (!moved) {
+    if (connection->bytes + bytes > connection->capacity) {
+        size_t capacity = connection->capacity ? connection->capacity : 256;
+        while (capacity < connection->bytes + bytes)
+            capacity *= 2;
+        char *resized = realloc(connection->unsent, capacity);
+        if (!resized) {
             sockets_reset(sockets, number);
             return;
         }
-        connection->unsent = moved;
-        connection->room = room;
+        connection->unsent = resized;
+        connection->capacity = capacity;
     }
     memcpy(connection->unsent + connection->bytes, at, bytes);
     connection->bytes += bytes;
-    if (!connection->listed)
-        sockets->listed[sockets->listed_count++] = number;
-    connection->listed = true;
+    if (!connection->needs_flush)
+        sockets->flush_list[sockets->flush_count++] = number;
+    connection->needs_flush = true;
 }
 
 void sockets_flush(struct sockets *sockets)
 {
-    uint32_t count = sockets->listed_count;
+    uint32_t count = sockets->flush_count;
     for (uint32_t i = 0; i < count; i++) {
-        struct connection *connection = connection_of(sockets, sockets->listed[i]);
-        if (!connection || !connection->listed)
+        struct connection *connection = connection_of(sockets, sockets->flush_list[i]);
+        if (!connection || !connection->needs_flush)
             continue;
-        connection->listed = false;
-        if (!connection->rests)
-            send_unsent(sockets, sockets->listed[i]);
+        connection->needs_flush = false;
+        if (!connection->is_blocked)
+            send_unsent(sockets, sockets->flush_list[i]);
     }
-    sockets->listed_count = 0;
+    sockets->flush_count = 0;
 }
 
-void sockets_set_reading(struct sockets *sockets, uint32_t number, bool hears)
+void sockets_set_reading(struct sockets *sockets, uint32_t number, bool enabled)
 {
     struct connection *connection = connection_of(sockets, number);
     if (!connection)
         return;
-    connection->held = !hears;
+    connection->is_read_paused = !enabled;
     update_epoll_events(sockets, number);
 }
 
@@ -199,7 +200,7 @@ void sockets_finish(struct sockets *sockets, uint32_t number)
     if (!connection)
         return;
     connection->finishing = connection->ended = true;
-    if (!connection->rests)
+    if (!connection->is_blocked)
         send_unsent(sockets, number);
     else
         update_epoll_events(sockets, number);
@@ -207,14 +208,14 @@ void sockets_finish(struct sockets *sockets, uint32_t number)
 
 void sockets_reset(struct sockets *sockets, uint32_t number)
 {
-    static const struct linger now = {.l_onoff = 1};
+    static const struct linger no_linger = {.l_onoff = 1};
     struct connection *connection = connection_of(sockets, number);
     if (!connection)
         return;
     if (connection->bytes > connection->sent) /* This data precedes the reset. */
         (void)!send(connection->descriptor, connection->unsent + connection->sent,
                     connection->bytes - connection->sent, MSG_NOSIGNAL);
-    setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &now, sizeof now);
+    setsockopt(connection->descriptor, SOL_SOCKET, SO_LINGER, &no_linger, sizeof no_linger);
     release_socket_connection(connection);
 }
 
@@ -226,10 +227,10 @@ void sockets_turn(struct sockets *sockets)
     int count = epoll_wait(sockets->epoll, events, EVENTS, 0);
     for (int i = 0; i < count; i++) {
         uint32_t tag = events[i].data.u32;
-        if (tag == TIMER)
-            sockets->wakes_ns = 0; /* No read is needed, because rearming clears the timer. */
-        else if (tag >= FIRST_PORT)
-            sockets_accept(sockets, tag - FIRST_PORT);
+        if (tag == TIMER_EVENT_TAG)
+            sockets->wakeup_ns = 0; /* No read is needed, because rearming clears the timer. */
+        else if (tag >= FIRST_PORT_TAG)
+            sockets_accept(sockets, tag - FIRST_PORT_TAG);
         else if (connection_of(sockets, tag) && (events[i].events & EPOLLOUT))
             send_unsent(sockets, tag);
         else if (connection_of(sockets, tag) && connection_of(sockets, tag)->ended)
@@ -262,15 +263,15 @@ struct sockets *sockets_open(const struct sockets_callbacks *callbacks)
         return NULL;
     raise_descriptor_limit();
     sockets->callbacks = *callbacks;
-    sockets->piece = malloc(PIECE_BYTES);
+    sockets->read_buffer = malloc(READ_BUFFER_BYTES);
     sockets->epoll = epoll_create1(EPOLL_CLOEXEC);
     sockets->timer = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
     for (uint32_t i = 0; i < SOCKETS_MAX; i++)
         sockets->connections[i].descriptor = -1;
     for (uint32_t i = 0; i < PORTS_MAX; i++)
         sockets->ports[i] = (struct port){.descriptor = -1, .filler = -1};
-    struct epoll_event event = {.events = EPOLLIN, .data.u32 = TIMER};
-    if (sockets->piece && sockets->epoll >= 0 && sockets->timer >= 0 &&
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = TIMER_EVENT_TAG};
+    if (sockets->read_buffer && sockets->epoll >= 0 && sockets->timer >= 0 &&
         epoll_ctl(sockets->epoll, EPOLL_CTL_ADD, sockets->timer, &event) == 0)
         return sockets;
     sockets_close(sockets);
@@ -288,6 +289,6 @@ void sockets_close(struct sockets *sockets)
         close(sockets->timer);
     if (sockets->epoll >= 0)
         close(sockets->epoll);
-    free(sockets->piece);
+    free(sockets->read_buffer);
     free(sockets);
 }

@@ -21,14 +21,14 @@ struct sockets;
 /* Called by sockets_turn and sockets_flush. */
 struct sockets_callbacks {
     void *user;
-    void (*opened)(void *user, uint32_t number, uint32_t port); /* `port` is the port's index. */
-    void (*said)(void *user, uint32_t number, const char *at, size_t bytes);
+    void (*on_open)(void *user, uint32_t number, uint32_t port); /* `port` is the port's index. */
+    void (*on_data)(void *user, uint32_t number, const char *at, size_t bytes);
     /* The client has stopped sending. If `is_closed`, it no longer receives either and its
      * number is free again. Otherwise it can receive until sockets_finish or sockets_reset. */
-    void (*ended)(void *user, uint32_t number, bool gone);
+    void (*on_end)(void *user, uint32_t number, bool is_closed);
     /* Called with true when the client has stopped reading and the kernel's buffer is full, and
      * with false when it reads again. */
-    void (*rests)(void *user, uint32_t number, bool rests);
+    void (*on_blocked)(void *user, uint32_t number, bool is_blocked);
 };
 
 /* Returns false on macOS and in the browser, where the help and the screens do not offer
@@ -52,7 +52,7 @@ void sockets_flush(struct sockets *sockets);
 
 /* How a port responds to a new connection. */
 enum port_state {
-    PORT_REFUSES,
+    PORT_REFUSING,
     PORT_OPEN,
     PORT_SILENT /* No response, like a machine without power. */
 };
@@ -67,7 +67,7 @@ bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_st
 
 void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size_t bytes);
 void sockets_set_reading(struct sockets *sockets, uint32_t number,
-                         bool hears); /* False pauses reading. */
+                         bool enabled); /* False pauses reading. */
 /* Closes after the queued data has been sent. */
 void sockets_finish(struct sockets *sockets, uint32_t number);
 void sockets_reset(struct sockets *sockets, uint32_t number);
@@ -76,7 +76,7 @@ void sockets_reset(struct sockets *sockets, uint32_t number);
 
 enum peer_keepalive {
     /* The socket is not in this computer's table, for example because it is in a container. */
-    PEER_UNSEEN,
+    PEER_UNKNOWN,
     PEER_NO_KEEPALIVE,
     PEER_KEEPALIVE
 };

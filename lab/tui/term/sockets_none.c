@@ -62,9 +62,9 @@ void sockets_send(struct sockets *sockets, uint32_t number, const char *at, size
     (void)sockets, (void)number, (void)at, (void)bytes;
 }
 
-void sockets_set_reading(struct sockets *sockets, uint32_t number, bool hears)
+void sockets_set_reading(struct sockets *sockets, uint32_t number, bool enabled)
 {
-    (void)sockets, (void)number, (void)hears;
+    (void)sockets, (void)number, (void)enabled;
 }
 
 void sockets_finish(struct sockets *sockets, uint32_t number)

@@ -19,12 +19,12 @@ struct ends {
     uint16_t port, other_port;
 };
 
-struct wanted {
-    struct ends ends;
+struct peer_query {
+    struct ends endpoints;
     struct peer *peer;
 };
 
-static int by_ends(const void *a, const void *b)
+static int compare_endpoints(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct ends));
 }
@@ -34,14 +34,15 @@ static int descriptor_of(const struct sockets *sockets, uint32_t number)
     return number == 0 || number > SOCKETS_MAX ? -1 : sockets->connections[number - 1].descriptor;
 }
 
-static bool ends_of(int descriptor, struct ends *ends)
+static bool get_endpoints(int descriptor, struct ends *endpoints)
 {
-    struct sockaddr_in ours = {0}, theirs = {0};
-    socklen_t our_bytes = sizeof ours, their_bytes = sizeof theirs;
-    if (getsockname(descriptor, (struct sockaddr *)&ours, &our_bytes) != 0 ||
-        getpeername(descriptor, (struct sockaddr *)&theirs, &their_bytes) != 0)
+    struct sockaddr_in local = {0}, remote = {0};
+    socklen_t local_bytes = sizeof local, remote_bytes = sizeof remote;
+    if (getsockname(descriptor, (struct sockaddr *)&local, &local_bytes) != 0 ||
+        getpeername(descriptor, (struct sockaddr *)&remote, &remote_bytes) != 0)
         return false;
-    *ends = (struct ends){theirs.sin_addr.s_addr, ntohs(theirs.sin_port), ntohs(ours.sin_port)};
+    *endpoints =
+        (struct ends){remote.sin_addr.s_addr, ntohs(remote.sin_port), ntohs(local.sin_port)};
     return true;
 }
 
@@ -50,7 +51,7 @@ static bool ends_of(int descriptor, struct ends *ends)
  * uses IPv4-mapped addresses. */
 enum { ROW, ADDRESS, PORT, OTHER, OTHER_PORT, STATE, UNSENT, UNREAD, TIMER_KIND, TICKS, FIELDS };
 
-static bool row_read(const char *row, uint32_t fields[FIELDS])
+static bool parse_socket_row(const char *row, uint32_t fields[FIELDS])
 {
     for (int i = 0; i < FIELDS; i++) {
         row += strspn(row, " :");
@@ -63,7 +64,7 @@ static bool row_read(const char *row, uint32_t fields[FIELDS])
     return true;
 }
 
-static void table_read(const char *path, const struct wanted *wanted, uint32_t count)
+static void read_socket_table(const char *path, const struct peer_query *peer_query, uint32_t count)
 {
     const uint64_t tick_ns = 1000000000u / (uint64_t)sysconf(_SC_CLK_TCK);
     char row[512];
@@ -72,35 +73,36 @@ static void table_read(const char *path, const struct wanted *wanted, uint32_t c
     if (!table)
         return;
     while (fgets(row, sizeof row, table)) {
-        if (!row_read(row, fields) || fields[STATE] != ESTABLISHED)
+        if (!parse_socket_row(row, fields) || fields[STATE] != ESTABLISHED)
             continue;
-        const struct ends ends = {fields[ADDRESS], (uint16_t)fields[PORT],
-                                  (uint16_t)fields[OTHER_PORT]};
-        const struct wanted *found = bsearch(&ends, wanted, count, sizeof *wanted, by_ends);
-        bool timed = fields[TIMER_KIND] == TIMER_KEEPALIVE;
+        const struct ends endpoints = {fields[ADDRESS], (uint16_t)fields[PORT],
+                                       (uint16_t)fields[OTHER_PORT]};
+        const struct peer_query *found =
+            bsearch(&endpoints, peer_query, count, sizeof *peer_query, compare_endpoints);
+        bool has_keepalive = fields[TIMER_KIND] == TIMER_KEEPALIVE;
         if (!found)
             continue;
-        found->peer->keepalive = timed ? PEER_KEEPALIVE : PEER_NO_KEEPALIVE;
-        found->peer->timer_ns = timed ? fields[TICKS] * tick_ns : 0;
+        found->peer->keepalive = has_keepalive ? PEER_KEEPALIVE : PEER_NO_KEEPALIVE;
+        found->peer->timer_ns = has_keepalive ? fields[TICKS] * tick_ns : 0;
     }
     fclose(table);
 }
 
 void sockets_peers(struct sockets *sockets, struct peer *peers, uint32_t count)
 {
-    struct wanted wanted[SOCKETS_MAX];
+    struct peer_query peer_query[SOCKETS_MAX];
     uint32_t known = 0;
     for (uint32_t i = 0; i < count; i++) {
-        peers[i] = (struct peer){.number = peers[i].number, .keepalive = PEER_UNSEEN};
+        peers[i] = (struct peer){.number = peers[i].number, .keepalive = PEER_UNKNOWN};
         if (known < SOCKETS_MAX &&
-            ends_of(descriptor_of(sockets, peers[i].number), &wanted[known].ends))
-            wanted[known++].peer = &peers[i];
+            get_endpoints(descriptor_of(sockets, peers[i].number), &peer_query[known].endpoints))
+            peer_query[known++].peer = &peers[i];
     }
     if (known == 0)
         return;
-    qsort(wanted, known, sizeof *wanted, by_ends);
-    table_read("/proc/net/tcp", wanted, known);
-    table_read("/proc/net/tcp6", wanted, known);
+    qsort(peer_query, known, sizeof *peer_query, compare_endpoints);
+    read_socket_table("/proc/net/tcp", peer_query, known);
+    read_socket_table("/proc/net/tcp6", peer_query, known);
 }
 
 uint32_t sockets_segments(struct sockets *sockets, uint32_t number)

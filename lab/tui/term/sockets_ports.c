@@ -71,7 +71,7 @@ static void empty_queue(struct port *port)
 }
 
 /* Stops listening. The port stays bound and refuses connections. */
-static void refuse(struct sockets *sockets, struct port *port)
+static void stop_listening(struct sockets *sockets, struct port *port)
 {
     epoll_ctl(sockets->epoll, EPOLL_CTL_DEL, port->descriptor, NULL);
     shutdown(port->descriptor, SHUT_RD);
@@ -80,12 +80,12 @@ static void refuse(struct sockets *sockets, struct port *port)
 bool sockets_set_port(struct sockets *sockets, uint32_t port_index, enum port_state state)
 {
     struct port *port = &sockets->ports[port_index];
-    struct epoll_event event = {.events = EPOLLIN, .data.u32 = FIRST_PORT + port_index};
+    struct epoll_event event = {.events = EPOLLIN, .data.u32 = FIRST_PORT_TAG + port_index};
     if (port->state == state)
         return true;
     empty_queue(port);
-    if (state == PORT_REFUSES)
-        refuse(sockets, port);
+    if (state == PORT_REFUSING)
+        stop_listening(sockets, port);
     else if (listen(port->descriptor, LISTEN_BACKLOG) != 0)
         return false;
     else if (port->state != PORT_OPEN)

@@ -5,19 +5,19 @@
 #include "lab/tui/term/sockets.h"
 
 /* An epoll tag is a connection's number, TIMER_EVENT_TAG, or FIRST_PORT_TAG plus a port's index. */
-#define TIMER      (SOCKETS_MAX + 1)
-#define FIRST_PORT (SOCKETS_MAX + 2)
+#define TIMER_EVENT_TAG (SOCKETS_MAX + 1)
+#define FIRST_PORT_TAG  (SOCKETS_MAX + 2)
 
 struct connection {
     int descriptor; /* -1 if the slot is unused. */
-    uint32_t watched;
+    uint32_t epoll_events;
     char *unsent; /* The unsent data is the range from `sent` to `bytes`. */
-    size_t sent, bytes, room;
-    bool listed;    /* Has data queued in this iteration. */
-    bool rests;     /* The kernel accepted only part of the data. */
-    bool held;      /* Reading is paused. */
-    bool ended;     /* No more input will be read. */
-    bool finishing; /* Close once all data has been sent. */
+    size_t sent, bytes, capacity;
+    bool needs_flush;    /* Has data queued in this iteration. */
+    bool is_blocked;     /* The kernel accepted only part of the data. */
+    bool is_read_paused; /* Reading is paused. */
+    bool ended;          /* No more input will be read. */
+    bool finishing;      /* Close once all data has been sent. */
 };
 
 struct port {
@@ -29,11 +29,11 @@ struct port {
 struct sockets {
     struct sockets_callbacks callbacks;
     int epoll, timer;
-    uint64_t wakes_ns;
-    char *piece;
+    uint64_t wakeup_ns;
+    char *read_buffer;
     struct connection connections[SOCKETS_MAX];
-    uint32_t listed[SOCKETS_MAX];
-    uint32_t listed_count;
+    uint32_t flush_list[SOCKETS_MAX];
+    uint32_t flush_count;
     struct port ports[PORTS_MAX];
 };
 

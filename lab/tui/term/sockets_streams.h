@@ -9,7 +9,7 @@
 
 /* A loopback address. The type cannot represent any other address. */
 struct loopback {
-    bool six;      /* Use ::1. */
+    bool is_ipv6;  /* Use ::1. */
     uint32_t host; /* Otherwise, the 24 bits after 127. */
     uint16_t port;
 };
@@ -17,7 +17,7 @@ struct loopback {
 struct streams {
     int descriptor; /* Readable when events are pending or the streams_wake time has come. */
     int timer, spare;
-    uint64_t wakes_ns;
+    uint64_t wakeup_ns;
 };
 bool streams_open(struct streams *streams); /* Returns false and sets errno on failure. */
 void streams_close(struct streams *streams);
@@ -46,10 +46,11 @@ bool stream_port_open(struct streams *streams, struct stream_port *port, uint16_
 bool stream_port_set(struct streams *streams, struct stream_port *port, enum port_state state);
 void stream_port_close(struct stream_port *port);
 
-enum { STREAM_WAITS = -1, STREAM_BROKEN = -2, STREAM_NO_ROOM = -3 };
+enum { STREAM_WOULD_BLOCK = -1, STREAM_BROKEN = -2, STREAM_NO_DESCRIPTORS = -3 };
 /* Returns a stream or STREAM_WOULD_BLOCK. Returns STREAM_NO_DESCRIPTORS if descriptors ran out
  * and the connection was reset. */
-int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag, uint16_t *from);
+int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag,
+                  uint16_t *source_port);
 /* Starts connecting and returns a stream, STREAM_BROKEN or STREAM_NO_DESCRIPTORS. Once the
  * stream is writable, check stream_is_connected. */
 int stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag);

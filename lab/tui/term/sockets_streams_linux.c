@@ -16,13 +16,13 @@
 #define TIMER_TAG             UINT32_MAX
 #define FLAGS                 (SOCK_NONBLOCK | SOCK_CLOEXEC)
 
-static bool watch(struct streams *streams, int descriptor, uint32_t events, uint32_t tag)
+static bool epoll_add(struct streams *streams, int descriptor, uint32_t events, uint32_t tag)
 {
     struct epoll_event event = {.events = events, .data.u32 = tag};
     return epoll_ctl(streams->descriptor, EPOLL_CTL_ADD, descriptor, &event) == 0;
 }
 
-static void release(int *descriptor)
+static void close_descriptor(int *descriptor)
 {
     int reason = errno;
     if (*descriptor >= 0)
@@ -39,11 +39,11 @@ bool streams_open(struct streams *streams)
         limit.rlim_cur = limit.rlim_max;
         setrlimit(RLIMIT_NOFILE, &limit);
     }
-    streams->wakes_ns = 0;
+    streams->wakeup_ns = 0;
     streams->descriptor = epoll_create1(EPOLL_CLOEXEC);
     streams->timer = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
     streams->spare = fcntl(streams->timer, F_DUPFD_CLOEXEC, 0);
-    if (streams->spare >= 0 && watch(streams, streams->timer, EPOLLIN, TIMER_TAG))
+    if (streams->spare >= 0 && epoll_add(streams, streams->timer, EPOLLIN, TIMER_TAG))
         return true;
     streams_close(streams);
     return false;
@@ -51,30 +51,31 @@ bool streams_open(struct streams *streams)
 
 void streams_close(struct streams *streams)
 {
-    release(&streams->spare);
-    release(&streams->timer);
-    release(&streams->descriptor);
+    close_descriptor(&streams->spare);
+    close_descriptor(&streams->timer);
+    close_descriptor(&streams->descriptor);
 }
 
 void streams_wake(struct streams *streams, uint64_t wall_ns)
 {
     struct itimerspec when = {.it_value = {.tv_sec = (time_t)(wall_ns / 1000000000),
                                            .tv_nsec = (long)(wall_ns % 1000000000)}};
-    if (wall_ns != streams->wakes_ns)
+    if (wall_ns != streams->wakeup_ns)
         timerfd_settime(streams->timer, TFD_TIMER_ABSTIME, &when, NULL);
-    streams->wakes_ns = wall_ns;
+    streams->wakeup_ns = wall_ns;
 }
 
 int streams_events(struct streams *streams, struct stream_event events[STREAM_EVENTS])
 {
-    struct epoll_event found[STREAM_EVENTS];
-    int count = 0, all = epoll_wait(streams->descriptor, found, STREAM_EVENTS, 0);
-    for (int i = 0; i < all; i++) {
-        uint32_t has = found[i].events;
-        bool broken = has & (EPOLLERR | EPOLLHUP), closed = broken || has & EPOLLRDHUP;
-        if (found[i].data.u32 != TIMER_TAG)
-            events[count++] = (struct stream_event){found[i].data.u32, closed || has & EPOLLIN,
-                                                    broken || has & EPOLLOUT, closed};
+    struct epoll_event ready_events[STREAM_EVENTS];
+    int count = 0, ready_count = epoll_wait(streams->descriptor, ready_events, STREAM_EVENTS, 0);
+    for (int i = 0; i < ready_count; i++) {
+        uint32_t flags = ready_events[i].events;
+        bool broken = flags & (EPOLLERR | EPOLLHUP), closed = broken || flags & EPOLLRDHUP;
+        if (ready_events[i].data.u32 != TIMER_TAG)
+            events[count++] =
+                (struct stream_event){ready_events[i].data.u32, closed || flags & EPOLLIN,
+                                      broken || flags & EPOLLOUT, closed};
     }
     return count;
 }
@@ -94,14 +95,14 @@ bool stream_port_open(struct streams *streams, struct stream_port *port, uint16_
     const int on = 1;
     struct sockaddr_in address = address_of(1, number);
     *port = (struct stream_port){socket(AF_INET, SOCK_STREAM | FLAGS, 0), -1, tag, number,
-                                 PORT_REFUSES};
+                                 PORT_REFUSING};
     if (port->descriptor < 0)
         return false;
     setsockopt(port->descriptor, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (bind(port->descriptor, (struct sockaddr *)&address, sizeof address) == 0 &&
         stream_port_set(streams, port, PORT_OPEN))
         return true;
-    release(&port->descriptor);
+    close_descriptor(&port->descriptor);
     return false;
 }
 
@@ -121,83 +122,84 @@ bool stream_port_set(struct streams *streams, struct stream_port *port, enum por
 {
     if (port->state == state)
         return true;
-    if (state != PORT_REFUSES &&
+    if (state != PORT_REFUSING &&
         listen(port->descriptor, state == PORT_OPEN ? STREAM_LISTEN_BACKLOG : 0) != 0)
         return false;
     if (port->state == PORT_OPEN)
         epoll_ctl(streams->descriptor, EPOLL_CTL_DEL, port->descriptor, NULL);
-    if (state == PORT_REFUSES || (port->filler >= 0 && !stream_is_connected(port->filler)))
-        release(&port->filler); /* Otherwise stream_accept finds it in the queue. */
-    if (state == PORT_REFUSES)
+    if (state == PORT_REFUSING || (port->filler >= 0 && !stream_is_connected(port->filler)))
+        close_descriptor(&port->filler); /* Otherwise stream_accept finds it in the queue. */
+    if (state == PORT_REFUSING)
         shutdown(port->descriptor, SHUT_RD);
     else if (state == PORT_SILENT)
         fill_queue(port);
     else
-        watch(streams, port->descriptor, EPOLLIN, port->tag);
+        epoll_add(streams, port->descriptor, EPOLLIN, port->tag);
     port->state = state;
     return true;
 }
 
 void stream_port_close(struct stream_port *port)
 {
-    release(&port->filler);
-    release(&port->descriptor);
+    close_descriptor(&port->filler);
+    close_descriptor(&port->descriptor);
 }
 
 /* --- Streams ---------------------------------------------------------------------------------- */
 
-static int adopt(struct streams *streams, int stream, uint32_t tag)
+static int register_stream(struct streams *streams, int stream, uint32_t tag)
 {
     const int on = 1;
     setsockopt(stream, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    if (watch(streams, stream, EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, tag))
+    if (epoll_add(streams, stream, EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, tag))
         return stream;
     stream_close(stream, true);
-    return STREAM_NO_ROOM;
+    return STREAM_NO_DESCRIPTORS;
 }
 
 /* Uses the spare descriptor to accept and reset a connection, which would otherwise stay in the
  * queue and wake the loop forever. */
 static int reject_pending_connection(struct streams *streams, const struct stream_port *port)
 {
-    release(&streams->spare);
+    close_descriptor(&streams->spare);
     int stream = accept4(port->descriptor, NULL, NULL, FLAGS);
     if (stream >= 0)
         stream_close(stream, true);
     streams->spare = fcntl(streams->timer, F_DUPFD_CLOEXEC, 0);
-    return stream >= 0 ? STREAM_NO_ROOM : STREAM_WAITS;
+    return stream >= 0 ? STREAM_NO_DESCRIPTORS : STREAM_WOULD_BLOCK;
 }
 
-int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag, uint16_t *from)
+int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag,
+                  uint16_t *source_port)
 {
     struct sockaddr_in peer = {0}, own = {0};
     socklen_t bytes = sizeof peer;
     int stream = accept4(port->descriptor, (struct sockaddr *)&peer, &bytes, FLAGS);
     if (stream < 0)
         return errno == EMFILE || errno == ENFILE ? reject_pending_connection(streams, port)
-                                                  : STREAM_WAITS;
+                                                  : STREAM_WOULD_BLOCK;
     if (port->filler >= 0 && getsockname(port->filler, (struct sockaddr *)&own, &bytes) == 0 &&
         own.sin_port == peer.sin_port) {
         stream_close(stream, true);
-        release(&port->filler);
-        return STREAM_WAITS;
+        close_descriptor(&port->filler);
+        return STREAM_WOULD_BLOCK;
     }
-    *from = ntohs(peer.sin_port);
-    return adopt(streams, stream, tag);
+    *source_port = ntohs(peer.sin_port);
+    return register_stream(streams, stream, tag);
 }
 
 int stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag)
 {
-    struct sockaddr_in four = address_of(to->host, to->port);
-    struct sockaddr_in6 six = {
+    struct sockaddr_in ipv4 = address_of(to->host, to->port);
+    struct sockaddr_in6 ipv6 = {
         .sin6_family = AF_INET6, .sin6_port = htons(to->port), .sin6_addr = in6addr_loopback};
-    int stream = socket(to->six ? AF_INET6 : AF_INET, SOCK_STREAM | FLAGS, 0);
+    int stream = socket(to->is_ipv6 ? AF_INET6 : AF_INET, SOCK_STREAM | FLAGS, 0);
     if (stream < 0)
-        return errno == EAFNOSUPPORT ? STREAM_BROKEN : STREAM_NO_ROOM;
-    int failed = to->six ? connect(stream, (struct sockaddr *)&six, sizeof six)
-                         : connect(stream, (struct sockaddr *)&four, sizeof four);
+        return errno == EAFNOSUPPORT ? STREAM_BROKEN : STREAM_NO_DESCRIPTORS;
+    int failed = to->is_ipv6 ? connect(stream, (struct sockaddr *)&ipv6, sizeof ipv6)
+                             : connect(stream, (struct sockaddr *)&ipv4, sizeof ipv4);
     if (!failed || errno == EINPROGRESS)
-        return adopt(streams, stream, tag);
+        return register_stream(streams, stream, tag);
     close(stream);
     return STREAM_BROKEN;
 }
@@ -216,19 +218,19 @@ bool stream_is_connected(int stream)
            memcmp(&own, &peer, bytes) != 0;
 }
 
-static long outcome(ssize_t bytes)
+static long io_result(ssize_t bytes)
 {
-    return bytes >= 0 ? bytes : errno == EAGAIN ? STREAM_WAITS : STREAM_BROKEN;
+    return bytes >= 0 ? bytes : errno == EAGAIN ? STREAM_WOULD_BLOCK : STREAM_BROKEN;
 }
 
 long stream_read(int stream, char *at, size_t bytes)
 {
-    return outcome(recv(stream, at, bytes, 0));
+    return io_result(recv(stream, at, bytes, 0));
 }
 
 long stream_write(int stream, const char *at, size_t bytes)
 {
-    return outcome(send(stream, at, bytes, MSG_NOSIGNAL));
+    return io_result(send(stream, at, bytes, MSG_NOSIGNAL));
 }
 
 void stream_finish(int stream)
@@ -238,8 +240,8 @@ void stream_finish(int stream)
 
 void stream_close(int stream, bool reset)
 {
-    const struct linger at_once = {.l_onoff = 1};
+    const struct linger no_linger = {.l_onoff = 1};
     if (reset)
-        setsockopt(stream, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+        setsockopt(stream, SOL_SOCKET, SO_LINGER, &no_linger, sizeof no_linger);
     close(stream);
 }

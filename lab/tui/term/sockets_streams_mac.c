@@ -47,16 +47,17 @@ void stream_port_close(struct stream_port *port)
     (void)port;
 }
 
-int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag, uint16_t *from)
+int stream_accept(struct streams *streams, struct stream_port *port, uint32_t tag,
+                  uint16_t *source_port)
 {
-    (void)streams, (void)port, (void)tag, (void)from;
-    return STREAM_WAITS;
+    (void)streams, (void)port, (void)tag, (void)source_port;
+    return STREAM_WOULD_BLOCK;
 }
 
 int stream_connect(struct streams *streams, const struct loopback *to, uint32_t tag)
 {
     (void)streams, (void)to, (void)tag;
-    return STREAM_WAITS;
+    return STREAM_WOULD_BLOCK;
 }
 
 bool stream_is_connected(int stream)
@@ -68,13 +69,13 @@ bool stream_is_connected(int stream)
 long stream_read(int stream, char *at, size_t bytes)
 {
     (void)stream, (void)at, (void)bytes;
-    return STREAM_WAITS;
+    return STREAM_WOULD_BLOCK;
 }
 
 long stream_write(int stream, const char *at, size_t bytes)
 {
     (void)stream, (void)at, (void)bytes;
-    return STREAM_WAITS;
+    return STREAM_WOULD_BLOCK;
 }
 
 void stream_finish(int stream)

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { WATCHED, SIGNALS, INPUT, WAIT_COUNT };
+enum { WATCHED, SIGNALS, INPUT, POLL_FD_COUNT };
 
 static const int exit_signals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE};
 enum { SIGNAL_COUNT = sizeof exit_signals / sizeof *exit_signals };
@@ -29,17 +29,17 @@ static void on_signal(int number)
 void stdin_reader_watch(struct stdin_reader *reader, int descriptor, bool with_sigpipe)
 {
     struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
-    int ends[2] = {-1, -1};
-    caught_count = pipe(ends) == 0 ? SIGNAL_COUNT - !with_sigpipe : 0;
-    fcntl(ends[1], F_SETFL, O_NONBLOCK);
-    signal_pipe = ends[1];
+    int pipe_fds[2] = {-1, -1};
+    caught_count = pipe(pipe_fds) == 0 ? SIGNAL_COUNT - !with_sigpipe : 0;
+    fcntl(pipe_fds[1], F_SETFL, O_NONBLOCK);
+    signal_pipe = pipe_fds[1];
     sigemptyset(&action.sa_mask);
     for (int i = 0; i < caught_count; i++)
         sigaction(exit_signals[i], &action, &saved_actions[i]);
     reader->watching = true;
-    reader->waits[WATCHED] = (struct pollfd){descriptor, POLLIN, 0};
-    reader->waits[SIGNALS] = (struct pollfd){ends[0], POLLIN, 0};
-    reader->waits[INPUT] = (struct pollfd){STDIN_FILENO, POLLIN, 0};
+    reader->poll_fds[WATCHED] = (struct pollfd){descriptor, POLLIN, 0};
+    reader->poll_fds[SIGNALS] = (struct pollfd){pipe_fds[0], POLLIN, 0};
+    reader->poll_fds[INPUT] = (struct pollfd){STDIN_FILENO, POLLIN, 0};
 }
 
 void stdin_reader_unwatch(struct stdin_reader *reader, bool restore)
@@ -49,7 +49,7 @@ void stdin_reader_unwatch(struct stdin_reader *reader, bool restore)
         sigaction(exit_signals[i], &saved_actions[i], NULL);
     signal_pipe = -1;
     close(write_end);
-    close(reader->waits[SIGNALS].fd);
+    close(reader->poll_fds[SIGNALS].fd);
 }
 
 static bool input_is_stream(void)
@@ -67,7 +67,7 @@ static enum stdin_status read_byte(struct stdin_reader *reader)
     int byte = !reader->watching ? getchar() : read(STDIN_FILENO, &raw, 1) > 0 ? raw : EOF;
     if (byte == EOF) {
         reader->ended = !reader->watching || input_is_stream();
-        reader->waits[INPUT].fd = -1;
+        reader->poll_fds[INPUT].fd = -1;
         if (reader->length == 0)
             return STDIN_PENDING;
     } else if (byte != '\n') {
@@ -86,19 +86,19 @@ static enum stdin_status read_byte(struct stdin_reader *reader)
 
 enum stdin_status stdin_read_line(struct stdin_reader *reader)
 {
-    struct pollfd *waits = reader->waits;
+    struct pollfd *poll_fds = reader->poll_fds;
     unsigned char signal;
     fflush(stdout);
     while (!reader->ended) {
-        if (reader->watching && poll(waits, WAIT_COUNT, -1) < 0)
+        if (reader->watching && poll(poll_fds, POLL_FD_COUNT, -1) < 0)
             continue;
-        if (waits[SIGNALS].revents && read(waits[SIGNALS].fd, &signal, 1) > 0) {
+        if (poll_fds[SIGNALS].revents && read(poll_fds[SIGNALS].fd, &signal, 1) > 0) {
             reader->signal = signal;
             return STDIN_SIGNAL;
         }
         enum stdin_status status =
-            !reader->watching || waits[INPUT].revents ? read_byte(reader) : STDIN_PENDING;
-        if (status != STDIN_PENDING || waits[WATCHED].revents)
+            !reader->watching || poll_fds[INPUT].revents ? read_byte(reader) : STDIN_PENDING;
+        if (status != STDIN_PENDING || poll_fds[WATCHED].revents)
             return status;
     }
     return STDIN_END;

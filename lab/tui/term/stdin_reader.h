@@ -22,7 +22,7 @@ struct stdin_reader {
     bool watching, ended;
     int signal;
     size_t length;
-    struct pollfd waits[3];
+    struct pollfd poll_fds[3];
 };
 
 enum stdin_status stdin_read_line(struct stdin_reader *reader);

@@ -21,9 +21,9 @@ static int axis_column(const struct axis *axis, int64_t value)
 {
     if (value <= axis->min || axis->max <= axis->min)
         return axis->column;
-    double share =
+    double fraction =
         value >= axis->max ? 1 : (double)(value - axis->min) / (double)(axis->max - axis->min);
-    return axis->column + (int)(share * (axis->columns - 1) + 0.5);
+    return axis->column + (int)(fraction * (axis->columns - 1) + 0.5);
 }
 
 int64_t ui_round_up(int64_t value)
@@ -58,45 +58,45 @@ void ui_format_time(char *to, size_t bytes, uint64_t time_ns, enum language lang
 
 /* Centers a label on its tick unless it would touch the one before or pass `end`, and returns the
  * first column that the next label may use. */
-static int tick_label(struct canvas *canvas, int row, const struct axis *axis, int64_t value,
-                      const char *label, int free_from, int end)
+static int draw_tick_label(struct canvas *canvas, int row, const struct axis *axis, int64_t value,
+                           const char *label, int first_free_column, int end)
 {
     int width = ui_width(label);
     int column = ui_min(ui_max(axis->column, axis_column(axis, value) - width / 2),
                         axis->column + axis->columns - width);
-    if (column < free_from || column + width > end)
-        return free_from;
+    if (column < first_free_column || column + width > end)
+        return first_free_column;
     return ui_text(canvas, row, column, 0, STYLE_MUTED, label) + 2;
 }
 
-static void time_ticks(struct canvas *canvas, int row, const struct axis *axis, int max_ticks,
-                       enum language language)
+static void draw_time_ticks(struct canvas *canvas, int row, const struct axis *axis, int max_ticks,
+                            enum language language)
 {
     int64_t span = axis->max - axis->min,
-            wanted = span / ui_max(1, ui_min(max_ticks, axis->columns / 10));
+            min_step = span / ui_max(1, ui_min(max_ticks, axis->columns / 10));
     int64_t unit = span < 2 * NS_PER_SECOND    ? NS_PER_MS
                    : span > 10 * NS_PER_MINUTE ? NS_PER_MINUTE
                                                : NS_PER_SECOND;
-    int64_t step = ui_round_up((wanted + unit - 1) / unit) * unit;
+    int64_t step = ui_round_up((min_step + unit - 1) / unit) * unit;
     if (step == 50 * NS_PER_SECOND)
-        step = wanted <= 30 * NS_PER_SECOND ? 30 * NS_PER_SECOND : NS_PER_MINUTE;
-    int free_from = axis->column;
+        step = min_step <= 30 * NS_PER_SECOND ? 30 * NS_PER_SECOND : NS_PER_MINUTE;
+    int first_free_column = axis->column;
     for (int64_t time = (axis->min + step - 1) / step * step; time <= axis->max; time += step) {
         char label[LABEL_BYTES];
         format_in_unit(label, sizeof label, time, unit, language);
-        free_from =
-            tick_label(canvas, row, axis, time, label, free_from, axis->column + axis->columns);
+        first_free_column = draw_tick_label(canvas, row, axis, time, label, first_free_column,
+                                            axis->column + axis->columns);
     }
 }
 
 /* The ways to label a marker, from the best to the worst. */
-enum { LONG_RIGHT, LONG_LEFT, SHORT_RIGHT, SHORT_LEFT, UNLABELLED, PLACEMENTS };
+enum { LONG_RIGHT, LONG_LEFT, SHORT_RIGHT, SHORT_LEFT, UNLABELLED, PLACEMENT_COUNT };
 
 struct placed_marker {
     const struct ui_marker *marker;
     int column, placement;
     /* The score and predecessor of the best layout so far, or a score of -1 if there is none. */
-    int score[PLACEMENTS], previous[PLACEMENTS];
+    int score[PLACEMENT_COUNT], previous[PLACEMENT_COUNT];
 };
 
 static const char *placement_label(const struct placed_marker *placed, int placement)
@@ -107,13 +107,13 @@ static const char *placement_label(const struct placed_marker *placed, int place
 }
 
 /* The columns that a label takes on one side of its triangle, with the spaces around it. */
-static int placement_reach(const struct placed_marker *placed, int placement, bool left)
+static int label_extent(const struct placed_marker *placed, int placement, bool left)
 {
     int width = ui_width(placement_label(placed, placement));
     return width && (placement % 2 == 1) == left ? width + 2 : 0;
 }
 
-static int by_value(const void *a, const void *b)
+static int compare_markers(const void *a, const void *b)
 {
     const struct ui_marker *first = ((const struct placed_marker *)a)->marker,
                            *second = ((const struct placed_marker *)b)->marker;
@@ -137,17 +137,17 @@ static bool mixes_forms(int before, int after)
 /* Finds the layout that shows the most labels, by dynamic programming from left to right. */
 static void score_placements(struct placed_marker *placed, int count, int left, int right)
 {
-    static const int points[PLACEMENTS] = {21, 20, 15, 14, 0};
+    static const int points[PLACEMENT_COUNT] = {21, 20, 15, 14, 0};
     for (int i = 0; i < count; i++)
-        for (int p = 0; p < PLACEMENTS; p++) {
-            int start = placed[i].column - placement_reach(&placed[i], p, true);
-            bool fits = p == UNLABELLED ||
-                        (ui_width(placement_label(&placed[i], p)) && start + 1 >= left &&
-                         placed[i].column + placement_reach(&placed[i], p, false) <= right);
+        for (int p = 0; p < PLACEMENT_COUNT; p++) {
+            int start = placed[i].column - label_extent(&placed[i], p, true);
+            bool fits =
+                p == UNLABELLED || (ui_width(placement_label(&placed[i], p)) && start + 1 >= left &&
+                                    placed[i].column + label_extent(&placed[i], p, false) <= right);
             placed[i].score[p] = fits && i == 0 ? points[p] : -1;
-            for (int q = 0; fits && i > 0 && q < PLACEMENTS; q++) {
+            for (int q = 0; fits && i > 0 && q < PLACEMENT_COUNT; q++) {
                 const struct placed_marker *before = &placed[i - 1];
-                int gap = start - before->column - placement_reach(before, q, false);
+                int gap = start - before->column - label_extent(before, q, false);
                 int score = before->score[q] + points[p] - (is_ambiguous(q, p, gap) ? 7 : 0) -
                             (mixes_forms(q, p) ? 7 : 0);
                 if (before->score[q] >= 0 && gap > 0 && score > placed[i].score[p]) {
@@ -169,13 +169,13 @@ static int place_markers(struct placed_marker placed[UI_MAX_MARKERS], const stru
         return 0;
     for (int i = 0; i < count; i++)
         placed[i] = (struct placed_marker){.marker = &markers[i]};
-    qsort(placed, (size_t)count, sizeof *placed, by_value);
+    qsort(placed, (size_t)count, sizeof *placed, compare_markers);
     for (int i = 0; i < count; i++) /* Markers of the same column move apart. */
         placed[i].column = ui_min(
             ui_max(axis_column(axis, placed[i].marker->at), i ? placed[i - 1].column + 1 : 0),
             right - count + i);
     score_placements(placed, count, left, end);
-    for (int p = 0; p < PLACEMENTS; p++)
+    for (int p = 0; p < PLACEMENT_COUNT; p++)
         best = placed[count - 1].score[p] > placed[count - 1].score[best] ? p : best;
     for (int i = count - 1; i >= 0; best = placed[i--].previous[best])
         placed[i].placement = best;
@@ -184,16 +184,16 @@ static int place_markers(struct placed_marker placed[UI_MAX_MARKERS], const stru
 
 /* Copies the markers except those whose label has no room, because a bare triangle explains
  * nothing. */
-static int labelled_markers(struct ui_marker to[UI_MAX_MARKERS], const struct axis *axis, int left,
-                            const struct ui_marker *markers, int count)
+static int copy_labelled_markers(struct ui_marker to[UI_MAX_MARKERS], const struct axis *axis,
+                                 int left, const struct ui_marker *markers, int count)
 {
     struct placed_marker placed[UI_MAX_MARKERS];
-    int kept = 0;
+    int copied = 0;
     count = place_markers(placed, axis, left, axis->column + axis->columns, markers, count);
     for (int i = 0; i < count; i++)
         if (placed[i].placement != UNLABELLED || !ui_width(placed[i].marker->label))
-            to[kept++] = *placed[i].marker;
-    return kept;
+            to[copied++] = *placed[i].marker;
+    return copied;
 }
 
 /* Returns whether every marker has its long label. */
@@ -207,7 +207,7 @@ static bool draw_markers(struct canvas *canvas, int row, const struct axis *axis
         complete = complete && best <= LONG_LEFT;
         const char *label = placement_label(&placed[i], best);
         enum style style = placed[i].marker->style;
-        int start = placed[i].column - placement_reach(&placed[i], best, true);
+        int start = placed[i].column - label_extent(&placed[i], best, true);
         if (label) {
             start += best % 2 == 0;
             canvas_fill(canvas, row, ui_max(start, left), 1, ui_width(label) + 2 - (start < left),
@@ -243,7 +243,7 @@ static enum style sample_style(const struct ui_series *series, int index)
 }
 
 /* An exact half rounds down, so that a round value is no taller than its neighbors just below. */
-static int scaled(int64_t value, int64_t max, int steps)
+static int scale_to_steps(int64_t value, int64_t max, int steps)
 {
     return value <= 0     ? 0
            : value >= max ? steps
@@ -266,7 +266,8 @@ void ui_sparkline(struct canvas *canvas, int row, int column, int columns,
                                           : STYLE_FLOW_SOFT;
         else if (style != STYLE_BAD || !(series->styles || series->low_is_worse))
             style = STYLE_LINE;
-        canvas_write(canvas, row, column + i, 0, style, eighths[scaled(value, series->max, 7)]);
+        canvas_write(canvas, row, column + i, 0, style,
+                     eighths[scale_to_steps(value, series->max, 7)]);
     }
 }
 
@@ -287,9 +288,10 @@ void ui_area_chart(struct canvas *canvas, struct rect area, const struct ui_seri
         }
         if (style == STYLE_FLOW)
             style = value > 0 ? STYLE_FLOW_SOFT : STYLE_LINE;
-        for (int row = bottom, left = ui_max(1, scaled(value, series->max, steps)); left > 0;
-             left -= 8)
-            canvas_write(canvas, row--, area.column + i, 0, style, eighths[ui_min(left, 8) - 1]);
+        for (int row = bottom, remaining = ui_max(1, scale_to_steps(value, series->max, steps));
+             remaining > 0; remaining -= 8)
+            canvas_write(canvas, row--, area.column + i, 0, style,
+                         eighths[ui_min(remaining, 8) - 1]);
     }
 }
 
@@ -308,7 +310,7 @@ static int draw_bars(struct canvas *canvas, struct rect plot, const struct ui_ch
                                      : chart->series.values[sample];
         if (value <= 0)
             continue;
-        int halves = scaled(value, max, 2 * plot.rows);
+        int halves = scale_to_steps(value, max, 2 * plot.rows);
         enum style style = sample_style(&chart->series, sample);
         canvas_write(canvas, axis_row, plot.column + i, 0, style, halves ? "┸" : "━");
         for (int row = 1; row <= halves / 2; row++)
@@ -322,14 +324,14 @@ static int draw_bars(struct canvas *canvas, struct rect plot, const struct ui_ch
 }
 
 /* The label goes inside the bracket if it fits there, else above it, else to the side with room. */
-static void draw_bracket(struct canvas *canvas, int row, bool room_above, const struct axis *axis,
-                         const struct ui_chart *chart)
+static void draw_bracket(struct canvas *canvas, int row, bool has_room_above,
+                         const struct axis *axis, const struct ui_chart *chart)
 {
     int first = axis_column(axis, (int64_t)chart->bracket.start_ns);
     int last = axis_column(axis, (int64_t)chart->bracket.end_ns);
     int width = ui_width(chart->bracket_label) + 2;
     bool inside = last - first > width + 2;
-    bool above = !inside && room_above && last - width >= axis->column;
+    bool above = !inside && has_room_above && last - width >= axis->column;
     int column = inside                          ? (first + last + 1 - width) / 2
                  : above                         ? last - width
                  : first - width >= axis->column ? first - width
@@ -357,8 +359,11 @@ static int64_t gridline_step(int64_t max, int intervals, bool tight)
     int64_t power = 1, step = max > 0 ? (max - 1) / intervals + 1 : 1;
     while (step / power >= 10)
         power *= 10;
-    int64_t grain = power < 10 ? power : tight ? power / 10 : step < 3 * power ? power / 2 : power;
-    return step > INT64_MAX / 8 ? step - 1 : (step + grain - 1) / grain * grain;
+    int64_t granularity = power < 10         ? power
+                          : tight            ? power / 10
+                          : step < 3 * power ? power / 2
+                                             : power;
+    return step > INT64_MAX / 8 ? step - 1 : (step + granularity - 1) / granularity * granularity;
 }
 
 static bool is_all_zero(const struct ui_series *series)
@@ -381,7 +386,7 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
     int64_t max = series_max(&chart->series);
     /* Bars must stay out of the markers' row, so the plot moves down or its scale grows. */
     if (chart->marker_count && height % intervals == 0 &&
-        scaled(max, intervals * gridline_step(max, intervals, height == 2), 2 * height) ==
+        scale_to_steps(max, intervals * gridline_step(max, intervals, height == 2), 2 * height) ==
             2 * height) {
         if (height > 2)
             intervals = --height % 3 == 0 ? 3 : 2;
@@ -414,7 +419,8 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
     /* Above the top gridline, a label may also use the gutter. */
     struct ui_marker markers[UI_MAX_MARKERS];
     int left = unused_rows ? area.column : plot.column;
-    int marker_count = labelled_markers(markers, &axis, left, chart->markers, chart->marker_count);
+    int marker_count =
+        copy_labelled_markers(markers, &axis, left, chart->markers, chart->marker_count);
     for (int i = 0; i < marker_count; i++)
         for (int row = area.row + 1; row < plot.row + height; row++)
             canvas_write(canvas, row, axis_column(&axis, markers[i].at), 0, STYLE_LINE, "┊");
@@ -427,7 +433,7 @@ struct rect ui_chart(struct canvas *canvas, struct rect area, const struct ui_ch
     if (chart->bracket_label && top - 1 > area.row)
         draw_bracket(canvas, top - 1, top - 2 > area.row, &axis, chart);
     draw_markers(canvas, area.row, &axis, left, plot.column + plot.columns, markers, marker_count);
-    time_ticks(canvas, area.row + area.rows - 1, &axis, 9, chart->language);
+    draw_time_ticks(canvas, area.row + area.rows - 1, &axis, 9, chart->language);
     return plot;
 }
 
@@ -436,13 +442,14 @@ void ui_chart_time_labels(struct canvas *canvas, struct rect bars, const struct 
     struct axis axis = {bars.column, bars.columns, (int64_t)chart->start_ns,
                         (int64_t)chart->end_ns};
     struct ui_marker markers[UI_MAX_MARKERS];
-    int count = labelled_markers(markers, &axis, bars.column, chart->markers, chart->marker_count);
+    int count =
+        copy_labelled_markers(markers, &axis, bars.column, chart->markers, chart->marker_count);
     for (int i = 0; i < count; i++)
         for (int row = bars.row; row < bars.row + bars.rows; row++)
             canvas_write(canvas, row, axis_column(&axis, markers[i].at), 0, STYLE_LINE, "┊");
     draw_markers(canvas, bars.row - 1, &axis, bars.column, bars.column + bars.columns, markers,
                  count);
-    time_ticks(canvas, bars.row + bars.rows + 1, &axis, 4, chart->language);
+    draw_time_ticks(canvas, bars.row + bars.rows + 1, &axis, 4, chart->language);
 }
 
 /* --- The timeline and the guess bar ----------------------------------------------------------- */
@@ -514,7 +521,7 @@ void ui_timeline(struct canvas *canvas, struct rect area, const struct ui_timeli
     if (area.rows > 2) {
         ui_text(canvas, track + 1, area.column + 2, 0, STYLE_MUTED,
                 UI_FIT(indent - 3, timeline->speed));
-        time_ticks(canvas, track + 1, &axis, 9, timeline->language);
+        draw_time_ticks(canvas, track + 1, &axis, 9, timeline->language);
     }
 }
 
@@ -541,9 +548,9 @@ bool ui_guess_bar(struct canvas *canvas, int row, int column, int columns,
     if (axis.max % 2 == 0 &&
         axis_column(&axis, (axis.max - 1) / step * step) + ui_width(max.digits) / 2 + 3 > last)
         step = axis.max / 2;
-    int free_from = column;
+    int first_free_column = column;
     for (int64_t value = 0; value < axis.max; value += step)
-        free_from = tick_label(canvas, row + 2, &axis, value, GROUPED((uint64_t)value), free_from,
-                               last - 2);
+        first_free_column = draw_tick_label(canvas, row + 2, &axis, value, GROUPED((uint64_t)value),
+                                            first_free_column, last - 2);
     return complete;
 }

@@ -78,7 +78,8 @@ struct ui_limit_chart {
     int64_t limit;                     /* It must be positive. */
     const char *heading, *limit_label; /* Either may be NULL. */
 };
-void ui_limit_chart(struct canvas *canvas, struct rect area, const struct ui_limit_chart *limited);
+void ui_limit_chart(struct canvas *canvas, struct rect area,
+                    const struct ui_limit_chart *limit_chart);
 
 struct ui_timeline {
     uint64_t now_ns, end_ns;

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-static void border_label(struct canvas *canvas, int row, int column, int limit, enum style style,
-                         const char *text)
+static void draw_border_label(struct canvas *canvas, int row, int column, int limit,
+                              enum style style, const char *text)
 {
     canvas_write(canvas, row, column, limit, style, " ");
     column = ui_text_ellipsis(canvas, row, column + 1, limit - 1, style, text);
@@ -27,12 +27,12 @@ struct rect ui_frame(struct canvas *canvas, struct rect area, int padding,
     int title = ui_width(frame->title), tag = ui_width(frame->tag),
         legend = ui_width(frame->legend);
     if (title && area.columns > 6)
-        border_label(canvas, area.row, area.column + 1 + (title + 5 <= area.columns), right,
-                     STYLE_STRONG, frame->title);
+        draw_border_label(canvas, area.row, area.column + 1 + (title + 5 <= area.columns), right,
+                          STYLE_STRONG, frame->title);
     if (tag && (title ? title + 3 : 0) + tag + 6 <= area.columns)
-        border_label(canvas, area.row, right - tag - 3, right, STYLE_MUTED, frame->tag);
+        draw_border_label(canvas, area.row, right - tag - 3, right, STYLE_MUTED, frame->tag);
     if (legend && legend + 5 <= area.columns)
-        border_label(canvas, bottom, right - legend - 3, right, STYLE_MUTED, frame->legend);
+        draw_border_label(canvas, bottom, right - legend - 3, right, STYLE_MUTED, frame->legend);
     return (struct rect){area.row + 1, area.column + 1 + padding, area.rows - 2,
                          ui_max(0, area.columns - 2 - 2 * padding)};
 }
@@ -41,11 +41,11 @@ struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_
 {
     for (int i = 0; i < canvas->rows * canvas->columns; i++) {
         struct cell *cell = &canvas->cells[i];
-        bool is_slab_edge = (cell->style == STYLE_YOU || cell->style == STYLE_SURFACE ||
-                             cell->style == STYLE_BAND) &&
-                            (strcmp(cell->bytes, "▄") == 0 || strcmp(cell->bytes, "▀") == 0);
+        bool is_panel_edge = (cell->style == STYLE_YOU || cell->style == STYLE_SURFACE ||
+                              cell->style == STYLE_BAND) &&
+                             (strcmp(cell->bytes, "▄") == 0 || strcmp(cell->bytes, "▀") == 0);
         /* Without grey shades the old text cannot be dimmed, so erase it. */
-        if (is_slab_edge || canvas->flat)
+        if (is_panel_edge || canvas->flat)
             *cell = (struct cell){.bytes = " ", .width = 1};
         cell->style = STYLE_GRID;
         cell->background = STYLE_BASE;
@@ -54,9 +54,9 @@ struct rect ui_overlay(struct canvas *canvas, struct rect area, const struct ui_
     }
     canvas->cursor_row = -1;
     canvas_fill(canvas, area.row - 1, area.column - 2, area.rows + 2, area.columns + 4, STYLE_BASE);
-    struct ui_frame violet = *frame;
-    violet.border = STYLE_YOU;
-    return ui_frame(canvas, area, canvas->large ? 3 : 1, &violet);
+    struct ui_frame focused_frame = *frame;
+    focused_frame.border = STYLE_YOU;
+    return ui_frame(canvas, area, canvas->large ? 3 : 1, &focused_frame);
 }
 
 void ui_rule(struct canvas *canvas, int row, int column, int columns)
@@ -74,7 +74,7 @@ void ui_heading(struct canvas *canvas, int row, int column, int columns, const c
     ui_rule(canvas, row, start, end - start);
 }
 
-void ui_slab(struct canvas *canvas, struct rect area, enum style background, bool padded)
+void ui_fill_panel(struct canvas *canvas, struct rect area, enum style background, bool padded)
 {
     canvas_fill(canvas, area.row, area.column, area.rows, area.columns, background);
     if (padded && !canvas->flat && !canvas->ascii) {
@@ -83,7 +83,7 @@ void ui_slab(struct canvas *canvas, struct rect area, enum style background, boo
     }
 }
 
-static void brackets(struct canvas *canvas, struct rect area)
+static void draw_brackets(struct canvas *canvas, struct rect area)
 {
     canvas_write(canvas, area.row, area.column, 0, STYLE_MUTED, "[");
     canvas_write(canvas, area.row, area.column + area.columns - 1, 0, STYLE_MUTED, "]");
@@ -115,9 +115,9 @@ int ui_button(struct canvas *canvas, int row, int column, const struct ui_button
     if (!button->disabled) {
         key_style = button->primary ? STYLE_BASE : STYLE_YOU | STYLE_BOLD;
         label_style = button->primary ? STYLE_BASE | STYLE_BOLD : STYLE_TEXT;
-        ui_slab(canvas, area, button->primary ? STYLE_YOU : STYLE_SURFACE, button->padded);
+        ui_fill_panel(canvas, area, button->primary ? STYLE_YOU : STYLE_SURFACE, button->padded);
         if (canvas->flat && !button->primary)
-            brackets(canvas, area);
+            draw_brackets(canvas, area);
     }
     if (key)
         ui_text(canvas, row, start, end, key_style, key_text(button));
@@ -139,7 +139,7 @@ int ui_badge(struct canvas *canvas, int row, int column, enum style fill, const 
 
 void ui_selection(struct canvas *canvas, struct rect area)
 {
-    ui_slab(canvas, area, STYLE_SURFACE, false);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, false);
     for (int i = 0; i < area.rows; i++)
         canvas_write(canvas, area.row + i, area.column, 0, STYLE_YOU, "▌");
 }
@@ -183,12 +183,12 @@ void ui_field(struct canvas *canvas, struct rect area, const struct ui_field *fi
     const char *text = field->text ? field->text : "";
     int margin = area.rows > 1 ? 2 : 1, middle = area.row + area.rows / 2;
     int column = area.column + margin, end = area.column + area.columns - margin;
-    ui_slab(canvas, area, STYLE_SURFACE, field->padded);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, field->padded);
     if (canvas->flat && area.rows > 1 && field->padded)
         ui_frame(canvas, (struct rect){area.row - 1, area.column, area.rows + 2, area.columns}, 0,
                  &(struct ui_frame){0});
     else if (canvas->flat)
-        brackets(canvas, (struct rect){middle, area.column, 1, area.columns});
+        draw_brackets(canvas, (struct rect){middle, area.column, 1, area.columns});
     if (field->name)
         column = 1 + ui_text_ellipsis(canvas, area.row, column, (column + end) / 2,
                                       field->focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
@@ -200,9 +200,9 @@ void ui_field(struct canvas *canvas, struct rect area, const struct ui_field *fi
                        : ui_text(canvas, middle, column, end, STYLE_YOU | STYLE_BOLD,
                                  visible_tail(text, end - column - 1));
     int used = ui_text(canvas, middle, cursor + 1, end, STYLE_MUTED, placeholder);
-    bool beside = end - ui_width(field->unit) > used;
-    if (beside || (area.rows > 1 && end - ui_width(field->unit) >= column))
-        ui_right(canvas, middle + !beside, end, STYLE_MUTED, field->unit);
+    bool unit_fits_inline = end - ui_width(field->unit) > used;
+    if (unit_fits_inline || (area.rows > 1 && end - ui_width(field->unit) >= column))
+        ui_right(canvas, middle + !unit_fits_inline, end, STYLE_MUTED, field->unit);
     if (field->focused) {
         canvas->cursor_row = middle;
         canvas->cursor_column = cursor;

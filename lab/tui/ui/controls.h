@@ -24,7 +24,7 @@ void ui_heading(struct canvas *canvas, int row, int column, int columns, const c
 void ui_rule(struct canvas *canvas, int row, int column, int columns);
 
 /* Fills the area.  If `padded`, half a row is added in the rows above and below it. */
-void ui_slab(struct canvas *canvas, struct rect area, enum style background, bool padded);
+void ui_fill_panel(struct canvas *canvas, struct rect area, enum style background, bool padded);
 
 struct ui_button {
     const char *key;   /* As in the table of actions; a click presses it.  A phone hides it. */

@@ -13,8 +13,8 @@ enum { MIN_WIRE_COLUMNS = 3, MAX_BOX_ROWS = 10, MIN_PADDED_COLUMNS = 20 };
 
 enum style ui_utilization_style(int64_t used, int64_t total)
 {
-    double share = total > 0 ? (double)used / (double)total : 0;
-    return share >= 0.98 ? STYLE_BAD : share >= 0.8 ? STYLE_WARN : STYLE_FLOW;
+    double fraction = total > 0 ? (double)used / (double)total : 0;
+    return fraction >= 0.98 ? STYLE_BAD : fraction >= 0.8 ? STYLE_WARN : STYLE_FLOW;
 }
 
 void ui_meter(struct canvas *canvas, int row, int column, int columns, const struct ui_meter *meter)
@@ -24,7 +24,7 @@ void ui_meter(struct canvas *canvas, int row, int column, int columns, const str
     const char *value = meter->hidden ? UI_HIDDEN : meter->value;
     int label = ui_max(meter->label_columns, ui_width(meter->label)), end = column + columns;
     int value_columns = ui_max(meter->value_columns, ui_width(value));
-    ui_parts_add_meter(canvas, row, column, meter);
+    ui_regions_add_meter(canvas, row, column, meter);
     if (value_columns > columns)
         return;
     if (label + value_columns < columns) {
@@ -34,8 +34,8 @@ void ui_meter(struct canvas *canvas, int row, int column, int columns, const str
     int track = end - column - value_columns - (value_columns > 0), filled = 0;
     if (track < MIN_TRACK_COLUMNS)
         track = 0;
-    bool reads_zero = value && strcmp(value, "0%") == 0;
-    if (!meter->hidden && !reads_zero && meter->used > 0 && meter->total > 0 && track > 0)
+    bool shows_zero = value && strcmp(value, "0%") == 0;
+    if (!meter->hidden && !shows_zero && meter->used > 0 && meter->total > 0 && track > 0)
         filled = meter->used >= meter->total
                      ? track
                      : ui_max(1, (int)((double)meter->used / (double)meter->total * track + 0.5));
@@ -57,7 +57,7 @@ static int64_t amount_per_dot(int64_t capacity, int slots)
     return needed;
 }
 
-static void dots_as_bar(struct canvas *canvas, struct rect area, const struct ui_dots *dots)
+static void draw_dots_as_bar(struct canvas *canvas, struct rect area, const struct ui_dots *dots)
 {
     int drawn = 0;
     double sum = 0;
@@ -66,11 +66,11 @@ static void dots_as_bar(struct canvas *canvas, struct rect area, const struct ui
         if (group->amount < 1)
             continue;
         sum += (double)group->amount;
-        double share = sum < (double)dots->capacity ? sum / (double)dots->capacity : 1;
-        int until = ui_min(area.columns, ui_max(drawn + 1, (int)(share * area.columns + 0.5)));
-        ui_repeat(canvas, area.row, area.column + drawn, until - drawn, group->style,
+        double fraction = sum < (double)dots->capacity ? sum / (double)dots->capacity : 1;
+        int end = ui_min(area.columns, ui_max(drawn + 1, (int)(fraction * area.columns + 0.5)));
+        ui_repeat(canvas, area.row, area.column + drawn, end - drawn, group->style,
                   group->style == STYLE_WARN && canvas->flat ? "▒" : "━");
-        drawn = until;
+        drawn = end;
     }
     ui_repeat(canvas, area.row, area.column + drawn, area.columns - drawn,
               canvas->flat ? STYLE_LINE : STYLE_RAISED, canvas->flat ? "─" : "━");
@@ -78,18 +78,18 @@ static void dots_as_bar(struct canvas *canvas, struct rect area, const struct ui
 
 int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *dots)
 {
-    int across = (area.columns + 1) / 2, rows = ui_min(area.rows, UI_MAX_DOT_ROWS), drawn = 0;
-    if (across < 1 || rows < 1 || dots->capacity < 1)
+    int dots_per_row = (area.columns + 1) / 2, rows = ui_min(area.rows, UI_MAX_DOT_ROWS), drawn = 0;
+    if (dots_per_row < 1 || rows < 1 || dots->capacity < 1)
         return 0;
-    int64_t per_dot = amount_per_dot(dots->capacity, rows * across), sum = 0;
-    int slots = rows * across;
+    int64_t per_dot = amount_per_dot(dots->capacity, rows * dots_per_row), sum = 0;
+    int slots = rows * dots_per_row;
     if (rows == 1 && per_dot > 1) {
-        dots_as_bar(canvas, area, dots);
+        draw_dots_as_bar(canvas, area, dots);
         return 0;
     }
     if (per_dot == 1) { /* A pool shows exactly its connections. */
         slots = (int)dots->capacity;
-        rows = (slots + across - 1) / across;
+        rows = (slots + dots_per_row - 1) / dots_per_row;
     } else if (dots->is_limit) { /* A spare dot would look like a free connection. */
         slots = (int)((dots->capacity + per_dot / 2) / per_dot);
     }
@@ -102,13 +102,13 @@ int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *d
                             : group.style == STYLE_WARN && canvas->flat ? "▒"
                                                                         : "●";
         sum += group.amount > 0 ? group.amount : 0;
-        int64_t until = i == UI_DOT_GROUPS ? slots : (sum + per_dot / 2) / per_dot;
-        if (group.amount > 0 && until <= drawn) /* A small amount must not look like none. */
-            until = drawn + 1;
+        int64_t end = i == UI_DOT_GROUPS ? slots : (sum + per_dot / 2) / per_dot;
+        if (group.amount > 0 && end <= drawn) /* A small amount must not look like none. */
+            end = drawn + 1;
         int reserved = 0;
         for (int later = i + 1; later < UI_DOT_GROUPS; later++)
             reserved += dots->groups[later].amount > 0;
-        for (; drawn < until && drawn < slots - reserved; drawn++)
+        for (; drawn < end && drawn < slots - reserved; drawn++)
             canvas_write(canvas, area.row + rows - 1 - drawn % rows,
                          area.column + 2 * (drawn / rows), 0, group.style, glyph);
     }
@@ -128,7 +128,7 @@ void ui_wire(struct canvas *canvas, int row, int column, int columns, const stru
             glyph = wire->state == WIRE_FAILING ? "×" : wire->leftward ? "◀" : "▶";
             style = wire->state == WIRE_FAILING ? STYLE_BAD | STYLE_BOLD : STYLE_LINE;
         } else if (wire->state == WIRE_FLOWING &&
-                   i % 4 == (int)((wire->beat + 1) % (columns > 4 ? 4 : 2))) {
+                   i % 4 == (int)((wire->animation_step + 1) % (columns > 4 ? 4 : 2))) {
             glyph = "●";
             style = STYLE_FLOW;
         } else if (wire->state == WIRE_WAITING && to_head % 2 == 0 && to_head <= 6) {
@@ -181,56 +181,57 @@ static void draw_box_frame(struct canvas *canvas, struct rect area, const struct
         ui_badge(canvas, area.row, area.column + 2, STYLE_YOU, box->title);
 }
 
-static struct rect box_draw(struct canvas *canvas, struct rect area, const struct ui_box *box)
+static struct rect draw_box(struct canvas *canvas, struct rect area, const struct ui_box *box)
 {
     char legend[80];
     int padding = canvas->large && content_width(box, false) + 6 <= area.columns ? 3 : 2;
-    struct rect free = {area.row + 1, area.column + padding, area.rows - 2,
-                        area.columns - 2 * padding};
+    struct rect free_area = {area.row + 1, area.column + padding, area.rows - 2,
+                             area.columns - 2 * padding};
     int lines = line_count(box), graphics = (box->meter.total != 0) + (box->dots.capacity != 0);
-    if (lines == 1 && !graphics && free.rows == 3) /* A single line sits on the wire's row. */
-        free.row++, free.rows--;
-    lines = ui_min(lines, ui_max(free.rows - graphics, ui_min(1, free.rows)));
+    if (lines == 1 && !graphics && free_area.rows == 3) /* A single line sits on the wire's row. */
+        free_area.row++, free_area.rows--;
+    lines = ui_min(lines, ui_max(free_area.rows - graphics, ui_min(1, free_area.rows)));
     for (int i = 0; i < UI_BOX_LINES && lines > 0; i++) {
         if (!box->lines[i])
             continue;
-        const char *line = UI_FIT(free.columns, box->lines[i], box->short_lines[i]);
+        const char *line = UI_FIT(free_area.columns, box->lines[i], box->short_lines[i]);
         if (strcmp(line, UI_HIDDEN) == 0)
-            ui_center(canvas, free.row, free.column, free.columns, STYLE_MUTED, line);
+            ui_center(canvas, free_area.row, free_area.column, free_area.columns, STYLE_MUTED,
+                      line);
         else
-            ui_text(canvas, free.row, free.column, 0, STYLE_MUTED, line);
-        free.row++, free.rows--, lines--;
+            ui_text(canvas, free_area.row, free_area.column, 0, STYLE_MUTED, line);
+        free_area.row++, free_area.rows--, lines--;
     }
-    if (box->meter.total && free.rows > 0) {
-        ui_meter(canvas, free.row, free.column, free.columns, &box->meter);
-        free.row++, free.rows--;
+    if (box->meter.total && free_area.rows > 0) {
+        ui_meter(canvas, free_area.row, free_area.column, free_area.columns, &box->meter);
+        free_area.row++, free_area.rows--;
     }
     int64_t per_dot = 0;
-    if (box->dots.capacity && free.rows > 0) {
-        int gap = free.rows > UI_MAX_DOT_ROWS;
+    if (box->dots.capacity && free_area.rows > 0) {
+        int gap = free_area.rows > UI_MAX_DOT_ROWS;
         /* A longer line must not add a column of dots, because that could change their scale. */
         int margin = canvas->large && area.columns >= MIN_PADDED_COLUMNS ? 3 : 2;
         per_dot = ui_dots(canvas,
-                          (struct rect){free.row + gap, area.column + margin, free.rows - gap,
-                                        area.columns - 2 * margin},
+                          (struct rect){free_area.row + gap, area.column + margin,
+                                        free_area.rows - gap, area.columns - 2 * margin},
                           &box->dots);
-        free.rows = 0;
+        free_area.rows = 0;
     }
-    bool explains_dots = per_dot > 1 && box->dots.unit && !box->legend && area.rows > 4;
-    if (explains_dots)
+    bool has_dot_legend = per_dot > 1 && box->dots.unit && !box->legend && area.rows > 4;
+    if (has_dot_legend)
         snprintf(legend, sizeof legend, "%s = %s%s",
                  box->dots.groups[0].style == STYLE_BAD && box->dots.groups[0].amount ? "○" : "●",
                  GROUPED((uint64_t)per_dot), box->dots.unit);
-    draw_box_frame(canvas, area, box, explains_dots ? legend : box->legend);
-    ui_parts_add_box(canvas, area, box);
-    return free;
+    draw_box_frame(canvas, area, box, has_dot_legend ? legend : box->legend);
+    ui_regions_add_box(canvas, area, box);
+    return free_area;
 }
 
 struct rect ui_box(struct canvas *canvas, struct rect area, const struct ui_box *box)
 {
     struct ui_box edited = *box;
-    ui_parts_edit(canvas, &edited);
-    return box_draw(canvas, area, &edited);
+    ui_regions_edit_box(canvas, &edited);
+    return draw_box(canvas, area, &edited);
 }
 
 static int min_node_width(const struct ui_node *node)
@@ -244,10 +245,11 @@ static int min_node_width(const struct ui_node *node)
 static int node_rows(const struct ui_node *node, int columns, int max_rows)
 {
     int rows = 2 + line_count(&node->box) + (node->box.meter.total != 0) + node->extra_rows;
-    int64_t capacity = node->box.dots.capacity, across = ui_max(1, (columns - 5) / 2);
+    int64_t capacity = node->box.dots.capacity, dots_per_row = ui_max(1, (columns - 5) / 2);
     if (capacity)
-        rows += capacity > across * UI_MAX_DOT_ROWS ? UI_MAX_DOT_ROWS + 1
-                                                    : (int)((capacity + across - 1) / across);
+        rows += capacity > dots_per_row * UI_MAX_DOT_ROWS
+                    ? UI_MAX_DOT_ROWS + 1
+                    : (int)((capacity + dots_per_row - 1) / dots_per_row);
     return ui_min(max_rows > 4 ? ui_max(rows, 5) : 4, ui_min(max_rows, MAX_BOX_ROWS));
 }
 
@@ -270,7 +272,7 @@ static int drop_nodes(struct ui_node *nodes, int count, int columns)
 }
 
 /* Distributes columns one at a time, so that all entries approach their preferred widths evenly. */
-static int grow(int *widths, const int *preferred, int count, int spare)
+static int grow_widths(int *widths, const int *preferred, int count, int spare)
 {
     for (int before = -1; spare > 0 && spare != before;) {
         before = spare;
@@ -283,8 +285,8 @@ static int grow(int *widths, const int *preferred, int count, int spare)
 
 /* If there is room, each box gets exactly its own `columns`, so that it stays where it is in every
  * step of a lesson.  Returns the columns that this takes. */
-static int widths_fix(const struct ui_node *nodes, int count, int spare, int *widths,
-                      int preferred[3][2 * UI_MAX_NODES])
+static int apply_fixed_widths(const struct ui_node *nodes, int count, int spare, int *widths,
+                              int preferred[3][2 * UI_MAX_NODES])
 {
     int needed = 0;
     for (int i = 0; i < count; i++) {
@@ -300,18 +302,18 @@ static int widths_fix(const struct ui_node *nodes, int count, int spare, int *wi
 }
 
 /* Sets the widths of the wires (even indexes) and the boxes (odd); returns the unused columns. */
-static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int count, int columns,
-                         int *widths)
+static int distribute_columns(const struct canvas *canvas, struct ui_node *nodes, int count,
+                              int columns, int *widths)
 {
     int preferred[3][2 * UI_MAX_NODES];
     for (int i = 0; i < count; i++)
         nodes[i].area = (struct rect){.columns = nodes[i].box.min_columns};
-    int spare = drop_nodes(nodes, count, columns), shown = 0;
+    int spare = drop_nodes(nodes, count, columns), visible_count = 0;
     for (int i = 0; i < count; i++) {
         const struct ui_node *node = &nodes[i];
         int label = ui_max(ui_width(node->wire.above), ui_width(node->wire.below));
         int content = node->box.full_columns;
-        widths[2 * i] = node->area.columns && shown++ ? MIN_WIRE_COLUMNS : 0;
+        widths[2 * i] = node->area.columns && visible_count++ ? MIN_WIRE_COLUMNS : 0;
         widths[2 * i + 1] = node->area.columns;
         preferred[0][2 * i] = 5;
         preferred[1][2 * i] = ui_max(7, label + 2);
@@ -320,7 +322,7 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
         preferred[1][2 * i + 1] = preferred[2][2 * i + 1] =
             ui_max(node->columns, content + 2 * canvas->large);
     }
-    spare -= widths_fix(nodes, count, spare, widths, preferred);
+    spare -= apply_fixed_widths(nodes, count, spare, widths, preferred);
     for (; spare < 0; spare++) { /* The widest box shrinks and loses its longest lines. */
         int widest = 1;
         for (int i = 1; i < 2 * count; i += 2)
@@ -328,7 +330,7 @@ static int share_columns(const struct canvas *canvas, struct ui_node *nodes, int
         widths[widest] -= widths[widest] > 0;
     }
     for (int round = 0; round < 3; round++)
-        spare = grow(widths, preferred[round], 2 * count, spare);
+        spare = grow_widths(widths, preferred[round], 2 * count, spare);
     return spare;
 }
 
@@ -338,16 +340,16 @@ void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, in
     count = ui_min(count, UI_MAX_NODES);
     for (int i = 0; i < count; i++) {
         struct ui_box *box = &nodes[i].box;
-        if (ui_parts_edit(canvas, box) && !nodes[i].hidden)
+        if (ui_regions_edit_box(canvas, box) && !nodes[i].hidden)
             nodes[i].drop_order = 0;
         box->min_columns = ui_max(box->min_columns, min_node_width(&nodes[i]));
         box->full_columns = box->full_columns ? box->full_columns : content_width(box, false) + 4;
     }
-    int column = area.column + share_columns(canvas, nodes, count, area.columns, widths) / 2;
+    int column = area.column + distribute_columns(canvas, nodes, count, area.columns, widths) / 2;
     for (int i = 0; i < count; i++) {
         struct ui_node *node = &nodes[i];
         int wire = widths[2 * i], columns = widths[2 * i + 1];
-        node->area = node->free = (struct rect){0};
+        node->area = node->free_area = (struct rect){0};
         if (!columns)
             continue;
         if (node->hidden) {
@@ -361,7 +363,7 @@ void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, in
         int rows = node_rows(node, columns, area.rows);
         node->area = (struct rect){ui_min(middle - (rows - 1) / 2, area.row + area.rows - rows),
                                    column + wire, rows, columns};
-        node->free = box_draw(canvas, node->area, &node->box);
+        node->free_area = draw_box(canvas, node->area, &node->box);
         column += wire + columns;
     }
 }

@@ -36,11 +36,11 @@ struct ui_dots {
  * A single row is too coarse for that, so it becomes a bar and 0 is returned. */
 int64_t ui_dots(struct canvas *canvas, struct rect area, const struct ui_dots *dots);
 
-enum ui_wire_state { WIRE_STILL, WIRE_FLOWING, WIRE_WAITING, WIRE_FAILING, WIRE_UNUSED, WIRE_NONE };
+enum ui_wire_state { WIRE_IDLE, WIRE_FLOWING, WIRE_WAITING, WIRE_FAILING, WIRE_UNUSED, WIRE_NONE };
 struct ui_wire {
     enum ui_wire_state state;
     bool leftward;
-    unsigned beat;             /* Advancing it moves the dots. */
+    unsigned animation_step;   /* Advancing it moves the dots. */
     const char *above, *below; /* A label that does not fit is left out. */
 };
 void ui_wire(struct canvas *canvas, int row, int column, int columns, const struct ui_wire *wire);
@@ -79,8 +79,8 @@ struct ui_node {
     int extra_rows; /* Rows that the caller wants to draw into. */
     /* If the row is too narrow, the highest is dropped first; 0 is never dropped. */
     int drop_order;
-    bool hidden;    /* A wire takes its place, so that the other boxes stay where they are. */
-    struct rect area, free; /* Set by ui_chain; both are empty for a box that was left out. */
+    bool hidden; /* A wire takes its place, so that the other boxes stay where they are. */
+    struct rect area, free_area; /* Set by ui_chain; both are empty for a box that was left out. */
 };
 void ui_chain(struct canvas *canvas, struct rect area, struct ui_node *nodes, int count);
 

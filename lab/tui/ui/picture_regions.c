@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-bool ui_parts_edit(const struct canvas *canvas, struct ui_box *box)
+bool ui_regions_edit_box(const struct canvas *canvas, struct ui_box *box)
 {
     if (!canvas->parts)
         return false;
@@ -12,42 +12,43 @@ bool ui_parts_edit(const struct canvas *canvas, struct ui_box *box)
     return canvas->parts->edit && canvas->parts->edit(canvas->parts->user, box);
 }
 
-static void part_add(const struct canvas *canvas, struct rect area, const struct ui_box *box,
-                     bool is_box)
+static void add_region(const struct canvas *canvas, struct rect area, const struct ui_box *box,
+                       bool is_box)
 {
-    struct ui_parts *parts = canvas->parts;
-    if (!parts || parts->count == UI_MAX_PARTS || area.rows < 1 || area.columns < 1)
+    struct ui_parts *regions = canvas->parts;
+    if (!regions || regions->count == UI_MAX_REGIONS || area.rows < 1 || area.columns < 1)
         return;
     area.row += canvas->origin_row;
     area.column += canvas->origin_column;
-    parts->list[parts->count++] = (struct ui_part){area, *box, is_box, parts->group};
+    regions->list[regions->count++] = (struct ui_region){area, *box, is_box, regions->group};
 }
 
-void ui_parts_add_box(const struct canvas *canvas, struct rect area, const struct ui_box *box)
+void ui_regions_add_box(const struct canvas *canvas, struct rect area, const struct ui_box *box)
 {
     if (box->name || box->component)
-        part_add(canvas, area, box, true);
+        add_region(canvas, area, box, true);
 }
 
-void ui_parts_add(const struct canvas *canvas, struct rect area, const char *name,
-                  const char *component)
+void ui_regions_add(const struct canvas *canvas, struct rect area, const char *name,
+                    const char *component)
 {
-    part_add(canvas, area, &(struct ui_box){.name = name, .component = component}, false);
+    add_region(canvas, area, &(struct ui_box){.name = name, .component = component}, false);
 }
 
-static double meter_share(const struct ui_meter *meter)
+static double meter_fraction(const struct ui_meter *meter)
 {
     return meter->total > 0 ? (double)meter->used / (double)meter->total : -1;
 }
 
-void ui_parts_add_meter(const struct canvas *canvas, int row, int column,
-                        const struct ui_meter *meter)
+void ui_regions_add_meter(const struct canvas *canvas, int row, int column,
+                          const struct ui_meter *meter)
 {
     for (int i = 0; canvas->parts && i < canvas->parts->count; i++) {
-        struct ui_part *part = &canvas->parts->list[i];
-        if (part->is_box && meter_share(meter) > meter_share(&part->box.meter) &&
-            ui_rect_contains(part->area, row + canvas->origin_row, column + canvas->origin_column))
-            part->box.meter = *meter;
+        struct ui_region *region = &canvas->parts->list[i];
+        if (region->is_box && meter_fraction(meter) > meter_fraction(&region->box.meter) &&
+            ui_rect_contains(region->area, row + canvas->origin_row,
+                             column + canvas->origin_column))
+            region->box.meter = *meter;
     }
 }
 

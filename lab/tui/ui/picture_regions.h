@@ -8,9 +8,9 @@
 
 #include "lab/tui/ui/diagram.h"
 
-#define UI_MAX_PARTS 40
+#define UI_MAX_REGIONS 40
 
-struct ui_part {
+struct ui_region {
     struct rect area; /* On the outermost canvas. */
     /* Its strings belong to the picture. A region that is not a box has only its two names. */
     struct ui_box box;
@@ -19,7 +19,7 @@ struct ui_part {
 };
 
 struct ui_parts {
-    struct ui_part list[UI_MAX_PARTS]; /* Further regions are not recorded. */
+    struct ui_region list[UI_MAX_REGIONS]; /* Further regions are not recorded. */
     int count;
     unsigned group;
     bool keeps_legends;
@@ -29,14 +29,14 @@ struct ui_parts {
 };
 
 /* These do nothing if the canvas has no record. */
-bool ui_parts_edit(const struct canvas *canvas, struct ui_box *box);
-void ui_parts_add_box(const struct canvas *canvas, struct rect area, const struct ui_box *box);
+bool ui_regions_edit_box(const struct canvas *canvas, struct ui_box *box);
+void ui_regions_add_box(const struct canvas *canvas, struct rect area, const struct ui_box *box);
 /* Names an area that is not a box, or gives a box another name.  Either name may be NULL. */
-void ui_parts_add(const struct canvas *canvas, struct rect area, const char *name,
-                  const char *component);
+void ui_regions_add(const struct canvas *canvas, struct rect area, const char *name,
+                    const char *component);
 /* The fullest meter that is drawn inside a box becomes that box's meter in the record. */
-void ui_parts_add_meter(const struct canvas *canvas, int row, int column,
-                        const struct ui_meter *meter);
+void ui_regions_add_meter(const struct canvas *canvas, int row, int column,
+                          const struct ui_meter *meter);
 
 bool ui_box_has_name(const struct ui_box *box, const char *name);
 bool ui_rect_contains(struct rect area, int row, int column);

@@ -13,7 +13,7 @@ void ui_table_window(struct ui_table *table, const struct canvas *canvas, struct
     table->area = area;
     table->total = total;
     table->count = ui_max(0, total > rows ? rows - 1 : total);
-    if (table->selects)
+    if (table->is_selectable)
         first = table->selected - table->count / 2;
     table->first = ui_max(0, ui_min(first, total - table->count));
 }
@@ -29,7 +29,7 @@ void ui_hidden_rows(struct canvas *canvas, int row, int column, int above, int b
 }
 
 /* Sets each column's width, which is 0 if the column is left out, and returns the gap. */
-static int measure(const struct ui_table *table, int widths[UI_TABLE_COLUMNS])
+static int measure_columns(const struct ui_table *table, int widths[UI_TABLE_COLUMNS])
 {
     enum { MIN_GAP = 2, MAX_GAP = 6 };
     int count = 0, spare = table->area.columns - 2 + MIN_GAP;
@@ -40,7 +40,7 @@ static int measure(const struct ui_table *table, int widths[UI_TABLE_COLUMNS])
         spare -= widths[count] + MIN_GAP;
     }
     for (int i = count - 1; i >= 0 && spare < 0; i--)
-        if (table->optional & 1u << i) {
+        if (table->optional_mask & 1u << i) {
             spare += widths[i] + MIN_GAP;
             widths[i] = 0;
         }
@@ -58,26 +58,27 @@ int ui_table(struct canvas *canvas, const struct ui_table *table)
     struct rect area = table->area;
     if (area.rows <= heading_rows(canvas))
         return area.row;
-    int widths[UI_TABLE_COLUMNS] = {0}, gap = measure(table, widths);
+    int widths[UI_TABLE_COLUMNS] = {0}, gap = measure_columns(table, widths);
     int top = area.row + heading_rows(canvas);
     if (canvas->large)
         ui_rule(canvas, area.row + 1, area.column, area.columns);
     for (int i = -1; i < table->count; i++) {
         const char *const *cells = i < 0 ? table->headings : table->cells[i];
         int row = i < 0 ? area.row : top + i, column = area.column + 2;
-        int steps = table->first + i - table->selected;
-        if (i >= 0 && table->selects && steps == 0)
+        int selection_offset = table->first + i - table->selected;
+        if (i >= 0 && table->is_selectable && selection_offset == 0)
             ui_selection(canvas, (struct rect){row, area.column, 1, area.columns});
         for (int k = 0; k < UI_TABLE_COLUMNS; k++) {
             if (widths[k] <= 0)
                 continue;
-            int indent = table->right & 1u << k ? ui_max(0, widths[k] - ui_width(cells[k])) : 0;
+            int indent =
+                table->right_aligned_mask & 1u << k ? ui_max(0, widths[k] - ui_width(cells[k])) : 0;
             ui_text_ellipsis(canvas, row, column + indent, column + widths[k],
                              i < 0 ? STYLE_MUTED : STYLE_TEXT, cells[k]);
             column += widths[k] + gap;
         }
-        if (i >= 0 && table->selects)
-            canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(steps));
+        if (i >= 0 && table->is_selectable)
+            canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(selection_offset));
     }
     ui_hidden_rows(canvas, top + table->count, area.column + 2, table->first,
                    table->total - table->first - table->count, table->language);

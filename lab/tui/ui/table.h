@@ -10,9 +10,10 @@
 
 struct ui_table {
     const char *headings[UI_TABLE_COLUMNS]; /* Terminated by the first NULL. */
-    unsigned right;                         /* A bit for each right-aligned column. */
-    unsigned optional; /* A bit for each column that a narrow table drops, the last one first. */
-    bool selects;      /* The row `selected` is marked, and a click selects another. */
+    unsigned right_aligned_mask;            /* A bit for each right-aligned column. */
+    unsigned
+        optional_mask;  /* A bit for each column that a narrow table drops, the last one first. */
+    bool is_selectable; /* The row `selected` is marked, and a click selects another. */
     int selected;
     enum language language;
 

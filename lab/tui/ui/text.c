@@ -43,7 +43,7 @@ static bool is_mark(char byte)
 }
 
 /* Returns the end of the longest prefix that fits into `*columns`, and leaves its width there. */
-static const char *measure(const char *text, const char *end, int *columns)
+static const char *measure_prefix(const char *text, const char *end, int *columns)
 {
     struct pen pen = {0};
     int width = 0;
@@ -62,7 +62,7 @@ static const char *measure(const char *text, const char *end, int *columns)
 static int span_width(const char *text, const char *end)
 {
     int columns = INT16_MAX;
-    measure(text, end, &columns);
+    measure_prefix(text, end, &columns);
     return columns;
 }
 
@@ -111,7 +111,7 @@ int ui_printf(struct canvas *canvas, int row, int column, int limit, enum style 
 }
 
 /* Moves a break back to the start of the number that it would split. */
-static const char *before_number(const char *text, const char *at)
+static const char *break_before_number(const char *text, const char *at)
 {
     if (*at && strchr("0123456789,.", *at))
         while (at > text && strchr("0123456789,.", at[-1]))
@@ -128,7 +128,7 @@ int ui_text_ellipsis(struct canvas *canvas, int row, int column, int limit, enum
         return ui_text(canvas, row, column, limit, style, text);
     if (room < 1)
         return column;
-    const char *end = before_number(text, measure(text, text + strlen(text), &room));
+    const char *end = break_before_number(text, measure_prefix(text, text + strlen(text), &room));
     column = draw_span(canvas, row, column, limit, &pen, text, end);
     return canvas_write(canvas, row, column, limit, style, "..");
 }
@@ -186,7 +186,8 @@ static const char *line_end(const char *text, int columns)
         } else if (end > text) {
             break;
         } else {
-            const char *cut = measure(text, next, &columns), *safe = before_number(text, cut);
+            const char *cut = measure_prefix(text, next, &columns),
+                       *safe = break_before_number(text, cut);
             return safe > text ? safe : cut;
         }
     }
@@ -195,7 +196,7 @@ static const char *line_end(const char *text, int columns)
 
 /* Returns an earlier end for a line that would leave a single word for the paragraph's last line.
  * The last word of this line then joins it, so the number of lines stays the same. */
-static const char *end_without_runt(const char *text, const char *end, int columns)
+static const char *avoid_orphan_word(const char *text, const char *end, int columns)
 {
     const char *last = end + strspn(end, " "), *last_end = word_end(last, columns);
     if (last == end || last == last_end || (*last_end && *last_end != '\n'))
@@ -215,7 +216,7 @@ int ui_paragraph(struct canvas *canvas, struct rect area, int first_line, enum s
     for (; text && *text; line++) {
         const char *end = line_end(text, ui_max(2, area.columns));
         if (canvas)
-            end = end_without_runt(text, end, area.columns);
+            end = avoid_orphan_word(text, end, area.columns);
         bool visible = line >= first_line && line - first_line < area.rows;
         if (canvas)
             draw_span(canvas, visible ? area.row + line - first_line : -1, area.column,
@@ -244,22 +245,22 @@ void ui_unstyled(char *to, size_t bytes, const char *text)
     to[used] = 0;
 }
 
-bool ui_part_begin(struct canvas *part, const struct canvas *canvas, struct rect area)
+bool ui_part_begin(struct canvas *subcanvas, const struct canvas *canvas, struct rect area)
 {
-    if (area.rows < 1 || area.columns < 1 || !canvas_init(part, area.rows, area.columns))
+    if (area.rows < 1 || area.columns < 1 || !canvas_init(subcanvas, area.rows, area.columns))
         return false;
-    part->large = canvas->large;
-    part->phone = canvas->phone;
-    part->flat = canvas->flat;
-    part->ascii = canvas->ascii;
-    part->parts = canvas->parts;
-    part->origin_row = canvas->origin_row + area.row;
-    part->origin_column = canvas->origin_column + area.column;
+    subcanvas->large = canvas->large;
+    subcanvas->phone = canvas->phone;
+    subcanvas->flat = canvas->flat;
+    subcanvas->ascii = canvas->ascii;
+    subcanvas->parts = canvas->parts;
+    subcanvas->origin_row = canvas->origin_row + area.row;
+    subcanvas->origin_column = canvas->origin_column + area.column;
     return true;
 }
 
-void ui_part_end(struct canvas *part, struct canvas *canvas, struct rect area)
+void ui_part_end(struct canvas *subcanvas, struct canvas *canvas, struct rect area)
 {
-    canvas_paste(canvas, area.row, area.column, part);
-    canvas_release(part);
+    canvas_paste(canvas, area.row, area.column, subcanvas);
+    canvas_release(subcanvas);
 }

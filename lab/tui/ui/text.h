@@ -83,8 +83,8 @@ int ui_paragraph_rows(int columns, const char *text);
 void ui_unstyled(char *to, size_t bytes, const char *text);
 
 /* Opens a blank canvas with the display flags of `canvas`, for code that draws from 0,0.
- * ui_subcanvas_end copies it into the area and frees it. Returns false if the area is empty. */
-bool ui_part_begin(struct canvas *part, const struct canvas *canvas, struct rect area);
-void ui_part_end(struct canvas *part, struct canvas *canvas, struct rect area);
+ * ui_part_end copies it into the area and frees it. Returns false if the area is empty. */
+bool ui_part_begin(struct canvas *subcanvas, const struct canvas *canvas, struct rect area);
+void ui_part_end(struct canvas *subcanvas, struct canvas *canvas, struct rect area);
 
 #endif

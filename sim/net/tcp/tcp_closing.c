@@ -10,7 +10,7 @@
  * each. */
 #define IMMEDIATE_CLOSES 64u
 
-bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, bool resets)
+bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, bool send_reset)
 {
     struct socket_owner *owner =
         tcp_owner_need(world, tcp_at(world, connection)->ends[e].component);
@@ -24,7 +24,7 @@ bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, boo
         owner->immediate_closes++;
         return false;
     }
-    const struct payload payload = {.u32 = {connection, e, resets}};
+    const struct payload payload = {.u32 = {connection, e, send_reset}};
     owner->last_close_ns += SOCKET_CLOSE_NS;
     if (world_at(world, owner->last_close_ns, world->network, TCP_EVENT_CLOSE, &payload) == 0)
         return false;

@@ -9,7 +9,7 @@
 
 /* Returns false if the end can be closed now. Otherwise its process is still closing other sockets,
  * and TCP_EVENT_CLOSE closes this one after them. */
-bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, bool resets);
+bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, bool send_reset);
 
 /* Handles TCP_EVENT_CLOSE. */
 void tcp_closing_handle_event(struct world *world, const struct event *event);

@@ -35,7 +35,7 @@ static uint64_t keepalive_due(const struct world *world, const struct tcp_end *e
     return world->now_ns - since_ns(world, end->heard_ms) + wait_ns * SECOND_NS;
 }
 
-static void keepalive(struct world *world, uint32_t index, unsigned e)
+static void run_keepalive(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     if (!keepalive_applies(world, end) || keepalive_due(world, end) > world->now_ns)
@@ -57,10 +57,10 @@ static void keepalive(struct world *world, uint32_t index, unsigned e)
 
 /* --- The timer -------------------------------------------------------------------------------- */
 
-static void lower_tcp_deadline(uint64_t *due, uint64_t at_ns)
+static void lower_tcp_deadline(uint64_t *due_ns, uint64_t at_ns)
 {
-    if (at_ns != 0 && (*due == 0 || at_ns < *due))
-        *due = at_ns;
+    if (at_ns != 0 && (*due_ns == 0 || at_ns < *due_ns))
+        *due_ns = at_ns;
 }
 
 static void timer_reserve(struct world *world, struct tcp_end *end, uint64_t at_ns)
@@ -88,7 +88,7 @@ static bool timer_passed(const struct world *world, const struct tcp_end *end)
 }
 
 /* Returns whether tcp_timers_review is certain to run for the connection before that time. */
-static bool reviewed_before(const struct world *world, uint32_t index, uint64_t time_ns)
+static bool is_reviewed_before(const struct world *world, uint32_t index, uint64_t time_ns)
 {
     const struct connection *connection = tcp_at(world, index);
     return connection->in_flight > 0 && way_is_clear_before(world, connection->ways[0], time_ns) &&
@@ -102,7 +102,7 @@ void tcp_timer_review(struct world *world, uint32_t index, unsigned e)
         return; /* The timer would do nothing. tcp_timer_arm handles any new deadline. */
     if (timer_passed(world, end))
         end->timer = 0;
-    else if (!reviewed_before(world, index, end->timer_at_ns))
+    else if (!is_reviewed_before(world, index, end->timer_at_ns))
         tcp_timer_queue(world, index, e);
 }
 
@@ -125,10 +125,10 @@ void tcp_end_lingers(struct world *world, uint32_t index, unsigned e, uint64_t d
 static uint64_t time_wait_limit(const struct world *world, uint32_t machine)
 {
     uint64_t configured = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
-    uint64_t rows = 1, wanted = parameter_get(world, machine, MACHINE_RAM) / (128 << 10);
-    while (rows < wanted && rows < 512 << 10)
-        rows *= 2;
-    return configured != 0 ? configured : rows / 2;
+    uint64_t buckets = 1, min_buckets = parameter_get(world, machine, MACHINE_RAM) / (128 << 10);
+    while (buckets < min_buckets && buckets < 512 << 10)
+        buckets *= 2;
+    return configured != 0 ? configured : buckets / 2;
 }
 
 void tcp_time_wait_begin(struct world *world, uint32_t index, unsigned e)
@@ -147,23 +147,23 @@ COLD void tcp_timer_arm_any(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     const struct tcp_flight *flight = tcp_flight(world, end);
-    uint64_t due = 0;
+    uint64_t due_ns = 0;
     if (is_lingering(end))
         return;
     if (flight != NULL) {
-        lower_tcp_deadline(&due, flight->transmit_at_ns);
-        lower_tcp_deadline(&due, flight->ack_at_ns);
+        lower_tcp_deadline(&due_ns, flight->transmit_at_ns);
+        lower_tcp_deadline(&due_ns, flight->ack_at_ns);
     }
     if (keepalive_applies(world, end))
-        lower_tcp_deadline(&due, keepalive_due(world, end));
-    if (due == 0)
+        lower_tcp_deadline(&due_ns, keepalive_due(world, end));
+    if (due_ns == 0)
         return;
     bool reserved = event_is_reserved(end->timer);
-    if (end->timer == 0 || end->timer_at_ns > due || (reserved && timer_passed(world, end)))
-        timer_reserve(world, end, due);
+    if (end->timer == 0 || end->timer_at_ns > due_ns || (reserved && timer_passed(world, end)))
+        timer_reserve(world, end, due_ns);
     else if (!reserved)
         return;
-    if (!reviewed_before(world, index, end->timer_at_ns))
+    if (!is_reviewed_before(world, index, end->timer_at_ns))
         tcp_timer_queue(world, index, e);
 }
 
@@ -178,7 +178,7 @@ static void run_due_tcp_deadlines(struct world *world, uint32_t index, unsigned 
     if (flight != NULL && flight->transmit_at_ns != 0 && flight->transmit_at_ns <= world->now_ns)
         tcp_transmit_due(world, index, e);
     tcp_flight_settle(world, end);
-    keepalive(world, index, e);
+    run_keepalive(world, index, e);
 }
 
 /* Fast path for a timer that fires early: sets it to the next deadline.  Returns false if the end
@@ -190,12 +190,12 @@ static bool rearm_early_timer(struct world *world, uint32_t index, unsigned e)
     if (flight == NULL || end->state != TCP_ESTABLISHED || end_is(end, END_KEEPALIVE) ||
         !end_has_power(world, index, e))
         return false;
-    uint64_t due = flight->transmit_at_ns;
-    lower_tcp_deadline(&due, flight->ack_at_ns);
-    if (due <= world->now_ns)
+    uint64_t due_ns = flight->transmit_at_ns;
+    lower_tcp_deadline(&due_ns, flight->ack_at_ns);
+    if (due_ns <= world->now_ns)
         return false;
     end->timer = queue_reserve(&world->queue);
-    end->timer_at_ns = due;
+    end->timer_at_ns = due_ns;
     tcp_timers_review(world, index);
     return true;
 }

@@ -35,13 +35,13 @@ static inline __attribute__((always_inline)) void fast_send_segment(struct world
                                                                     struct tcp_flight *flight,
                                                                     uint32_t length)
 {
-    struct way *way = site->way;
+    struct way *path = site->path;
     struct tcp_end *end = site->end;
     struct segment segment = {.connection = site->index,
                               .seq = end->snd_nxt,
                               .ack = end->rcv_nxt,
                               .length = length,
-                              .epoch = way->epoch,
+                              .epoch = path->epoch,
                               .flags = SEGMENT_ACK,
                               .to = (uint16_t)(1u - site->e),
                               .window = tcp_window_select(world, site)};
@@ -50,7 +50,7 @@ static inline __attribute__((always_inline)) void fast_send_segment(struct world
     end->rcv_wnd = segment.window;
     tcp_clear_pending_ack(end, flight);
     uint64_t arrival_ns =
-        way_send_plain(world, way, &site->kernel->card, length + TCP_HEADER_BYTES);
+        way_send_plain(world, path, &site->kernel->card, length + TCP_HEADER_BYTES);
     if (arrival_ns == 0) {
         tcp_wire_put(world, &segment, false);
         return;
@@ -73,13 +73,13 @@ bool tcp_short_ack(struct world *world, uint32_t connection, unsigned e)
 }
 
 /* Returns the size of the next segment, or 0 if there is no data or it cannot be sent now. */
-static inline uint32_t sendable(const struct tcp_end *end, const struct tcp_flight *flight,
-                                uint32_t mss)
+static inline uint32_t sendable_bytes(const struct tcp_end *end, const struct tcp_flight *flight,
+                                      uint32_t mss)
 {
-    uint32_t left = end->snd_end - end->snd_nxt, length = left < mss ? left : mss;
-    bool may = length != 0 && flight->sent_count < end->cwnd && window_allows(end, length) &&
-               !nagle_holds(end, flight, length, mss, false);
-    return may ? length : 0;
+    uint32_t unsent = end->snd_end - end->snd_nxt, length = unsent < mss ? unsent : mss;
+    bool can_send = length != 0 && flight->sent_count < end->cwnd && window_allows(end, length) &&
+                    !nagle_holds(end, flight, length, mss, false);
+    return can_send ? length : 0;
 }
 
 /* The slow path sets the retransmission timeout for each segment. In a steady state, the loss
@@ -90,7 +90,7 @@ bool tcp_short_output(struct world *world, const struct tcp_site *site)
     struct tcp_flight *flight = tcp_flight(world, end);
     if (flight == NULL || !tcp_is_steady(world, end, flight))
         return false;
-    uint32_t mss = way_mss(site->way), length = sendable(end, flight, mss);
+    uint32_t mss = way_mss(site->path), length = sendable_bytes(end, flight, mss);
     struct tcp_sent *sent = length == 0 ? NULL : tcp_sent_push(world, flight);
     if (sent == NULL)
         return false;
@@ -101,7 +101,7 @@ bool tcp_short_output(struct world *world, const struct tcp_site *site)
         if (length < mss)
             flight->small_seq = sent->end;
         fast_send_segment(world, site, flight, length);
-        length = sendable(end, flight, mss);
+        length = sendable_bytes(end, flight, mss);
     } while (length != 0 && (sent = tcp_sent_push(world, flight)) != NULL);
     note_usage(end, flight);
     tcp_loss_probe_set(world->now_ns, end, flight, tcp_sent_at(world, flight, 0)->time_ns);
@@ -130,10 +130,10 @@ static inline bool owner_is_ready(const struct world *world, const struct tcp_en
 /* Returns whether the segment reaches the kernel directly, with no partition, rate-limited card
  * or power cut in the way. */
 static inline bool reaches_kernel(const struct world *world, const struct tcp_site *site,
-                                  const struct way *way, const struct segment *segment)
+                                  const struct way *path, const struct segment *segment)
 {
     const struct component *machine = component_at(world, site->machine);
-    return way->epoch == segment->epoch && machine->kind == KIND_MACHINE && machine->up &&
+    return path->epoch == segment->epoch && machine->kind == KIND_MACHINE && machine->up &&
            site->kernel->card.lines == 0;
 }
 
@@ -172,33 +172,33 @@ static inline bool fast_process_data(struct world *world, const struct tcp_site 
                                      uint32_t length)
 {
     struct tcp_end *end = site->end;
-    struct tcp_flight *written = tcp_flight(world, site->peer);
+    struct tcp_flight *peer_flight = tcp_flight(world, site->peer);
     end->rcv_nxt += length;
     assert(!seq_before(end->rcv_nxt, end->rcv_read));
     site->kernel->tcp_bytes += length;
     memory_grown(world, site->machine);
     end_set(end, END_ACK);
     note_data(world, end, length);
-    if (written != NULL && mark_complete_messages(world, written, end->rcv_nxt) > 0)
+    if (peer_flight != NULL && mark_complete_messages(world, peer_flight, end->rcv_nxt) > 0)
         return true;
     tcp_window_read(world, site->index, site->e);
     return false;
 }
 
 static inline void count_arrival(const struct world *world, const struct tcp_site *site,
-                                 struct way *way, uint32_t length)
+                                 struct way *path, uint32_t length)
 {
-    way->came++;
-    way->came_ns = world->now_ns;
+    path->came++;
+    path->came_ns = world->now_ns;
     site->kernel->tcp[TCP_IN_SEGS]++;
-    if (way->from != way->to) {
+    if (path->from != path->to) {
         site->kernel->card.traffic[NETWORK_CARD_IN].packets++;
         site->kernel->card.traffic[NETWORK_CARD_IN].bytes += length + TCP_HEADER_BYTES;
     }
 }
 
 /* Like tcp_output, but optimized for having nothing to send. */
-static inline void output_waiting(struct world *world, const struct tcp_site *site)
+static inline void output_pending_data(struct world *world, const struct tcp_site *site)
 {
     const struct tcp_end *end = site->end;
     const struct tcp_flight *flight = tcp_flight(world, end);
@@ -214,27 +214,27 @@ bool tcp_short_input(struct world *world, const struct event *event)
     memcpy(&segment, &event->payload, sizeof segment);
     uint32_t index = segment.connection;
     unsigned e = segment.to != 0;
-    struct way *way = way_at(world, tcp_at(world, index)->ways[e ^ 1]);
-    struct tcp_site site = tcp_site_on(world, index, e, way->to);
+    struct way *path = way_at(world, tcp_at(world, index)->ways[e ^ 1]);
+    struct tcp_site site = tcp_context_on(world, index, e, path->to);
     struct tcp_end *end = site.end;
     struct tcp_flight *flight = tcp_flight(world, end);
     if (event_what(event) != TCP_EVENT_SEGMENT || !is_expected(end, &segment) ||
         !tcp_is_steady(world, end, flight) || !owner_is_ready(world, end) ||
-        !reaches_kernel(world, &site, way, &segment))
+        !reaches_kernel(world, &site, path, &segment))
         return false;
-    bool advances = flight != NULL && segment.ack != end->snd_una;
-    if (advances && flight->rack_ns > tcp_sent_at(world, flight, 0)->time_ns)
+    bool is_new_ack = flight != NULL && segment.ack != end->snd_una;
+    if (is_new_ack && flight->rack_ns > tcp_sent_at(world, flight, 0)->time_ns)
         return false; /* A retransmission has overtaken the oldest segment, so RACK must decide. */
-    count_arrival(world, &site, way, segment.length);
+    count_arrival(world, &site, path, segment.length);
     end->heard_ms = time_ms(world);
     end->probes = 0;
     end->snd_wnd = segment.window;
     site.kernel->tcp_bytes -= segment.ack - end->snd_una;
-    if (advances)
+    if (is_new_ack)
         fast_process_ack(world, end, flight, segment.ack);
     bool readable = segment.length > 0 && fast_process_data(world, &site, segment.length);
     tcp_ack_or_delay(world, index, e, end);
-    output_waiting(world, &site);
+    output_pending_data(world, &site);
     const struct kind *kind = readable ? tcp_owner_kind(world, site.connection, e) : NULL;
     if (kind != NULL && kind->socket != NULL)
         kind->socket(world, end->component, tcp_socket_of(site.connection, index, e),

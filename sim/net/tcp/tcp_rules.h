@@ -12,7 +12,7 @@ struct tcp_site {
     unsigned e;
     struct connection *connection;
     struct tcp_end *end, *peer;
-    struct way *way; /* the network path to the peer */
+    struct way *path; /* the network path to the peer */
     uint32_t machine;
     struct machine_state *kernel;
     const uint64_t *settings; /* the machine's parameters */
@@ -24,8 +24,8 @@ static inline struct tcp_end *tcp_end_at(struct connection *connection, unsigned
     return e == 0 ? &connection->ends[0] : &connection->ends[1];
 }
 
-HOT struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsigned e,
-                                uint32_t machine)
+HOT struct tcp_site tcp_context_on(const struct world *world, uint32_t index, unsigned e,
+                                   uint32_t machine)
 {
     struct connection *connection = tcp_at(world, index);
     return (struct tcp_site){.index = index,
@@ -33,7 +33,7 @@ HOT struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsig
                              .connection = connection,
                              .end = tcp_end_at(connection, e),
                              .peer = tcp_end_at(connection, e ^ 1),
-                             .way = way_at(world, connection->ways[e]),
+                             .path = way_at(world, connection->ways[e]),
                              .machine = machine,
                              .kernel = component_state(world, machine),
                              .settings =
@@ -42,14 +42,14 @@ HOT struct tcp_site tcp_site_on(const struct world *world, uint32_t index, unsig
 
 HOT struct tcp_site tcp_site(const struct world *world, uint32_t index, unsigned e)
 {
-    return tcp_site_on(world, index, e, way_at(world, tcp_at(world, index)->ways[e])->from);
+    return tcp_context_on(world, index, e, way_at(world, tcp_at(world, index)->ways[e])->from);
 }
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-static inline uint32_t way_mss(const struct way *way)
+static inline uint32_t way_mss(const struct way *path)
 {
-    return way->from == way->to ? TCP_MSS_LOOPBACK_BYTES : TCP_MSS_BYTES;
+    return path->from == path->to ? TCP_MSS_LOOPBACK_BYTES : TCP_MSS_BYTES;
 }
 
 /* Linux tcp_event_data_sent: data sent within 40 ms of receiving data is a response, which can
@@ -127,25 +127,26 @@ static inline bool end_reads(const struct world *world, const struct tcp_end *en
  * reads, up to twice the data per round trip plus 16 segments (Linux tcp_rcv_space_adjust). The
  * peer's cwnd serves as the data per round trip, so a bulk transfer never waits for the buffer
  * and a chat leaves it small (TRUTH ws.slow.kernel-buffers). */
-static inline uint32_t receive_room(const struct world *world, const struct tcp_site *site)
+static inline uint32_t receive_buffer_bytes(const struct world *world,
+                                            const struct tcp_site *context)
 {
-    const struct tcp_end *end = site->end;
-    uint64_t rmem_max = site->settings[MACHINE_TCP_RMEM];
-    uint64_t room = TCP_UNREAD_MOST;
-    uint64_t grown = (2 * (uint64_t)site->peer->cwnd + 16) * end->receive_mss;
-    if (grown > room && end_reads(world, end))
-        room = grown;
-    return (uint32_t)(room < rmem_max ? room : rmem_max);
+    const struct tcp_end *end = context->end;
+    uint64_t rmem_max = context->settings[MACHINE_TCP_RMEM];
+    uint64_t buffer_bytes = TCP_UNREAD_MOST;
+    uint64_t grown = (2 * (uint64_t)context->peer->cwnd + 16) * end->receive_mss;
+    if (grown > buffer_bytes && end_reads(world, end))
+        buffer_bytes = grown;
+    return (uint32_t)(buffer_bytes < rmem_max ? buffer_bytes : rmem_max);
 }
 
 /* Returns the window to advertise now. It never shrinks a window that was already offered. */
-static inline uint32_t tcp_window_select(const struct world *world, const struct tcp_site *site)
+static inline uint32_t tcp_window_select(const struct world *world, const struct tcp_site *context)
 {
-    const struct tcp_end *end = site->end;
-    uint32_t room = receive_room(world, site);
+    const struct tcp_end *end = context->end;
+    uint32_t buffer_bytes = receive_buffer_bytes(world, context);
     uint32_t unread = end->rcv_nxt - end->rcv_read;
-    uint32_t window = unread < room ? room - unread : 0;
-    if (window < end->receive_mss || window < room / 16)
+    uint32_t window = unread < buffer_bytes ? buffer_bytes - unread : 0;
+    if (window < end->receive_mss || window < buffer_bytes / 16)
         window = 0; /* Avoid silly window syndrome (RFC 9293 3.8.6.2.2). */
     uint32_t offered = end->rcv_acked + end->rcv_wnd - end->rcv_nxt;
     if ((int32_t)offered > 0 && window < offered)
@@ -182,7 +183,7 @@ static inline void note_data(const struct world *world, struct tcp_end *end, uin
 static inline uint32_t mark_complete_messages(const struct world *world, struct tcp_flight *writer,
                                               uint32_t rcv_nxt)
 {
-    uint32_t before = writer->whole;
+    uint32_t complete_before = writer->whole;
     while (writer->fresh != 0) {
         const struct tcp_message *message = tcp_message_at(world, writer->fresh);
         if (seq_before(rcv_nxt, message->end_seq))
@@ -190,7 +191,7 @@ static inline uint32_t mark_complete_messages(const struct world *world, struct 
         writer->whole++;
         writer->fresh = message->next;
     }
-    return writer->whole - before;
+    return writer->whole - complete_before;
 }
 
 /* An ACK is sent immediately in quick-ACK mode, after more than one full segment, and when no
@@ -207,7 +208,7 @@ static inline bool ack_is_due(const struct tcp_end *end)
 /* If no data has ever arrived, the delay is 0, which a tick-based timer rounds up to the next
  * tick (Linux tcp_send_delayed_ack with ato 0). A program that responds to a FIN before then
  * saves the separate ACK. */
-static inline uint64_t ack_at(const struct world *world, const struct tcp_end *end)
+static inline uint64_t delayed_ack_deadline_ns(const struct world *world, const struct tcp_end *end)
 {
     if (end_is(end, END_DATA))
         return world->now_ns + TCP_DELAYED_ACK_NS;
@@ -225,7 +226,7 @@ static inline void tcp_ack_or_delay(struct world *world, uint32_t index, unsigne
     }
     struct tcp_flight *flight = tcp_flight_need(world, end);
     if (flight != NULL && flight->ack_at_ns == 0)
-        flight->ack_at_ns = ack_at(world, end);
+        flight->ack_at_ns = delayed_ack_deadline_ns(world, end);
 }
 
 /* Returns the kind whose socket callback receives this endpoint's events. */

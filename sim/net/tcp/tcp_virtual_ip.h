@@ -22,7 +22,7 @@ bool virtual_ip_redirect_syn(struct world *world, uint32_t index);
 enum segment_route { ROUTE_TO_PEER, ROUTE_DROPPED, ROUTE_DIVERTED };
 /* With ROUTE_DIVERTED, the segment has been sent to the new holder of the address. */
 enum segment_route virtual_ip_route_segment(struct world *world, const struct segment *segment,
-                                            bool again);
+                                            bool is_retransmission);
 
 /* Handles TCP_EVENT_DIVERTED. */
 void virtual_ip_receive_segment(struct world *world, const struct event *event);

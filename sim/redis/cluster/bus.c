@@ -24,23 +24,24 @@ bool bus_is_message(const struct message *message)
 
 /* --- Links ------------------------------------------------------------------------------------ */
 
-void bus_connect(struct world *world, uint32_t id, uint32_t row)
+void bus_connect(struct world *world, uint32_t id, uint32_t node_index)
 {
     static const struct tcp_options options = {.nodelay = true, .port = BUS_PORT};
-    struct cluster_node *node = node_at(world, cluster_of(world, id), row);
+    struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
     const struct component *peer = component_at(world, node->component);
-    bool known = peer->kind == KIND_STORE && peer->machine == node->machine;
-    node->link = known ? connector_connect_with(world, id, node->component, &options) : 0;
-    node->linked = cluster_ms(world);
+    bool is_known_address = peer->kind == KIND_STORE && peer->machine == node->machine;
+    node->link =
+        is_known_address ? connector_connect_with(world, id, node->component, &options) : 0;
+    node->link_created_ms = cluster_ms(world);
     if (node->link != 0)
         tcp_set_cookie(world, node->link, id, COOKIE_BUS);
     else if (node->ping_sent == 0)
-        node->ping_sent = node->linked; /* Start the ping timeout even without a link. */
+        node->ping_sent = node->link_created_ms; /* Start the ping timeout even without a link. */
 }
 
-void bus_drop(struct world *world, uint32_t id, uint32_t row)
+void bus_close_link(struct world *world, uint32_t id, uint32_t node_index)
 {
-    struct cluster_node *node = node_at(world, cluster_of(world, id), row);
+    struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
     uint32_t link = node->link;
     node->link = 0;
     if (link == 0)
@@ -51,76 +52,80 @@ void bus_drop(struct world *world, uint32_t id, uint32_t row)
 
 /* --- Sending messages ------------------------------------------------------------------------- */
 
-static struct bus_head *write_bus_header(struct world *world, uint32_t id, struct message *message,
-                                         enum bus_type type, uint32_t rows)
+static struct bus_header *write_bus_header(struct world *world, uint32_t id,
+                                           struct message *message, enum bus_type type,
+                                           uint32_t gossip_count)
 {
     struct cluster *cluster = cluster_of(world, id);
-    const uint64_t *slots = slots_of_messages(world, cluster);
+    const uint64_t *slots = slots_advertised(world, cluster);
     const struct cluster_node *self = node_self(world, cluster);
-    const struct cluster_node *master = self->of != 0 ? node_at(world, cluster, self->of) : self;
+    const struct cluster_node *master =
+        self->master_index != 0 ? node_at(world, cluster, self->master_index) : self;
     *message = (struct message){.type = (uint16_t)type, .bytes = HEAD_BYTES};
-    struct bus_head *head =
-        payload_write(world, message, (uint32_t)(sizeof *head + rows * sizeof(struct bus_gossip)));
-    if (head == NULL)
+    struct bus_header *header = payload_write(
+        world, message, (uint32_t)(sizeof *header + gossip_count * sizeof(struct bus_gossip)));
+    if (header == NULL)
         return NULL;
-    *head = (struct bus_head){
+    *header = (struct bus_header){
         .name = self->name,
-        .master = self->of != 0 ? master->name : 0,
+        .master = self->master_index != 0 ? master->name : 0,
         .epoch = cluster->epoch,
         .config_epoch = master->config_epoch,
         .offset = store_at(world, id)->repl.offset,
-        .claim = cluster->claim,
+        .slots_hash = cluster->slots_hash,
         .component = id,
         .flags = self->flags,
-        .paused = node_is(self, NODE_MASTER) && cluster->manual.end != 0,
-        .rows = rows,
+        .paused = node_is(self, NODE_MASTER) && cluster->manual.deadline_ms != 0,
+        .gossip_count = gossip_count,
     };
-    memcpy(head->slots, slots, sizeof head->slots);
-    return head;
+    memcpy(header->slots, slots, sizeof header->slots);
+    return header;
 }
 
-static bool may_gossip(const struct cluster_node *node, uint64_t number)
+static bool may_gossip(const struct cluster_node *node, uint64_t message_number)
 {
-    return !node_is(node, NODE_PFAIL) && (node->link != 0 || node->slots != 0) &&
-           node->gossip != number;
+    return !node_is(node, NODE_PFAIL) && (node->link != 0 || node->slot_count != 0) &&
+           node->last_gossip_message != message_number;
 }
 
 /* Chooses random nodes (a tenth of the cluster, but at least 3) and every node in PFAIL. */
-static uint32_t gossip_choose(struct world *world, struct cluster *cluster, uint32_t *rows,
-                              uint32_t max_count)
+static uint32_t choose_gossip_nodes(struct world *world, struct cluster *cluster, uint32_t *chosen,
+                                    uint32_t max_count)
 {
-    uint32_t all = cluster->nodes.count, count = 0, fresh = all > 2 ? all - 2 : 0;
-    uint32_t wanted = all / 10 > GOSSIP_ENTRIES_MIN ? all / 10 : GOSSIP_ENTRIES_MIN;
-    uint64_t number = ++cluster->messages;
-    wanted = wanted < fresh ? wanted : fresh;
+    uint32_t node_count = cluster->nodes.count, count = 0,
+             candidates = node_count > 2 ? node_count - 2 : 0;
+    uint32_t wanted = node_count / 10 > GOSSIP_ENTRIES_MIN ? node_count / 10 : GOSSIP_ENTRIES_MIN;
+    uint64_t message_number = ++cluster->message_count;
+    wanted = wanted < candidates ? wanted : candidates;
     for (uint32_t tries = wanted * 3; tries > 0 && count < wanted && count < max_count; tries--) {
-        uint32_t row = 1 + (uint32_t)stream_below(&cluster->draws, all);
-        struct cluster_node *node = node_at(world, cluster, row);
-        if (row == 1 || !may_gossip(node, number))
+        uint32_t node_index = 1 + (uint32_t)stream_below(&cluster->random, node_count);
+        struct cluster_node *node = node_at(world, cluster, node_index);
+        if (node_index == 1 || !may_gossip(node, message_number))
             continue;
-        node->gossip = number;
-        rows[count++] = row;
+        node->last_gossip_message = message_number;
+        chosen[count++] = node_index;
     }
-    for (uint32_t row = 2; row <= all && count < max_count; row++)
+    for (uint32_t row = 2; row <= node_count && count < max_count; row++)
         if (node_is(node_at(world, cluster, row), NODE_PFAIL))
-            rows[count++] = row;
+            chosen[count++] = row;
     return count;
 }
 
 #define GOSSIP_ENTRIES_MAX 256u
 
-static void ping_send(struct world *world, uint32_t id, uint32_t connection, enum bus_type type)
+static void send_ping_or_pong(struct world *world, uint32_t id, uint32_t connection,
+                              enum bus_type type)
 {
     struct cluster *cluster = cluster_of(world, id);
-    uint32_t rows[GOSSIP_ENTRIES_MAX];
-    uint32_t count = gossip_choose(world, cluster, rows, GOSSIP_ENTRIES_MAX);
+    uint32_t chosen[GOSSIP_ENTRIES_MAX];
+    uint32_t count = choose_gossip_nodes(world, cluster, chosen, GOSSIP_ENTRIES_MAX);
     struct message message;
-    struct bus_head *head = write_bus_header(world, id, &message, type, count);
-    if (head == NULL)
+    struct bus_header *header = write_bus_header(world, id, &message, type, count);
+    if (header == NULL)
         return;
-    struct bus_gossip *gossip = (struct bus_gossip *)(void *)(head + 1);
+    struct bus_gossip *gossip = (struct bus_gossip *)(void *)(header + 1);
     for (uint32_t i = 0; i < count; i++) {
-        const struct cluster_node *node = node_at(world, cluster, rows[i]);
+        const struct cluster_node *node = node_at(world, cluster, chosen[i]);
         gossip[i] = (struct bus_gossip){.name = node->name,
                                         .pong_received = node->pong_received / 1000 * 1000,
                                         .component = node->component,
@@ -130,33 +135,34 @@ static void ping_send(struct world *world, uint32_t id, uint32_t connection, enu
     tcp_send(world, connection, id, &message);
 }
 
-void bus_ping(struct world *world, uint32_t id, uint32_t row)
+void bus_ping(struct world *world, uint32_t id, uint32_t node_index)
 {
-    struct cluster_node *node = node_at(world, cluster_of(world, id), row);
+    struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
     node->ping_sent = cluster_ms(world);
-    ping_send(world, id, node->link, BUS_PING);
+    send_ping_or_pong(world, id, node->link, BUS_PING);
 }
 
 void bus_pong(struct world *world, uint32_t id, uint32_t connection)
 {
-    ping_send(world, id, connection, BUS_PONG);
+    send_ping_or_pong(world, id, connection, BUS_PONG);
 }
 
-void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings)
+void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings_only)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    uint32_t of = node_self(world, cluster)->of;
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        bool sibling = node->of != 0 && (node->of == 1 || node->of == of);
-        if (node->link != 0 && (!siblings || sibling))
+    uint32_t master_index = node_self(world, cluster)->master_index;
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        bool sibling = node->master_index != 0 &&
+                       (node->master_index == 1 || node->master_index == master_index);
+        if (node->link != 0 && (!siblings_only || sibling))
             bus_pong(world, id, node->link);
     }
 }
 
-void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type)
+void bus_send(struct world *world, uint32_t id, uint32_t node_index, enum bus_type type)
 {
-    uint32_t link = node_at(world, cluster_of(world, id), row)->link;
+    uint32_t link = node_at(world, cluster_of(world, id), node_index)->link;
     struct message message;
     if (link != 0 && write_bus_header(world, id, &message, type, 0) != NULL)
         tcp_send(world, link, id, &message);
@@ -165,32 +171,34 @@ void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type
 static void broadcast_bus_message(struct world *world, uint32_t id, const struct message *message)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++)
-        if (node_at(world, cluster, row)->link != 0)
-            tcp_send(world, node_at(world, cluster, row)->link, id, message);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
+        if (node_at(world, cluster, node_index)->link != 0)
+            tcp_send(world, node_at(world, cluster, node_index)->link, id, message);
 }
 
-void bus_send_fail(struct world *world, uint32_t id, uint32_t about)
+void bus_send_fail(struct world *world, uint32_t id, uint32_t subject)
 {
     struct message message;
-    struct bus_head *head = write_bus_header(world, id, &message, BUS_FAIL, 0);
-    if (head == NULL)
+    struct bus_header *header = write_bus_header(world, id, &message, BUS_FAIL, 0);
+    if (header == NULL)
         return;
-    head->about = node_at(world, cluster_of(world, id), about)->name;
+    header->subject = node_at(world, cluster_of(world, id), subject)->name;
     message.bytes += NAME_HEX_BYTES;
     broadcast_bus_message(world, id, &message);
 }
 
-void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
+void bus_publish(struct world *world, uint32_t id, ref published, uint32_t bytes)
 {
     struct message message = {.bytes = HEAD_BYTES + bytes, .type = BUS_PUBLISH};
     const struct cluster *cluster = cluster_of(world, id);
-    uint32_t of = node_self(world, cluster)->of, master = of != 0 ? of : 1;
-    bool all = post == 0 || bus_message_at(world, post)->shard == 0;
-    bus_message_carry(&message, post);
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        if (node->link != 0 && (all || row == master || node->of == master))
+    uint32_t master_index = node_self(world, cluster)->master_index,
+             master = master_index != 0 ? master_index : 1;
+    bool to_all_nodes = published == 0 || bus_message_at(world, published)->is_sharded == 0;
+    bus_message_carry(&message, published);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        if (node->link != 0 &&
+            (to_all_nodes || node_index == master || node->master_index == master))
             tcp_send(world, node->link, id, &message);
     }
 }
@@ -198,48 +206,49 @@ void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
 void bus_request_votes(struct world *world, uint32_t id)
 {
     struct message message;
-    struct bus_head *head = write_bus_header(world, id, &message, BUS_AUTH_REQUEST, 0);
-    if (head == NULL)
+    struct bus_header *header = write_bus_header(world, id, &message, BUS_AUTH_REQUEST, 0);
+    if (header == NULL)
         return;
-    head->forced = cluster_of(world, id)->manual.end != 0;
+    header->forced = cluster_of(world, id)->manual.deadline_ms != 0;
     broadcast_bus_message(world, id, &message);
 }
 
-void bus_send_update(struct world *world, uint32_t id, uint32_t to, uint32_t about)
+void bus_send_update(struct world *world, uint32_t id, uint32_t receiver, uint32_t subject)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    const struct cluster_node *node = node_at(world, cluster, about);
-    uint32_t link = node_at(world, cluster, to)->link;
+    const struct cluster_node *node = node_at(world, cluster, subject);
+    uint32_t link = node_at(world, cluster, receiver)->link;
     struct message message;
-    struct bus_head *head = link == 0 ? NULL : write_bus_header(world, id, &message, BUS_UPDATE, 0);
-    if (head == NULL)
+    struct bus_header *header =
+        link == 0 ? NULL : write_bus_header(world, id, &message, BUS_UPDATE, 0);
+    if (header == NULL)
         return;
-    head->about = node->name;
-    head->about_epoch = node->config_epoch;
-    slots_write(cluster, about, head->slots);
+    header->subject = node->name;
+    header->subject_epoch = node->config_epoch;
+    slots_fill_bitmap(cluster, subject, header->slots);
     message.bytes += UPDATE_BYTES;
     tcp_send(world, link, id, &message);
 }
 
 /* --- Socket events ---------------------------------------------------------------------------- */
 
-static uint32_t row_of_link(const struct world *world, const struct cluster *cluster,
-                            uint32_t connection)
+static uint32_t find_node_by_link(const struct world *world, const struct cluster *cluster,
+                                  uint32_t connection)
 {
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++)
-        if (node_at(world, cluster, row)->link == connection)
-            return row;
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
+        if (node_at(world, cluster, node_index)->link == connection)
+            return node_index;
     return 0;
 }
 
 /* Sends a PING immediately. If an older PING is unanswered, its send time is kept. */
-static void bus_connected(struct world *world, uint32_t id, uint32_t row)
+static void handle_bus_connected(struct world *world, uint32_t id, uint32_t node_index)
 {
-    struct cluster_node *node = node_at(world, cluster_of(world, id), row);
-    uint64_t before = node->ping_sent;
-    bus_ping(world, id, row);
-    if (before != 0)
-        node->ping_sent = before;
+    struct cluster_node *node = node_at(world, cluster_of(world, id), node_index);
+    uint64_t previous_ping_sent = node->ping_sent;
+    bus_ping(world, id, node_index);
+    if (previous_ping_sent != 0)
+        node->ping_sent = previous_ping_sent;
 }
 
 /* A node that refuses the connection counts as unresponsive from the time of the attempt, as
@@ -248,25 +257,25 @@ static void handle_bus_link_closed(struct cluster_node *node, bool refused)
 {
     node->link = 0;
     if (refused && node->ping_sent == 0)
-        node->ping_sent = node->linked;
+        node->ping_sent = node->link_created_ms;
 }
 
-void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event event)
 {
     const struct cluster *cluster = cluster_of(world, id);
-    uint32_t row = cluster == NULL ? 0 : row_of_link(world, cluster, connection);
-    switch (what) {
+    uint32_t node_index = cluster == NULL ? 0 : find_node_by_link(world, cluster, connection);
+    switch (event) {
     case SOCKET_CONNECTED:
-        if (row != 0)
-            bus_connected(world, id, row);
+        if (node_index != 0)
+            handle_bus_connected(world, id, node_index);
         break;
     case SOCKET_CLOSED:
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        if (row != 0)
-            handle_bus_link_closed(node_at(world, cluster, row), what == SOCKET_FAILED);
+        if (node_index != 0)
+            handle_bus_link_closed(node_at(world, cluster, node_index), event == SOCKET_FAILED);
         loop_forget(world, id, connection);
-        if (what == SOCKET_CLOSED)
+        if (event == SOCKET_CLOSED)
             tcp_close(world, connection, id);
         break;
     default:
@@ -276,11 +285,11 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
 
 /* --- Describing messages to the user ---------------------------------------------------------- */
 
-static void serialize_bus_message(struct spelling *to, const struct message *message,
+static void serialize_bus_message(struct spelling *output, const struct message *message,
                                   const char *wire)
 {
     (void)message;
-    text_add(&to->head, wire);
+    text_add(&output->head, wire);
 }
 
 #define BUS_MESSAGE_ROW(type, name)                                                                \

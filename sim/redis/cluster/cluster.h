@@ -44,35 +44,36 @@ struct cluster_node {
     uint64_t name;               /* The node ID. */
     uint32_t component, machine; /* The node's address. */
     uint32_t flags;              /* enum node_flag */
-    uint32_t of;                 /* The index of its master, or 0. */
-    uint32_t slots;              /* The number of slots that it serves. */
+    uint32_t master_index;       /* The index of its master, or 0. */
+    uint32_t slot_count;         /* The number of slots that it serves. */
     uint32_t link;               /* The connection that this node opened to it. */
     uint64_t config_epoch, offset;
     uint64_t ping_sent, pong_received, data_received;
-    uint64_t linked, failed, voted, orphaned; /* The time of the last event of each kind. */
+    uint64_t link_created_ms, fail_ms, voted_ms,
+        orphaned_ms; /* The time of the last event of each kind. */
     /* The hash of its last slot bitmap that matched `owner`, and the `owner_version` at that
      * time. */
-    uint64_t claim, claim_version;
-    uint64_t gossip; /* The last outgoing message that included it in the gossip. */
+    uint64_t slots_hash, slots_hash_version;
+    uint64_t last_gossip_message; /* The last outgoing message that included it in the gossip. */
 };
 
 /* A master's report that a node is down. */
-struct cluster_report {
-    uint32_t about, by;
-    uint64_t time;
+struct failure_report {
+    uint32_t subject, reporter;
+    uint64_t time_ms;
 };
 
 /* Work to do before the event loop sleeps. */
 enum cluster_todo { TODO_STATE = 1, TODO_ELECTION = 2, TODO_MANUAL = 4 };
 
 struct cluster_election {
-    uint64_t time;  /* When the election starts. */
-    uint64_t epoch; /* The epoch in which votes were requested, or 0 before that. */
+    uint64_t start_ms; /* When the election starts. */
+    uint64_t epoch;    /* The epoch in which votes were requested, or 0 before that. */
     uint32_t votes, rank;
 };
 
-struct cluster_manual {
-    uint64_t end; /* The deadline, or 0 if no manual failover is running. */
+struct manual_failover {
+    uint64_t deadline_ms; /* The deadline, or 0 if no manual failover is running. */
     /* The paused master's replication offset, or UINT64_MAX until it has been received. */
     uint64_t offset;
     uint32_t ready;
@@ -81,34 +82,34 @@ struct cluster_manual {
 
 struct cluster {
     struct vector nodes;   /* struct cluster_node */
-    struct vector reports; /* struct cluster_report */
+    struct vector reports; /* struct failure_report */
     uint64_t epoch, vote_epoch;
     uint32_t ok;        /* cluster_state */
     uint32_t size;      /* The number of masters with slots. */
     uint32_t todo;      /* enum cluster_todo */
     uint32_t read_only; /* READONLY was sent through `tell`. */
     /* The time of the first state check, and when the node was last in a minority. */
-    uint64_t first, minority;
+    uint64_t first_check_ms, minority_ms;
     uint64_t started_ns; /* When the process started. */
-    uint64_t loops, messages;
+    uint64_t cron_runs, message_count;
     /* The command count at the last full second, and the commands during that second. */
-    uint64_t commands, per_second;
+    uint64_t commands, commands_per_second;
     struct cluster_election election;
-    struct cluster_manual manual;
-    struct stream draws;
-    uint64_t version; /* Counts the changes to `owner`. */
-    uint64_t claimed_version, claim;
+    struct manual_failover manual;
+    struct stream random;
+    uint64_t owner_version; /* Counts the changes to `owner`. */
+    uint64_t advertised_version, slots_hash;
     /* The slots of this node or its master, as sent in its messages. */
-    uint64_t claimed[SLOT_WORDS];
+    uint64_t advertised_slots[SLOT_WORDS];
     uint16_t owner[SLOTS]; /* The index of each slot's owner, or 0. */
 };
 
 /* Returns NULL if the server is not a cluster node. */
 struct cluster *cluster_of(const struct world *world, uint32_t id);
 static inline struct cluster_node *node_at(const struct world *world, const struct cluster *cluster,
-                                           uint32_t row)
+                                           uint32_t node_index)
 {
-    return (struct cluster_node *)vector_at(&world->region, &cluster->nodes, row - 1);
+    return (struct cluster_node *)vector_at(&world->region, &cluster->nodes, node_index - 1);
 }
 static inline struct cluster_node *node_self(const struct world *world,
                                              const struct cluster *cluster)
@@ -125,15 +126,16 @@ static inline uint64_t cluster_ms(const struct world *world)
 {
     return world->now_ns / MS_NS + CLUSTER_EPOCH_MS;
 }
-uint64_t cluster_timeout(const struct world *world, uint32_t id); /* cluster-node-timeout, ms */
+uint64_t cluster_node_timeout_ms(const struct world *world,
+                                 uint32_t id); /* cluster-node-timeout, ms */
 
 /* --- nodes.c: nodes.conf ---------------------------------------------------------------------- */
 void cluster_start(struct world *world, uint32_t id); /* Loads the state when the process starts. */
 void cluster_end(struct world *world, uint32_t id);   /* Called when the process has exited. */
 void cluster_release(struct world *world, uint32_t id);
-uint32_t cluster_find(const struct world *world, const struct cluster *cluster, uint64_t name);
-uint32_t cluster_add(struct world *world, struct cluster *cluster, uint64_t name,
-                     uint32_t component, unsigned flags);
+uint32_t cluster_find_node(const struct world *world, const struct cluster *cluster, uint64_t name);
+uint32_t cluster_add_node(struct world *world, struct cluster *cluster, uint64_t name,
+                          uint32_t component, unsigned flags);
 /* Implements CLUSTER RESET, after which the node knows only itself and has no slots. */
 void cluster_reset(struct world *world, uint32_t id);
 
@@ -146,58 +148,62 @@ struct cluster_plan {
 bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error);
 
 /* --- slots.c: slot ownership and cluster state ------------------------------------------------ */
-void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row);
+void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t node_index);
 /* Tests a slot in a message's slot bitmap. */
-static inline bool slot_in(const uint64_t *slots, uint32_t slot)
+static inline bool slot_is_set(const uint64_t *slots, uint32_t slot)
 {
     return (slots[slot / 64] >> slot % 64 & 1) != 0;
 }
-void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLOT_WORDS]);
+void slots_fill_bitmap(const struct cluster *cluster, uint32_t node_index,
+                       uint64_t slots[SLOT_WORDS]);
 /* Processes a node's claim to serve these slots in this epoch. */
-void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch,
-                   const uint64_t *slots);
+void slots_handle_claim(struct world *world, uint32_t id, uint32_t sender, uint64_t epoch,
+                        const uint64_t *slots);
 /* Returns the slot bitmap for this node's messages, and updates its hash in `slots_hash`. */
-const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster);
-bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
-                       const uint64_t *slots);
+const uint64_t *slots_advertised(struct world *world, struct cluster *cluster);
+bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t node_index,
+                       uint64_t slots_hash, const uint64_t *slots);
 void cluster_update_state(struct world *world, uint32_t id);
 /* Calls `visit` for each range of slots with the same owner, in order. */
-void slots_each(const struct cluster *cluster,
-                void (*take)(void *user, uint32_t first, uint32_t last, uint32_t row), void *user);
+void slots_for_each_range(const struct cluster *cluster,
+                          void (*visit)(void *user, uint32_t first, uint32_t last,
+                                        uint32_t node_index),
+                          void *user);
 
 /* --- bus.c: links and their messages ---------------------------------------------------------- */
-struct bus_head { /* The header of every message. */
+struct bus_header { /* The header of every message. */
     uint64_t name, master;
     uint64_t epoch, config_epoch, offset;
-    uint64_t claim;
+    uint64_t slots_hash;
     uint32_t component, flags;
-    uint32_t paused; /* The sender is a master that has paused for a manual failover. */
-    uint32_t forced; /* For AUTH_REQUEST: vote even if the sender's master is healthy. */
-    uint32_t rows;   /* The number of struct bus_gossip entries that follow. */
+    uint32_t paused;       /* The sender is a master that has paused for a manual failover. */
+    uint32_t forced;       /* For AUTH_REQUEST: vote even if the sender's master is healthy. */
+    uint32_t gossip_count; /* The number of struct bus_gossip entries that follow. */
     uint32_t unused;
     /* For FAIL and UPDATE, the node concerned. UPDATE also has its config epoch. */
-    uint64_t about, about_epoch;
+    uint64_t subject, subject_epoch;
     uint64_t slots[SLOT_WORDS];
 };
 struct bus_gossip {
     uint64_t name, pong_received;
     uint32_t component, flags;
 };
-void bus_connect(struct world *world, uint32_t id, uint32_t row);
-void bus_drop(struct world *world, uint32_t id, uint32_t row); /* Closes the link to the node. */
-void bus_ping(struct world *world, uint32_t id, uint32_t row);
+void bus_connect(struct world *world, uint32_t id, uint32_t node_index);
+void bus_close_link(struct world *world, uint32_t id,
+                    uint32_t node_index); /* Closes the link to the node. */
+void bus_ping(struct world *world, uint32_t id, uint32_t node_index);
 void bus_pong(struct world *world, uint32_t id, uint32_t connection);
 /* Sends a PONG to all nodes or, with `siblings_only`, only to replicas of this node or its
  * master. */
-void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings);
-void bus_send(struct world *world, uint32_t id, uint32_t row, enum bus_type type);
-void bus_send_fail(struct world *world, uint32_t id, uint32_t about);
-void bus_send_update(struct world *world, uint32_t id, uint32_t to, uint32_t about);
+void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings_only);
+void bus_send(struct world *world, uint32_t id, uint32_t node_index, enum bus_type type);
+void bus_send_fail(struct world *world, uint32_t id, uint32_t subject);
+void bus_send_update(struct world *world, uint32_t id, uint32_t receiver, uint32_t subject);
 void bus_request_votes(struct world *world, uint32_t id);
 /* Sends a published message to the other nodes, whether or not they have subscribers. */
-void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes);
+void bus_publish(struct world *world, uint32_t id, ref published, uint32_t bytes);
 /* Handles socket events other than SOCKET_READABLE, which the event loop handles. */
-void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what);
+void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event event);
 bool bus_is_message(const struct message *message);
 extern const struct protocol cluster_protocol;
 
@@ -207,40 +213,41 @@ void bus_handle_message(struct world *world, uint32_t id, uint32_t connection,
                         const struct message *message);
 
 /* --- failure_detection.c: failure reports ----------------------------------------------------- */
-void report_add(struct world *world, uint32_t id, uint32_t about, uint32_t by);
-void report_forget(struct world *world, uint32_t id, uint32_t about, uint32_t by);
-uint32_t report_count(struct world *world, uint32_t id, uint32_t about);
-void fail_if_majority_agrees(struct world *world, uint32_t id, uint32_t about);
-void fail_set(struct world *world, uint32_t id, uint32_t about);
+void failure_report_add(struct world *world, uint32_t id, uint32_t subject, uint32_t reporter);
+void failure_report_remove(struct world *world, uint32_t id, uint32_t subject, uint32_t reporter);
+uint32_t failure_report_count(struct world *world, uint32_t id, uint32_t subject);
+void mark_failing_if_quorum(struct world *world, uint32_t id, uint32_t subject);
+void set_node_fail_flag(struct world *world, uint32_t id, uint32_t subject);
 /* Called when a failed node replies again. */
-void fail_clear(struct world *world, uint32_t id, uint32_t about);
+void clear_node_failure_if_needed(struct world *world, uint32_t id, uint32_t subject);
 
 /* --- election.c ------------------------------------------------------------------------------- */
 void election_step(struct world *world, uint32_t id);
-void election_vote(struct world *world, uint32_t id, uint32_t by, const struct bus_head *request);
-void election_count_vote(struct world *world, uint32_t id, uint32_t by, uint64_t epoch);
+void election_vote(struct world *world, uint32_t id, uint32_t sender,
+                   const struct bus_header *request);
+void election_count_vote(struct world *world, uint32_t id, uint32_t sender, uint64_t epoch);
 /* Makes this node a replica of the given node. */
-void cluster_set_master(struct world *world, uint32_t id, uint32_t row);
-void cluster_mark_as_master(struct cluster *cluster, struct cluster_node *node, bool self);
+void cluster_set_master(struct world *world, uint32_t id, uint32_t node_index);
+void cluster_mark_as_master(struct cluster *cluster, struct cluster_node *node, bool is_self);
 /* Promotes this replica, which takes its master's slots and notifies all other nodes. */
 void cluster_replace_master(struct world *world, uint32_t id);
 /* Takes a configEpoch higher than any that this node knows. */
-void cluster_take_epoch(struct world *world, uint32_t id);
+void cluster_bump_config_epoch(struct world *world, uint32_t id);
 
 /* --- manual_failover.c: CLUSTER FAILOVER
  * --------------------------------------------------------------- */
 enum manual_failover_mode {
-    MANUAL_AGREED,  /* The master pauses its writes first. */
+    MANUAL_DEFAULT, /* The master pauses its writes first. */
     MANUAL_FORCE,   /* Skips the master, but needs the votes of a majority of masters. */
     MANUAL_TAKEOVER /* Needs neither the master nor any votes. */
 };
-bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
-                  struct text *why);
-void manual_handle_request(struct world *world, uint32_t id,
-                           uint32_t by); /* Handles MFSTART on a master. */
-void manual_offset(struct world *world, uint32_t id, uint64_t offset);
-void manual_step(struct world *world, uint32_t id);
-void manual_end(struct world *world, uint32_t id);
+bool manual_failover_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
+                           struct text *error);
+void manual_failover_handle_request(struct world *world, uint32_t id,
+                                    uint32_t sender); /* Handles MFSTART on a master. */
+void manual_failover_set_offset(struct world *world, uint32_t id, uint64_t offset);
+void manual_failover_step(struct world *world, uint32_t id);
+void manual_failover_reset(struct world *world, uint32_t id);
 bool cluster_pauses_writes(const struct world *world, uint32_t id);
 
 /* --- cron.c ----------------------------------------------------------------------------------- */
@@ -250,10 +257,10 @@ void cluster_before_sleep(struct world *world, uint32_t id);
 /* --- query.c: slot checks for requests -------------------------------------------------------- */
 /* Returns RESP_OK, RESP_MOVED (with the owner's component in *owner), RESP_CLUSTERDOWN or
  * RESP_UNSERVED. */
-enum resp_type cluster_check_slot(const struct world *world, uint32_t id, uint32_t slot, bool reads,
-                                  bool read_only, uint32_t *to);
+enum resp_type cluster_check_slot(const struct world *world, uint32_t id, uint32_t slot,
+                                  bool is_read, bool read_only, uint32_t *to);
 /* Builds the CLUSTER SLOTS reply with the slot ranges of either the masters or the replicas. */
-struct message cluster_slots_reply(struct world *world, uint32_t id, bool of_replicas);
+struct message cluster_slots_reply(struct world *world, uint32_t id, bool replicas_only);
 
 /* --- cluster_command.c: CLUSTER ...
  * ---------------------------------------------------------------------- */

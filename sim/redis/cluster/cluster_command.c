@@ -2,13 +2,13 @@
 #include "sim/net/payload.h"
 #include "sim/redis/commands/query.h"
 
-static const char disabled[] = "ERR This instance has cluster support disabled";
+static const char cluster_disabled_error[] = "ERR This instance has cluster support disabled";
 
 const struct cluster *cluster_require_enabled(struct query *query)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
     if (cluster == NULL)
-        reply_error(query->reply, disabled);
+        reply_error(query->reply, cluster_disabled_error);
     return cluster;
 }
 
@@ -20,19 +20,20 @@ void redis_cluster_keyslot(struct query *query)
 
 /* --- NODES ------------------------------------------------------------------------------------ */
 
-static void append_cluster_node_flags(struct text *text, const struct cluster_node *node, bool self)
+static void append_cluster_node_flags(struct text *text, const struct cluster_node *node,
+                                      bool is_self)
 {
     static const struct {
         unsigned flag;
-        const char *word;
-    } rows[] = {{NODE_MASTER, "master,"},
-                {NODE_REPLICA, "slave,"},
-                {NODE_PFAIL, "fail?,"},
-                {NODE_FAIL, "fail,"},
-                {NODE_NO_FAILOVER, "nofailover,"}};
-    text_add(text, self ? "myself," : "");
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        text_add(text, node_is(node, rows[i].flag) ? rows[i].word : "");
+        const char *name;
+    } flag_names[] = {{NODE_MASTER, "master,"},
+                      {NODE_REPLICA, "slave,"},
+                      {NODE_PFAIL, "fail?,"},
+                      {NODE_FAIL, "fail,"},
+                      {NODE_NO_FAILOVER, "nofailover,"}};
+    text_add(text, is_self ? "myself," : "");
+    for (unsigned i = 0; i < sizeof flag_names / sizeof flag_names[0]; i++)
+        text_add(text, node_is(node, flag_names[i].flag) ? flag_names[i].name : "");
     text->at[--text->used] = '\0'; /* Remove the last comma. */
 }
 
@@ -43,60 +44,61 @@ static void append_cluster_time(struct text *text, const struct query *query, ui
     text_add_u64(text, time == 0 ? 0 : time - CLUSTER_EPOCH_MS + query_date_ms(query));
 }
 
-struct slots_of {
+struct slot_range_writer {
     struct text *text;
-    uint32_t row;
+    uint32_t node_index;
 };
 
-static void append_node_slot_range(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void append_node_slot_range(void *user, uint32_t first, uint32_t last, uint32_t node_index)
 {
-    const struct slots_of *of = user;
-    if (row != of->row)
+    const struct slot_range_writer *writer = user;
+    if (node_index != writer->node_index)
         return;
-    text_printf(of->text, " %u", first);
+    text_printf(writer->text, " %u", first);
     if (last == first)
         return;
-    text_printf(of->text, "-%u", last);
+    text_printf(writer->text, "-%u", last);
 }
 
 static void append_cluster_nodes_line(const struct query *query, const struct cluster *cluster,
-                                      uint32_t row, struct text *text)
+                                      uint32_t node_index, struct text *text)
 {
-    const struct cluster_node *node = node_at(query->world, cluster, row);
+    const struct cluster_node *node = node_at(query->world, cluster, node_index);
     const struct cluster_node *master =
-        node->of == 0 ? NULL : node_at(query->world, cluster, node->of);
-    struct slots_of of = {text, row};
+        node->master_index == 0 ? NULL : node_at(query->world, cluster, node->master_index);
+    struct slot_range_writer writer = {text, node_index};
     text_printf(text, "%s ", REPL_ID(node->name));
     uint16_t port = query_ip_add(text, query, node->component);
     text_printf(text, ":%u@%u ", port, port + BUS_PORT - 6379u);
-    append_cluster_node_flags(text, node, row == 1);
+    append_cluster_node_flags(text, node, node_index == 1);
     text_printf(text, " %s", master != NULL ? REPL_ID(master->name) : "-");
     append_cluster_time(text, query, node->ping_sent);
-    append_cluster_time(text, query, row == 1 ? 0 : node->pong_received);
+    append_cluster_time(text, query, node_index == 1 ? 0 : node->pong_received);
     text_printf(text, " %" PRIu64 "%s", master != NULL ? master->config_epoch : node->config_epoch,
-                row == 1 || node->link != 0 ? " connected" : " disconnected");
-    slots_each(cluster, append_node_slot_range, &of);
+                node_index == 1 || node->link != 0 ? " connected" : " disconnected");
+    slots_for_each_range(cluster, append_node_slot_range, &writer);
     text_add_char(text, '\n');
 }
 
 /* Scattered slots make long lines. */
-#define NODE_BYTES 65536u
+#define NODE_LINE_BYTES_MAX 65536u
 
 void redis_cluster_nodes(struct query *query)
 {
     struct message scratch = {0};
     const struct cluster *cluster = cluster_require_enabled(query);
-    char *line = cluster == NULL ? NULL : payload_write(query->world, &scratch, NODE_BYTES);
-    struct text text = {.at = line, .bytes = NODE_BYTES};
-    uint32_t begun = query->reply->used;
+    char *line =
+        cluster == NULL ? NULL : payload_write(query->world, &scratch, NODE_LINE_BYTES_MAX);
+    struct text text = {.at = line, .bytes = NODE_LINE_BYTES_MAX};
+    uint32_t reply_start = query->reply->used;
     if (line == NULL)
         return;
-    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
+    for (uint32_t node_index = 1; node_index <= cluster->nodes.count; node_index++) {
         text_clear(&text);
-        append_cluster_nodes_line(query, cluster, row, &text);
+        append_cluster_nodes_line(query, cluster, node_index, &text);
         reply_raw(query->reply, line, (uint32_t)text.used);
     }
-    reply_verbatim_end(query->reply, begun);
+    reply_verbatim_end(query->reply, reply_start);
 }
 
 /* --- INFO ------------------------------------------------------------------------------------- */
@@ -108,10 +110,11 @@ void redis_cluster_info(struct query *query)
     struct text text = TEXT(lines);
     if (cluster == NULL)
         return;
-    const struct cluster_node *self = node_self(query->world, cluster);
+    const struct cluster_node *myself = node_self(query->world, cluster);
     const struct slot_counts slots = slots_count(query->world, cluster);
-    uint64_t epoch =
-        self->of != 0 ? node_at(query->world, cluster, self->of)->config_epoch : self->config_epoch;
+    uint64_t epoch = myself->master_index != 0
+                         ? node_at(query->world, cluster, myself->master_index)->config_epoch
+                         : myself->config_epoch;
     info_words_field(&text, "cluster_state", cluster->ok != 0 ? "ok" : "fail");
     info_field(&text, "cluster_slots_assigned", slots.ok + slots.pfail + slots.fail);
     info_field(&text, "cluster_slots_ok", slots.ok);
@@ -121,29 +124,29 @@ void redis_cluster_info(struct query *query)
     info_field(&text, "cluster_size", cluster->size);
     info_field(&text, "cluster_current_epoch", cluster->epoch);
     info_field(&text, "cluster_my_epoch", epoch);
-    uint32_t begun = query->reply->used;
+    uint32_t reply_start = query->reply->used;
     reply_info_lines(query->reply, lines);
-    reply_verbatim_end(query->reply, begun);
+    reply_verbatim_end(query->reply, reply_start);
 }
 
 /* --- Commands that change state --------------------------------------------------------------- */
 
 void redis_cluster_failover(struct query *query)
 {
-    char words[120];
-    struct text why = TEXT(words);
+    char message[120];
+    struct text error = TEXT(message);
     enum manual_failover_mode mode = query_is(query, 2, "FORCE")      ? MANUAL_FORCE
                                      : query_is(query, 2, "TAKEOVER") ? MANUAL_TAKEOVER
-                                                                      : MANUAL_AGREED;
-    text_add(&why, "");
+                                                                      : MANUAL_DEFAULT;
+    text_add(&error, "");
     if (cluster_require_enabled(query) == NULL)
         return;
-    if (query->count > 3 || (query->count == 3 && mode == MANUAL_AGREED))
+    if (query->count > 3 || (query->count == 3 && mode == MANUAL_DEFAULT))
         reply_error(query->reply, syntax_error);
-    else if (manual_begin(query->world, query->id, mode, &why))
+    else if (manual_failover_begin(query->world, query->id, mode, &error))
         reply_status(query->reply, "OK");
     else
-        reply_error(query->reply, words);
+        reply_error(query->reply, message);
 }
 
 void redis_cluster_reset(struct query *query)
@@ -175,14 +178,14 @@ void redis_cluster_myid(struct query *query)
 void redis_readonly(struct query *query)
 {
     struct cluster *cluster = cluster_of(query->world, query->id);
-    bool reads_only = string_is(query->words[0], "READONLY");
+    bool read_only = string_is(query->words[0], "READONLY");
     if (cluster == NULL) {
-        reply_error(query->reply, disabled);
+        reply_error(query->reply, cluster_disabled_error);
         return;
     }
     if (query->visitor->connection == 0)
-        cluster->read_only = reads_only;
+        cluster->read_only = read_only;
     else
-        query->visitor->reads_only = reads_only;
+        query->visitor->reads_only = read_only;
     reply_status(query->reply, "OK");
 }

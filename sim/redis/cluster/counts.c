@@ -7,14 +7,14 @@
 struct slot_counts slots_count(const struct world *world, const struct cluster *cluster)
 {
     struct slot_counts counts = {0};
-    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
+    for (uint32_t node_index = 1; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
         if (node_is(node, NODE_FAIL))
-            counts.fail += node->slots;
+            counts.fail += node->slot_count;
         else if (node_is(node, NODE_PFAIL))
-            counts.pfail += node->slots;
+            counts.pfail += node->slot_count;
         else
-            counts.ok += node->slots;
+            counts.ok += node->slot_count;
     }
     return counts;
 }
@@ -22,8 +22,8 @@ struct slot_counts slots_count(const struct world *world, const struct cluster *
 uint64_t cluster_silence(const struct world *world, const struct cluster *cluster)
 {
     uint64_t now = cluster_ms(world), longest = 0;
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
         if (node->ping_sent != 0 && now - node->ping_sent > longest)
             longest = now - node->ping_sent;
     }

@@ -40,31 +40,32 @@ static void init_node_from_plan(struct world *world, const struct cluster_plan *
 {
     uint32_t id = plan->nodes[self];
     struct cluster *cluster = cluster_of(world, id);
-    uint32_t row_of[REDIS_CLUSTER_NODES_MAX];
+    uint32_t node_indexes[REDIS_CLUSTER_NODES_MAX];
     for (unsigned i = 0; i < plan->count; i++) {
         uint32_t other = plan->nodes[i];
         uint64_t name = node_self(world, cluster_of(world, other))->name;
-        row_of[i] = i == self ? 1 : cluster_add(world, cluster, name, other, NODE_MASTER);
-        if (row_of[i] == 0)
+        node_indexes[i] =
+            i == self ? 1 : cluster_add_node(world, cluster, name, other, NODE_MASTER);
+        if (node_indexes[i] == 0)
             return;
     }
     cluster->epoch = plan->count;
     for (unsigned i = 0; i < plan->count; i++) {
-        struct cluster_node *node = node_at(world, cluster, row_of[i]);
+        struct cluster_node *node = node_at(world, cluster, node_indexes[i]);
         node->config_epoch = i + 1;
         node->pong_received = node->data_received = cluster_ms(world);
         if (i < plan->master_count) {
             uint32_t first = (uint32_t)((SLOTS * (uint64_t)i * 2 + plan->master_count) /
                                         (2 * (uint64_t)plan->master_count));
-            uint32_t after = (uint32_t)((SLOTS * (uint64_t)(i + 1) * 2 + plan->master_count) /
-                                        (2 * (uint64_t)plan->master_count));
-            for (uint32_t slot = first; slot < after; slot++)
-                slot_assign(world, cluster, slot, row_of[i]);
+            uint32_t end = (uint32_t)((SLOTS * (uint64_t)(i + 1) * 2 + plan->master_count) /
+                                      (2 * (uint64_t)plan->master_count));
+            for (uint32_t slot = first; slot < end; slot++)
+                slot_assign(world, cluster, slot, node_indexes[i]);
             continue;
         }
-        uint32_t master = row_of[(i - plan->master_count) % plan->master_count];
+        uint32_t master = node_indexes[(i - plan->master_count) % plan->master_count];
         node->flags = (node->flags & ~(uint32_t)NODE_MASTER) | NODE_REPLICA;
-        node->of = master;
+        node->master_index = master;
         node_at(world, cluster, master)->flags |= NODE_HAD_REPLICAS;
     }
 }
@@ -79,7 +80,7 @@ bool cluster_create(struct world *world, const struct cluster_plan *plan, struct
         uint32_t id = plan->nodes[i];
         struct cluster *cluster = cluster_of(world, id);
         /* Skip the startup delay, because redis-cli waits until all nodes have joined. */
-        cluster->first = 1;
+        cluster->first_check_ms = 1;
         cluster_update_state(world, id);
         if (i >= plan->master_count)
             repl_order(world, id, plan->nodes[(i - plan->master_count) % plan->master_count], true);

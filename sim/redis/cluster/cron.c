@@ -14,36 +14,37 @@ static void ping_random_node(struct world *world, uint32_t id)
     struct cluster *cluster = cluster_of(world, id);
     uint32_t oldest = 0;
     for (unsigned i = 0; i < PING_SAMPLE_SIZE; i++) {
-        uint32_t row = 1 + (uint32_t)stream_below(&cluster->draws, cluster->nodes.count);
-        const struct cluster_node *node = node_at(world, cluster, row);
-        if (row == 1 || node->link == 0 || node->ping_sent != 0)
+        uint32_t node_index = 1 + (uint32_t)stream_below(&cluster->random, cluster->nodes.count);
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        if (node_index == 1 || node->link == 0 || node->ping_sent != 0)
             continue;
         if (oldest == 0 || node->pong_received < node_at(world, cluster, oldest)->pong_received)
-            oldest = row;
+            oldest = node_index;
     }
     if (oldest != 0)
         bus_ping(world, id, oldest);
 }
 
 /* Returns true if the node has just been marked PFAIL. */
-static bool node_check(struct world *world, uint32_t id, uint32_t row)
+static bool check_node_timeout(struct world *world, uint32_t id, uint32_t node_index)
 {
     struct cluster *cluster = cluster_of(world, id);
-    struct cluster_node *node = node_at(world, cluster, row);
-    uint64_t now = cluster_ms(world), timeout = cluster_timeout(world, id);
-    uint64_t ping_age = now - node->ping_sent, silent = now - node->data_received;
-    if (node->link != 0 && now - node->linked > timeout && node->ping_sent != 0 &&
-        ping_age > timeout / 2 && silent > timeout / 2)
-        bus_drop(world, id, row); /* Only the connection may be broken, so reconnect. */
+    struct cluster_node *node = node_at(world, cluster, node_index);
+    uint64_t now = cluster_ms(world), timeout = cluster_node_timeout_ms(world, id);
+    uint64_t ping_age = now - node->ping_sent, data_age = now - node->data_received;
+    if (node->link != 0 && now - node->link_created_ms > timeout && node->ping_sent != 0 &&
+        ping_age > timeout / 2 && data_age > timeout / 2)
+        bus_close_link(world, id,
+                       node_index); /* Only the connection may be broken, so reconnect. */
     if (node->link != 0 && node->ping_sent == 0 && now - node->pong_received > timeout / 2) {
-        bus_ping(world, id, row);
+        bus_ping(world, id, node_index);
         return false;
     }
-    if (cluster->manual.replica == row && node->link != 0) {
-        bus_ping(world, id, row);
+    if (cluster->manual.replica == node_index && node->link != 0) {
+        bus_ping(world, id, node_index);
         return false;
     }
-    if (node->ping_sent == 0 || (ping_age < silent ? ping_age : silent) <= timeout ||
+    if (node->ping_sent == 0 || (ping_age < data_age ? ping_age : data_age) <= timeout ||
         node_is(node, NODE_PFAIL | NODE_FAIL))
         return false;
     node->flags |= NODE_PFAIL;
@@ -57,9 +58,9 @@ static uint32_t count_healthy_replicas(const struct world *world, const struct c
                                        uint32_t master)
 {
     uint32_t count = 0;
-    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        count += node->of == master && !node_is(node, NODE_PFAIL | NODE_FAIL);
+    for (uint32_t node_index = 1; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        count += node->master_index == master && !node_is(node, NODE_PFAIL | NODE_FAIL);
     }
     return count;
 }
@@ -70,33 +71,35 @@ static bool is_migration_candidate(const struct world *world, const struct clust
                                    uint32_t max_replicas)
 {
     uint64_t name = node_self(world, cluster)->name;
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        if (node->of != 0 && node->name < name &&
-            count_healthy_replicas(world, cluster, node->of) == max_replicas)
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        if (node->master_index != 0 && node->name < name &&
+            count_healthy_replicas(world, cluster, node->master_index) == max_replicas)
             return false;
     }
     return true;
 }
 
-static void replica_migrate(struct world *world, uint32_t id)
+static void migrate_to_orphaned_master(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
     uint32_t max_replicas = 0, target = 0;
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        struct cluster_node *node = node_at(world, cluster, row);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        struct cluster_node *node = node_at(world, cluster, node_index);
         uint32_t healthy =
-            node_is(node, NODE_MASTER) ? count_healthy_replicas(world, cluster, row) : 0;
+            node_is(node, NODE_MASTER) ? count_healthy_replicas(world, cluster, node_index) : 0;
         bool orphaned = node_is(node, NODE_MASTER) && !node_is(node, NODE_FAIL) &&
-                        node_is(node, NODE_HAD_REPLICAS) && healthy == 0 && node->slots != 0;
-        node->orphaned = !orphaned ? 0 : node->orphaned != 0 ? node->orphaned : cluster_ms(world);
-        if (orphaned && target == 0 && cluster_ms(world) - node->orphaned > ORPHANED_FOR_MS)
-            target = row;
+                        node_is(node, NODE_HAD_REPLICAS) && healthy == 0 && node->slot_count != 0;
+        node->orphaned_ms = !orphaned                ? 0
+                            : node->orphaned_ms != 0 ? node->orphaned_ms
+                                                     : cluster_ms(world);
+        if (orphaned && target == 0 && cluster_ms(world) - node->orphaned_ms > ORPHANED_FOR_MS)
+            target = node_index;
         max_replicas = healthy > max_replicas ? healthy : max_replicas;
     }
-    uint32_t of = node_self(world, cluster)->of;
-    if (cluster->ok == 0 || target == 0 || max_replicas < 2 || of == 0 ||
-        count_healthy_replicas(world, cluster, of) != max_replicas ||
+    uint32_t master_index = node_self(world, cluster)->master_index;
+    if (cluster->ok == 0 || target == 0 || max_replicas < 2 || master_index == 0 ||
+        count_healthy_replicas(world, cluster, master_index) != max_replicas ||
         !is_migration_candidate(world, cluster, max_replicas))
         return;
     component_log(world, id, "Migrating to orphaned master");
@@ -112,26 +115,27 @@ void cluster_cron(struct world *world, uint32_t id)
     if (cluster == NULL)
         return;
     struct cluster_node *self = node_self(world, cluster);
-    bool never = parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) != 0;
-    self->flags = (self->flags & ~(uint32_t)NODE_NO_FAILOVER) | (never ? NODE_NO_FAILOVER : 0);
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++)
-        if (node_at(world, cluster, row)->link == 0)
-            bus_connect(world, id, row);
-    if (++cluster->loops % CRON_RUNS_PER_SECOND == 0) {
+    bool no_failover = parameter_get(world, id, STORE_CLUSTER_REPLICA_NO_FAILOVER) != 0;
+    self->flags =
+        (self->flags & ~(uint32_t)NODE_NO_FAILOVER) | (no_failover ? NODE_NO_FAILOVER : 0);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++)
+        if (node_at(world, cluster, node_index)->link == 0)
+            bus_connect(world, id, node_index);
+    if (++cluster->cron_runs % CRON_RUNS_PER_SECOND == 0) {
         ping_random_node(world, id);
-        cluster->per_second = store_at(world, id)->commands - cluster->commands;
+        cluster->commands_per_second = store_at(world, id)->commands - cluster->commands;
         cluster->commands = store_at(world, id)->commands;
     }
     for (uint32_t row = 2; row <= cluster->nodes.count; row++)
-        changed = node_check(world, id, row) || changed;
-    if (cluster->manual.end != 0 && cluster->manual.end < cluster_ms(world)) {
+        changed = check_node_timeout(world, id, row) || changed;
+    if (cluster->manual.deadline_ms != 0 && cluster->manual.deadline_ms < cluster_ms(world)) {
         component_log(world, id, "Manual failover timed out.");
-        manual_end(world, id);
+        manual_failover_reset(world, id);
     }
     if (node_is(self, NODE_REPLICA)) {
-        manual_step(world, id);
+        manual_failover_step(world, id);
         election_step(world, id);
-        replica_migrate(world, id);
+        migrate_to_orphaned_master(world, id);
     }
     if (changed || cluster->ok == 0)
         cluster_update_state(world, id);
@@ -145,7 +149,7 @@ void cluster_before_sleep(struct world *world, uint32_t id)
     uint32_t todo = cluster->todo;
     cluster->todo = 0;
     if ((todo & TODO_MANUAL) != 0)
-        manual_step(world, id);
+        manual_failover_step(world, id);
     if ((todo & (TODO_MANUAL | TODO_ELECTION)) != 0)
         election_step(world, id);
     if ((todo & TODO_STATE) != 0)

@@ -8,41 +8,42 @@
  */
 #include "sim/redis/store_state.h"
 
-#define MANUAL_TIMEOUT 5000u
+#define MANUAL_FAILOVER_TIMEOUT_MS 5000u
 
-void manual_end(struct world *world, uint32_t id)
+void manual_failover_reset(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
     bool was_paused = cluster->manual.replica != 0;
-    cluster->manual = (struct cluster_manual){.offset = UINT64_MAX};
+    cluster->manual = (struct manual_failover){.offset = UINT64_MAX};
     if (was_paused)
         loop_release(world, id);
 }
 
-bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
-                  struct text *why)
+bool manual_failover_begin(struct world *world, uint32_t id, enum manual_failover_mode mode,
+                           struct text *error)
 {
     struct cluster *cluster = cluster_of(world, id);
     const struct cluster_node *self = node_self(world, cluster);
     if (node_is(self, NODE_MASTER)) {
-        text_add(why, "ERR You should send CLUSTER FAILOVER to a replica");
+        text_add(error, "ERR You should send CLUSTER FAILOVER to a replica");
         return false;
     }
-    const struct cluster_node *master = self->of == 0 ? NULL : node_at(world, cluster, self->of);
+    const struct cluster_node *master =
+        self->master_index == 0 ? NULL : node_at(world, cluster, self->master_index);
     if (master == NULL) {
-        text_add(why, "ERR I'm a replica but my master is unknown to me");
+        text_add(error, "ERR I'm a replica but my master is unknown to me");
         return false;
     }
-    if (mode == MANUAL_AGREED && (node_is(master, NODE_FAIL) || master->link == 0)) {
-        text_add(why, "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
+    if (mode == MANUAL_DEFAULT && (node_is(master, NODE_FAIL) || master->link == 0)) {
+        text_add(error, "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         return false;
     }
-    manual_end(world, id);
-    cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
+    manual_failover_reset(world, id);
+    cluster->manual.deadline_ms = cluster_ms(world) + MANUAL_FAILOVER_TIMEOUT_MS;
     switch (mode) {
-    case MANUAL_AGREED:
+    case MANUAL_DEFAULT:
         component_log(world, id, "Manual failover user request accepted.");
-        bus_send(world, id, self->of, BUS_MFSTART);
+        bus_send(world, id, self->master_index, BUS_MFSTART);
         break;
     case MANUAL_FORCE:
         component_log(world, id, "Forced failover user request accepted.");
@@ -50,7 +51,7 @@ bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mo
         break;
     case MANUAL_TAKEOVER:
         component_log(world, id, "Taking over the master (user request).");
-        cluster_take_epoch(world, id);
+        cluster_bump_config_epoch(world, id);
         cluster_replace_master(world, id);
         return true;
     }
@@ -58,16 +59,16 @@ bool manual_begin(struct world *world, uint32_t id, enum manual_failover_mode mo
     return true;
 }
 
-void manual_handle_request(struct world *world, uint32_t id, uint32_t by)
+void manual_failover_handle_request(struct world *world, uint32_t id, uint32_t sender)
 {
     struct cluster *cluster = cluster_of(world, id);
-    if (node_at(world, cluster, by)->of != 1)
+    if (node_at(world, cluster, sender)->master_index != 1)
         return;
-    manual_end(world, id);
-    cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
-    cluster->manual.replica = by;
+    manual_failover_reset(world, id);
+    cluster->manual.deadline_ms = cluster_ms(world) + MANUAL_FAILOVER_TIMEOUT_MS;
+    cluster->manual.replica = sender;
     component_log(world, id, "Manual failover requested by a replica.");
-    bus_ping(world, id, by); /* The PING carries the master's final replication offset. */
+    bus_ping(world, id, sender); /* The PING carries the master's final replication offset. */
 }
 
 bool cluster_pauses_writes(const struct world *world, uint32_t id)
@@ -76,21 +77,21 @@ bool cluster_pauses_writes(const struct world *world, uint32_t id)
     return cluster != NULL && cluster->manual.replica != 0;
 }
 
-void manual_offset(struct world *world, uint32_t id, uint64_t offset)
+void manual_failover_set_offset(struct world *world, uint32_t id, uint64_t offset)
 {
     struct cluster *cluster = cluster_of(world, id);
-    if (cluster->manual.end == 0 || cluster->manual.offset != UINT64_MAX)
+    if (cluster->manual.deadline_ms == 0 || cluster->manual.offset != UINT64_MAX)
         return;
     cluster->manual.offset = offset;
     cluster->todo |= TODO_MANUAL;
 }
 
-void manual_step(struct world *world, uint32_t id)
+void manual_failover_step(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
-    struct cluster_manual *manual = &cluster->manual;
+    struct manual_failover *manual = &cluster->manual;
     cluster->todo &= ~(uint32_t)TODO_MANUAL;
-    if (manual->end == 0 || manual->ready != 0 || manual->offset == UINT64_MAX)
+    if (manual->deadline_ms == 0 || manual->ready != 0 || manual->offset == UINT64_MAX)
         return;
     if (manual->offset != store_at(world, id)->repl.offset) {
         cluster->todo |= TODO_MANUAL;

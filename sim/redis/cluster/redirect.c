@@ -7,47 +7,48 @@
 uint32_t cluster_query_slot(const struct query *query)
 {
     uint32_t slot = SLOT_OF_NO_KEY, index = 0;
-    if (query->row->run == redis_exec)
+    if (query->command->run == redis_exec)
         return query->visitor->multi == MULTI_NO ? SLOT_OF_NO_KEY : query->visitor->queued_slot;
-    while (command_key_next(query->row, query->words, query->count, &index)) {
-        uint32_t other = slot_of(query->words[index].at, query->words[index].bytes);
-        if (slot != SLOT_OF_NO_KEY && other != slot)
+    while (command_key_next(query->command, query->words, query->count, &index)) {
+        uint32_t key_slot = slot_of(query->words[index].at, query->words[index].bytes);
+        if (slot != SLOT_OF_NO_KEY && key_slot != slot)
             return SLOT_CROSSSLOT;
-        slot = other;
+        slot = key_slot;
     }
     return slot;
 }
 
 /* Replies with an error such as "MOVED 12182 10.0.0.3:6379". */
-static void reply_moved_error(struct query *query, uint32_t slot, uint32_t to)
+static void reply_moved_error(struct query *query, uint32_t slot, uint32_t target)
 {
-    char words[80];
-    struct text text = TEXT(words);
+    char message[80];
+    struct text text = TEXT(message);
     text_add(&text, "MOVED ");
     text_add_u64(&text, slot);
     text_add_char(&text, ' ');
-    query_address_add(&text, query, to);
-    reply_error(query->reply, words);
+    query_append_address(&text, query, target);
+    reply_error(query->reply, message);
 }
 
 /* A shard's replicas also serve its channels, and the channels keep working while the cluster is
  * down (cluster-allow-pubsubshard-when-down). */
 static enum resp_type check_shard_channel_slot(const struct query *query, uint32_t slot,
-                                               uint32_t *to)
+                                               uint32_t *target)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
     uint32_t owner = cluster->owner[slot];
     if (owner == 0)
         return RESP_UNSERVED;
-    *to = node_at(query->world, cluster, owner)->component;
-    return owner == 1 || owner == node_self(query->world, cluster)->of ? RESP_OK : RESP_MOVED;
+    *target = node_at(query->world, cluster, owner)->component;
+    return owner == 1 || owner == node_self(query->world, cluster)->master_index ? RESP_OK
+                                                                                 : RESP_MOVED;
 }
 
 bool cluster_redirect_query(struct query *query)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);
-    bool reads = (transaction_flags(query) & COMMAND_WRITES) == 0;
-    uint32_t slot = cluster_query_slot(query), to = 0;
+    bool is_read = (transaction_flags(query) & COMMAND_WRITES) == 0;
+    uint32_t slot = cluster_query_slot(query), target = 0;
     if (slot == SLOT_OF_NO_KEY)
         return false;
     if (slot == SLOT_CROSSSLOT) {
@@ -55,11 +56,13 @@ bool cluster_redirect_query(struct query *query)
         return true;
     }
     bool read_only = cluster->read_only != 0 || query->visitor->reads_only != 0;
-    bool channel = query->row->run == redis_ssubscribe || query->row->run == redis_spublish;
-    switch (channel ? check_shard_channel_slot(query, slot, &to)
-                    : cluster_check_slot(query->world, query->id, slot, reads, read_only, &to)) {
+    bool is_shard_channel =
+        query->command->run == redis_ssubscribe || query->command->run == redis_spublish;
+    switch (is_shard_channel
+                ? check_shard_channel_slot(query, slot, &target)
+                : cluster_check_slot(query->world, query->id, slot, is_read, read_only, &target)) {
     case RESP_MOVED:
-        reply_moved_error(query, slot, to);
+        reply_moved_error(query, slot, target);
         return true;
     case RESP_UNSERVED:
         reply_error(query->reply, "CLUSTERDOWN Hash slot not served");

@@ -11,27 +11,27 @@ static void append_cluster_value(struct text *text, uint64_t number, enum unit u
     value_add_screen(text, &value);
 }
 
-struct first_range {
+struct range_writer {
     struct text *text;
-    uint32_t row;
-    unsigned ranges;
+    uint32_t node_index;
+    unsigned range_count;
 };
 
-static void range_add(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void append_first_range(void *user, uint32_t first, uint32_t last, uint32_t node_index)
 {
-    struct first_range *range = user;
-    if (row != range->row || range->ranges++ > 0)
+    struct range_writer *range = user;
+    if (node_index != range->node_index || range->range_count++ > 0)
         return;
     text_printf(range->text, "%u-%u", first, last);
 }
 
-static void slots_add(struct text *text, const struct cluster *cluster)
+static void append_slot_summary(struct text *text, const struct cluster *cluster)
 {
-    struct first_range range = {text, 1, 0};
-    slots_each(cluster, range_add, &range);
-    if (range.ranges == 0)
+    struct range_writer range = {text, 1, 0};
+    slots_for_each_range(cluster, append_first_range, &range);
+    if (range.range_count == 0)
         text_add_char(text, '-');
-    if (range.ranges > 1)
+    if (range.range_count > 1)
         text_add(text, " ...");
 }
 
@@ -59,14 +59,15 @@ static void append_node(struct text_table *table, const struct world *world, uin
         text_table_end_row(table);
         return;
     }
-    if (self->of == 0)
+    if (self->master_index == 0)
         text_add(role, tr(language, "master", "마스터"));
     else
-        text_printf(role, tr(language, "replica of %s", "%s의 레플리카"),
-                    component_at(world, node_at(world, cluster, self->of)->component)->name);
-    slots_add(text_table_cell(table), cluster);
+        text_printf(
+            role, tr(language, "replica of %s", "%s의 레플리카"),
+            component_at(world, node_at(world, cluster, self->master_index)->component)->name);
+    append_slot_summary(text_table_cell(table), cluster);
     text_add_grouped(text_table_cell(table), store_at(world, id)->keys.keys);
-    text_add_grouped(text_table_cell(table), cluster->per_second);
+    text_add_grouped(text_table_cell(table), cluster->commands_per_second);
     append_node_memory(text_table_cell(table), world, id);
     append_cluster_value(text_table_cell(table),
                          machine_cpu(world, component_at(world, id)->machine), UNIT_PERCENT);
@@ -82,8 +83,8 @@ static void append_failed_peers(struct text_table *table, const struct world *wo
     text_add(text_table_cell(table), component_at(world, id)->name);
     text_add(text_table_cell(table), cluster->ok != 0 ? "ok" : "fail");
     struct text *cell = text_table_cell(table);
-    for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
+    for (uint32_t node_index = 2; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
         if (node_is(node, NODE_PFAIL | NODE_FAIL))
             text_printf(cell, "%s%s %s", failed++ == 0 ? "" : ", ",
                         component_at(world, node->component)->name,
@@ -98,21 +99,21 @@ static void append_cluster_report(const struct world *world, struct text *text,
                                   enum language language)
 {
     struct text_table table = text_table_begin(text, language);
-    bool any = false;
+    bool has_nodes = false;
     TEXT_TABLE_COLUMNS(&table, {.width = 11}, {.width = 15}, {.width = 15},
                        {.width = 9, .right = true}, {.gap = 2, .width = 9, .right = true},
                        {.gap = 2, .width = 21}, {.gap = 1});
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
         if (cluster_of(world, id) == NULL)
             continue;
-        if (!any)
+        if (!has_nodes)
             text_table_heading(
                 &table, tr(language, "node\trole\tslots\tkeys\tcmds/s\tmemory / limit\thost CPU",
                            "노드\t역할\t슬롯\t키\t초당 명령\t메모리 / 한도\t호스트 CPU"));
-        any = true;
+        has_nodes = true;
         append_node(&table, world, id);
     }
-    if (!any) {
+    if (!has_nodes) {
         text_add(text, tr(language, "There is no cluster.\n", "클러스터가 없습니다.\n"));
         return;
     }

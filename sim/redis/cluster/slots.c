@@ -9,86 +9,90 @@
 /* A starting master waits this long for configuration updates before it serves. */
 #define WRITABLE_DELAY_MS 2000u
 
-void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLOT_WORDS])
+void slots_fill_bitmap(const struct cluster *cluster, uint32_t node_index,
+                       uint64_t slots[SLOT_WORDS])
 {
     memset(slots, 0, SLOT_WORDS * sizeof *slots);
     for (uint32_t slot = 0; slot < SLOTS; slot++)
-        if (cluster->owner[slot] == row)
+        if (cluster->owner[slot] == node_index)
             slots[slot / 64] |= 1ull << slot % 64;
 }
 
-void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row)
+void slot_assign(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t node_index)
 {
-    uint32_t before = cluster->owner[slot];
-    if (before == row)
+    uint32_t old_owner = cluster->owner[slot];
+    if (old_owner == node_index)
         return;
-    if (before != 0)
-        node_at(world, cluster, before)->slots--;
-    if (before != 0 && (before == 1 || before == node_self(world, cluster)->of))
-        shards_slot_left(world, node_self(world, cluster)->component, slot);
-    if (row != 0)
-        node_at(world, cluster, row)->slots++;
-    cluster->owner[slot] = (uint16_t)row;
-    cluster->version++;
+    if (old_owner != 0)
+        node_at(world, cluster, old_owner)->slot_count--;
+    if (old_owner != 0 && (old_owner == 1 || old_owner == node_self(world, cluster)->master_index))
+        shard_channels_mark_slot_removed(world, node_self(world, cluster)->component, slot);
+    if (node_index != 0)
+        node_at(world, cluster, node_index)->slot_count++;
+    cluster->owner[slot] = (uint16_t)node_index;
+    cluster->owner_version++;
 }
 
 /* --- Slot claims in messages ------------------------------------------------------------------ */
 
-const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster)
+const uint64_t *slots_advertised(struct world *world, struct cluster *cluster)
 {
-    uint32_t of = node_self(world, cluster)->of, row = of != 0 ? of : 1;
-    if (cluster->claimed_version == cluster->version + row * (1ull << 40))
-        return cluster->claimed;
-    cluster->claimed_version = cluster->version + row * (1ull << 40);
-    slots_write(cluster, row, cluster->claimed);
-    cluster->claim = 1469598103934665603ull;
+    uint32_t master_index = node_self(world, cluster)->master_index,
+             node_index = master_index != 0 ? master_index : 1;
+    if (cluster->advertised_version == cluster->owner_version + node_index * (1ull << 40))
+        return cluster->advertised_slots;
+    cluster->advertised_version = cluster->owner_version + node_index * (1ull << 40);
+    slots_fill_bitmap(cluster, node_index, cluster->advertised_slots);
+    cluster->slots_hash = 1469598103934665603ull;
     for (uint32_t i = 0; i < SLOT_WORDS; i++)
-        cluster->claim = (cluster->claim ^ cluster->claimed[i]) * 1099511628211ull;
-    return cluster->claimed;
+        cluster->slots_hash =
+            (cluster->slots_hash ^ cluster->advertised_slots[i]) * 1099511628211ull;
+    return cluster->advertised_slots;
 }
 
 /* A bitmap that has matched once keeps matching until the table changes. The result is cached
  * because most messages bring no change. */
-bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
-                       const uint64_t *slots)
+bool slots_match_table(struct world *world, struct cluster *cluster, uint32_t node_index,
+                       uint64_t slots_hash, const uint64_t *slots)
 {
-    struct cluster_node *node = node_at(world, cluster, row);
-    if (node->claim == claim && node->claim_version == cluster->version)
+    struct cluster_node *node = node_at(world, cluster, node_index);
+    if (node->slots_hash == slots_hash && node->slots_hash_version == cluster->owner_version)
         return true;
     for (uint32_t slot = 0; slot < SLOTS; slot++)
-        if (slot_in(slots, slot) != (cluster->owner[slot] == row))
+        if (slot_is_set(slots, slot) != (cluster->owner[slot] == node_index))
             return false;
-    node->claim = claim;
-    node->claim_version = cluster->version;
+    node->slots_hash = slots_hash;
+    node->slots_hash_version = cluster->owner_version;
     return true;
 }
 
 /* The newer epoch wins a slot. A master that loses all of its slots becomes a replica of the new
  * owner, and so do its replicas. */
-void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch,
-                   const uint64_t *slots)
+void slots_handle_claim(struct world *world, uint32_t id, uint32_t sender, uint64_t epoch,
+                        const uint64_t *slots)
 {
     struct cluster *cluster = cluster_of(world, id);
     struct cluster_node *self = node_self(world, cluster);
-    uint32_t master = node_is(self, NODE_MASTER) ? 1 : self->of;
-    bool taken = false;
-    if (by == 1)
+    uint32_t master = node_is(self, NODE_MASTER) ? 1 : self->master_index;
+    bool lost_slots = false;
+    if (sender == 1)
         return;
     for (uint32_t slot = 0; slot < SLOTS; slot++) {
         uint32_t owner = cluster->owner[slot];
-        if (!slot_in(slots, slot) || owner == by ||
+        if (!slot_is_set(slots, slot) || owner == sender ||
             (owner != 0 && node_at(world, cluster, owner)->config_epoch >= epoch))
             continue;
-        taken = taken || (owner != 0 && owner == master);
-        slot_assign(world, cluster, slot, by);
+        lost_slots = lost_slots || (owner != 0 && owner == master);
+        slot_assign(world, cluster, slot, sender);
         cluster->todo |= TODO_STATE;
     }
-    uint32_t grandmaster = self->of != 0 ? node_at(world, cluster, self->of)->of : 0;
-    if (taken && node_at(world, cluster, master)->slots == 0) {
+    uint32_t grandmaster =
+        self->master_index != 0 ? node_at(world, cluster, self->master_index)->master_index : 0;
+    if (lost_slots && node_at(world, cluster, master)->slot_count == 0) {
         component_log(world, id,
                       "Configuration change detected. Reconfiguring myself as a replica of the "
                       "node that has my slots");
-        cluster_set_master(world, id, by);
+        cluster_set_master(world, id, sender);
     } else if (grandmaster > 1) {
         component_log(world, id,
                       "I'm a sub-replica! Reconfiguring myself as a replica of its "
@@ -97,21 +101,23 @@ void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch
     }
 }
 
-void slots_each(const struct cluster *cluster,
-                void (*take)(void *user, uint32_t first, uint32_t last, uint32_t row), void *user)
+void slots_for_each_range(const struct cluster *cluster,
+                          void (*visit)(void *user, uint32_t first, uint32_t last,
+                                        uint32_t node_index),
+                          void *user)
 {
     for (uint32_t first = 0, last; first < SLOTS; first = last + 1) {
         last = first;
         while (last + 1 < SLOTS && cluster->owner[last + 1] == cluster->owner[first])
             last++;
         if (cluster->owner[first] != 0)
-            take(user, first, last, cluster->owner[first]);
+            visit(user, first, last, cluster->owner[first]);
     }
 }
 
 /* --- Cluster state ---------------------------------------------------------------------------- */
 
-static bool all_covered(const struct world *world, const struct cluster *cluster)
+static bool all_slots_covered(const struct world *world, const struct cluster *cluster)
 {
     const struct slot_counts slots = slots_count(world, cluster);
     return slots.ok + slots.pfail == SLOTS;
@@ -125,35 +131,35 @@ static uint64_t clamp_rejoin_delay(uint64_t min, uint64_t number, uint64_t max)
 void cluster_update_state(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
-    bool master = node_is(node_self(world, cluster), NODE_MASTER);
+    bool is_master = node_is(node_self(world, cluster), NODE_MASTER);
     uint64_t now = cluster_ms(world);
     cluster->todo &= ~(uint32_t)TODO_STATE;
-    if (cluster->first == 0)
-        cluster->first = now;
-    if (master && cluster->ok == 0 && now - cluster->first < WRITABLE_DELAY_MS)
+    if (cluster->first_check_ms == 0)
+        cluster->first_check_ms = now;
+    if (is_master && cluster->ok == 0 && now - cluster->first_check_ms < WRITABLE_DELAY_MS)
         return;
     bool ok = parameter_get(world, id, STORE_CLUSTER_REQUIRE_FULL_COVERAGE) == 0 ||
-              all_covered(world, cluster);
+              all_slots_covered(world, cluster);
     uint32_t reachable = 0;
     cluster->size = 0;
-    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        if (!node_is(node, NODE_MASTER) || node->slots == 0)
+    for (uint32_t node_index = 1; node_index <= cluster->nodes.count; node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        if (!node_is(node, NODE_MASTER) || node->slot_count == 0)
             continue;
         cluster->size++;
         reachable += !node_is(node, NODE_PFAIL | NODE_FAIL);
     }
     if (reachable < cluster->size / 2 + 1) {
         ok = false;
-        cluster->minority = now;
+        cluster->minority_ms = now;
     }
     if (ok == (cluster->ok != 0))
         return;
     /* After a minority partition, a master waits before it serves again. */
-    if (ok && master &&
-        now - cluster->minority < clamp_rejoin_delay(REJOIN_DELAY_MIN_MS,
-                                                     cluster_timeout(world, id),
-                                                     REJOIN_DELAY_MAX_MS))
+    if (ok && is_master &&
+        now - cluster->minority_ms < clamp_rejoin_delay(REJOIN_DELAY_MIN_MS,
+                                                        cluster_node_timeout_ms(world, id),
+                                                        REJOIN_DELAY_MAX_MS))
         return;
     cluster->ok = ok;
     component_log(world, id, ok ? "Cluster state changed: ok" : "Cluster state changed: fail");

@@ -3,9 +3,9 @@
 
 #include "sim/redis/store_state.h"
 
-bool cluster_has(const struct world *world, uint32_t store)
+bool is_cluster_node(const struct world *world, uint32_t id)
 {
-    return component_at(world, store)->kind == KIND_STORE && cluster_of(world, store) != NULL;
+    return component_at(world, id)->kind == KIND_STORE && cluster_of(world, id) != NULL;
 }
 
 static bool cluster_node_is_running(const struct world *world, uint32_t node)
@@ -22,79 +22,84 @@ static uint32_t choose_reference_node(const struct world *world)
         const struct cluster *cluster = cluster_of(world, id);
         if (cluster == NULL || cluster->nodes.count < 2)
             continue;
-        bool better =
+        bool is_better =
             best == 0 ||
             (cluster_node_is_running(world, id) && !cluster_node_is_running(world, best)) ||
             (cluster_node_is_running(world, id) == cluster_node_is_running(world, best) &&
              cluster->epoch > cluster_of(world, best)->epoch);
-        best = better ? id : best;
+        best = is_better ? id : best;
     }
     return best;
 }
 
-struct seats {
+struct master_list {
     const struct world *world;
     const struct cluster *cluster;
-    struct cluster_master_info *at;
+    struct cluster_master_info *items;
     unsigned count, max;
 };
 
-static void add_range_to_master(void *user, uint32_t first, uint32_t last, uint32_t row)
+static void add_range_to_master(void *user, uint32_t first, uint32_t last, uint32_t node_index)
 {
-    struct seats *masters = user;
-    uint32_t node = node_at(masters->world, masters->cluster, row)->component, to;
+    struct master_list *masters = user;
+    uint32_t node = node_at(masters->world, masters->cluster, node_index)->component, owner;
     for (unsigned i = 0; i < masters->count && i < masters->max; i++)
-        if (masters->at[i].node == node) {
-            masters->at[i].slots += last - first + 1;
+        if (masters->items[i].node == node) {
+            masters->items[i].slots += last - first + 1;
             return;
         }
     if (masters->count++ >= masters->max)
         return;
-    struct cluster_master_info *master_info = &masters->at[masters->count - 1];
+    struct cluster_master_info *master_info = &masters->items[masters->count - 1];
     *master_info =
         (struct cluster_master_info){.node = node,
                                      .first = first,
                                      .slots = last - first + 1,
                                      .up = cluster_node_is_running(masters->world, node)};
-    if (!cluster_has(masters->world, node))
+    if (!is_cluster_node(masters->world, node))
         return;
-    master_info->per_second = master_info->up ? cluster_of(masters->world, node)->per_second : 0;
-    master_info->answers = master_info->up && cluster_check_slot(masters->world, node, first, false,
-                                                                 false, &to) == RESP_OK;
+    master_info->commands_per_second =
+        master_info->up ? cluster_of(masters->world, node)->commands_per_second : 0;
+    master_info->serving = master_info->up && cluster_check_slot(masters->world, node, first, false,
+                                                                 false, &owner) == RESP_OK;
 }
 
 unsigned cluster_list_masters(const struct world *world, struct cluster_master_info *masters,
                               unsigned max)
 {
     uint32_t reference = choose_reference_node(world);
-    struct seats taken = {world, reference ? cluster_of(world, reference) : NULL, masters, 0, max};
+    struct master_list list = {world, reference ? cluster_of(world, reference) : NULL, masters, 0,
+                               max};
     if (reference != 0)
-        slots_each(taken.cluster, add_range_to_master, &taken);
-    return taken.count;
+        slots_for_each_range(list.cluster, add_range_to_master, &list);
+    return list.count;
 }
 
 uint32_t cluster_replica(const struct world *world, uint32_t master, unsigned i)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;) {
         const struct cluster *cluster = cluster_of(world, id);
-        uint32_t of = cluster == NULL ? 0 : node_self(world, cluster)->of;
-        if (of != 0 && node_at(world, cluster, of)->component == master && i-- == 0)
+        uint32_t master_index = cluster == NULL ? 0 : node_self(world, cluster)->master_index;
+        if (master_index != 0 && node_at(world, cluster, master_index)->component == master &&
+            i-- == 0)
             return id;
     }
     return 0;
 }
 
-enum cluster_belief cluster_belief(const struct world *world, uint32_t by, uint32_t about)
+enum cluster_peer_status cluster_peer_status(const struct world *world, uint32_t observer,
+                                             uint32_t subject)
 {
-    const struct cluster *cluster = cluster_of(world, by);
-    for (uint32_t row = 2; cluster != NULL && row <= cluster->nodes.count; row++) {
-        const struct cluster_node *node = node_at(world, cluster, row);
-        if (node->component == about)
-            return node_is(node, NODE_FAIL)    ? BELIEF_FAILED
-                   : node_is(node, NODE_PFAIL) ? BELIEF_SUSPECTED
-                                               : BELIEF_HEALTHY;
+    const struct cluster *cluster = cluster_of(world, observer);
+    for (uint32_t node_index = 2; cluster != NULL && node_index <= cluster->nodes.count;
+         node_index++) {
+        const struct cluster_node *node = node_at(world, cluster, node_index);
+        if (node->component == subject)
+            return node_is(node, NODE_FAIL)    ? PEER_STATUS_FAIL
+                   : node_is(node, NODE_PFAIL) ? PEER_STATUS_PFAIL
+                                               : PEER_STATUS_OK;
     }
-    return BELIEF_HEALTHY;
+    return PEER_STATUS_OK;
 }
 
 bool cluster_state_is_ok(const struct world *world, uint32_t node)

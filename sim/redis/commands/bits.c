@@ -17,7 +17,7 @@ static bool check_bitmap_error(struct query *query, const char *error)
     return error == NULL;
 }
 
-static bool may_grow(struct query *query, struct string value, uint32_t bytes)
+static bool check_bitmap_size(struct query *query, struct string value, uint32_t bytes)
 {
     return bytes <= value.bytes || bytes <= BITMAP_BYTES_MAX ||
            check_bitmap_error(
@@ -40,7 +40,7 @@ void redis_getbit(struct query *query)
     struct string value;
     uint32_t offset;
     bool exists;
-    if (check_bitmap_error(query, bit_offset_read(query->words[2], 0, &offset)) &&
+    if (check_bitmap_error(query, bit_offset_parse(query->words[2], 0, &offset)) &&
         query_string(query, 1, &value, &exists))
         reply_integer(query->reply, bit_at(value, offset));
 }
@@ -49,38 +49,39 @@ void redis_setbit(struct query *query)
 {
     struct string value;
     uint32_t offset;
-    bool exists, on = query_is(query, 3, "1");
-    if (!check_bitmap_error(query, bit_offset_read(query->words[2], 0, &offset)) ||
-        !check_bitmap_error(query, on || query_is(query, 3, "0")
+    bool exists, new_bit = query_is(query, 3, "1");
+    if (!check_bitmap_error(query, bit_offset_parse(query->words[2], 0, &offset)) ||
+        !check_bitmap_error(query, new_bit || query_is(query, 3, "0")
                                        ? NULL
                                        : "ERR bit is not an integer or out of range") ||
-        !query_string(query, 1, &value, &exists) || !may_grow(query, value, offset / 8 + 1))
+        !query_string(query, 1, &value, &exists) ||
+        !check_bitmap_size(query, value, offset / 8 + 1))
         return;
-    int was = bit_at(value, offset);
-    if (was != on || offset / 8 >= value.bytes)
+    int old_bit = bit_at(value, offset);
+    if (old_bit != new_bit || offset / 8 >= value.bytes)
         query_edit(query, query->words[1], EDIT_SETBIT, query->words + 2, 2, 0);
-    reply_integer(query->reply, was);
+    reply_integer(query->reply, old_bit);
 }
 
 /* --- BITCOUNT, BITPOS ------------------------------------------------------------------------- */
 
 /* Parses BYTE or BIT from argument `i`, if present, into the number of bits per range unit. */
-static bool unit_read(struct query *query, uint32_t i, int64_t *unit)
+static bool parse_range_unit(struct query *query, uint32_t i, int64_t *unit_bits)
 {
-    *unit = query_is(query, i, "BIT") ? 1 : 8;
-    return i >= query->count || *unit == 1 || query_is(query, i, "BYTE") ||
+    *unit_bits = query_is(query, i, "BIT") ? 1 : 8;
+    return i >= query->count || *unit_bits == 1 || query_is(query, i, "BYTE") ||
            check_bitmap_error(query, syntax_error);
 }
 
 /* Converts a GETRANGE-style range to its first bit and the bit after its last. */
-static void range_in_bits(struct string value, int64_t unit, int64_t *start, int64_t *end)
+static void range_in_bits(struct string value, int64_t unit_bits, int64_t *start, int64_t *end)
 {
-    int64_t length = (int64_t)value.bytes * 8 / unit;
+    int64_t length = (int64_t)value.bytes * 8 / unit_bits;
     *start += *start < 0 ? length : 0;
     *end += *end < 0 ? length : 0;
     *end = *end < 0 ? 0 : *end;
-    *start = unit * (*start < 0 ? 0 : *start > length ? length : *start);
-    *end = unit * (*end >= length ? length : *end + 1);
+    *start = unit_bits * (*start < 0 ? 0 : *start > length ? length : *start);
+    *end = unit_bits * (*end >= length ? length : *end + 1);
 }
 
 /* Reads 64 bits. Returns false if `bit` is not byte-aligned or fewer than 64 bits remain. */
@@ -95,7 +96,7 @@ static bool block_at(struct string value, int64_t bit, int64_t end, uint64_t *bl
 void redis_bitcount(struct query *query)
 {
     struct string value;
-    int64_t start = 0, end = -1, unit, ones = 0;
+    int64_t start = 0, end = -1, unit_bits, ones = 0;
     bool exists;
     if (!query_string(query, 1, &value, &exists))
         return;
@@ -107,14 +108,14 @@ void redis_bitcount(struct query *query)
         reply_integer(query->reply, 0);
         return;
     }
-    if (!unit_read(query, 4, &unit))
+    if (!parse_range_unit(query, 4, &unit_bits))
         return;
-    range_in_bits(value, unit, &start, &end);
+    range_in_bits(value, unit_bits, &start, &end);
     for (int64_t bit = start; bit < end;) {
         uint64_t block;
-        bool whole = block_at(value, bit, end, &block);
-        ones += whole ? __builtin_popcountll(block) : bit_at(value, (uint64_t)bit);
-        bit += whole ? 64 : 1;
+        bool is_full_block = block_at(value, bit, end, &block);
+        ones += is_full_block ? __builtin_popcountll(block) : bit_at(value, (uint64_t)bit);
+        bit += is_full_block ? 64 : 1;
     }
     query->cost_ns += end > start ? (uint64_t)(end - start) / 8 / BITMAP_BYTES_PER_NS : 0;
     reply_integer(query->reply, ones);
@@ -124,7 +125,7 @@ void redis_bitcount(struct query *query)
 void redis_bitpos(struct query *query)
 {
     struct string value;
-    int64_t wanted, start = 0, end = -1, unit;
+    int64_t wanted, start = 0, end = -1, unit_bits;
     bool exists;
     if (!query_number(query, 2, &wanted) ||
         !check_bitmap_error(
@@ -136,10 +137,11 @@ void redis_bitpos(struct query *query)
         return;
     }
     if (!check_bitmap_error(query, query->count > 6 ? syntax_error : NULL) ||
-        (query->count > 3 && !query_number(query, 3, &start)) || !unit_read(query, 5, &unit) ||
+        (query->count > 3 && !query_number(query, 3, &start)) ||
+        !parse_range_unit(query, 5, &unit_bits) ||
         (query->count > 4 && !query_number(query, 4, &end)))
         return;
-    range_in_bits(value, unit, &start, &end);
+    range_in_bits(value, unit_bits, &start, &end);
     int64_t bit = start;
     while (bit < end && bit_at(value, (uint64_t)bit) != wanted) {
         uint64_t block;
@@ -154,7 +156,7 @@ void redis_bitpos(struct query *query)
 
 enum bitop { BITOP_AND, BITOP_OR, BITOP_XOR, BITOP_NOT, BITOPS };
 
-static void combine(enum bitop op, uint8_t *result, struct string value)
+static void apply_bitop(enum bitop op, uint8_t *result, struct string value)
 {
     for (uint32_t i = 0; i < value.bytes; i++) {
         uint8_t byte = (uint8_t)value.at[i];
@@ -174,7 +176,7 @@ static void bitop_store(struct query *query, enum bitop op, const struct string 
     if (result == NULL)
         return;
     for (uint32_t i = 0; i < query->count - 3; i++) {
-        combine(op == BITOP_AND && i == 0 ? BITOP_OR : op, result, values[i]);
+        apply_bitop(op == BITOP_AND && i == 0 ? BITOP_OR : op, result, values[i]);
         shortest = values[i].bytes < shortest ? values[i].bytes : shortest;
         query->cost_ns += values[i].bytes / BITMAP_BYTES_PER_NS;
     }
@@ -204,7 +206,7 @@ void redis_bitop(struct query *query)
             return;
         longest = values[i].bytes > longest ? values[i].bytes : longest;
     }
-    exists = query_row(query, query->words[2], NULL) != NULL;
+    exists = query_lookup_key(query, query->words[2], NULL) != NULL;
     if (longest != 0)
         bitop_store(query, (enum bitop)op, values, longest);
     else if (exists)
@@ -228,8 +230,8 @@ static bool run_bitfield_operation(struct query *query, const struct bitfield *f
     bool changed = false, created;
     for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
         byte_offset = field->offset / 8 + i;
-        const struct dict_row *row = dict_find(region, written, name);
-        before[i] = window[i] = row != NULL ? (uint8_t)row->value : byte_at(value, byte_offset);
+        const struct dict_entry *entry = dict_find(region, written, name);
+        before[i] = window[i] = entry != NULL ? (uint8_t)entry->value : byte_at(value, byte_offset);
     }
     if (!bitfield_run(field, window, &result_value)) {
         reply_nil(query->reply);
@@ -238,13 +240,13 @@ static bool run_bitfield_operation(struct query *query, const struct bitfield *f
     reply_integer(query->reply, result_value);
     for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
         byte_offset = field->offset / 8 + i;
-        struct dict_row *row =
+        struct dict_entry *row =
             window[i] == before[i] ? NULL : dict_put(region, written, name, &created);
         if (row != NULL)
             row->value = window[i];
         changed |= row != NULL;
     }
-    return changed || (grows && field->verb != BITFIELD_GET);
+    return changed || (grows && field->opcode != BITFIELD_GET);
 }
 
 /* Also implements BITFIELD_RO. */
@@ -255,29 +257,29 @@ void redis_bitfield(struct query *query)
     struct string value;
     uint32_t reply_count = 0, end = 0, changes = 0;
     bool exists;
-    for (uint32_t i = 2; i < query->count; i += field.words) {
-        if (!check_bitmap_error(query, bitfield_read(query->words + i, query->count - i, &field)))
+    for (uint32_t i = 2; i < query->count; i += field.argc) {
+        if (!check_bitmap_error(query, bitfield_parse(query->words + i, query->count - i, &field)))
             return;
-        reply_count += field.verb != BITFIELD_OVERFLOW;
+        reply_count += field.opcode != BITFIELD_OVERFLOW;
         if (bitfield_writes(&field) && bitfield_end(&field) > end)
             end = bitfield_end(&field);
     }
-    if (end != 0 && (query->row->flags & COMMAND_WRITES) == 0) {
+    if (end != 0 && (query->command->flags & COMMAND_WRITES) == 0) {
         reply_error(query->reply, "ERR BITFIELD_RO only supports the GET subcommand");
         return;
     }
-    if (!query_string(query, 1, &value, &exists) || !may_grow(query, value, end))
+    if (!query_string(query, 1, &value, &exists) || !check_bitmap_size(query, value, end))
         return;
     reply_array(query->reply, reply_count);
     field = (struct bitfield){0};
-    for (uint32_t i = 2; i < query->count; i += field.words) {
-        bitfield_read(query->words + i, query->count - i, &field);
-        if (field.verb != BITFIELD_OVERFLOW)
+    for (uint32_t i = 2; i < query->count; i += field.argc) {
+        bitfield_parse(query->words + i, query->count - i, &field);
+        if (field.opcode != BITFIELD_OVERFLOW)
             changes += run_bitfield_operation(query, &field, value, &written, end > value.bytes);
     }
     dict_clear(&query->world->region, &written);
     if (changes == 0 && end <= value.bytes)
         return;
     query_edit(query, query->words[1], EDIT_BITFIELD, query->words + 2, query->count - 2, 0);
-    query_changed(query, changes);
+    query_set_dirty(query, changes);
 }

@@ -8,19 +8,19 @@
 #include "sim/redis/object/sorted.h"
 #include "sim/redis/commands/tracking.h"
 
-static struct visitors *visitors_of(const struct world *world, uint32_t id)
+static struct visitors *client_registry_of(const struct world *world, uint32_t id)
 {
     return &store_at(world, id)->visitors;
 }
 
-static struct waiting *waiting_at(const struct world *world, ref at)
+static struct blocked_command *blocked_command_at(const struct world *world, ref at)
 {
     return arena_at(&world->region, at);
 }
 
-static ref row_at(const struct world *world, uint32_t id, uint32_t i)
+static ref blocked_ref_at(const struct world *world, uint32_t id, uint32_t i)
 {
-    return *(ref *)vector_at(&world->region, &visitors_of(world, id)->waiting, i);
+    return *(ref *)vector_at(&world->region, &client_registry_of(world, id)->waiting, i);
 }
 
 /* Removes and returns the first number of a vector. */
@@ -37,167 +37,173 @@ static uint32_t pop_first_number(struct world *world, struct vector *numbers)
 
 /* --- Blocking a command ----------------------------------------------------------------------- */
 
-static ref waiting_new(struct query *query)
+static ref create_blocked_command(struct query *query)
 {
     struct world *world = query->world;
     uint32_t bytes = strings_packed_bytes(query->words, query->count);
-    ref words = arena_take(&world->region, bytes);
-    ref at = arena_take(&world->region, sizeof(struct waiting));
-    ref *row = vector_push(&world->region, &visitors_of(world, query->id)->waiting, sizeof(ref));
-    if (words == 0 || at == 0 || row == NULL)
+    ref packed_args = arena_take(&world->region, bytes);
+    ref at = arena_take(&world->region, sizeof(struct blocked_command));
+    ref *slot =
+        vector_push(&world->region, &client_registry_of(world, query->id)->waiting, sizeof(ref));
+    if (packed_args == 0 || at == 0 || slot == NULL)
         return 0;
-    strings_pack(arena_at(&world->region, words), query->words, query->count);
-    *row = at;
-    *waiting_at(world, at) = (struct waiting){.words = words,
-                                              .bytes = bytes,
-                                              .connection = query->visitor->connection,
-                                              .database = query->visitor->database,
-                                              .asked_ns = world->now_ns};
-    query->visitor->waits++;
+    strings_pack(arena_at(&world->region, packed_args), query->words, query->count);
+    *slot = at;
+    *blocked_command_at(world, at) =
+        (struct blocked_command){.packed_args = packed_args,
+                                 .bytes = bytes,
+                                 .connection = query->visitor->connection,
+                                 .database = query->visitor->database,
+                                 .blocked_ns = world->now_ns};
+    query->visitor->blocked_count++;
     if (query->visitor->connection != 0)
         loop_block(world, query->id, query->visitor->connection);
     return at;
 }
 
 /* A command that was already blocked for another reason keeps its position in the list. */
-static struct waiting *wait_for(struct query *query, enum waits why, uint64_t until_ns)
+static struct blocked_command *block_command(struct query *query, enum block_reason reason,
+                                             uint64_t deadline_ns)
 {
     query->waits = true;
-    query->waited = query->waited != 0 ? query->waited : waiting_new(query);
-    if (query->waited == 0)
+    query->blocked_entry =
+        query->blocked_entry != 0 ? query->blocked_entry : create_blocked_command(query);
+    if (query->blocked_entry == 0)
         return NULL;
-    struct waiting *waiting = waiting_at(query->world, query->waited);
-    waiting->why = why;
-    waiting->until_ns = until_ns;
-    return waiting;
+    struct blocked_command *blocked = blocked_command_at(query->world, query->blocked_entry);
+    blocked->reason = reason;
+    blocked->deadline_ns = deadline_ns;
+    return blocked;
 }
 
-bool query_wait(struct query *query, uint32_t first, uint32_t count, enum object_type type,
-                uint64_t until_ns)
+bool query_block_on_keys(struct query *query, uint32_t first, uint32_t count, enum object_type type,
+                         uint64_t deadline_ns)
 {
     struct world *world = query->world;
-    struct visitors *visitors = visitors_of(world, query->id);
+    struct visitors *registry = client_registry_of(world, query->id);
     if (query->visitor->multi != 0)
         return false;
-    if (query->came != 0) {
+    if (query->ready_key_arg != 0) {
         query->waits = true; /* The command is already in its keys' wait queues. */
         return true;
     }
-    struct waiting *waiting = wait_for(query, WAITS_KEYS, until_ns);
-    ref keys = waiting == NULL ? 0 : arena_take(&world->region, count * sizeof(uint32_t));
+    struct blocked_command *blocked = block_command(query, BLOCKED_ON_KEYS, deadline_ns);
+    ref keys = blocked == NULL ? 0 : arena_take(&world->region, count * sizeof(uint32_t));
     if (keys == 0)
         return true;
-    waiting->type = type;
-    waiting->first_key = first;
-    waiting->key_count = count;
-    waiting->keys = keys;
+    blocked->type = type;
+    blocked->first_key = first;
+    blocked->key_count = count;
+    blocked->keys = keys;
     uint32_t *numbers = arena_at(&world->region, keys);
     for (uint32_t i = 0; i < count; i++) {
         numbers[i] = query_key(query, query->words[first + i], true);
-        awaited_add(world, query->id, numbers[i], query->waited);
+        blocking_keys_add(world, query->id, numbers[i], query->blocked_entry);
     }
-    if (visitors->until_ns == 0 || until_ns < visitors->until_ns)
-        visitors->until_ns = until_ns;
+    if (registry->next_deadline_ns == 0 || deadline_ns < registry->next_deadline_ns)
+        registry->next_deadline_ns = deadline_ns;
     return true;
 }
 
 void query_pause(struct query *query)
 {
-    wait_for(query, WAITS_PAUSE, TIME_NEVER);
+    block_command(query, BLOCKED_BY_PAUSE, TIME_NEVER);
 }
 
-void query_wait_script(struct query *query)
+void query_block_on_script(struct query *query)
 {
-    wait_for(query, WAITS_SCRIPT, TIME_NEVER);
+    block_command(query, BLOCKED_ON_SCRIPT, TIME_NEVER);
 }
 
 bool query_wait_replicas(struct query *query, uint64_t timeout_ms)
 {
-    struct store *store = store_at(query->world, query->id);
+    struct store *redis = store_at(query->world, query->id);
     uint64_t now_ns = query->world->now_ns;
-    uint64_t asked_ns =
-        query->waited == 0 ? now_ns : waiting_at(query->world, query->waited)->asked_ns;
-    if (query->visitor->multi != 0 || (timeout_ms != 0 && asked_ns + timeout_ms * MS_NS <= now_ns))
+    uint64_t blocked_ns = query->blocked_entry == 0
+                              ? now_ns
+                              : blocked_command_at(query->world, query->blocked_entry)->blocked_ns;
+    if (query->visitor->multi != 0 ||
+        (timeout_ms != 0 && blocked_ns + timeout_ms * MS_NS <= now_ns))
         return false;
-    wait_for(query, WAITS_REPLICAS, TIME_NEVER);
-    store->visitors.for_replicas = 1;
-    store->commands--; /* The command is counted when it is answered. */
+    block_command(query, BLOCKED_ON_REPLICAS, TIME_NEVER);
+    redis->visitors.for_replicas = 1;
+    redis->commands--; /* The command is counted when it is answered. */
     return true;
 }
 
 bool query_queue_if_blocked(struct query *query)
 {
-    if (query->visitor->waits == 0)
+    if (query->visitor->blocked_count == 0)
         return false;
-    wait_for(query, WAITS_TURN, TIME_NEVER);
+    block_command(query, BLOCKED_BY_EARLIER_COMMAND, TIME_NEVER);
     return true;
 }
 
 /* --- Unblocking a command --------------------------------------------------------------------- */
 
-static void waiting_remove(struct world *world, uint32_t id, ref at)
+static void remove_blocked_command(struct world *world, uint32_t id, ref at)
 {
-    struct vector *rows = &visitors_of(world, id)->waiting;
-    const struct waiting waiting = *waiting_at(world, at);
-    const uint32_t *keys = arena_at(&world->region, waiting.keys);
-    for (uint32_t i = 0; i < waiting.key_count; i++)
-        awaited_remove(world, id, keys[i], at);
-    if (waiting.key_count != 0)
-        arena_give(&world->region, waiting.keys, waiting.key_count * sizeof *keys);
-    if (waiting.ids != 0)
-        arena_give(&world->region, waiting.ids, waiting.key_count * sizeof(struct xid));
-    arena_give(&world->region, waiting.words, waiting.bytes);
-    arena_give(&world->region, at, sizeof waiting);
-    ref *first = vector_at(&world->region, rows, 0);
+    struct vector *list = &client_registry_of(world, id)->waiting;
+    const struct blocked_command blocked = *blocked_command_at(world, at);
+    const uint32_t *keys = arena_at(&world->region, blocked.keys);
+    for (uint32_t i = 0; i < blocked.key_count; i++)
+        blocking_keys_remove(world, id, keys[i], at);
+    if (blocked.key_count != 0)
+        arena_give(&world->region, blocked.keys, blocked.key_count * sizeof *keys);
+    if (blocked.ids != 0)
+        arena_give(&world->region, blocked.ids, blocked.key_count * sizeof(struct xid));
+    arena_give(&world->region, blocked.packed_args, blocked.bytes);
+    arena_give(&world->region, at, sizeof blocked);
+    ref *handles = vector_at(&world->region, list, 0);
     uint32_t i = 0;
-    while (first[i] != at)
+    while (handles[i] != at)
         i++;
-    rows->count--;
-    memmove(first + i, first + i + 1, (rows->count - i) * sizeof *first);
-    first[rows->count] = 0;
-    if (rows->count == 0)
-        vector_clear(&world->region, rows);
+    list->count--;
+    memmove(handles + i, handles + i + 1, (list->count - i) * sizeof *handles);
+    handles[list->count] = 0;
+    if (list->count == 0)
+        vector_clear(&world->region, list);
 }
 
-void waiting_forget(struct world *world, uint32_t id, uint32_t connection)
+void blocked_discard(struct world *world, uint32_t id, uint32_t connection)
 {
-    struct visitors *visitors = visitors_of(world, id);
-    struct redis_client_state *visitor =
+    struct visitors *registry = client_registry_of(world, id);
+    struct redis_client_state *client =
         connection == UINT32_MAX ? NULL : redis_client_state_of(world, id, connection);
-    if (connection != UINT32_MAX && (visitor == NULL || visitor->waits == 0))
+    if (connection != UINT32_MAX && (client == NULL || client->blocked_count == 0))
         return;
-    for (uint32_t i = visitors->waiting.count; i-- > 0;)
+    for (uint32_t i = registry->waiting.count; i-- > 0;)
         if (connection == UINT32_MAX ||
-            waiting_at(world, row_at(world, id, i))->connection == connection)
-            waiting_remove(world, id, row_at(world, id, i));
-    if (visitor != NULL) {
-        visitor->waits = 0;
+            blocked_command_at(world, blocked_ref_at(world, id, i))->connection == connection)
+            remove_blocked_command(world, id, blocked_ref_at(world, id, i));
+    if (client != NULL) {
+        client->blocked_count = 0;
         return;
     }
-    if (visitors->came.at != 0)
-        vector_clear(&world->region, &visitors->came);
-    if (visitors->released.at != 0)
-        vector_clear(&world->region, &visitors->released);
+    if (registry->came.at != 0)
+        vector_clear(&world->region, &registry->came);
+    if (registry->released.at != 0)
+        vector_clear(&world->region, &registry->released);
 }
 
-static void log_tell_reply(struct world *world, uint32_t id, const struct waiting *waiting,
+static void log_tell_reply(struct world *world, uint32_t id, const struct blocked_command *blocked,
                            const struct reply *reply)
 {
     char line[150];
     struct text text = TEXT_CLEARED(line);
-    struct string word = {0};
-    const char *at = arena_at(&world->region, waiting->words), *end = at + waiting->bytes;
-    const struct redis_command *row = NULL;
-    while (string_next(&at, end, &word)) {
-        row = text.used == 0 ? command_find(word) : row;
+    struct string arg = {0};
+    const char *at = arena_at(&world->region, blocked->packed_args), *end = at + blocked->bytes;
+    const struct redis_command *command = NULL;
+    while (string_next(&at, end, &arg)) {
+        command = text.used == 0 ? command_find(arg) : command;
         text_add(&text, text.used == 0 ? "" : " ");
-        text_add_bytes(&text, word.at, word.bytes);
+        text_add_bytes(&text, arg.at, arg.bytes);
     }
     text_add(&text, ": ");
-    reply_show(&text, reply_bytes(reply), reply->used,
-               row != NULL && (row->flags & COMMAND_PLAIN) != 0);
+    reply_format(&text, reply_bytes(reply), reply->used,
+                 command != NULL && (command->flags & COMMAND_RAW_REPLY) != 0);
     text_add(&text, " after ");
-    text_add_fixed(&text, (int64_t)((world->now_ns - waiting->asked_ns) / (MS_NS / 10)), 1);
+    text_add_fixed(&text, (int64_t)((world->now_ns - blocked->blocked_ns) / (MS_NS / 10)), 1);
     text_add(&text, " ms");
     component_log(world, id, line);
 }
@@ -206,52 +212,52 @@ static void log_tell_reply(struct world *world, uint32_t id, const struct waitin
  * blocked clients have been served. */
 static void reply_to_blocked_command(struct world *world, uint32_t id, ref at, struct reply *reply)
 {
-    const struct waiting waiting = *waiting_at(world, at);
-    if (waiting.connection == 0)
-        log_tell_reply(world, id, &waiting, reply);
-    waiting_remove(world, id, at);
-    struct redis_client_state *visitor = redis_client_state_of(world, id, waiting.connection);
-    if (waiting.connection == 0 || visitor == NULL)
+    const struct blocked_command blocked = *blocked_command_at(world, at);
+    if (blocked.connection == 0)
+        log_tell_reply(world, id, &blocked, reply);
+    remove_blocked_command(world, id, at);
+    struct redis_client_state *client = redis_client_state_of(world, id, blocked.connection);
+    if (blocked.connection == 0 || client == NULL)
         return;
-    visitor->waits--;
-    uint32_t *row =
-        vector_push(&world->region, &visitors_of(world, id)->released, sizeof(uint32_t));
-    if (row != NULL)
-        *row = waiting.connection;
+    client->blocked_count--;
+    uint32_t *slot =
+        vector_push(&world->region, &client_registry_of(world, id)->released, sizeof(uint32_t));
+    if (slot != NULL)
+        *slot = blocked.connection;
     if (reply->used != 0)
-        query_send(world, id, waiting.connection, reply);
+        query_send(world, id, blocked.connection, reply);
 }
 
 /* Runs a blocked command again, either because the key at argument `ready_key_arg` is ready or
  * because it may now proceed. Returns false if it stays blocked. */
-static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
+static bool retry_blocked_command(struct world *world, uint32_t id, ref at, uint32_t ready_key_arg)
 {
-    const struct waiting waiting = *waiting_at(world, at);
-    struct store *store = store_at(world, id);
+    const struct blocked_command blocked = *blocked_command_at(world, at);
+    struct store *redis = store_at(world, id);
     struct message scratch = {0};
-    struct redis_client_state tell_client = {.protocol = 2, .database = waiting.database},
-                              *visitor = &tell_client;
-    const char *packed = arena_at(&world->region, waiting.words);
-    uint32_t count = strings_unpack(packed, waiting.bytes, NULL, 0);
-    struct string *words = payload_write(world, &scratch, count * (uint32_t)sizeof *words);
-    if (waiting.connection != 0)
-        visitor = redis_client_state_of(world, id, waiting.connection);
-    if (words == NULL || visitor == NULL)
+    struct redis_client_state tell_client = {.protocol = 2, .database = blocked.database},
+                              *client = &tell_client;
+    const char *packed = arena_at(&world->region, blocked.packed_args);
+    uint32_t count = strings_unpack(packed, blocked.bytes, NULL, 0);
+    struct string *argv = payload_write(world, &scratch, count * (uint32_t)sizeof *argv);
+    if (blocked.connection != 0)
+        client = redis_client_state_of(world, id, blocked.connection);
+    if (argv == NULL || client == NULL)
         return false;
-    strings_unpack(packed, waiting.bytes, words, count);
-    struct reply reply = {.world = world, .protocol = visitor->protocol};
+    strings_unpack(packed, blocked.bytes, argv, count);
+    struct reply reply = {.world = world, .protocol = client->protocol};
     struct query query = {.world = world,
                           .id = id,
                           .count = count,
-                          .words = words,
-                          .visitor = visitor,
+                          .words = argv,
+                          .visitor = client,
                           .reply = &reply,
-                          .waited = at,
-                          .came = came};
-    store->asked = (struct asked){.guest = visitor->guest};
-    if (came != 0) {
-        query.row = command_find(words[0]);
-        store->commands--; /* Count the command only once. */
+                          .blocked_entry = at,
+                          .ready_key_arg = ready_key_arg};
+    redis->asked = (struct asked){.guest = client->writer};
+    if (ready_key_arg != 0) {
+        query.command = command_find(argv[0]);
+        redis->commands--; /* Count the command only once. */
         query_call(&query);
     } else {
         query_dispatch(&query);
@@ -259,16 +265,16 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     bool answered = !query.waits && store_is_up(world, id);
     if (answered)
         reply_to_blocked_command(world, id, at, &reply);
-    store->asked = (struct asked){0};
+    redis->asked = (struct asked){0};
     reply_release(&reply);
     return answered;
 }
 
-static void waiting_end(struct world *world, uint32_t id, ref at, const char *error)
+static void abort_blocked_command(struct world *world, uint32_t id, ref at, const char *error)
 {
-    const struct redis_client_state *visitor =
-        redis_client_state_of(world, id, waiting_at(world, at)->connection);
-    struct reply reply = {.world = world, .protocol = visitor == NULL ? 2 : visitor->protocol};
+    const struct redis_client_state *client =
+        redis_client_state_of(world, id, blocked_command_at(world, at)->connection);
+    struct reply reply = {.world = world, .protocol = client == NULL ? 2 : client->protocol};
     if (error == NULL)
         reply_nil_array(&reply);
     else
@@ -280,31 +286,32 @@ static void waiting_end(struct world *world, uint32_t id, ref at, const char *er
 /* --- Serving blocked clients ------------------------------------------------------------------ */
 
 /* Returns the index of the blocked command's argument that names this key. */
-static uint32_t key_argument_index(const struct world *world, const struct waiting *waiting,
+static uint32_t key_argument_index(const struct world *world, const struct blocked_command *blocked,
                                    uint32_t key)
 {
-    const uint32_t *keys = arena_at(&world->region, waiting->keys);
+    const uint32_t *keys = arena_at(&world->region, blocked->keys);
     uint32_t i = 0;
     while (keys[i] != key)
         i++;
-    return waiting->first_key + i;
+    return blocked->first_key + i;
 }
 
 /* Serves the clients that are blocked on a key, longest waiting first, while the key has data. */
 static void serve_clients_blocked_on_key(struct world *world, uint32_t id, uint32_t key)
 {
-    const struct vector *line;
-    for (uint32_t i = 0; (line = awaited_by(world, id, key)) != NULL && i < line->count;) {
+    const struct vector *wait_queue;
+    for (uint32_t i = 0;
+         (wait_queue = blocking_keys_find(world, id, key)) != NULL && i < wait_queue->count;) {
         const struct keyspace *keys = &store_at(world, id)->keys;
         enum object_type type = key_type(world, keys, change_lookup(world, id, key));
-        ref at = *(ref *)vector_at(&world->region, line, i);
-        const struct waiting *waiting = waiting_at(world, at);
-        if (type == OBJECT_NONE && waiting->type != OBJECT_STREAM)
+        ref at = *(ref *)vector_at(&world->region, wait_queue, i);
+        const struct blocked_command *blocked = blocked_command_at(world, at);
+        if (type == OBJECT_NONE && blocked->type != OBJECT_STREAM)
             return;
-        if (waiting->type != type && waiting->needs_key != 0)
-            waiting_end(world, id, at, "UNBLOCKED the stream key no longer exists");
-        else if (waiting->type != type ||
-                 !waiting_run(world, id, at, key_argument_index(world, waiting, key)))
+        if (blocked->type != type && blocked->needs_key != 0)
+            abort_blocked_command(world, id, at, "UNBLOCKED the stream key no longer exists");
+        else if (blocked->type != type ||
+                 !retry_blocked_command(world, id, at, key_argument_index(world, blocked, key)))
             i++;
         if (!store_is_up(world, id))
             return;
@@ -314,110 +321,112 @@ static void serve_clients_blocked_on_key(struct world *world, uint32_t id, uint3
 /* Runs the commands that arrived on a connection behind a blocked one, and then resumes reading. */
 static void resume_unblocked_connection(struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct vector *rows = &visitors_of(world, id)->waiting;
-    const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
-    if (visitor != NULL && visitor->closes != 0)
-        waiting_forget(world, id, connection);
-    if (visitor != NULL && visitor->waits == 0)
+    const struct vector *list = &client_registry_of(world, id)->waiting;
+    const struct redis_client_state *client = redis_client_state_of(world, id, connection);
+    if (client != NULL && client->closes != 0)
+        blocked_discard(world, id, connection);
+    if (client != NULL && client->blocked_count == 0)
         loop_unblock(world, id, connection);
-    if (visitor == NULL || visitor->waits == 0)
+    if (client == NULL || client->blocked_count == 0)
         return;
-    for (uint32_t i = 0; i < rows->count; i++) {
-        ref at = row_at(world, id, i);
-        if (waiting_at(world, at)->connection != connection)
+    for (uint32_t i = 0; i < list->count; i++) {
+        ref at = blocked_ref_at(world, id, i);
+        if (blocked_command_at(world, at)->connection != connection)
             continue;
-        if (waiting_at(world, at)->why == WAITS_TURN)
-            waiting_run(world, id, at, 0); /* Its reply releases the connection again. */
+        if (blocked_command_at(world, at)->reason == BLOCKED_BY_EARLIER_COMMAND)
+            retry_blocked_command(world, id, at, 0); /* Its reply releases the connection again. */
         return;
     }
 }
 
-void waiting_serve(struct world *world, uint32_t id)
+void blocked_serve_ready(struct world *world, uint32_t id)
 {
-    struct visitors *visitors = visitors_of(world, id);
+    struct visitors *registry = client_registry_of(world, id);
     while (store_is_up(world, id)) {
-        if (visitors->came.count != 0 && store_at(world, id)->tools.stuck == STUCK_NO)
-            serve_clients_blocked_on_key(world, id, pop_first_number(world, &visitors->came));
-        else if (visitors->released.count != 0)
-            resume_unblocked_connection(world, id, pop_first_number(world, &visitors->released));
+        if (registry->came.count != 0 && store_at(world, id)->tools.stuck == STUCK_NO)
+            serve_clients_blocked_on_key(world, id, pop_first_number(world, &registry->came));
+        else if (registry->released.count != 0)
+            resume_unblocked_connection(world, id, pop_first_number(world, &registry->released));
         else
             return;
     }
 }
 
 /* Runs every command that is blocked for this reason once, oldest first. */
-static void rerun_blocked_commands(struct world *world, uint32_t id, enum waits why)
+static void rerun_blocked_commands(struct world *world, uint32_t id, enum block_reason reason)
 {
-    const struct vector *rows = &visitors_of(world, id)->waiting;
-    for (uint32_t left = rows->count, i = 0; left > 0 && i < rows->count; left--) {
-        ref at = row_at(world, id, i);
-        if (waiting_at(world, at)->why != why || !waiting_run(world, id, at, 0))
+    const struct vector *list = &client_registry_of(world, id)->waiting;
+    for (uint32_t remaining = list->count, i = 0; remaining > 0 && i < list->count; remaining--) {
+        ref at = blocked_ref_at(world, id, i);
+        if (blocked_command_at(world, at)->reason != reason ||
+            !retry_blocked_command(world, id, at, 0))
             i++;
         if (!store_is_up(world, id))
             return;
     }
-    waiting_serve(world, id);
+    blocked_serve_ready(world, id);
 }
 
 void waiting_resume_paused(struct world *world, uint32_t id)
 {
-    rerun_blocked_commands(world, id, WAITS_PAUSE);
+    rerun_blocked_commands(world, id, BLOCKED_BY_PAUSE);
 }
 
 void waiting_replicas(struct world *world, uint32_t id)
 {
-    if (visitors_of(world, id)->for_replicas == 0)
+    if (client_registry_of(world, id)->for_replicas == 0)
         return;
-    visitors_of(world, id)->for_replicas = 0;
-    rerun_blocked_commands(world, id, WAITS_REPLICAS);
+    client_registry_of(world, id)->for_replicas = 0;
+    rerun_blocked_commands(world, id, BLOCKED_ON_REPLICAS);
 }
 
 void waiting_check(struct world *world, uint32_t id)
 {
-    struct visitors *visitors = visitors_of(world, id);
-    waiting_serve(world, id);
-    if (visitors->tracked != 0)
+    struct visitors *registry = client_registry_of(world, id);
+    blocked_serve_ready(world, id);
+    if (registry->tracked != 0)
         tracking_send(world, id, true);
-    if (visitors->slots_left != 0)
-        shards_leave(world, id);
-    if (visitors->waiting.count == 0 || world->now_ns < visitors->until_ns ||
+    if (registry->slots_left != 0)
+        shard_channels_unsubscribe_removed(world, id);
+    if (registry->waiting.count == 0 || world->now_ns < registry->next_deadline_ns ||
         store_at(world, id)->tools.stuck != STUCK_NO)
         return;
-    visitors->until_ns = TIME_NEVER;
-    for (uint32_t i = 0; i < visitors->waiting.count;) {
-        ref at = row_at(world, id, i);
-        uint64_t until_ns = waiting_at(world, at)->until_ns;
-        if (until_ns <= world->now_ns) {
-            waiting_end(world, id, at, NULL);
+    registry->next_deadline_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < registry->waiting.count;) {
+        ref at = blocked_ref_at(world, id, i);
+        uint64_t deadline_ns = blocked_command_at(world, at)->deadline_ns;
+        if (deadline_ns <= world->now_ns) {
+            abort_blocked_command(world, id, at, NULL);
             continue;
         }
-        visitors->until_ns = until_ns < visitors->until_ns ? until_ns : visitors->until_ns;
+        registry->next_deadline_ns =
+            deadline_ns < registry->next_deadline_ns ? deadline_ns : registry->next_deadline_ns;
         i++;
     }
-    waiting_serve(world, id);
+    blocked_serve_ready(world, id);
 }
 
 /* --- Forced unblocking ------------------------------------------------------------------------ */
 
-bool waiting_unblock(struct world *world, uint32_t id, uint32_t connection, bool with_error)
+bool blocked_unblock_client(struct world *world, uint32_t id, uint32_t connection, bool with_error)
 {
-    for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count; i++) {
-        ref at = row_at(world, id, i);
-        if (waiting_at(world, at)->connection != connection ||
-            waiting_at(world, at)->why != WAITS_KEYS)
+    for (uint32_t i = 0; i < client_registry_of(world, id)->waiting.count; i++) {
+        ref at = blocked_ref_at(world, id, i);
+        if (blocked_command_at(world, at)->connection != connection ||
+            blocked_command_at(world, at)->reason != BLOCKED_ON_KEYS)
             continue;
-        waiting_end(world, id, at,
-                    with_error ? "UNBLOCKED client unblocked via CLIENT UNBLOCK" : NULL);
+        abort_blocked_command(world, id, at,
+                              with_error ? "UNBLOCKED client unblocked via CLIENT UNBLOCK" : NULL);
         return true;
     }
     return false;
 }
 
-void waiting_script_over(struct world *world, uint32_t id, struct reply *reply)
+void blocked_reply_to_script(struct world *world, uint32_t id, struct reply *reply)
 {
-    for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count; i++) {
-        if (waiting_at(world, row_at(world, id, i))->why == WAITS_SCRIPT) {
-            reply_to_blocked_command(world, id, row_at(world, id, i), reply);
+    for (uint32_t i = 0; i < client_registry_of(world, id)->waiting.count; i++) {
+        if (blocked_command_at(world, blocked_ref_at(world, id, i))->reason == BLOCKED_ON_SCRIPT) {
+            reply_to_blocked_command(world, id, blocked_ref_at(world, id, i), reply);
             return;
         }
     }
@@ -425,20 +434,21 @@ void waiting_script_over(struct world *world, uint32_t id, struct reply *reply)
 
 void waiting_disconnect(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count;) {
-        ref at = row_at(world, id, i);
-        struct redis_client_state *visitor =
-            redis_client_state_of(world, id, waiting_at(world, at)->connection);
-        if (waiting_at(world, at)->why != WAITS_KEYS &&
-            waiting_at(world, at)->why != WAITS_REPLICAS) {
+    for (uint32_t i = 0; i < client_registry_of(world, id)->waiting.count;) {
+        ref at = blocked_ref_at(world, id, i);
+        struct redis_client_state *client =
+            redis_client_state_of(world, id, blocked_command_at(world, at)->connection);
+        if (blocked_command_at(world, at)->reason != BLOCKED_ON_KEYS &&
+            blocked_command_at(world, at)->reason != BLOCKED_ON_REPLICAS) {
             i++;
             continue;
         }
-        if (visitor != NULL)
-            visitor->closes = 1;
-        waiting_end(world, id, at,
-                    "UNBLOCKED force unblock from blocking operation, instance state changed "
-                    "(master -> replica?)");
+        if (client != NULL)
+            client->closes = 1;
+        abort_blocked_command(
+            world, id, at,
+            "UNBLOCKED force unblock from blocking operation, instance state changed "
+            "(master -> replica?)");
     }
-    waiting_serve(world, id);
+    blocked_serve_ready(world, id);
 }

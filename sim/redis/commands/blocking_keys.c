@@ -17,71 +17,73 @@ static struct string key_number_as_string(const uint32_t *key)
     return (struct string){(const char *)key, sizeof *key};
 }
 
-struct vector *awaited_by(const struct world *world, uint32_t id, uint32_t key)
+struct vector *blocking_keys_find(const struct world *world, uint32_t id, uint32_t key)
 {
-    const struct dict *awaited = &visitors_of(world, id)->awaited;
-    const struct dict_row *row =
-        awaited->rows.count == 0 ? NULL
-                                 : dict_find(&world->region, awaited, key_number_as_string(&key));
-    return row == NULL ? NULL : arena_at(&world->region, (ref)row->value);
+    const struct dict *blocking_keys = &visitors_of(world, id)->awaited;
+    const struct dict_entry *entry =
+        blocking_keys->rows.count == 0
+            ? NULL
+            : dict_find(&world->region, blocking_keys, key_number_as_string(&key));
+    return entry == NULL ? NULL : arena_at(&world->region, (ref)entry->value);
 }
 
-void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting)
+void blocking_keys_add(struct world *world, uint32_t id, uint32_t key, ref blocked)
 {
     bool created;
-    struct dict_row *row = dict_put(&world->region, &visitors_of(world, id)->awaited,
-                                    key_number_as_string(&key), &created);
-    if (row == NULL)
+    struct dict_entry *entry = dict_put(&world->region, &visitors_of(world, id)->awaited,
+                                        key_number_as_string(&key), &created);
+    if (entry == NULL)
         return;
     if (created)
-        row->value = arena_take(&world->region, sizeof(struct vector));
-    if (row->value == 0)
+        entry->value = arena_take(&world->region, sizeof(struct vector));
+    if (entry->value == 0)
         return;
-    struct vector *wait_queue = arena_at(&world->region, (ref)row->value);
+    struct vector *wait_queue = arena_at(&world->region, (ref)entry->value);
     if (wait_queue->count != 0 &&
-        *(ref *)vector_at(&world->region, wait_queue, wait_queue->count - 1) == waiting)
+        *(ref *)vector_at(&world->region, wait_queue, wait_queue->count - 1) == blocked)
         return; /* The key was listed twice, as in BLPOP a a. */
-    ref *at = vector_push(&world->region, wait_queue, sizeof *at);
-    if (at != NULL)
-        *at = waiting;
+    ref *slot = vector_push(&world->region, wait_queue, sizeof *slot);
+    if (slot != NULL)
+        *slot = blocked;
 }
 
-void awaited_remove(struct world *world, uint32_t id, uint32_t key, ref waiting)
+void blocking_keys_remove(struct world *world, uint32_t id, uint32_t key, ref blocked)
 {
-    struct dict *awaited = &visitors_of(world, id)->awaited;
-    struct vector *wait_queue = awaited_by(world, id, key);
+    struct dict *blocking_keys = &visitors_of(world, id)->awaited;
+    struct vector *wait_queue = blocking_keys_find(world, id, key);
     if (wait_queue == NULL)
         return;
-    ref *rows = vector_at(&world->region, wait_queue, 0);
+    ref *handles = vector_at(&world->region, wait_queue, 0);
     uint32_t i = 0;
-    while (i < wait_queue->count && rows[i] != waiting)
+    while (i < wait_queue->count && handles[i] != blocked)
         i++;
     if (i == wait_queue->count)
         return;
     wait_queue->count--;
-    memmove(rows + i, rows + i + 1, (wait_queue->count - i) * sizeof *rows);
-    rows[wait_queue->count] = 0;
+    memmove(handles + i, handles + i + 1, (wait_queue->count - i) * sizeof *handles);
+    handles[wait_queue->count] = 0;
     if (wait_queue->count != 0)
         return;
-    const struct dict_row *row = dict_find(&world->region, awaited, key_number_as_string(&key));
+    const struct dict_entry *entry =
+        dict_find(&world->region, blocking_keys, key_number_as_string(&key));
     vector_clear(&world->region, wait_queue);
-    arena_give(&world->region, (ref)row->value, sizeof *wait_queue);
-    dict_remove(&world->region, awaited, row);
-    if (awaited->rows.count == 0)
-        dict_clear(&world->region, awaited);
+    arena_give(&world->region, (ref)entry->value, sizeof *wait_queue);
+    dict_remove(&world->region, blocking_keys, entry);
+    if (blocking_keys->rows.count == 0)
+        dict_clear(&world->region, blocking_keys);
 }
 
 void awaited_touched(struct world *world, uint32_t id, uint32_t key)
 {
-    struct vector *came = &visitors_of(world, id)->came;
-    if (awaited_by(world, id, key) == NULL)
+    struct vector *ready_keys = &visitors_of(world, id)->came;
+    if (blocking_keys_find(world, id, key) == NULL)
         return;
-    for (uint32_t i = 0; i < came->count; i++)
-        if (*(uint32_t *)vector_at(&world->region, came, i) == key)
+    for (uint32_t i = 0; i < ready_keys->count; i++)
+        if (*(uint32_t *)vector_at(&world->region, ready_keys, i) == key)
             return;
-    uint32_t *row = vector_push(&world->region, came, sizeof *row);
-    if (row != NULL)
-        *row = key;
+    uint32_t *entry = vector_push(&world->region, ready_keys, sizeof *entry);
+    if (entry != NULL)
+        *entry = key;
 }
 
 /* Marks every key with blocked clients as ready after a flush, which unblocks the readers of
@@ -89,10 +91,11 @@ void awaited_touched(struct world *world, uint32_t id, uint32_t key)
 void awaited_flushed(struct world *world, uint32_t id)
 {
     struct region *region = &world->region;
-    struct visitors *visitors = visitors_of(world, id);
-    for (uint32_t i = 0; i < visitors->awaited.rows.count; i++) {
-        uint32_t *row = vector_push(region, &visitors->came, sizeof *row);
-        if (row != NULL)
-            memcpy(row, dict_word(region, dict_at(region, &visitors->awaited, i)).at, sizeof *row);
+    struct visitors *registry = visitors_of(world, id);
+    for (uint32_t i = 0; i < registry->awaited.rows.count; i++) {
+        uint32_t *entry = vector_push(region, &registry->came, sizeof *entry);
+        if (entry != NULL)
+            memcpy(entry, dict_entry_key(region, dict_at(region, &registry->awaited, i)).at,
+                   sizeof *entry);
     }
 }

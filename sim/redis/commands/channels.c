@@ -3,42 +3,46 @@
 
 /* Sentinels subscribe to their own channel (watched.c), and simulated servers to a pattern
  * (sim/redis/pubsub.c). */
-static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*", 6};
+static const struct string sentinel_channel = {"__sentinel__:hello", 18},
+                           room_pattern = {"room:*", 6};
 
 /* --- Subscribing and unsubscribing ------------------------------------------------------------ */
 
-void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
+void unsubscribe_all(struct world *world, uint32_t id, struct redis_client_state *client)
 {
-    store_at(world, id)->visitors.listeners -= redis_client_is_subscribed(visitor);
-    store_at(world, id)->visitors.shard_listeners -= visitor->shards.channels.count != 0;
-    listening_end(&world->region, &visitor->listening);
-    listening_end(&world->region, &visitor->shards);
+    store_at(world, id)->visitors.listeners -= redis_client_is_subscribed(client);
+    store_at(world, id)->visitors.shard_subscriber_count -=
+        client->shard_subscriptions.channels.count != 0;
+    subscription_set_clear(&world->region, &client->subscriptions);
+    subscription_set_clear(&world->region, &client->shard_subscriptions);
 }
 
 /* Implements SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE and PUNSUBSCRIBE. */
 void redis_subscribe(struct query *query)
 {
-    struct redis_client_state *visitor = query->visitor;
-    bool was_subscribed = redis_client_is_subscribed(visitor);
-    listening_change(query->reply, &visitor->listening, query->words, query->count);
-    query->pushes = true;
+    struct redis_client_state *state = query->visitor;
+    bool was_subscribed = redis_client_is_subscribed(state);
+    subscription_set_run_command(query->reply, &state->subscriptions, query->words, query->count);
+    query->is_push = true;
     store_at(query->world, query->id)->visitors.listeners +=
-        (uint32_t)redis_client_is_subscribed(visitor) - (uint32_t)was_subscribed;
+        (uint32_t)redis_client_is_subscribed(state) - (uint32_t)was_subscribed;
 }
 
 /* --- Delivering messages ---------------------------------------------------------------------- */
 
 /* Sends the message to one client, once for each of its matching subscriptions. */
 static uint32_t deliver_to_subscriber(struct world *world, uint32_t id, uint32_t connection,
-                                      struct string channel, struct string words)
+                                      struct string channel, struct string message)
 {
-    const struct redis_client_state *visitor;
+    const struct redis_client_state *state;
     uint32_t count = 0;
-    for (uint32_t by = 0; (visitor = redis_client_state_of(world, id, connection)) != NULL &&
-                          by <= visitor->listening.patterns.count;
-         by++) {
-        struct reply reply = {.world = world, .protocol = visitor->protocol};
-        if (!listening_build_message(&reply, &visitor->listening, by, channel, words))
+    for (uint32_t subscription = 0;
+         (state = redis_client_state_of(world, id, connection)) != NULL &&
+         subscription <= state->subscriptions.patterns.count;
+         subscription++) {
+        struct reply reply = {.world = world, .protocol = state->protocol};
+        if (!subscription_build_message(&reply, &state->subscriptions, subscription, channel,
+                                        message))
             continue;
         store_at(world, id)->extra_ns += DELIVERY_NS;
         query_push(world, id, connection, &reply);
@@ -49,14 +53,14 @@ static uint32_t deliver_to_subscriber(struct world *world, uint32_t id, uint32_t
 }
 
 uint32_t pubsub_deliver_to_apps(struct world *world, uint32_t id, struct string channel,
-                                struct string words)
+                                struct string message)
 {
-    const struct store *store = store_at(world, id);
+    const struct store *redis = store_at(world, id);
     uint32_t count = 0;
-    for (uint32_t i = store->visitors.listeners == 0 ? 0 : store->clients.count; i-- > 0;) {
-        const struct store_client *client = vector_at(&world->region, &store->clients, i);
-        if (client->visitor != 0)
-            count += deliver_to_subscriber(world, id, client->connection, channel, words);
+    for (uint32_t i = redis->visitors.listeners == 0 ? 0 : redis->clients.count; i-- > 0;) {
+        const struct store_client *client = vector_at(&world->region, &redis->clients, i);
+        if (client->state != 0)
+            count += deliver_to_subscriber(world, id, client->connection, channel, message);
     }
     return count;
 }
@@ -64,8 +68,9 @@ uint32_t pubsub_deliver_to_apps(struct world *world, uint32_t id, struct string 
 void redis_publish(struct query *query)
 {
     struct string channel = query->words[1];
-    uint32_t sentinels =
-        string_equals(channel, hello) ? store_at(query->world, query->id)->subscribers.count : 0;
+    uint32_t sentinels = string_equals(channel, sentinel_channel)
+                             ? store_at(query->world, query->id)->subscribers.count
+                             : 0;
     reply_integer(query->reply, sentinels + pubsub_publish_from_app(query->world, query->id,
                                                                     channel, query->words[2]));
 }
@@ -100,16 +105,16 @@ static const struct vector *client_subscriptions_at(const struct query *query, u
 {
     const struct store_client *client =
         vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
-    const struct redis_client_state *visitor =
-        client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
-    return visitor == NULL ? NULL
-           : patterns      ? &visitor->listening.patterns
-                           : &visitor->listening.channels;
+    const struct redis_client_state *state =
+        client->state == 0 ? NULL : arena_at(&query->world->region, client->state);
+    return state == NULL ? NULL
+           : patterns    ? &state->subscriptions.patterns
+                         : &state->subscriptions.channels;
 }
 
 /* Counts the subscribers of `name` among the first `end` clients. */
-static uint32_t listeners_of(const struct query *query, struct string name, uint32_t end,
-                             bool patterns)
+static uint32_t count_subscribers(const struct query *query, struct string name, uint32_t end,
+                                  bool patterns)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < end; i++) {
@@ -124,14 +129,14 @@ static uint32_t listeners_of(const struct query *query, struct string name, uint
 static uint32_t count_subscription_names(const struct query *query, bool patterns,
                                          const struct string *match)
 {
-    const struct store *store = store_at(query->world, query->id);
-    uint32_t count = 0, apps = store->visitors.listeners == 0 ? 0 : store->clients.count;
-    for (uint32_t i = 0; i < apps; i++) {
+    const struct store *redis = store_at(query->world, query->id);
+    uint32_t count = 0, client_count = redis->visitors.listeners == 0 ? 0 : redis->clients.count;
+    for (uint32_t i = 0; i < client_count; i++) {
         const struct vector *list = client_subscriptions_at(query, i, patterns);
         for (uint32_t n = 0; list != NULL && n < list->count; n++) {
             struct string name = subscription_name(&query->world->region, list, n);
             if ((match != NULL && !string_matches(*match, name)) ||
-                listeners_of(query, name, i, patterns) != 0)
+                count_subscribers(query, name, i, patterns) != 0)
                 continue;
             count++;
             if (match != NULL)
@@ -143,7 +148,7 @@ static uint32_t count_subscription_names(const struct query *query, bool pattern
 
 void redis_pubsub_channels(struct query *query)
 {
-    const struct store *store = store_at(query->world, query->id);
+    const struct store *redis = store_at(query->world, query->id);
     struct string match = query->count > 2 ? query->words[2] : string_of("*");
     if (query->count > 3) {
         reply_error_of(query->reply,
@@ -152,32 +157,34 @@ void redis_pubsub_channels(struct query *query)
                        query->words[1], query->words[1]);
         return;
     }
-    uint32_t begun = reply_array_begin(query->reply);
+    uint32_t reply_start = reply_array_begin(query->reply);
     uint32_t count = count_subscription_names(query, false, &match);
-    if (store->subscribers.count != 0 && string_matches(match, hello) &&
-        listeners_of(query, hello, store->clients.count, false) == 0) {
-        reply_word(query->reply, hello);
+    if (redis->subscribers.count != 0 && string_matches(match, sentinel_channel) &&
+        count_subscribers(query, sentinel_channel, redis->clients.count, false) == 0) {
+        reply_word(query->reply, sentinel_channel);
         count++;
     }
-    reply_array_end(query->reply, begun, count);
+    reply_array_end(query->reply, reply_start, count);
 }
 
 void redis_pubsub_numpat(struct query *query)
 {
-    const struct store *store = store_at(query->world, query->id);
-    bool servers = store->pubsub.subscribers.count != 0 &&
-                   listeners_of(query, rooms, store->clients.count, true) == 0;
-    reply_integer(query->reply, count_subscription_names(query, true, NULL) + servers);
+    const struct store *redis = store_at(query->world, query->id);
+    bool has_server_pattern =
+        redis->pubsub.subscribers.count != 0 &&
+        count_subscribers(query, room_pattern, redis->clients.count, true) == 0;
+    reply_integer(query->reply, count_subscription_names(query, true, NULL) + has_server_pattern);
 }
 
 void redis_pubsub_numsub(struct query *query)
 {
-    const struct store *store = store_at(query->world, query->id);
+    const struct store *redis = store_at(query->world, query->id);
     reply_array(query->reply, 2 * (query->count - 2));
     for (uint32_t i = 2; i < query->count; i++) {
-        uint32_t sentinels = string_equals(query->words[i], hello) ? store->subscribers.count : 0;
+        uint32_t sentinels =
+            string_equals(query->words[i], sentinel_channel) ? redis->subscribers.count : 0;
         reply_word(query->reply, query->words[i]);
-        reply_integer(query->reply, sentinels + listeners_of(query, query->words[i],
-                                                             store->clients.count, false));
+        reply_integer(query->reply, sentinels + count_subscribers(query, query->words[i],
+                                                                  redis->clients.count, false));
     }
 }

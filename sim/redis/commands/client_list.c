@@ -9,7 +9,7 @@ enum client_type { TYPE_ALL, TYPE_NORMAL, TYPE_REPLICA, TYPE_PUBSUB, TYPE_MASTER
 #define FIRST_DESCRIPTOR    8u
 #define CLIENT_BYTES        1800 /* The tot-mem of an idle client. */
 #define QUERY_BUFFER_BYTES  20474
-#define QUERY_BUFFER_KEPT_S 2 /* clientsCronResizeQueryBuffer */
+#define QUERY_BUFFER_IDLE_S 2 /* clientsCronResizeQueryBuffer */
 #define REPLY_BLOCK_BYTES   20504u
 
 static const struct store_client *client_at(const struct query *query, uint32_t i)
@@ -17,29 +17,29 @@ static const struct store_client *client_at(const struct query *query, uint32_t 
     return vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
 }
 
-static const struct redis_client_state *visitor_at(const struct query *query,
-                                                   const struct store_client *client)
+static const struct redis_client_state *client_state_at(const struct query *query,
+                                                        const struct store_client *client)
 {
-    return client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
+    return client->state == 0 ? NULL : arena_at(&query->world->region, client->state);
 }
 
-static enum client_type type_of(const struct query *query, const struct store_client *client)
+static enum client_type client_type_of(const struct query *query, const struct store_client *client)
 {
     const struct world *world = query->world;
-    const struct redis_client_state *visitor = visitor_at(query, client);
+    const struct redis_client_state *state = client_state_at(query, client);
     uint32_t id = query->id, connection = client->connection;
     return repl_is_link(world, id, connection)              ? TYPE_MASTER
            : repl_replica_of(world, id, connection) != NULL ? TYPE_REPLICA
            : pubsub_is_subscriber(world, id, connection) ||
                    watched_is_subscriber(world, id, connection) ||
-                   (visitor != NULL && redis_client_is_subscribed(visitor))
+                   (state != NULL && redis_client_is_subscribed(state))
                ? TYPE_PUBSUB
                : TYPE_NORMAL;
 }
 
 /* Parses normal, replica (or slave), pubsub or master. Otherwise, replies with an error and
  * returns false. */
-static bool type_read(struct query *query, uint32_t i, enum client_type *type)
+static bool parse_client_type(struct query *query, uint32_t i, enum client_type *type)
 {
     static const char *const names[] = {[TYPE_NORMAL] = "normal",
                                         [TYPE_REPLICA] = "replica",
@@ -57,13 +57,13 @@ static bool type_read(struct query *query, uint32_t i, enum client_type *type)
 
 /* --- Formatting a client's line --------------------------------------------------------------- */
 
-static void field_add(struct text *line, const char *name, int64_t number)
+static void append_field(struct text *line, const char *name, int64_t number)
 {
     text_printf(line, " %s=%" PRId64, name, number);
 }
 
 /* Appends the peer's IP:PORT. */
-static void peer_add(const struct query *query, uint32_t connection, struct text *text)
+static void append_peer_address(const struct query *query, uint32_t connection, struct text *text)
 {
     uint32_t peer = tcp_peer(query->world, connection, query->id);
     if (peer == 0)
@@ -76,51 +76,51 @@ static void peer_add(const struct query *query, uint32_t connection, struct text
  * transaction, so it shows as exec. */
 static const char *last_command_name(uint32_t type)
 {
-    return type == RESP_SLAVEOF ? "exec" : calls_simulated_name(type);
+    return type == RESP_SLAVEOF ? "exec" : simulated_command_name(type);
 }
 
 /* Appends the flags, as catClientInfoString does. */
-static void flags_add(const struct query *query, const struct store_client *client,
-                      struct text *line)
+static void append_client_flags(const struct query *query, const struct store_client *client,
+                                struct text *line)
 {
-    enum client_type type = type_of(query, client);
-    const struct redis_client_state *visitor = visitor_at(query, client);
-    const struct tracker *tracker = tracker_of(query->world, visitor);
+    enum client_type type = client_type_of(query, client);
+    const struct redis_client_state *state = client_state_at(query, client);
+    const struct tracker *tracker = tracker_of(query->world, state);
     text_add(line, " flags=");
-    size_t before = line->used;
+    size_t flags_start = line->used;
     text_add(line, type == TYPE_REPLICA ? "S" : type == TYPE_PUBSUB ? "P" : "");
-    if (visitor != NULL) {
-        text_add(line, visitor->monitors != 0 ? "O" : "");
-        text_printf(line, "%s%s", visitor->multi != 0 ? "x" : "", tracker != NULL ? "t" : "");
+    if (state != NULL) {
+        text_add(line, state->is_monitor != 0 ? "O" : "");
+        text_printf(line, "%s%s", state->multi != 0 ? "x" : "", tracker != NULL ? "t" : "");
         text_add(line, tracker != NULL && (tracker->modes & TRACK_BROKEN) != 0 ? "R" : "");
         text_add(line, tracker != NULL && (tracker->modes & TRACK_BCAST) != 0 ? "B" : "");
-        text_add(line, visitor->touched != 0 ? "d" : "");
-        text_add(line, visitor->closes != 0 ? "c" : "");
-        text_add(line, visitor->reads_only != 0 ? "r" : "");
+        text_add(line, state->dirty_cas != 0 ? "d" : "");
+        text_add(line, state->closes != 0 ? "c" : "");
+        text_add(line, state->reads_only != 0 ? "r" : "");
     }
     text_add(line, loop_is_blocked(query->world, query->id, client->connection) ? "b" : "");
-    text_add(line, line->used == before ? "N" : "");
+    text_add(line, line->used == flags_start ? "N" : "");
 }
 
 /* File descriptors are not simulated, so they are numbered in the order of the connections. */
-static void local_add(const struct query *query, uint32_t index, struct text *line)
+static void append_local_address(const struct query *query, uint32_t index, struct text *line)
 {
     text_add(line, " laddr=");
-    query_address_add(line, query, query->id);
-    field_add(line, "fd", FIRST_DESCRIPTOR + index);
+    query_append_address(line, query, query->id);
+    append_field(line, "fd", FIRST_DESCRIPTOR + index);
 }
 
 /* Only the output buffer is simulated. The other values are those of a real client that sends
  * small commands. */
-static void buffers_add(struct text *line, int64_t idle_s, uint64_t output)
+static void append_buffer_fields(struct text *line, int64_t idle_s, uint64_t output)
 {
-    int64_t input = idle_s > QUERY_BUFFER_KEPT_S ? 0 : QUERY_BUFFER_BYTES;
-    field_add(line, "qbuf", 0);
-    field_add(line, "qbuf-free", input);
+    int64_t query_buffer_bytes = idle_s > QUERY_BUFFER_IDLE_S ? 0 : QUERY_BUFFER_BYTES;
+    append_field(line, "qbuf", 0);
+    append_field(line, "qbuf-free", query_buffer_bytes);
     text_add(line, " argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0");
-    field_add(line, "oll", (int64_t)((output + REPLY_BLOCK_BYTES - 1) / REPLY_BLOCK_BYTES));
-    field_add(line, "omem", (int64_t)output);
-    field_add(line, "tot-mem", CLIENT_BYTES + input + (int64_t)output);
+    append_field(line, "oll", (int64_t)((output + REPLY_BLOCK_BYTES - 1) / REPLY_BLOCK_BYTES));
+    append_field(line, "omem", (int64_t)output);
+    append_field(line, "tot-mem", CLIENT_BYTES + query_buffer_bytes + (int64_t)output);
     text_add(line, output != 0 ? " events=rw" : " events=r");
 }
 
@@ -128,39 +128,40 @@ static void append_client_line(const struct query *query, const struct store_cli
                                struct text *line)
 {
     const struct world *world = query->world;
-    const struct redis_client_state *visitor = visitor_at(query, client);
+    const struct redis_client_state *state = client_state_at(query, client);
     uint32_t peer = tcp_peer(world, client->connection, query->id),
              now_s = (uint32_t)clock_s(world);
     bool subscribes_to_rooms = pubsub_is_subscriber(world, query->id, client->connection);
     bool is_sentinel =
         !subscribes_to_rooms && watched_is_subscriber(world, query->id, client->connection);
     text_clear(line);
-    text_printf(line, "id=%u addr=", client->number);
-    peer_add(query, client->connection, line);
-    local_add(query, (uint32_t)(client - client_at(query, 0)), line);
+    text_printf(line, "id=%u addr=", client->client_id);
+    append_peer_address(query, client->connection, line);
+    append_local_address(query, (uint32_t)(client - client_at(query, 0)), line);
     text_add(line, " name=");
-    if (visitor != NULL && visitor->name_bytes != 0)
-        text_add(line, arena_at(&world->region, visitor->name));
-    else if (visitor == NULL)
+    if (state != NULL && state->name_bytes != 0)
+        text_add(line, arena_at(&world->region, state->name));
+    else if (state == NULL)
         text_add(line, peer != 0 ? component_at(world, peer)->name : "");
-    field_add(line, "age", now_s - client->since_s);
-    field_add(line, "idle", now_s - client->heard_s);
-    flags_add(query, client, line);
-    field_add(line, "db", visitor != NULL ? visitor->database : 0);
-    field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : is_sentinel);
-    field_add(line, "psub",
-              visitor != NULL ? visitor->listening.patterns.count : subscribes_to_rooms);
-    field_add(line, "ssub", visitor != NULL ? visitor->shards.channels.count : 0);
-    field_add(line, "multi",
-              visitor != NULL && visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
-    buffers_add(line, now_s - client->heard_s, client->output);
+    append_field(line, "age", now_s - client->connected_s);
+    append_field(line, "idle", now_s - client->heard_s);
+    append_client_flags(query, client, line);
+    append_field(line, "db", state != NULL ? state->database : 0);
+    append_field(line, "sub", state != NULL ? state->subscriptions.channels.count : is_sentinel);
+    append_field(line, "psub",
+                 state != NULL ? state->subscriptions.patterns.count : subscribes_to_rooms);
+    append_field(line, "ssub", state != NULL ? state->shard_subscriptions.channels.count : 0);
+    append_field(line, "multi",
+                 state != NULL && state->multi != 0 ? (int64_t)state->queue.count : -1);
+    append_buffer_fields(line, now_s - client->heard_s, client->output);
     text_add(line, " cmd=");
-    const struct redis_command *last = visitor == NULL ? NULL : command_numbered(visitor->last);
-    text_add_lower(line, last != NULL ? last->name : last_command_name(client->last));
+    const struct redis_command *last =
+        state == NULL ? NULL : command_by_number(state->last_command);
+    text_add_lower(line, last != NULL ? last->name : last_command_name(client->last_command));
     text_add(line, " user=default");
-    const struct tracker *tracker = tracker_of(world, visitor);
-    field_add(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
-    field_add(line, "resp", visitor != NULL ? visitor->protocol : 2);
+    const struct tracker *tracker = tracker_of(world, state);
+    append_field(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.client_id);
+    append_field(line, "resp", state != NULL ? state->protocol : 2);
     text_add_char(line, '\n');
     line->at[line->used - 1] = '\n'; /* End the line even if a long name has truncated it. */
 }
@@ -169,8 +170,8 @@ static void append_client_line(const struct query *query, const struct store_cli
 static void append_master_client_line(const struct query *query, struct text *line)
 {
     const struct world *world = query->world;
-    const struct store *store = store_at(world, query->id);
-    const struct repl *repl = &store->repl;
+    const struct store *redis = store_at(world, query->id);
+    const struct repl *repl = &redis->repl;
     text_clear(line);
     if (repl->link == 0 || repl->state != LINK_CONNECTED)
         return;
@@ -178,22 +179,22 @@ static void append_master_client_line(const struct query *query, struct text *li
     text_printf(line, "id=0 addr=%s laddr=", REPL_ADDRESS(world, repl->master));
     text_add_ip(line, tcp_address(world, component_at(world, query->id)->machine));
     text_printf(line, ":%u", tcp_port(world, repl->link, query->id));
-    field_add(line, "fd", FIRST_DESCRIPTOR - 1);
+    append_field(line, "fd", FIRST_DESCRIPTOR - 1);
     text_add(line, " name=");
-    field_add(line, "idle", idle_s);
+    append_field(line, "idle", idle_s);
     text_add(line, " flags=M db=0 sub=0 psub=0 ssub=0 multi=-1");
-    buffers_add(line, idle_s, 0);
+    append_buffer_fields(line, idle_s, 0);
     text_add(line, " cmd=NULL user=(superuser) redir=-1 resp=2\n");
 }
 
 /* `tell` has no connection, so it is listed as a redis-cli on the server's own machine. */
 static void append_tell_client_line(const struct query *query, struct text *line)
 {
-    const struct store *store = store_at(query->world, query->id);
+    const struct store *redis = store_at(query->world, query->id);
     text_clear(line);
     text_printf(line, "id=%" PRIu64 " addr=127.0.0.1:50788 laddr=127.0.0.1:%u",
-                store->connections_received + 3, component_port(query->world, query->id));
-    field_add(line, "fd", FIRST_DESCRIPTOR + store->clients.count);
+                redis->connections_received + 3, component_port(query->world, query->id));
+    append_field(line, "fd", FIRST_DESCRIPTOR + redis->clients.count);
     text_add(line, " name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=26 "
                    "qbuf-free=20448 argv-mem=10 multi-mem=0 rbs=16384 rbp=16384 obl=0 oll=0 omem=0 "
                    "tot-mem=37658 events=r cmd=client|list user=default redir=-1 resp=2\n");
@@ -204,22 +205,22 @@ static void append_tell_client_line(const struct query *query, struct text *line
 
 static bool client_id_is_requested(const struct query *query, const struct store_client *client)
 {
-    int64_t number;
+    int64_t client_id;
     for (uint32_t i = 3; i < query->count; i++)
-        if (string_number(query->words[i], &number) && number == client->number)
+        if (string_number(query->words[i], &client_id) && client_id == client->client_id)
             return true;
     return false;
 }
 
 /* Parses LIST TYPE type or LIST ID id .... On failure, replies with an error and returns false. */
-static bool list_read(struct query *query, enum client_type *type, bool *by_id)
+static bool parse_list_options(struct query *query, enum client_type *type, bool *by_id)
 {
-    int64_t number;
+    int64_t client_id;
     *by_id = query->count > 3 && query_is(query, 2, "ID");
     if (query->count == 4 && query_is(query, 2, "TYPE"))
-        return type_read(query, 3, type);
+        return parse_client_type(query, 3, type);
     for (uint32_t i = 3; *by_id && i < query->count; i++) {
-        if (string_number(query->words[i], &number) && number >= 1)
+        if (string_number(query->words[i], &client_id) && client_id >= 1)
             continue;
         return query_refuse(query, "ERR Invalid client ID");
     }
@@ -234,9 +235,9 @@ void redis_client_list(struct query *query)
     struct text line = TEXT(buffer);
     enum client_type type = TYPE_ALL;
     bool by_id;
-    if (!list_read(query, &type, &by_id))
+    if (!parse_list_options(query, &type, &by_id))
         return;
-    uint32_t begun = query->reply->used;
+    uint32_t reply_start = query->reply->used;
     if (!by_id && (type == TYPE_ALL || type == TYPE_MASTER)) {
         append_master_client_line(query, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
@@ -244,7 +245,7 @@ void redis_client_list(struct query *query)
     for (uint32_t i = 0; i < store_at(query->world, query->id)->clients.count; i++) {
         const struct store_client *client = client_at(query, i);
         if ((by_id && !client_id_is_requested(query, client)) ||
-            (type != TYPE_ALL && type_of(query, client) != type))
+            (type != TYPE_ALL && client_type_of(query, client) != type))
             continue;
         append_client_line(query, client, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
@@ -254,7 +255,7 @@ void redis_client_list(struct query *query)
         append_tell_client_line(query, &line);
         reply_raw(query->reply, buffer, (uint32_t)line.used);
     }
-    reply_verbatim_end(query->reply, begun);
+    reply_verbatim_end(query->reply, reply_start);
 }
 
 void redis_client_info(struct query *query)
@@ -272,41 +273,41 @@ void redis_client_info(struct query *query)
  */
 
 struct kill_filter {
-    int64_t number; /* The client ID, or 0 for any. */
+    int64_t client_id; /* The client ID, or 0 for any. */
     enum client_type type;
-    const struct string *address; /* NULL matches any. */
-    const struct string *to;      /* The server's own address (LADDR), or NULL for any. */
-    bool includes_caller;         /* Whether the calling client may be killed too. */
+    const struct string *address;       /* NULL matches any. */
+    const struct string *local_address; /* The server's own address (LADDR), or NULL for any. */
+    bool includes_caller;               /* Whether the calling client may be killed too. */
 };
 
-static bool parse_kill_filter(struct query *query, struct kill_filter *kill_filter)
+static bool parse_kill_filter(struct query *query, struct kill_filter *filter)
 {
     if (query->count == 3) {
-        kill_filter->address = &query->words[2];
-        kill_filter->includes_caller = true;
+        filter->address = &query->words[2];
+        filter->includes_caller = true;
         return true;
     }
     for (uint32_t i = 2; i < query->count; i += 2) {
-        bool more = i + 1 < query->count, yes = query_is(query, i + 1, "yes");
-        if (more && query_is(query, i, "ID")) {
-            if (!string_number(query->words[i + 1], &kill_filter->number) ||
-                kill_filter->number < 1)
+        bool has_value = i + 1 < query->count, is_yes = query_is(query, i + 1, "yes");
+        if (has_value && query_is(query, i, "ID")) {
+            if (!string_number(query->words[i + 1], &filter->client_id) || filter->client_id < 1)
                 return query_refuse(query, "ERR client-id should be greater than 0");
-        } else if (more && query_is(query, i, "TYPE")) {
-            if (!type_read(query, i + 1, &kill_filter->type))
+        } else if (has_value && query_is(query, i, "TYPE")) {
+            if (!parse_client_type(query, i + 1, &filter->type))
                 return false;
-        } else if (more && query_is(query, i, "ADDR")) {
-            kill_filter->address = &query->words[i + 1];
-        } else if (more && query_is(query, i, "LADDR")) {
-            kill_filter->to = &query->words[i + 1];
-        } else if (more && query_is(query, i, "USER")) {
+        } else if (has_value && query_is(query, i, "ADDR")) {
+            filter->address = &query->words[i + 1];
+        } else if (has_value && query_is(query, i, "LADDR")) {
+            filter->local_address = &query->words[i + 1];
+        } else if (has_value && query_is(query, i, "USER")) {
             if (!string_equals(query->words[i + 1], string_of("default"))) {
                 reply_error_of(query->reply, "ERR No such user '{0}'", query->words[i + 1],
                                query->words[i + 1]);
                 return false;
             }
-        } else if (more && query_is(query, i, "SKIPME") && (yes || query_is(query, i + 1, "no"))) {
-            kill_filter->includes_caller = !yes;
+        } else if (has_value && query_is(query, i, "SKIPME") &&
+                   (is_yes || query_is(query, i + 1, "no"))) {
+            filter->includes_caller = !is_yes;
         } else {
             return query_refuse(query, syntax_error);
         }
@@ -315,26 +316,26 @@ static bool parse_kill_filter(struct query *query, struct kill_filter *kill_filt
 }
 
 static bool matches_kill_filter(const struct query *query, const struct store_client *client,
-                                const struct kill_filter *kill_filter)
+                                const struct kill_filter *filter)
 {
-    char address[32] = "", own[32];
-    peer_add(query, client->connection, &TEXT(address));
-    query_address_add(&TEXT(own), query, query->id);
-    return (kill_filter->number == 0 || client->number == kill_filter->number) &&
-           (kill_filter->type == TYPE_ALL || type_of(query, client) == kill_filter->type) &&
-           (kill_filter->address == NULL ||
-            string_equals(*kill_filter->address, string_of(address))) &&
-           (kill_filter->to == NULL || string_equals(*kill_filter->to, string_of(own))) &&
-           (kill_filter->includes_caller || client->connection != query->visitor->connection);
+    char address[32] = "", local_address[32];
+    append_peer_address(query, client->connection, &TEXT(address));
+    query_append_address(&TEXT(local_address), query, query->id);
+    return (filter->client_id == 0 || client->client_id == filter->client_id) &&
+           (filter->type == TYPE_ALL || client_type_of(query, client) == filter->type) &&
+           (filter->address == NULL || string_equals(*filter->address, string_of(address))) &&
+           (filter->local_address == NULL ||
+            string_equals(*filter->local_address, string_of(local_address))) &&
+           (filter->includes_caller || client->connection != query->visitor->connection);
 }
 
 static bool kill_master_link_if_matching(const struct query *query,
-                                         const struct kill_filter *kill_filter)
+                                         const struct kill_filter *filter)
 {
     const struct repl *repl = &store_at(query->world, query->id)->repl;
-    bool matches = repl->link != 0 && kill_filter->number == 0 && kill_filter->address == NULL &&
-                   kill_filter->to == NULL &&
-                   (kill_filter->type == TYPE_MASTER || kill_filter->type == TYPE_ALL);
+    bool matches = repl->link != 0 && filter->client_id == 0 && filter->address == NULL &&
+                   filter->local_address == NULL &&
+                   (filter->type == TYPE_MASTER || filter->type == TYPE_ALL);
     if (!matches)
         return false;
     repl_link_close(query->world, query->id);
@@ -345,14 +346,14 @@ static bool kill_master_link_if_matching(const struct query *query,
 
 void redis_client_kill(struct query *query)
 {
-    struct kill_filter kill_filter = {0};
+    struct kill_filter filter = {0};
     int64_t killed = 0;
-    if (!parse_kill_filter(query, &kill_filter))
+    if (!parse_kill_filter(query, &filter))
         return;
     for (uint32_t i = store_at(query->world, query->id)->clients.count; i-- > 0;) {
         const struct store_client *client = client_at(query, i);
         uint32_t connection = client->connection;
-        if (!matches_kill_filter(query, client, &kill_filter))
+        if (!matches_kill_filter(query, client, &filter))
             continue;
         killed++;
         if (connection == query->visitor->connection) { /* The caller gets its reply first. */
@@ -362,7 +363,7 @@ void redis_client_kill(struct query *query)
         loop_closed(query->world, query->id, connection);
         tcp_close(query->world, connection, query->id);
     }
-    killed += kill_master_link_if_matching(query, &kill_filter);
+    killed += kill_master_link_if_matching(query, &filter);
     if (query->count != 3)
         reply_integer(query->reply, killed);
     else if (killed == 0)
@@ -375,19 +376,19 @@ void redis_client_kill(struct query *query)
 void redis_client_unblock(struct query *query)
 {
     bool with_error = query_is(query, 3, "ERROR");
-    int64_t number;
+    int64_t client_id;
     if (query->count > 4 || (query->count == 4 && !with_error && !query_is(query, 3, "TIMEOUT"))) {
         reply_error(query->reply, "ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
         return;
     }
-    if (!query_number(query, 2, &number))
+    if (!query_number(query, 2, &client_id))
         return;
     for (uint32_t i = 0; i < store_at(query->world, query->id)->clients.count; i++) {
         const struct store_client *client = client_at(query, i);
-        if (client->number != number)
+        if (client->client_id != client_id)
             continue;
-        reply_integer(query->reply,
-                      waiting_unblock(query->world, query->id, client->connection, with_error));
+        reply_integer(query->reply, blocked_unblock_client(query->world, query->id,
+                                                           client->connection, with_error));
         return;
     }
     reply_integer(query->reply, 0);

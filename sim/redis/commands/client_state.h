@@ -17,54 +17,55 @@ enum redis_client_mute { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
 enum multi_state { MULTI_NO, MULTI_QUEUING, MULTI_EXECUTING /* EXEC is running. */ };
 
 struct redis_client_state {
-    uint32_t connection; /* 0 for `tell`, whose state lasts for one command. */
-    uint32_t guest;      /* The component to which this client's writes are attributed, or 0. */
-    uint32_t number;     /* The id= of CLIENT LIST. */
-    uint32_t protocol;   /* The RESP version, 2 or 3. */
-    uint32_t multi;      /* enum multi_state */
-    uint32_t aborted;    /* A queued command was invalid, so EXEC will fail. */
-    uint32_t touched;    /* A watched key has changed. */
-    uint32_t waits;      /* The number of blocked commands, which stop further reading. */
-    uint32_t monitors;   /* The client has run MONITOR. */
-    uint32_t closes;     /* Close the connection after the reply. */
-    uint32_t reads_only; /* The client has run READONLY in a cluster. */
+    uint32_t connection;    /* 0 for `tell`, whose state lasts for one command. */
+    uint32_t writer;        /* The component to which this client's writes are attributed, or 0. */
+    uint32_t client_id;     /* The id= of CLIENT LIST. */
+    uint32_t protocol;      /* The RESP version, 2 or 3. */
+    uint32_t multi;         /* enum multi_state */
+    uint32_t aborted;       /* A queued command was invalid, so EXEC will fail. */
+    uint32_t dirty_cas;     /* A watched key has changed. */
+    uint32_t blocked_count; /* The number of blocked commands, which stop further reading. */
+    uint32_t is_monitor;    /* The client has run MONITOR. */
+    uint32_t closes;        /* Close the connection after the reply. */
+    uint32_t reads_only;    /* The client has run READONLY in a cluster. */
     /* The union of the queued commands' flags, except that COMMAND_LOADING means that one of
      * them lacks that flag. */
     uint32_t queued_flags;
-    uint32_t queued_slot; /* In a cluster, the cluster_query_slot of all queued commands. */
-    uint32_t mute;        /* enum redis_client_mute, set by CLIENT REPLY. */
-    uint32_t last;        /* The command_number of the last command. */
+    uint32_t queued_slot;  /* In a cluster, the cluster_query_slot of all queued commands. */
+    uint32_t mute;         /* enum redis_client_mute, set by CLIENT REPLY. */
+    uint32_t last_command; /* The command_number of the last command. */
     uint32_t name_bytes;
     ref name;              /* Set by CLIENT SETNAME. */
     uint32_t database;     /* Set by SELECT. */
     uint64_t wrote_offset; /* The replication offset after the client's last write. */
     struct vector queue;   /* struct queued_command */
-    struct listening listening;
-    struct listening shards; /* SSUBSCRIBE subscriptions, which have no patterns. */
+    struct subscription_set subscriptions;
+    struct subscription_set
+        shard_subscriptions; /* SSUBSCRIBE subscriptions, which have no patterns. */
     ref tracking;            /* The CLIENT TRACKING state, or 0 if tracking is off. */
     uint32_t caching;        /* CLIENT CACHING applies to the next command. */
 };
 
 /* A command queued in a transaction. */
-struct queued {
-    ref words; /* The packed arguments. */
+struct queued_command {
+    ref packed_args; /* The packed arguments. */
     uint32_t bytes;
 };
 
 /* Why a command is blocked. */
-enum waits {
-    WAITS_KEYS = 1, /* Waiting for a value in one of its keys. */
-    WAITS_PAUSE,    /* Waiting for a client pause to end. */
-    WAITS_TURN,     /* Waiting for an earlier command on the same connection. */
-    WAITS_SCRIPT,   /* Waiting for its own script to end. */
-    WAITS_REPLICAS  /* Waiting for replicas (WAIT). */
+enum block_reason {
+    BLOCKED_ON_KEYS = 1,        /* Waiting for a value in one of its keys. */
+    BLOCKED_BY_PAUSE,           /* Waiting for a client pause to end. */
+    BLOCKED_BY_EARLIER_COMMAND, /* Waiting for an earlier command on the same connection. */
+    BLOCKED_ON_SCRIPT,          /* Waiting for its own script to end. */
+    BLOCKED_ON_REPLICAS         /* Waiting for replicas (WAIT). */
 };
 
-struct waiting {
-    ref words; /* The packed arguments. */
+struct blocked_command {
+    ref packed_args; /* The packed arguments. */
     uint32_t bytes;
     uint32_t connection;           /* 0 for `tell`, whose reply goes to the log. */
-    uint32_t why;                  /* enum block_reason */
+    uint32_t reason;               /* enum block_reason */
     uint32_t type;                 /* The enum object_type that it waits for. */
     uint32_t first_key, key_count; /* The range of key arguments. */
     ref keys;                      /* u32: the key numbers. */
@@ -72,14 +73,14 @@ struct waiting {
     uint32_t unused;
     ref ids;            /* For XREAD, the ID after which each key is read. Otherwise 0. */
     uint32_t needs_key; /* XREADGROUP fails with an error if a key is deleted. */
-    uint64_t asked_ns;
-    uint64_t until_ns; /* The deadline, or TIME_NEVER. */
+    uint64_t blocked_ns;
+    uint64_t deadline_ns; /* The deadline, or TIME_NEVER. */
 };
 
-struct watched {
+struct watched_key {
     uint32_t key;
     uint32_t expired; /* The key had already expired at WATCH, so its removal is not a change. */
-    ref visitor;
+    ref client;
 };
 
 struct visitors {
@@ -90,15 +91,15 @@ struct visitors {
     struct vector watched;  /* struct watched_key */
     uint32_t listeners;     /* The number of clients with subscriptions. */
     uint32_t monitors;
-    uint32_t for_replicas; /* A command is blocked in WAIT. */
-    uint32_t ends;         /* The connection that sent SHUTDOWN, or 0. */
+    uint32_t for_replicas;        /* A command is blocked in WAIT. */
+    uint32_t shutdown_connection; /* The connection that sent SHUTDOWN, or 0. */
     /* An app's command is stalling the main thread, so replies are sent after the stall. */
     uint32_t held_up;
     ref tracked; /* The CLIENT TRACKING table, or 0 if no connection uses tracking. */
-    uint32_t shard_listeners;
+    uint32_t shard_subscriber_count;
     ref slots_left; /* A bitmap of the slots whose shard channels must be unsubscribed, or 0. */
     uint32_t unused;
-    uint64_t until_ns; /* No blocked command times out before this time. */
+    uint64_t next_deadline_ns; /* No blocked command times out before this time. */
 };
 
 struct journal_entry;
@@ -119,26 +120,28 @@ void shutdown_failed(struct world *world, uint32_t id);
  */
 /* Makes EXEC fail for every client that watches the key of this journal entry. */
 void watch_touched(struct world *world, uint32_t id, const struct journal_entry *entry);
-void transaction_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
+void transaction_discard(struct world *world, uint32_t id, struct redis_client_state *client);
 
 /* --- channels.c --------------------------------------------------------------------------------
  */
-void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
+void unsubscribe_all(struct world *world, uint32_t id, struct redis_client_state *client);
 /* Delivers a message to apps, and returns the number of matching subscriptions. */
 uint32_t pubsub_deliver_to_apps(struct world *world, uint32_t id, struct string channel,
-                                struct string words);
-static inline bool redis_client_is_subscribed(const struct redis_client_state *visitor)
+                                struct string message);
+static inline bool redis_client_is_subscribed(const struct redis_client_state *client)
 {
-    return listening_count(&visitor->listening) + listening_count(&visitor->shards) != 0;
+    return subscription_set_count(&client->subscriptions) +
+               subscription_set_count(&client->shard_subscriptions) !=
+           0;
 }
 
 /* --- shard_channels.c ------------------------------------------------------------------------- */
-uint32_t shards_deliver(struct world *world, uint32_t id, struct string channel,
-                        struct string words);
+uint32_t shard_channels_deliver(struct world *world, uint32_t id, struct string channel,
+                                struct string message);
 /* Records that the node no longer serves the slot. Its subscribers get `sunsubscribe` at the
  * next shard_channels_unsubscribe_removed. */
-void shards_slot_left(struct world *world, uint32_t id, uint32_t slot);
-void shards_leave(struct world *world, uint32_t id);
+void shard_channels_mark_slot_removed(struct world *world, uint32_t id, uint32_t slot);
+void shard_channels_unsubscribe_removed(struct world *world, uint32_t id);
 
 /* --- keyspace_notifications.c: keyspace notifications
  * ----------------------------------------------------------
@@ -150,7 +153,7 @@ const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES]);
 /* Call this before applying an entry. Returns the key's type, or OBJECT_TYPES if no notification
  * is needed. */
 enum object_type events_before(struct world *world, uint32_t id, const struct journal_entry *entry);
-void events_after(struct world *world, uint32_t id, enum object_type before,
+void events_after(struct world *world, uint32_t id, enum object_type old_type,
                   const struct journal_entry *entry, uint32_t position);
 
 /* --- monitor.c ---------------------------------------------------------------------------------

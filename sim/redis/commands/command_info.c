@@ -9,37 +9,37 @@
 #include "sim/redis/real_names.h"
 #include "sim/redis/commands/query.h"
 
-#define LOWER_BYTES 48u
+#define COMMAND_NAME_BYTES 48u
 
-static void reply_name(struct reply *reply, const struct redis_command *row)
+static void reply_name(struct reply *reply, const struct redis_command *command)
 {
-    char name[LOWER_BYTES] = "";
-    text_add_lower(&TEXT(name), row->name);
+    char name[COMMAND_NAME_BYTES] = "";
+    text_add_lower(&TEXT(name), command->name);
     reply_words(reply, name);
 }
 
 /* Finds a command by a name such as "get" or "client|kill". */
-static const struct redis_command *row_find(struct string name)
+static const struct redis_command *find_command_by_full_name(struct string name)
 {
-    const struct redis_command *row = command_find(name);
-    for (uint32_t i = 0; row == NULL && command_subcommand_at(i) != NULL; i++)
+    const struct redis_command *command = command_find(name);
+    for (uint32_t i = 0; command == NULL && command_subcommand_at(i) != NULL; i++)
         if (string_is(name, command_subcommand_at(i)->name))
-            row = command_subcommand_at(i);
-    return row;
+            command = command_subcommand_at(i);
+    return command;
 }
 
 static bool is_subcommand_of(const struct redis_command *subcommand,
-                             const struct redis_command *row)
+                             const struct redis_command *command)
 {
-    size_t bytes = strlen(row->name);
-    return strncmp(subcommand->name, row->name, bytes) == 0 && subcommand->name[bytes] == '|';
+    size_t bytes = strlen(command->name);
+    return strncmp(subcommand->name, command->name, bytes) == 0 && subcommand->name[bytes] == '|';
 }
 
-static uint32_t count_subcommands(const struct redis_command *row)
+static uint32_t count_subcommands(const struct redis_command *command)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
-        count += is_subcommand_of(command_subcommand_at(i), row);
+        count += is_subcommand_of(command_subcommand_at(i), command);
     return count;
 }
 
@@ -54,25 +54,25 @@ static uint32_t commands_count(void)
 /* --- INFO --------------------------------------------------------------------------------------
  */
 
-static void reply_flags(struct reply *reply, const struct redis_command *row)
+static void reply_flags(struct reply *reply, const struct redis_command *command)
 {
     static const struct {
         unsigned flag;
         const char *name;
-    } rows[] = {{COMMAND_WRITES, "write"},     {COMMAND_READS, "readonly"},
-                {COMMAND_GROWS, "denyoom"},    {COMMAND_PUSHES, "pubsub"},
-                {COMMAND_LOADING, "loading"},  {COMMAND_UNSEEN, "admin"},
-                {COMMAND_NO_MULTI, "no_multi"}};
-    bool movable = command_numkeys(row) != 0 || row->run == redis_xread;
+    } flag_names[] = {{COMMAND_WRITES, "write"},     {COMMAND_READS, "readonly"},
+                      {COMMAND_DENY_OOM, "denyoom"}, {COMMAND_MAY_REPLICATE, "pubsub"},
+                      {COMMAND_LOADING, "loading"},  {COMMAND_SKIP_MONITOR, "admin"},
+                      {COMMAND_NO_MULTI, "no_multi"}};
+    bool movable = command_numkeys(command) != 0 || command->run == redis_xread;
     uint32_t count = movable;
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        count += (row->flags & rows[i].flag) != 0;
+    for (unsigned i = 0; i < sizeof flag_names / sizeof flag_names[0]; i++)
+        count += (command->flags & flag_names[i].flag) != 0;
     reply_set(reply, count);
     if (movable)
         reply_status(reply, "movablekeys");
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        if ((row->flags & rows[i].flag) != 0)
-            reply_status(reply, rows[i].name);
+    for (unsigned i = 0; i < sizeof flag_names / sizeof flag_names[0]; i++)
+        if ((command->flags & flag_names[i].flag) != 0)
+            reply_status(reply, flag_names[i].name);
 }
 
 static void reply_pair(struct reply *reply, const char *name, int64_t number)
@@ -82,22 +82,22 @@ static void reply_pair(struct reply *reply, const char *name, int64_t number)
 }
 
 /* Describes the key arguments by the first index, the last index and a step. */
-static void reply_key_specs(struct reply *reply, const struct redis_command *row)
+static void reply_key_specs(struct reply *reply, const struct redis_command *command)
 {
-    reply_array(reply, row->first_key != 0);
-    if (row->first_key == 0)
+    reply_array(reply, command->first_key != 0);
+    if (command->first_key == 0)
         return;
     reply_map(reply, 3);
     reply_words(reply, "flags");
     reply_set(reply, 1);
-    reply_status(reply, (row->flags & COMMAND_WRITES) != 0 ? "RW" : "RO");
+    reply_status(reply, (command->flags & COMMAND_WRITES) != 0 ? "RW" : "RO");
     reply_words(reply, "begin_search");
     reply_map(reply, 2);
     reply_words(reply, "type");
     reply_words(reply, "index");
     reply_words(reply, "spec");
     reply_map(reply, 1);
-    reply_pair(reply, "index", row->first_key);
+    reply_pair(reply, "index", command->first_key);
     reply_words(reply, "find_keys");
     reply_map(reply, 2);
     reply_words(reply, "type");
@@ -105,37 +105,38 @@ static void reply_key_specs(struct reply *reply, const struct redis_command *row
     reply_words(reply, "spec");
     reply_map(reply, 3);
     reply_pair(reply, "lastkey",
-               row->last_key < 0 ? row->last_key : row->last_key - row->first_key);
-    reply_pair(reply, "keystep", row->key_step);
+               command->last_key < 0 ? command->last_key : command->last_key - command->first_key);
+    reply_pair(reply, "keystep", command->key_step);
     reply_pair(reply, "limit", 0);
 }
 
-static void reply_row(struct reply *reply, const struct redis_command *row)
+static void reply_command_info(struct reply *reply, const struct redis_command *command)
 {
-    bool writes = (row->flags & COMMAND_WRITES) != 0, reads = (row->flags & COMMAND_READS) != 0;
+    bool writes = (command->flags & COMMAND_WRITES) != 0,
+         reads = (command->flags & COMMAND_READS) != 0;
     reply_array(reply, 10);
-    reply_name(reply, row);
-    reply_integer(reply, row->arity);
-    reply_flags(reply, row);
-    reply_integer(reply, row->first_key);
-    reply_integer(reply, row->last_key);
-    reply_integer(reply, row->key_step);
+    reply_name(reply, command);
+    reply_integer(reply, command->arity);
+    reply_flags(reply, command);
+    reply_integer(reply, command->first_key);
+    reply_integer(reply, command->last_key);
+    reply_integer(reply, command->key_step);
     reply_set(reply, writes || reads);
     if (writes || reads)
         reply_status(reply, writes ? "@write" : "@read");
     reply_array(reply, 0); /* There are no tips. */
-    reply_key_specs(reply, row);
-    reply_array(reply, count_subcommands(row));
+    reply_key_specs(reply, command);
+    reply_array(reply, count_subcommands(command));
     for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
-        if (is_subcommand_of(command_subcommand_at(i), row))
-            reply_row(reply, command_subcommand_at(i));
+        if (is_subcommand_of(command_subcommand_at(i), command))
+            reply_command_info(reply, command_subcommand_at(i));
 }
 
 void redis_command_all(struct query *query)
 {
     reply_array(query->reply, commands_count());
     for (uint32_t i = 0; command_at(i) != NULL; i++)
-        reply_row(query->reply, command_at(i));
+        reply_command_info(query->reply, command_at(i));
     query->cost_ns = (uint64_t)commands_count() * 10 * REPLY_ELEMENT_NS;
 }
 
@@ -147,11 +148,11 @@ void redis_command_info(struct query *query)
     }
     reply_array(query->reply, query->count - 2);
     for (uint32_t i = 2; i < query->count; i++) {
-        const struct redis_command *row = row_find(query->words[i]);
-        if (row == NULL)
+        const struct redis_command *command = find_command_by_full_name(query->words[i]);
+        if (command == NULL)
             reply_nil(query->reply);
         else
-            reply_row(query->reply, row);
+            reply_command_info(query->reply, command);
     }
 }
 
@@ -166,28 +167,28 @@ void redis_command_count(struct query *query)
 /* There are no modules and no ACL categories, so those filters match nothing. */
 void redis_command_list(struct query *query)
 {
-    bool filters = query->count == 5 && query_is(query, 2, "FILTERBY");
-    bool by_pattern = filters && query_is(query, 3, "PATTERN");
-    uint32_t count = 0, begun = reply_array_begin(query->reply);
+    bool has_filter = query->count == 5 && query_is(query, 2, "FILTERBY");
+    bool by_pattern = has_filter && query_is(query, 3, "PATTERN");
+    uint32_t count = 0, reply_start = reply_array_begin(query->reply);
     if (query->count != 2 && !by_pattern &&
-        !(filters && (query_is(query, 3, "MODULE") || query_is(query, 3, "ACLCAT")))) {
+        !(has_filter && (query_is(query, 3, "MODULE") || query_is(query, 3, "ACLCAT")))) {
         reply_error(query->reply, syntax_error);
         return;
     }
     for (uint32_t i = 0; query->count == 2 || by_pattern; i++) {
-        const struct redis_command *row = command_at(i);
-        char name[LOWER_BYTES] = "";
-        if (row == NULL) /* Continue with the subcommands. */
-            row = command_subcommand_at(i - commands_count());
-        if (row == NULL)
+        const struct redis_command *command = command_at(i);
+        char name[COMMAND_NAME_BYTES] = "";
+        if (command == NULL) /* Continue with the subcommands. */
+            command = command_subcommand_at(i - commands_count());
+        if (command == NULL)
             break;
-        text_add_lower(&TEXT(name), row->name);
+        text_add_lower(&TEXT(name), command->name);
         if (by_pattern && !string_matches(query->words[4], string_of(name)))
             continue;
         reply_words(query->reply, name);
         count++;
     }
-    reply_array_end(query->reply, begun, count);
+    reply_array_end(query->reply, reply_start, count);
 }
 
 /* --- GETKEYS -----------------------------------------------------------------------------------
@@ -195,23 +196,25 @@ void redis_command_list(struct query *query)
 
 void redis_command_getkeys(struct query *query)
 {
-    const struct redis_command *row = command_find(query->words[2]);
+    const struct redis_command *command = command_find(query->words[2]);
     const struct redis_command *subcommand =
-        row == NULL || query->count < 4 ? NULL : command_find_subcommand(row, query->words[3]);
-    const struct string *words = query->words + 2;
+        command == NULL || query->count < 4 ? NULL
+                                            : command_find_subcommand(command, query->words[3]);
+    const struct string *argv = query->words + 2;
     int count = (int)query->count - 2;
-    uint32_t keys = 0, index = 0, begun = reply_array_begin(query->reply);
-    row = subcommand != NULL ? subcommand : row;
-    if (row == NULL) {
+    uint32_t key_count = 0, index = 0, reply_start = reply_array_begin(query->reply);
+    command = subcommand != NULL ? subcommand : command;
+    if (command == NULL) {
         reply_error(query->reply, "ERR Invalid command specified");
-    } else if (row->first_key == 0 && command_numkeys(row) == 0 && row->run != redis_xread) {
+    } else if (command->first_key == 0 && command_numkeys(command) == 0 &&
+               command->run != redis_xread) {
         reply_error(query->reply, "ERR The command has no key arguments");
-    } else if (row->arity < 0 ? count < -row->arity : count != row->arity) {
+    } else if (command->arity < 0 ? count < -command->arity : count != command->arity) {
         reply_error(query->reply, "ERR Invalid number of arguments specified for command");
     } else {
-        for (; command_key_next(row, words, (uint32_t)count, &index); keys++)
-            reply_word(query->reply, words[index]);
-        reply_array_end(query->reply, begun, keys);
+        for (; command_key_next(command, argv, (uint32_t)count, &index); key_count++)
+            reply_word(query->reply, argv[index]);
+        reply_array_end(query->reply, reply_start, key_count);
     }
 }
 
@@ -219,9 +222,9 @@ void redis_command_getkeys(struct query *query)
  */
 
 /* Reads the next argument in the table's notation, which is a word or a group in brackets. */
-static bool argument_next(const char **at, struct string *argument)
+static bool next_argument(const char **cursor, struct string *argument)
 {
-    const char *c = *at;
+    const char *c = *cursor;
     int depth = 0;
     while (*c == ' ')
         c++;
@@ -229,7 +232,7 @@ static bool argument_next(const char **at, struct string *argument)
     for (; *c != '\0' && (*c != ' ' || depth > 0); c++)
         depth += *c == '[' ? 1 : *c == ']' ? -1 : 0;
     argument->bytes = (uint32_t)(c - argument->at);
-    *at = c;
+    *cursor = c;
     return argument->bytes > 0;
 }
 
@@ -261,57 +264,57 @@ static void reply_argument(struct reply *reply, struct string argument, bool rep
 static void reply_arguments(struct reply *reply, const char *notation)
 {
     struct string argument, next;
-    uint32_t count = 0, begun = reply_array_begin(reply);
-    while (argument_next(&notation, &argument)) {
+    uint32_t count = 0, reply_start = reply_array_begin(reply);
+    while (next_argument(&notation, &argument)) {
         const char *rest = notation;
-        bool repeats = argument_next(&rest, &next) && is_repeated_argument(argument, next);
+        bool repeats = next_argument(&rest, &next) && is_repeated_argument(argument, next);
         if (repeats)
             notation = rest;
         reply_argument(reply, argument, repeats);
         count++;
     }
-    reply_array_end(reply, begun, count);
+    reply_array_end(reply, reply_start, count);
 }
 
 /* A subcommand belongs to the group of its command. */
-static const char *group_of(const struct redis_command *row)
+static const char *command_group(const struct redis_command *command)
 {
-    char name[LOWER_BYTES] = "";
-    const char *end = strchr(row->name, '|');
-    text_add_bytes(&TEXT(name), row->name,
-                   end == NULL ? strlen(row->name) : (size_t)(end - row->name));
-    const char *group = redis_group(name);
+    char name[COMMAND_NAME_BYTES] = "";
+    const char *end = strchr(command->name, '|');
+    text_add_bytes(&TEXT(name), command->name,
+                   end == NULL ? strlen(command->name) : (size_t)(end - command->name));
+    const char *group = redis_command_group(name);
     return group == NULL ? "generic" : group;
 }
 
 /* Both languages are included, because the app user's language is unknown. */
-static void summary_add(struct text *text, const struct redis_command *row)
+static void append_summary(struct text *text, const struct redis_command *command)
 {
-    text_printf(text, "%s / %s", row->en, row->ko);
+    text_printf(text, "%s / %s", command->en, command->ko);
 }
 
-static void reply_docs(struct reply *reply, const struct redis_command *row)
+static void reply_docs(struct reply *reply, const struct redis_command *command)
 {
     char summary[400];
-    uint32_t subcommands = count_subcommands(row);
-    bool arguments = row->arguments[0] != '\0' && subcommands == 0;
-    summary_add(&TEXT(summary), row);
-    reply_name(reply, row);
-    reply_map(reply, 2u + arguments + (subcommands > 0));
+    uint32_t subcommands = count_subcommands(command);
+    bool has_arguments = command->arguments[0] != '\0' && subcommands == 0;
+    append_summary(&TEXT(summary), command);
+    reply_name(reply, command);
+    reply_map(reply, 2u + has_arguments + (subcommands > 0));
     reply_words(reply, "summary");
     reply_words(reply, summary);
     reply_words(reply, "group");
-    reply_words(reply, group_of(row));
-    if (arguments) {
+    reply_words(reply, command_group(command));
+    if (has_arguments) {
         reply_words(reply, "arguments");
-        reply_arguments(reply, row->arguments);
+        reply_arguments(reply, command->arguments);
     }
     if (subcommands == 0)
         return;
     reply_words(reply, "subcommands");
     reply_map(reply, subcommands);
     for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++)
-        if (is_subcommand_of(command_subcommand_at(i), row))
+        if (is_subcommand_of(command_subcommand_at(i), command))
             reply_docs(reply, command_subcommand_at(i));
 }
 
@@ -319,7 +322,7 @@ void redis_command_docs(struct query *query)
 {
     uint32_t count = 0;
     for (uint32_t i = 2; i < query->count; i++)
-        count += row_find(query->words[i]) != NULL;
+        count += find_command_by_full_name(query->words[i]) != NULL;
     query->cost_ns =
         (uint64_t)(query->count == 2 ? commands_count() : count) * 20 * REPLY_ELEMENT_NS;
     if (query->count == 2) {
@@ -330,26 +333,27 @@ void redis_command_docs(struct query *query)
     }
     reply_map(query->reply, count);
     for (uint32_t i = 2; i < query->count; i++) {
-        const struct redis_command *row = row_find(query->words[i]);
-        if (row != NULL)
-            reply_docs(query->reply, row);
+        const struct redis_command *command = find_command_by_full_name(query->words[i]);
+        if (command != NULL)
+            reply_docs(query->reply, command);
     }
 }
 
 /* --- HELP --------------------------------------------------------------------------------------
  */
 
-void reply_parts(struct query *query)
+void reply_subcommand_help(struct query *query)
 {
-    const struct redis_command *row = command_find(query->words[0]);
-    reply_array(query->reply, 1 + 2 * count_subcommands(row));
+    const struct redis_command *command = command_find(query->words[0]);
+    reply_array(query->reply, 1 + 2 * count_subcommands(command));
     char line[400];
     struct text text = TEXT(line);
-    text_printf(&text, "%s <subcommand> [<arg> [value] [opt] ...]. Subcommands are:", row->name);
+    text_printf(&text,
+                "%s <subcommand> [<arg> [value] [opt] ...]. Subcommands are:", command->name);
     reply_status(query->reply, line);
     for (uint32_t i = 0; command_subcommand_at(i) != NULL; i++) {
         const struct redis_command *subcommand = command_subcommand_at(i);
-        if (!is_subcommand_of(subcommand, row))
+        if (!is_subcommand_of(subcommand, command))
             continue;
         text_clear(&text);
         text_printf(&text, "%s%s%s", strchr(subcommand->name, '|') + 1,
@@ -357,7 +361,7 @@ void reply_parts(struct query *query)
         reply_status(query->reply, line);
         text_clear(&text);
         text_add(&text, "    ");
-        summary_add(&text, subcommand);
+        append_summary(&text, subcommand);
         reply_status(query->reply, line);
     }
 }

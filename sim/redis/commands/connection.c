@@ -12,7 +12,7 @@ void redis_ping(struct query *query)
     } else if (redis_client_is_subscribed(query->visitor) && query->visitor->protocol == 2) {
         reply_array(query->reply, 2);
         reply_words(query->reply, "pong");
-        reply_word(query->reply, query_word(query, 1));
+        reply_word(query->reply, query_arg(query, 1));
     } else if (query->count == 2) {
         reply_word(query->reply, query->words[1]);
     } else {
@@ -25,20 +25,20 @@ void redis_echo(struct query *query)
     reply_word(query->reply, query->words[1]);
 }
 
-bool query_database(struct query *query, uint32_t i, uint32_t *database)
+bool query_parse_database(struct query *query, uint32_t i, uint32_t *database)
 {
     int64_t index;
-    bool selects = query->row->run == redis_select,
-         cluster = store_at(query->world, query->id)->cluster != 0;
+    bool is_select = query->command->run == redis_select,
+         is_cluster = store_at(query->world, query->id)->cluster != 0;
     if (!query_number(query, i, &index))
         return false;
     if (index > INT32_MAX || index < INT32_MIN) {
         reply_error(query->reply,
                     "ERR value is out of range, value must between -2147483648 and 2147483647");
-    } else if (selects && cluster && index != 0) {
+    } else if (is_select && is_cluster && index != 0) {
         reply_error(query->reply, "ERR SELECT is not allowed in cluster mode");
         /* A cluster has only one database. */
-    } else if (index < 0 || index >= (cluster ? 1 : DATABASES)) {
+    } else if (index < 0 || index >= (is_cluster ? 1 : DATABASES)) {
         reply_error(query->reply, "ERR DB index is out of range");
     } else {
         *database = (uint32_t)index;
@@ -49,7 +49,7 @@ bool query_database(struct query *query, uint32_t i, uint32_t *database)
 
 void redis_select(struct query *query)
 {
-    if (query_database(query, 1, &query->visitor->database))
+    if (query_parse_database(query, 1, &query->visitor->database))
         reply_status(query->reply, "OK");
 }
 
@@ -73,24 +73,24 @@ void redis_quit(struct query *query)
 static void store_client_name(struct query *query, struct string name)
 {
     struct region *region = &query->world->region;
-    struct redis_client_state *visitor = query->visitor;
-    if (visitor->connection == 0)
+    struct redis_client_state *client = query->visitor;
+    if (client->connection == 0)
         return; /* The state of `tell` ends with this command. */
-    if (visitor->name_bytes != 0)
-        arena_give(region, visitor->name, (uint64_t)visitor->name_bytes + 1);
-    visitor->name_bytes = 0;
-    visitor->name = name.bytes == 0 ? 0 : arena_take(region, (uint64_t)name.bytes + 1);
-    if (visitor->name == 0)
+    if (client->name_bytes != 0)
+        arena_give(region, client->name, (uint64_t)client->name_bytes + 1);
+    client->name_bytes = 0;
+    client->name = name.bytes == 0 ? 0 : arena_take(region, (uint64_t)name.bytes + 1);
+    if (client->name == 0)
         return;
-    memcpy(arena_at(region, visitor->name), name.at, name.bytes);
-    visitor->name_bytes = name.bytes;
+    memcpy(arena_at(region, client->name), name.at, name.bytes);
+    client->name_bytes = name.bytes;
 }
 
 /* Like validateClientAttr, allows only characters that keep CLIENT LIST parsable. */
-static bool is_valid_client_attribute(struct string word)
+static bool is_valid_client_attribute(struct string value)
 {
-    for (uint32_t i = 0; i < word.bytes; i++)
-        if (word.at[i] < '!' || word.at[i] > '~')
+    for (uint32_t i = 0; i < value.bytes; i++)
+        if (value.at[i] < '!' || value.at[i] > '~')
             return false;
     return true;
 }
@@ -112,33 +112,33 @@ void redis_client_setname(struct query *query)
 
 void redis_client_getname(struct query *query)
 {
-    const struct redis_client_state *visitor = query->visitor;
-    if (visitor->name_bytes == 0)
+    const struct redis_client_state *client = query->visitor;
+    if (client->name_bytes == 0)
         reply_nil(query->reply);
     else
-        reply_word(query->reply, (struct string){arena_at(&query->world->region, visitor->name),
-                                                 visitor->name_bytes});
+        reply_word(query->reply, (struct string){arena_at(&query->world->region, client->name),
+                                                 client->name_bytes});
 }
 
 /* This command is from Redis 7.2. Client libraries use it to identify themselves, and some exit
  * if it is refused. */
 void redis_client_setinfo(struct query *query)
 {
-    bool name = query_is(query, 2, "LIB-NAME");
-    if (!name && !query_is(query, 2, "LIB-VER"))
+    bool is_lib_name = query_is(query, 2, "LIB-NAME");
+    if (!is_lib_name && !query_is(query, 2, "LIB-VER"))
         reply_error_of(query->reply, "ERR Unrecognized option '{0}'", query->words[2],
                        query->words[2]);
     else if (!is_valid_client_attribute(query->words[3]))
         reply_error_of(query->reply,
                        "ERR {0} cannot contain spaces, newlines or special characters.",
-                       string_of(name ? "lib-name" : "lib-ver"), query->words[3]);
+                       string_of(is_lib_name ? "lib-name" : "lib-ver"), query->words[3]);
     else
         reply_status(query->reply, "OK");
 }
 
 void redis_client_id(struct query *query)
 {
-    reply_integer(query->reply, query->visitor->number);
+    reply_integer(query->reply, query->visitor->client_id);
 }
 
 /* --- Authentication, where the user `default` has no password --------------------------------- */
@@ -169,12 +169,12 @@ void redis_auth(struct query *query)
 static bool hello_options(struct query *query)
 {
     for (uint32_t i = 2; i < query->count; i++) {
-        uint32_t more = query->count - 1 - i;
-        if (more >= 2 && query_is(query, i, "AUTH")) {
+        uint32_t remaining = query->count - 1 - i;
+        if (remaining >= 2 && query_is(query, i, "AUTH")) {
             if (!check_default_user(query, query->words[i + 1]))
                 return false;
             i += 2;
-        } else if (more >= 1 && query_is(query, i, "SETNAME")) {
+        } else if (remaining >= 1 && query_is(query, i, "SETNAME")) {
             if (!validate_and_set_client_name(query, query->words[++i]))
                 return false;
         } else {
@@ -189,9 +189,9 @@ static bool hello_options(struct query *query)
 void redis_hello(struct query *query)
 {
     struct reply *reply = query->reply;
-    const struct store *store = store_at(query->world, query->id);
+    const struct store *redis = store_at(query->world, query->id);
     int64_t version = query->visitor->protocol;
-    if (query->count > 1 && !reply_version(reply, query->words[1], &version))
+    if (query->count > 1 && !reply_parse_protocol_version(reply, query->words[1], &version))
         return;
     if (!hello_options(query))
         return;
@@ -205,11 +205,11 @@ void redis_hello(struct query *query)
     reply_words(reply, "proto");
     reply_integer(reply, version);
     reply_words(reply, "id");
-    reply_integer(reply, query->visitor->number);
+    reply_integer(reply, query->visitor->client_id);
     reply_words(reply, "mode");
-    reply_words(reply, store->cluster != 0 ? "cluster" : "standalone");
+    reply_words(reply, redis->cluster != 0 ? "cluster" : "standalone");
     reply_words(reply, "role");
-    reply_words(reply, store->repl.master != 0 ? "replica" : "master");
+    reply_words(reply, redis->repl.master != 0 ? "replica" : "master");
     reply_words(reply, "modules");
     reply_array(reply, 0);
 }
@@ -217,13 +217,13 @@ void redis_hello(struct query *query)
 /* Follows resetCommand. */
 void redis_reset(struct query *query)
 {
-    struct redis_client_state *visitor = query->visitor;
-    transaction_forget(query->world, query->id, visitor);
-    subscriptions_forget(query->world, query->id, visitor);
-    tracker_forget(query->world, query->id, visitor);
-    store_at(query->world, query->id)->visitors.monitors -= visitor->monitors;
-    visitor->monitors = visitor->reads_only = visitor->mute = visitor->database = 0;
-    visitor->protocol = query->reply->protocol = 2;
+    struct redis_client_state *client = query->visitor;
+    transaction_discard(query->world, query->id, client);
+    unsubscribe_all(query->world, query->id, client);
+    tracker_disable(query->world, query->id, client);
+    store_at(query->world, query->id)->visitors.monitors -= client->is_monitor;
+    client->is_monitor = client->reads_only = client->mute = client->database = 0;
+    client->protocol = query->reply->protocol = 2;
     store_client_name(query, string_of(""));
     reply_status(query->reply, "RESET");
 }
@@ -232,14 +232,14 @@ void redis_reset(struct query *query)
 
 void redis_client_reply(struct query *query)
 {
-    struct redis_client_state *visitor = query->visitor;
+    struct redis_client_state *client = query->visitor;
     if (query_is(query, 2, "ON")) {
-        visitor->mute = MUTE_NOTHING;
+        client->mute = MUTE_NOTHING;
         reply_status(query->reply, "OK");
     } else if (query_is(query, 2, "OFF")) {
-        visitor->mute = MUTE_ALL;
+        client->mute = MUTE_ALL;
     } else if (query_is(query, 2, "SKIP")) {
-        visitor->mute = visitor->mute == MUTE_ALL ? MUTE_ALL : MUTE_NEXT;
+        client->mute = client->mute == MUTE_ALL ? MUTE_ALL : MUTE_NEXT;
     } else {
         reply_error(query->reply, syntax_error);
     }
@@ -261,18 +261,18 @@ void redis_client_no_evict(struct query *query)
 void redis_client_pause(struct query *query)
 {
     const int64_t max_ms = 1000000000000; /* The limit keeps the clock from overflowing. */
-    bool write = query_is(query, 3, "WRITE");
+    bool writes_only = query_is(query, 3, "WRITE");
     int64_t ms;
     if (query->count > 4) {
         reply_subcommand_syntax_error(query);
-    } else if (query->count == 4 && !write && !query_is(query, 3, "ALL")) {
+    } else if (query->count == 4 && !writes_only && !query_is(query, 3, "ALL")) {
         reply_error(query->reply, "ERR CLIENT PAUSE mode must be WRITE or ALL");
     } else if (!string_number(query->words[2], &ms)) {
         reply_error(query->reply, "ERR timeout is not an integer or out of range");
     } else if (ms < 0) {
         reply_error(query->reply, "ERR timeout is negative");
     } else {
-        pause_begin(query->world, query->id, (uint64_t)(ms < max_ms ? ms : max_ms), !write);
+        pause_begin(query->world, query->id, (uint64_t)(ms < max_ms ? ms : max_ms), !writes_only);
         reply_status(query->reply, "OK");
     }
 }

@@ -22,7 +22,7 @@ static struct decimal decimal_of_score(uint64_t score)
 }
 
 /* Formats the number like %f. */
-static void six_decimals_add(struct text *text, uint64_t score)
+static void append_six_decimals(struct text *text, uint64_t score)
 {
     struct decimal number = decimal_of_score(score);
     text_add(text, number.negative ? "-" : "");
@@ -44,15 +44,15 @@ static void six_decimals_add(struct text *text, uint64_t score)
 
 static void reply_degrees(struct reply *reply, uint64_t degrees)
 {
-    char letters[32];
-    struct text text = TEXT_CLEARED(letters);
+    char buffer[32];
+    struct text text = TEXT_CLEARED(buffer);
     decimal_write(&text, decimal_of_score(degrees));
     if (reply->protocol != 3) {
-        reply_words(reply, letters);
+        reply_words(reply, buffer);
         return;
     }
     reply_raw(reply, ",", 1);
-    reply_raw(reply, letters, (uint32_t)text.used);
+    reply_raw(reply, buffer, (uint32_t)text.used);
     reply_raw(reply, "\r\n", 2);
 }
 
@@ -65,32 +65,32 @@ void reply_point(struct reply *reply, struct geohash_point point)
 
 void reply_distance(struct reply *reply, uint64_t meters, enum geohash_unit unit)
 {
-    char letters[32];
-    struct text text = TEXT(letters);
+    char buffer[32];
+    struct text text = TEXT(buffer);
     uint64_t units = geohash_ten_thousandths(geohash_in_unit(meters, unit));
     text_add_u64(&text, units / 10000);
     text_add_char(&text, '.');
     text_add_padded(&text, units % 10000, 4);
-    reply_words(reply, letters);
+    reply_words(reply, buffer);
 }
 
-bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point)
+bool geo_parse_point(struct query *query, uint32_t i, struct geohash_point *point)
 {
-    char words[700]; /* Room for two numbers of 309 digits. */
-    struct text text = TEXT_CLEARED(words);
-    if (!score_read(query->words[i], &point->longitude) ||
-        !score_read(query->words[i + 1], &point->latitude))
+    char message[700]; /* Room for two numbers of 309 digits. */
+    struct text text = TEXT_CLEARED(message);
+    if (!score_parse(query->words[i], &point->longitude) ||
+        !score_parse(query->words[i + 1], &point->latitude))
         return query_refuse(query, "ERR value is not a valid float");
     if (geohash_is_valid_point(*point))
         return true;
     text_add(&text, "ERR invalid longitude,latitude pair ");
-    six_decimals_add(&text, point->longitude);
+    append_six_decimals(&text, point->longitude);
     text_add_char(&text, ',');
-    six_decimals_add(&text, point->latitude);
-    return query_refuse(query, words);
+    append_six_decimals(&text, point->latitude);
+    return query_refuse(query, message);
 }
 
-bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit)
+bool geo_parse_unit(struct query *query, uint32_t i, enum geohash_unit *unit)
 {
     static const char *const names[GEOHASH_UNITS] = {"M", "KM", "FT", "MI"};
     for (*unit = GEOHASH_M; *unit < GEOHASH_UNITS; ++*unit)
@@ -117,24 +117,24 @@ void redis_geoadd(struct query *query)
         reply_error(query->reply, syntax_error);
         return;
     }
-    struct string *words = payload_write(query->world, &scratch,
-                                         query->count * (uint32_t)(sizeof *words + HASH_BYTES));
-    if (words == NULL)
+    struct string *argv =
+        payload_write(query->world, &scratch, query->count * (uint32_t)(sizeof *argv + HASH_BYTES));
+    if (argv == NULL)
         return;
     struct query zadd = *query;
-    zadd.words = words;
+    zadd.words = argv;
     for (zadd.count = 0; zadd.count < first; zadd.count++)
-        words[zadd.count] = zadd.count == 0 ? string_of("ZADD") : query->words[zadd.count];
+        argv[zadd.count] = zadd.count == 0 ? string_of("ZADD") : query->words[zadd.count];
     for (uint32_t i = first; i < query->count; i += 3) {
-        struct text text = {.at = (char *)(words + query->count) + (size_t)i * HASH_BYTES,
+        struct text text = {.at = (char *)(argv + query->count) + (size_t)i * HASH_BYTES,
                             .bytes = HASH_BYTES};
         struct geohash_point point;
-        if (!geo_point_read(query, i, &point))
+        if (!geo_parse_point(query, i, &point))
             return;
         text_clear(&text);
         text_add_i64(&text, geohash_hash(point));
-        words[zadd.count++] = (struct string){text.at, (uint32_t)text.used};
-        words[zadd.count++] = query->words[i + 2];
+        argv[zadd.count++] = (struct string){text.at, (uint32_t)text.used};
+        argv[zadd.count++] = query->words[i + 2];
     }
     redis_zadd(&zadd);
     query->cost_ns = zadd.cost_ns;
@@ -153,19 +153,19 @@ static bool member_point(const struct query *query, const struct object *zset, u
 /* Also implements GEOHASH. */
 void redis_geopos(struct query *query)
 {
-    bool hashes = query_is(query, 0, "GEOHASH");
+    bool is_geohash = query_is(query, 0, "GEOHASH");
     struct object *zset;
     if (!query_object(query, 1, OBJECT_ZSET, &zset))
         return;
     reply_array(query->reply, query->count - 2);
     for (uint32_t i = 2; i < query->count; i++) {
         struct geohash_point point;
-        char letters[GEOHASH_LETTERS];
+        char buffer[GEOHASH_STRING_LENGTH];
         if (!member_point(query, zset, i, &point)) {
-            (hashes ? reply_nil : reply_nil_array)(query->reply);
-        } else if (hashes) {
-            geohash_letters(point, letters);
-            reply_word(query->reply, (struct string){letters, GEOHASH_LETTERS});
+            (is_geohash ? reply_nil : reply_nil_array)(query->reply);
+        } else if (is_geohash) {
+            geohash_to_string(point, buffer);
+            reply_word(query->reply, (struct string){buffer, GEOHASH_STRING_LENGTH});
         } else {
             reply_point(query->reply, point);
         }
@@ -175,17 +175,17 @@ void redis_geopos(struct query *query)
 void redis_geodist(struct query *query)
 {
     enum geohash_unit unit = GEOHASH_M;
-    struct geohash_point one, other;
+    struct geohash_point from, to;
     struct object *zset;
     if (query->count > 5) {
         reply_error(query->reply, syntax_error);
         return;
     }
-    if ((query->count == 5 && !geo_unit_read(query, 4, &unit)) ||
+    if ((query->count == 5 && !geo_parse_unit(query, 4, &unit)) ||
         !query_object(query, 1, OBJECT_ZSET, &zset))
         return;
-    if (member_point(query, zset, 2, &one) && member_point(query, zset, 3, &other))
-        reply_distance(query->reply, geohash_meters(one, other), unit);
+    if (member_point(query, zset, 2, &from) && member_point(query, zset, 3, &to))
+        reply_distance(query->reply, geohash_distance_meters(from, to), unit);
     else
         reply_nil(query->reply);
 }

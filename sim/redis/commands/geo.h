@@ -9,8 +9,8 @@
 #include "sim/redis/commands/zsets.h"
 
 /* Parses a longitude and a latitude, starting at argument `i`. */
-bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point);
-bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit);
+bool geo_parse_point(struct query *query, uint32_t i, struct geohash_point *point);
+bool geo_parse_unit(struct query *query, uint32_t i, enum geohash_unit *unit);
 void reply_point(struct reply *reply, struct geohash_point point);
 void reply_distance(struct reply *reply, uint64_t meters, enum geohash_unit unit);
 

@@ -6,7 +6,7 @@
 
 #include "sim/redis/commands/geo.h"
 
-#define MEASURE_NS 100u /* The CPU time to compute one member's distance. */
+#define DISTANCE_CPU_NS 100u /* The CPU time to compute one member's distance. */
 
 /* The single-word options, in the order of `names` in parse_search_option, followed by the
  * options that take arguments. */
@@ -21,7 +21,7 @@ enum {
     FROM_POINT = 128,
     BY_RADIUS = 256,
     BY_BOX = 512,
-    WITH = WITH_DIST | WITH_HASH | WITH_COORD
+    WITH_MASK = WITH_DIST | WITH_HASH | WITH_COORD
 };
 
 struct search {
@@ -48,7 +48,7 @@ static bool geo_search_error(const struct search *search, const char *error)
     return false;
 }
 
-static bool member_read(struct search *search, uint32_t i)
+static bool parse_center_member(struct search *search, uint32_t i)
 {
     const struct query *query = search->query;
     uint64_t score;
@@ -56,56 +56,56 @@ static bool member_read(struct search *search, uint32_t i)
         return true;
     if (!zset_score(&query->world->region, search->zset, query->words[i], &score))
         return geo_search_error(search, "ERR could not decode requested zset member");
-    search->shape.middle = geohash_point_of(score);
+    search->shape.center = geohash_point_of(score);
     return true;
 }
 
-static bool size_read(struct search *search, uint32_t i, bool is_box)
+static bool parse_shape_size(struct search *search, uint32_t i, bool is_box)
 {
     struct geohash_shape *shape = &search->shape;
     shape->is_box = is_box;
-    if (!score_read(search->query->words[i], &shape->width))
+    if (!score_parse(search->query->words[i], &shape->width))
         return geo_search_error(search,
                                 is_box ? "ERR need numeric width" : "ERR need numeric radius");
-    if (!score_read(search->query->words[i + is_box], &shape->height))
+    if (!score_parse(search->query->words[i + is_box], &shape->height))
         return geo_search_error(search, "ERR need numeric height");
     if (score_rank(shape->width) < 0 || score_rank(shape->height) < 0)
         return geo_search_error(search, is_box ? "ERR height or width cannot be negative"
                                                : "ERR radius cannot be negative");
-    return geo_unit_read(search->query, i + is_box + 1, &shape->unit);
+    return geo_parse_unit(search->query, i + is_box + 1, &shape->unit);
 }
 
 /* Parses FROMMEMBER, FROMLONLAT, BYRADIUS or BYBOX. Returns the number of arguments consumed. */
-static uint32_t shape_read(struct search *search, uint32_t i)
+static uint32_t parse_shape_option(struct search *search, uint32_t i)
 {
     static const struct {
         const char *name;
-        unsigned option, not_with, words;
-    } rows[] = {{"FROMMEMBER", FROM_MEMBER, FROM_POINT, 2},
-                {"FROMLONLAT", FROM_POINT, FROM_MEMBER, 3},
-                {"BYRADIUS", BY_RADIUS, BY_BOX, 3},
-                {"BYBOX", BY_BOX, BY_RADIUS, 4}};
+        unsigned option, conflicts_with, words;
+    } shapes[] = {{"FROMMEMBER", FROM_MEMBER, FROM_POINT, 2},
+                  {"FROMLONLAT", FROM_POINT, FROM_MEMBER, 3},
+                  {"BYRADIUS", BY_RADIUS, BY_BOX, 3},
+                  {"BYBOX", BY_BOX, BY_RADIUS, 4}};
     struct query *query = search->query;
-    for (unsigned row = 0; search->is_geosearch && row < sizeof rows / sizeof *rows; row++) {
-        unsigned option = rows[row].option;
-        if (!query_is(query, i, rows[row].name) || i + rows[row].words > query->count ||
-            (search->options & rows[row].not_with) != 0)
+    for (unsigned k = 0; search->is_geosearch && k < sizeof shapes / sizeof *shapes; k++) {
+        unsigned option = shapes[k].option;
+        if (!query_is(query, i, shapes[k].name) || i + shapes[k].words > query->count ||
+            (search->options & shapes[k].conflicts_with) != 0)
             continue;
         search->options |= option;
-        bool read = option == FROM_MEMBER  ? member_read(search, i + 1)
-                    : option == FROM_POINT ? geo_point_read(query, i + 1, &search->shape.middle)
-                                           : size_read(search, i + 1, option == BY_BOX);
-        return read ? rows[row].words : 0;
+        bool parsed = option == FROM_MEMBER  ? parse_center_member(search, i + 1)
+                      : option == FROM_POINT ? geo_parse_point(query, i + 1, &search->shape.center)
+                                             : parse_shape_size(search, i + 1, option == BY_BOX);
+        return parsed ? shapes[k].words : 0;
     }
     return geo_search_error(search, syntax_error);
 }
 
 /* Returns the number of arguments consumed. */
-static uint32_t option_read(struct search *search, uint32_t i)
+static uint32_t parse_search_option(struct search *search, uint32_t i)
 {
     static const char *const names[] = {"WITHDIST", "WITHHASH", "WITHCOORD", "ANY", "ASC", "DESC"};
     struct query *query = search->query;
-    bool more = i + 1 < query->count, distance = query_is(query, i, "STOREDIST");
+    bool has_value = i + 1 < query->count, is_storedist = query_is(query, i, "STOREDIST");
     for (unsigned name = 0; name < sizeof names / sizeof *names; name++) {
         if (!query_is(query, i, names[name]))
             continue;
@@ -113,41 +113,42 @@ static uint32_t option_read(struct search *search, uint32_t i)
         search->options |= 1u << name;
         return 1;
     }
-    if (more && query_is(query, i, "COUNT")) {
+    if (has_value && query_is(query, i, "COUNT")) {
         if (!query_number(query, i + 1, &search->max_count))
             return 0;
         return search->max_count > 0 ? 2 : geo_search_error(search, "ERR COUNT must be > 0");
     }
-    if ((query->row->flags & COMMAND_WRITES) == 0 ||
-        !(search->is_geosearch ? distance : more && (distance || query_is(query, i, "STORE"))))
-        return shape_read(search, i);
-    search->stores_distance = distance;
+    if ((query->command->flags & COMMAND_WRITES) == 0 ||
+        !(search->is_geosearch ? is_storedist
+                               : has_value && (is_storedist || query_is(query, i, "STORE"))))
+        return parse_shape_option(search, i);
+    search->stores_distance = is_storedist;
     search->target = search->is_geosearch ? 1 : i + 1;
     return search->is_geosearch ? 1 : 2;
 }
 
-static bool options_agree(const struct search *search)
+static bool check_search_options(const struct search *search)
 {
     struct string name = search->query->words[0];
-    const char *why = NULL;
-    if (search->target != 0 && (search->options & WITH) != 0) {
-        why = "ERR {0} is not compatible with WITHDIST, WITHHASH and WITHCOORD options";
+    const char *error = NULL;
+    if (search->target != 0 && (search->options & WITH_MASK) != 0) {
+        error = "ERR {0} is not compatible with WITHDIST, WITHHASH and WITHCOORD options";
         name = string_of(search->is_geosearch ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS");
     } else if (search->is_geosearch && (search->options & (FROM_MEMBER | FROM_POINT)) == 0) {
-        why = "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for {0}";
+        error = "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for {0}";
     } else if (search->is_geosearch && (search->options & (BY_RADIUS | BY_BOX)) == 0) {
-        why = "ERR exactly one of BYRADIUS and BYBOX can be specified for {0}";
+        error = "ERR exactly one of BYRADIUS and BYBOX can be specified for {0}";
     } else if ((search->options & ANY) != 0 && search->max_count == 0) {
-        why = "ERR the ANY argument requires COUNT argument";
+        error = "ERR the ANY argument requires COUNT argument";
     }
-    if (why != NULL)
-        reply_error_of(search->query->reply, why, name, name);
-    return why == NULL;
+    if (error != NULL)
+        reply_error_of(search->query->reply, error, name, name);
+    return error == NULL;
 }
 
 /* --- Searching -------------------------------------------------------------------------------- */
 
-static void hits_find(const struct search *search, struct vector *hits)
+static void find_hits(const struct search *search, struct vector *hits)
 {
     struct region *region = &search->query->world->region;
     const struct object *zset = search->zset;
@@ -155,77 +156,78 @@ static void hits_find(const struct search *search, struct vector *hits)
     uint32_t cells = zset == NULL ? 0 : geohash_cover(&search->shape, ranges);
     int64_t limit = (search->options & ANY) != 0 ? search->max_count : INT64_MAX;
     for (uint32_t cell = 0; cell < cells; cell++) {
-        const struct cut low = {.by_score = true, .score = score_of(ranges[cell].low)};
-        const struct cut high = {.by_score = true, .score = score_of(ranges[cell].high)};
-        uint32_t i = zset_before(region, zset, &low), end = zset_before(region, zset, &high);
+        const struct zset_bound low = {.by_score = true, .score = score_of(ranges[cell].low)};
+        const struct zset_bound high = {.by_score = true, .score = score_of(ranges[cell].high)};
+        uint32_t i = zset_count_before(region, zset, &low),
+                 end = zset_count_before(region, zset, &high);
         if (i >= end)
             continue;
-        struct sequence_place place = sequence_find(region, &zset->order, i);
-        for (; i < end && hits->count < limit; i++, zset_step(region, zset, &place, false)) {
-            struct hit hit = {zset_member(region, zset, place), 0}, *kept;
-            search->query->cost_ns += MEASURE_NS;
+        struct sequence_position position = sequence_find(region, &zset->order, i);
+        for (; i < end && hits->count < limit; i++, zset_step(region, zset, &position, false)) {
+            struct hit hit = {zset_member(region, zset, position), 0}, *slot;
+            search->query->cost_ns += DISTANCE_CPU_NS;
             if (geohash_within(&search->shape, geohash_point_of(hit.member->score), &hit.meters) &&
-                (kept = vector_push(region, hits, sizeof hit)) != NULL)
-                *kept = hit;
+                (slot = vector_push(region, hits, sizeof hit)) != NULL)
+                *slot = hit;
         }
     }
 }
 
 /* A stable merge sort, so members at the same distance keep their order. Distances are compared
  * by their bit patterns, which sort in the same order. */
-static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool descending)
+static void sort_hits(struct hit *hits, struct hit *scratch, uint32_t count, bool descending)
 {
     for (uint32_t width = 1; width < count; width *= 2) {
-        memcpy(spare, hits, count * sizeof *hits);
+        memcpy(scratch, hits, count * sizeof *hits);
         for (uint32_t first = 0; first + width < count; first += 2 * width) {
             uint32_t middle = first + width, end = middle + width < count ? middle + width : count;
             for (uint32_t i = first, left = first, right = middle; i < end; i++) {
                 bool from_left =
                     right == end ||
-                    (left < middle && (descending ? spare[left].meters >= spare[right].meters
-                                                  : spare[left].meters <= spare[right].meters));
-                hits[i] = spare[from_left ? left++ : right++];
+                    (left < middle && (descending ? scratch[left].meters >= scratch[right].meters
+                                                  : scratch[left].meters <= scratch[right].meters));
+                hits[i] = scratch[from_left ? left++ : right++];
             }
         }
     }
 }
 
-static void hits_reply(const struct search *search, const struct hit *hits, uint32_t count)
+static void reply_hits(const struct search *search, const struct hit *hits, uint32_t count)
 {
     struct query *query = search->query;
-    unsigned with = search->options & WITH;
+    unsigned with_options = search->options & WITH_MASK;
     reply_array(query->reply, count);
     for (uint32_t i = 0; i < count; i++) {
-        if (with != 0)
-            reply_array(query->reply, 1 + (uint32_t)__builtin_popcount(with));
-        reply_word(query->reply, member_word(&query->world->region, hits[i].member));
-        if ((with & WITH_DIST) != 0)
+        if (with_options != 0)
+            reply_array(query->reply, 1 + (uint32_t)__builtin_popcount(with_options));
+        reply_word(query->reply, zset_member_string(&query->world->region, hits[i].member));
+        if ((with_options & WITH_DIST) != 0)
             reply_distance(query->reply, hits[i].meters, search->shape.unit);
-        if ((with & WITH_HASH) != 0)
-            reply_integer(query->reply, geohash_whole(hits[i].member->score));
-        if ((with & WITH_COORD) != 0)
+        if ((with_options & WITH_HASH) != 0)
+            reply_integer(query->reply, geohash_score_to_integer(hits[i].member->score));
+        if ((with_options & WITH_COORD) != 0)
             reply_point(query->reply, geohash_point_of(hits[i].member->score));
     }
 }
 
-static void hits_store(const struct search *search, const struct hit *hits, uint32_t count)
+static void store_hits(const struct search *search, const struct hit *hits, uint32_t count)
 {
-    struct query *query = search->query, storing = *query;
+    struct query *query = search->query, store_query = *query;
     struct region *region = &query->world->region;
     struct object result = {.type = OBJECT_ZSET};
-    const struct string words[2] = {query->words[0], query->words[search->target]};
+    const struct string argv[2] = {query->words[0], query->words[search->target]};
     object_limit(query->world, query_keys(query), &result);
     for (uint32_t i = 0; i < count; i++)
         zset_put(region, &result,
                  search->stores_distance ? geohash_in_unit(hits[i].meters, search->shape.unit)
                                          : hits[i].member->score,
-                 member_word(region, hits[i].member));
-    query_log_as(&storing, query->words, query->count);
-    storing.words = words;
-    storing.count = 2;
-    zset_store(&storing, &result);
+                 zset_member_string(region, hits[i].member));
+    query_log_as(&store_query, query->words, query->count);
+    store_query.words = argv;
+    store_query.count = 2;
+    zset_store(&store_query, &result);
     if (count != 0)
-        query_changed(query, count);
+        query_set_dirty(query, count);
 }
 
 /* `i` is the index of the first option. */
@@ -235,12 +237,12 @@ static void search_run(struct search *search, uint32_t i)
     struct region *region = &query->world->region;
     struct message scratch = {0};
     struct vector found = {0};
-    for (uint32_t words; i < query->count; i += words)
-        if ((words = option_read(search, i)) == 0)
+    for (uint32_t consumed; i < query->count; i += consumed)
+        if ((consumed = parse_search_option(search, i)) == 0)
             return;
-    if (!options_agree(search))
+    if (!check_search_options(search))
         return;
-    hits_find(search, &found);
+    find_hits(search, &found);
     uint32_t count = found.count;
     struct hit *hits =
         payload_write(query->world, &scratch, (2 * count + 1) * (uint32_t)sizeof *hits);
@@ -251,18 +253,19 @@ static void search_run(struct search *search, uint32_t i)
         return;
     if ((search->options & (ASC | DESC)) != 0 ||
         (search->max_count != 0 && (search->options & ANY) == 0))
-        hits_sort(hits, hits + count, count, (search->options & DESC) != 0);
+        sort_hits(hits, hits + count, count, (search->options & DESC) != 0);
     count =
         search->max_count != 0 && search->max_count < count ? (uint32_t)search->max_count : count;
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
-    (search->target != 0 ? hits_store : hits_reply)(search, hits, count);
+    (search->target != 0 ? store_hits : reply_hits)(search, hits, count);
 }
 
 /* Also implements GEOSEARCHSTORE. */
 void redis_geosearch(struct query *query)
 {
-    struct search search = {
-        .query = query, .is_geosearch = true, .target = (query->row->flags & COMMAND_WRITES) != 0};
+    struct search search = {.query = query,
+                            .is_geosearch = true,
+                            .target = (query->command->flags & COMMAND_WRITES) != 0};
     if (query_object(query, search.target + 1, OBJECT_ZSET, &search.zset))
         search_run(&search, search.target + 2);
 }
@@ -273,10 +276,11 @@ void redis_georadius(struct query *query)
     struct search search = {.query = query};
     if (!query_object(query, 1, OBJECT_ZSET, &search.zset))
         return;
-    if (strstr(query->row->name, "MEMBER") == NULL) {
-        if (geo_point_read(query, 2, &search.shape.middle) && size_read(&search, 4, false))
+    if (strstr(query->command->name, "MEMBER") == NULL) {
+        if (geo_parse_point(query, 2, &search.shape.center) && parse_shape_size(&search, 4, false))
             search_run(&search, 6);
-    } else if (search.zset == NULL || (member_read(&search, 2) && size_read(&search, 3, false))) {
+    } else if (search.zset == NULL ||
+               (parse_center_member(&search, 2) && parse_shape_size(&search, 3, false))) {
         search_run(&search, 5);
     }
 }

@@ -2,8 +2,8 @@
 #include "sim/redis/object/decimal.h"
 #include "sim/redis/commands/members.h"
 
-static const struct dict_row *field_find(const struct query *query, const struct object *hash,
-                                         struct string field)
+static const struct dict_entry *find_field(const struct query *query, const struct object *hash,
+                                           struct string field)
 {
     return hash == NULL ? NULL : dict_find(&query->world->region, &hash->dict, field);
 }
@@ -13,7 +13,7 @@ static const struct dict_row *field_find(const struct query *query, const struct
 /* HSET and HMSET. */
 void redis_hset(struct query *query)
 {
-    bool is_hmset = query->row->name[1] == 'M';
+    bool is_hmset = query->command->name[1] == 'M';
     struct object *hash;
     if (query->count % 2 != 0) {
         reply_error(query->reply, is_hmset ? "ERR wrong number of arguments for 'hmset' command"
@@ -22,13 +22,13 @@ void redis_hset(struct query *query)
     }
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    uint32_t before = hash == NULL ? 0 : object_count(hash);
+    uint32_t old_count = hash == NULL ? 0 : object_count(hash);
     query_edit(query, query->words[1], EDIT_HSET, query->words + 2, query->count - 2, 0);
-    query_changed(query, (query->count - 2) / 2);
+    query_set_dirty(query, (query->count - 2) / 2);
     if (is_hmset)
         reply_status(query->reply, "OK");
     else if (hash != NULL || query_object(query, 1, OBJECT_HASH, &hash))
-        reply_integer(query->reply, hash == NULL ? 0 : object_count(hash) - before);
+        reply_integer(query->reply, hash == NULL ? 0 : object_count(hash) - old_count);
 }
 
 void redis_hsetnx(struct query *query)
@@ -36,7 +36,7 @@ void redis_hsetnx(struct query *query)
     struct object *hash;
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    bool exists = field_find(query, hash, query->words[2]) != NULL;
+    bool exists = find_field(query, hash, query->words[2]) != NULL;
     if (!exists)
         query_edit(query, query->words[1], EDIT_HSET, query->words + 2, 2, 0);
     reply_integer(query->reply, !exists);
@@ -53,8 +53,8 @@ void redis_hincrby(struct query *query)
     int64_t delta, number = 0;
     if (!query_number(query, 3, &delta) || !query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    const struct dict_row *row = field_find(query, hash, query->words[2]);
-    if (row != NULL && !string_number(hash_value(&query->world->region, row), &number)) {
+    const struct dict_entry *entry = find_field(query, hash, query->words[2]);
+    if (entry != NULL && !string_number(hash_value(&query->world->region, entry), &number)) {
         reply_error(query->reply, "ERR hash value is not an integer");
         return;
     }
@@ -65,8 +65,8 @@ void redis_hincrby(struct query *query)
     char digits[MEMBER_DIGITS];
     struct text text = TEXT(digits);
     text_add_i64(&text, number);
-    const struct string words[2] = {query->words[2], {digits, (uint32_t)text.used}};
-    query_edit(query, query->words[1], EDIT_HSET, words, 2, 0);
+    const struct string argv[2] = {query->words[2], {digits, (uint32_t)text.used}};
+    query_edit(query, query->words[1], EDIT_HSET, argv, 2, 0);
     reply_integer(query->reply, number);
 }
 
@@ -75,7 +75,7 @@ void redis_hincrbyfloat(struct query *query)
 {
     struct object *hash;
     struct decimal sum = {0}, delta;
-    if (!decimal_read(query->words[3], &delta)) {
+    if (!decimal_parse(query->words[3], &delta)) {
         reply_error(query->reply, "ERR value is not a valid float");
         return;
     }
@@ -85,8 +85,8 @@ void redis_hincrbyfloat(struct query *query)
     }
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    const struct dict_row *row = field_find(query, hash, query->words[2]);
-    if (row != NULL && !decimal_read(hash_value(&query->world->region, row), &sum)) {
+    const struct dict_entry *entry = find_field(query, hash, query->words[2]);
+    if (entry != NULL && !decimal_parse(hash_value(&query->world->region, entry), &sum)) {
         reply_error(query->reply, "ERR hash value is not a float");
         return;
     }
@@ -98,28 +98,28 @@ void redis_hincrbyfloat(struct query *query)
     char digits[DECIMAL_BYTES];
     struct text text = TEXT_CLEARED(digits);
     decimal_write(&text, sum);
-    const struct string words[] = {
+    const struct string argv[] = {
         string_of("HSET"), query->words[1], query->words[2], {digits, (uint32_t)text.used}};
-    query_log_as(query, words, 4);
-    query_edit(query, words[1], EDIT_HSET, words + 2, 2, 0);
-    reply_word(query->reply, words[3]);
+    query_log_as(query, argv, 4);
+    query_edit(query, argv[1], EDIT_HSET, argv + 2, 2, 0);
+    reply_word(query->reply, argv[3]);
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static void value_reply(struct query *query, const struct dict_row *row)
+static void reply_field_value(struct query *query, const struct dict_entry *entry)
 {
-    if (row == NULL)
+    if (entry == NULL)
         reply_nil(query->reply);
     else
-        reply_word(query->reply, hash_value(&query->world->region, row));
+        reply_word(query->reply, hash_value(&query->world->region, entry));
 }
 
 void redis_hget(struct query *query)
 {
     struct object *hash;
     if (query_object(query, 1, OBJECT_HASH, &hash))
-        value_reply(query, field_find(query, hash, query->words[2]));
+        reply_field_value(query, find_field(query, hash, query->words[2]));
 }
 
 void redis_hmget(struct query *query)
@@ -129,7 +129,7 @@ void redis_hmget(struct query *query)
         return;
     reply_array(query->reply, query->count - 2);
     for (uint32_t i = 2; i < query->count; i++)
-        value_reply(query, field_find(query, hash, query->words[i]));
+        reply_field_value(query, find_field(query, hash, query->words[i]));
 }
 
 void redis_hlen(struct query *query)
@@ -145,50 +145,50 @@ void redis_hexists(struct query *query)
     struct object *hash;
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
-    const struct dict_row *row = field_find(query, hash, query->words[2]);
-    bool length = query->row->name[1] == 'S';
-    reply_integer(query->reply, row == NULL ? 0
-                                : length    ? hash_value(&query->world->region, row).bytes
-                                            : 1);
+    const struct dict_entry *entry = find_field(query, hash, query->words[2]);
+    bool is_hstrlen = query->command->name[1] == 'S';
+    reply_integer(query->reply, entry == NULL ? 0
+                                : is_hstrlen  ? hash_value(&query->world->region, entry).bytes
+                                              : 1);
 }
 
 /* HGETALL, HKEYS and HVALS. */
 void redis_hgetall(struct query *query)
 {
-    bool fields = query->row->name[1] != 'V', values = query->row->name[1] != 'K';
+    bool with_fields = query->command->name[1] != 'V', with_values = query->command->name[1] != 'K';
     struct object *hash;
     if (!query_object(query, 1, OBJECT_HASH, &hash))
         return;
     uint32_t count = hash == NULL ? 0 : object_count(hash);
-    if (fields && values)
+    if (with_fields && with_values)
         reply_map(query->reply, count);
     else
         reply_array(query->reply, count);
     for (uint32_t i = 0; i < count; i++) {
-        const struct dict_row *row = dict_at(&query->world->region, &hash->dict, i);
-        if (fields)
-            reply_word(query->reply, dict_word(&query->world->region, row));
-        if (values)
-            reply_word(query->reply, hash_value(&query->world->region, row));
+        const struct dict_entry *entry = dict_at(&query->world->region, &hash->dict, i);
+        if (with_fields)
+            reply_word(query->reply, dict_entry_key(&query->world->region, entry));
+        if (with_values)
+            reply_word(query->reply, hash_value(&query->world->region, entry));
     }
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
 }
 
 /* --- HSCAN and HRANDFIELD --------------------------------------------------------------------- */
 
-static struct string field_word(const struct region *region, const struct object *hash, uint32_t i,
-                                char digits[MEMBER_DIGITS])
+static struct string field_name_at(const struct region *region, const struct object *hash,
+                                   uint32_t i, char digits[MEMBER_DIGITS])
 {
     (void)digits;
-    return dict_word(region, dict_at(region, &hash->dict, i));
+    return dict_entry_key(region, dict_at(region, &hash->dict, i));
 }
 
-static void field_value_reply(struct query *query, const struct object *hash, uint32_t i)
+static void reply_field_value_at(struct query *query, const struct object *hash, uint32_t i)
 {
-    value_reply(query, dict_at(&query->world->region, &hash->dict, i));
+    reply_field_value(query, dict_at(&query->world->region, &hash->dict, i));
 }
 
-static const struct member_view fields_view = {field_word, field_value_reply};
+static const struct member_view fields_view = {field_name_at, reply_field_value_at};
 
 void redis_hscan(struct query *query)
 {

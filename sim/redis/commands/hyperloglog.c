@@ -7,10 +7,10 @@
 
 #define REGISTERS_NS HLL_REGISTERS /* The CPU time to read all registers. */
 
-static const char damaged[] = "INVALIDOBJ Corrupted HLL object detected";
+static const char corrupted_error[] = "INVALIDOBJ Corrupted HLL object detected";
 
 /* *value is empty if the key does not exist. Returns false after an error reply. */
-static bool value_read(struct query *query, uint32_t i, struct string *value)
+static bool lookup_hll(struct query *query, uint32_t i, struct string *value)
 {
     bool exists;
     if (!query_string(query, i, value, &exists))
@@ -20,7 +20,7 @@ static bool value_read(struct query *query, uint32_t i, struct string *value)
     return query_refuse(query, "WRONGTYPE Key is not a valid HyperLogLog string value.");
 }
 
-static bool copy_make(struct query *query, struct string value, struct hll *copy)
+static bool copy_hll(struct query *query, struct string value, struct hll *copy)
 {
     struct message scratch = {0};
     void *buffer = payload_write(query->world, &scratch, hll_buffer_bytes(value));
@@ -35,24 +35,24 @@ void redis_pfadd(struct query *query)
 {
     struct region *region = &query->world->region;
     struct string value;
-    ref buffer = value_read(query, 1, &value) ? arena_take(region, hll_buffer_bytes(value)) : 0;
+    ref buffer = lookup_hll(query, 1, &value) ? arena_take(region, hll_buffer_bytes(value)) : 0;
     if (buffer == 0)
         return;
     struct hll copy = hll_copy(arena_at(region, buffer), value);
-    enum hll_result result = HLL_SAME;
+    enum hll_result result = HLL_UNCHANGED;
     uint32_t changes = value.bytes == 0;
-    for (uint32_t i = 2; i < query->count && result != HLL_DAMAGED; i++) {
+    for (uint32_t i = 2; i < query->count && result != HLL_CORRUPT; i++) {
         result = hll_add(&copy, query->words[i]);
         changes += result == HLL_CHANGED;
     }
     arena_give(region, buffer, hll_buffer_bytes(value));
-    if (result == HLL_DAMAGED) {
-        reply_error(query->reply, damaged);
+    if (result == HLL_CORRUPT) {
+        reply_error(query->reply, corrupted_error);
         return;
     }
     if (changes != 0) {
         query_edit(query, query->words[1], EDIT_PFADD, query->words + 2, query->count - 2, 0);
-        query_changed(query, changes);
+        query_set_dirty(query, changes);
     }
     reply_integer(query->reply, changes != 0);
 }
@@ -65,13 +65,13 @@ static bool merge_all_hll_keys(struct query *query, uint8_t registers[HLL_REGIST
     *dense = false;
     for (uint32_t i = 1; i < query->count; i++) {
         struct string value;
-        if (!value_read(query, i, &value))
+        if (!lookup_hll(query, i, &value))
             return false;
         *first = i == 1 ? value : *first;
         if (value.bytes == 0)
             continue;
         if (!hll_merge(registers, value))
-            return query_refuse(query, damaged);
+            return query_refuse(query, corrupted_error);
         *dense |= hll_is_dense(value);
         query->cost_ns += REGISTERS_NS;
     }
@@ -82,13 +82,13 @@ static bool merge_all_hll_keys(struct query *query, uint8_t registers[HLL_REGIST
  * It promises the app nothing, so it does not count as one of the app's writes. */
 static void cache_hll_count(struct query *query)
 {
-    struct store *store = store_at(query->world, query->id);
-    uint32_t guest = store->asked.guest;
-    if (store->repl.master != 0 || loop_holds_writes(query->world, query->id))
+    struct store *redis = store_at(query->world, query->id);
+    uint32_t writer = redis->asked.guest;
+    if (redis->repl.master != 0 || loop_holds_writes(query->world, query->id))
         return;
-    store->asked.guest = 0;
+    redis->asked.guest = 0;
     query_edit(query, query->words[1], EDIT_PFCOUNT, NULL, 0, 0);
-    store->asked.guest = guest;
+    redis->asked.guest = writer;
 }
 
 void redis_pfcount(struct query *query)
@@ -102,11 +102,11 @@ void redis_pfcount(struct query *query)
             reply_integer(query->reply, (int64_t)hll_count(registers));
         return;
     }
-    if (!value_read(query, 1, &value))
+    if (!lookup_hll(query, 1, &value))
         return;
-    if (value.bytes != 0 && !hll_cached(value, &count)) {
+    if (value.bytes != 0 && !hll_get_cached_count(value, &count)) {
         if (!hll_merge(registers, value)) {
-            reply_error(query->reply, damaged);
+            reply_error(query->reply, corrupted_error);
             return;
         }
         count = hll_count(registers);
@@ -122,13 +122,13 @@ void redis_pfmerge(struct query *query)
     struct string value = {"", 0};
     struct hll result;
     bool dense;
-    if (!merge_all_hll_keys(query, registers, &value, &dense) || !copy_make(query, value, &result))
+    if (!merge_all_hll_keys(query, registers, &value, &dense) || !copy_hll(query, value, &result))
         return;
     if (dense)
         hll_make_dense(&result);
     for (uint32_t i = 0; i < HLL_REGISTERS; i++)
         if (registers[i] != 0)
-            hll_raise(&result, i, registers[i]);
+            hll_raise_register(&result, i, registers[i]);
     hll_invalidate_count(&result);
     query_set(query, query->words[1], hll_value(&result), ENTRY_SAID | ENTRY_KEEPTTL);
     reply_status(query->reply, "OK");

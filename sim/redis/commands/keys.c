@@ -6,14 +6,14 @@ void redis_exists(struct query *query)
 {
     int64_t count = 0;
     for (uint32_t i = 1; i < query->count; i++)
-        count += query_row(query, query->words[i], NULL) != NULL;
+        count += query_lookup_key(query, query->words[i], NULL) != NULL;
     reply_integer(query->reply, count);
 }
 
 void redis_type(struct query *query)
 {
     enum object_type type =
-        key_type(query->world, query_keys(query), query_row(query, query->words[1], NULL));
+        key_type(query->world, query_keys(query), query_lookup_key(query, query->words[1], NULL));
     reply_status(query->reply, type == OBJECT_NONE ? "none" : object_kinds[type]->name);
 }
 
@@ -29,10 +29,10 @@ void redis_del(struct query *query)
     int64_t count = 0;
     uint32_t last = UINT32_MAX, key;
     for (uint32_t i = 1; i < query->count; i++) /* This lookup also removes expired keys. */
-        if (query_row(query, query->words[i], &key) != NULL)
+        if (query_lookup_key(query, query->words[i], &key) != NULL)
             last = key;
     for (uint32_t i = 1; i < query->count; i++)
-        if (query_row(query, query->words[i], &key) != NULL && key != last)
+        if (query_lookup_key(query, query->words[i], &key) != NULL && key != last)
             count += change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE) != 0;
     if (last != UINT32_MAX)
         count += change_delete(query->world, query->id, last, 0, OP_DEL, 0) != 0;
@@ -43,10 +43,10 @@ void redis_touch(struct query *query)
 {
     int64_t count = 0;
     for (uint32_t i = 1; i < query->count; i++) {
-        struct key_row *row = query_row(query, query->words[i], NULL);
-        if (row == NULL)
+        struct key_row *entry = query_lookup_key(query, query->words[i], NULL);
+        if (entry == NULL)
             continue;
-        key_used(query->world, query->id, row);
+        key_used(query->world, query->id, entry);
         count++;
     }
     reply_integer(query->reply, count);
@@ -56,52 +56,52 @@ void redis_touch(struct query *query)
  */
 
 #define SHARED_INTEGERS  10000
-#define SHARED_OBJECT    INT32_MAX /* OBJ_SHARED_REFCOUNT */
+#define SHARED_REFCOUNT  INT32_MAX /* OBJ_SHARED_REFCOUNT */
 #define EMBSTR_MAX_BYTES 44u
 
-static const char *encoding_of(const struct query *query, const struct key_row *row)
+static const char *value_encoding(const struct query *query, const struct key_row *entry)
 {
-    const struct object *object = key_object(query->world, query_keys(query), row);
+    const struct object *object = key_object(query->world, query_keys(query), entry);
     if (object != NULL)
         return object_kinds[object->type]->encoding(object);
-    if ((row->use & KEY_INTEGER) != 0)
+    if ((entry->use & KEY_INTEGER) != 0)
         return "int";
-    return key_value_bytes(query->world, query_keys(query), row) <= EMBSTR_MAX_BYTES ? "embstr"
-                                                                                     : "raw";
+    return key_value_bytes(query->world, query_keys(query), entry) <= EMBSTR_MAX_BYTES ? "embstr"
+                                                                                       : "raw";
 }
 
 /* Keys share the objects of small integers, unless eviction has to track each key's accesses. */
-static int64_t references_of(const struct query *query, const struct key_row *row)
+static int64_t value_refcount(const struct query *query, const struct key_row *entry)
 {
     int64_t number;
     uint64_t policy = parameter_get(query->world, query->id, STORE_MAXMEMORY_POLICY);
-    bool shares = parameter_get(query->world, query->id, STORE_MAXMEMORY) == 0 ||
-                  (policy != POLICY_ALLKEYS_LRU && policy != POLICY_VOLATILE_LRU &&
-                   !policy_counts_uses(policy));
-    return shares && (row->use & KEY_INTEGER) != 0 &&
-                   key_number(query->world, query_keys(query), row, &number) && number >= 0 &&
+    bool can_share = parameter_get(query->world, query->id, STORE_MAXMEMORY) == 0 ||
+                     (policy != POLICY_ALLKEYS_LRU && policy != POLICY_VOLATILE_LRU &&
+                      !policy_counts_uses(policy));
+    return can_share && (entry->use & KEY_INTEGER) != 0 &&
+                   key_number(query->world, query_keys(query), entry, &number) && number >= 0 &&
                    number < SHARED_INTEGERS
-               ? SHARED_OBJECT
+               ? SHARED_REFCOUNT
                : 1;
 }
 
-static void reply_object_subcommand(struct query *query, const struct key_row *row)
+static void reply_object_subcommand(struct query *query, const struct key_row *entry)
 {
     bool is_lfu =
         policy_counts_uses(parameter_get(query->world, query->id, STORE_MAXMEMORY_POLICY));
     if (query_is(query, 1, "ENCODING"))
-        reply_words(query->reply, encoding_of(query, row));
+        reply_words(query->reply, value_encoding(query, entry));
     else if (query_is(query, 1, "REFCOUNT"))
-        reply_integer(query->reply, references_of(query, row));
+        reply_integer(query->reply, value_refcount(query, entry));
     else if (query_is(query, 1, "IDLETIME") && !is_lfu)
-        reply_integer(query->reply, key_idle_s(query->world, row));
+        reply_integer(query->reply, key_idle_s(query->world, entry));
     else if (query_is(query, 1, "IDLETIME"))
         reply_error(query->reply,
                     "ERR An LFU maxmemory policy is selected, idle time not tracked. Please note "
                     "that when switching between policies at runtime LRU and LFU data will take "
                     "some time to adjust.");
     else if (is_lfu)
-        reply_integer(query->reply, key_frequency(query->world, query->id, row));
+        reply_integer(query->reply, key_frequency(query->world, query->id, entry));
     else
         reply_error(query->reply,
                     "ERR An LFU maxmemory policy is not selected, access frequency not tracked. "
@@ -133,7 +133,7 @@ void redis_object(struct query *query)
     while (subcommand < count && !query_is(query, 1, subcommands[subcommand]))
         subcommand++;
     if (subcommand == count) {
-        reply_unknown_part(query);
+        reply_unknown_subcommand(query);
     } else if (query->count != (subcommand == count - 1 ? 2u : 3u)) {
         char name[16] = "";
         text_add_lower(&TEXT(name), subcommands[subcommand]);
@@ -142,35 +142,35 @@ void redis_object(struct query *query)
     } else if (subcommand == count - 1) {
         reply_help(query->reply, help);
     } else {
-        const struct key_row *row = query_row(query, query->words[2], NULL);
-        if (row == NULL)
+        const struct key_row *entry = query_lookup_key(query, query->words[2], NULL);
+        if (entry == NULL)
             reply_nil(query->reply);
         else
-            reply_object_subcommand(query, row);
+            reply_object_subcommand(query, entry);
     }
 }
 
 /* --- MEMORY -------------------------------------------------------------------------------------
  */
 
-#define SAMPLES           5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
+#define DEFAULT_SAMPLES   5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
 #define DICT_ENTRY_SIZEOF 24u /* sizeof dictEntry */
 
 /* objectComputeSize counts a shared small-integer object for every key that uses it. */
-static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t key,
-                        uint32_t samples)
+static int64_t key_memory_usage(struct query *query, const struct key_row *entry, uint32_t key,
+                                uint32_t samples)
 {
     const struct keyspace *keys = query_keys(query);
-    const struct object *object = key_object(query->world, keys, row);
-    int64_t usage = (int64_t)key_usage(query->world, keys, row, key) - 8, number;
+    const struct object *object = key_object(query->world, keys, entry);
+    int64_t usage = (int64_t)key_usage(query->world, keys, entry, key) - 8, number;
     if (object != NULL)
         return (int64_t)(DICT_ENTRY_SIZEOF + sds_bytes(key_bytes(query->world, key)) +
                          object_kinds[object->type]->usage(&query->world->region, object, samples));
-    bool shared = key_number(query->world, keys, row, &number) && number >= 0 && number < 10000;
+    bool shared = key_number(query->world, keys, entry, &number) && number >= 0 && number < 10000;
     return shared ? usage + 16 : usage;
 }
 
-static bool samples_read(struct query *query, int64_t *samples)
+static bool parse_samples_option(struct query *query, int64_t *samples)
 {
     bool is_valid = query->count == 3 || (query->count == 5 && query_is(query, 3, "SAMPLES"));
     if (query->count == 5 && is_valid && !query_number(query, 4, samples))
@@ -192,19 +192,19 @@ void redis_memory(struct query *query)
         "HELP",
         "    Prints this help.",
         NULL};
-    int64_t samples = SAMPLES;
+    int64_t samples = DEFAULT_SAMPLES;
     uint32_t key;
     if (query_is(query, 1, "HELP")) {
         reply_help(query->reply, help);
     } else if (!query_is(query, 1, "USAGE")) {
-        reply_unknown_part(query);
+        reply_unknown_subcommand(query);
     } else if (query->count < 3) {
         reply_error(query->reply, "ERR wrong number of arguments for 'memory|usage' command");
-    } else if (samples_read(query, &samples)) {
-        const struct key_row *row = query_row(query, query->words[2], &key);
-        if (row == NULL)
+    } else if (parse_samples_option(query, &samples)) {
+        const struct key_row *entry = query_lookup_key(query, query->words[2], &key);
+        if (entry == NULL)
             reply_nil(query->reply);
         else
-            reply_integer(query->reply, usage_of(query, row, key, (uint32_t)samples));
+            reply_integer(query->reply, key_memory_usage(query, entry, key, (uint32_t)samples));
     }
 }

@@ -14,18 +14,18 @@
 const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES])
 {
     struct text text = {.at = flags, .bytes = EVENT_FLAGS_BYTES};
-    uint32_t seen = 0;
+    uint32_t class_count = 0;
     text_clear(&text);
     for (const char *c = words; *c != '\0'; c++)
         if (strchr("A" CLASSES NON_CLASS_FLAGS, *c) == NULL)
             return "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
     for (uint32_t i = 0; i < CLASSES_IN_ALL; i++)
-        seen += strchr(words, CLASSES[i]) != NULL;
-    bool all = seen == CLASSES_IN_ALL || strchr(words, 'A') != NULL;
-    if (all)
+        class_count += strchr(words, CLASSES[i]) != NULL;
+    bool has_all_classes = class_count == CLASSES_IN_ALL || strchr(words, 'A') != NULL;
+    if (has_all_classes)
         text_add_char(&text, 'A');
     for (const char *c = CLASSES NON_CLASS_FLAGS; *c != '\0'; c++)
-        if (strchr(words, *c) != NULL && (!all || strchr(NON_CLASS_FLAGS, *c) != NULL))
+        if (strchr(words, *c) != NULL && (!has_all_classes || strchr(NON_CLASS_FLAGS, *c) != NULL))
             text_add_char(&text, *c);
     return NULL;
 }
@@ -36,9 +36,9 @@ static void publish_keyspace_event(struct world *world, uint32_t id, char class,
                                    uint32_t key)
 {
     const char *flags = parameter_text(world, id, STORE_NOTIFY);
-    char numbered[KEY_NAME_BYTES];
+    char name_buffer[KEY_NAME_BYTES];
     struct message scratch = {0};
-    struct string name = key_name(world, key, numbered);
+    struct string name = key_name(world, key, name_buffer);
     bool in_all = class != 'n' && strchr(flags, 'A') != NULL;
     char *channel = payload_write(world, &scratch, name.bytes + 40);
     if (channel == NULL || (!in_all && strchr(flags, class) == NULL))
@@ -68,7 +68,7 @@ static void publish_keyspace_event(struct world *world, uint32_t id, char class,
 /* Most events are named after their command. These are the exceptions. */
 static const struct {
     const char *command, *event;
-} names[] = {
+} event_name_overrides[] = {
     {"BLMOVE", "lpop"}, {"BLMPOP", "lpop"},    {"BRPOPLPUSH", "rpop"},  {"LMOVE", "lpop"},
     {"LMPOP", "lpop"},  {"RPOPLPUSH", "rpop"}, {"SMOVE", "srem"},       {"BLPOP", "lpop"},
     {"BRPOP", "rpop"},  {"BZMPOP", "zpopmin"}, {"BZPOPMAX", "zpopmax"}, {"BZPOPMIN", "zpopmin"},
@@ -79,28 +79,28 @@ static const struct {
     {"BITOP", "set"},   {"GEOADD", "zadd"},    {"PFMERGE", "pfadd"}};
 
 /* Commands that change two keys or either end of a list, so the edit determines the event name. */
-static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
+static const char edit_named_commands[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
 /* Commands that emit only `del` when they delete a key, whatever its type. */
-static const char deletes[] =
+static const char del_only_commands[] =
     " BITOP GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
     "SUNIONSTORE UNLINK ZDIFFSTORE ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
 /* Commands that replace the key's value or do not report individual keys, so the deletion is not
  * an event. */
-static const char replaces[] =
+static const char replacing_commands[] =
     " GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " FLUSHALL FLUSHDB SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
     "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
-static bool is_in(const char *list, const char *name)
+static bool list_contains(const char *list, const char *name)
 {
-    char word[40];
-    struct text text = TEXT(word);
+    char needle[40];
+    struct text text = TEXT(needle);
     text_add_char(&text, ' ');
     text_add(&text, name);
     text_add_char(&text, ' ');
-    return strstr(list, word) != NULL;
+    return strstr(list, needle) != NULL;
 }
 
 /* Builds the event name for a change to a value. `command` is NULL if a simulated client or the
@@ -109,15 +109,15 @@ static void format_value_event_name(struct text *text, const struct world *world
                                     const struct redis_command *command,
                                     const struct journal_entry *entry, uint32_t position)
 {
-    bool edits = entry->op == OP_EDIT;
+    bool is_edit = entry->op == OP_EDIT;
     const char *name = entry->op == OP_INCR ? "incrby" : "set";
-    if (edits)
+    if (is_edit)
         name = edit_command(edit_unpack(journal_text(world, position), entry->value_bytes).op);
-    if (command != NULL && !(edits && is_in(by_edit, command->name)))
+    if (command != NULL && !(is_edit && list_contains(edit_named_commands, command->name)))
         name = command->name;
-    for (unsigned i = 0; i < sizeof names / sizeof *names; i++)
-        if (strcmp(names[i].command, name) == 0)
-            name = names[i].event;
+    for (unsigned i = 0; i < sizeof event_name_overrides / sizeof *event_name_overrides; i++)
+        if (strcmp(event_name_overrides[i].command, name) == 0)
+            name = event_name_overrides[i].event;
     text_clear(text);
     text_add_lower(text, strncmp(name, "GEORADIUS", 9) == 0 ? "georadiusstore" : name);
 }
@@ -129,10 +129,10 @@ static const char classes[] = {[OBJECT_STRING] = '$', [OBJECT_LIST] = 'l', [OBJE
 
 enum object_type events_before(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
-    const struct store *store = store_at(world, id);
-    bool is_enabled = store->visitors.listeners != 0 && entry->op != OP_FLUSH &&
+    const struct store *redis = store_at(world, id);
+    bool is_enabled = redis->visitors.listeners != 0 && entry->op != OP_FLUSH &&
                       entry->op != OP_EXEC && parameter_text(world, id, STORE_NOTIFY)[0] != '\0';
-    return is_enabled ? key_type(world, &store->keys, key_row(world, &store->keys, entry->key))
+    return is_enabled ? key_type(world, &redis->keys, key_row(world, &redis->keys, entry->key))
                       : OBJECT_TYPES;
 }
 
@@ -147,39 +147,40 @@ static bool format_stream_event_name(struct text *event, const struct redis_comm
            (op != EDIT_XGROUP_SETID || command == NULL || command->run == redis_xgroup_set);
 }
 
-static void value_changed(struct world *world, uint32_t id, enum object_type before,
-                          const struct journal_entry *entry, uint32_t position)
+static void notify_value_changed(struct world *world, uint32_t id, enum object_type old_type,
+                                 const struct journal_entry *entry, uint32_t position)
 {
-    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    const struct redis_command *command = command_by_number(store_at(world, id)->asked.command);
     const struct keyspace *keys = &store_at(world, id)->keys;
-    char words[32];
-    struct text event = TEXT(words);
+    char event_name[32];
+    struct text event = TEXT(event_name);
     format_value_event_name(&event, world, command, entry, position);
     char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
-    if (strcmp(words, "pfcount") == 0) /* PFCOUNT only cached its count. */
+    if (strcmp(event_name, "pfcount") == 0) /* PFCOUNT only cached its count. */
         return;
-    if (before == OBJECT_NONE)
+    if (old_type == OBJECT_NONE)
         publish_keyspace_event(world, id, 'n', "new", entry->key);
     if (key_type(world, keys, key_row(world, keys, entry->key)) != OBJECT_STREAM ||
         format_stream_event_name(&event, command,
                                  edit_unpack(journal_text(world, position), entry->value_bytes).op))
-        publish_keyspace_event(world, id, class, words, entry->key);
+        publish_keyspace_event(world, id, class, event_name, entry->key);
 }
 
 /* A command that removes the last element emits its own event before `del`. */
-static void key_deleted(struct world *world, uint32_t id, enum object_type before,
-                        const struct journal_entry *entry)
+static void notify_key_deleted(struct world *world, uint32_t id, enum object_type old_type,
+                               const struct journal_entry *entry)
 {
-    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
-    char words[32];
-    struct text event = TEXT(words);
-    if (command != NULL && (entry->flags & ENTRY_MORE) != 0 && is_in(replaces, command->name))
+    const struct redis_command *command = command_by_number(store_at(world, id)->asked.command);
+    char event_name[32];
+    struct text event = TEXT(event_name);
+    if (command != NULL && (entry->flags & ENTRY_MORE) != 0 &&
+        list_contains(replacing_commands, command->name))
         return;
     if (command != NULL && command->run == redis_flushall)
         return;
-    if (command != NULL && !is_in(deletes, command->name)) {
+    if (command != NULL && !list_contains(del_only_commands, command->name)) {
         format_value_event_name(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
-        publish_keyspace_event(world, id, classes[before], words, entry->key);
+        publish_keyspace_event(world, id, classes[old_type], event_name, entry->key);
     }
     publish_keyspace_event(world, id, 'g', "del", entry->key);
 }
@@ -187,14 +188,14 @@ static void key_deleted(struct world *world, uint32_t id, enum object_type befor
 /* RENAME, MOVE and COPY build the new key from several entries, and emit their events at the
  * last one. For RENAME and MOVE, that entry deletes the old key. Returns false if the entry
  * belongs to another command. */
-static bool key_copied(struct world *world, uint32_t id, enum object_type before,
-                       const struct journal_entry *entry, uint32_t position)
+static bool notify_key_copied(struct world *world, uint32_t id, enum object_type old_type,
+                              const struct journal_entry *entry, uint32_t position)
 {
-    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    const struct redis_command *command = command_by_number(store_at(world, id)->asked.command);
     if (command == NULL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
         (command->run != redis_rename && command->run != redis_move && command->run != redis_copy))
         return false;
-    if (before == OBJECT_NONE)
+    if (old_type == OBJECT_NONE)
         publish_keyspace_event(world, id, 'n', "new", entry->key);
     if ((entry->flags & ENTRY_MORE) != 0)
         return true;
@@ -202,26 +203,26 @@ static bool key_copied(struct world *world, uint32_t id, enum object_type before
         publish_keyspace_event(world, id, 'g', "copy_to", entry->key);
         return true;
     }
-    bool moves = command->run == redis_move;
-    publish_keyspace_event(world, id, 'g', moves ? "move_from" : "rename_from", entry->key);
-    publish_keyspace_event(world, id, 'g', moves ? "move_to" : "rename_to",
+    bool is_move = command->run == redis_move;
+    publish_keyspace_event(world, id, 'g', is_move ? "move_from" : "rename_from", entry->key);
+    publish_keyspace_event(world, id, 'g', is_move ? "move_to" : "rename_to",
                            journal_entry(world, position - 1)->key);
     return true;
 }
 
-void events_after(struct world *world, uint32_t id, enum object_type before,
+void events_after(struct world *world, uint32_t id, enum object_type old_type,
                   const struct journal_entry *entry, uint32_t position)
 {
-    if (before == OBJECT_TYPES || key_copied(world, id, before, entry, position))
+    if (old_type == OBJECT_TYPES || notify_key_copied(world, id, old_type, entry, position))
         return;
     switch ((enum journal_op)entry->op) {
     case OP_SET:
     case OP_INCR:
     case OP_EDIT:
-        value_changed(world, id, before, entry, position);
+        notify_value_changed(world, id, old_type, entry, position);
         break;
     case OP_DEL:
-        key_deleted(world, id, before, entry);
+        notify_key_deleted(world, id, old_type, entry);
         break;
     case OP_EXPIRED:
         publish_keyspace_event(world, id, 'x', "expired", entry->key);

@@ -17,21 +17,21 @@ static bool resolve_list_index(const struct object *list, int64_t index, uint32_
 
 /* --- Inserting -------------------------------------------------------------------------------- */
 
-static void push(struct query *query, const struct object *list)
+static void push_elements(struct query *query, const struct object *list)
 {
-    bool left = query->row->name[0] == 'L';
-    uint32_t before = list == NULL ? 0 : list->order.count;
+    bool left = query->command->name[0] == 'L';
+    uint32_t old_length = list == NULL ? 0 : list->order.count;
     query_edit(query, query->words[1], left ? EDIT_LPUSH : EDIT_RPUSH, query->words + 2,
                query->count - 2, 0);
-    query_changed(query, query->count - 2);
-    reply_integer(query->reply, before + query->count - 2);
+    query_set_dirty(query, query->count - 2);
+    reply_integer(query->reply, old_length + query->count - 2);
 }
 
 void redis_push(struct query *query)
 {
     struct object *list;
     if (query_object(query, 1, OBJECT_LIST, &list))
-        push(query, list);
+        push_elements(query, list);
 }
 
 /* LPUSHX and RPUSHX only push to an existing list. */
@@ -43,22 +43,22 @@ void redis_pushx(struct query *query)
     if (list == NULL)
         reply_integer(query->reply, 0);
     else
-        push(query, list);
+        push_elements(query, list);
 }
 
 /* Finds the first position of an element. Returns false if it is absent. */
-static bool element_find(struct query *query, const struct object *list, struct string word,
+static bool find_element(struct query *query, const struct object *list, struct string element,
                          uint32_t *position)
 {
     const struct region *region = &query->world->region;
-    struct sequence_place at = {0};
+    struct sequence_position cursor = {0};
     *position = 0;
     do {
         query->cost_ns += LIST_COMPARE_NS;
-        if (string_equals(element_at(region, list, at), word))
+        if (string_equals(element_at(region, list, cursor), element))
             return true;
         ++*position;
-    } while (sequence_next(region, &list->order, &at));
+    } while (sequence_next(region, &list->order, &cursor));
     return false;
 }
 
@@ -75,16 +75,16 @@ void redis_linsert(struct query *query)
     }
     if (!query_object(query, 1, OBJECT_LIST, &list))
         return;
-    if (list == NULL || !element_find(query, list, query->words[3], &pivot)) {
+    if (list == NULL || !find_element(query, list, query->words[3], &pivot)) {
         reply_integer(query->reply, list == NULL ? 0 : -1);
         return;
     }
     reply_integer(query->reply, (int64_t)list->order.count + 1);
     text_add_i64(&position, before ? pivot : -1 - (int64_t)pivot);
-    const struct string words[3] = {
+    const struct string argv[3] = {
         {digits, (uint32_t)position.used}, query->words[4], query->words[3]};
-    query_edit(query, query->words[1], EDIT_LINSERT, words, 3, 0);
-    query_changed(query, 1);
+    query_edit(query, query->words[1], EDIT_LINSERT, argv, 3, 0);
+    query_set_dirty(query, 1);
 }
 
 void redis_lset(struct query *query)
@@ -105,7 +105,7 @@ void redis_lset(struct query *query)
         return;
     }
     query_edit_number(query, query->words[1], EDIT_LSET, position, &query->words[3], 0);
-    query_changed(query, 1);
+    query_set_dirty(query, 1);
     reply_status(query->reply, "OK");
 }
 
@@ -147,10 +147,10 @@ void redis_lrange(struct query *query)
     if (!query_number(query, 2, &start) || !query_number(query, 3, &stop) ||
         !query_object(query, 1, OBJECT_LIST, &list))
         return;
-    if (list == NULL || !range_of(start, stop, list->order.count, &first, &count))
+    if (list == NULL || !resolve_index_range(start, stop, list->order.count, &first, &count))
         reply_array(query->reply, 0);
     else
-        elements_reply(query, list, first, count, false);
+        reply_list_range(query, list, first, count, false);
 }
 
 /* --- LPOS ----------------------------------------------------------------------------------------
@@ -164,18 +164,19 @@ struct search {
 };
 
 /* Parses an option's nonnegative value, or replies with `error`. */
-static bool option_read(struct query *query, uint32_t i, int64_t *number, const char *negative)
+static bool parse_nonnegative_option(struct query *query, uint32_t i, int64_t *number,
+                                     const char *error)
 {
-    if (string_number(query_word(query, i), number) && *number >= 0)
+    if (string_number(query_arg(query, i), number) && *number >= 0)
         return true;
-    return query_refuse(query, negative);
+    return query_refuse(query, error);
 }
 
-static bool search_read(struct query *query, struct search *search)
+static bool parse_lpos_options(struct query *query, struct search *search)
 {
     for (uint32_t i = 3; i < query->count; i += 2) {
-        bool last = i + 1 == query->count;
-        if (query_is(query, i, "RANK") && !last) {
+        bool is_last = i + 1 == query->count;
+        if (query_is(query, i, "RANK") && !is_last) {
             if (!query_number(query, i + 1, &search->rank))
                 return false;
             if (search->rank != 0)
@@ -184,11 +185,13 @@ static bool search_read(struct query *query, struct search *search)
                 query, "ERR RANK can't be zero: use 1 to start from the first match, 2 from the "
                        "second ... or use negative to start from the end of the list");
         }
-        if (query_is(query, i, "COUNT") && !last) {
-            if (!option_read(query, i + 1, &search->count, "ERR COUNT can't be negative"))
+        if (query_is(query, i, "COUNT") && !is_last) {
+            if (!parse_nonnegative_option(query, i + 1, &search->count,
+                                          "ERR COUNT can't be negative"))
                 return false;
-        } else if (query_is(query, i, "MAXLEN") && !last) {
-            if (!option_read(query, i + 1, &search->limit, "ERR MAXLEN can't be negative"))
+        } else if (query_is(query, i, "MAXLEN") && !is_last) {
+            if (!parse_nonnegative_option(query, i + 1, &search->limit,
+                                          "ERR MAXLEN can't be negative"))
                 return false;
         } else {
             return query_refuse(query, syntax_error);
@@ -198,29 +201,30 @@ static bool search_read(struct query *query, struct search *search)
 }
 
 /* Replies with the matching positions, and returns their number. */
-static uint32_t search_run(struct query *query, const struct object *list,
-                           const struct search *search)
+static uint32_t reply_lpos_matches(struct query *query, const struct object *list,
+                                   const struct search *search)
 {
     const struct region *region = &query->world->region;
     const struct sequence *order = &list->order;
     bool reverse = search->rank < 0;
-    uint64_t before = reverse ? 0 - (uint64_t)search->rank : (uint64_t)search->rank;
+    uint64_t matches_to_rank = reverse ? 0 - (uint64_t)search->rank : (uint64_t)search->rank;
     int64_t wanted = search->count < 0 ? 1 : search->count;
     uint32_t length = order->count, found = 0;
     uint32_t limit =
         search->limit == 0 || search->limit > length ? length : (uint32_t)search->limit;
-    struct sequence_place at = sequence_find(region, order, reverse ? length - 1 : 0);
+    struct sequence_position cursor = sequence_find(region, order, reverse ? length - 1 : 0);
     for (uint32_t i = 0; i < limit && (wanted == 0 || found < wanted); i++) {
         query->cost_ns += LIST_COMPARE_NS;
-        if (string_equals(element_at(region, list, at), query->words[2]) && --before == 0) {
+        if (string_equals(element_at(region, list, cursor), query->words[2]) &&
+            --matches_to_rank == 0) {
             reply_integer(query->reply, reverse ? length - 1 - i : i);
             found++;
-            before = 1;
+            matches_to_rank = 1;
         }
         if (reverse)
-            sequence_previous(region, order, &at);
+            sequence_previous(region, order, &cursor);
         else
-            sequence_next(region, order, &at);
+            sequence_next(region, order, &cursor);
     }
     return found;
 }
@@ -229,15 +233,16 @@ void redis_lpos(struct query *query)
 {
     struct search search = {.rank = 1, .count = -1};
     struct object *list;
-    if (!search_read(query, &search) || !query_object(query, 1, OBJECT_LIST, &list))
+    if (!parse_lpos_options(query, &search) || !query_object(query, 1, OBJECT_LIST, &list))
         return;
     if (search.count < 0) {
-        if (list == NULL || search_run(query, list, &search) == 0)
+        if (list == NULL || reply_lpos_matches(query, list, &search) == 0)
             reply_nil(query->reply);
         return;
     }
-    uint32_t begun = reply_array_begin(query->reply);
-    reply_array_end(query->reply, begun, list == NULL ? 0 : search_run(query, list, &search));
+    uint32_t reply_start = reply_array_begin(query->reply);
+    reply_array_end(query->reply, reply_start,
+                    list == NULL ? 0 : reply_lpos_matches(query, list, &search));
 }
 
 /* --- Removing --------------------------------------------------------------------------------- */
@@ -245,7 +250,7 @@ void redis_lpos(struct query *query)
 /* LPOP and RPOP. */
 void redis_pop(struct query *query)
 {
-    bool left = query->row->name[0] == 'L', many = query->count == 3;
+    bool left = query->command->name[0] == 'L', has_count = query->count == 3;
     struct object *list;
     int64_t wanted = 1;
     if (query->count > 3) {
@@ -253,13 +258,13 @@ void redis_pop(struct query *query)
                                        : "ERR wrong number of arguments for 'rpop' command");
         return;
     }
-    if (many && (!string_number(query->words[2], &wanted) || wanted < 0)) {
+    if (has_count && (!string_number(query->words[2], &wanted) || wanted < 0)) {
         reply_error(query->reply, out_of_range);
         return;
     }
     if (!query_object(query, 1, OBJECT_LIST, &list))
         return;
-    if (list == NULL && many) {
+    if (list == NULL && has_count) {
         reply_nil_array(query->reply);
     } else if (list == NULL) {
         reply_nil(query->reply);
@@ -267,12 +272,12 @@ void redis_pop(struct query *query)
         reply_array(query->reply, 0);
     } else {
         uint32_t length = list->order.count, count = wanted > length ? length : (uint32_t)wanted;
-        if (many)
-            elements_reply(query, list, left ? 0 : length - count, count, !left);
+        if (has_count)
+            reply_list_range(query, list, left ? 0 : length - count, count, !left);
         else
-            reply_word(query->reply, end_element(query, list, left));
-        elements_take(query, query->words[1], list, left, count, 0);
-        query_changed(query, count);
+            reply_word(query->reply, list_end_element(query, list, left));
+        list_remove_from_end(query, query->words[1], list, left, count, 0);
+        query_set_dirty(query, count);
     }
 }
 
@@ -281,28 +286,28 @@ void redis_lrem(struct query *query)
     const struct region *region = &query->world->region;
     struct object *list;
     int64_t wanted;
-    uint32_t equal = 0;
+    uint32_t removed = 0;
     if (!query_number(query, 2, &wanted) || !query_object(query, 1, OBJECT_LIST, &list))
         return;
     uint64_t limit = wanted == 0  ? UINT64_MAX
                      : wanted < 0 ? 0 - (uint64_t)wanted
                                   : (uint64_t)wanted;
-    struct sequence_place at = {0};
+    struct sequence_position cursor = {0};
     if (list != NULL)
         do
-            equal += string_equals(element_at(region, list, at), query->words[3]);
-        while (sequence_next(region, &list->order, &at));
-    equal = equal > limit ? (uint32_t)limit : equal;
-    reply_integer(query->reply, equal);
+            removed += string_equals(element_at(region, list, cursor), query->words[3]);
+        while (sequence_next(region, &list->order, &cursor));
+    removed = removed > limit ? (uint32_t)limit : removed;
+    reply_integer(query->reply, removed);
     if (list == NULL)
         return;
     query->cost_ns += list->order.count * (uint64_t)LIST_COMPARE_NS;
-    if (equal == list->order.count)
+    if (removed == list->order.count)
         query_delete(query, query->words[1], 0);
-    else if (equal != 0)
-        query_edit_number(query, query->words[1], EDIT_LREM, wanted < 0 ? -(int64_t)equal : equal,
-                          &query->words[3], 0);
-    query_changed(query, equal);
+    else if (removed != 0)
+        query_edit_number(query, query->words[1], EDIT_LREM,
+                          wanted < 0 ? -(int64_t)removed : removed, &query->words[3], 0);
+    query_set_dirty(query, removed);
 }
 
 void redis_ltrim(struct query *query)
@@ -317,15 +322,15 @@ void redis_ltrim(struct query *query)
     if (list == NULL)
         return;
     uint32_t length = list->order.count;
-    if (!range_of(start, stop, length, &first, &count)) {
+    if (!resolve_index_range(start, stop, length, &first, &count)) {
         query_delete(query, query->words[1], 0);
     } else {
         uint32_t tail_count = length - first - count;
         if (first != 0)
-            elements_take(query, query->words[1], list, true, first,
-                          tail_count != 0 ? ENTRY_MORE : 0);
+            list_remove_from_end(query, query->words[1], list, true, first,
+                                 tail_count != 0 ? ENTRY_MORE : 0);
         if (tail_count != 0)
-            elements_take(query, query->words[1], list, false, tail_count, 0);
+            list_remove_from_end(query, query->words[1], list, false, tail_count, 0);
     }
-    query_changed(query, length - count);
+    query_set_dirty(query, length - count);
 }

@@ -5,13 +5,13 @@
 #include "sim/redis/object/elements.h"
 #include "sim/redis/commands/query.h"
 
-struct string end_element(const struct query *query, const struct object *list, bool left);
+struct string list_end_element(const struct query *query, const struct object *list, bool left);
 /* Replies with an array of `count` elements starting at `first`, in reverse order if `reverse`
  * is set. */
-void elements_reply(struct query *query, const struct object *list, uint32_t first, uint32_t count,
-                    bool reverse);
+void reply_list_range(struct query *query, const struct object *list, uint32_t first,
+                      uint32_t count, bool reverse);
 /* Removes `count` elements from one end, and deletes the key if none remain. */
-void elements_take(struct query *query, struct string name, const struct object *list, bool left,
-                   uint32_t count, uint16_t flags);
+void list_remove_from_end(struct query *query, struct string name, const struct object *list,
+                          bool left, uint32_t count, uint16_t flags);
 
 #endif

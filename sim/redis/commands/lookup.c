@@ -27,15 +27,15 @@ uint64_t query_clock_ms(const struct query *query)
 }
 
 /* A time before the start of the simulation is clamped to its first millisecond. */
-uint64_t query_own_ms(const struct query *query, int64_t date_ms)
+uint64_t query_to_simulated_ms(const struct query *query, int64_t date_ms)
 {
-    int64_t own_ms = date_ms - (int64_t)query->world->date_ms;
-    return own_ms < 1 ? 1 : (uint64_t)own_ms;
+    int64_t simulated_ms = date_ms - (int64_t)query->world->date_ms;
+    return simulated_ms < 1 ? 1 : (uint64_t)simulated_ms;
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-struct key_row *query_row(struct query *query, struct string name, uint32_t *key)
+struct key_row *query_lookup_key(struct query *query, struct string name, uint32_t *key)
 {
     uint32_t number = query_key(query, name, false);
     if (key != NULL)
@@ -44,35 +44,35 @@ struct key_row *query_row(struct query *query, struct string name, uint32_t *key
 }
 
 /* Updates INFO's hit and miss counters, and the key's access time for eviction. */
-static void record_key_access(struct query *query, struct key_row *row)
+static void record_key_access(struct query *query, struct key_row *entry)
 {
-    struct store *store = store_at(query->world, query->id);
-    if ((query->row->flags & COMMAND_READS) == 0)
+    struct store *redis = store_at(query->world, query->id);
+    if ((query->command->flags & COMMAND_READS) == 0)
         return;
-    store->hits += row != NULL;
-    store->misses += row == NULL;
-    if (row != NULL && !child_active(query->world, query->id))
-        key_used(query->world, query->id, row);
+    redis->hits += entry != NULL;
+    redis->misses += entry == NULL;
+    if (entry != NULL && !child_active(query->world, query->id))
+        key_used(query->world, query->id, entry);
 }
 
 bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object)
 {
-    struct key_row *row = query_row(query, query_word(query, i), NULL);
-    enum object_type found = key_type(query->world, query_keys(query), row);
-    *object = found == type ? key_object(query->world, query_keys(query), row) : NULL;
-    record_key_access(query, row);
+    struct key_row *entry = query_lookup_key(query, query_arg(query, i), NULL);
+    enum object_type found = key_type(query->world, query_keys(query), entry);
+    *object = found == type ? key_object(query->world, query_keys(query), entry) : NULL;
+    record_key_access(query, entry);
     if (found == OBJECT_NONE || found == type)
         return true;
     return query_refuse(query, wrong_type);
 }
 
-bool query_string(struct query *query, uint32_t i, struct string *value, bool *found)
+bool query_string(struct query *query, uint32_t i, struct string *value, bool *exists)
 {
-    struct key_row *row = query_row(query, query_word(query, i), NULL);
-    enum object_type type = key_type(query->world, query_keys(query), row);
-    record_key_access(query, row);
-    *found = type == OBJECT_STRING;
-    *value = *found ? key_string(query->world, query_keys(query), row) : (struct string){"", 0};
+    struct key_row *entry = query_lookup_key(query, query_arg(query, i), NULL);
+    enum object_type type = key_type(query->world, query_keys(query), entry);
+    record_key_access(query, entry);
+    *exists = type == OBJECT_STRING;
+    *value = *exists ? key_string(query->world, query_keys(query), entry) : (struct string){"", 0};
     if (type == OBJECT_NONE || type == OBJECT_STRING)
         return true;
     return query_refuse(query, wrong_type);
@@ -80,7 +80,7 @@ bool query_string(struct query *query, uint32_t i, struct string *value, bool *f
 
 bool query_number(struct query *query, uint32_t i, int64_t *number)
 {
-    if (string_number(query_word(query, i), number))
+    if (string_number(query_arg(query, i), number))
         return true;
     return query_refuse(query, not_an_integer);
 }
@@ -90,33 +90,34 @@ bool query_number(struct query *query, uint32_t i, int64_t *number)
 static uint64_t seconds_to_ms_ceil(struct decimal number)
 {
     wide product = (wide)number.mantissa * 1000;
-    uint32_t spare = product >> 73 != 0 ? 10 : 9;
-    int32_t exponent = number.exponent + (int32_t)spare;
+    uint32_t extra_bits = product >> 73 != 0 ? 10 : 9;
+    int32_t exponent = number.exponent + (int32_t)extra_bits;
     if (number.mantissa == 0 && !number.infinite)
         return 0;
     if (number.infinite || exponent >= 0)
         return UINT64_MAX;
-    product = (product + ((wide)1 << (spare - 1))) >> spare;
+    product = (product + ((wide)1 << (extra_bits - 1))) >> extra_bits;
     if (exponent < -65)
         return !number.negative;
-    bool more = (product & (((wide)1 << -exponent) - 1)) != 0;
-    return (uint64_t)(product >> -exponent) + (more && !number.negative);
+    bool has_fraction = (product & (((wide)1 << -exponent) - 1)) != 0;
+    return (uint64_t)(product >> -exponent) + (has_fraction && !number.negative);
 }
 
-bool query_timeout(struct query *query, uint32_t i, uint64_t *until_ns)
+bool query_timeout(struct query *query, uint32_t i, uint64_t *deadline_ns)
 {
     struct decimal seconds;
-    if (!decimal_read(query_word(query, i), &seconds))
+    if (!decimal_parse(query_arg(query, i), &seconds))
         return query_refuse(query, "ERR timeout is not a float or out of range");
     uint64_t ms = seconds_to_ms_ceil(seconds);
-    *until_ns =
+    *deadline_ns =
         ms == 0 || ms > TIME_NEVER / MS_NS / 2 ? TIME_NEVER : query->world->now_ns + ms * MS_NS;
     if (ms == 0 || (!seconds.negative && ms != UINT64_MAX))
         return true;
     return query_refuse(query, "ERR timeout is negative");
 }
 
-bool range_of(int64_t start, int64_t stop, uint32_t length, uint32_t *first, uint32_t *count)
+bool resolve_index_range(int64_t start, int64_t stop, uint32_t length, uint32_t *first,
+                         uint32_t *count)
 {
     start = start < -(int64_t)length ? 0 : start < 0 ? start + length : start;
     stop = stop < 0 ? stop + length : stop;
@@ -140,7 +141,7 @@ uint16_t query_ip_add(struct text *text, const struct query *query, uint32_t com
     return port == 0 ? store_port(query->world, component) : port;
 }
 
-void query_address_add(struct text *text, const struct query *query, uint32_t component)
+void query_append_address(struct text *text, const struct query *query, uint32_t component)
 {
     uint16_t port = query_ip_add(text, query, component);
     text_add_char(text, ':');
@@ -151,32 +152,32 @@ void reply_wrong_arity(struct query *query)
 {
     char name[32];
     struct text text = TEXT_CLEARED(name);
-    text_add_lower(&text, query->row->name);
+    text_add_lower(&text, query->command->name);
     reply_error_of(query->reply, "ERR wrong number of arguments for '{0}' command", string_of(name),
                    string_of(""));
 }
 
-void reply_not_simulated(struct query *query, const char *what, const char *here)
+void reply_not_simulated(struct query *query, const char *feature, const char *available)
 {
-    char words[1000];
-    struct text text = TEXT_CLEARED(words);
+    char message[1000];
+    struct text text = TEXT_CLEARED(message);
     struct error error;
     if (query->visitor->connection == 0) {
-        answer_not_simulated(&text, what, here);
-        query->plain = true;
-        reply_words(query->reply, words);
+        append_not_simulated(&text, feature, available);
+        query->raw_reply = true;
+        reply_words(query->reply, message);
         return;
     }
-    error_set(&error, ERROR_NOT_SIMULATED, 0, what, here);
+    error_set(&error, ERROR_NOT_SIMULATED, 0, feature, available);
     text_add(&text, "ERR ");
     error_add(&text, &error, LANGUAGE_EN);
-    reply_error(query->reply, words);
+    reply_error(query->reply, message);
 }
 
-void reply_unknown_part(struct query *query)
+void reply_unknown_subcommand(struct query *query)
 {
     reply_error_of(query->reply, "ERR unknown subcommand '{0}'. Try {1} HELP.", query->words[1],
-                   string_of(query->row->name));
+                   string_of(query->command->name));
 }
 
 void reply_subcommand_syntax_error(struct query *query)
@@ -198,11 +199,11 @@ void reply_help(struct reply *reply, const char *const *lines)
 
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-uint32_t arguments_resp_bytes(const struct string *words, uint32_t count)
+uint32_t arguments_resp_bytes(const struct string *argv, uint32_t argc)
 {
-    uint64_t bytes = 3 + resp_digits(count);
-    for (uint32_t i = 0; i < count; i++)
-        bytes += resp_bulk_bytes(words[i].bytes);
+    uint64_t bytes = 3 + resp_digits(argc);
+    for (uint32_t i = 0; i < argc; i++)
+        bytes += resp_bulk_bytes(argv[i].bytes);
     return (uint32_t)bytes;
 }
 
@@ -212,9 +213,9 @@ uint32_t query_logged_bytes(const struct query *query)
                                  : arguments_resp_bytes(query->words, query->count);
 }
 
-void query_log_as(struct query *query, const struct string *words, uint32_t count)
+void query_log_as(struct query *query, const struct string *argv, uint32_t argc)
 {
-    query->log_bytes = arguments_resp_bytes(words, count);
+    query->log_bytes = arguments_resp_bytes(argv, argc);
 }
 
 void query_set(struct query *query, struct string name, struct string value, uint16_t flags)
@@ -225,13 +226,13 @@ void query_set(struct query *query, struct string name, struct string value, uin
                         (flags & ENTRY_SAID) != 0 ? query_logged_bytes(query) : 0);
 }
 
-void query_edit(struct query *query, struct string name, enum edit_op op,
-                const struct string *words, uint32_t count, uint16_t flags)
+void query_edit(struct query *query, struct string name, enum edit_op op, const struct string *argv,
+                uint32_t argc, uint16_t flags)
 {
     const struct edit_said edit = {.key = query_key(query, name, true),
                                    .op = op,
-                                   .words = words,
-                                   .count = count,
+                                   .words = argv,
+                                   .count = argc,
                                    .flags = flags,
                                    .said_bytes =
                                        (flags & ENTRY_MORE) != 0 ? 0 : query_logged_bytes(query)};
@@ -245,9 +246,9 @@ void query_edit_number(struct query *query, struct string name, enum edit_op op,
     char digits[NUMBER_BYTES];
     struct text text = TEXT(digits);
     text_add_i64(&text, number);
-    const struct string words[2] = {{digits, (uint32_t)text.used},
-                                    value == NULL ? (struct string){"", 0} : *value};
-    query_edit(query, name, op, words, value == NULL ? 1 : 2, flags);
+    const struct string argv[2] = {{digits, (uint32_t)text.used},
+                                   value == NULL ? (struct string){"", 0} : *value};
+    query_edit(query, name, op, argv, value == NULL ? 1 : 2, flags);
 }
 
 void query_delete(struct query *query, struct string name, uint16_t flags)
@@ -255,13 +256,13 @@ void query_delete(struct query *query, struct string name, uint16_t flags)
     uint32_t key = query_key(query, name, false);
     if (key == UINT32_MAX)
         return;
-    if ((flags & ENTRY_MORE) != 0 || (query->row->run == redis_del))
+    if ((flags & ENTRY_MORE) != 0 || (query->command->run == redis_del))
         change_delete(query->world, query->id, key, 0, OP_DEL, flags);
     else
         change_delete_said(query->world, query->id, key, query_logged_bytes(query));
 }
 
-void query_changed(struct query *query, uint64_t changes)
+void query_set_dirty(struct query *query, uint64_t changes)
 {
     store_at(query->world, query->id)->dirty = query->dirty + changes;
 }

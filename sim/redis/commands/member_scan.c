@@ -9,15 +9,15 @@
 #define SCAN_DEFAULT_COUNT 10u
 
 /* The cursor is parsed as strtoul would, so -1 is the largest number. */
-bool scan_cursor(struct query *query, uint32_t i, struct scan *scan)
+bool scan_parse_cursor(struct query *query, uint32_t i, struct scan *scan)
 {
-    struct string word = query_word(query, i);
-    bool negative = word.bytes > 0 && word.at[0] == '-', is_valid = word.bytes > negative;
+    struct string arg = query_arg(query, i);
+    bool negative = arg.bytes > 0 && arg.at[0] == '-', is_valid = arg.bytes > negative;
     *scan = (struct scan){.count = SCAN_DEFAULT_COUNT};
-    for (uint32_t c = negative; is_valid && c < word.bytes; c++) {
-        uint64_t digit = (uint64_t)(word.at[c] - '0');
+    for (uint32_t c = negative; is_valid && c < arg.bytes; c++) {
+        uint64_t digit = (uint64_t)(arg.at[c] - '0');
         is_valid =
-            word.at[c] >= '0' && word.at[c] <= '9' && scan->cursor <= (UINT64_MAX - digit) / 10;
+            arg.at[c] >= '0' && arg.at[c] <= '9' && scan->cursor <= (UINT64_MAX - digit) / 10;
         scan->cursor = scan->cursor * 10 + digit;
     }
     scan->cursor = negative ? 0 - scan->cursor : scan->cursor;
@@ -26,19 +26,19 @@ bool scan_cursor(struct query *query, uint32_t i, struct scan *scan)
     return is_valid;
 }
 
-bool scan_options(struct query *query, uint32_t i, struct scan *scan)
+bool scan_parse_options(struct query *query, uint32_t i, struct scan *scan)
 {
     int64_t count;
     for (; i < query->count; i += 2) {
-        bool counts = query_is(query, i, "COUNT"), matches = query_is(query, i, "MATCH");
-        bool types = query->row->first_key == 0 && query_is(query, i, "TYPE");
-        if (i + 1 == query->count || (!counts && !matches && !types))
+        bool is_count = query_is(query, i, "COUNT"), is_match = query_is(query, i, "MATCH");
+        bool is_type = query->command->first_key == 0 && query_is(query, i, "TYPE");
+        if (i + 1 == query->count || (!is_count && !is_match && !is_type))
             return query_refuse(query, syntax_error);
-        if (matches) {
+        if (is_match) {
             scan->pattern = query->words[i + 1];
             continue;
         }
-        if (types) {
+        if (is_type) {
             scan->type = query->words[i + 1];
             continue;
         }
@@ -51,15 +51,15 @@ bool scan_options(struct query *query, uint32_t i, struct scan *scan)
     return true;
 }
 
-static void member_reply(struct query *query, const struct object *object,
-                         const struct member_view *view, const struct scan *scan, uint32_t i,
-                         uint32_t *count)
+static void reply_member_if_matching(struct query *query, const struct object *object,
+                                     const struct member_view *view, const struct scan *scan,
+                                     uint32_t i, uint32_t *count)
 {
     char digits[MEMBER_DIGITS];
-    struct string word = view->word(&query->world->region, object, i, digits);
-    if (scan->pattern.at != NULL && !string_matches(scan->pattern, word))
+    struct string member = view->member_at(&query->world->region, object, i, digits);
+    if (scan->pattern.at != NULL && !string_matches(scan->pattern, member))
         return;
-    reply_word(query->reply, word);
+    reply_word(query->reply, member);
     if (view->reply_value != NULL)
         view->reply_value(query, object, i);
     *count += view->reply_value != NULL ? 2 : 1;
@@ -70,19 +70,20 @@ void members_scan(struct query *query, enum object_type type, const struct membe
     struct object *object;
     struct scan scan;
     uint32_t count = 0;
-    if (!scan_cursor(query, 2, &scan) || !query_object(query, 1, type, &object) ||
-        (object != NULL && !scan_options(query, 3, &scan)))
+    if (!scan_parse_cursor(query, 2, &scan) || !query_object(query, 1, type, &object) ||
+        (object != NULL && !scan_parse_options(query, 3, &scan)))
         return;
-    uint32_t all = object == NULL ? 0 : object_count(object);
-    uint32_t from = scan.cursor == 0 || scan.cursor > all ? all : (uint32_t)scan.cursor;
-    uint32_t seen = scan.count < from ? scan.count : from;
+    uint32_t total = object == NULL ? 0 : object_count(object);
+    uint32_t remaining = scan.cursor == 0 || scan.cursor > total ? total : (uint32_t)scan.cursor;
+    uint32_t batch = scan.count < remaining ? scan.count : remaining;
     /* A small object is returned in one call. */
-    bool at_once = object == NULL || object->large == 0;
+    bool is_single_batch = object == NULL || object->large == 0;
     reply_array(query->reply, 2);
-    reply_number_word(query->reply, at_once ? 0 : from - seen);
-    uint32_t begun = reply_array_begin(query->reply);
-    for (uint32_t i = 0; i < (at_once ? all : seen); i++)
-        member_reply(query, object, view, &scan, at_once ? i : from - 1 - i, &count);
-    reply_array_end(query->reply, begun, count);
-    query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * (at_once ? all : seen);
+    reply_number_word(query->reply, is_single_batch ? 0 : remaining - batch);
+    uint32_t reply_start = reply_array_begin(query->reply);
+    for (uint32_t i = 0; i < (is_single_batch ? total : batch); i++)
+        reply_member_if_matching(query, object, view, &scan,
+                                 is_single_batch ? i : remaining - 1 - i, &count);
+    reply_array_end(query->reply, reply_start, count);
+    query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * (is_single_batch ? total : batch);
 }

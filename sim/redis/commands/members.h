@@ -10,8 +10,8 @@
 
 /* Gives access to member `i` of a type, where `i` is below object_count. */
 struct member_view {
-    struct string (*word)(const struct region *region, const struct object *object, uint32_t i,
-                          char digits[MEMBER_DIGITS]);
+    struct string (*member_at)(const struct region *region, const struct object *object, uint32_t i,
+                               char digits[MEMBER_DIGITS]);
     /* Replies with the member's value or score. NULL if the type has none. */
     void (*reply_value)(struct query *query, const struct object *object, uint32_t i);
 };
@@ -32,8 +32,9 @@ struct scan {
     struct string pattern; /* `at` is NULL to match everything. */
     struct string type;    /* Only for SCAN. `at` is NULL to match every type. */
 };
-bool scan_cursor(struct query *query, uint32_t i, struct scan *scan);
-bool scan_options(struct query *query, uint32_t i, struct scan *scan); /* Starts at argument `i`. */
+bool scan_parse_cursor(struct query *query, uint32_t i, struct scan *scan);
+bool scan_parse_options(struct query *query, uint32_t i,
+                        struct scan *scan); /* Starts at argument `i`. */
 
 /* --- random_members.c
  * -----------------------------------------------------------------------------------
@@ -42,7 +43,7 @@ bool scan_options(struct query *query, uint32_t i, struct scan *scan); /* Starts
 /* Implements HRANDFIELD key [count [WITHVALUES]]. `values_option` is the name of that last
  * option, or NULL if the command has none. */
 void members_random(struct query *query, enum object_type type, const struct member_view *view,
-                    const char *with);
+                    const char *values_option);
 
 /* --- members.c ---------------------------------------------------------------------------------
  */

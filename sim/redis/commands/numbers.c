@@ -6,17 +6,17 @@ static const char not_a_float[] = "ERR value is not a valid float";
 
 /* Adds to the key's integer. With `log_verbatim`, the command is propagated exactly as the
  * client sent it. */
-static void increment_key_by(struct query *query, int64_t delta, bool edit)
+static void increment_key_by(struct query *query, int64_t delta, bool log_verbatim)
 {
     uint32_t key;
     int64_t number = 0;
-    const struct key_row *row = query_row(query, query->words[1], &key);
-    enum object_type type = key_type(query->world, query_keys(query), row);
+    const struct key_row *entry = query_lookup_key(query, query->words[1], &key);
+    enum object_type type = key_type(query->world, query_keys(query), entry);
     if (type != OBJECT_NONE && type != OBJECT_STRING) {
         reply_error(query->reply, wrong_type);
         return;
     }
-    if (row != NULL && !key_number(query->world, query_keys(query), row, &number)) {
+    if (entry != NULL && !key_number(query->world, query_keys(query), entry, &number)) {
         reply_error(query->reply, not_an_integer);
         return;
     }
@@ -24,11 +24,11 @@ static void increment_key_by(struct query *query, int64_t delta, bool edit)
         reply_error(query->reply, "ERR increment or decrement would overflow");
         return;
     }
-    if (edit)
+    if (log_verbatim)
         query_edit_number(query, query->words[1], EDIT_INCRBY, delta, NULL, 0);
     else
         change_incr(query->world, query->id,
-                    row != NULL ? key : query_key(query, query->words[1], true), 0);
+                    entry != NULL ? key : query_key(query, query->words[1], true), 0);
     reply_integer(query->reply, number + delta);
 }
 
@@ -46,13 +46,13 @@ void redis_decr(struct query *query)
 void redis_incrby(struct query *query)
 {
     int64_t delta;
-    bool down = query->row->name[0] == 'D';
+    bool is_decrement = query->command->name[0] == 'D';
     if (!query_number(query, 2, &delta))
         return;
-    if (down && delta == INT64_MIN)
+    if (is_decrement && delta == INT64_MIN)
         reply_error(query->reply, "ERR decrement would overflow");
     else
-        increment_key_by(query, down ? -delta : delta, true);
+        increment_key_by(query, is_decrement ? -delta : delta, true);
 }
 
 /* The command is propagated as SET, so that replaying it does not depend on floating-point
@@ -66,7 +66,7 @@ void redis_incrbyfloat(struct query *query)
     bool exists;
     if (!query_string(query, 1, &value, &exists))
         return;
-    if ((exists && !decimal_read(value, &number)) || !decimal_read(query->words[2], &delta)) {
+    if ((exists && !decimal_parse(value, &number)) || !decimal_parse(query->words[2], &delta)) {
         reply_error(query->reply, not_a_float);
         return;
     }

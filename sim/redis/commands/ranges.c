@@ -4,9 +4,9 @@
 /* proto-max-bulk-len */
 #define STRING_MAX_BYTES (512ll << 20)
 
-static bool check_string_length(struct query *query, int64_t before, uint32_t suffix)
+static bool check_string_length(struct query *query, int64_t length, uint32_t added_bytes)
 {
-    if (before <= STRING_MAX_BYTES - suffix)
+    if (length <= STRING_MAX_BYTES - added_bytes)
         return true;
     return query_refuse(query, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
 }
@@ -27,7 +27,7 @@ void redis_append(struct query *query)
 
 void redis_setrange(struct query *query)
 {
-    struct string value, piece = query->words[3];
+    struct string value, replacement = query->words[3];
     int64_t offset;
     bool exists;
     if (!query_number(query, 2, &offset))
@@ -38,12 +38,12 @@ void redis_setrange(struct query *query)
     }
     if (!query_string(query, 1, &value, &exists))
         return;
-    if (piece.bytes != 0) {
-        if (!check_string_length(query, offset, piece.bytes))
+    if (replacement.bytes != 0) {
+        if (!check_string_length(query, offset, replacement.bytes))
             return;
-        query_edit_number(query, query->words[1], EDIT_SETRANGE, offset, &piece, 0);
+        query_edit_number(query, query->words[1], EDIT_SETRANGE, offset, &replacement, 0);
     }
-    int64_t end = piece.bytes == 0 ? 0 : offset + piece.bytes;
+    int64_t end = replacement.bytes == 0 ? 0 : offset + replacement.bytes;
     reply_integer(query->reply, end > value.bytes ? end : value.bytes);
 }
 

@@ -22,7 +22,7 @@
 struct run {
     struct query *query;
     /* The script's own client, so that its SELECT does not affect the caller. */
-    struct redis_client_state visitor;
+    struct redis_client_state client;
     struct reply reply; /* The reply to the script's last command. */
     unsigned flags;     /* enum script_flag */
     unsigned repl;      /* enum script_repl */
@@ -34,41 +34,41 @@ struct run {
 /* --- Reasons to reject a command -------------------------------------------------------------- */
 
 /* Returns true if the list contains the command or, for a subcommand, its parent. */
-static bool command_is_listed(const struct redis_command *row, const char *list)
+static bool command_is_listed(const struct redis_command *command, const char *list)
 {
     char name[32] = " ";
-    size_t bytes = strcspn(row->name, "|");
-    memcpy(name + 1, row->name, bytes);
+    size_t bytes = strcspn(command->name, "|");
+    memcpy(name + 1, command->name, bytes);
     name[bytes + 1] = ' ';
     return strstr(list, name) != NULL;
 }
 
-static bool is_forbidden(const struct redis_command *row)
+static bool is_forbidden(const struct redis_command *command)
 {
-    return strstr(row->name, "|HELP") == NULL &&
-           (strcmp(row->name, "CLUSTER|RESET") == 0 ||
+    return strstr(command->name, "|HELP") == NULL &&
+           (strcmp(command->name, "CLUSTER|RESET") == 0 ||
             command_is_listed(
-                row, " ACL AUTH BGREWRITEAOF BGSAVE BLMOVE BLPOP BRPOP BRPOPLPUSH BZPOPMAX"
-                     " BZPOPMIN CLIENT CONFIG DEBUG DISCARD EVAL EVALSHA EVALSHA_RO EVAL_RO"
-                     " EXEC FAILOVER FUNCTION HELLO LATENCY MODULE MONITOR MULTI PSUBSCRIBE"
-                     " PUNSUBSCRIBE QUIT REPLCONF REPLICAOF RESET ROLE SAVE SCRIPT SHUTDOWN"
-                     " SLAVEOF SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH WAIT"
-                     " WATCH "));
+                command, " ACL AUTH BGREWRITEAOF BGSAVE BLMOVE BLPOP BRPOP BRPOPLPUSH BZPOPMAX"
+                         " BZPOPMIN CLIENT CONFIG DEBUG DISCARD EVAL EVALSHA EVALSHA_RO EVAL_RO"
+                         " EXEC FAILOVER FUNCTION HELLO LATENCY MODULE MONITOR MULTI PSUBSCRIBE"
+                         " PUNSUBSCRIBE QUIT REPLCONF REPLICAOF RESET ROLE SAVE SCRIPT SHUTDOWN"
+                         " SLAVEOF SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH WAIT"
+                         " WATCH "));
 }
 
 /* Once a script has written, its further writes are allowed, because it must not be left half
  * done. */
-static const char *write_refusal(const struct run *run, unsigned flags, struct text *buffer)
+static const char *write_error(const struct run *run, unsigned flags, struct text *buffer)
 {
     struct world *world = run->query->world;
     uint32_t id = run->query->id;
-    enum resp_type why = RESP_OK;
+    enum resp_type reason = RESP_OK;
     if (run->repl != (SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA))
         return "ERR The lab logs and replicates every write: use redis.set_repl(redis.REPL_ALL)";
     if (run->wrote)
         return NULL;
-    bool refuses = repl_refuses_write(world, id, &why);
-    if (refuses && why != RESP_NOREPLICAS)
+    bool writes_refused = repl_refuses_write(world, id, &reason);
+    if (writes_refused && reason != RESP_NOREPLICAS)
         return "READONLY You can't write against a read only replica.";
     if (store_denies(world, id) != RESP_OK) {
         if (store_at(world, id)->bgsave_failed != 0 && save_rules_on(world, id))
@@ -76,20 +76,22 @@ static const char *write_refusal(const struct run *run, unsigned flags, struct t
         misconf_aof_add(buffer, world, id);
         return buffer->at;
     }
-    if (refuses)
+    if (writes_refused)
         return "NOREPLICAS Not enough good replicas to write.";
-    if (run->query->no_room && (flags & COMMAND_GROWS) != 0 && (run->flags & SCRIPT_ALLOW_OOM) == 0)
+    if (run->query->out_of_memory && (flags & COMMAND_DENY_OOM) != 0 &&
+        (run->flags & SCRIPT_ALLOW_OOM) == 0)
         return "OOM command not allowed when used memory > 'maxmemory'.";
     return NULL;
 }
 
-static const char *cluster_refusal(struct run *run, struct query *call)
+static const char *cluster_error(struct run *run, struct query *call)
 {
     if (cluster_redirect_query(call)) {
-        const char *input = reply_bytes(call->reply);
-        bool down = call->reply->used > 16 && memcmp(input, "-CLUSTERDOWN The", 16) == 0;
+        const char *error_reply = reply_bytes(call->reply);
+        bool is_cluster_down =
+            call->reply->used > 16 && memcmp(error_reply, "-CLUSTERDOWN The", 16) == 0;
         reply_release(call->reply);
-        if (!down)
+        if (!is_cluster_down)
             return "ERR Script attempted to access a non local key in a cluster node";
         return parameter_get(call->world, call->id, STORE_CLUSTER_ALLOW_READS_WHEN_DOWN) != 0
                    ? "ERR Script attempted to execute a write command while the cluster is down "
@@ -98,7 +100,7 @@ static const char *cluster_refusal(struct run *run, struct query *call)
     }
     uint32_t slot = cluster_query_slot(call);
     if (slot == SLOT_OF_NO_KEY ||
-        (run->flags & (SCRIPT_DECLARED | SCRIPT_CROSS_SLOT)) != SCRIPT_DECLARED)
+        (run->flags & (SCRIPT_HAS_SHEBANG | SCRIPT_CROSS_SLOT)) != SCRIPT_HAS_SHEBANG)
         return NULL;
     run->slot = run->slot == SLOT_OF_NO_KEY ? slot : run->slot;
     return run->slot == slot
@@ -106,55 +108,55 @@ static const char *cluster_refusal(struct run *run, struct query *call)
                : "ERR Script attempted to access keys that do not hash to the same slot";
 }
 
-static const char *call_refusal(struct run *run, struct query *call, struct text *buffer)
+static const char *call_error(struct run *run, struct query *call, struct text *buffer)
 {
-    const struct redis_command *row = call->row;
+    const struct redis_command *command = call->command;
     int count = (int)call->count;
-    if (row == NULL || ((row->flags & COMMAND_HAS_SUBCOMMANDS) != 0 && count > 1)) {
-        unsupported_command_record(call->world, call->id, call->words, row == NULL ? 1 : 2);
-        call->row = NULL;
+    if (command == NULL || ((command->flags & COMMAND_HAS_SUBCOMMANDS) != 0 && count > 1)) {
+        unsupported_command_record(call->world, call->id, call->words, command == NULL ? 1 : 2);
+        call->command = NULL;
         return "ERR Unknown Redis command called from script";
     }
-    if (row->arity < 0 ? count < -row->arity : count != row->arity)
+    if (command->arity < 0 ? count < -command->arity : count != command->arity)
         return "ERR Wrong number of args calling Redis command from script";
-    if (is_forbidden(row))
+    if (is_forbidden(command))
         return "ERR This Redis command is not allowed from script";
-    if (repl_refuses_read(call->world, call->id) && (row->flags & COMMAND_LOADING) == 0 &&
-        !command_is_listed(row, " CLUSTER ECHO READONLY READWRITE "))
+    if (repl_refuses_read(call->world, call->id) && (command->flags & COMMAND_LOADING) == 0 &&
+        !command_is_listed(command, " CLUSTER ECHO READONLY READWRITE "))
         return "ERR Can not execute the command on a stale replica";
     if ((run->flags & SCRIPT_NO_WRITES) != 0 &&
-        ((row->flags & (COMMAND_WRITES | COMMAND_PUSHES)) != 0 ||
-         command_is_listed(row, " PFCOUNT ")))
+        ((command->flags & (COMMAND_WRITES | COMMAND_MAY_REPLICATE)) != 0 ||
+         command_is_listed(command, " PFCOUNT ")))
         return "ERR Write commands are not allowed from read-only scripts.";
-    if ((row->flags & COMMAND_WRITES) != 0) {
-        const char *why = write_refusal(run, row->flags, buffer);
-        if (why != NULL)
-            return why;
+    if ((command->flags & COMMAND_WRITES) != 0) {
+        const char *error = write_error(run, command->flags, buffer);
+        if (error != NULL)
+            return error;
         run->wrote = true;
     }
-    return store_at(call->world, call->id)->cluster != 0 ? cluster_refusal(run, call) : NULL;
+    return store_at(call->world, call->id)->cluster != 0 ? cluster_error(run, call) : NULL;
 }
 
 /* --- Callbacks for the engine ----------------------------------------------------------------- */
 
-static void call_run(struct run *run, const struct string *words, uint32_t count)
+static void run_script_command(struct run *run, const struct string *argv, uint32_t argc)
 {
     char buffer[100] = "";
     struct text text = TEXT(buffer);
     struct query call = {.world = run->query->world,
                          .id = run->query->id,
-                         .count = count,
-                         .words = words,
-                         .visitor = &run->visitor,
+                         .count = argc,
+                         .words = argv,
+                         .visitor = &run->client,
                          .reply = &run->reply,
-                         .row = command_resolve(words, count),
-                         .scripted = true};
-    const char *why = call_refusal(run, &call, &text);
-    if (why == NULL) {
+                         .command = command_resolve(argv, argc),
+                         .from_script = true};
+    const char *error = call_error(run, &call, &text);
+    if (error == NULL) {
         query_call(&call);
     } else {
-        reply_error(call.reply, why);
-        calls_record_reply(&call, 0, false, 0);
+        reply_error(call.reply, error);
+        command_stats_record(&call, 0, false, 0);
     }
     run->ns += TURN_COMMAND_NS + call.cost_ns;
 }
@@ -171,21 +173,21 @@ static struct script_bytes host_call(void *user, const struct script_bytes *inpu
     reply_release(&run->reply);
     bool within_limits =
         run->ns + run->work <= SCRIPT_WORK_MAX && store_is_up(run->query->world, run->query->id);
-    ref at = within_limits ? arena_take(region, bytes) : 0;
-    if (at == 0)
+    ref block = within_limits ? arena_take(region, bytes) : 0;
+    if (block == 0)
         return (struct script_bytes){NULL, 0};
-    struct string *words = arena_at(region, at);
-    char *to = (char *)(words + count);
+    struct string *argv = arena_at(region, block);
+    char *out = (char *)(argv + count);
     for (uint32_t i = 0; i < count; i++) { /* Copy each argument with a terminating NUL. */
         if (input[i].bytes != 0)
-            memcpy(to, input[i].at, input[i].bytes);
-        to[input[i].bytes] = '\0';
-        words[i] = (struct string){to, input[i].bytes};
-        to += input[i].bytes + 1;
+            memcpy(out, input[i].at, input[i].bytes);
+        out[input[i].bytes] = '\0';
+        argv[i] = (struct string){out, input[i].bytes};
+        out += input[i].bytes + 1;
     }
-    run->reply.protocol = run->visitor.protocol = (uint32_t)protocol;
-    call_run(run, words, count);
-    arena_give(region, at, bytes);
+    run->reply.protocol = run->client.protocol = (uint32_t)protocol;
+    run_script_command(run, argv, count);
+    arena_give(region, block, bytes);
     return (struct script_bytes){run->reply.used == 0 ? NULL : reply_bytes(&run->reply),
                                  run->reply.used};
 }
@@ -193,11 +195,11 @@ static struct script_bytes host_call(void *user, const struct script_bytes *inpu
 static void host_log(void *user, int level, struct script_bytes line)
 {
     const struct run *run = user;
-    char words[160] = "";
-    for (uint32_t i = 0; i < line.bytes && i + 1 < sizeof words; i++)
-        words[i] = (char)((unsigned char)line.at[i] < ' ' ? ' ' : line.at[i]);
+    char message[160] = "";
+    for (uint32_t i = 0; i < line.bytes && i + 1 < sizeof message; i++)
+        message[i] = (char)((unsigned char)line.at[i] < ' ' ? ' ' : line.at[i]);
     if (level >= LOG_NOTICE)
-        component_log(run->query->world, run->query->id, words);
+        component_log(run->query->world, run->query->id, message);
 }
 
 static void host_set_repl(void *user, unsigned repl)
@@ -205,17 +207,17 @@ static void host_set_repl(void *user, unsigned repl)
     ((struct run *)user)->repl = repl;
 }
 
-static void host_answer(void *user, const char *at, uint32_t bytes)
+static void host_reply(void *user, const char *data, uint32_t bytes)
 {
-    reply_raw(((struct run *)user)->query->reply, at, bytes);
+    reply_raw(((struct run *)user)->query->reply, data, bytes);
 }
 
-static struct script_host host_of(struct run *run)
+static struct script_host make_script_host(struct run *run)
 {
-    return (struct script_host){run, host_call, host_log, host_set_repl, sha1_hex, host_answer};
+    return (struct script_host){run, host_call, host_log, host_set_repl, sha1_hex, host_reply};
 }
 
-static struct script_job job_of(const struct query *query, const struct script *script)
+static struct script_job make_script_job(const struct query *query, const struct script *script)
 {
     struct script_job job = {.text = {script->text.at, script->text.bytes},
                              .protocol = (int)query->reply->protocol,
@@ -229,89 +231,90 @@ static struct script_job job_of(const struct query *query, const struct script *
 bool script_compiles(struct query *query, const struct script *script)
 {
     struct run run = {.query = query};
-    const struct script_host host = host_of(&run);
-    struct script_job job = job_of(query, script);
+    const struct script_host host = make_script_host(&run);
+    struct script_job job = make_script_job(query, script);
     if (script_engine() != NULL)
         return script_engine()->check(&job, &host);
     return query_refuse(query, "ERR This build of the lab has no Lua, so it cannot run scripts");
 }
 
 /* The other checks for a #! line result from script_command_flags. */
-static const char *start_refusal(const struct query *query, unsigned flags, bool read_only)
+static const char *start_error(const struct query *query, unsigned flags, bool read_only)
 {
     if ((flags & SCRIPT_NO_CLUSTER) != 0 && store_at(query->world, query->id)->cluster != 0)
         return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
-    if (read_only && (flags & (SCRIPT_DECLARED | SCRIPT_NO_WRITES)) == SCRIPT_DECLARED)
+    if (read_only && (flags & (SCRIPT_HAS_SHEBANG | SCRIPT_NO_WRITES)) == SCRIPT_HAS_SHEBANG)
         return "ERR Can not execute a script with write flag using *_ro command.";
     return NULL;
 }
 
 /* Returns true if the script raised or returned the error of its last command. */
-static bool passes_error_on(const struct run *run, uint32_t begun)
+static bool propagates_command_error(const struct run *run, uint32_t reply_start)
 {
     const struct reply *reply = run->query->reply;
     uint32_t bytes = run->reply.used;
-    return bytes > 2 && reply_bytes(&run->reply)[0] == '-' && reply->used - begun >= bytes &&
-           memcmp(reply_bytes(reply) + begun, reply_bytes(&run->reply), bytes - 2) == 0;
+    return bytes > 2 && reply_bytes(&run->reply)[0] == '-' && reply->used - reply_start >= bytes &&
+           memcmp(reply_bytes(reply) + reply_start, reply_bytes(&run->reply), bytes - 2) == 0;
 }
 
-static void job_run(struct run *run, struct script_job *job)
+static void run_script_job(struct run *run, struct script_job *job)
 {
     struct query *query = run->query;
-    struct store *store = store_at(query->world, query->id);
+    struct store *redis = store_at(query->world, query->id);
     struct scripts *scripts = scripts_of(query->world, query->id);
-    const struct script_host host = host_of(run);
-    uint64_t extra_ns = store->extra_ns;
-    uint32_t begun = query->reply->used;
-    bool is_outermost = store->asked.open == 0;
+    const struct script_host host = make_script_host(run);
+    uint64_t extra_ns = redis->extra_ns;
+    uint32_t reply_start = query->reply->used;
+    bool is_outermost = redis->asked.open == 0;
     job->random = scripts->random;
     change_multi(query->world, query->id);
-    enum script_end end = script_engine()->run(job, &host);
+    enum script_outcome outcome = script_engine()->run(job, &host);
     if (!store_is_up(query->world, query->id))
         return;
     scripts->random = job->random;
     /* The time of its commands is charged as part of the script's own. */
-    store->extra_ns = extra_ns;
-    if (end == SCRIPT_ENDLESS) {
-        store->tools.stuck = STUCK_NEW;
+    redis->extra_ns = extra_ns;
+    if (outcome == SCRIPT_ENDLESS) {
+        redis->tools.stuck = SCRIPT_STUCK_NEW;
         scripts->stuck = (struct stuck_script){.wrote = run->wrote, .line = job->line};
         memcpy(scripts->stuck.sha, job->sha, sizeof job->sha);
         return;
     }
     if (is_outermost)
         change_exec(query->world, query->id);
-    query->counted = passes_error_on(run, begun);
+    query->error_counted = propagates_command_error(run, reply_start);
     uint64_t ns = START_NS + run->ns + job->instructions * INSTRUCTION_NS;
-    *(ns < SCRIPT_STALL_THRESHOLD_NS ? &query->cost_ns : &query->held_ns) += ns;
+    *(ns < SCRIPT_STALL_THRESHOLD_NS ? &query->cost_ns : &query->stall_ns) += ns;
 }
 
-void script_run(struct query *query, const struct script *script, uint32_t keys, bool read_only)
+void script_run(struct query *query, const struct script *script, uint32_t key_count,
+                bool read_only)
 {
-    const char *why = start_refusal(query, script->flags, read_only);
-    if (why != NULL) {
-        reply_error(query->reply, why);
+    const char *error = start_error(query, script->flags, read_only);
+    if (error != NULL) {
+        reply_error(query->reply, error);
         return;
     }
     uint32_t count = query->count - 3;
     uint64_t bytes = ((uint64_t)count + 1) * sizeof(struct script_bytes);
-    ref at = arena_take(&query->world->region, bytes);
-    if (at == 0)
+    ref block = arena_take(&query->world->region, bytes);
+    if (block == 0)
         return;
-    struct script_bytes *words = arena_at(&query->world->region, at);
+    struct script_bytes *argv = arena_at(&query->world->region, block);
     for (uint32_t i = 0; i < count; i++)
-        words[i] = (struct script_bytes){query->words[i + 3].at, query->words[i + 3].bytes};
+        argv[i] = (struct script_bytes){query->words[i + 3].at, query->words[i + 3].bytes};
     struct run run = {.query = query,
-                      .visitor = *query->visitor,
+                      .client = *query->visitor,
                       .reply = {.world = query->world},
                       .flags = script->flags | (read_only ? SCRIPT_NO_WRITES : 0u),
                       .repl = SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA,
                       .slot = cluster_query_slot(query)};
-    run.visitor.multi = MULTI_EXECUTING; /* A script's commands never block. */
-    struct script_job job = job_of(query, script);
-    job.words = words;
-    job.keys = keys;
-    job.arguments = count - keys;
-    job_run(&run, &job);
+    run.client.multi = MULTI_EXECUTING; /* A script's commands never block. */
+    struct script_job job = make_script_job(query, script);
+    job.args = argv;
+    job.key_count = key_count;
+    job.arg_count = count - key_count;
+    run_script_job(&run, &job);
     reply_release(&run.reply);
-    arena_give(&query->world->region, at, bytes);
+    arena_give(&query->world->region, block, bytes);
 }

@@ -4,65 +4,65 @@
  */
 #include "sim/redis/commands/tracking.h"
 
-static const char busy_saving[] = "ERR Background save already in progress";
-static const char failed[] = "ERR";
+static const char save_in_progress_error[] = "ERR Background save already in progress";
+static const char generic_error[] = "ERR";
 
 /* --- Persistence ------------------------------------------------------------------------------ */
 
 /* Saves on the main thread. An app gets its reply when the save has finished. */
-static bool save_now(struct query *query, enum save_order order)
+static bool save_now(struct query *query, enum save_reason reason)
 {
-    struct store *store = store_at(query->world, query->id);
-    store->tools.saves = order;
-    bool saves = rdb_save_begin(query->world, query->id);
-    store->visitors.held_up |= saves && query->visitor->connection != 0;
-    return saves;
+    struct store *redis = store_at(query->world, query->id);
+    redis->tools.save_reason = reason;
+    bool started = rdb_save_begin(query->world, query->id);
+    redis->visitors.held_up |= started && query->visitor->connection != 0;
+    return started;
 }
 
 void redis_save(struct query *query)
 {
     if (child_saves(query->world, query->id))
-        reply_error(query->reply, busy_saving);
-    else if (save_now(query, SAVE_ORDERED))
+        reply_error(query->reply, save_in_progress_error);
+    else if (save_now(query, SAVE_BY_COMMAND))
         reply_status(query->reply, "OK");
     else
-        reply_error(query->reply, failed);
+        reply_error(query->reply, generic_error);
 }
 
 void redis_bgsave(struct query *query)
 {
-    struct store *store = store_at(query->world, query->id);
+    struct store *redis = store_at(query->world, query->id);
     bool schedule = query_is(query, 1, "SCHEDULE");
     if (query->count > 2 || (query->count == 2 && !schedule)) {
         reply_error(query->reply, syntax_error);
     } else if (child_saves(query->world, query->id)) {
-        reply_error(query->reply, busy_saving);
+        reply_error(query->reply, save_in_progress_error);
         /* A snapshot must not contain half a transaction. */
-    } else if ((store->children[0].type == CHILD_AOF && schedule) ||
+    } else if ((redis->children[0].type == CHILD_AOF && schedule) ||
                query->visitor->multi == MULTI_EXECUTING) {
-        store->bgsave_scheduled = 1;
+        redis->bgsave_scheduled = 1;
         reply_status(query->reply, "Background saving scheduled");
-    } else if (store->children[0].type == CHILD_AOF) {
+    } else if (redis->children[0].type == CHILD_AOF) {
         reply_error(query->reply,
                     "ERR Another child process is active (AOF?): can't BGSAVE right now. Use "
                     "BGSAVE SCHEDULE in order to schedule a BGSAVE whenever possible.");
     } else if (rdb_background(query->world, query->id)) {
         reply_status(query->reply, "Background saving started");
     } else {
-        reply_error(query->reply, failed);
+        reply_error(query->reply, generic_error);
     }
 }
 
 void redis_bgrewriteaof(struct query *query)
 {
-    struct store *store = store_at(query->world, query->id);
-    if (store->children[0].type == CHILD_AOF || (store->wants & WANT_REWRITE) != 0) {
+    struct store *redis = store_at(query->world, query->id);
+    if (redis->children[0].type == CHILD_AOF || (redis->wants & WANT_REWRITE) != 0) {
         reply_error(query->reply, "ERR Background append only file rewriting already in progress");
     } else if (child_active(query->world, query->id) || query->visitor->multi == MULTI_EXECUTING) {
-        store->rewrite_scheduled = 1;
+        redis->rewrite_scheduled = 1;
         reply_status(query->reply, "Background append only file rewriting scheduled");
     } else {
-        store->wants |= WANT_REWRITE;
+        redis->wants |= WANT_REWRITE;
         reply_status(query->reply, "Background append only file rewriting started");
     }
 }
@@ -77,7 +77,7 @@ void redis_lastsave(struct query *query)
 
 /* Parses the options into bits of enum shutdown, plus ABORT. Returns false for an unknown
  * option. */
-static bool shutdown_read(const struct query *query, unsigned *how)
+static bool parse_shutdown_options(const struct query *query, unsigned *flags)
 {
     static const char *const names[] = {"NOSAVE", "SAVE", "NOW", "FORCE", "ABORT"};
     for (uint32_t i = 1; i < query->count; i++) {
@@ -86,7 +86,7 @@ static bool shutdown_read(const struct query *query, unsigned *how)
             option++;
         if (option == 5)
             return false;
-        *how |= 1u << option;
+        *flags |= 1u << option;
     }
     return true;
 }
@@ -94,19 +94,20 @@ static bool shutdown_read(const struct query *query, unsigned *how)
 /* A process that exits sends no reply, so redis-cli only sees the connection close. */
 void redis_shutdown(struct query *query)
 {
-    enum { ABORT = 16, BOTH = SHUTDOWN_NOSAVE | SHUTDOWN_SAVE };
-    struct store *store = store_at(query->world, query->id);
-    unsigned how = 0;
-    if (!shutdown_read(query, &how) || (how & BOTH) == BOTH || how > ABORT) {
+    enum { ABORT = 16, SAVE_AND_NOSAVE = SHUTDOWN_NOSAVE | SHUTDOWN_SAVE };
+    struct store *redis = store_at(query->world, query->id);
+    unsigned flags = 0;
+    if (!parse_shutdown_options(query, &flags) || (flags & SAVE_AND_NOSAVE) == SAVE_AND_NOSAVE ||
+        flags > ABORT) {
         reply_error(query->reply, syntax_error);
-    } else if (how != ABORT) {
+    } else if (flags != ABORT) {
         if (query->visitor->connection == 0)
             reply_status(query->reply, "Connection closed");
-        store->exit_how = how;
-        store->wants |= WANT_EXIT;
-        store->visitors.ends = query->visitor->connection;
+        redis->exit_how = flags;
+        redis->wants |= WANT_EXIT;
+        redis->visitors.shutdown_connection = query->visitor->connection;
         /* Partly loaded data must not be saved over the full dataset. */
-        if (store->loading != LOADING_NO)
+        if (redis->loading != LOADING_NO)
             life_exit(query->world, query->id, 0);
     } else if (life_shutdown_abort(query->world, query->id)) {
         reply_status(query->reply, "OK");
@@ -117,14 +118,15 @@ void redis_shutdown(struct query *query)
 
 void shutdown_failed(struct world *world, uint32_t id)
 {
-    struct visitors *visitors = &store_at(world, id)->visitors;
-    const struct redis_client_state *visitor = redis_client_state_of(world, id, visitors->ends);
+    struct visitors *registry = &store_at(world, id)->visitors;
+    const struct redis_client_state *client =
+        redis_client_state_of(world, id, registry->shutdown_connection);
     struct reply reply = {.world = world, .protocol = 2};
-    visitors->ends = 0;
-    if (visitor == NULL)
+    registry->shutdown_connection = 0;
+    if (client == NULL)
         return;
     reply_error(&reply, "ERR Errors trying to SHUTDOWN. Check logs.");
-    query_send(world, id, visitor->connection, &reply);
+    query_send(world, id, client->connection, &reply);
     reply_release(&reply);
 }
 
@@ -132,15 +134,15 @@ void shutdown_failed(struct world *world, uint32_t id)
 
 /* Flushes one database while others have keys. Each key is deleted individually, but the command
  * is logged as FLUSHDB. */
-static void database_flush(struct query *query, uint32_t left)
+static void flush_database(struct query *query, uint32_t remaining)
 {
-    const struct key_row *row;
-    tracking_flushed(query->world, query->id);
+    const struct key_row *entry;
+    tracking_invalidate_all(query->world, query->id);
     for (uint32_t key = UINT32_MAX;
-         left != 0 && (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
-        if (row->holds == 0 || key_database(query->world, key) != query->visitor->database)
+         remaining != 0 && (entry = key_next(query->world, query_keys(query), &key)) != NULL;) {
+        if (entry->holds == 0 || key_database(query->world, key) != query->visitor->database)
             continue;
-        if (--left != 0)
+        if (--remaining != 0)
             change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE);
         else
             change_delete_said(query->world, query->id, key, query_logged_bytes(query));
@@ -150,18 +152,18 @@ static void database_flush(struct query *query, uint32_t left)
 /* Implements FLUSHALL and FLUSHDB. */
 void redis_flushall(struct query *query)
 {
-    bool all = string_is(query->words[0], "FLUSHALL");
+    bool is_flushall = string_is(query->words[0], "FLUSHALL");
     if (query->count > 2 ||
         (query->count == 2 && !query_is(query, 1, "ASYNC") && !query_is(query, 1, "SYNC"))) {
         reply_error(query->reply, syntax_error);
         return;
     }
     uint32_t database_keys = database_count(query_keys(query), query->visitor->database).keys;
-    if (all || database_keys == query_keys(query)->keys)
+    if (is_flushall || database_keys == query_keys(query)->keys)
         change_flush(query->world, query->id, query->visitor->database);
     else if (query->visitor->database != 0 ||
              key_range_create_rows(query->world, query_keys(query)))
-        database_flush(query, database_keys);
+        flush_database(query, database_keys);
     else {
         reply_error(
             query->reply,
@@ -169,10 +171,10 @@ void redis_flushall(struct query *query)
         return;
     }
     /* As in flushAllDataAndResetRDB. FLUSHDB lets the child continue. */
-    if (all && child_saves(query->world, query->id))
+    if (is_flushall && child_saves(query->world, query->id))
         child_kill(query->world, query->id);
-    if (all && save_rules_on(query->world, query->id))
-        save_now(query, SAVE_OF_FLUSHALL);
+    if (is_flushall && save_rules_on(query->world, query->id))
+        save_now(query, SAVE_BY_FLUSHALL);
     reply_status(query->reply, "OK");
 }
 
@@ -182,14 +184,15 @@ void redis_flushall(struct query *query)
 static void debug_sleep(struct query *query)
 {
     const char *c = query->words[2].at;
-    uint64_t whole = 0, thousandths = 0, scale = 100;
-    for (; *c >= '0' && *c <= '9' && whole < 1000000; c++)
-        whole = whole * 10 + (uint64_t)(*c - '0');
+    uint64_t seconds = 0, thousandths = 0, scale = 100;
+    for (; *c >= '0' && *c <= '9' && seconds < 1000000; c++)
+        seconds = seconds * 10 + (uint64_t)(*c - '0');
     if (*c == '.') {
         for (c++; *c >= '0' && *c <= '9' && scale > 0; c++, scale /= 10)
             thousandths += (uint64_t)(*c - '0') * scale;
     }
-    query->held_ns = cpu_cost_ns(query->world, query->id, whole * SECOND_NS + thousandths * MS_NS);
+    query->stall_ns =
+        cpu_cost_ns(query->world, query->id, seconds * SECOND_NS + thousandths * MS_NS);
     reply_status(query->reply, "OK");
 }
 

@@ -1,9 +1,9 @@
 /* Implements the commands that work on a single set, and SMOVE (t_set.c of Redis 7.0). */
 #include "sim/redis/commands/members.h"
 
-static bool is_member(const struct query *query, const struct object *set, struct string word)
+static bool is_member(const struct query *query, const struct object *set, struct string member)
 {
-    return set != NULL && set_has(&query->world->region, set, word);
+    return set != NULL && set_has(&query->world->region, set, member);
 }
 
 /* --- Writing ---------------------------------------------------------------------------------- */
@@ -13,7 +13,7 @@ void redis_sadd(struct query *query)
     struct object *set;
     if (!query_object(query, 1, OBJECT_SET, &set))
         return;
-    uint32_t i = 2, before = set == NULL ? 0 : object_count(set);
+    uint32_t i = 2, old_count = set == NULL ? 0 : object_count(set);
     while (i < query->count && is_member(query, set, query->words[i]))
         i++;
     if (i == query->count) { /* All members already exist, so there is nothing to propagate. */
@@ -23,8 +23,8 @@ void redis_sadd(struct query *query)
     query_edit(query, query->words[1], EDIT_SADD, query->words + 2, query->count - 2, 0);
     if (set == NULL && !query_object(query, 1, OBJECT_SET, &set))
         return;
-    uint32_t added = set == NULL ? 0 : object_count(set) - before;
-    query_changed(query, added);
+    uint32_t added = set == NULL ? 0 : object_count(set) - old_count;
+    query_set_dirty(query, added);
     reply_integer(query->reply, added);
 }
 
@@ -46,14 +46,14 @@ void redis_smove(struct query *query)
     if (!in_source || from == to)
         return;
     bool is_new_in_target = !is_member(query, to, member);
-    uint16_t more = is_new_in_target ? ENTRY_MORE : 0;
+    uint16_t flags = is_new_in_target ? ENTRY_MORE : 0;
     if (object_count(from) == 1)
-        query_delete(query, source, more);
+        query_delete(query, source, flags);
     else
-        query_edit(query, source, EDIT_SREM, &member, 1, more);
+        query_edit(query, source, EDIT_SREM, &member, 1, flags);
     if (is_new_in_target)
         query_edit(query, target, EDIT_SADD, &member, 1, 0);
-    query_changed(query, is_new_in_target ? 2 : 1);
+    query_set_dirty(query, is_new_in_target ? 2 : 1);
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */

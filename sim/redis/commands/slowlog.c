@@ -7,33 +7,33 @@
 /* --- SLOWLOG -----------------------------------------------------------------------------------
  */
 
-static void reply_slow(struct query *query, const struct slow *slow)
+static void reply_slowlog_entry(struct query *query, const struct slowlog_entry *entry)
 {
     struct world *world = query->world;
-    const char *at = arena_at(&world->region, slow->words), *end = at + slow->bytes;
-    struct string word;
+    const char *cursor = arena_at(&world->region, entry->packed_args), *end = cursor + entry->bytes;
+    struct string arg;
     char address[40] = "";
     struct text text = TEXT(address);
-    if (slow->peer == 0 || component_at(world, slow->peer)->machine == 0)
+    if (entry->peer == 0 || component_at(world, entry->peer)->machine == 0)
         text_add(&text, "127.0.0.1");
     else
-        text_add_ip(&text, tcp_address(world, component_at(world, slow->peer)->machine));
-    text_printf(&text, ":%u", slow->port);
+        text_add_ip(&text, tcp_address(world, component_at(world, entry->peer)->machine));
+    text_printf(&text, ":%u", entry->port);
     reply_array(query->reply, 6);
-    reply_integer(query->reply, slow->id);
-    reply_integer(query->reply, (int64_t)(slow->time_s + query_date_ms(query) / 1000));
-    reply_integer(query->reply, (int64_t)slow->us);
-    reply_array(query->reply, slow->count);
-    for (uint32_t i = 0; i < slow->count && string_next(&at, end, &word); i++)
-        reply_word(query->reply, word);
+    reply_integer(query->reply, entry->id);
+    reply_integer(query->reply, (int64_t)(entry->time_s + query_date_ms(query) / 1000));
+    reply_integer(query->reply, (int64_t)entry->duration_us);
+    reply_array(query->reply, entry->argc);
+    for (uint32_t i = 0; i < entry->argc && string_next(&cursor, end, &arg); i++)
+        reply_word(query->reply, arg);
     reply_words(query->reply, address);
-    string_next(&at, end, &word);
-    reply_word(query->reply, word);
+    string_next(&cursor, end, &arg);
+    reply_word(query->reply, arg);
 }
 
 void redis_slowlog_get(struct query *query)
 {
-    const struct vector *rows = &store_at(query->world, query->id)->tools.slowlog;
+    const struct vector *entries = &store_at(query->world, query->id)->tools.slowlog;
     int64_t wanted = 10;
     if (query->count > 3) {
         reply_subcommand_syntax_error(query);
@@ -43,10 +43,10 @@ void redis_slowlog_get(struct query *query)
         reply_error(query->reply, "ERR count should be greater than or equal to -1");
         return;
     }
-    uint32_t count = wanted < 0 || wanted > rows->count ? rows->count : (uint32_t)wanted;
+    uint32_t count = wanted < 0 || wanted > entries->count ? entries->count : (uint32_t)wanted;
     reply_array(query->reply, count);
     for (uint32_t i = 1; i <= count; i++)
-        reply_slow(query, vector_at(&query->world->region, rows, rows->count - i));
+        reply_slowlog_entry(query, vector_at(&query->world->region, entries, entries->count - i));
 }
 
 void redis_slowlog_len(struct query *query)
@@ -112,7 +112,7 @@ static const struct latency *series_of(const struct query *query, unsigned event
 }
 
 /* Returns the sample's time, based on the date at which an app connected. */
-static int64_t sample_s(const struct query *query, const struct latency *series, unsigned i)
+static int64_t sample_time_s(const struct query *query, const struct latency *series, unsigned i)
 {
     return (int64_t)(series->samples[i].time_s + query_date_ms(query) / 1000);
 }
@@ -130,13 +130,13 @@ void redis_latency_latest(struct query *query)
         unsigned last = (series->next + LATENCY_SAMPLES - 1) % LATENCY_SAMPLES;
         reply_array(query->reply, 4);
         reply_words(query->reply, events[event].name);
-        reply_integer(query->reply, sample_s(query, series, last));
+        reply_integer(query->reply, sample_time_s(query, series, last));
         reply_integer(query->reply, series->samples[last].ms);
-        reply_integer(query->reply, series->most_ms);
+        reply_integer(query->reply, series->max_ms);
     }
 }
 
-static uint32_t samples_of(const struct latency *series)
+static uint32_t count_samples(const struct latency *series)
 {
     uint32_t count = 0;
     for (unsigned i = 0; i < LATENCY_SAMPLES; i++)
@@ -150,14 +150,14 @@ void redis_latency_history(struct query *query)
     for (unsigned event = 0; event < LATENCY_EVENTS; event++)
         if (query_is(query, 2, events[event].name))
             series = series_of(query, event);
-    reply_array(query->reply, series == NULL ? 0 : samples_of(series));
+    reply_array(query->reply, series == NULL ? 0 : count_samples(series));
     for (unsigned i = 0; series != NULL && i < LATENCY_SAMPLES; i++) {
-        unsigned at = (series->next + i) % LATENCY_SAMPLES;
-        if (series->samples[at].ms == 0)
+        unsigned index = (series->next + i) % LATENCY_SAMPLES;
+        if (series->samples[index].ms == 0)
             continue;
         reply_array(query->reply, 2);
-        reply_integer(query->reply, sample_s(query, series, at));
-        reply_integer(query->reply, series->samples[at].ms);
+        reply_integer(query->reply, sample_time_s(query, series, index));
+        reply_integer(query->reply, series->samples[index].ms);
     }
 }
 
@@ -170,7 +170,7 @@ void redis_latency_reset(struct query *query)
             is_selected = is_selected || query_is(query, i, events[event].name);
         if (!is_selected || series_of(query, event) == NULL)
             continue;
-        latency_forget(query->world, query->id, (enum latency_event)event);
+        latency_reset(query->world, query->id, (enum latency_event)event);
         count++;
     }
     reply_integer(query->reply, count);
@@ -182,7 +182,7 @@ void redis_latency_reset(struct query *query)
 static void append_latency_spikes(const struct world *world, const struct latency *series,
                                   struct text *report)
 {
-    uint64_t count = samples_of(series), sum = 0, deviation_sum = 0, first_s = UINT64_MAX;
+    uint64_t count = count_samples(series), sum = 0, deviation_sum = 0, first_s = UINT64_MAX;
     for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
         sum += series->samples[i].ms;
         if (series->samples[i].ms != 0 && series->samples[i].time_s < first_s)
@@ -196,7 +196,7 @@ static void append_latency_spikes(const struct world *world, const struct latenc
     text_printf(report, "%" PRIu64 " latency spikes (average %" PRIu64 "ms, ", count, average);
     text_printf(report, "mean deviation %" PRIu64 "ms, period ", deviation_sum / count);
     text_add_fixed(report, (int64_t)((period_s == 0 ? 1 : period_s) * 100 / count), 2);
-    text_printf(report, " sec). Worst all time event %ums.\n", series->most_ms);
+    text_printf(report, " sec). Worst all time event %ums.\n", series->max_ms);
 }
 
 static void append_latency_advice(const struct world *world, uint32_t id, unsigned advice,
@@ -204,8 +204,8 @@ static void append_latency_advice(const struct world *world, uint32_t id, unsign
 {
     static const struct {
         unsigned advice;
-        const char *words;
-    } rows[] = {
+        const char *text;
+    } messages[] = {
         {ADVICE_SLOWLOG,
          "- Check your Slow Log to understand what are the commands you are running which are too "
          "slow to execute. Please check https://redis.io/commands/slowlog for more information."},
@@ -245,17 +245,17 @@ static void append_latency_advice(const struct world *world, uint32_t id, unsign
                     "your configured latency monitor threshold. Please use 'CONFIG SET "
                     "slowlog-log-slower-than %" PRIu64 "'.",
                     threshold_us);
-    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if ((advice & rows[i].advice) == 0)
+    for (unsigned i = 0; i < sizeof messages / sizeof messages[0]; i++) {
+        if ((advice & messages[i].advice) == 0)
             continue;
-        text_printf(report, "\n%s", rows[i].words);
+        text_printf(report, "\n%s", messages[i].text);
     }
 }
 
 void redis_latency_doctor(struct query *query)
 {
-    char words[4096];
-    struct text text = TEXT(words), *report = &text;
+    char buffer[4096];
+    struct text text = TEXT(buffer), *report = &text;
     unsigned count = 0, advice = 0;
     text_clear(report);
     for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
@@ -290,5 +290,5 @@ void redis_latency_doctor(struct query *query)
         append_latency_advice(query->world, query->id, advice, report);
     }
     text_add_char(report, '\n');
-    reply_verbatim(query->reply, (struct string){words, (uint32_t)text.used});
+    reply_verbatim(query->reply, (struct string){buffer, (uint32_t)text.used});
 }

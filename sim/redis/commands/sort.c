@@ -15,24 +15,24 @@
 
 struct sorted {
     struct string element;
-    struct string by; /* The sort key for ALPHA. */
+    struct string sort_key; /* The sort key for ALPHA. */
     struct decimal weight;
     bool is_missing; /* The BY pattern names no value for this element. */
 };
 
 /* The space per element: its item, a scratch item for the merge sort, and its digits. */
-#define ROW_BYTES (2 * sizeof(struct sorted) + MEMBER_DIGITS)
+#define BYTES_PER_ELEMENT (2 * sizeof(struct sorted) + MEMBER_DIGITS)
 
 struct sort {
-    struct string by;    /* The BY pattern. */
-    struct string to;    /* The STORE destination. */
-    struct string *gets; /* The GET patterns. */
+    struct string by_pattern;    /* The BY pattern. */
+    struct string destination;   /* The STORE destination. */
+    struct string *get_patterns; /* The GET patterns. */
     uint32_t get_count;
-    bool has_by_pattern, sorts, descending, alpha, stores;
+    bool has_by_pattern, needs_sorting, descending, alpha, has_store;
     int64_t start, limit_count;
-    struct sorted *rows;
+    struct sorted *items;
     uint32_t count;
-    char *name; /* A buffer for the key name that a pattern produces. */
+    char *key_buffer; /* A buffer for the key name that a pattern produces. */
 };
 
 /* --- Options ---------------------------------------------------------------------------------- */
@@ -43,24 +43,24 @@ static bool has_star(struct string pattern)
 }
 
 /* Parses the option at index `i` if it is BY, GET or STORE. Returns false otherwise. */
-static bool option_read(struct query *query, uint32_t i, struct sort *sort)
+static bool parse_sort_key_option(struct query *query, uint32_t i, struct sort *sort)
 {
-    struct string word = query_word(query, i + 1);
+    struct string value = query_arg(query, i + 1);
     if (query_is(query, i, "BY")) {
-        sort->by = word;
-        sort->sorts = sort->has_by_pattern = has_star(word);
+        sort->by_pattern = value;
+        sort->needs_sorting = sort->has_by_pattern = has_star(value);
     } else if (query_is(query, i, "GET")) {
-        sort->gets[sort->get_count++] = word;
-    } else if (query_is(query, i, "STORE") && (query->row->flags & COMMAND_WRITES) != 0) {
-        sort->to = word;
-        sort->stores = true;
+        sort->get_patterns[sort->get_count++] = value;
+    } else if (query_is(query, i, "STORE") && (query->command->flags & COMMAND_WRITES) != 0) {
+        sort->destination = value;
+        sort->has_store = true;
     } else {
         return false;
     }
     return true;
 }
 
-static bool options_read(struct query *query, struct sort *sort)
+static bool parse_sort_options(struct query *query, struct sort *sort)
 {
     for (uint32_t i = 2; i < query->count; i++) {
         uint32_t remaining = query->count - i - 1;
@@ -73,7 +73,7 @@ static bool options_read(struct query *query, struct sort *sort)
                 !query_number(query, i + 2, &sort->limit_count))
                 return false;
             i += 2;
-        } else if (remaining >= 1 && option_read(query, i, sort)) {
+        } else if (remaining >= 1 && parse_sort_key_option(query, i, sort)) {
             i++;
         } else {
             return query_refuse(query, syntax_error);
@@ -84,20 +84,20 @@ static bool options_read(struct query *query, struct sort *sort)
 
 /* --- Pattern lookups -------------------------------------------------------------------------- */
 
-static bool field_find(const struct query *query, const struct object *hash, struct string field,
-                       struct string *value)
+static bool find_hash_field(const struct query *query, const struct object *hash,
+                            struct string field, struct string *value)
 {
     const struct region *region = &query->world->region;
-    const struct dict_row *row = dict_find(region, &hash->dict, field);
-    if (row != NULL)
-        *value = hash_value(region, row);
-    return row != NULL;
+    const struct dict_entry *entry = dict_find(region, &hash->dict, field);
+    if (entry != NULL)
+        *value = hash_value(region, entry);
+    return entry != NULL;
 }
 
 /* Resolves a pattern such as "weight_*", or "weight_*->field" for a hash. "#" is the element
  * itself. */
-static bool value_find(struct query *query, const struct sort *sort, struct string pattern,
-                       struct string element, struct string *value)
+static bool lookup_by_pattern(struct query *query, const struct sort *sort, struct string pattern,
+                              struct string element, struct string *value)
 {
     const char *end = pattern.at + pattern.bytes, *star, *arrow;
     if (pattern.bytes == 1 && pattern.at[0] == '#') {
@@ -109,22 +109,22 @@ static bool value_find(struct query *query, const struct sort *sort, struct stri
     star = memchr(pattern.at, '*', pattern.bytes);
     for (arrow = star + 1; arrow + 2 < end && memcmp(arrow, "->", 2) != 0;)
         arrow++;
-    bool of_hash = arrow + 2 < end;
-    uint32_t before = (uint32_t)(star - pattern.at);
-    uint32_t remaining = (uint32_t)((of_hash ? arrow : end) - star - 1);
-    memcpy(sort->name, pattern.at, before);
-    memcpy(sort->name + before, element.at, element.bytes);
-    memcpy(sort->name + before + element.bytes, star + 1, remaining);
-    struct string name = {sort->name, before + element.bytes + remaining};
-    const struct key_row *row = query_row(query, name, NULL);
-    enum object_type type = key_type(query->world, query_keys(query), row);
-    if (of_hash)
+    bool has_field = arrow + 2 < end;
+    uint32_t prefix_bytes = (uint32_t)(star - pattern.at);
+    uint32_t suffix_bytes = (uint32_t)((has_field ? arrow : end) - star - 1);
+    memcpy(sort->key_buffer, pattern.at, prefix_bytes);
+    memcpy(sort->key_buffer + prefix_bytes, element.at, element.bytes);
+    memcpy(sort->key_buffer + prefix_bytes + element.bytes, star + 1, suffix_bytes);
+    struct string name = {sort->key_buffer, prefix_bytes + element.bytes + suffix_bytes};
+    const struct key_row *entry = query_lookup_key(query, name, NULL);
+    enum object_type type = key_type(query->world, query_keys(query), entry);
+    if (has_field)
         return type == OBJECT_HASH &&
-               field_find(query, key_object(query->world, query_keys(query), row),
-                          (struct string){arrow + 2, (uint32_t)(end - arrow - 2)}, value);
+               find_hash_field(query, key_object(query->world, query_keys(query), entry),
+                               (struct string){arrow + 2, (uint32_t)(end - arrow - 2)}, value);
     if (type != OBJECT_STRING)
         return false;
-    *value = key_string(query->world, query_keys(query), row);
+    *value = key_string(query->world, query_keys(query), entry);
     return true;
 }
 
@@ -136,16 +136,16 @@ static void collect_sort_elements(const struct query *query, const struct object
                                   struct sort *sort, char *digits)
 {
     uint32_t step = object->type == OBJECT_ZSET ? 2 : 1;
-    struct object_piece piece;
+    struct object_batch piece;
     piece.next = 0;
-    while (object_kinds[object->type]->piece(&query->world->region, object, &piece))
+    while (object_kinds[object->type]->next_batch(&query->world->region, object, &piece))
         for (uint32_t i = step - 1; i < piece.count; i += step) {
-            struct string word = piece.words[i];
-            if (object->type == OBJECT_SET && word.bytes < MEMBER_DIGITS) {
-                word.at = memcpy(digits, word.at, word.bytes);
+            struct string element = piece.args[i];
+            if (object->type == OBJECT_SET && element.bytes < MEMBER_DIGITS) {
+                element.at = memcpy(digits, element.at, element.bytes);
                 digits += MEMBER_DIGITS;
             }
-            sort->rows[sort->count++].element = word;
+            sort->items[sort->count++].element = element;
         }
 }
 
@@ -153,170 +153,174 @@ static void collect_sort_elements(const struct query *query, const struct object
 static bool compute_sort_weights(struct query *query, const struct sort *sort)
 {
     for (uint32_t i = 0; i < sort->count; i++) {
-        struct sorted *row = &sort->rows[i];
-        row->by = row->element;
-        row->is_missing =
-            sort->has_by_pattern && !value_find(query, sort, sort->by, row->element, &row->by);
-        if (!sort->alpha && !row->is_missing && row->by.bytes != 0 &&
-            !decimal_read(row->by, &row->weight))
+        struct sorted *item = &sort->items[i];
+        item->sort_key = item->element;
+        item->is_missing =
+            sort->has_by_pattern &&
+            !lookup_by_pattern(query, sort, sort->by_pattern, item->element, &item->sort_key);
+        if (!sort->alpha && !item->is_missing && item->sort_key.bytes != 0 &&
+            !decimal_parse(item->sort_key, &item->weight))
             return false;
     }
     return true;
 }
 
-static int rows_compare(const struct sort *sort, const struct sorted *one,
-                        const struct sorted *other)
+static int compare_items(const struct sort *sort, const struct sorted *a, const struct sorted *b)
 {
-    int order;
+    int comparison;
     if (!sort->alpha)
-        order = decimal_compare(one->weight, other->weight);
-    else if (one->is_missing || other->is_missing)
-        order = (int)other->is_missing - (int)one->is_missing;
+        comparison = decimal_compare(a->weight, b->weight);
+    else if (a->is_missing || b->is_missing)
+        comparison = (int)b->is_missing - (int)a->is_missing;
     else
-        order = string_compare(one->by, other->by);
-    if (order == 0 && !sort->alpha)
-        order = string_compare(one->element, other->element);
-    return sort->descending ? -order : order;
+        comparison = string_compare(a->sort_key, b->sort_key);
+    if (comparison == 0 && !sort->alpha)
+        comparison = string_compare(a->element, b->element);
+    return sort->descending ? -comparison : comparison;
 }
 
 /* A bottom-up merge sort that alternates between two arrays of items. */
-static void rows_sort(struct sort *sort, struct sorted *spare)
+static void merge_sort_items(struct sort *sort, struct sorted *scratch)
 {
-    struct sorted *from = sort->rows, *to = spare;
+    struct sorted *from = sort->items, *to = scratch;
     uint64_t count = sort->count;
     for (uint64_t length = 1; length < count; length *= 2) {
-        for (uint64_t at = 0; at < count; at += 2 * length) {
-            uint64_t middle = at + length < count ? at + length : count;
-            uint64_t end = at + 2 * length < count ? at + 2 * length : count;
-            uint64_t left = at, right = middle;
-            for (uint64_t i = at; i < end; i++) {
-                bool first = right == end ||
-                             (left < middle && rows_compare(sort, &from[left], &from[right]) <= 0);
-                to[i] = from[first ? left++ : right++];
+        for (uint64_t start = 0; start < count; start += 2 * length) {
+            uint64_t middle = start + length < count ? start + length : count;
+            uint64_t end = start + 2 * length < count ? start + 2 * length : count;
+            uint64_t left = start, right = middle;
+            for (uint64_t i = start; i < end; i++) {
+                bool take_left =
+                    right == end ||
+                    (left < middle && compare_items(sort, &from[left], &from[right]) <= 0);
+                to[i] = from[take_left ? left++ : right++];
             }
         }
         struct sorted *swapped = from;
         from = to;
         to = swapped;
     }
-    sort->rows = from;
+    sort->items = from;
 }
 
-static void reverse_sorted_rows(struct sort *sort)
+static void reverse_items(struct sort *sort)
 {
     for (uint32_t i = 0; i < sort->count / 2; i++) {
-        struct sorted row = sort->rows[i];
-        sort->rows[i] = sort->rows[sort->count - 1 - i];
-        sort->rows[sort->count - 1 - i] = row;
+        struct sorted item = sort->items[i];
+        sort->items[i] = sort->items[sort->count - 1 - i];
+        sort->items[sort->count - 1 - i] = item;
     }
 }
 
 /* --- Results ---------------------------------------------------------------------------------- */
 
 /* Applies LIMIT, which selects the items from *first to *first + *count - 1. */
-static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
+static void apply_limit(const struct sort *sort, uint32_t *first, uint32_t *count)
 {
     int64_t start = sort->start < 0 ? 0 : sort->start;
-    int64_t left = start >= sort->count ? 0 : sort->count - start;
-    *first = left == 0 ? 0 : (uint32_t)start;
-    *count =
-        (uint32_t)(sort->limit_count >= 0 && sort->limit_count < left ? sort->limit_count : left);
+    int64_t remaining = start >= sort->count ? 0 : sort->count - start;
+    *first = remaining == 0 ? 0 : (uint32_t)start;
+    *count = (uint32_t)(sort->limit_count >= 0 && sort->limit_count < remaining ? sort->limit_count
+                                                                                : remaining);
 }
 
 /* Receives the result values one by one. `value` is NULL for a missing value. */
-typedef void each_word(void *user, const struct string *word);
+typedef void value_callback(void *user, const struct string *word);
 
-static void words_each(struct query *query, const struct sort *sort, each_word *each, void *user)
+static void for_each_result(struct query *query, const struct sort *sort, value_callback *callback,
+                            void *user)
 {
     uint32_t first, count;
-    limit(sort, &first, &count);
+    apply_limit(sort, &first, &count);
     for (uint32_t i = first; i < first + count; i++) {
-        struct string element = sort->rows[i].element, value;
+        struct string element = sort->items[i].element, value;
         if (sort->get_count == 0)
-            each(user, &element);
+            callback(user, &element);
         for (uint32_t g = 0; g < sort->get_count; g++)
-            each(user, value_find(query, sort, sort->gets[g], element, &value) ? &value : NULL);
+            callback(user, lookup_by_pattern(query, sort, sort->get_patterns[g], element, &value)
+                               ? &value
+                               : NULL);
     }
 }
 
-static void reply_sorted_value(void *user, const struct string *word)
+static void reply_sorted_value(void *user, const struct string *value)
 {
-    if (word == NULL)
+    if (value == NULL)
         reply_nil(user);
     else
-        reply_word(user, *word);
+        reply_word(user, *value);
 }
 
 /* The STORE destination may be the list that is being sorted, so the results are copied to this
  * buffer first. */
 struct result_buffer {
-    char *at; /* NULL in the first pass, which only measures the size. */
+    char *data; /* NULL in the first pass, which only measures the size. */
     uint32_t bytes;
 };
 
-static void append_to_result_buffer(void *user, const struct string *word)
+static void append_to_result_buffer(void *user, const struct string *value)
 {
-    struct result_buffer *result_buffer = user;
-    struct string kept = word == NULL ? (struct string){"", 0} : *word;
-    if (result_buffer->at != NULL)
-        string_pack(result_buffer->at + result_buffer->bytes, kept);
-    result_buffer->bytes += string_packed_bytes(kept.bytes);
+    struct result_buffer *buffer = user;
+    struct string stored = value == NULL ? (struct string){"", 0} : *value;
+    if (buffer->data != NULL)
+        string_pack(buffer->data + buffer->bytes, stored);
+    buffer->bytes += string_packed_bytes(stored.bytes);
 }
 
-static void list_write(struct query *query, struct string name,
-                       const struct result_buffer *result_buffer)
+static void write_result_list(struct query *query, struct string name,
+                              const struct result_buffer *buffer)
 {
-    struct string words[PIECE_WORDS], word;
-    const char *at = result_buffer->at, *end = at + result_buffer->bytes;
-    for (uint32_t count = 0; at < end;) {
-        string_next(&at, end, &word);
-        words[count++] = word;
-        if (count < PIECE_WORDS && at < end)
+    struct string batch[BATCH_ARGS_MAX], value;
+    const char *cursor = buffer->data, *end = cursor + buffer->bytes;
+    for (uint32_t count = 0; cursor < end;) {
+        string_next(&cursor, end, &value);
+        batch[count++] = value;
+        if (count < BATCH_ARGS_MAX && cursor < end)
             continue;
-        query_edit(query, name, EDIT_RPUSH, words, count, at < end ? ENTRY_MORE : 0);
+        query_edit(query, name, EDIT_RPUSH, batch, count, cursor < end ? ENTRY_MORE : 0);
         count = 0;
     }
 }
 
-static void store(struct query *query, const struct sort *sort, uint32_t words)
+static void store_sort_result(struct query *query, const struct sort *sort, uint32_t value_count)
 {
     struct message scratch = {0};
-    struct result_buffer result_buffer = {0};
-    words_each(query, sort, append_to_result_buffer, &result_buffer);
-    result_buffer.at = payload_write(query->world, &scratch, result_buffer.bytes + 1);
-    result_buffer.bytes = 0;
-    if (result_buffer.at == NULL)
+    struct result_buffer buffer = {0};
+    for_each_result(query, sort, append_to_result_buffer, &buffer);
+    buffer.data = payload_write(query->world, &scratch, buffer.bytes + 1);
+    buffer.bytes = 0;
+    if (buffer.data == NULL)
         return;
-    words_each(query, sort, append_to_result_buffer, &result_buffer);
-    bool existed = query_row(query, sort->to, NULL) != NULL;
+    for_each_result(query, sort, append_to_result_buffer, &buffer);
+    bool existed = query_lookup_key(query, sort->destination, NULL) != NULL;
     if (existed)
-        query_delete(query, sort->to, words == 0 ? 0 : ENTRY_MORE);
-    list_write(query, sort->to, &result_buffer);
-    query_changed(query, words == 0 ? existed : words);
-    reply_integer(query->reply, words);
+        query_delete(query, sort->destination, value_count == 0 ? 0 : ENTRY_MORE);
+    write_result_list(query, sort->destination, &buffer);
+    query_set_dirty(query, value_count == 0 ? existed : value_count);
+    reply_integer(query->reply, value_count);
 }
 
 /* --- The command ------------------------------------------------------------------------------ */
 
 /* An unsorted set is sorted anyway for STORE or in a script, so that the result is the same on
  * every server. */
-static void order(struct query *query, struct sort *sort, enum object_type type)
+static void order_elements(struct query *query, struct sort *sort, enum object_type type)
 {
-    if (!sort->sorts && type == OBJECT_SET && (sort->stores || query->scripted)) {
-        sort->sorts = sort->alpha = true;
+    if (!sort->needs_sorting && type == OBJECT_SET && (sort->has_store || query->from_script)) {
+        sort->needs_sorting = sort->alpha = true;
         sort->has_by_pattern = false;
     }
-    if (!sort->sorts) {
+    if (!sort->needs_sorting) {
         if (sort->descending && type != OBJECT_SET)
-            reverse_sorted_rows(sort);
+            reverse_items(sort);
         return;
     }
     if (!compute_sort_weights(query, sort)) {
         reply_error(query->reply, "ERR One or more scores can't be converted into double");
         return;
     }
-    rows_sort(sort, sort->rows + sort->count);
-    for (uint32_t left = sort->count; left > 1; left /= 2)
+    merge_sort_items(sort, sort->items + sort->count);
+    for (uint32_t remaining = sort->count; remaining > 1; remaining /= 2)
         query->cost_ns += (uint64_t)sort->count * COMPARE_NS;
 }
 
@@ -326,56 +330,57 @@ static uint32_t pattern_name_capacity(const struct query *query, const struct so
     for (uint32_t i = 2; i < query->count; i++)
         pattern = query->words[i].bytes > pattern ? query->words[i].bytes : pattern;
     for (uint32_t i = 0; i < sort->count; i++)
-        element = sort->rows[i].element.bytes > element ? sort->rows[i].element.bytes : element;
+        element = sort->items[i].element.bytes > element ? sort->items[i].element.bytes : element;
     return pattern + element + 1;
 }
 
-static void sort_run(struct query *query, struct sort *sort, const struct object *object)
+static void run_sort(struct query *query, struct sort *sort, const struct object *object)
 {
     struct message scratch = {0};
-    uint32_t first, count, before = query->reply->used;
+    uint32_t first, count, reply_start = query->reply->used;
     if (object != NULL)
         collect_sort_elements(query, object, sort,
-                              (char *)(sort->rows + 2 * (size_t)object_count(object)));
-    sort->name = payload_write(query->world, &scratch, pattern_name_capacity(query, sort));
-    if (sort->name == NULL)
+                              (char *)(sort->items + 2 * (size_t)object_count(object)));
+    sort->key_buffer = payload_write(query->world, &scratch, pattern_name_capacity(query, sort));
+    if (sort->key_buffer == NULL)
         return;
     if (object != NULL)
-        order(query, sort, (enum object_type)object->type);
-    if (query->reply->used != before)
+        order_elements(query, sort, (enum object_type)object->type);
+    if (query->reply->used != reply_start)
         return; /* An error has been sent. */
-    limit(sort, &first, &count);
+    apply_limit(sort, &first, &count);
     count *= sort->get_count == 0 ? 1 : sort->get_count;
     query->cost_ns += count * (uint64_t)REPLY_ELEMENT_NS;
-    if (sort->stores) {
-        store(query, sort, count);
+    if (sort->has_store) {
+        store_sort_result(query, sort, count);
         return;
     }
     reply_array(query->reply, count);
-    words_each(query, sort, reply_sorted_value, query->reply);
+    for_each_result(query, sort, reply_sorted_value, query->reply);
 }
 
 void redis_sort(struct query *query)
 {
     struct region *region = &query->world->region;
     struct message scratch = {0};
-    struct sort sort = {.sorts = true, .limit_count = -1};
-    sort.gets = payload_write(query->world, &scratch, query->count * (uint32_t)sizeof *sort.gets);
-    if (sort.gets == NULL || !options_read(query, &sort))
+    struct sort sort = {.needs_sorting = true, .limit_count = -1};
+    sort.get_patterns =
+        payload_write(query->world, &scratch, query->count * (uint32_t)sizeof *sort.get_patterns);
+    if (sort.get_patterns == NULL || !parse_sort_options(query, &sort))
         return;
-    const struct key_row *row = query_row(query, query->words[1], NULL);
-    enum object_type type = key_type(query->world, query_keys(query), row);
+    const struct key_row *entry = query_lookup_key(query, query->words[1], NULL);
+    enum object_type type = key_type(query->world, query_keys(query), entry);
     if (type == OBJECT_STRING || type == OBJECT_HASH || type == OBJECT_STREAM) {
         reply_error(query->reply, wrong_type);
         return;
     }
     const struct object *object =
-        row == NULL ? NULL : key_object(query->world, query_keys(query), row);
-    uint64_t bytes = object == NULL ? 0 : object_count(object) * ROW_BYTES;
-    ref at = bytes == 0 ? 0 : arena_take(region, bytes);
-    if (bytes != 0 && at == 0)
+        entry == NULL ? NULL : key_object(query->world, query_keys(query), entry);
+    uint64_t bytes = object == NULL ? 0 : object_count(object) * BYTES_PER_ELEMENT;
+    ref block = bytes == 0 ? 0 : arena_take(region, bytes);
+    if (bytes != 0 && block == 0)
         return;
-    sort.rows = bytes == 0 ? NULL : arena_at(region, at);
-    sort_run(query, &sort, object);
-    arena_give(region, at, bytes);
+    sort.items = bytes == 0 ? NULL : arena_at(region, block);
+    run_sort(query, &sort, object);
+    arena_give(region, block, bytes);
 }

@@ -9,33 +9,33 @@
 #include "sim/redis/commands/query.h"
 #include "sim/redis/versions.h"
 
-#define STEP_WORDS_MAX  6u
+#define STEP_ARGS_MAX   6u
 #define SLOWLOG_FAST_US 1000u /* No simple command takes this long. */
 
 struct step_call {
     struct world *world;
     uint32_t id, key;
     const struct resp_step *step;
-    struct redis_client_state visitor;
+    struct redis_client_state client;
     char value[24], ttl[24];
-    struct key_row *row;      /* NULL if the key was missing when the step began. */
+    struct key_row *entry;    /* NULL if the key was missing when the step began. */
     uint32_t position, depth; /* The key's last journal entry and its depth. */
 };
 
 /* Runs a command whose argument list ends with NULL. Returns false if Redis replied with an
  * error. */
-static bool command(struct step_call *call, const char *const *list)
+static bool command(struct step_call *call, const char *const *args)
 {
-    struct string words[STEP_WORDS_MAX];
+    struct string argv[STEP_ARGS_MAX];
     struct reply reply = {.world = call->world, .protocol = 2};
     struct query query = {.world = call->world,
                           .id = call->id,
-                          .words = words,
-                          .visitor = &call->visitor,
+                          .words = argv,
+                          .visitor = &call->client,
                           .reply = &reply,
-                          .row = command_find(string_of(list[0]))};
-    for (; list[query.count] != NULL; query.count++)
-        words[query.count] = string_of(list[query.count]);
+                          .command = command_find(string_of(args[0]))};
+    for (; args[query.count] != NULL; query.count++)
+        argv[query.count] = string_of(args[query.count]);
     query_call(&query);
     bool succeeded = reply_bytes(&reply)[0] != '-';
     reply_release(&reply);
@@ -45,20 +45,20 @@ static bool command(struct step_call *call, const char *const *list)
 
 /* GET, SET and INCR without options skip the command table, unless a tool may show their
  * arguments. Returns true after counting such a command, which the caller then applies itself. */
-static bool takes_fast_path(const struct step_call *call, enum resp_type type)
+static bool try_fast_path(const struct step_call *call, enum resp_type type)
 {
-    struct store *store = store_at(call->world, call->id);
-    if (call->step->ttl_ms != 0 || (store->visitors.monitors | store->visitors.tracked) != 0 ||
+    struct store *redis = store_at(call->world, call->id);
+    if (call->step->ttl_ms != 0 || (redis->visitors.monitors | redis->visitors.tracked) != 0 ||
         parameter_get(call->world, call->id, STORE_SLOWLOG_SLOWER_THAN) < SLOWLOG_FAST_US)
         return false;
-    store->commands++;
-    store->tools.calls.heard[calls_type_index(type)]++;
+    redis->commands++;
+    redis->tools.calls.heard[calls_type_index(type)]++;
     return true;
 }
 
-static uint32_t last_entry(const struct key_row *row)
+static uint32_t last_journal_position(const struct key_row *entry)
 {
-    return row == NULL ? 0 : row->holds != 0 ? row->holds : row->last;
+    return entry == NULL ? 0 : entry->holds != 0 ? entry->holds : entry->last;
 }
 
 /* A value that was computed from an older version drops the updates made since then.  If it comes
@@ -74,16 +74,16 @@ static void record_write(struct step_call *call)
         struct anomaly anomaly = {.kind = ANOMALY_LOST_UPDATE,
                                   .a = old == NULL ? 0 : old->row.request,
                                   .b = step->origin.request,
-                                  .at = step->origin,
-                                  .store = call->id};
+                                  .origin = step->origin,
+                                  .redis = call->id};
         text_add(&TEXT(anomaly.name), step->key);
         anomaly_report(world, &anomaly, depth - base);
     }
     uint64_t *lost = &store_at(world, call->id)->lost_updates;
     *lost = *lost + depth > base ? *lost + depth - base : 0;
-    call->position =
-        last_entry(call->row != NULL ? call->row
-                                     : key_row(world, &store_at(world, call->id)->keys, call->key));
+    call->position = last_journal_position(
+        call->entry != NULL ? call->entry
+                            : key_row(world, &store_at(world, call->id)->keys, call->key));
     call->depth = base + 1;
     key_version_append(world, (struct key_version){.position = call->position,
                                                    .depth = call->depth,
@@ -93,29 +93,29 @@ static void record_write(struct step_call *call)
 
 static void run_get(struct step_call *call)
 {
-    struct store *store = store_at(call->world, call->id);
-    if (!takes_fast_path(call, RESP_GET)) {
+    struct store *redis = store_at(call->world, call->id);
+    if (!try_fast_path(call, RESP_GET)) {
         COMMAND(call, "GET", call->step->key);
         return;
     }
-    ++*(call->row != NULL ? &store->hits : &store->misses);
-    if (call->row != NULL && !child_active(call->world, call->id))
-        key_used(call->world, call->id, call->row);
+    ++*(call->entry != NULL ? &redis->hits : &redis->misses);
+    if (call->entry != NULL && !child_active(call->world, call->id))
+        key_used(call->world, call->id, call->entry);
 }
 
 static enum resp_type run_set(struct step_call *call)
 {
     bool nx = call->step->operation != OPERATION_SET;
-    const char *words[STEP_WORDS_MAX + 1] = {"SET", call->step->key, call->value, nx ? "NX" : NULL};
+    const char *argv[STEP_ARGS_MAX + 1] = {"SET", call->step->key, call->value, nx ? "NX" : NULL};
     if (call->step->ttl_ms != 0) {
-        words[3 + nx] = "PX";
-        words[4 + nx] = call->ttl;
+        argv[3 + nx] = "PX";
+        argv[4 + nx] = call->ttl;
     }
-    if (!nx && takes_fast_path(call, RESP_SET))
+    if (!nx && try_fast_path(call, RESP_SET))
         change_set_text(call->world, call->id, call->key, string_of(call->value), 0, 0);
-    else if (!command(call, words))
+    else if (!command(call, argv))
         return RESP_ERROR;
-    if (nx && call->row != NULL)
+    if (nx && call->entry != NULL)
         return RESP_NIL;
     record_write(call);
     return RESP_OK;
@@ -125,13 +125,13 @@ static enum resp_type run_set(struct step_call *call)
 static enum resp_type run_incr(struct step_call *call, bool is_number, int64_t *number)
 {
     const struct resp_step *step = call->step;
-    if (step->value == 1 && is_number && *number != INT64_MAX && takes_fast_path(call, RESP_INCR)) {
+    if (step->value == 1 && is_number && *number != INT64_MAX && try_fast_path(call, RESP_INCR)) {
         change_incr(call->world, call->id, call->key, 0);
     } else {
         change_multi(call->world, call->id);
         bool succeeded = step->value == 1 ? COMMAND(call, "INCR", step->key)
                                           : COMMAND(call, "INCRBY", step->key, call->value);
-        if (succeeded && call->row == NULL && step->ttl_ms != 0)
+        if (succeeded && call->entry == NULL && step->ttl_ms != 0)
             COMMAND(call, "PEXPIRE", step->key, call->ttl);
         change_exec(call->world, call->id);
         if (!succeeded)
@@ -145,7 +145,7 @@ static enum resp_type run_incr(struct step_call *call, bool is_number, int64_t *
 static enum resp_type run_expire(struct step_call *call, int64_t *was_set)
 {
     const bool nx = call->step->operation == OPERATION_EXPIRE_NX;
-    *was_set = call->row != NULL && !(nx && (call->row->use & KEY_EXPIRES) != 0);
+    *was_set = call->entry != NULL && !(nx && (call->entry->use & KEY_EXPIRES) != 0);
     return COMMAND(call, "PEXPIRE", call->step->key, call->ttl, nx ? "NX" : NULL) ? RESP_OK
                                                                                   : RESP_ERROR;
 }
@@ -156,7 +156,7 @@ static enum resp_type run_lock(struct step_call *call, int64_t *ttl_ms)
     if (type != RESP_NIL)
         return type;
     uint64_t expire_ms =
-        key_expire_ms(call->world, &store_at(call->world, call->id)->keys, call->row);
+        key_expire_ms(call->world, &store_at(call->world, call->id)->keys, call->entry);
     *ttl_ms = expire_ms == 0 ? -1 : (int64_t)(expire_ms - call->world->now_ns / MS_NS);
     return RESP_NIL;
 }
@@ -174,13 +174,13 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
 {
     const struct resp_step *step = call->step;
     const struct keyspace *keys = &store_at(call->world, call->id)->keys;
-    call->row = change_lookup(call->world, call->id, call->key);
-    call->position =
-        last_entry(call->row != NULL ? call->row : key_row(call->world, keys, call->key));
+    call->entry = change_lookup(call->world, call->id, call->key);
+    call->position = last_journal_position(
+        call->entry != NULL ? call->entry : key_row(call->world, keys, call->key));
     call->depth = key_version_depth(call->world, call->position);
-    bool exists = call->row != NULL;
-    bool is_number = !exists || key_number(call->world, keys, call->row, result);
-    bool owns = exists && is_number && *result == step->value;
+    bool exists = call->entry != NULL;
+    bool is_number = !exists || key_number(call->world, keys, call->entry, result);
+    bool owns_lock = exists && is_number && *result == step->value;
     switch ((enum resp_operation)step->operation) {
     case OPERATION_GET:
         run_get(call);
@@ -193,14 +193,14 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
         return run_incr(call, is_number, result);
     case OPERATION_DEL:
         COMMAND(call, "DEL", step->key);
-        call->position = last_entry(call->row);
+        call->position = last_journal_position(call->entry);
         *result = exists;
         return RESP_OK;
     case OPERATION_EXPIRE:
     case OPERATION_EXPIRE_NX:
         return run_expire(call, result);
     case OPERATION_UNLOCK:
-        return owns ? run_unlock(call) : RESP_NIL;
+        return owns_lock ? run_unlock(call) : RESP_NIL;
     case OPERATION_INFO:
         COMMAND(call, "INFO", "replication");
         *result = store_at(call->world, call->id)->repl.replicas.count;
@@ -211,7 +211,7 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
     }
     *result = step->value;
     /* A retry finds its own token if the first attempt took effect but its reply was lost. */
-    if (owns)
+    if (owns_lock)
         return COMMAND(call, "PEXPIRE", step->key, call->ttl) ? RESP_OK : RESP_ERROR;
     return step->operation == OPERATION_LOCK ? run_lock(call, result) : RESP_NIL;
 }
@@ -219,28 +219,28 @@ static enum resp_type run_operation(struct step_call *call, int64_t *result)
 struct message step_run(struct world *world, uint32_t id, uint32_t connection,
                         const struct message *request)
 {
-    struct store *store = store_at(world, id);
+    struct store *redis = store_at(world, id);
     const struct resp_step step = *(const struct resp_step *)payload_of(world, request);
     struct step_call call = {.world = world,
                              .id = id,
                              .key = key_of(world, string_of(step.key), true),
                              .step = &step,
-                             .visitor = {.connection = connection, .protocol = 2}};
+                             .client = {.connection = connection, .protocol = 2}};
     int64_t result = 0;
-    bool reads = step.operation == OPERATION_GET;
-    if (!reads)
+    bool is_read = step.operation == OPERATION_GET;
+    if (!is_read)
         text_add_i64(&TEXT(call.value), step.value);
     if (step.ttl_ms != 0)
         text_add_u64(&TEXT(call.ttl), step.ttl_ms);
-    store->caches_rows |= step.is_cached_row;
+    redis->caches_rows |= step.is_cached_row;
     client_record_command(world, id, connection, request->flags);
-    store->commands--; /* Each of the step's commands counts itself. */
-    store->asked = (struct asked){.guest = ASKED_BY_ROUTE, .first_write = request->command.write};
+    redis->commands--; /* Each of the step's commands counts itself. */
+    redis->asked = (struct asked){.guest = ASKED_BY_ROUTE, .first_write = request->command.write};
     enum resp_type type = call.key == UINT32_MAX ? RESP_ERROR : run_operation(&call, &result);
-    store->asked = (struct asked){0};
+    redis->asked = (struct asked){0};
     uint64_t version = (call.key + 1ull) << 32 | call.depth;
     return (struct message){
-        .bytes = resp_answer_bytes(type, reads ? resp_digits((uint64_t)result) : 0),
+        .bytes = resp_answer_bytes(type, is_read ? resp_digits((uint64_t)result) : 0),
         .type = (uint16_t)type,
         .reply = {(uint64_t)result, request->command.write, call.position, version}};
 }

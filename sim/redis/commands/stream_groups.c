@@ -3,52 +3,51 @@
 
 /* --- Propagation ------------------------------------------------------------------------------ */
 
-bool xlog_begin(struct query *query)
+bool stream_propagate_begin(struct query *query)
 {
-    bool opens = store_at(query->world, query->id)->asked.open == 0;
-    if (opens)
+    bool is_outermost = store_at(query->world, query->id)->asked.open == 0;
+    if (is_outermost)
         change_multi(query->world, query->id);
-    return opens;
+    return is_outermost;
 }
 
-void xlog_end(struct query *query, bool opened)
+void stream_propagate_end(struct query *query, bool opened)
 {
     if (opened)
         change_exec(query->world, query->id);
 }
 
-void xlog(struct query *query, struct string key, const struct xcommand *command)
+void stream_propagate(struct query *query, struct string key, const struct xcommand *command)
 {
-    struct string words[3 + XCOMMAND_WORDS] = {string_of("XGROUP")};
+    struct string argv[3 + XCOMMAND_ARGS_MAX] = {string_of("XGROUP")};
     const char *name = edit_command(command->op), *subcommand = strchr(name, '-');
     uint32_t count = subcommand != NULL;
-    words[count++] = string_of(subcommand == NULL ? name : subcommand + 1);
-    words[count++] = key;
-    memcpy(words + count, command->words, command->count * sizeof *words);
-    query_log_as(query, words,
-                 count + command->count - (command->op == EDIT_XGROUP_CREATECONSUMER));
-    query_edit(query, key, command->op, command->words, command->count, 0);
+    argv[count++] = string_of(subcommand == NULL ? name : subcommand + 1);
+    argv[count++] = key;
+    memcpy(argv + count, command->args, command->count * sizeof *argv);
+    query_log_as(query, argv, count + command->count - (command->op == EDIT_XGROUP_CREATECONSUMER));
+    query_edit(query, key, command->op, command->args, command->count, 0);
     query->log_bytes = 0;
 }
 
-struct xconsumer *xconsumer_seen(struct query *query, struct string key, struct xgroup *group,
-                                 struct string name)
+struct xconsumer *xconsumer_touch(struct query *query, struct string key, struct xgroup *group,
+                                  struct string name)
 {
     const struct region *region = &query->world->region;
-    if (by_name_find(region, &group->consumers, name) == NULL) {
+    if (name_index_find(region, &group->consumers, name) == NULL) {
         struct xcommand command = {.op = EDIT_XGROUP_CREATECONSUMER,
                                    .count = 3,
-                                   .words = {named_word(region, &group->name), name}};
-        command.words[2] = xnumber_word((int64_t)query_clock_ms(query), command.room[0]);
-        xlog(query, key, &command);
+                                   .args = {name_key_string(region, &group->name), name}};
+        command.args[2] = xnumber_to_string((int64_t)query_clock_ms(query), command.buffers[0]);
+        stream_propagate(query, key, &command);
     }
-    struct xconsumer *consumer = by_name_find(region, &group->consumers, name);
+    struct xconsumer *consumer = name_index_find(region, &group->consumers, name);
     if (consumer != NULL)
         consumer->seen_ms = query_clock_ms(query);
     return consumer;
 }
 
-struct xgroup *query_xgroup(struct query *query, struct object **object)
+struct xgroup *query_lookup_xgroup(struct query *query, struct object **object)
 {
     if (!query_object(query, 1, OBJECT_STREAM, object))
         return NULL;
@@ -70,28 +69,28 @@ void reply_no_xgroup(struct query *query)
 struct target {
     struct object *object;
     struct xgroup *group;
-    bool makes_key;
-    int64_t read;
+    bool mkstream;
+    int64_t entries_read;
 };
 
-static bool target_find(struct query *query, struct target *target, bool needs_group)
+static bool lookup_xgroup_target(struct query *query, struct target *target, bool needs_group)
 {
-    *target = (struct target){.read = XREAD_UNKNOWN};
+    *target = (struct target){.entries_read = XREAD_UNKNOWN};
     for (uint32_t i = 5; i < query->count; i++) {
         if (query_is(query, 1, "CREATE") && query_is(query, i, "MKSTREAM")) {
-            target->makes_key = true;
+            target->mkstream = true;
         } else if (i + 1 == query->count || !query_is(query, i, "ENTRIESREAD")) {
             reply_subcommand_syntax_error(query);
             return false;
-        } else if (!query_number(query, ++i, &target->read)) {
+        } else if (!query_number(query, ++i, &target->entries_read)) {
             return false;
-        } else if (target->read < XREAD_UNKNOWN) {
+        } else if (target->entries_read < XREAD_UNKNOWN) {
             return query_refuse(query, "ERR value for ENTRIESREAD must be positive or -1");
         }
     }
     if (!query_object(query, 2, OBJECT_STREAM, &target->object))
         return false;
-    if (target->object == NULL && !target->makes_key)
+    if (target->object == NULL && !target->mkstream)
         return query_refuse(query, "ERR The XGROUP subcommand requires the key to exist. Note that "
                                    "for CREATE you may want to use the MKSTREAM option to create "
                                    "an empty stream automatically.");
@@ -104,39 +103,39 @@ static bool target_find(struct query *query, struct target *target, bool needs_g
 /* Implements XGROUP CREATE and SETID. */
 void redis_xgroup_set(struct query *query)
 {
-    bool creates = query_is(query, 1, "CREATE");
+    bool is_create = query_is(query, 1, "CREATE");
     struct target target;
     struct xcommand command;
     struct xid last = XID_FIRST;
-    if (!target_find(query, &target, !creates))
+    if (!lookup_xgroup_target(query, &target, !is_create))
         return;
-    if (query->count > (creates ? 8u : 7u)) {
+    if (query->count > (is_create ? 8u : 7u)) {
         reply_subcommand_syntax_error(query);
         return;
     }
     if (query_is(query, 4, "$"))
-        last =
-            target.object == NULL ? last : xstream_of(&query->world->region, target.object)->last;
-    else if (!creates && (query_is(query, 4, "+") || query_is(query, 4, "-")))
+        last = target.object == NULL ? last
+                                     : xstream_of(&query->world->region, target.object)->last_id;
+    else if (!is_create && (query_is(query, 4, "+") || query_is(query, 4, "-")))
         last = query_is(query, 4, "+") ? XID_LAST : XID_FIRST;
-    else if (!query_xid(query, 4, &last))
+    else if (!query_parse_xid(query, 4, &last))
         return;
-    if (creates && target.group != NULL) {
+    if (is_create && target.group != NULL) {
         reply_error(query->reply, "BUSYGROUP Consumer Group name already exists");
         return;
     }
-    xcommand_group(&command, creates ? EDIT_XGROUP_CREATE : EDIT_XGROUP_SETID, query->words[3],
-                   last, target.read);
-    if (target.makes_key)
-        command.words[command.count++] = string_of("MKSTREAM");
-    query_edit(query, query->words[2], command.op, command.words, command.count, 0);
+    xcommand_group(&command, is_create ? EDIT_XGROUP_CREATE : EDIT_XGROUP_SETID, query->words[3],
+                   last, target.entries_read);
+    if (target.mkstream)
+        command.args[command.count++] = string_of("MKSTREAM");
+    query_edit(query, query->words[2], command.op, command.args, command.count, 0);
     reply_status(query->reply, "OK");
 }
 
 void redis_xgroup_destroy(struct query *query)
 {
     struct target target;
-    if (!target_find(query, &target, false))
+    if (!lookup_xgroup_target(query, &target, false))
         return;
     if (target.group != NULL)
         query_edit(query, query->words[2], EDIT_XGROUP_DESTROY, query->words + 3, 1, 0);
@@ -147,14 +146,14 @@ void redis_xgroup_destroy(struct query *query)
 void redis_xgroup_consumer(struct query *query)
 {
     struct target target;
-    if (!target_find(query, &target, true))
+    if (!lookup_xgroup_target(query, &target, true))
         return;
     const struct xconsumer *consumer =
-        by_name_find(&query->world->region, &target.group->consumers, query->words[4]);
+        name_index_find(&query->world->region, &target.group->consumers, query->words[4]);
     if (query_is(query, 1, "CREATECONSUMER")) {
         reply_integer(query->reply, consumer == NULL);
         if (consumer == NULL)
-            xconsumer_seen(query, query->words[2], target.group, query->words[4]);
+            xconsumer_touch(query, query->words[2], target.group, query->words[4]);
         return;
     }
     reply_integer(query->reply, consumer == NULL ? 0 : consumer->pending.items.count);
@@ -169,30 +168,31 @@ void redis_xack(struct query *query)
     const struct region *region = &query->world->region;
     struct object *object;
     struct xid id;
-    bool hits = false;
+    bool any_pending = false;
     if (!query_object(query, 1, OBJECT_STREAM, &object))
         return;
     const struct xgroup *group = xgroup_find(region, object, query->words[2]);
-    if (group != NULL && !query_xids(query, 3))
+    if (group != NULL && !query_check_xids(query, 3))
         return;
-    for (uint32_t i = 3; group != NULL && i < query->count && !hits; i++)
-        hits = query_xid(query, i, &id) && by_id_find(region, &group->pending, id) != NULL;
-    uint32_t done = hits ? group->pending.items.count : 0;
-    if (hits) {
+    for (uint32_t i = 3; group != NULL && i < query->count && !any_pending; i++)
+        any_pending =
+            query_parse_xid(query, i, &id) && id_index_find(region, &group->pending, id) != NULL;
+    uint32_t acked = any_pending ? group->pending.items.count : 0;
+    if (any_pending) {
         query_edit(query, query->words[1], EDIT_XACK, query->words + 2, query->count - 2, 0);
-        done -= group->pending.items.count;
-        query_changed(query, done);
+        acked -= group->pending.items.count;
+        query_set_dirty(query, acked);
     }
-    reply_integer(query->reply, done);
+    reply_integer(query->reply, acked);
 }
 
 /* --- XPENDING --------------------------------------------------------------------------------- */
 
-static void summary_reply(struct query *query, const struct xgroup *group)
+static void reply_pending_summary(struct query *query, const struct xgroup *group)
 {
     const struct region *region = &query->world->region;
-    const struct xid *first = by_id_from(region, &group->pending, XID_FIRST);
-    const struct xid *last = by_id_upto(region, &group->pending, XID_LAST);
+    const struct xid *first = id_index_ceiling(region, &group->pending, XID_FIRST);
+    const struct xid *last = id_index_floor(region, &group->pending, XID_LAST);
     reply_array(query->reply, 4);
     reply_integer(query->reply, group->pending.items.count);
     if (first == NULL) {
@@ -203,75 +203,76 @@ static void summary_reply(struct query *query, const struct xgroup *group)
     }
     reply_xid(query, *first);
     reply_xid(query, *last);
-    uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL); one != NULL;
-         one = by_name_next(region, &group->consumers, &one->name)) {
-        if (one->pending.items.count == 0)
+    uint32_t reply_start = reply_array_begin(query->reply), count = 0;
+    for (const struct xconsumer *consumer = name_index_next(region, &group->consumers, NULL);
+         consumer != NULL; consumer = name_index_next(region, &group->consumers, &consumer->name)) {
+        if (consumer->pending.items.count == 0)
             continue;
         reply_array(query->reply, 2);
-        reply_word(query->reply, named_word(region, &one->name));
-        reply_number_word(query->reply, one->pending.items.count);
+        reply_word(query->reply, name_key_string(region, &consumer->name));
+        reply_number_word(query->reply, consumer->pending.items.count);
         count++;
     }
-    reply_array_end(query->reply, begun, count);
+    reply_array_end(query->reply, reply_start, count);
 }
 
 struct span {
     struct xid from, to;
-    int64_t max_count, idle_ms;
-    uint32_t consumer; /* The index of the optional consumer argument. */
+    int64_t max_count, min_idle_ms;
+    uint32_t consumer_arg; /* The index of the optional consumer argument. */
 };
 
-static bool span_read(struct query *query, struct span *span)
+static bool parse_pending_range(struct query *query, struct span *span)
 {
     uint32_t i = query_is(query, 3, "IDLE") ? 5 : 3;
     if (query->count < 6 || query->count > 9)
         return query_refuse(query, syntax_error);
-    if (i == 5 && !query_number(query, 4, &span->idle_ms))
+    if (i == 5 && !query_number(query, 4, &span->min_idle_ms))
         return false;
-    span->consumer = i + 3;
+    span->consumer_arg = i + 3;
     return (query->count >= i + 3 || query_refuse(query, syntax_error)) &&
            query_number(query, i + 2, &span->max_count) &&
-           query_xbound(query, i, false, &span->from) &&
-           query_xbound(query, i + 1, true, &span->to);
+           query_parse_xid_bound(query, i, false, &span->from) &&
+           query_parse_xid_bound(query, i + 1, true, &span->to);
 }
 
-static void span_reply(struct query *query, const struct xgroup *group, const struct span *span)
+static void reply_pending_range(struct query *query, const struct xgroup *group,
+                                const struct span *span)
 {
     const struct region *region = &query->world->region;
-    const struct by_id *index = &group->pending;
-    if (span->consumer < query->count) {
+    const struct id_index *index = &group->pending;
+    if (span->consumer_arg < query->count) {
         const struct xconsumer *consumer =
-            by_name_find(region, &group->consumers, query->words[span->consumer]);
+            name_index_find(region, &group->consumers, query->words[span->consumer_arg]);
         index = consumer == NULL ? NULL : &consumer->pending;
     }
-    uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (const struct xid *id = index == NULL ? NULL : by_id_from(region, index, span->from);
+    uint32_t reply_start = reply_array_begin(query->reply), count = 0;
+    for (const struct xid *id = index == NULL ? NULL : id_index_ceiling(region, index, span->from);
          id != NULL && count < span->max_count && !xid_before(span->to, *id);
-         id = by_id_after(region, index, *id)) {
-        const struct xpending *pending = by_id_find(region, &group->pending, *id);
+         id = id_index_next(region, index, *id)) {
+        const struct xpending *pending = id_index_find(region, &group->pending, *id);
         query->cost_ns += REPLY_ELEMENT_NS;
-        if (query_idle_ms(query, pending->time_ms) < span->idle_ms)
+        if (query_idle_ms(query, pending->time_ms) < span->min_idle_ms)
             continue;
         reply_array(query->reply, 4);
         reply_xid(query, *id);
-        reply_word(query->reply, named_word(region, arena_at(region, pending->consumer)));
+        reply_word(query->reply, name_key_string(region, arena_at(region, pending->consumer)));
         reply_integer(query->reply, query_idle_ms(query, pending->time_ms));
         reply_integer(query->reply, (int64_t)pending->deliveries);
         count++;
     }
-    reply_array_end(query->reply, begun, count);
+    reply_array_end(query->reply, reply_start, count);
 }
 
 void redis_xpending(struct query *query)
 {
     struct span span = {0};
     struct object *object;
-    if (query->count != 3 && !span_read(query, &span))
+    if (query->count != 3 && !parse_pending_range(query, &span))
         return;
-    const struct xgroup *group = query_xgroup(query, &object);
+    const struct xgroup *group = query_lookup_xgroup(query, &object);
     if (group != NULL && query->count == 3)
-        summary_reply(query, group);
+        reply_pending_summary(query, group);
     else if (group != NULL)
-        span_reply(query, group, &span);
+        reply_pending_range(query, group, &span);
 }

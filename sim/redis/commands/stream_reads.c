@@ -6,115 +6,118 @@
  */
 #include "sim/redis/commands/streams.h"
 
-#define COUNT_AFTER_WAITING 1000
+#define BLOCKED_DEFAULT_COUNT 1000
 
-struct reading {
-    bool grouped, blocks, no_ack;
-    uint32_t group; /* The index of the group argument. The consumer's name is next. */
+struct xread_options {
+    bool is_xreadgroup, blocking, no_ack;
+    uint32_t group_arg; /* The index of the group argument. The consumer's name is next. */
     /* The index of the first key and the number of keys. The IDs follow the keys. */
-    uint32_t keys, streams;
+    uint32_t first_key, stream_count;
     int64_t max_count; /* COUNT, or 0 for no limit. */
-    uint64_t until_ns;
+    uint64_t deadline_ns;
 };
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
 
-static bool block_read(struct query *query, uint32_t i, struct reading *reading)
+static bool parse_block_option(struct query *query, uint32_t i, struct xread_options *options)
 {
     int64_t ms;
-    if (query->scripted) {
+    if (query->from_script) {
         reply_error_of(query->reply,
                        "ERR {0} command is not allowed with BLOCK option from scripts",
                        query->words[0], string_of(""));
         return false;
     }
-    if (!query_number_or(query, i, &ms, "ERR timeout is not an integer or out of range"))
+    if (!query_parse_integer_or_fail(query, i, &ms,
+                                     "ERR timeout is not an integer or out of range"))
         return false;
-    reading->blocks = true;
-    reading->until_ns = ms <= 0 || (uint64_t)ms > TIME_NEVER / MS_NS / 2
-                            ? TIME_NEVER
-                            : query->world->now_ns + (uint64_t)ms * MS_NS;
+    options->blocking = true;
+    options->deadline_ns = ms <= 0 || (uint64_t)ms > TIME_NEVER / MS_NS / 2
+                               ? TIME_NEVER
+                               : query->world->now_ns + (uint64_t)ms * MS_NS;
     return ms >= 0 || query_refuse(query, "ERR timeout is negative");
 }
 
-static bool group_option(struct query *query, const struct reading *reading, const char *option)
+static bool check_group_option(struct query *query, const struct xread_options *options,
+                               const char *option)
 {
-    if (!reading->grouped)
+    if (!options->is_xreadgroup)
         reply_error_of(
             query->reply,
             "ERR The {0} option is only supported by XREADGROUP. You called XREAD instead.",
             string_of(option), string_of(""));
-    return reading->grouped;
+    return options->is_xreadgroup;
 }
 
-static bool options_read(struct query *query, struct reading *reading)
+static bool parse_xread_options(struct query *query, struct xread_options *options)
 {
     bool is_valid = true;
-    for (uint32_t i = 1; is_valid && i < query->count && reading->keys == 0; i++) {
-        uint32_t more = query->count - i - 1;
-        if (more > 0 && query_is(query, i, "BLOCK") && query->scripted) {
+    for (uint32_t i = 1; is_valid && i < query->count && options->first_key == 0; i++) {
+        uint32_t remaining = query->count - i - 1;
+        if (remaining > 0 && query_is(query, i, "BLOCK") && query->from_script) {
             reply_error_of(query->reply,
                            "ERR {0} command is not allowed with BLOCK option from scripts",
                            query->words[0], query->words[0]);
             is_valid = false;
-        } else if (more > 0 && query_is(query, i, "BLOCK")) {
-            is_valid = block_read(query, ++i, reading);
-        } else if (more > 0 && query_is(query, i, "COUNT")) {
-            is_valid = query_number(query, ++i, &reading->max_count);
-        } else if (more > 0 && query_is(query, i, "STREAMS")) {
-            reading->keys = i + 1;
-            reading->streams = more / 2;
+        } else if (remaining > 0 && query_is(query, i, "BLOCK")) {
+            is_valid = parse_block_option(query, ++i, options);
+        } else if (remaining > 0 && query_is(query, i, "COUNT")) {
+            is_valid = query_number(query, ++i, &options->max_count);
+        } else if (remaining > 0 && query_is(query, i, "STREAMS")) {
+            options->first_key = i + 1;
+            options->stream_count = remaining / 2;
             is_valid =
-                more % 2 == 0 ||
+                remaining % 2 == 0 ||
                 query_refuse(query, "ERR Unbalanced XREAD list of streams: for each stream key "
                                     "an ID or '$' must be specified.");
-        } else if (more > 1 && query_is(query, i, "GROUP")) {
-            is_valid = group_option(query, reading, "GROUP");
-            reading->group = i + 1;
+        } else if (remaining > 1 && query_is(query, i, "GROUP")) {
+            is_valid = check_group_option(query, options, "GROUP");
+            options->group_arg = i + 1;
             i += 2;
         } else if (query_is(query, i, "NOACK")) {
-            is_valid = reading->no_ack = group_option(query, reading, "NOACK");
+            is_valid = options->no_ack = check_group_option(query, options, "NOACK");
         } else {
             is_valid = query_refuse(query, syntax_error);
         }
     }
-    if (reading->max_count <= 0)
-        reading->max_count = query->came != 0 ? COUNT_AFTER_WAITING : 0;
-    return is_valid && (reading->keys != 0 || query_refuse(query, syntax_error)) &&
-           (!reading->grouped || reading->group != 0 ||
+    if (options->max_count <= 0)
+        options->max_count = query->ready_key_arg != 0 ? BLOCKED_DEFAULT_COUNT : 0;
+    return is_valid && (options->first_key != 0 || query_refuse(query, syntax_error)) &&
+           (!options->is_xreadgroup || options->group_arg != 0 ||
             query_refuse(query, "ERR Missing GROUP option for XREADGROUP"));
 }
 
 /* Checks the key at argument `i` and its ID. */
-static bool stream_check(struct query *query, const struct reading *reading, uint32_t i)
+static bool check_stream_argument(struct query *query, const struct xread_options *options,
+                                  uint32_t i)
 {
     struct object *object;
     struct xid id;
     if (!query_object(query, i, OBJECT_STREAM, &object))
         return false;
-    struct string group = query->words[reading->group];
-    if (reading->grouped && xgroup_find(&query->world->region, object, group) == NULL) {
+    struct string group = query->words[options->group_arg];
+    if (options->is_xreadgroup && xgroup_find(&query->world->region, object, group) == NULL) {
         reply_error_of(
             query->reply,
-            query->came != 0
+            query->ready_key_arg != 0
                 ? "NOGROUP the consumer group this client was blocked on no longer exists"
                 : "NOGROUP No such key '{0}' or consumer group '{1}' in XREADGROUP with "
                   "GROUP option",
             query->words[i], group);
         return false;
     }
-    if (query_is(query, i + reading->streams, "$"))
-        return !reading->grouped ||
+    if (query_is(query, i + options->stream_count, "$"))
+        return !options->is_xreadgroup ||
                query_refuse(query,
                             "ERR The $ ID is meaningless in the context of XREADGROUP: you "
                             "want to read the history of this consumer by specifying a proper "
                             "ID, or use the > ID to get new messages. The $ ID would just "
                             "return an empty result set.");
-    if (query_is(query, i + reading->streams, ">"))
-        return reading->grouped ||
+    if (query_is(query, i + options->stream_count, ">"))
+        return options->is_xreadgroup ||
                query_refuse(query, "ERR The > ID can be specified only when calling XREADGROUP "
                                    "using the GROUP <group> <consumer> option.");
-    return query_xid(query, i + reading->streams, &id);
+    return query_parse_xid(query, i + options->stream_count, &id);
 }
 
 /* --- Reading one stream ----------------------------------------------------------------------- */
@@ -123,53 +126,54 @@ struct source {
     struct object *object;
     struct xgroup *group;
     struct xid after;
-    bool history;
+    bool reads_history;
 };
 
-static struct waiting *waiting_of(const struct query *query)
+static struct blocked_command *blocked_command_of(const struct query *query)
 {
-    return arena_at(&query->world->region, query->waited);
+    return arena_at(&query->world->region, query->blocked_entry);
 }
 
 /* Returns false if the stream has nothing for this reader. */
-static bool source_find(struct query *query, const struct reading *reading, uint32_t i,
-                        struct source *source)
+static bool find_stream_source(struct query *query, const struct xread_options *options, uint32_t i,
+                               struct source *source)
 {
     const struct region *region = &query->world->region;
-    const struct key_row *row = query_row(query, query->words[i], NULL);
-    struct object *object = row == NULL ? NULL : key_object(query->world, query_keys(query), row);
+    const struct key_row *entry = query_lookup_key(query, query->words[i], NULL);
+    struct object *object =
+        entry == NULL ? NULL : key_object(query->world, query_keys(query), entry);
     *source = (struct source){.object = object};
-    bool given = xid_read(query->words[i + reading->streams], 0, &source->after);
-    if (!given)
+    bool has_explicit_id = xid_parse(query->words[i + options->stream_count], 0, &source->after);
+    if (!has_explicit_id)
         source->after = XID_FIRST;
     if (object == NULL)
         return false;
-    if (reading->grouped) {
-        source->group = xgroup_find(region, object, query->words[reading->group]);
-        source->history = given && !xid_equals(source->after, XID_LAST);
-        if (source->history)
+    if (options->is_xreadgroup) {
+        source->group = xgroup_find(region, object, query->words[options->group_arg]);
+        source->reads_history = has_explicit_id && !xid_equals(source->after, XID_LAST);
+        if (source->reads_history)
             return true;
-        source->after = source->group->last;
-    } else if (query->came != 0 && waiting_of(query)->ids != 0) {
-        const struct xid *ids = arena_at(region, waiting_of(query)->ids);
-        source->after = ids[i - reading->keys];
-    } else if (!given) {
-        source->after = xstream_of(region, object)->last;
+        source->after = source->group->last_id;
+    } else if (query->ready_key_arg != 0 && blocked_command_of(query)->ids != 0) {
+        const struct xid *ids = arena_at(region, blocked_command_of(query)->ids);
+        source->after = ids[i - options->first_key];
+    } else if (!has_explicit_id) {
+        source->after = xstream_of(region, object)->last_id;
     }
     return object->length != 0 &&
-           xid_before(source->after, xentry_upto(region, object, XID_LAST)->id);
+           xid_before(source->after, xentry_floor(region, object, XID_LAST)->id);
 }
 
 /* Replies with a consumer's pending entries. Redis does not propagate this, although it counts
  * as a delivery. */
-static void history_reply(struct query *query, const struct reading *reading,
-                          const struct source *source, const struct xconsumer *consumer)
+static void reply_pending_history(struct query *query, const struct xread_options *options,
+                                  const struct source *source, const struct xconsumer *consumer)
 {
     const struct region *region = &query->world->region;
-    uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (const struct xid *id = by_id_after(region, &consumer->pending, source->after);
-         id != NULL && (reading->max_count == 0 || count < reading->max_count);
-         id = by_id_after(region, &consumer->pending, *id), count++) {
+    uint32_t reply_start = reply_array_begin(query->reply), count = 0;
+    for (const struct xid *id = id_index_next(region, &consumer->pending, source->after);
+         id != NULL && (options->max_count == 0 || count < options->max_count);
+         id = id_index_next(region, &consumer->pending, *id), count++) {
         const struct xentry *entry = xentry_find(region, source->object, *id);
         if (entry == NULL) {
             reply_array(query->reply, 2);
@@ -177,126 +181,128 @@ static void history_reply(struct query *query, const struct reading *reading,
             reply_nil_array(query->reply);
             continue;
         }
-        struct xpending *pending = by_id_find(region, &source->group->pending, *id);
+        struct xpending *pending = id_index_find(region, &source->group->pending, *id);
         pending->time_ms = query_clock_ms(query);
         pending->deliveries++;
         reply_xentry(query, entry);
     }
-    reply_array_end(query->reply, begun, count);
+    reply_array_end(query->reply, reply_start, count);
 }
 
-static void reply_new_entries(struct query *query, const struct reading *reading,
+static void reply_new_entries(struct query *query, const struct xread_options *options,
                               const struct source *source, struct string key)
 {
     const struct region *region = &query->world->region;
-    const struct string *names = query->words + reading->group;
+    const struct string *names = query->words + options->group_arg;
     struct xpending pending = {
         .id = source->after, .time_ms = query_clock_ms(query), .deliveries = 1};
     struct xcommand command;
-    int64_t read = source->group->read;
-    uint32_t begun = reply_array_begin(query->reply), count = 0;
-    for (; (reading->max_count == 0 || count < reading->max_count) &&
+    int64_t entries_read = source->group->entries_read;
+    uint32_t reply_start = reply_array_begin(query->reply), count = 0;
+    for (; (options->max_count == 0 || count < options->max_count) &&
            !xid_equals(pending.id, XID_LAST);
          count++) {
-        const struct xentry *entry = xentry_from(region, source->object, xid_after(pending.id));
+        const struct xentry *entry = xentry_ceiling(region, source->object, xid_after(pending.id));
         if (entry == NULL)
             break;
         reply_xentry(query, entry);
         pending.id = entry->id;
-        if (reading->no_ack) {
-            read = xgroup_read_with(region, source->object, read, entry->id);
+        if (options->no_ack) {
+            entries_read =
+                xgroup_next_entries_read(region, source->object, entries_read, entry->id);
         } else {
             xcommand_claim(&command, names[0], names[1], &pending, &pending.id);
-            xlog(query, key, &command);
+            stream_propagate(query, key, &command);
         }
     }
-    reply_array_end(query->reply, begun, count);
-    if (reading->no_ack) {
-        xcommand_group(&command, EDIT_XGROUP_SETID, names[0], pending.id, read);
-        xlog(query, key, &command);
+    reply_array_end(query->reply, reply_start, count);
+    if (options->no_ack) {
+        xcommand_group(&command, EDIT_XGROUP_SETID, names[0], pending.id, entries_read);
+        stream_propagate(query, key, &command);
     }
 }
 
 /* Returns the number of changes to count. */
-static uint64_t source_reply(struct query *query, const struct reading *reading,
-                             const struct source *source, struct string key)
+static uint64_t reply_stream_entries(struct query *query, const struct xread_options *options,
+                                     const struct source *source, struct string key)
 {
     if (query->reply->protocol == 2)
         reply_array(query->reply, 2);
     reply_word(query->reply, key);
     if (source->group == NULL) {
         reply_xrange(query, source->object, xid_after(source->after), XID_LAST,
-                     (uint64_t)reading->max_count, false);
+                     (uint64_t)options->max_count, false);
         return 0;
     }
     uint32_t consumers = source->group->consumers.count;
     const struct xconsumer *consumer =
-        xconsumer_seen(query, key, source->group, query->words[reading->group + 1]);
-    if (source->history && consumer != NULL)
-        history_reply(query, reading, source, consumer);
+        xconsumer_touch(query, key, source->group, query->words[options->group_arg + 1]);
+    if (source->reads_history && consumer != NULL)
+        reply_pending_history(query, options, source, consumer);
     else
-        reply_new_entries(query, reading, source, key);
-    return (uint64_t)(query->came == 0) + source->group->consumers.count - consumers;
+        reply_new_entries(query, options, source, key);
+    return (uint64_t)(query->ready_key_arg == 0) + source->group->consumers.count - consumers;
 }
 
 /* --- Reading all streams ---------------------------------------------------------------------- */
 
 /* `$` means the last ID at the moment when the command blocked. */
-static void wait_begin(struct query *query, const struct reading *reading)
+static void block_on_streams(struct query *query, const struct xread_options *options)
 {
     struct region *region = &query->world->region;
     struct source source;
-    if (!reading->blocks ||
-        !query_wait(query, reading->keys, reading->streams, OBJECT_STREAM, reading->until_ns)) {
+    if (!options->blocking || !query_block_on_keys(query, options->first_key, options->stream_count,
+                                                   OBJECT_STREAM, options->deadline_ns)) {
         reply_nil_array(query->reply);
         return;
     }
-    if (query->came != 0 || query->waited == 0 || waiting_of(query)->key_count == 0)
+    if (query->ready_key_arg != 0 || query->blocked_entry == 0 ||
+        blocked_command_of(query)->key_count == 0)
         return;
-    waiting_of(query)->needs_key = reading->grouped;
-    ref at = arena_take(region, reading->streams * sizeof(struct xid));
-    for (uint32_t i = 0; at != 0 && i < reading->streams; i++) {
-        source_find(query, reading, reading->keys + i, &source);
-        ((struct xid *)arena_at(region, at))[i] = source.after;
+    blocked_command_of(query)->needs_key = options->is_xreadgroup;
+    ref ids = arena_take(region, options->stream_count * sizeof(struct xid));
+    for (uint32_t i = 0; ids != 0 && i < options->stream_count; i++) {
+        find_stream_source(query, options, options->first_key + i, &source);
+        ((struct xid *)arena_at(region, ids))[i] = source.after;
     }
-    waiting_of(query)->ids = at;
+    blocked_command_of(query)->ids = ids;
 }
 
 /* RESP3 uses a map where RESP2 uses an array of pairs. */
-static void streams_end(struct reply *reply, uint32_t begun, uint32_t count)
+static void end_streams_reply(struct reply *reply, uint32_t reply_start, uint32_t count)
 {
-    reply_array_end(reply, begun, count);
+    reply_array_end(reply, reply_start, count);
     if (reply->protocol == 3 && reply->at != 0)
-        ((char *)arena_at(&reply->world->region, reply->at))[begun] = '%';
+        ((char *)arena_at(&reply->world->region, reply->at))[reply_start] = '%';
 }
 
 void redis_xread(struct query *query)
 {
-    struct reading reading = {.grouped = query_is(query, 0, "XREADGROUP")};
+    struct xread_options options = {.is_xreadgroup = query_is(query, 0, "XREADGROUP")};
     struct source source;
-    uint32_t begun = 0, count = 0;
+    uint32_t reply_start = 0, count = 0;
     uint64_t changes = 0;
     bool opened = false;
-    if (!options_read(query, &reading))
+    if (!parse_xread_options(query, &options))
         return;
-    for (uint32_t i = reading.keys; i < reading.keys + reading.streams; i++)
-        if (query_key_is_ready(query, i) && !stream_check(query, &reading, i))
+    for (uint32_t i = options.first_key; i < options.first_key + options.stream_count; i++)
+        if (query_key_is_ready(query, i) && !check_stream_argument(query, &options, i))
             return;
-    for (uint32_t i = reading.keys; i < reading.keys + reading.streams; i++) {
-        if (!query_key_is_ready(query, i) || !source_find(query, &reading, i, &source))
+    for (uint32_t i = options.first_key; i < options.first_key + options.stream_count; i++) {
+        if (!query_key_is_ready(query, i) || !find_stream_source(query, &options, i, &source))
             continue;
         if (count++ == 0) {
-            begun = reply_array_begin(query->reply);
-            opened = reading.grouped && xlog_begin(query);
+            reply_start = reply_array_begin(query->reply);
+            opened = options.is_xreadgroup && stream_propagate_begin(query);
         }
-        changes += source_reply(query, &reading, &source, query->words[i]);
+        changes += reply_stream_entries(query, &options, &source, query->words[i]);
     }
     if (count == 0) {
-        wait_begin(query, &reading);
+        block_on_streams(query, &options);
         return;
     }
-    streams_end(query->reply, begun, count);
-    xlog_end(query, opened);
-    if (reading.grouped)
-        query_changed(query, changes);
+    end_streams_reply(query->reply, reply_start, count);
+    stream_propagate_end(query, opened);
+    if (options.is_xreadgroup)
+        query_set_dirty(query, changes);
 }

@@ -7,12 +7,13 @@
 
 /* --- streams.c: a result of false means that an error has been sent --------------------------- */
 
-bool query_xid(struct query *query, uint32_t i, struct xid *id);
+bool query_parse_xid(struct query *query, uint32_t i, struct xid *id);
 /* Checks that all arguments from `first` onward are IDs. */
-bool query_xids(struct query *query, uint32_t first);
+bool query_check_xids(struct query *query, uint32_t first);
 /* Parses a range bound, which may also be -, + or (id. */
-bool query_xbound(struct query *query, uint32_t i, bool is_end, struct xid *id);
-bool query_number_or(struct query *query, uint32_t i, int64_t *number, const char *error);
+bool query_parse_xid_bound(struct query *query, uint32_t i, bool is_end, struct xid *id);
+bool query_parse_integer_or_fail(struct query *query, uint32_t i, int64_t *number,
+                                 const char *error);
 
 void reply_xid(struct query *query, struct xid id);
 void reply_xentry(struct query *query, const struct xentry *entry);
@@ -28,15 +29,15 @@ void xstream_copy_to_key(struct query *query, const struct object *object, struc
 
 /* A command's effects on groups are propagated as other commands, in one transaction. Pass the
  * result of stream_propagate_begin to stream_propagate_end. */
-bool xlog_begin(struct query *query);
-void xlog(struct query *query, struct string key, const struct xcommand *command);
-void xlog_end(struct query *query, bool opened);
+bool stream_propagate_begin(struct query *query);
+void stream_propagate(struct query *query, struct string key, const struct xcommand *command);
+void stream_propagate_end(struct query *query, bool opened);
 /* Finds or creates the consumer, and updates its seen time. Returns NULL if the region is full. */
-struct xconsumer *xconsumer_seen(struct query *query, struct string key, struct xgroup *group,
-                                 struct string name);
+struct xconsumer *xconsumer_touch(struct query *query, struct string key, struct xgroup *group,
+                                  struct string name);
 /* Finds the group named by argument 2 in the stream named by argument 1. Returns NULL after an
  * error reply. */
-struct xgroup *query_xgroup(struct query *query, struct object **object);
+struct xgroup *query_lookup_xgroup(struct query *query, struct object **object);
 void reply_no_xgroup(struct query *query); /* The NOGROUP error of XGROUP and XINFO. */
 
 static inline int64_t query_idle_ms(const struct query *query, uint64_t since_ms)

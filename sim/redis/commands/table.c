@@ -4,17 +4,17 @@
 #include "sim/redis/commands/query.h"
 
 #define WRITES   COMMAND_WRITES
-#define GROWS    COMMAND_GROWS
+#define GROWS    COMMAND_DENY_OOM
 #define READS    COMMAND_READS
 #define LOADING  COMMAND_LOADING
-#define DEBUGS   COMMAND_DEBUGS
+#define DEBUGS   COMMAND_PROTECTED
 #define NO_MULTI COMMAND_NO_MULTI
-#define AT_ONCE  COMMAND_AT_ONCE
-#define LISTENER COMMAND_LISTENER
-#define PLAIN    COMMAND_PLAIN
+#define AT_ONCE  COMMAND_NOT_QUEUED
+#define LISTENER COMMAND_SUBSCRIBER_OK
+#define PLAIN    COMMAND_RAW_REPLY
 #define SECRET   COMMAND_SECRET
-#define UNSEEN   COMMAND_UNSEEN
-#define PUSHES   COMMAND_PUSHES
+#define UNSEEN   COMMAND_SKIP_MONITOR
+#define PUSHES   COMMAND_MAY_REPLICATE
 #define SCRIPT   COMMAND_SCRIPT
 #define PARTS    COMMAND_HAS_SUBCOMMANDS
 
@@ -40,25 +40,25 @@ static const struct redis_command subcommands[] = {
 #undef COMMAND
 
 enum {
-    COMMANDS = sizeof commands / sizeof *commands,
+    COMMAND_COUNT = sizeof commands / sizeof *commands,
     SUBCOMMAND_COUNT = sizeof subcommands / sizeof *subcommands
 };
 
 /* Compares in the table's order, which is that of the uppercase names. */
-static int name_compare(struct string word, const char *name)
+static int name_compare(struct string candidate, const char *name)
 {
-    for (uint32_t i = 0; i < word.bytes; i++) {
-        char c = word.at[i];
+    for (uint32_t i = 0; i < candidate.bytes; i++) {
+        char c = candidate.at[i];
         c = (char)(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
         if (c != name[i])
             return (unsigned char)c < (unsigned char)name[i] ? -1 : 1;
     }
-    return name[word.bytes] == '\0' ? 0 : -1;
+    return name[candidate.bytes] == '\0' ? 0 : -1;
 }
 
 const struct redis_command *command_find(struct string name)
 {
-    uint32_t low = 0, high = COMMANDS;
+    uint32_t low = 0, high = COMMAND_COUNT;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         int order = name_compare(name, commands[middle].name);
@@ -74,60 +74,63 @@ const struct redis_command *command_find(struct string name)
 
 const struct redis_command *command_at(uint32_t i)
 {
-    return i < COMMANDS ? &commands[i] : NULL;
+    return i < COMMAND_COUNT ? &commands[i] : NULL;
 }
 
 /* --- Key arguments ---------------------------------------------------------------------------- */
 
-uint32_t command_numkeys(const struct redis_command *row)
+uint32_t command_numkeys(const struct redis_command *command)
 {
-    const char *end = strstr(row->arguments, "numkeys");
-    uint32_t place = 1;
-    for (const char *c = row->arguments; end != NULL && c < end; c++)
-        place += *c == ' ';
-    return end == NULL ? 0 : place;
+    const char *end = strstr(command->arguments, "numkeys");
+    uint32_t index = 1;
+    for (const char *c = command->arguments; end != NULL && c < end; c++)
+        index += *c == ' ';
+    return end == NULL ? 0 : index;
 }
 
 /* Returns the index of the key after GEORADIUS's last STORE or STOREDIST, or 0. */
-static uint32_t georadius_store_index(const struct string *words, uint32_t count)
+static uint32_t georadius_store_index(const struct string *argv, uint32_t argc)
 {
-    uint32_t place = 0;
-    for (uint32_t i = 5; i + 1 < count; i++)
-        if (string_is(words[i], "STORE") || string_is(words[i], "STOREDIST"))
-            place = ++i;
-    return place;
+    uint32_t index = 0;
+    for (uint32_t i = 5; i + 1 < argc; i++)
+        if (string_is(argv[i], "STORE") || string_is(argv[i], "STOREDIST"))
+            index = ++i;
+    return index;
 }
 
 /* In XREAD and XREADGROUP, the keys are the first half of the arguments after STREAMS. */
-static bool stream_key_next(const struct string *words, uint32_t count, uint32_t *place)
+static bool stream_key_next(const struct string *argv, uint32_t argc, uint32_t *index)
 {
     uint32_t i = 1;
-    while (i < count && !string_is(words[i], "STREAMS"))
-        i += string_is(words[i], "GROUP") ? 3 : 1;
-    *place = *place == 0 ? i + 1 : *place + 1;
-    return i < count && *place <= i + (count - i - 1) / 2;
+    while (i < argc && !string_is(argv[i], "STREAMS"))
+        i += string_is(argv[i], "GROUP") ? 3 : 1;
+    *index = *index == 0 ? i + 1 : *index + 1;
+    return i < argc && *index <= i + (argc - i - 1) / 2;
 }
 
-bool command_key_next(const struct redis_command *row, const struct string *words, uint32_t count,
-                      uint32_t *place)
+bool command_key_next(const struct redis_command *command, const struct string *argv, uint32_t argc,
+                      uint32_t *index)
 {
-    uint32_t numkeys_index = command_numkeys(row), before = *place, step = (uint32_t)row->key_step;
-    int last = row->last_key < 0 ? (int)count + row->last_key : row->last_key;
-    int64_t keys;
-    if (before == 1 && row->run == redis_georadius && (row->flags & COMMAND_WRITES) != 0) {
-        *place = georadius_store_index(words, count);
-        return *place != 0;
+    uint32_t numkeys_index = command_numkeys(command), previous = *index,
+             step = (uint32_t)command->key_step;
+    int last = command->last_key < 0 ? (int)argc + command->last_key : command->last_key;
+    int64_t key_count;
+    if (previous == 1 && command->run == redis_georadius &&
+        (command->flags & COMMAND_WRITES) != 0) {
+        *index = georadius_store_index(argv, argc);
+        return *index != 0;
     }
-    if (row->run == redis_xread)
-        return stream_key_next(words, count, place);
-    if (row->first_key != 0 && (before == 0 || (int)(before + step) <= last)) {
-        *place = before == 0 ? (uint32_t)row->first_key : before + step;
-        return *place < count;
+    if (command->run == redis_xread)
+        return stream_key_next(argv, argc, index);
+    if (command->first_key != 0 && (previous == 0 || (int)(previous + step) <= last)) {
+        *index = previous == 0 ? (uint32_t)command->first_key : previous + step;
+        return *index < argc;
     }
-    if (numkeys_index == 0 || numkeys_index >= count || !string_number(words[numkeys_index], &keys))
+    if (numkeys_index == 0 || numkeys_index >= argc ||
+        !string_number(argv[numkeys_index], &key_count))
         return false;
-    *place = before < numkeys_index ? numkeys_index + 1 : before + 1;
-    return *place < count && *place - numkeys_index <= keys;
+    *index = previous < numkeys_index ? numkeys_index + 1 : previous + 1;
+    return *index < argc && *index - numkeys_index <= key_count;
 }
 
 /* --- Subcommands ------------------------------------------------------------------------------ */
@@ -149,35 +152,35 @@ const struct redis_command *command_find_subcommand(const struct redis_command *
     return NULL;
 }
 
-const struct redis_command *command_resolve(const struct string *words, uint32_t count)
+const struct redis_command *command_resolve(const struct string *argv, uint32_t argc)
 {
-    const struct redis_command *row = command_find(words[0]);
+    const struct redis_command *command = command_find(argv[0]);
     const struct redis_command *subcommand =
-        row == NULL || count < 2 ? NULL : command_find_subcommand(row, words[1]);
-    return subcommand == NULL ? row : subcommand;
+        command == NULL || argc < 2 ? NULL : command_find_subcommand(command, argv[1]);
+    return subcommand == NULL ? command : subcommand;
 }
 
-uint32_t command_number(const struct redis_command *row)
+uint32_t command_number(const struct redis_command *command)
 {
-    bool is_subcommand = (uintptr_t)row - (uintptr_t)subcommands < sizeof subcommands;
-    return row == NULL     ? 0
-           : is_subcommand ? (uint32_t)(row - subcommands) + COMMANDS + 1
-                           : (uint32_t)(row - commands) + 1;
+    bool is_subcommand = (uintptr_t)command - (uintptr_t)subcommands < sizeof subcommands;
+    return command == NULL ? 0
+           : is_subcommand ? (uint32_t)(command - subcommands) + COMMAND_COUNT + 1
+                           : (uint32_t)(command - commands) + 1;
 }
 
-const struct redis_command *command_numbered(uint32_t number)
+const struct redis_command *command_by_number(uint32_t number)
 {
-    return number == 0          ? NULL
-           : number <= COMMANDS ? command_at(number - 1)
-                                : command_subcommand_at(number - COMMANDS - 1);
+    return number == 0               ? NULL
+           : number <= COMMAND_COUNT ? command_at(number - 1)
+                                     : command_subcommand_at(number - COMMAND_COUNT - 1);
 }
 
 bool command_tool(uint32_t i, struct tool_command *command)
 {
-    const struct redis_command *row = command_at(i);
-    if (row == NULL)
+    const struct redis_command *entry = command_at(i);
+    if (entry == NULL)
         return false;
     *command = (struct tool_command){
-        row->name, row->arguments, {[LANGUAGE_EN] = row->en, [LANGUAGE_KO] = row->ko}};
+        entry->name, entry->arguments, {[LANGUAGE_EN] = entry->en, [LANGUAGE_KO] = entry->ko}};
     return true;
 }

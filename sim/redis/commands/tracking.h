@@ -17,42 +17,41 @@ enum tracker_mode {
 };
 
 /* Identifies a client. A connection number is reused after it closes, but a client ID is not. */
-struct reader {
-    uint32_t connection, number;
+struct client_ref {
+    uint32_t connection, client_id;
 };
 
 /* The target of redis_client_state.tracking. */
 struct tracker {
-    uint32_t modes;         /* enum tracker_mode */
-    struct reader redirect; /* All zeros if the client receives its own invalidations. */
+    uint32_t modes;             /* enum tracker_mode */
+    struct client_ref redirect; /* All zeros if the client receives its own invalidations. */
     uint32_t unused;
     struct dict prefixes;
 };
 
 /* Returns NULL if tracking is off. */
 static inline struct tracker *tracker_of(const struct world *world,
-                                         const struct redis_client_state *visitor)
+                                         const struct redis_client_state *client)
 {
-    return visitor == NULL || visitor->tracking == 0 ? NULL
-                                                     : arena_at(&world->region, visitor->tracking);
+    return client == NULL || client->tracking == 0 ? NULL
+                                                   : arena_at(&world->region, client->tracking);
 }
 /* Turns tracking on. Returns NULL if the region is full. */
-struct tracker *tracker_enable(struct world *world, uint32_t id,
-                               struct redis_client_state *visitor);
-void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
+struct tracker *tracker_enable(struct world *world, uint32_t id, struct redis_client_state *client);
+void tracker_add_prefix(struct world *world, uint32_t id, struct redis_client_state *client,
                         struct string prefix);
-void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
+void tracker_disable(struct world *world, uint32_t id, struct redis_client_state *client);
 
 /* Runs a command and remembers the keys that it reads. Call this only while the server has a
  * tracking table. */
-void tracking_run(struct query *query);
+void tracking_run_command(struct query *query);
 /* Called before an entry is applied, and likewise only while the server has a tracking table. */
-void tracking_changed(struct world *world, uint32_t id, const struct journal_entry *entry);
+void tracking_invalidate_entry(struct world *world, uint32_t id, const struct journal_entry *entry);
 /* Tells all tracking clients to drop their caches after FLUSHDB or FLUSHALL. */
-void tracking_flushed(struct world *world, uint32_t id);
+void tracking_invalidate_all(struct world *world, uint32_t id);
 /* Sends the pending invalidations, which go out between commands and never inside a reply. BCAST
  * invalidations are sent once per loop iteration. */
-void tracking_send(struct world *world, uint32_t id, bool turn_ends);
+void tracking_send(struct world *world, uint32_t id, bool at_iteration_end);
 
 struct tracking_counts {
     uint64_t clients, keys, items, prefixes;

@@ -11,42 +11,42 @@ static const struct {
              {"optout", TRACK_OPTOUT},
              {"noloop", TRACK_NOLOOP},
              {"broken_redirect", TRACK_BROKEN}};
-enum { MODES = sizeof modes / sizeof *modes, TRACKING_PREFIXES_MAX = 1024 };
+enum { MODE_COUNT = sizeof modes / sizeof *modes, TRACKING_PREFIXES_MAX = 1024 };
 
 struct options {
     uint32_t modes;
-    struct reader redirect;
+    struct client_ref redirect;
     uint32_t prefix_count;
     uint32_t prefixes[TRACKING_PREFIXES_MAX]; /* Argument indexes. */
 };
 
-static bool redirect_read(struct query *query, uint32_t i, struct reader *redirect)
+static bool parse_redirect_option(struct query *query, uint32_t i, struct client_ref *redirect)
 {
     const struct vector *clients = &store_at(query->world, query->id)->clients;
-    int64_t number;
-    if (redirect->number != 0)
+    int64_t client_id;
+    if (redirect->client_id != 0)
         return query_refuse(query, "ERR A client can only redirect to a single other client");
-    if (!query_number(query, i, &number))
+    if (!query_number(query, i, &client_id))
         return false;
     for (uint32_t n = 0; n < clients->count; n++) {
         const struct store_client *client = vector_at(&query->world->region, clients, n);
-        if (client->number == number)
-            *redirect = (struct reader){client->connection, client->number};
+        if (client->client_id == client_id)
+            *redirect = (struct client_ref){client->connection, client->client_id};
     }
-    return redirect->number != 0 ||
+    return redirect->client_id != 0 ||
            query_refuse(query, "ERR The client ID you want redirect to does not exist");
 }
 
-static bool options_read(struct query *query, struct options *options)
+static bool parse_tracking_options(struct query *query, struct options *options)
 {
     for (uint32_t i = 3; i < query->count; i++) {
         uint32_t m = 0;
-        while (m < MODES && !query_is(query, i, modes[m].name))
+        while (m < MODE_COUNT && !query_is(query, i, modes[m].name))
             m++;
-        if (m < MODES && modes[m].mode != TRACK_BROKEN) {
+        if (m < MODE_COUNT && modes[m].mode != TRACK_BROKEN) {
             options->modes |= modes[m].mode;
         } else if (i + 1 < query->count && query_is(query, i, "REDIRECT")) {
-            if (!redirect_read(query, ++i, &options->redirect))
+            if (!parse_redirect_option(query, ++i, &options->redirect))
                 return false;
         } else if (i + 1 == query->count || !query_is(query, i, "PREFIX")) {
             return query_refuse(query, syntax_error);
@@ -64,29 +64,30 @@ static bool options_read(struct query *query, struct options *options)
 
 static bool check_tracking_modes(struct query *query, const struct options *options)
 {
-    const uint32_t both = TRACK_OPTIN | TRACK_OPTOUT, requested = options->modes;
+    const uint32_t opt_modes = TRACK_OPTIN | TRACK_OPTOUT, requested = options->modes;
     const struct tracker *tracker = tracker_of(query->world, query->visitor);
     uint32_t previous = tracker == NULL ? requested : tracker->modes;
     if ((requested & TRACK_BCAST) == 0 && options->prefix_count != 0)
         return query_refuse(query, "ERR PREFIX option requires BCAST mode to be enabled");
     if (((requested ^ previous) & TRACK_BCAST) != 0)
         return query_refuse(query, "ERR You can't switch BCAST mode on/off" BEFORE_DISABLING);
-    if ((requested & TRACK_BCAST) != 0 && (requested & both) != 0)
+    if ((requested & TRACK_BCAST) != 0 && (requested & opt_modes) != 0)
         return query_refuse(query, "ERR OPTIN and OPTOUT are not compatible with BCAST");
-    if ((requested & both) == both)
+    if ((requested & opt_modes) == opt_modes)
         return query_refuse(query, "ERR You can't specify both OPTIN mode and OPTOUT mode");
-    if (((requested | previous) & both) == both)
+    if (((requested | previous) & opt_modes) == opt_modes)
         return query_refuse(query, "ERR You can't switch OPTIN/OPTOUT mode" BEFORE_DISABLING);
     return true;
 }
 
 #define NO_OVERLAP " prefix '{1}'. Prefixes for a single client must not overlap."
 
-static bool overlaps(struct query *query, struct string one, struct string other, const char *why)
+static bool reject_if_overlapping(struct query *query, struct string prefix, struct string other,
+                                  const char *error)
 {
-    if (memcmp(one.at, other.at, one.bytes < other.bytes ? one.bytes : other.bytes) != 0)
+    if (memcmp(prefix.at, other.at, prefix.bytes < other.bytes ? prefix.bytes : other.bytes) != 0)
         return false;
-    reply_error_of(query->reply, why, one, other);
+    reply_error_of(query->reply, error, prefix, other);
     return true;
 }
 
@@ -97,12 +98,13 @@ static bool check_tracking_prefixes(struct query *query, const struct options *o
     for (uint32_t i = 0; i < options->prefix_count; i++) {
         struct string prefix = query->words[options->prefixes[i]];
         for (uint32_t n = 0; tracker != NULL && n < tracker->prefixes.rows.count; n++)
-            if (overlaps(query, prefix, dict_word(region, dict_at(region, &tracker->prefixes, n)),
-                         "ERR Prefix '{0}' overlaps with an existing" NO_OVERLAP))
+            if (reject_if_overlapping(
+                    query, prefix, dict_entry_key(region, dict_at(region, &tracker->prefixes, n)),
+                    "ERR Prefix '{0}' overlaps with an existing" NO_OVERLAP))
                 return false;
         for (uint32_t n = i + 1; n < options->prefix_count; n++)
-            if (overlaps(query, prefix, query->words[options->prefixes[n]],
-                         "ERR Prefix '{0}' overlaps with another provided" NO_OVERLAP))
+            if (reject_if_overlapping(query, prefix, query->words[options->prefixes[n]],
+                                      "ERR Prefix '{0}' overlaps with another provided" NO_OVERLAP))
                 return false;
     }
     return true;
@@ -116,19 +118,19 @@ static void tracking_begin(struct query *query, const struct options *options)
     tracker->modes = options->modes;
     tracker->redirect = options->redirect;
     if ((options->modes & TRACK_BCAST) != 0 && options->prefix_count == 0)
-        tracker_prefix_add(query->world, query->id, query->visitor, string_of(""));
+        tracker_add_prefix(query->world, query->id, query->visitor, string_of(""));
     for (uint32_t i = 0; i < options->prefix_count; i++)
-        tracker_prefix_add(query->world, query->id, query->visitor,
+        tracker_add_prefix(query->world, query->id, query->visitor,
                            query->words[options->prefixes[i]]);
 }
 
 void redis_client_tracking(struct query *query)
 {
     struct options options = {0};
-    if (!options_read(query, &options))
+    if (!parse_tracking_options(query, &options))
         return;
     if (query_is(query, 2, "OFF")) {
-        tracker_forget(query->world, query->id, query->visitor);
+        tracker_disable(query->world, query->id, query->visitor);
     } else if (!query_is(query, 2, "ON")) {
         reply_error(query->reply, syntax_error);
         return;
@@ -164,14 +166,14 @@ void redis_client_caching(struct query *query)
 void redis_client_getredir(struct query *query)
 {
     const struct tracker *tracker = tracker_of(query->world, query->visitor);
-    reply_integer(query->reply, tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
+    reply_integer(query->reply, tracker == NULL ? -1 : (int64_t)tracker->redirect.client_id);
 }
 
-static void flags_add(struct query *query, const struct tracker *tracker)
+static void reply_tracking_flags(struct query *query, const struct tracker *tracker)
 {
-    const char *flags[2 * MODES + 1] = {tracker == NULL ? "off" : "on"};
+    const char *flags[2 * MODE_COUNT + 1] = {tracker == NULL ? "off" : "on"};
     uint32_t count = 1;
-    for (uint32_t m = 0; tracker != NULL && m < MODES; m++) {
+    for (uint32_t m = 0; tracker != NULL && m < MODE_COUNT; m++) {
         if ((tracker->modes & modes[m].mode) == 0)
             continue;
         flags[count++] = modes[m].name;
@@ -190,11 +192,11 @@ void redis_client_trackinginfo(struct query *query)
     uint32_t prefixes = tracker == NULL ? 0 : tracker->prefixes.rows.count;
     reply_map(query->reply, 3);
     reply_words(query->reply, "flags");
-    flags_add(query, tracker);
+    reply_tracking_flags(query, tracker);
     reply_words(query->reply, "redirect");
     redis_client_getredir(query);
     reply_words(query->reply, "prefixes");
     reply_array(query->reply, prefixes);
     for (uint32_t i = 0; i < prefixes; i++)
-        reply_word(query->reply, dict_word(region, dict_at(region, &tracker->prefixes, i)));
+        reply_word(query->reply, dict_entry_key(region, dict_at(region, &tracker->prefixes, i)));
 }

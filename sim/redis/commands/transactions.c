@@ -6,82 +6,84 @@
 /* --- WATCH --------------------------------------------------------------------------------------
  */
 
-static struct vector *watched_of(const struct world *world, uint32_t id)
+static struct vector *watched_keys_of(const struct world *world, uint32_t id)
 {
     return &store_at(world, id)->visitors.watched;
 }
 
-static struct watched *watched_at(const struct world *world, uint32_t id, uint32_t i)
+static struct watched_key *watched_key_at(const struct world *world, uint32_t id, uint32_t i)
 {
-    return vector_at(&world->region, watched_of(world, id), i);
+    return vector_at(&world->region, watched_keys_of(world, id), i);
 }
 
-static struct redis_client_state *watcher(const struct world *world, const struct watched *row)
+static struct redis_client_state *watching_client(const struct world *world,
+                                                  const struct watched_key *watched)
 {
-    return arena_at(&world->region, row->visitor);
+    return arena_at(&world->region, watched->client);
 }
 
 static bool watched_key_has_expired(const struct world *world, uint32_t id, uint32_t key)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
-    const struct key_row *row = key_row(world, keys, key);
-    uint64_t expire_ms = row == NULL || row->holds == 0 ? 0 : key_expire_ms(world, keys, row);
+    const struct key_row *entry = key_row(world, keys, key);
+    uint64_t expire_ms = entry == NULL || entry->holds == 0 ? 0 : key_expire_ms(world, keys, entry);
     return expire_ms != 0 && expire_ms <= world->now_ns / MS_NS;
 }
 
-static void unwatch(struct world *world, uint32_t id, struct redis_client_state *visitor)
+static void unwatch_all_keys(struct world *world, uint32_t id, struct redis_client_state *client)
 {
-    struct vector *watched = watched_of(world, id);
-    visitor->touched = 0;
-    for (uint32_t i = watched->count; i-- > 0;) {
-        if (watcher(world, watched_at(world, id, i)) != visitor)
+    struct vector *watched_keys = watched_keys_of(world, id);
+    client->dirty_cas = 0;
+    for (uint32_t i = watched_keys->count; i-- > 0;) {
+        if (watching_client(world, watched_key_at(world, id, i)) != client)
             continue;
-        struct watched *last = watched_at(world, id, --watched->count);
-        *watched_at(world, id, i) = *last;
-        *last = (struct watched){0};
+        struct watched_key *last = watched_key_at(world, id, --watched_keys->count);
+        *watched_key_at(world, id, i) = *last;
+        *last = (struct watched_key){0};
     }
-    if (watched->count == 0 && watched->at != 0)
-        vector_clear(&world->region, watched);
+    if (watched_keys->count == 0 && watched_keys->at != 0)
+        vector_clear(&world->region, watched_keys);
 }
 
 /* Called before the entry is applied. FLUSHALL does not change a key that does not exist, and
  * removing a key that had already expired at WATCH is not a change. */
 void watch_touched(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
-    bool removes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
-                   entry->op == OP_FLUSH;
+    bool is_removal = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
+                      entry->op == OP_FLUSH;
     if (store_at(world, id)->visitors.tracked != 0)
-        tracking_changed(world, id, entry);
-    for (uint32_t i = 0; i < watched_of(world, id)->count; i++) {
-        struct watched *row = watched_at(world, id, i);
-        const struct key_row *key = key_row(world, &store_at(world, id)->keys, row->key);
-        bool affects_key = entry->op == OP_FLUSH ? key != NULL && key->holds != 0
-                                                 : entry->op != OP_EXEC && row->key == entry->key;
-        if (affects_key && (row->expired == 0 || !removes))
-            watcher(world, row)->touched = 1;
-        if (affects_key && removes)
-            row->expired = 0;
+        tracking_invalidate_entry(world, id, entry);
+    for (uint32_t i = 0; i < watched_keys_of(world, id)->count; i++) {
+        struct watched_key *watched = watched_key_at(world, id, i);
+        const struct key_row *key = key_row(world, &store_at(world, id)->keys, watched->key);
+        bool affects_key = entry->op == OP_FLUSH
+                               ? key != NULL && key->holds != 0
+                               : entry->op != OP_EXEC && watched->key == entry->key;
+        if (affects_key && (watched->expired == 0 || !is_removal))
+            watching_client(world, watched)->dirty_cas = 1;
+        if (affects_key && is_removal)
+            watched->expired = 0;
     }
 }
 
-static void watch(struct query *query, struct string name)
+static void watch_key(struct query *query, struct string name)
 {
     struct world *world = query->world;
     const struct store_client *client = client_find(world, query->id, query->visitor->connection);
     uint32_t key = query_key(query, name, true);
     if (client == NULL || key == UINT32_MAX)
         return; /* The client state of `tell` ends with this command. */
-    for (uint32_t i = 0; i < watched_of(world, query->id)->count; i++) {
-        const struct watched *row = watched_at(world, query->id, i);
-        if (row->key == key && row->visitor == client->visitor)
+    for (uint32_t i = 0; i < watched_keys_of(world, query->id)->count; i++) {
+        const struct watched_key *watched = watched_key_at(world, query->id, i);
+        if (watched->key == key && watched->client == client->state)
             return;
     }
-    struct watched *row =
-        vector_push(&world->region, watched_of(world, query->id), sizeof(struct watched));
+    struct watched_key *row =
+        vector_push(&world->region, watched_keys_of(world, query->id), sizeof(struct watched_key));
     if (row != NULL)
-        *row = (struct watched){.key = key,
-                                .visitor = client->visitor,
-                                .expired = watched_key_has_expired(world, query->id, key)};
+        *row = (struct watched_key){.key = key,
+                                    .client = client->state,
+                                    .expired = watched_key_has_expired(world, query->id, key)};
 }
 
 void redis_watch(struct query *query)
@@ -90,24 +92,24 @@ void redis_watch(struct query *query)
         reply_error(query->reply, "ERR WATCH inside MULTI is not allowed");
         return;
     }
-    for (uint32_t i = 1; i < query->count && query->visitor->touched == 0; i++)
-        watch(query, query->words[i]);
+    for (uint32_t i = 1; i < query->count && query->visitor->dirty_cas == 0; i++)
+        watch_key(query, query->words[i]);
     reply_status(query->reply, "OK");
 }
 
 void redis_unwatch(struct query *query)
 {
-    unwatch(query->world, query->id, query->visitor);
+    unwatch_all_keys(query->world, query->id, query->visitor);
     reply_status(query->reply, "OK");
 }
 
 /* Returns true if a watched key has expired but has not been removed yet. */
-static bool watches_expired(const struct query *query)
+static bool has_expired_watched_key(const struct query *query)
 {
-    for (uint32_t i = 0; i < watched_of(query->world, query->id)->count; i++) {
-        const struct watched *row = watched_at(query->world, query->id, i);
-        if (watcher(query->world, row) == query->visitor && row->expired == 0 &&
-            watched_key_has_expired(query->world, query->id, row->key))
+    for (uint32_t i = 0; i < watched_keys_of(query->world, query->id)->count; i++) {
+        const struct watched_key *watched = watched_key_at(query->world, query->id, i);
+        if (watching_client(query->world, watched) == query->visitor && watched->expired == 0 &&
+            watched_key_has_expired(query->world, query->id, watched->key))
             return true;
     }
     return false;
@@ -115,28 +117,28 @@ static bool watches_expired(const struct query *query)
 
 /* --- The queue -------------------------------------------------------------------------------- */
 
-static void queue_forget(struct world *world, struct redis_client_state *visitor)
+static void discard_queued_commands(struct world *world, struct redis_client_state *client)
 {
-    for (uint32_t i = 0; i < visitor->queue.count; i++) {
-        const struct queued *queued = vector_at(&world->region, &visitor->queue, i);
-        arena_give(&world->region, queued->words, queued->bytes);
+    for (uint32_t i = 0; i < client->queue.count; i++) {
+        const struct queued_command *queued = vector_at(&world->region, &client->queue, i);
+        arena_give(&world->region, queued->packed_args, queued->bytes);
     }
-    if (visitor->queue.at != 0)
-        vector_clear(&world->region, &visitor->queue);
-    visitor->multi = visitor->aborted = visitor->queued_flags = 0;
+    if (client->queue.at != 0)
+        vector_clear(&world->region, &client->queue);
+    client->multi = client->aborted = client->queued_flags = 0;
 }
 
-void transaction_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
+void transaction_discard(struct world *world, uint32_t id, struct redis_client_state *client)
 {
-    queue_forget(world, visitor);
-    unwatch(world, id, visitor);
+    discard_queued_commands(world, client);
+    unwatch_all_keys(world, id, client);
 }
 
 unsigned transaction_flags(const struct query *query)
 {
-    unsigned flags = query->row->flags;
+    unsigned flags = query->command->flags;
     /* EXEC has COMMAND_LOADING only if all queued commands do. */
-    if (query->row->run == redis_exec)
+    if (query->command->run == redis_exec)
         return flags | (query->visitor->queued_flags ^ COMMAND_LOADING);
     return (flags & COMMAND_SCRIPT) != 0 ? script_command_flags(query) : flags;
 }
@@ -144,35 +146,35 @@ unsigned transaction_flags(const struct query *query)
 bool transaction_try_queue(struct query *query)
 {
     struct world *world = query->world;
-    struct redis_client_state *visitor = query->visitor;
-    if (visitor->multi != MULTI_QUEUING || (query->row->flags & COMMAND_AT_ONCE) != 0)
+    struct redis_client_state *client = query->visitor;
+    if (client->multi != MULTI_QUEUING || (query->command->flags & COMMAND_NOT_QUEUED) != 0)
         return false;
     reply_status(query->reply, "QUEUED");
-    if (visitor->aborted != 0 || visitor->touched != 0)
+    if (client->aborted != 0 || client->dirty_cas != 0)
         return true; /* EXEC will fail, so the command is not stored. */
     uint32_t bytes = strings_packed_bytes(query->words, query->count);
-    struct queued *queued = vector_push(&world->region, &visitor->queue, sizeof *queued);
-    ref words = queued == NULL ? 0 : arena_take(&world->region, bytes);
-    if (words == 0)
+    struct queued_command *queued = vector_push(&world->region, &client->queue, sizeof *queued);
+    ref packed_args = queued == NULL ? 0 : arena_take(&world->region, bytes);
+    if (packed_args == 0)
         return true;
-    *queued = (struct queued){.words = words, .bytes = bytes};
-    strings_pack(arena_at(&world->region, words), query->words, query->count);
-    visitor->queued_flags |= transaction_flags(query) ^ COMMAND_LOADING;
+    *queued = (struct queued_command){.packed_args = packed_args, .bytes = bytes};
+    strings_pack(arena_at(&world->region, packed_args), query->words, query->count);
+    client->queued_flags |= transaction_flags(query) ^ COMMAND_LOADING;
     uint32_t slot = cluster_query_slot(query);
-    if (slot != SLOT_OF_NO_KEY && visitor->queued_slot != slot)
-        visitor->queued_slot = visitor->queued_slot == SLOT_OF_NO_KEY ? slot : SLOT_CROSSSLOT;
+    if (slot != SLOT_OF_NO_KEY && client->queued_slot != slot)
+        client->queued_slot = client->queued_slot == SLOT_OF_NO_KEY ? slot : SLOT_CROSSSLOT;
     return true;
 }
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
-void transaction_abort(struct query *query, const char *why)
+void transaction_abort(struct query *query, const char *error)
 {
-    transaction_forget(query->world, query->id, query->visitor);
-    if (string_of(why).bytes > 4 && string_is((struct string){why, 4}, "ERR "))
-        why += 4;
-    reply_error_of(query->reply, "EXECABORT Transaction discarded because of: {0}", string_of(why),
-                   string_of(""));
+    transaction_discard(query->world, query->id, query->visitor);
+    if (string_of(error).bytes > 4 && string_is((struct string){error, 4}, "ERR "))
+        error += 4;
+    reply_error_of(query->reply, "EXECABORT Transaction discarded because of: {0}",
+                   string_of(error), string_of(""));
 }
 
 void redis_multi(struct query *query)
@@ -192,24 +194,24 @@ void redis_discard(struct query *query)
         reply_error(query->reply, "ERR DISCARD without MULTI");
         return;
     }
-    transaction_forget(query->world, query->id, query->visitor);
+    transaction_discard(query->world, query->id, query->visitor);
     reply_status(query->reply, "OK");
 }
 
-static void queued_run(struct query *exec, const struct queued *queued)
+static void run_queued_command(struct query *exec, const struct queued_command *queued)
 {
     struct world *world = exec->world;
     struct message scratch = {0};
-    const char *packed = arena_at(&world->region, queued->words);
+    const char *packed = arena_at(&world->region, queued->packed_args);
     uint32_t count = strings_unpack(packed, queued->bytes, NULL, 0);
-    struct string *words = payload_write(world, &scratch, count * (uint32_t)sizeof *words);
-    if (words == NULL)
+    struct string *argv = payload_write(world, &scratch, count * (uint32_t)sizeof *argv);
+    if (argv == NULL)
         return;
-    strings_unpack(packed, queued->bytes, words, count);
+    strings_unpack(packed, queued->bytes, argv, count);
     struct query query = *exec;
     query.count = count;
-    query.words = words;
-    query.row = command_resolve(words, count);
+    query.words = argv;
+    query.command = command_resolve(argv, count);
     query.cost_ns = 0;
     query_call(&query);
 }
@@ -217,38 +219,38 @@ static void queued_run(struct query *exec, const struct queued *queued)
 void transaction_run(struct query *exec, uint32_t from)
 {
     struct world *world = exec->world;
-    struct redis_client_state *visitor = exec->visitor;
-    for (uint32_t i = from; i < visitor->queue.count && store_is_up(world, exec->id); i++) {
-        queued_run(exec, vector_at(&world->region, &visitor->queue, i));
-        if (store_at(world, exec->id)->tools.stuck == STUCK_NEW) {
-            stuck_save_queue(exec, i + 1);
+    struct redis_client_state *client = exec->visitor;
+    for (uint32_t i = from; i < client->queue.count && store_is_up(world, exec->id); i++) {
+        run_queued_command(exec, vector_at(&world->region, &client->queue, i));
+        if (store_at(world, exec->id)->tools.stuck == SCRIPT_STUCK_NEW) {
+            stuck_script_save_queue(exec, i + 1);
             return;
         }
     }
     change_exec(world, exec->id);
-    queue_forget(world, visitor);
+    discard_queued_commands(world, client);
 }
 
 void redis_exec(struct query *query)
 {
     struct world *world = query->world;
-    struct redis_client_state *visitor = query->visitor;
-    if (visitor->multi == 0) {
+    struct redis_client_state *client = query->visitor;
+    if (client->multi == 0) {
         reply_error(query->reply, "ERR EXEC without MULTI");
         return;
     }
-    if (visitor->aborted != 0 || visitor->touched != 0 || watches_expired(query)) {
-        if (visitor->aborted != 0)
+    if (client->aborted != 0 || client->dirty_cas != 0 || has_expired_watched_key(query)) {
+        if (client->aborted != 0)
             reply_error(query->reply,
                         "EXECABORT Transaction discarded because of previous errors.");
         else
             reply_nil_array(query->reply);
-        transaction_forget(world, query->id, visitor);
+        transaction_discard(world, query->id, client);
         return;
     }
-    unwatch(world, query->id, visitor);
-    visitor->multi = MULTI_EXECUTING;
-    reply_array(query->reply, visitor->queue.count);
+    unwatch_all_keys(world, query->id, client);
+    client->multi = MULTI_EXECUTING;
+    reply_array(query->reply, client->queue.count);
     change_multi(world, query->id);
     transaction_run(query, 0);
 }

@@ -7,7 +7,7 @@
 
 /* Records an unknown command (one argument) or subcommand (two arguments), if the real Redis has
  * it. */
-void unsupported_command_record(struct world *world, uint32_t id, const struct string *words,
-                                uint32_t count);
+void unsupported_command_record(struct world *world, uint32_t id, const struct string *argv,
+                                uint32_t argc);
 
 #endif

@@ -10,14 +10,14 @@ void reply_score(struct reply *reply, uint64_t score);
 /* A run of `count` members that starts at rank `first`, and goes backward if `reverse` is set. */
 struct zset_span {
     uint32_t first, count; /* The span is empty if `count` is 0. */
-    bool back;
+    bool reverse;
 };
-void span_reply(struct query *query, const struct object *zset, struct zset_span span,
-                bool with_scores);
+void reply_zset_span(struct query *query, const struct object *zset, struct zset_span span,
+                     bool with_scores);
 /* Removes the span from a key's value and counts the changes. The key is deleted with its last
  * member. */
-void span_remove(struct query *query, struct string name, const struct object *zset,
-                 struct zset_span span);
+void zset_remove_span(struct query *query, struct string name, const struct object *zset,
+                      struct zset_span span);
 
 /* Stores the result in the key named by the first argument, replacing any previous value.
  * Replies with the number of members, and frees `result`. */

@@ -8,116 +8,117 @@
 
 static void write_resp_length_line(struct output *output, char sign, uint64_t number)
 {
-    char letters[32];
-    struct text text = TEXT(letters);
+    char buffer[32];
+    struct text text = TEXT(buffer);
     text_add_char(&text, sign);
     text_add_u64(&text, number);
     text_add(&text, "\r\n");
-    output_bytes(output, letters, text.used);
+    output_bytes(output, buffer, text.used);
 }
 
-void resp_head(struct output *output, uint64_t words)
+void resp_write_array_header(struct output *output, uint64_t count)
 {
-    write_resp_length_line(output, '*', words);
+    write_resp_length_line(output, '*', count);
 }
 
-void resp_word(struct output *output, struct string word)
+void resp_write_bulk(struct output *output, struct string value)
 {
-    write_resp_length_line(output, '$', word.bytes);
-    output_word(output, word);
+    write_resp_length_line(output, '$', value.bytes);
+    output_string(output, value);
     output_bytes(output, "\r\n", 2);
 }
 
-void resp_words(struct output *output, const char *words)
+void resp_write_command(struct output *output, const char *command)
 {
-    char word[16];
+    char arg[16];
     uint64_t count = 0;
-    for (const char *at = words; text_list_next(&at, word, sizeof word);)
+    for (const char *at = command; text_list_next(&at, arg, sizeof arg);)
         count++;
-    resp_head(output, count);
-    while (text_list_next(&words, word, sizeof word))
-        resp_word(output, string_of(word));
+    resp_write_array_header(output, count);
+    while (text_list_next(&command, arg, sizeof arg))
+        resp_write_bulk(output, string_of(arg));
 }
 
-void resp_time(struct output *output, uint64_t time_ms)
+void resp_write_number(struct output *output, uint64_t number)
 {
     char digits[24];
     struct text text = TEXT(digits);
-    text_add_u64(&text, time_ms);
-    resp_word(output, (struct string){digits, (uint32_t)text.used});
+    text_add_u64(&text, number);
+    resp_write_bulk(output, (struct string){digits, (uint32_t)text.used});
 }
 
-void resp_select(struct output *output, uint32_t database)
+void resp_write_select(struct output *output, uint32_t database)
 {
-    resp_head(output, 2);
-    resp_word(output, string_of("SELECT"));
-    resp_time(output, database);
+    resp_write_array_header(output, 2);
+    resp_write_bulk(output, string_of("SELECT"));
+    resp_write_number(output, database);
 }
 
 /* --- The AOF base file ------------------------------------------------------------------------ */
 
 /* Writes the elements in commands of limited size. A pair of a hash or a sorted set counts as
  * one element. */
-static void elements_write(struct output *output, struct string name, const struct object *object,
-                           const struct object_piece *piece)
+static void write_element_commands(struct output *output, struct string name,
+                                   const struct object *object, const struct object_batch *piece)
 {
     const struct object_kind *kind = object_kinds[object->type];
-    bool pairs = object->type == OBJECT_HASH || object->type == OBJECT_ZSET;
-    uint32_t max_arguments = pairs ? 2 * AOF_ITEMS_PER_COMMAND : AOF_ITEMS_PER_COMMAND;
+    bool has_pairs = object->type == OBJECT_HASH || object->type == OBJECT_ZSET;
+    uint32_t max_arguments = has_pairs ? 2 * AOF_ITEMS_PER_COMMAND : AOF_ITEMS_PER_COMMAND;
     for (uint32_t i = 0; i < piece->count; i += max_arguments) {
         uint32_t count = piece->count - i < max_arguments ? piece->count - i : max_arguments;
-        resp_head(output, 2 + (uint64_t)count);
-        resp_word(output,
-                  string_of(object->type == OBJECT_HASH ? "HMSET" : edit_command(kind->refill)));
-        resp_word(output, name);
+        resp_write_array_header(output, 2 + (uint64_t)count);
+        resp_write_bulk(
+            output,
+            string_of(object->type == OBJECT_HASH ? "HMSET" : edit_command(kind->insert_op)));
+        resp_write_bulk(output, name);
         for (uint32_t k = 0; k < count; k++)
-            resp_word(output, piece->words[i + k]);
+            resp_write_bulk(output, piece->args[i + k]);
     }
 }
 
-static void key_write(struct output *output, struct writing *writing, const struct key_row *row,
-                      uint32_t key)
+static void write_key_commands(struct output *output, struct export_context *context,
+                               const struct key_row *entry, uint32_t key)
 {
-    const struct keyspace *keys = writing->keys;
-    const struct object *object = key_object(writing->world, keys, row);
-    uint64_t expire_ms = key_expire_ms(writing->world, keys, row);
-    char numbered[KEY_NAME_BYTES];
-    struct string name = key_name(writing->world, key, numbered);
+    const struct keyspace *keys = context->keys;
+    const struct object *object = key_object(context->world, keys, entry);
+    uint64_t expire_ms = key_expire_ms(context->world, keys, entry);
+    char name_buffer[KEY_NAME_BYTES];
+    struct string name = key_name(context->world, key, name_buffer);
     if (object != NULL && object->type == OBJECT_STREAM) {
-        resp_stream(output, &writing->world->region, name, object);
+        resp_write_stream(output, &context->world->region, name, object);
     } else if (object != NULL && object->type != OBJECT_STRING) {
-        struct object_piece piece;
+        struct object_batch piece;
         piece.next = 0;
-        while (object_kinds[object->type]->piece(&writing->world->region, object, &piece))
-            elements_write(output, name, object, &piece);
+        while (object_kinds[object->type]->next_batch(&context->world->region, object, &piece))
+            write_element_commands(output, name, object, &piece);
     } else {
-        char *room = writing_buffer(writing, key_value_bytes(writing->world, keys, row));
-        if (room == NULL)
+        char *buffer = export_buffer(context, key_value_bytes(context->world, keys, entry));
+        if (buffer == NULL)
             return;
-        resp_head(output, 3);
-        resp_word(output, string_of("SET"));
-        resp_word(output, name);
-        resp_word(output, key_string_at(writing->world, keys, row, room));
+        resp_write_array_header(output, 3);
+        resp_write_bulk(output, string_of("SET"));
+        resp_write_bulk(output, name);
+        resp_write_bulk(output, key_string_at(context->world, keys, entry, buffer));
     }
     if (expire_ms == 0)
         return;
-    resp_head(output, 3);
-    resp_word(output, string_of("PEXPIREAT"));
-    resp_word(output, name);
-    resp_time(output, writing->date_ms + expire_ms);
+    resp_write_array_header(output, 3);
+    resp_write_bulk(output, string_of("PEXPIREAT"));
+    resp_write_bulk(output, name);
+    resp_write_number(output, context->date_ms + expire_ms);
 }
 
-void base_write(struct output *output, void *what)
+void aof_write_base(struct output *output, void *user)
 {
-    struct writing *writing = what;
-    const struct key_row *row;
+    struct export_context *context = user;
+    const struct key_row *entry;
     for (uint32_t database = 0; database < DATABASES; database++) {
-        if (database_count(writing->keys, database).keys == 0)
+        if (database_count(context->keys, database).keys == 0)
             continue;
-        resp_select(output, database);
+        resp_write_select(output, database);
         for (uint32_t key = UINT32_MAX;
-             (row = key_next(writing->world, writing->keys, &key)) != NULL;)
-            if (row->holds != 0 && key_database(writing->world, key) == database)
-                key_write(output, writing, row, key);
+             (entry = key_next(context->world, context->keys, &key)) != NULL;)
+            if (entry->holds != 0 && key_database(context->world, key) == database)
+                write_key_commands(output, context, entry, key);
     }
 }

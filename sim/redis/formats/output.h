@@ -13,44 +13,44 @@
 #include "sim/net/redis_string.h"
 #include "sim/redis/real_files.h"
 
-#define OUTPUT_BUFFER 16384u
+#define OUTPUT_BUFFER_BYTES 16384u
 
 struct output {
-    take_bytes *take;
+    byte_sink *sink;
     void *user;
     const struct region *region;
     const struct file *file;
-    uint64_t begin, span; /* The part's range in the simulated file. */
-    uint64_t bytes;       /* The part's exported size. */
-    uint64_t at;          /* The bytes of the part written so far. */
-    uint64_t kept;        /* The bytes of the part that lie before the end of the file. */
-    bool measures;        /* Bytes are only counted, not written. */
-    bool hurt;            /* The part is truncated or damaged. */
-    bool sums;            /* `checksum` is being updated. */
-    uint32_t used;        /* The bytes used in `buffer`. */
-    uint64_t sum;         /* The CRC-64 of the bytes since output_checksum_begin. */
-    uint64_t table[8][256];
-    char buffer[OUTPUT_BUFFER];
+    uint64_t begin, span;     /* The part's range in the simulated file. */
+    uint64_t bytes;           /* The part's exported size. */
+    uint64_t written;         /* The bytes of the part written so far. */
+    uint64_t surviving_bytes; /* The bytes of the part that lie before the end of the file. */
+    bool measuring;           /* Bytes are only counted, not written. */
+    bool damaged;             /* The part is truncated or damaged. */
+    bool checksumming;        /* `checksum` is being updated. */
+    uint32_t used;            /* The bytes used in `buffer`. */
+    uint64_t checksum;        /* The CRC-64 of the bytes since output_checksum_begin. */
+    uint64_t crc_table[8][256];
+    char buffer[OUTPUT_BUFFER_BYTES];
 };
 
-typedef void part_writer(struct output *output, void *what);
+typedef void part_writer(struct output *output, void *context);
 
-void output_open(struct output *output, const struct world *world, uint32_t file, take_bytes *take,
+void output_open(struct output *output, const struct world *world, uint32_t file, byte_sink *sink,
                  void *user);
 /* Writes a part that occupies `span` bytes from `begin` in the simulated file. `write` produces
  * its bytes, and is called twice if the part is truncated or damaged. */
 void output_part(struct output *output, uint64_t begin, uint64_t span, part_writer *write,
-                 void *what);
+                 void *context);
 /* Writes zeros from `end` to the end of the file, and flushes the buffer. */
 void output_close(struct output *output, uint64_t end);
 
 /* --- Functions for part writers --------------------------------------------------------------- */
 
 void output_bytes(struct output *output, const void *bytes, size_t count);
-void output_word(struct output *output, struct string word);
+void output_string(struct output *output, struct string value);
 void output_byte(struct output *output, unsigned byte);
 void output_number(struct output *output, uint64_t number, unsigned bytes); /* Little-endian. */
 /* Starts a snapshot's checksum, a CRC-64 with the Jones polynomial. */
-void output_sum_begin(struct output *output);
+void output_checksum_begin(struct output *output);
 
 #endif

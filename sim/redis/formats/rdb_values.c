@@ -19,11 +19,11 @@ enum rdb_types {
     RDB_STREAM = 19
 };
 
-#define RDB_INT8              0xc0u
-#define RDB_INT16             0xc1u
-#define RDB_INT32             0xc2u
-#define QUICKLIST_NODE_PACKED 2u
-#define LISTPACK_LENGTH       UINT16_MAX /* An element count that means this many or more. */
+#define RDB_INT8               0xc0u
+#define RDB_INT16              0xc1u
+#define RDB_INT32              0xc2u
+#define QUICKLIST_NODE_PACKED  2u
+#define LISTPACK_COUNT_UNKNOWN UINT16_MAX /* An element count that means this many or more. */
 
 /* --- Strings ---------------------------------------------------------------------------------- */
 
@@ -33,7 +33,7 @@ static void write_big_endian_number(struct output *output, uint64_t number, unsi
         output_byte(output, (unsigned)(number >> 8 * bytes) & 0xff);
 }
 
-void rdb_length(struct output *output, uint64_t length)
+void rdb_write_length(struct output *output, uint64_t length)
 {
     if (length < 64) {
         output_byte(output, (unsigned)length);
@@ -45,18 +45,18 @@ void rdb_length(struct output *output, uint64_t length)
     }
 }
 
-void rdb_raw(struct output *output, struct string word)
+void rdb_write_raw_string(struct output *output, struct string value)
 {
-    rdb_length(output, word.bytes);
-    output_word(output, word);
+    rdb_write_length(output, value.bytes);
+    output_string(output, value);
 }
 
-void rdb_word(struct output *output, struct string word)
+void rdb_write_string(struct output *output, struct string value)
 {
     int64_t number;
-    if (word.bytes > 11 || !string_number(word, &number) || number < INT32_MIN ||
+    if (value.bytes > 11 || !string_number(value, &number) || number < INT32_MIN ||
         number > INT32_MAX) {
-        rdb_raw(output, word);
+        rdb_write_raw_string(output, value);
         return;
     }
     unsigned bytes = number >= INT8_MIN && number <= INT8_MAX     ? 1
@@ -69,16 +69,16 @@ void rdb_word(struct output *output, struct string word)
 /* --- Listpacks -------------------------------------------------------------------------------- */
 
 /* An element's encoding: a header, followed by `data_bytes` of the element's bytes. */
-struct coded {
-    uint8_t head[9];
-    uint32_t head_bytes, word_bytes;
+struct element_encoding {
+    uint8_t header[9];
+    uint32_t header_bytes, data_bytes;
 };
 
-static void code_integer(struct coded *coded, int64_t number)
+static void encode_integer(struct element_encoding *encoding, int64_t number)
 {
     static const struct {
         int64_t min, max;
-        uint8_t sign, bytes;
+        uint8_t tag, bytes;
     } ranges[] = {{INT16_MIN, INT16_MAX, 0xf1, 2},
                   {-8388608, 8388607, 0xf2, 3},
                   {INT32_MIN, INT32_MAX, 0xf3, 4},
@@ -86,45 +86,45 @@ static void code_integer(struct coded *coded, int64_t number)
     uint64_t bits = (uint64_t)number;
     unsigned i = 0;
     if (number >= 0 && number <= 127) {
-        coded->head[0] = (uint8_t)number;
-        coded->head_bytes = 1;
+        encoding->header[0] = (uint8_t)number;
+        encoding->header_bytes = 1;
         return;
     }
     if (number >= -4096 && number <= 4095) {
-        coded->head[0] = (uint8_t)(0xc0 | (bits >> 8 & 0x1f));
-        coded->head[1] = (uint8_t)bits;
-        coded->head_bytes = 2;
+        encoding->header[0] = (uint8_t)(0xc0 | (bits >> 8 & 0x1f));
+        encoding->header[1] = (uint8_t)bits;
+        encoding->header_bytes = 2;
         return;
     }
     while (number < ranges[i].min || number > ranges[i].max)
         i++;
-    coded->head[0] = ranges[i].sign;
+    encoding->header[0] = ranges[i].tag;
     for (unsigned k = 0; k < ranges[i].bytes; k++)
-        coded->head[1 + k] = (uint8_t)(bits >> 8 * k);
-    coded->head_bytes = 1u + ranges[i].bytes;
+        encoding->header[1 + k] = (uint8_t)(bits >> 8 * k);
+    encoding->header_bytes = 1u + ranges[i].bytes;
 }
 
-static struct coded code_of(struct string word)
+static struct element_encoding encode_element(struct string value)
 {
-    struct coded coded = {.word_bytes = word.bytes};
+    struct element_encoding encoding = {.data_bytes = value.bytes};
     int64_t number;
-    if (word.bytes <= 20 && string_number(word, &number)) {
-        coded.word_bytes = 0;
-        code_integer(&coded, number);
-    } else if (word.bytes < 64) {
-        coded.head[0] = (uint8_t)(0x80 | word.bytes);
-        coded.head_bytes = 1;
-    } else if (word.bytes < 4096) {
-        coded.head[0] = (uint8_t)(0xe0 | word.bytes >> 8);
-        coded.head[1] = (uint8_t)word.bytes;
-        coded.head_bytes = 2;
+    if (value.bytes <= 20 && string_number(value, &number)) {
+        encoding.data_bytes = 0;
+        encode_integer(&encoding, number);
+    } else if (value.bytes < 64) {
+        encoding.header[0] = (uint8_t)(0x80 | value.bytes);
+        encoding.header_bytes = 1;
+    } else if (value.bytes < 4096) {
+        encoding.header[0] = (uint8_t)(0xe0 | value.bytes >> 8);
+        encoding.header[1] = (uint8_t)value.bytes;
+        encoding.header_bytes = 2;
     } else {
-        coded.head[0] = 0xf0;
+        encoding.header[0] = 0xf0;
         for (unsigned k = 0; k < 4; k++)
-            coded.head[1 + k] = (uint8_t)(word.bytes >> 8 * k);
-        coded.head_bytes = 5;
+            encoding.header[1 + k] = (uint8_t)(value.bytes >> 8 * k);
+        encoding.header_bytes = 5;
     }
-    return coded;
+    return encoding;
 }
 
 /* Each element is followed by its length, encoded so that it can be read backward
@@ -138,72 +138,74 @@ static unsigned listpack_backlen_bytes(uint32_t length)
                                 : 5;
 }
 
-uint32_t element_bytes(struct string word)
+uint32_t listpack_element_bytes(struct string value)
 {
-    struct coded coded = code_of(word);
-    uint32_t length = coded.head_bytes + coded.word_bytes;
+    struct element_encoding encoding = encode_element(value);
+    uint32_t length = encoding.header_bytes + encoding.data_bytes;
     return length + listpack_backlen_bytes(length);
 }
 
-void element_write(struct output *output, struct string word)
+void listpack_write_element(struct output *output, struct string value)
 {
-    struct coded coded = code_of(word);
-    uint32_t length = coded.head_bytes + coded.word_bytes;
-    output_bytes(output, coded.head, coded.head_bytes);
-    output_bytes(output, word.at, coded.word_bytes);
-    for (unsigned i = listpack_backlen_bytes(length), first = i; i-- > 0;)
-        output_byte(output, (length >> 7 * i & 0x7f) | (i + 1 < first ? 0x80 : 0));
+    struct element_encoding encoding = encode_element(value);
+    uint32_t length = encoding.header_bytes + encoding.data_bytes;
+    output_bytes(output, encoding.header, encoding.header_bytes);
+    output_bytes(output, value.at, encoding.data_bytes);
+    for (unsigned i = listpack_backlen_bytes(length), backlen_bytes = i; i-- > 0;)
+        output_byte(output, (length >> 7 * i & 0x7f) | (i + 1 < backlen_bytes ? 0x80 : 0));
 }
 
 void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements)
 {
-    rdb_length(output, LISTPACK_EMPTY + bytes);
+    rdb_write_length(output, LISTPACK_EMPTY + bytes);
     output_number(output, LISTPACK_EMPTY + bytes, 4);
-    output_number(output, elements < LISTPACK_LENGTH ? elements : LISTPACK_LENGTH, 2);
+    output_number(output, elements < LISTPACK_COUNT_UNKNOWN ? elements : LISTPACK_COUNT_UNKNOWN, 2);
 }
 
 /* --- Value types ------------------------------------------------------------------------------ */
 
 /* Writes a hash's fields and values, or a sorted set's members and scores, as one listpack. */
-static void pairs_pack(struct output *output, const struct region *region,
-                       const struct object *object)
+static void write_pairs_listpack(struct output *output, const struct region *region,
+                                 const struct object *object)
 {
-    struct object_piece piece;
+    struct object_batch piece;
     uint64_t bytes = 0;
-    bool scores = object->type == OBJECT_ZSET; /* A batch lists each score before its member. */
+    bool has_scores = object->type == OBJECT_ZSET; /* A batch lists each score before its member. */
     for (unsigned pass = 0; pass < 2; pass++) {
         piece.next = 0;
         if (pass == 1)
             listpack_begin(output, bytes, 2 * object_count(object));
-        while (object_kinds[object->type]->piece(region, object, &piece))
+        while (object_kinds[object->type]->next_batch(region, object, &piece))
             for (uint32_t i = 0; i < piece.count; i++) {
-                struct string word = piece.words[scores ? i ^ 1u : i];
-                char letters[SCORE_BYTES];
+                struct string value = piece.args[has_scores ? i ^ 1u : i];
+                char buffer[SCORE_BYTES];
                 uint64_t score;
-                if (scores && i % 2 == 1 && score_read(word, &score))
-                    word = (struct string){letters, score_write_packed(letters, score)};
+                if (has_scores && i % 2 == 1 && score_parse(value, &score))
+                    value = (struct string){buffer, score_write_packed(buffer, score)};
                 if (pass == 0)
-                    bytes += element_bytes(word);
+                    bytes += listpack_element_bytes(value);
                 else
-                    element_write(output, word);
+                    listpack_write_element(output, value);
             }
     }
     output_byte(output, LISTPACK_END);
 }
 
-static void list_write(struct output *output, const struct region *region,
+static void write_list(struct output *output, const struct region *region,
                        const struct object *list)
 {
-    rdb_length(output, list->order.pieces.count);
-    for (uint32_t i = 0; i < list->order.pieces.count; i++) {
-        uint32_t count = sequence_piece(region, &list->order, i)->count;
+    rdb_write_length(output, list->order.chunks.count);
+    for (uint32_t i = 0; i < list->order.chunks.count; i++) {
+        uint32_t count = sequence_chunk(region, &list->order, i)->count;
         uint64_t bytes = 0;
         for (uint32_t k = 0; k < count; k++)
-            bytes += element_bytes(element_at(region, list, (struct sequence_place){i, k}));
+            bytes +=
+                listpack_element_bytes(element_at(region, list, (struct sequence_position){i, k}));
         output_byte(output, QUICKLIST_NODE_PACKED);
         listpack_begin(output, bytes, count);
         for (uint32_t k = 0; k < count; k++)
-            element_write(output, element_at(region, list, (struct sequence_place){i, k}));
+            listpack_write_element(output,
+                                   element_at(region, list, (struct sequence_position){i, k}));
         output_byte(output, LISTPACK_END);
     }
 }
@@ -214,41 +216,41 @@ static void set_write(struct output *output, const struct region *region, const 
     uint32_t count = object_count(set), width = set->longest;
     int64_t number;
     if (set->large != 0) {
-        rdb_length(output, count);
+        rdb_write_length(output, count);
     } else {
-        rdb_length(output, 8 + (uint64_t)width * count);
+        rdb_write_length(output, 8 + (uint64_t)width * count);
         output_number(output, width, 4);
         output_number(output, count, 4);
     }
     for (uint32_t i = 0; i < count; i++) {
-        struct string word = set_member(region, set, i, digits);
+        struct string value = set_member(region, set, i, digits);
         if (set->large != 0)
-            rdb_word(output, word);
-        else if (string_number(word, &number))
+            rdb_write_string(output, value);
+        else if (string_number(value, &number))
             output_number(output, (uint64_t)number, width);
     }
 }
 
-static void zset_write(struct output *output, const struct region *region,
+static void write_zset(struct output *output, const struct region *region,
                        const struct object *zset)
 {
-    struct sequence_place place = {0};
-    rdb_length(output, zset->order.count);
+    struct sequence_position position = {0};
+    rdb_write_length(output, zset->order.count);
     do {
-        const struct member *member = zset_member(region, zset, place);
-        rdb_word(output, member_word(region, member));
+        const struct member *member = zset_member(region, zset, position);
+        rdb_write_string(output, zset_member_string(region, member));
         output_number(output, member->score, 8);
-    } while (sequence_next(region, &zset->order, &place));
+    } while (sequence_next(region, &zset->order, &position));
 }
 
-static void hash_write(struct output *output, const struct region *region,
+static void write_hash(struct output *output, const struct region *region,
                        const struct object *hash)
 {
-    rdb_length(output, hash->dict.rows.count);
+    rdb_write_length(output, hash->dict.rows.count);
     for (uint32_t i = 0; i < hash->dict.rows.count; i++) {
-        const struct dict_row *row = dict_at(region, &hash->dict, i);
-        rdb_word(output, dict_word(region, row));
-        rdb_word(output, hash_value(region, row));
+        const struct dict_entry *entry = dict_at(region, &hash->dict, i);
+        rdb_write_string(output, dict_entry_key(region, entry));
+        rdb_write_string(output, hash_value(region, entry));
     }
 }
 
@@ -271,30 +273,32 @@ unsigned rdb_type(const struct object *object)
     }
 }
 
-void rdb_object(struct output *output, const struct region *region, const struct object *object)
+void rdb_write_object(struct output *output, const struct region *region,
+                      const struct object *object)
 {
     switch (rdb_type(object)) {
     case RDB_LIST:
-        list_write(output, region, object);
+        write_list(output, region, object);
         break;
     case RDB_STREAM:
-        rdb_stream(output, region, object);
+        rdb_write_stream(output, region, object);
         break;
     case RDB_SET:
     case RDB_INTSET:
         set_write(output, region, object);
         break;
     case RDB_ZSET:
-        zset_write(output, region, object);
+        write_zset(output, region, object);
         break;
     case RDB_HASH:
-        hash_write(output, region, object);
+        write_hash(output, region, object);
         break;
     case RDB_STRING:
-        rdb_word(output, (struct string){object->text == 0 ? "" : arena_at(region, object->text),
+        rdb_write_string(output,
+                         (struct string){object->text == 0 ? "" : arena_at(region, object->text),
                                          object->text_bytes});
         break;
     default:
-        pairs_pack(output, region, object);
+        write_pairs_listpack(output, region, object);
     }
 }

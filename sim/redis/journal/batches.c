@@ -10,8 +10,8 @@ static const struct log_batch *batch_at(const struct world *world, const struct 
 
 void log_add_batch(struct world *world, struct log *log, uint32_t position, uint32_t count)
 {
-    const uint32_t before = log->batches.count;
-    const uint64_t total = before == 0 ? 0 : batch_at(world, log, before - 1)->total;
+    const uint32_t old_count = log->batches.count;
+    const uint64_t total = old_count == 0 ? 0 : batch_at(world, log, old_count - 1)->total;
     struct log_batch *batch = vector_push(&world->region, &log->batches, sizeof *batch);
     if (batch != NULL)
         *batch = (struct log_batch){.position = position, .total = total + count};
@@ -41,21 +41,22 @@ struct journal_batches journal_count_batches(const struct world *world, uint32_t
     const uint32_t end = batches_before(world, log, to + 1);
     if (first == end)
         return (struct journal_batches){0};
-    const uint64_t before = first == 0 ? 0 : batch_at(world, log, first - 1)->total;
-    return (struct journal_batches){end - first, batch_at(world, log, end - 1)->total - before};
+    const uint64_t total_before = first == 0 ? 0 : batch_at(world, log, first - 1)->total;
+    return (struct journal_batches){end - first,
+                                    batch_at(world, log, end - 1)->total - total_before};
 }
 
-uint64_t journal_overwrites_above(const struct world *world, uint32_t store, uint64_t position)
+uint64_t journal_overwrites_above(const struct world *world, uint32_t redis_id, uint64_t position)
 {
-    const struct log *log = log_of(world, store);
+    const struct log *log = log_of(world, redis_id);
     uint64_t count = 0;
     if (log == NULL || journal_range_keys(world) == 0)
         return 0;
     for (uint32_t i = 0; i < log->lineage.count; i++) {
-        const struct journal_interval *held = vector_at(&world->region, &log->lineage, i);
-        count +=
-            journal_count_batches(world, held->writer, max_u64(held->from, position + 1), held->to)
-                .overwrites;
+        const struct journal_interval *interval = vector_at(&world->region, &log->lineage, i);
+        count += journal_count_batches(world, interval->writer,
+                                       max_u64(interval->from, position + 1), interval->to)
+                     .overwrites;
     }
     return count;
 }

@@ -112,7 +112,7 @@ uint32_t journal_store(const struct world *world, uint32_t member);
 /* Appends a member's change, and sets the entry's writer and number. Returns its position, or 0
  * if the region is full. */
 uint32_t journal_append(struct world *world, uint32_t member, struct journal_entry *entry);
-/* Clears ENTRY_IN_TRANSACTION on these entries, which stand alone because their transaction has
+/* Clears ENTRY_OPEN on these entries, which stand alone because their transaction has
  * no other command. */
 void journal_close_alone(struct world *world, uint32_t from, uint32_t to);
 /* Adds an entry that another server wrote to this server's lineage. */
@@ -138,22 +138,22 @@ struct journal_batches {
 struct journal_batches journal_count_batches(const struct world *world, uint32_t writer,
                                              uint64_t from, uint64_t to);
 /* Counts the overwrites that the server's lineage has after `position`. */
-uint64_t journal_overwrites_above(const struct world *world, uint32_t store, uint64_t position);
+uint64_t journal_overwrites_above(const struct world *world, uint32_t redis_id, uint64_t position);
 /* Returns the number of keys in the world's largest counted range, or 0 if there is none. */
 uint32_t journal_range_keys(const struct world *world);
 /* These return the last position that the server ever held, and the last position of the
  * journal. */
 uint64_t journal_end_position(const struct world *world, uint32_t store);
 uint64_t journal_end(const struct world *world);
-/* Returns true if any write in a TRACE_LOST record had been acknowledged. `from` and `packed`
+/* Returns true if any write in a TRACE_LOST record had been acknowledged. `from` and `b`
  * are the record's two arguments. */
 bool journal_lost_acked(const struct world *world, uint64_t from, uint64_t b);
 void journal_mark(struct world *world, uint32_t store, enum journal_stage stage, uint64_t position);
 uint64_t journal_position(const struct world *world, uint32_t store, enum journal_stage stage);
 
 /* Stores the value that a user or an app wrote, as value_bytes of binary data followed by a NUL.
- * `command_bytes` is the size of their command in the AOF, for entries that do not imply it
- * (ENTRY_VERBATIM). */
+ * `said_bytes` is the size of their command in the AOF, for entries that do not imply it
+ * (ENTRY_SAID). */
 void journal_keep_text(struct world *world, uint32_t position, struct string text,
                        uint32_t said_bytes);
 const char *journal_text(const struct world *world, uint32_t position);
@@ -171,7 +171,7 @@ struct key_names *journal_ensure_names(struct world *world); /* NULL if the regi
 
 /* Replaces the server's lineage, as at a restart. New entries are appended after it. Restored
  * entries are traced. Afterward, the caller reports the missing entries with
- * journal_record_loss, and the changed keys with journal_update_key_writes. While a server
+ * journal_lose, and the changed keys with journal_hold. While a server
  * writes its own entries, its last interval is open (to = UINT32_MAX). */
 void journal_set_lineage(struct world *world, uint32_t store,
                          const struct journal_interval *intervals, uint32_t count);
@@ -181,7 +181,7 @@ uint32_t journal_picture_take(struct world *world, uint32_t store, uint64_t posi
 uint32_t journal_picture_rows(const struct world *world, uint32_t picture);
 struct journal_interval journal_picture_row(const struct world *world, uint32_t picture,
                                             uint32_t i);
-/* journal_holds returns true if the server's lineage has the position. journal_common_prefix
+/* journal_holds returns true if the server's lineage has the position. journal_common
  * returns the position up to which two servers have the same lineage. */
 bool journal_holds(const struct world *world, uint32_t store, uint64_t position);
 uint64_t journal_common(const struct world *world, uint32_t store, uint32_t other);
@@ -190,13 +190,13 @@ uint64_t journal_common(const struct world *world, uint32_t store, uint32_t othe
 bool journal_flushed(const struct world *world, uint32_t store, uint32_t position,
                      uint64_t time_ns);
 
-/* Returns the entry that represents a key for the ledger. This is `current`, the entry of its
+/* Returns the entry that represents a key for the ledger. This is `there`, the entry of its
  * current value, if the key exists. Otherwise it is the last deletion by a client in the
  * lineage, which supersedes the earlier writes, or 0. */
 uint32_t journal_holder(const struct world *world, uint32_t store, uint32_t tip, uint32_t there);
 /* Updates the ledger after a key's representative entry has changed from `before` to `after`, by
  * marking the affected writes as lost or restored. `tip` is the key's last entry that may count,
- * from any writer. A `cause` of LOST_CAUSES uses the cause that journal_record_loss stored for
+ * from any writer. A `cause` of LOST_CAUSES uses the cause that journal_lose stored for
  * each position. */
 void journal_hold(struct world *world, uint32_t store, uint32_t tip, uint32_t before,
                   uint32_t after, enum ledger_cause cause);
@@ -211,9 +211,9 @@ void journal_lose(struct world *world, uint32_t store, uint64_t from, uint64_t t
 
 /* Counts the acknowledged writes that the server holds after this position, which a restart from
  * files that end there would lose. This is only correct if the lineage continues from there, and
- * no later entry has superseded writes that were lost earlier, which journal_has_superseded_loss
+ * no later entry has superseded writes that were lost earlier, which journal_made_up
  * checks. */
-uint64_t journal_above(const struct world *world, uint32_t store, uint64_t position);
+uint64_t journal_above(const struct world *world, uint32_t redis_id, uint64_t position);
 bool journal_made_up(const struct world *world, uint32_t store, uint64_t position);
 /* Counts the same for one key, whatever its history. `tip` and `counted` come from the key's
  * row. `position` is one of its entries after `limit`, where the files end. The result is 0
@@ -230,11 +230,11 @@ struct journal_visitor {
     void (*visit)(void *user, uint32_t write, uint32_t position);
     void *user;
 };
-/* Visits the writes that journal_count_acked_above counts. The member's server may have been
+/* Visits the writes that journal_above counts. The member's server may have been
  * removed. */
 void journal_visit_above(const struct world *world, uint32_t member, uint64_t position,
                          const struct journal_visitor *visitor);
-/* Visits the writes that journal_count_key_outside counts. */
+/* Visits the writes that journal_key_outside counts. */
 void journal_visit_key_outside(const struct world *world, uint32_t store,
                                const struct journal_interval *rows, uint32_t count, uint32_t tip,
                                uint32_t counted, const struct journal_visitor *visitor);
@@ -245,6 +245,6 @@ struct ledger_fate journal_acked(struct world *world, uint32_t member, uint64_t 
 uint64_t journal_gone_ns(const struct world *world, uint32_t member, uint64_t write);
 uint32_t journal_place(const struct world *world, uint32_t member, uint64_t write);
 uint32_t journal_taker(const struct world *world, uint64_t position);
-bool journal_check(const struct world *world, uint32_t member, struct text *why);
+bool journal_check(const struct world *world, uint32_t member, struct text *mismatch);
 
 #endif

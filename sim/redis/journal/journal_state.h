@@ -19,7 +19,7 @@ struct log_revived {
 };
 
 /* The position of a write that was applied more than once, where it differs from the ledger's. */
-struct log_place {
+struct write_position {
     uint32_t write, position;
 };
 
@@ -43,37 +43,37 @@ struct log_batch {
 
 /* A server's state for the entries of one writer, which is itself or a server that it
  * replicated. The vectors are indexed by entry number. */
-struct shelf {
+struct writer_marks {
     uint32_t writer;
     struct vector marks; /* One u8 per entry, with the MARK_* bits of the write at that entry. */
     /* u64: one bit per entry, set if its write is acknowledged and present through that entry. */
     struct vector bits;
     struct vector blocks; /* One u32 per block of entries, counting the set bits. */
-    /* For each entry with MARK_SUPERSEDED, a u32 holds the index of its record in `superseded`. */
-    struct vector revived_rows;
+    /* For each entry with MARK_SUPERSEDED, a u32 holds the index of its record in `revived`. */
+    struct vector superseded_indexes;
 };
 
 /* The part of the journal that a server's process holds, and the status of the writes on that
  * server. */
 struct log {
-    uint32_t store;    /* The component, or 0 if it was removed. */
-    uint32_t writer;   /* This log's index plus 1. */
-    uint32_t end;      /* The last position that the server ever held. */
-    uint32_t revival;  /* The last entry that superseded lost writes. */
-    uint64_t there;    /* Counts the acknowledged writes that are applied and not lost. */
-    struct vector own; /* u32: the positions of the entries that this server wrote. */
+    uint32_t store;         /* The component, or 0 if it was removed. */
+    uint32_t writer;        /* This log's index plus 1. */
+    uint32_t end;           /* The last position that the server ever held. */
+    uint32_t revival;       /* The last entry that superseded lost writes. */
+    uint64_t present_count; /* Counts the acknowledged writes that are applied and not lost. */
+    struct vector own;      /* u32: the positions of the entries that this server wrote. */
     /* struct writer_marks, one for each writer whose entries the server has ever held. */
-    struct vector shelves;
-    struct vector places;  /* struct write_position, sorted by write. */
-    struct vector lineage; /* struct journal_interval */
+    struct vector writers;
+    struct vector positions; /* struct write_position, sorted by write. */
+    struct vector lineage;   /* struct journal_interval */
     uint64_t stage[STAGE_COUNT];
-    struct vector revived; /* struct superseded_write */
-    uint64_t max_holder;   /* No record in `superseded` has a later successor. */
-    struct vector losses;  /* struct log_loss */
+    struct vector revived;  /* struct log_revived */
+    uint64_t max_successor; /* No record in `revived` has a later successor. */
+    struct vector losses;   /* struct log_loss */
     /* struct log_loss with only `from`, `to` and `at_ns`. Kept only in worlds that have had a
      * flush. */
     struct vector faults;
-    /* struct journal_interval: lost entries whose cause journal_record_loss has not stored yet. */
+    /* struct journal_interval: lost entries whose cause journal_lose has not stored yet. */
     struct vector missing;
     struct vector batches; /* struct log_batch */
 };
@@ -83,9 +83,9 @@ void log_add_batch(struct world *world, struct log *log, uint32_t position, uint
 /* A write's state on a server: never applied, present, or lost. */
 #define MARK_STATE       3u
 #define MARK_THERE       1u
-#define MARK_GONE        2u
-#define MARK_REVIVED     4u
-#define MARK_TWICE       8u /* Applied again while it was present. */
+#define MARK_LOST        2u
+#define MARK_SUPERSEDED  4u
+#define MARK_DUPLICATE   8u /* Applied again while it was present. */
 #define MARK_CAUSE_SHIFT 4u
 
 /* The ordered history of all servers. */
@@ -99,7 +99,7 @@ struct journal {
     struct vector texts;         /* struct journal_text */
     struct vector versions;      /* struct key_version, by position (sim/redis/versions.h) */
     struct key_names names;
-    /* u32: each checkpoint's first index in `checkpoint_intervals`. Its intervals end where the
+    /* u32: each checkpoint's first index in `picture_rows`. Its intervals end where the
      * next checkpoint's begin. */
     struct vector pictures;
     struct vector picture_rows; /* struct journal_interval */
@@ -129,31 +129,32 @@ static inline struct log *log_of_writer(const struct world *world, uint32_t writ
     return journal != NULL && writer - 1 < journal->logs.count ? log_at(world, writer) : NULL;
 }
 
-static inline struct log *log_of(const struct world *world, uint32_t store)
+static inline struct log *log_of(const struct world *world, uint32_t redis_id)
 {
     const struct journal *journal = journal_of(world);
-    return journal == NULL || store >= journal->writers.count
+    return journal == NULL || redis_id >= journal->writers.count
                ? NULL
                : log_of_writer(world,
-                               *(uint32_t *)vector_at(&world->region, &journal->writers, store));
+                               *(uint32_t *)vector_at(&world->region, &journal->writers, redis_id));
 }
 
 static inline struct journal_entry *entry_at(const struct world *world, uint32_t position)
 {
     const struct journal *journal = journal_at(world);
-    uint32_t place = position - 1;
+    uint32_t index = position - 1;
     const ref *chunk =
-        vector_at_sized(&world->region, &journal->chunks, place / LOG_CHUNK_ENTRIES, sizeof(ref));
-    return (struct journal_entry *)arena_at(&world->region, *chunk) + place % LOG_CHUNK_ENTRIES;
+        vector_at_sized(&world->region, &journal->chunks, index / LOG_CHUNK_ENTRIES, sizeof(ref));
+    return (struct journal_entry *)arena_at(&world->region, *chunk) + index % LOG_CHUNK_ENTRIES;
 }
 
 /* Returns true if the lineage has this position, which `writer` wrote. */
 static inline bool log_holds(const struct world *world, const struct log *log, uint32_t position,
                              uint32_t writer)
 {
-    const struct journal_interval *rows = arena_at(&world->region, log->lineage.at);
+    const struct journal_interval *intervals = arena_at(&world->region, log->lineage.at);
     for (uint32_t i = log->lineage.count; i-- > 0;)
-        if (position >= rows[i].from && position <= rows[i].to && writer == rows[i].writer)
+        if (position >= intervals[i].from && position <= intervals[i].to &&
+            writer == intervals[i].writer)
             return true;
     return false;
 }
@@ -166,13 +167,13 @@ uint32_t log_own_before(const struct world *world, const struct log *log, uint64
 /* --- The state of writes on a server (marks.c) ------------------------------------------------ */
 
 /* Returns the server's state for a writer's entries, or NULL if it has never held any. */
-static inline struct shelf *log_shelf(const struct world *world, const struct log *log,
-                                      uint32_t writer)
+static inline struct writer_marks *log_shelf(const struct world *world, const struct log *log,
+                                             uint32_t writer)
 {
-    struct shelf *shelves = arena_at(&world->region, log->shelves.at);
-    for (uint32_t i = 0; i < log->shelves.count; i++)
-        if (shelves[i].writer == writer)
-            return &shelves[i];
+    struct writer_marks *writers = arena_at(&world->region, log->writers.at);
+    for (uint32_t i = 0; i < log->writers.count; i++)
+        if (writers[i].writer == writer)
+            return &writers[i];
     return NULL;
 }
 void log_add_writer(struct world *world, struct log *log, uint32_t writer);
@@ -184,10 +185,11 @@ static inline bool log_mark_is(unsigned mark, unsigned state)
 uint32_t log_place(const struct world *world, const struct log *log, uint64_t write);
 void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position);
 /* These mark a write as present, because of the entry at `successor`, or as lost. */
-void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder);
+void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t successor);
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause);
-/* Overwrites a record in `superseded`, and stores its index so that a loss needs no search. */
-void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row);
+/* Overwrites a record in `revived`, and stores its index so that a loss needs no search. */
+void log_set_revived(struct world *world, struct log *log, uint32_t index,
+                     struct log_revived record);
 /* Called when the write's own entry is in the lineage again. */
 void log_unrevive(struct world *world, struct log *log, uint32_t write);
 

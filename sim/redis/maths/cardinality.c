@@ -7,9 +7,9 @@
 /* Corrects for the share of registers that are 0: x + the sum of x^(2^k) 2^(k - 1). */
 static double sigma(double share)
 {
-    double sum = share, weight = 1, before = -1;
-    while (sum != before) {
-        before = sum;
+    double sum = share, weight = 1, previous = -1;
+    while (sum != previous) {
+        previous = sum;
         share *= share;
         sum += share * weight;
         weight *= 2;
@@ -20,9 +20,9 @@ static double sigma(double share)
 /* Corrects for saturated registers. `share` is the share of the other registers. */
 static double tau(double share)
 {
-    double sum = 1 - share, weight = 1, before = -1;
-    while (share != 0 && sum != before) {
-        before = sum;
+    double sum = 1 - share, weight = 1, previous = -1;
+    while (share != 0 && sum != previous) {
+        previous = sum;
         share = square_root(share);
         weight /= 2;
         sum -= (1 - share) * (1 - share) * weight;
@@ -43,6 +43,6 @@ uint64_t cardinality_estimate(const uint32_t ranks[64], uint32_t index_bits)
     double estimate = sum == 0 ? 0x1p63 : ALPHA * registers * registers / sum;
     if (estimate >= 0x1p63)
         return 1ull << 63; /* This is what llroundl returns on x86-64. */
-    uint64_t whole = (uint64_t)estimate;
-    return whole + (estimate - (double)whole >= 0.5);
+    uint64_t truncated = (uint64_t)estimate;
+    return truncated + (estimate - (double)truncated >= 0.5);
 }

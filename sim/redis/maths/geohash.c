@@ -35,10 +35,10 @@ static double slice_begin(uint32_t slice, double max, uint32_t steps)
     return -max + (double)slice / (1u << steps) * (2 * max);
 }
 
-static uint64_t slice_middle(uint32_t slice, double max)
+static uint64_t slice_center(uint32_t slice, double max)
 {
-    double middle = (slice_begin(slice, max, STEPS) + slice_begin(slice + 1, max, STEPS)) / 2;
-    return bits_of_double(middle > max ? max : middle);
+    double center = (slice_begin(slice, max, STEPS) + slice_begin(slice + 1, max, STEPS)) / 2;
+    return bits_of_double(center > max ? max : center);
 }
 
 static struct cell cell_of(struct geohash_point point, double latitude_max, uint32_t steps)
@@ -56,7 +56,7 @@ static int64_t cell_hash(struct cell cell)
     return hash;
 }
 
-static struct cell cell_moved(struct cell cell, int east, int north)
+static struct cell neighbor_cell(struct cell cell, int east, int north)
 {
     uint32_t mask = (1u << cell.steps) - 1;
     cell.x = east == 0 ? cell.x : (cell.x + (uint32_t)east) & mask;
@@ -76,7 +76,7 @@ int64_t geohash_hash(struct geohash_point point)
 }
 
 /* ZADD can store any score, so one that is not a geohash is converted as x86-64 does it. */
-int64_t geohash_whole(uint64_t score)
+int64_t geohash_score_to_integer(uint64_t score)
 {
     double number = double_of_bits(score);
     if (number >= 0x1p63)
@@ -86,21 +86,21 @@ int64_t geohash_whole(uint64_t score)
 
 struct geohash_point geohash_point_of(uint64_t score)
 {
-    uint64_t hash = (uint64_t)geohash_whole(score);
+    uint64_t hash = (uint64_t)geohash_score_to_integer(score);
     uint32_t x = 0, y = 0;
     for (uint32_t bit = 0; bit < 32; bit++, hash >>= 2) {
         x |= (uint32_t)(hash >> 1 & 1) << bit;
         y |= (uint32_t)(hash & 1) << bit;
     }
-    return (struct geohash_point){slice_middle(x, LONGITUDE_MAX), slice_middle(y, LATITUDE_MAX)};
+    return (struct geohash_point){slice_center(x, LONGITUDE_MAX), slice_center(y, LATITUDE_MAX)};
 }
 
-void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS])
+void geohash_to_string(struct geohash_point point, char out[GEOHASH_STRING_LENGTH])
 {
     int64_t hash = cell_hash(cell_of(point, 90, STEPS));
-    for (uint32_t i = 0; i + 1 < GEOHASH_LETTERS; i++)
-        letters[i] = "0123456789bcdefghjkmnpqrstuvwxyz"[hash >> (2 * STEPS - 5 - 5 * i) & 31];
-    letters[GEOHASH_LETTERS - 1] = '0';
+    for (uint32_t i = 0; i + 1 < GEOHASH_STRING_LENGTH; i++)
+        out[i] = "0123456789bcdefghjkmnpqrstuvwxyz"[hash >> (2 * STEPS - 5 - 5 * i) & 31];
+    out[GEOHASH_STRING_LENGTH - 1] = '0';
 }
 
 /* --- Distances -------------------------------------------------------------------------------- */
@@ -110,26 +110,26 @@ static double radians(uint64_t degrees)
     return double_of_bits(degrees) * RADIAN;
 }
 
-static double meters_north(struct geohash_point one, struct geohash_point other)
+static double meters_north(struct geohash_point a, struct geohash_point b)
 {
-    return EARTH_METERS * magnitude(radians(other.latitude) - radians(one.latitude));
+    return EARTH_METERS * magnitude(radians(b.latitude) - radians(a.latitude));
 }
 
 /* The haversine formula. */
-static double meters_between(struct geohash_point one, struct geohash_point other)
+static double meters_between(struct geohash_point a, struct geohash_point b)
 {
-    double from = radians(one.latitude), to = radians(other.latitude);
-    double east = sine((radians(other.longitude) - radians(one.longitude)) / 2);
+    double from = radians(a.latitude), to = radians(b.latitude);
+    double east = sine((radians(b.longitude) - radians(a.longitude)) / 2);
     if (east == 0)
-        return meters_north(one, other);
+        return meters_north(a, b);
     double north = sine((to - from) / 2);
     return 2 * EARTH_METERS *
            arc_sine(square_root(north * north + cosine(from) * cosine(to) * east * east));
 }
 
-uint64_t geohash_meters(struct geohash_point one, struct geohash_point other)
+uint64_t geohash_distance_meters(struct geohash_point a, struct geohash_point b)
 {
-    return bits_of_double(meters_between(one, other));
+    return bits_of_double(meters_between(a, b));
 }
 
 uint64_t geohash_in_unit(uint64_t meters, enum geohash_unit unit)
@@ -147,11 +147,11 @@ bool geohash_within(const struct geohash_shape *shape, struct geohash_point poin
 {
     double width = double_of_bits(shape->width) * unit_meters[shape->unit];
     double height = double_of_bits(shape->height) * unit_meters[shape->unit];
-    const struct geohash_point same_latitude = {shape->middle.longitude, point.latitude};
-    if (shape->is_box && (meters_north(point, shape->middle) > height / 2 ||
+    const struct geohash_point same_latitude = {shape->center.longitude, point.latitude};
+    if (shape->is_box && (meters_north(point, shape->center) > height / 2 ||
                           meters_between(point, same_latitude) > width / 2))
         return false;
-    *meters = geohash_meters(shape->middle, point);
+    *meters = geohash_distance_meters(shape->center, point);
     return shape->is_box || double_of_bits(*meters) <= width;
 }
 
@@ -162,7 +162,7 @@ struct bounds {
 };
 
 /* Returns the distance from the center to an edge, in the shape's unit. */
-static double reach(const struct geohash_shape *shape, uint64_t size)
+static double half_extent(const struct geohash_shape *shape, uint64_t size)
 {
     return double_of_bits(size) / (shape->is_box ? 2 : 1);
 }
@@ -171,9 +171,9 @@ static double reach(const struct geohash_shape *shape, uint64_t size)
  * are used there. */
 static uint32_t steps_for(const struct geohash_shape *shape)
 {
-    double x = reach(shape, shape->width), y = reach(shape, shape->height);
+    double x = half_extent(shape, shape->width), y = half_extent(shape, shape->height);
     double meters = (shape->is_box ? square_root(x * x + y * y) : x) * unit_meters[shape->unit];
-    double latitude = magnitude(double_of_bits(shape->middle.latitude));
+    double latitude = magnitude(double_of_bits(shape->center.latitude));
     int steps = -1 - (latitude > 66) - (latitude > 80);
     for (; meters < MERCATOR_MAX && steps < (int)STEPS; steps++)
         meters *= 2;
@@ -183,10 +183,10 @@ static uint32_t steps_for(const struct geohash_shape *shape)
 /* A shape spans the most degrees of longitude at the edge nearer to a pole. */
 static struct bounds shape_bounds(const struct geohash_shape *shape)
 {
-    double x = double_of_bits(shape->middle.longitude), y = double_of_bits(shape->middle.latitude);
+    double x = double_of_bits(shape->center.longitude), y = double_of_bits(shape->center.latitude);
     double unit = unit_meters[shape->unit];
-    double latitude_delta = unit * reach(shape, shape->height) / EARTH_METERS / RADIAN;
-    double longitude_delta = unit * reach(shape, shape->width) / EARTH_METERS /
+    double latitude_delta = unit * half_extent(shape, shape->height) / EARTH_METERS / RADIAN;
+    double longitude_delta = unit * half_extent(shape, shape->width) / EARTH_METERS /
                              cosine((y < 0 ? y - latitude_delta : y + latitude_delta) * RADIAN) /
                              RADIAN;
     return (struct bounds){x - longitude_delta, x + longitude_delta, y - latitude_delta,
@@ -208,27 +208,29 @@ uint32_t geohash_cover(const struct geohash_shape *shape,
     /* East and north offsets. An unsorted reply lists its members in this order. */
     static const int moves[GEOHASH_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
                                                 {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
-    struct cell cell = cell_of(shape->middle, LATITUDE_MAX, steps_for(shape));
+    struct cell cell = cell_of(shape->center, LATITUDE_MAX, steps_for(shape));
     struct bounds wanted = {0};
     if (cell.steps > 1) {
-        struct bounds nine = cells_bounds(cell_moved(cell, -1, -1), cell_moved(cell, 1, 1));
+        struct bounds neighborhood =
+            cells_bounds(neighbor_cell(cell, -1, -1), neighbor_cell(cell, 1, 1));
         wanted = shape_bounds(shape);
-        if (nine.north < wanted.north || nine.south > wanted.south || nine.east < wanted.east ||
-            nine.west > wanted.west)
-            cell = cell_of(shape->middle, LATITUDE_MAX, cell.steps - 1);
+        if (neighborhood.north < wanted.north || neighborhood.south > wanted.south ||
+            neighborhood.east < wanted.east || neighborhood.west > wanted.west)
+            cell = cell_of(shape->center, LATITUDE_MAX, cell.steps - 1);
     }
-    struct bounds own = cells_bounds(cell, cell);
-    uint32_t count = 0, spare = 2 * (STEPS - cell.steps);
+    struct bounds center_bounds = cells_bounds(cell, cell);
+    uint32_t count = 0, shift = 2 * (STEPS - cell.steps);
     for (uint32_t i = 0; i < GEOHASH_CELLS; i++) {
         int east = moves[i][0], north = moves[i][1];
-        bool needless =
-            (north < 0 && own.south < wanted.south) || (north > 0 && own.north > wanted.north) ||
-            (east < 0 && own.west < wanted.west) || (east > 0 && own.east > wanted.east);
-        int64_t hash = cell_hash(cell_moved(cell, east, north));
+        bool is_outside = (north < 0 && center_bounds.south < wanted.south) ||
+                          (north > 0 && center_bounds.north > wanted.north) ||
+                          (east < 0 && center_bounds.west < wanted.west) ||
+                          (east > 0 && center_bounds.east > wanted.east);
+        int64_t hash = cell_hash(neighbor_cell(cell, east, north));
         /* After wrapping around the earth, two neighbors can be the same cell. */
-        if ((needless && cell.steps > 1) || (count > 1 && ranges[count - 1].low == hash << spare))
+        if ((is_outside && cell.steps > 1) || (count > 1 && ranges[count - 1].low == hash << shift))
             continue;
-        ranges[count++] = (struct geohash_range){hash << spare, (hash + 1) << spare};
+        ranges[count++] = (struct geohash_range){hash << shift, (hash + 1) << shift};
     }
     return count;
 }

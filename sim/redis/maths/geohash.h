@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define GEOHASH_CELLS   9u
-#define GEOHASH_LETTERS 11u
+#define GEOHASH_CELLS         9u
+#define GEOHASH_STRING_LENGTH 11u
 
 struct geohash_point {
     uint64_t longitude, latitude;
@@ -19,7 +19,7 @@ struct geohash_point {
 enum geohash_unit { GEOHASH_M, GEOHASH_KM, GEOHASH_FT, GEOHASH_MI, GEOHASH_UNITS };
 
 struct geohash_shape {
-    struct geohash_point middle;
+    struct geohash_point center;
     uint64_t width, height; /* Nonnegative, in `unit`. For a circle, both are the radius. */
     enum geohash_unit unit;
     bool is_box;
@@ -36,12 +36,12 @@ int64_t geohash_hash(struct geohash_point point); /* The point must be valid. */
 /* Returns the center of a score's cell. Every score maps to a point. */
 struct geohash_point geohash_point_of(uint64_t score);
 /* Writes the standard geohash, whose latitudes extend to 90 degrees. */
-void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS]);
+void geohash_to_string(struct geohash_point point, char out[GEOHASH_STRING_LENGTH]);
 
-uint64_t geohash_meters(struct geohash_point one, struct geohash_point other);
+uint64_t geohash_distance_meters(struct geohash_point a, struct geohash_point b);
 uint64_t geohash_in_unit(uint64_t meters, enum geohash_unit unit);
 uint64_t geohash_ten_thousandths(uint64_t distance); /* Rounds to the nearest integer. */
-int64_t geohash_whole(uint64_t score);               /* Truncates the score to an integer. */
+int64_t geohash_score_to_integer(uint64_t score);    /* Truncates the score to an integer. */
 
 /* Finds the cell of the shape's center and the neighbors that the shape reaches. Returns their
  * number. */

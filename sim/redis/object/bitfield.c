@@ -3,67 +3,67 @@
 
 #include "sim/redis/object/bitfield.h"
 
-__extension__ typedef __int128 wide;
+__extension__ typedef __int128 int128;
 
-const char *bit_offset_read(struct string word, uint32_t unit, uint32_t *offset)
+const char *bit_offset_parse(struct string arg, uint32_t unit, uint32_t *offset)
 {
-    bool in_units = unit != 0 && word.bytes != 0 && word.at[0] == '#';
+    bool in_units = unit != 0 && arg.bytes != 0 && arg.at[0] == '#';
     int64_t number = 0;
-    bool read = string_number((struct string){word.at + in_units, word.bytes - in_units}, &number);
+    bool parsed = string_number((struct string){arg.at + in_units, arg.bytes - in_units}, &number);
     uint64_t bits = (uint64_t)number * (in_units ? unit : 1);
     *offset = (uint32_t)bits;
     /* proto-max-bulk-len is 2^32 bits. */
-    return read && bits <= UINT32_MAX ? NULL : "ERR bit offset is not an integer or out of range";
+    return parsed && bits <= UINT32_MAX ? NULL : "ERR bit offset is not an integer or out of range";
 }
 
-static bool type_read(struct string word, struct bitfield *field)
+static bool parse_field_type(struct string arg, struct bitfield *field)
 {
     int64_t bits;
-    if (word.bytes == 0 || (word.at[0] != 'i' && word.at[0] != 'u') ||
-        !string_number((struct string){word.at + 1, word.bytes - 1}, &bits))
+    if (arg.bytes == 0 || (arg.at[0] != 'i' && arg.at[0] != 'u') ||
+        !string_number((struct string){arg.at + 1, arg.bytes - 1}, &bits))
         return false;
-    field->has_sign = word.at[0] == 'i';
+    field->is_signed = arg.at[0] == 'i';
     field->bits = (uint32_t)bits;
-    return bits >= 1 && bits <= 63 + field->has_sign;
+    return bits >= 1 && bits <= 63 + field->is_signed;
 }
 
-static unsigned find_bitfield_keyword(struct string word, const char *const *names, unsigned count)
+static unsigned find_bitfield_keyword(struct string arg, const char *const *names, unsigned count)
 {
     unsigned i = 0;
-    while (i < count && !string_is(word, names[i]))
+    while (i < count && !string_is(arg, names[i]))
         i++;
     return i;
 }
 
-const char *bitfield_read(const struct string *words, uint32_t count, struct bitfield *field)
+const char *bitfield_parse(const struct string *argv, uint32_t argc, struct bitfield *field)
 {
-    static const char *const verbs[] = {"GET", "SET", "INCRBY", "OVERFLOW"};
+    static const char *const opcodes[] = {"GET", "SET", "INCRBY", "OVERFLOW"};
     static const char *const overflows[] = {"WRAP", "SAT", "FAIL"};
     static const uint8_t argument_counts[] = {3, 4, 4, 2};
-    unsigned verb = find_bitfield_keyword(words[0], verbs, 4);
-    if (verb == 4 || count < argument_counts[verb])
+    unsigned opcode = find_bitfield_keyword(argv[0], opcodes, 4);
+    if (opcode == 4 || argc < argument_counts[opcode])
         return "ERR syntax error";
-    field->verb = (enum bitfield_verb)verb;
-    field->words = argument_counts[verb];
-    if (verb == BITFIELD_OVERFLOW) {
-        unsigned overflow = find_bitfield_keyword(words[1], overflows, 3);
+    field->opcode = (enum bitfield_opcode)opcode;
+    field->argc = argument_counts[opcode];
+    if (opcode == BITFIELD_OVERFLOW) {
+        unsigned overflow = find_bitfield_keyword(argv[1], overflows, 3);
         field->overflow = (enum bitfield_overflow)(overflow % 3);
         return overflow < 3 ? NULL : "ERR Invalid OVERFLOW type specified";
     }
-    if (!type_read(words[1], field))
+    if (!parse_field_type(argv[1], field))
         return "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not "
                "supported but i64 is.";
-    const char *why = bit_offset_read(words[2], field->bits, &field->offset);
-    if (why == NULL && verb != BITFIELD_GET && !string_number(words[3], &field->number))
+    const char *error = bit_offset_parse(argv[2], field->bits, &field->offset);
+    if (error == NULL && opcode != BITFIELD_GET && !string_number(argv[3], &field->number))
         return "ERR value is not an integer or out of range";
-    return why;
+    return error;
 }
 
 /* Interprets the low bits of a number as a field of this type. */
-static int64_t narrowed(const struct bitfield *field, uint64_t number)
+static int64_t truncate_to_field(const struct bitfield *field, uint64_t number)
 {
     uint64_t mask = UINT64_MAX >> (64 - field->bits);
-    bool negative = field->has_sign && (number >> (field->bits - 1) & 1) != 0;
+    bool negative = field->is_signed && (number >> (field->bits - 1) & 1) != 0;
     return (int64_t)(negative ? number | ~mask : number & mask);
 }
 
@@ -73,25 +73,25 @@ bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], 
     uint64_t bits = 0;
     for (uint32_t i = first; i < end; i++)
         bits = bits << 1 | (window[i / 8] >> (7 - i % 8) & 1);
-    *result = narrowed(field, bits);
-    if (field->verb == BITFIELD_GET)
+    *result = truncate_to_field(field, bits);
+    if (field->opcode == BITFIELD_GET)
         return true;
-    wide max = ((wide)1 << (field->bits - field->has_sign)) - 1;
-    wide min = field->has_sign ? -max - 1 : 0;
-    bool sets = field->verb == BITFIELD_SET;
-    wide wanted = (wide)field->number + (sets ? 0 : *result);
+    int128 max = ((int128)1 << (field->bits - field->is_signed)) - 1;
+    int128 min = field->is_signed ? -max - 1 : 0;
+    bool is_set = field->opcode == BITFIELD_SET;
+    int128 new_value = (int128)field->number + (is_set ? 0 : *result);
     /* In SET, Redis treats a negative number that is out of range as too large if the field is
      * unsigned, or if the distance to the field's maximum needs more than 63 bits. */
-    bool is_too_large =
-        wanted > max || (sets && wanted < min && (!field->has_sign || max - wanted > INT64_MAX));
-    if ((is_too_large || wanted < min) && field->overflow != OVERFLOW_WRAP) {
+    bool is_too_large = new_value > max || (is_set && new_value < min &&
+                                            (!field->is_signed || max - new_value > INT64_MAX));
+    if ((is_too_large || new_value < min) && field->overflow != OVERFLOW_WRAP) {
         if (field->overflow == OVERFLOW_FAIL)
             return false;
-        wanted = is_too_large ? max : min;
+        new_value = is_too_large ? max : min;
     }
-    bits = (uint64_t)wanted;
-    if (!sets)
-        *result = narrowed(field, bits);
+    bits = (uint64_t)new_value;
+    if (!is_set)
+        *result = truncate_to_field(field, bits);
     for (uint32_t i = end; i-- > first; bits >>= 1)
         window[i / 8] = (uint8_t)((window[i / 8] & ~(0x80u >> i % 8)) | (bits & 1) << (7 - i % 8));
     return true;

@@ -15,66 +15,66 @@ __extension__ typedef unsigned __int128 wide;
 #define DECIMAL_LEADING_ZEROS_MAX 4950  /* The maximum number of leading zeros after the point. */
 #define BILLION                   1000000000u
 #define DECIMALS                  17u
-#define UNIT                      100000000000000000u /* 10^DECIMALS */
+#define DECIMAL_SCALE             100000000000000000u /* 10^DECIMALS */
 
 /* --- Big integers ----------------------------------------------------------------------------- */
 
 #define LIMBS 1100u
 
-struct large {
+struct bigint {
     uint32_t count; /* The number of limbs. The highest limb is not 0. */
     uint32_t limbs[LIMBS];
 };
 
-static void large_multiply(struct large *large, uint32_t by, uint32_t addend)
+static void bigint_multiply(struct bigint *bigint, uint32_t factor, uint32_t addend)
 {
     uint64_t carry = addend;
-    for (uint32_t i = 0; i < large->count; i++) {
-        carry += (uint64_t)large->limbs[i] * by;
-        large->limbs[i] = (uint32_t)carry;
+    for (uint32_t i = 0; i < bigint->count; i++) {
+        carry += (uint64_t)bigint->limbs[i] * factor;
+        bigint->limbs[i] = (uint32_t)carry;
         carry >>= 32;
     }
     if (carry != 0)
-        large->limbs[large->count++] = (uint32_t)carry;
+        bigint->limbs[bigint->count++] = (uint32_t)carry;
 }
 
 /* Returns the remainder. */
-static uint32_t large_divide(struct large *large, uint32_t by)
+static uint32_t bigint_divide(struct bigint *bigint, uint32_t divisor)
 {
-    uint64_t rest = 0;
-    for (uint32_t i = large->count; i-- > 0;) {
-        rest = rest << 32 | large->limbs[i];
-        large->limbs[i] = (uint32_t)(rest / by);
-        rest %= by;
+    uint64_t remainder = 0;
+    for (uint32_t i = bigint->count; i-- > 0;) {
+        remainder = remainder << 32 | bigint->limbs[i];
+        bigint->limbs[i] = (uint32_t)(remainder / divisor);
+        remainder %= divisor;
     }
-    while (large->count > 0 && large->limbs[large->count - 1] == 0)
-        large->count--;
-    return (uint32_t)rest;
+    while (bigint->count > 0 && bigint->limbs[bigint->count - 1] == 0)
+        bigint->count--;
+    return (uint32_t)remainder;
 }
 
 /* Multiplies by 2^(32 * limbs). */
-static void large_shift(struct large *large, uint32_t limbs)
+static void bigint_shift(struct bigint *bigint, uint32_t limbs)
 {
-    memmove(large->limbs + limbs, large->limbs, large->count * sizeof *large->limbs);
-    memset(large->limbs, 0, limbs * sizeof *large->limbs);
-    large->count += limbs;
+    memmove(bigint->limbs + limbs, bigint->limbs, bigint->count * sizeof *bigint->limbs);
+    memset(bigint->limbs, 0, limbs * sizeof *bigint->limbs);
+    bigint->count += limbs;
 }
 
 /* --- Rounding --------------------------------------------------------------------------------- */
 
 /* Rounds away the lowest `dropped_bits` bits. */
-static wide rounded(wide number, unsigned cut)
+static wide round_off_bits(wide number, unsigned dropped_bits)
 {
-    if (cut == 0)
+    if (dropped_bits == 0)
         return number;
-    if (cut > 127)
+    if (dropped_bits > 127)
         return 0;
-    wide half = (wide)1 << (cut - 1), rest = number & (half | (half - 1));
-    number >>= cut;
-    return number + (rest > half || (rest == half && (number & 1) != 0));
+    wide half = (wide)1 << (dropped_bits - 1), remainder = number & (half | (half - 1));
+    number >>= dropped_bits;
+    return number + (remainder > half || (remainder == half && (number & 1) != 0));
 }
 
-static unsigned bits_of(wide number)
+static unsigned bit_length(wide number)
 {
     uint64_t high = (uint64_t)(number >> 64), low = (uint64_t)number;
     return high != 0 ? 128u - (unsigned)__builtin_clzll(high)
@@ -87,32 +87,32 @@ static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
 {
     if (number == 0)
         return (struct decimal){.negative = negative};
-    unsigned bits = bits_of(number);
+    unsigned bits = bit_length(number);
     if (bits > 64) {
-        number = rounded(number, bits - 64);
+        number = round_off_bits(number, bits - 64);
         exponent += (int32_t)bits - 64;
     }
-    for (; bits_of(number) > 64; exponent++)
+    for (; bit_length(number) > 64; exponent++)
         number >>= 1; /* Rounding has carried to 2^64. */
-    unsigned up = 64 - bits_of(number);
-    return (struct decimal){.mantissa = (uint64_t)number << up,
-                            .exponent = exponent - (int32_t)up,
+    unsigned shift = 64 - bit_length(number);
+    return (struct decimal){.mantissa = (uint64_t)number << shift,
+                            .exponent = exponent - (int32_t)shift,
                             .negative = negative,
-                            .infinite = exponent - (int32_t)up + 64 > DECIMAL_EXPONENT_MAX};
+                            .infinite = exponent - (int32_t)shift + 64 > DECIMAL_EXPONENT_MAX};
 }
 
 /* Does the same for a big integer. `sticky` is true if nonzero bits lie below its lowest bit. */
-static struct decimal decimal_of_large(const struct large *large, int32_t exponent, bool rest,
-                                       bool negative)
+static struct decimal decimal_of_bigint(const struct bigint *bigint, int32_t exponent, bool sticky,
+                                        bool negative)
 {
     wide number = 0;
-    uint32_t taken = large->count < 3 ? large->count : 3;
-    for (uint32_t i = 1; i <= taken; i++)
-        number = number << 32 | large->limbs[large->count - i];
-    for (uint32_t i = 0; i < large->count - taken; i++)
-        rest = rest || large->limbs[i] != 0;
-    return decimal_of(number << 1 | rest, exponent + (int32_t)(large->count - taken) * 32 - 1,
-                      negative);
+    uint32_t top_limbs = bigint->count < 3 ? bigint->count : 3;
+    for (uint32_t i = 1; i <= top_limbs; i++)
+        number = number << 32 | bigint->limbs[bigint->count - i];
+    for (uint32_t i = 0; i < bigint->count - top_limbs; i++)
+        sticky = sticky || bigint->limbs[i] != 0;
+    return decimal_of(number << 1 | sticky,
+                      exponent + (int32_t)(bigint->count - top_limbs) * 32 - 1, negative);
 }
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
@@ -136,114 +136,115 @@ static bool exponent_read(const char *c, const char *end, int32_t *exponent)
 }
 
 /* Returns *bigint * 10^power. */
-static struct decimal scaled(struct large *large, int32_t ten, bool negative)
+static struct decimal scale_by_power_of_ten(struct bigint *bigint, int32_t power, bool negative)
 {
     uint32_t limbs = 0;
-    bool rest = false;
-    for (; ten > 0; ten--)
-        large_multiply(large, 10, 0);
-    if (ten < 0) { /* Shift far enough that more than 64 bits remain (10^9 < 2^30). */
-        limbs = (uint32_t)-ten * 10 / 3 / 32 + 4;
-        limbs = limbs > large->count ? limbs - large->count + 1 : 0;
+    bool sticky = false;
+    for (; power > 0; power--)
+        bigint_multiply(bigint, 10, 0);
+    if (power < 0) { /* Shift far enough that more than 64 bits remain (10^9 < 2^30). */
+        limbs = (uint32_t)-power * 10 / 3 / 32 + 4;
+        limbs = limbs > bigint->count ? limbs - bigint->count + 1 : 0;
         limbs = limbs < 4 ? 4 : limbs;
-        large_shift(large, limbs);
+        bigint_shift(bigint, limbs);
     }
-    for (; ten <= -9; ten += 9)
-        rest = large_divide(large, BILLION) != 0 || rest;
-    for (; ten < 0; ten++)
-        rest = large_divide(large, 10) != 0 || rest;
-    return decimal_of_large(large, -(int32_t)limbs * 32, rest, negative);
+    for (; power <= -9; power += 9)
+        sticky = bigint_divide(bigint, BILLION) != 0 || sticky;
+    for (; power < 0; power++)
+        sticky = bigint_divide(bigint, 10) != 0 || sticky;
+    return decimal_of_bigint(bigint, -(int32_t)limbs * 32, sticky, negative);
 }
 
-static bool is_infinity(struct string word)
+static bool is_infinity(struct string input)
 {
-    return string_is(word, "inf") || string_is(word, "infinity");
+    return string_is(input, "inf") || string_is(input, "infinity");
 }
 
-bool decimal_read(struct string word, struct decimal *number)
+bool decimal_parse(struct string input, struct decimal *number)
 {
-    struct large large = {.count = 0};
-    int32_t digits = 0, ten = 0, exponent = 0;
-    const char *c = word.at, *end = word.at + word.bytes;
-    bool negative = c < end && *c == '-', point = false, any = false;
+    struct bigint bigint = {.count = 0};
+    int32_t digits = 0, power = 0, exponent = 0;
+    const char *c = input.at, *end = input.at + input.bytes;
+    bool negative = c < end && *c == '-', has_point = false, has_digits = false;
     c += c < end && (*c == '-' || *c == '+');
     *number = (struct decimal){.negative = negative, .infinite = true};
-    if (word.bytes >= DECIMAL_BYTES)
+    if (input.bytes >= DECIMAL_BYTES)
         return false;
     if (is_infinity((struct string){c, (uint32_t)(end - c)}))
         return true;
-    for (; c < end && ((*c >= '0' && *c <= '9') || (*c == '.' && !point)); c++) {
+    for (; c < end && ((*c >= '0' && *c <= '9') || (*c == '.' && !has_point)); c++) {
         if (*c == '.') {
-            point = true;
+            has_point = true;
             continue;
         }
-        any = true;
-        ten -= point;
+        has_digits = true;
+        power -= has_point;
         digits += digits > 0 || *c != '0';
-        large_multiply(&large, 10, (uint32_t)(*c - '0'));
+        bigint_multiply(&bigint, 10, (uint32_t)(*c - '0'));
     }
-    if (!any || (c < end && ((*c != 'e' && *c != 'E') || !exponent_read(c + 1, end, &exponent))))
+    if (!has_digits ||
+        (c < end && ((*c != 'e' && *c != 'E') || !exponent_read(c + 1, end, &exponent))))
         return false;
-    ten += exponent;
+    power += exponent;
     *number = (struct decimal){.negative = negative};
     if (digits == 0)
         return true;
-    if (digits + ten > DECIMAL_DIGITS_MAX || digits + ten < -DECIMAL_LEADING_ZEROS_MAX)
+    if (digits + power > DECIMAL_DIGITS_MAX || digits + power < -DECIMAL_LEADING_ZEROS_MAX)
         return false;
-    *number = scaled(&large, ten, negative);
+    *number = scale_by_power_of_ten(&bigint, power, negative);
     return !number->infinite;
 }
 
 /* --- Addition --------------------------------------------------------------------------------- */
 
-struct decimal decimal_sum(struct decimal one, struct decimal other)
+struct decimal decimal_sum(struct decimal left, struct decimal right)
 {
-    if (one.infinite || other.infinite || other.mantissa == 0)
-        return one.infinite || !other.infinite ? one : other;
-    if (one.mantissa == 0)
-        return other;
-    if (one.exponent < other.exponent) {
-        struct decimal swapped = one;
-        one = other;
-        other = swapped;
+    if (left.infinite || right.infinite || right.mantissa == 0)
+        return left.infinite || !right.infinite ? left : right;
+    if (left.mantissa == 0)
+        return right;
+    if (left.exponent < right.exponent) {
+        struct decimal swapped = left;
+        left = right;
+        right = swapped;
     }
-    uint32_t exponent_gap = (uint32_t)(one.exponent - other.exponent);
-    wide a = (wide)one.mantissa << 62, b = (wide)other.mantissa << 62;
+    uint32_t exponent_gap = (uint32_t)(left.exponent - right.exponent);
+    wide a = (wide)left.mantissa << 62, b = (wide)right.mantissa << 62;
     if (exponent_gap > 126) {
         b = 1;
     } else {
-        bool rest = (b & (((wide)1 << exponent_gap) - 1)) != 0;
-        b = b >> exponent_gap | rest;
+        bool sticky = (b & (((wide)1 << exponent_gap) - 1)) != 0;
+        b = b >> exponent_gap | sticky;
     }
-    if (one.negative == other.negative)
-        return decimal_of(a + b, one.exponent - 62, one.negative);
-    return a >= b ? decimal_of(a - b, one.exponent - 62, one.negative)
-                  : decimal_of(b - a, one.exponent - 62, other.negative);
+    if (left.negative == right.negative)
+        return decimal_of(a + b, left.exponent - 62, left.negative);
+    return a >= b ? decimal_of(a - b, left.exponent - 62, left.negative)
+                  : decimal_of(b - a, left.exponent - 62, right.negative);
 }
 
-int decimal_compare(struct decimal one, struct decimal other)
+int decimal_compare(struct decimal a, struct decimal b)
 {
-    if (one.infinite || other.infinite) {
-        int first = !one.infinite ? 0 : one.negative ? -1 : 1;
-        int second = !other.infinite ? 0 : other.negative ? -1 : 1;
+    if (a.infinite || b.infinite) {
+        int first = !a.infinite ? 0 : a.negative ? -1 : 1;
+        int second = !b.infinite ? 0 : b.negative ? -1 : 1;
         return (first > second) - (first < second);
     }
-    other.negative = !other.negative;
-    struct decimal difference = decimal_sum(one, other);
+    b.negative = !b.negative;
+    struct decimal difference = decimal_sum(a, b);
     return difference.mantissa == 0 ? 0 : difference.negative ? -1 : 1;
 }
 
 /* --- Formatting ------------------------------------------------------------------------------- */
 
 /* Writes the integer mantissa * 2^exponent. */
-static void whole_write(struct text *text, uint64_t mantissa, uint32_t exponent)
+static void write_integer(struct text *text, uint64_t mantissa, uint32_t exponent)
 {
     uint32_t groups[DECIMAL_EXPONENT_MAX / 29 + 1], count = 0;
-    struct large large = {.count = 2, .limbs = {(uint32_t)mantissa, (uint32_t)(mantissa >> 32)}};
-    large_multiply(&large, 1u << exponent % 32, 0);
-    large_shift(&large, exponent / 32);
-    while (large.count > 0)
-        groups[count++] = large_divide(&large, BILLION);
+    struct bigint bigint = {.count = 2, .limbs = {(uint32_t)mantissa, (uint32_t)(mantissa >> 32)}};
+    bigint_multiply(&bigint, 1u << exponent % 32, 0);
+    bigint_shift(&bigint, exponent / 32);
+    while (bigint.count > 0)
+        groups[count++] = bigint_divide(&bigint, BILLION);
     text_add_u64(text, groups[--count]);
     while (count > 0)
         text_add_padded(text, groups[--count], 9);
@@ -251,9 +252,9 @@ static void whole_write(struct text *text, uint64_t mantissa, uint32_t exponent)
 
 void decimal_write(struct text *text, struct decimal number)
 {
-    wide units = (wide)number.mantissa * UNIT;
+    wide units = (wide)number.mantissa * DECIMAL_SCALE;
     if (number.exponent < 0)
-        units = rounded(units, (unsigned)-number.exponent);
+        units = round_off_bits(units, (unsigned)-number.exponent);
     if (units == 0) {
         text_add_char(text, '0');
         return;
@@ -261,12 +262,12 @@ void decimal_write(struct text *text, struct decimal number)
     if (number.negative)
         text_add_char(text, '-');
     if (number.exponent >= 0) {
-        whole_write(text, number.mantissa, (uint32_t)number.exponent);
+        write_integer(text, number.mantissa, (uint32_t)number.exponent);
         return;
     }
-    uint64_t decimals = (uint64_t)(units % UNIT);
+    uint64_t decimals = (uint64_t)(units % DECIMAL_SCALE);
     unsigned digits = DECIMALS;
-    text_add_u64(text, (uint64_t)(units / UNIT));
+    text_add_u64(text, (uint64_t)(units / DECIMAL_SCALE));
     if (decimals == 0)
         return;
     for (; decimals % 10 == 0; decimals /= 10)

@@ -19,12 +19,12 @@ struct decimal {
 #define DECIMAL_BYTES 5120u
 
 /* Returns false where Redis replies "ERR value is not a valid float". */
-bool decimal_read(struct string word, struct decimal *number);
+bool decimal_parse(struct string input, struct decimal *number);
 /* NaN is also returned as infinite, because both give "ERR increment would produce NaN or
  * Infinity". */
-struct decimal decimal_sum(struct decimal one, struct decimal other);
+struct decimal decimal_sum(struct decimal left, struct decimal right);
 /* Returns -1, 0 or 1, as Redis compares the weights of SORT. */
-int decimal_compare(struct decimal one, struct decimal other);
+int decimal_compare(struct decimal a, struct decimal b);
 /* Writes up to 17 decimal places without trailing zeros, for example 3.1. */
 void decimal_write(struct text *text, struct decimal number);
 

@@ -16,9 +16,9 @@
 #include "sim/engine/region.h"
 #include "sim/net/redis_string.h"
 
-struct dict_row {
-    ref at; /* The key's bytes, followed by a NUL. */
-    uint32_t bytes;
+struct dict_entry {
+    ref key; /* The key's bytes, followed by a NUL. */
+    uint32_t key_bytes;
     uint32_t hash;
     uint32_t next;  /* The index plus 1 of the next entry in the chain. */
     uint64_t value; /* Defined by the dict's owner. */
@@ -27,43 +27,44 @@ struct dict_row {
 struct dict_table {
     ref chains;     /* u32: the index plus 1 of each chain's first entry, or 0. */
     uint32_t slots; /* A power of two, or 0. */
-    uint32_t rows;
+    uint32_t used;
 };
 
 struct dict {
     struct vector rows; /* struct dict_entry */
     struct dict_table table;
     struct dict_table old; /* The table that is being rehashed into `table`. */
-    uint32_t moved;        /* The number of its chains that have been moved. */
+    uint32_t rehash_index; /* The number of its chains that have been moved. */
     /* 1 if the entries keep their insertion order, which is only meant for a few hundred
      * entries. */
     uint32_t ordered;
 };
 
 /* Returns NULL if the key is absent. */
-struct dict_row *dict_find(const struct region *region, const struct dict *dict,
-                           struct string word);
+struct dict_entry *dict_find(const struct region *region, const struct dict *dict,
+                             struct string key);
 /* Finds or inserts a key, and sets *created accordingly. Returns NULL if the region is full. */
-struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word,
-                          bool *created);
+struct dict_entry *dict_put(struct region *region, struct dict *dict, struct string key,
+                            bool *created);
 /* The owner must first free anything that the entry's value refers to. */
-void dict_remove(struct region *region, struct dict *dict, const struct dict_row *row);
+void dict_remove(struct region *region, struct dict *dict, const struct dict_entry *entry);
 void dict_clear(struct region *region, struct dict *dict);
 
 /* Rehashes one more chain. Redis also does this whenever it looks up a key in order to change
  * it. */
-void dict_step(struct region *region, struct dict *dict);
+void dict_rehash_step(struct region *region, struct dict *dict);
 /* Rehashes all entries into a single table, as happens when a value changes its encoding. */
 bool dict_rehash_all(struct region *region, struct dict *dict);
 
-static inline struct dict_row *dict_at(const struct region *region, const struct dict *dict,
-                                       uint32_t i)
+static inline struct dict_entry *dict_at(const struct region *region, const struct dict *dict,
+                                         uint32_t i)
 {
     return vector_at(region, &dict->rows, i);
 }
-static inline struct string dict_word(const struct region *region, const struct dict_row *row)
+static inline struct string dict_entry_key(const struct region *region,
+                                           const struct dict_entry *entry)
 {
-    return (struct string){arena_at(region, row->at), row->bytes};
+    return (struct string){arena_at(region, entry->key), entry->key_bytes};
 }
 /* Returns the slots of both tables. Each takes eight bytes in Redis. */
 static inline uint64_t dict_slots(const struct dict *dict)

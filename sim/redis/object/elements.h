@@ -10,9 +10,9 @@ struct element {
 };
 
 static inline struct string element_at(const struct region *region, const struct object *list,
-                                       struct sequence_place place)
+                                       struct sequence_position position)
 {
-    const struct element *element = sequence_item(region, &list->order, place);
+    const struct element *element = sequence_item(region, &list->order, position);
     return (struct string){arena_at(region, element->at), element->bytes};
 }
 

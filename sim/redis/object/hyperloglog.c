@@ -4,31 +4,32 @@
 #include "sim/redis/maths/cardinality.h"
 #include "sim/redis/object/hyperloglog.h"
 
-#define ENCODING_AT 4u
-#define COUNT_AT    8u
-#define STALE       0x80u /* A flag in the last byte of the header. */
-#define INDEX_BITS  14u
+#define ENCODING_OFFSET 4u
+#define COUNT_OFFSET    8u
+#define STALE           0x80u /* A flag in the last byte of the header. */
+#define INDEX_BITS      14u
 
 #define SPARSE_BYTES_MAX 3000u /* hll-sparse-max-bytes */
 #define SPARSE_RANK_MAX  32u
 #define RANK_RUN_MAX     4u
 #define SHORT_ZEROS_MAX  64u
-#define JOIN_STEPS       5u /* Redis checks this many runs for merging. */
+#define MERGE_STEPS      5u /* Redis checks this many runs for merging. */
 
 enum { DENSE, SPARSE };
 
 bool hll_is_valid(struct string value)
 {
-    return value.bytes >= HLL_HEAD_BYTES && memcmp(value.at, "HYLL", 4) == 0 &&
-           (hll_is_dense(value) ? value.bytes == HLL_DENSE_BYTES : value.at[ENCODING_AT] == SPARSE);
+    return value.bytes >= HLL_HEADER_BYTES && memcmp(value.at, "HYLL", 4) == 0 &&
+           (hll_is_dense(value) ? value.bytes == HLL_DENSE_BYTES
+                                : value.at[ENCODING_OFFSET] == SPARSE);
 }
 
 bool hll_is_dense(struct string value)
 {
-    return value.at[ENCODING_AT] == DENSE;
+    return value.at[ENCODING_OFFSET] == DENSE;
 }
 
-static uint64_t little_endian(const char *at, uint32_t bytes)
+static uint64_t read_little_endian(const char *at, uint32_t bytes)
 {
     uint64_t number = 0;
     while (bytes-- > 0)
@@ -36,9 +37,9 @@ static uint64_t little_endian(const char *at, uint32_t bytes)
     return number;
 }
 
-bool hll_cached(struct string value, uint64_t *count)
+bool hll_get_cached_count(struct string value, uint64_t *count)
 {
-    *count = little_endian(value.at + COUNT_AT, 8);
+    *count = read_little_endian(value.at + COUNT_OFFSET, 8);
     return *count >> 63 == 0;
 }
 
@@ -46,14 +47,14 @@ bool hll_cached(struct string value, uint64_t *count)
 
 static uint8_t dense_get(const uint8_t *value, uint32_t index)
 {
-    const uint8_t *at = value + HLL_HEAD_BYTES + index * 6 / 8;
+    const uint8_t *at = value + HLL_HEADER_BYTES + index * 6 / 8;
     uint32_t shift = index * 6 % 8;
     return (uint8_t)((at[0] | (shift > 2 ? at[1] << 8 : 0)) >> shift & 63);
 }
 
 static void dense_set(uint8_t *value, uint32_t index, uint8_t rank)
 {
-    uint8_t *at = value + HLL_HEAD_BYTES + index * 6 / 8;
+    uint8_t *at = value + HLL_HEADER_BYTES + index * 6 / 8;
     uint32_t shift = index * 6 % 8, flips = (uint32_t)(dense_get(value, index) ^ rank) << shift;
     at[0] ^= (uint8_t)flips;
     if (shift > 2)
@@ -80,34 +81,35 @@ static struct run run_at(struct string value, uint32_t offset)
 }
 
 /* Returns the number of bytes written. */
-static uint32_t run_write(uint8_t *to, uint8_t rank, uint32_t length)
+static uint32_t run_write(uint8_t *out, uint8_t rank, uint32_t length)
 {
     if (length == 0)
         return 0;
     if (rank != 0 || length <= SHORT_ZEROS_MAX) {
-        to[0] = (uint8_t)((rank == 0 ? 0 : 0x80u | (rank - 1u) << 2) | (length - 1));
+        out[0] = (uint8_t)((rank == 0 ? 0 : 0x80u | (rank - 1u) << 2) | (length - 1));
         return 1;
     }
-    to[0] = (uint8_t)(0x40 | (length - 1) >> 8);
-    to[1] = (uint8_t)(length - 1);
+    out[0] = (uint8_t)(0x40 | (length - 1) >> 8);
+    out[1] = (uint8_t)(length - 1);
     return 2;
 }
 
-static void splice(struct hll *hll, uint32_t offset, uint32_t old, const uint8_t *new,
+static void splice(struct hll *hll, uint32_t offset, uint32_t old_bytes, const uint8_t *replacement,
                    uint32_t bytes)
 {
-    memmove(hll->at + offset + bytes, hll->at + offset + old, hll->bytes - offset - old);
-    memcpy(hll->at + offset, new, bytes);
-    hll->bytes = hll->bytes - old + bytes;
+    memmove(hll->data + offset + bytes, hll->data + offset + old_bytes,
+            hll->bytes - offset - old_bytes);
+    memcpy(hll->data + offset, replacement, bytes);
+    hll->bytes = hll->bytes - old_bytes + bytes;
 }
 
-static void runs_join(struct hll *hll, uint32_t offset)
+static void merge_runs(struct hll *hll, uint32_t offset)
 {
-    for (uint32_t step = 0; step < JOIN_STEPS && offset + 1 < hll->bytes; step++) {
+    for (uint32_t step = 0; step < MERGE_STEPS && offset + 1 < hll->bytes; step++) {
         struct run run = run_at(hll_value(hll), offset), next = run_at(hll_value(hll), offset + 1);
-        uint8_t both[2];
+        uint8_t merged[2];
         if (run.rank != 0 && run.rank == next.rank && run.length + next.length <= RANK_RUN_MAX)
-            splice(hll, offset, 2, both, run_write(both, run.rank, run.length + next.length));
+            splice(hll, offset, 2, merged, run_write(merged, run.rank, run.length + next.length));
         else
             offset += run.bytes;
     }
@@ -116,29 +118,29 @@ static void runs_join(struct hll *hll, uint32_t offset)
 static enum hll_result dense_raise(struct hll *hll, uint32_t index, uint8_t rank)
 {
     if (!hll_make_dense(hll))
-        return HLL_DAMAGED;
-    if (dense_get(hll->at, index) >= rank)
-        return HLL_SAME;
-    dense_set(hll->at, index, rank);
+        return HLL_CORRUPT;
+    if (dense_get(hll->data, index) >= rank)
+        return HLL_UNCHANGED;
+    dense_set(hll->data, index, rank);
     return HLL_CHANGED;
 }
 
 /* In the sparse encoding, the run that contains the register is split into three. */
-enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
+enum hll_result hll_raise_register(struct hll *hll, uint32_t index, uint8_t rank)
 {
     if (hll_is_dense(hll_value(hll)) || rank > SPARSE_RANK_MAX)
         return dense_raise(hll, index, rank);
-    uint32_t offset = HLL_HEAD_BYTES, before = offset, first = 0;
+    uint32_t offset = HLL_HEADER_BYTES, previous = offset, first = 0;
     struct run run = {0};
-    for (; offset < hll->bytes; before = offset, offset += run.bytes, first += run.length) {
+    for (; offset < hll->bytes; previous = offset, offset += run.bytes, first += run.length) {
         run = run_at(hll_value(hll), offset);
         if (index < first + run.length)
             break;
     }
     if (offset >= hll->bytes || offset + run.bytes > hll->bytes)
-        return HLL_DAMAGED;
+        return HLL_CORRUPT;
     if (run.rank >= rank)
-        return HLL_SAME;
+        return HLL_UNCHANGED;
     uint8_t runs[5];
     uint32_t bytes = run_write(runs, run.rank, index - first);
     bytes += run_write(runs + bytes, rank, 1);
@@ -146,7 +148,7 @@ enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
     if (bytes > run.bytes && hll->bytes + bytes - run.bytes > SPARSE_BYTES_MAX)
         return dense_raise(hll, index, rank);
     splice(hll, offset, run.bytes, runs, bytes);
-    runs_join(hll, before);
+    merge_runs(hll, previous);
     return HLL_CHANGED;
 }
 
@@ -156,7 +158,8 @@ bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value)
 {
     bool dense = hll_is_dense(value);
     uint32_t index = 0;
-    for (uint32_t offset = HLL_HEAD_BYTES; dense ? index < HLL_REGISTERS : offset < value.bytes;) {
+    for (uint32_t offset = HLL_HEADER_BYTES;
+         dense ? index < HLL_REGISTERS : offset < value.bytes;) {
         struct run run = dense ? (struct run){1, 0, dense_get((const uint8_t *)value.at, index)}
                                : run_at(value, offset);
         if (run.length > HLL_REGISTERS - index)
@@ -176,11 +179,11 @@ bool hll_make_dense(struct hll *hll)
     uint8_t registers[HLL_REGISTERS] = {0};
     if (!hll_merge(registers, hll_value(hll)))
         return false;
-    hll->at[ENCODING_AT] = DENSE;
+    hll->data[ENCODING_OFFSET] = DENSE;
     hll->bytes = HLL_DENSE_BYTES;
-    memset(hll->at + HLL_HEAD_BYTES, 0, HLL_DENSE_BYTES - HLL_HEAD_BYTES);
+    memset(hll->data + HLL_HEADER_BYTES, 0, HLL_DENSE_BYTES - HLL_HEADER_BYTES);
     for (uint32_t i = 0; i < HLL_REGISTERS; i++)
-        dense_set(hll->at, i, registers[i]);
+        dense_set(hll->data, i, registers[i]);
     return true;
 }
 
@@ -198,16 +201,16 @@ struct hll hll_copy(void *buffer, struct string value)
 }
 
 /* Austin Appleby's MurmurHash64A, with Redis's seed. */
-static uint64_t murmur(struct string word)
+static uint64_t murmur(struct string input)
 {
     const uint64_t factor = 0xc6a4a7935bd1e995u;
-    uint64_t hash = 0xadc83b19u ^ word.bytes * factor;
-    for (; word.bytes >= 8; word.at += 8, word.bytes -= 8) {
-        uint64_t block = little_endian(word.at, 8) * factor;
+    uint64_t hash = 0xadc83b19u ^ input.bytes * factor;
+    for (; input.bytes >= 8; input.at += 8, input.bytes -= 8) {
+        uint64_t block = read_little_endian(input.at, 8) * factor;
         hash = (hash ^ (block ^ block >> 47) * factor) * factor;
     }
-    if (word.bytes != 0)
-        hash = (hash ^ little_endian(word.at, word.bytes)) * factor;
+    if (input.bytes != 0)
+        hash = (hash ^ read_little_endian(input.at, input.bytes)) * factor;
     hash = (hash ^ hash >> 47) * factor;
     return hash ^ hash >> 47;
 }
@@ -218,7 +221,7 @@ enum hll_result hll_add(struct hll *hll, struct string element)
 {
     uint64_t hash = murmur(element);
     int zeros = __builtin_ctzll(hash >> INDEX_BITS | 1ull << (64 - INDEX_BITS));
-    return hll_raise(hll, (uint32_t)(hash % HLL_REGISTERS), (uint8_t)(zeros + 1));
+    return hll_raise_register(hll, (uint32_t)(hash % HLL_REGISTERS), (uint8_t)(zeros + 1));
 }
 
 uint64_t hll_count(const uint8_t registers[HLL_REGISTERS])
@@ -231,7 +234,7 @@ uint64_t hll_count(const uint8_t registers[HLL_REGISTERS])
 
 void hll_invalidate_count(struct hll *hll)
 {
-    hll->at[HLL_HEAD_BYTES - 1] |= STALE;
+    hll->data[HLL_HEADER_BYTES - 1] |= STALE;
 }
 
 bool hll_cache_count(struct hll *hll)
@@ -241,6 +244,6 @@ bool hll_cache_count(struct hll *hll)
         return false;
     uint64_t count = hll_count(registers);
     for (uint32_t i = 0; i < 8; i++)
-        hll->at[COUNT_AT + i] = (uint8_t)(count >> 8 * i);
+        hll->data[COUNT_OFFSET + i] = (uint8_t)(count >> 8 * i);
     return true;
 }

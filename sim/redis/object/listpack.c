@@ -27,34 +27,43 @@ static uint32_t integer_bytes(struct string element)
 
 uint32_t listpack_bytes(struct string element)
 {
-    uint32_t coded = integer_bytes(element);
-    if (coded == 0)
-        coded = element.bytes + (element.bytes < 64 ? 1 : element.bytes < 4096 ? 2 : 5);
+    uint32_t encoded_bytes = integer_bytes(element);
+    if (encoded_bytes == 0)
+        encoded_bytes = element.bytes + (element.bytes < 64 ? 1 : element.bytes < 4096 ? 2 : 5);
     /* The element's length is repeated after it. */
-    return coded + (coded < 128 ? 1 : coded < 16384 ? 2 : coded < 2097152 ? 3 : 4);
+    return encoded_bytes + (encoded_bytes < 128       ? 1
+                            : encoded_bytes < 16384   ? 2
+                            : encoded_bytes < 2097152 ? 3
+                                                      : 4);
 }
 
-static uint64_t head_bytes(uint32_t name_bytes, uint32_t key_bytes, uint64_t words)
+static uint64_t command_header_bytes(uint32_t name_bytes, uint32_t key_bytes, uint64_t arg_count)
 {
-    return 3 + resp_digits(2 + words) + resp_bulk_bytes(name_bytes) + resp_bulk_bytes(key_bytes);
+    return 3 + resp_digits(2 + arg_count) + resp_bulk_bytes(name_bytes) +
+           resp_bulk_bytes(key_bytes);
 }
 
-uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
-                             uint32_t words)
+uint64_t rewrite_headers_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
+                               uint32_t args_per_element)
 {
-    uint32_t whole = count / REWRITE_ITEMS_PER_COMMAND, rest = count % REWRITE_ITEMS_PER_COMMAND;
-    uint64_t bytes = whole * head_bytes(name_bytes, key_bytes, REWRITE_ITEMS_PER_COMMAND * words);
-    return rest == 0 ? bytes : bytes + head_bytes(name_bytes, key_bytes, rest * words);
+    uint32_t full_commands = count / REWRITE_ITEMS_PER_COMMAND,
+             remainder = count % REWRITE_ITEMS_PER_COMMAND;
+    uint64_t bytes =
+        full_commands *
+        command_header_bytes(name_bytes, key_bytes, REWRITE_ITEMS_PER_COMMAND * args_per_element);
+    return remainder == 0
+               ? bytes
+               : bytes + command_header_bytes(name_bytes, key_bytes, remainder * args_per_element);
 }
 
 /* Follows rdbSaveRawString, without compression. */
-uint64_t rdb_word_bytes(struct string word)
+uint64_t rdb_string_bytes(struct string value)
 {
     int64_t number;
-    if (word.bytes <= 11 && string_number(word, &number) && number >= INT32_MIN &&
+    if (value.bytes <= 11 && string_number(value, &number) && number >= INT32_MIN &&
         number <= INT32_MAX)
         return number >= INT8_MIN && number <= INT8_MAX     ? 2
                : number >= INT16_MIN && number <= INT16_MAX ? 3
                                                             : 5;
-    return rdb_length_bytes(word.bytes) + word.bytes;
+    return rdb_length_bytes(value.bytes) + value.bytes;
 }

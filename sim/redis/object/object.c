@@ -9,7 +9,7 @@ const struct object_kind *const object_kinds[OBJECT_TYPES] = {
 static const struct {
     const char *command;
     enum object_type type;
-} edits[EDITS] = {
+} edits[EDIT_COUNT] = {
 #define EDIT(id, command, type) {command, OBJECT_##type},
 #include "sim/redis/object/edits.def"
 #undef EDIT
@@ -27,19 +27,20 @@ enum object_type edit_type(enum edit_op op)
 
 /* --- Packed edits: one byte for the operation, followed by the arguments ---------------------- */
 
-uint32_t edit_packed_bytes(const struct string *words, uint32_t count)
+uint32_t edit_packed_bytes(const struct string *argv, uint32_t argc)
 {
-    return 1 + strings_packed_bytes(words, count);
+    return 1 + strings_packed_bytes(argv, argc);
 }
 
-void edit_pack(char *to, enum edit_op op, const struct string *words, uint32_t count)
+void edit_pack(char *out, enum edit_op op, const struct string *argv, uint32_t argc)
 {
-    *to++ = (char)op;
-    for (uint32_t i = 0; i < count; i++)
-        to = string_pack(to, words[i]);
+    *out++ = (char)op;
+    for (uint32_t i = 0; i < argc; i++)
+        out = string_pack(out, argv[i]);
 }
 
-struct edit edit_unpack(const char *at, uint32_t bytes)
+struct edit edit_unpack(const char *packed, uint32_t bytes)
 {
-    return (struct edit){.op = (enum edit_op)(uint8_t)at[0], .words = at + 1, .end = at + bytes};
+    return (struct edit){
+        .op = (enum edit_op)(uint8_t)packed[0], .words = packed + 1, .end = packed + bytes};
 }

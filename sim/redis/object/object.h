@@ -34,10 +34,10 @@ struct object {
     union {
         struct {
             ref text; /* A string's bytes, followed by a NUL. */
-            uint32_t text_bytes, text_limit;
+            uint32_t text_bytes, text_capacity;
         };
         struct {
-            ref head; /* A stream's struct xstream. */
+            ref stream; /* A stream's struct xstream. */
             /* The stream's entries, and its commands in a rewritten AOF. */
             uint32_t length, commands;
         };
@@ -48,9 +48,9 @@ struct object {
     uint32_t entries_most, value_most;
     /* Running totals, so that computing a size needs no scan. Their exact meaning depends on the
      * type. */
-    uint64_t packed; /* The bytes in a contiguous encoding, such as a listpack. */
-    uint64_t loose;  /* The bytes when the elements are allocated individually. */
-    uint64_t bulks;  /* The bytes as RESP bulk strings. */
+    uint64_t packed_bytes; /* The bytes in a contiguous encoding, such as a listpack. */
+    uint64_t heap_bytes;   /* The bytes when the elements are allocated individually. */
+    uint64_t resp_bytes;   /* The bytes as RESP bulk strings. */
 };
 
 static inline uint32_t object_count(const struct object *object)
@@ -64,7 +64,7 @@ enum edit_op {
 #define EDIT(id, command, type) EDIT_##id,
 #include "sim/redis/object/edits.def"
 #undef EDIT
-    EDITS
+    EDIT_COUNT
 };
 
 /* An edit as the journal stores it. */
@@ -73,9 +73,9 @@ struct edit {
     const char *words; /* The packed arguments (sim/net/redis_string.h). */
     const char *end;
 };
-uint32_t edit_packed_bytes(const struct string *words, uint32_t count);
-void edit_pack(char *to, enum edit_op op, const struct string *words, uint32_t count);
-struct edit edit_unpack(const char *at, uint32_t bytes);
+uint32_t edit_packed_bytes(const struct string *argv, uint32_t argc);
+void edit_pack(char *out, enum edit_op op, const struct string *argv, uint32_t argc);
+struct edit edit_unpack(const char *packed, uint32_t bytes);
 const char *edit_command(enum edit_op op); /* For example, "HSET". */
 enum object_type edit_type(enum edit_op op);
 
@@ -87,12 +87,12 @@ struct object_sizes {
 
 /* A batch of a value's elements, as the arguments of an edit that copies them to another key
  * (RENAME, COPY). */
-#define PIECE_WORDS 128u
-struct object_piece {
-    uint32_t next;                    /* The number of elements already returned, initially 0. */
-    uint32_t count;                   /* The number of arguments. */
-    struct string words[PIECE_WORDS]; /* These point into the object or into `digits`. */
-    char digits[PIECE_WORDS / 2][32]; /* Buffers for scores, which are not stored as strings. */
+#define BATCH_ARGS_MAX 128u
+struct object_batch {
+    uint32_t next;                       /* The number of elements already returned, initially 0. */
+    uint32_t count;                      /* The number of arguments. */
+    struct string args[BATCH_ARGS_MAX];  /* These point into the object or into `digits`. */
+    char digits[BATCH_ARGS_MAX / 2][32]; /* Buffers for scores, which are not stored as strings. */
 };
 
 struct object_kind {
@@ -106,9 +106,9 @@ struct object_kind {
     void (*release)(struct region *region, struct object *object); /* Frees the elements. */
     /* Fills `batch` with as many arguments for the `insert_op` edit as fit, starting at element
      * `next`, and advances `next`. Returns false if there are no more elements. */
-    bool (*piece)(const struct region *region, const struct object *object,
-                  struct object_piece *piece);
-    enum edit_op refill; /* The edit that inserts a batch, such as EDIT_HSET for pairs. */
+    bool (*next_batch)(const struct region *region, const struct object *object,
+                       struct object_batch *batch);
+    enum edit_op insert_op; /* The edit that inserts a batch, such as EDIT_HSET for pairs. */
 };
 void object_set_text(struct region *region, struct object *string, struct string text);
 extern const struct object_kind *const object_kinds[OBJECT_TYPES];
@@ -121,8 +121,8 @@ extern const struct object_kind string_kind, list_kind, set_kind, zset_kind, has
 uint32_t listpack_bytes(struct string element);
 /* Returns the size of the command headers for `count` elements in a rewritten AOF, which has
  * AOF_REWRITE_ITEMS_PER_CMD elements per command. */
-uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
-                             uint32_t words);
-uint64_t rdb_word_bytes(struct string word); /* The size of a standalone string in a snapshot. */
+uint64_t rewrite_headers_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
+                               uint32_t args_per_element);
+uint64_t rdb_string_bytes(struct string value); /* The size of a standalone string in a snapshot. */
 
 #endif

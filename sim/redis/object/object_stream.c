@@ -18,9 +18,9 @@
 
 void xsizes_account(struct object *object, struct xsizes sizes, bool add)
 {
-    object->loose += add ? sizes.memory : 0 - sizes.memory;
-    object->packed += add ? sizes.rdb : 0 - sizes.rdb;
-    object->bulks += add ? sizes.aof : 0 - sizes.aof;
+    object->heap_bytes += add ? sizes.memory : 0 - sizes.memory;
+    object->packed_bytes += add ? sizes.rdb : 0 - sizes.rdb;
+    object->resp_bytes += add ? sizes.aof : 0 - sizes.aof;
     object->commands += add ? sizes.commands : 0 - sizes.commands;
 }
 
@@ -43,12 +43,12 @@ static void xstream_account_header(const struct region *region, struct object *o
         .memory = ROBJ_BYTES + STREAM_BYTES + XTREE_BYTES +
                   (stream->nodes.branches + 2 * (uint64_t)stream->groups.count) * XBRANCH_BYTES,
         .rdb = rdb_length_bytes(stream->nodes.items.count) + rdb_length_bytes(object->length) +
-               xid_rdb_bytes(stream->last) + xid_rdb_bytes(xstream_first(region, object)) +
-               xid_rdb_bytes(stream->most_deleted) +
-               xid_rdb_bytes((struct xid){stream->added, stream->groups.count}),
-        .aof = SETID_RESP_BYTES + xid_resp_bytes(stream->last) +
-               resp_bulk_bytes(resp_digits(stream->added)) + xid_resp_bytes(stream->most_deleted) +
-               (empty ? EMPTY_RESP_BYTES : 0),
+               xid_rdb_bytes(stream->last_id) + xid_rdb_bytes(xstream_first(region, object)) +
+               xid_rdb_bytes(stream->max_deleted_id) +
+               xid_rdb_bytes((struct xid){stream->entries_added, stream->groups.count}),
+        .aof = SETID_RESP_BYTES + xid_resp_bytes(stream->last_id) +
+               resp_bulk_bytes(resp_digits(stream->entries_added)) +
+               xid_resp_bytes(stream->max_deleted_id) + (empty ? EMPTY_RESP_BYTES : 0),
         .commands = empty ? 2 : 1};
     xsizes_account(object, sizes, add);
 }
@@ -56,11 +56,12 @@ static void xstream_account_header(const struct region *region, struct object *o
 static void xstream_sizes(const struct object *object, uint32_t key_bytes,
                           struct object_sizes *sizes)
 {
-    *sizes = (struct object_sizes){object->loose, object->packed,
-                                   object->bulks + object->commands * resp_bulk_bytes(key_bytes)};
+    *sizes =
+        (struct object_sizes){object->heap_bytes, object->packed_bytes,
+                              object->resp_bytes + object->commands * resp_bulk_bytes(key_bytes)};
 }
 
-static uint64_t tree_usage(const struct by_id *index)
+static uint64_t tree_usage(const struct id_index *index)
 {
     return index->items.count * sizeof(struct xid) +
            ((uint64_t)index->branches + 1) * RAX_NODE_USAGE_BYTES;
@@ -70,67 +71,66 @@ static uint64_t xstream_usage(const struct region *region, const struct object *
                               uint32_t samples)
 {
     const struct xstream *stream = xstream_of(region, object);
-    const struct xnode *node = by_id_from(region, &stream->nodes, XID_FIRST);
-    uint64_t bytes = 0, seen = 0;
-    for (; node != NULL && (samples == 0 || seen < samples); seen++) {
+    const struct xnode *node = id_index_ceiling(region, &stream->nodes, XID_FIRST);
+    uint64_t bytes = 0, sampled = 0;
+    for (; node != NULL && (samples == 0 || sampled < samples); sampled++) {
         bytes += xnode_memory(node);
-        node = by_id_after(region, &stream->nodes, node->id);
+        node = id_index_next(region, &stream->nodes, node->id);
     }
-    if (node != NULL && seen != 0)
-        bytes = bytes / seen * (stream->nodes.items.count - 1) +
-                xnode_memory(by_id_upto(region, &stream->nodes, XID_LAST));
-    for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
-         group = by_name_next(region, &stream->groups, &group->name)) {
+    if (node != NULL && sampled != 0)
+        bytes = bytes / sampled * (stream->nodes.items.count - 1) +
+                xnode_memory(id_index_floor(region, &stream->nodes, XID_LAST));
+    for (const struct xgroup *group = name_index_next(region, &stream->groups, NULL); group != NULL;
+         group = name_index_next(region, &stream->groups, &group->name)) {
         bytes += GROUP_USAGE_BYTES + tree_usage(&group->pending) +
                  (uint64_t)group->pending.items.count * PENDING_USAGE_BYTES;
-        for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
-             consumer_entry != NULL;
-             consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name))
-            bytes += CONSUMER_USAGE_BYTES + consumer_entry->name.bytes +
-                     tree_usage(&consumer_entry->pending);
+        for (const struct xconsumer *consumer = name_index_next(region, &group->consumers, NULL);
+             consumer != NULL;
+             consumer = name_index_next(region, &group->consumers, &consumer->name))
+            bytes += CONSUMER_USAGE_BYTES + consumer->name.bytes + tree_usage(&consumer->pending);
     }
     return ROBJ_BYTES + STREAM_BYTES + tree_usage(&stream->nodes) + bytes;
 }
 
 /* --- Edits ------------------------------------------------------------------------------------ */
 
-static void entries_edit(struct region *region, struct object *object, const struct edit *edit)
+static void apply_entry_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     struct xstream *stream = xstream_of(region, object);
-    struct string words[5], word;
+    struct string args[5], arg;
     struct xid id;
     int64_t number;
-    const char *at = edit->words;
+    const char *cursor = edit->words;
     if (edit->op == EDIT_XADD || edit->op == EDIT_XDEL) {
-        while (string_next(&at, edit->end, &word) && xid_read(word, 0, &id)) {
+        while (string_next(&cursor, edit->end, &arg) && xid_parse(arg, 0, &id)) {
             if (edit->op == EDIT_XADD) {
-                xentry_add(region, object, id, at, edit->end);
+                xentry_add(region, object, id, cursor, edit->end);
                 return;
             }
             xentry_delete(region, object, id);
         }
         return;
     }
-    strings_unpack(at, (uint32_t)(edit->end - at), words, 5);
-    if (edit->op == EDIT_XTRIM && string_number(words[1], &number)) {
+    strings_unpack(cursor, (uint32_t)(edit->end - cursor), args, 5);
+    if (edit->op == EDIT_XTRIM && string_number(args[1], &number)) {
         xentries_trim(region, object, (uint64_t)number);
-    } else if (edit->op == EDIT_XSETID && string_number(words[2], &number)) {
-        xid_read(words[0], 0, &stream->last);
-        stream->added = (uint64_t)number;
-        xid_read(words[4], 0, &stream->most_deleted);
+    } else if (edit->op == EDIT_XSETID && string_number(args[2], &number)) {
+        xid_parse(args[0], 0, &stream->last_id);
+        stream->entries_added = (uint64_t)number;
+        xid_parse(args[4], 0, &stream->max_deleted_id);
     }
 }
 
 static void xstream_edit(struct region *region, struct object *object, const struct edit *edit)
 {
-    if (object->head != 0)
+    if (object->stream != 0)
         xstream_account_header(region, object, false);
     else
-        object->head = arena_take(region, sizeof(struct xstream));
-    if (object->head == 0)
+        object->stream = arena_take(region, sizeof(struct xstream));
+    if (object->stream == 0)
         return;
     if (edit->op >= EDIT_XADD && edit->op <= EDIT_XSETID)
-        entries_edit(region, object, edit);
+        apply_entry_edit(region, object, edit);
     else
         xgroup_edit(region, object, edit);
     xstream_account_header(region, object, true);
@@ -140,72 +140,73 @@ static void xstream_release(struct region *region, struct object *object)
 {
     struct xstream *stream = xstream_of(region, object);
     struct xgroup *group;
-    if (object->head == 0)
+    if (object->stream == 0)
         return;
-    while ((group = by_name_next(region, &stream->groups, NULL)) != NULL)
+    while ((group = name_index_next(region, &stream->groups, NULL)) != NULL)
         xgroup_destroy(region, object, group);
     xentries_trim(region, object, 0);
     sequence_clear(region, &stream->groups);
     sequence_clear(region, &stream->nodes.items);
-    arena_give(region, object->head, sizeof *stream);
+    arena_give(region, object->stream, sizeof *stream);
 }
 
 /* --- Commands --------------------------------------------------------------------------------- */
 
-static void command_set(struct xcommand *command, enum edit_op op, const struct string *words,
+static void command_set(struct xcommand *command, enum edit_op op, const struct string *args,
                         uint32_t count)
 {
     command->op = op;
     command->count = count;
     command->entry = NULL;
-    memcpy(command->words, words, count * sizeof *words);
+    memcpy(command->args, args, count * sizeof *args);
 }
 
 void xcommand_claim(struct xcommand *command, struct string group, struct string consumer,
                     const struct xpending *pending, const struct xid *last)
 {
-    const struct string words[XCOMMAND_WORDS] = {
+    const struct string args[XCOMMAND_ARGS_MAX] = {
         group,
         consumer,
         string_of("0"),
-        xid_word(pending->id, command->room[0]),
+        xid_to_string(pending->id, command->buffers[0]),
         string_of("TIME"),
-        xnumber_word((int64_t)pending->time_ms, command->room[1]),
+        xnumber_to_string((int64_t)pending->time_ms, command->buffers[1]),
         string_of("RETRYCOUNT"),
-        xnumber_word((int64_t)pending->deliveries, command->room[2]),
+        xnumber_to_string((int64_t)pending->deliveries, command->buffers[2]),
         string_of("FORCE"),
         string_of("JUSTID"),
         string_of("LASTID"),
-        xid_word(last == NULL ? XID_FIRST : *last, command->room[3])};
-    command_set(command, EDIT_XCLAIM, words, last == NULL ? XCOMMAND_WORDS - 2 : XCOMMAND_WORDS);
+        xid_to_string(last == NULL ? XID_FIRST : *last, command->buffers[3])};
+    command_set(command, EDIT_XCLAIM, args,
+                last == NULL ? XCOMMAND_ARGS_MAX - 2 : XCOMMAND_ARGS_MAX);
 }
 
 void xcommand_group(struct xcommand *command, enum edit_op op, struct string group, struct xid last,
-                    int64_t read)
+                    int64_t entries_read)
 {
-    const struct string words[] = {group, xid_word(last, command->room[0]),
-                                   string_of("ENTRIESREAD"), xnumber_word(read, command->room[1])};
-    command_set(command, op, words, 4);
+    const struct string args[] = {group, xid_to_string(last, command->buffers[0]),
+                                  string_of("ENTRIESREAD"),
+                                  xnumber_to_string(entries_read, command->buffers[1])};
+    command_set(command, op, args, 4);
 }
 
-static void group_commands(const struct region *region, const struct xgroup *group,
-                           xcommand_callback *emit, void *user)
+static void emit_group_commands(const struct region *region, const struct xgroup *group,
+                                xcommand_callback *emit, void *user)
 {
     struct xcommand command;
-    struct string name = named_word(region, &group->name);
-    xcommand_group(&command, EDIT_XGROUP_CREATE, name, group->last, group->read);
+    struct string name = name_key_string(region, &group->name);
+    xcommand_group(&command, EDIT_XGROUP_CREATE, name, group->last_id, group->entries_read);
     emit(user, &command);
-    for (const struct xconsumer *consumer_entry = by_name_next(region, &group->consumers, NULL);
-         consumer_entry != NULL;
-         consumer_entry = by_name_next(region, &group->consumers, &consumer_entry->name)) {
-        const struct string words[] = {
-            name, named_word(region, &consumer_entry->name),
-            xnumber_word((int64_t)consumer_entry->seen_ms, command.room[0])};
-        const struct xid *id = by_id_from(region, &consumer_entry->pending, XID_FIRST);
-        command_set(&command, EDIT_XGROUP_CREATECONSUMER, words, 3);
+    for (const struct xconsumer *consumer = name_index_next(region, &group->consumers, NULL);
+         consumer != NULL; consumer = name_index_next(region, &group->consumers, &consumer->name)) {
+        const struct string args[] = {
+            name, name_key_string(region, &consumer->name),
+            xnumber_to_string((int64_t)consumer->seen_ms, command.buffers[0])};
+        const struct xid *id = id_index_ceiling(region, &consumer->pending, XID_FIRST);
+        command_set(&command, EDIT_XGROUP_CREATECONSUMER, args, 3);
         emit(user, &command);
-        for (; id != NULL; id = by_id_after(region, &consumer_entry->pending, *id)) {
-            xcommand_claim(&command, name, words[1], by_id_find(region, &group->pending, *id),
+        for (; id != NULL; id = id_index_next(region, &consumer->pending, *id)) {
+            xcommand_claim(&command, name, args[1], id_index_find(region, &group->pending, *id),
                            NULL);
             emit(user, &command);
         }
@@ -217,12 +218,12 @@ void xstream_commands(const struct region *region, const struct object *object,
 {
     const struct xstream *stream = xstream_of(region, object);
     struct xcommand command = {.op = EDIT_XADD, .count = 1};
-    for (command.entry = xentry_from(region, object, XID_FIRST); command.entry != NULL;) {
+    for (command.entry = xentry_ceiling(region, object, XID_FIRST); command.entry != NULL;) {
         struct xid id = command.entry->id;
-        command.words[0] = xid_word(id, command.room[0]);
+        command.args[0] = xid_to_string(id, command.buffers[0]);
         emit(user, &command);
         command.entry =
-            xid_equals(id, XID_LAST) ? NULL : xentry_from(region, object, xid_after(id));
+            xid_equals(id, XID_LAST) ? NULL : xentry_ceiling(region, object, xid_after(id));
     }
     if (object->length == 0) {
         const struct string entry[] = {string_of("0-1"), string_of("x"), string_of("y")};
@@ -232,14 +233,14 @@ void xstream_commands(const struct region *region, const struct object *object,
         command_set(&command, EDIT_XTRIM, trim, 2);
         emit(user, &command);
     }
-    for (const struct xgroup *group = by_name_next(region, &stream->groups, NULL); group != NULL;
-         group = by_name_next(region, &stream->groups, &group->name))
-        group_commands(region, group, emit, user);
-    const struct string words[] = {
-        xid_word(stream->last, command.room[0]), string_of("ENTRIESADDED"),
-        xnumber_word((int64_t)stream->added, command.room[1]), string_of("MAXDELETEDID"),
-        xid_word(stream->most_deleted, command.room[2])};
-    command_set(&command, EDIT_XSETID, words, 5);
+    for (const struct xgroup *group = name_index_next(region, &stream->groups, NULL); group != NULL;
+         group = name_index_next(region, &stream->groups, &group->name))
+        emit_group_commands(region, group, emit, user);
+    const struct string args[] = {
+        xid_to_string(stream->last_id, command.buffers[0]), string_of("ENTRIESADDED"),
+        xnumber_to_string((int64_t)stream->entries_added, command.buffers[1]),
+        string_of("MAXDELETEDID"), xid_to_string(stream->max_deleted_id, command.buffers[2])};
+    command_set(&command, EDIT_XSETID, args, 5);
     emit(user, &command);
 }
 

@@ -5,7 +5,7 @@
 
 #include "sim/redis/maths/elementary.h"
 
-#define LIMB          1000000000u /* A limb holds nine decimal digits. */
+#define LIMB_BASE     1000000000u /* A limb holds nine decimal digits. */
 #define LIMB_DIGITS   9
 #define INTEGER_LIMBS 36u /* Limbs before the decimal point. The largest double has 309 digits. */
 /* Limbs after the decimal point. The smallest double has 1,074 digits, and a shift needs 62
@@ -27,7 +27,7 @@
 struct decimal {
     uint32_t limbs[LIMBS]; /* The decimal point comes before limbs[INTEGER_LIMBS]. */
     uint32_t first, end;   /* Limbs outside this range are 0. */
-    bool more;             /* Nonzero digits were dropped after the last limb. */
+    bool sticky;           /* Nonzero digits were dropped after the last limb. */
 };
 
 static void trim(struct decimal *decimal)
@@ -44,8 +44,8 @@ static void multiply(struct decimal *decimal, unsigned bits)
     uint64_t carry = 0;
     for (uint32_t i = decimal->end; i-- > decimal->first;) {
         carry += (uint64_t)decimal->limbs[i] << bits;
-        decimal->limbs[i] = (uint32_t)(carry % LIMB);
-        carry /= LIMB;
+        decimal->limbs[i] = (uint32_t)(carry % LIMB_BASE);
+        carry /= LIMB_BASE;
     }
     if (carry != 0)
         decimal->limbs[--decimal->first] = (uint32_t)carry;
@@ -54,15 +54,15 @@ static void multiply(struct decimal *decimal, unsigned bits)
 
 static void divide(struct decimal *decimal, unsigned bits)
 {
-    uint64_t rest = 0;
-    for (uint32_t i = decimal->first; i < decimal->end || rest != 0; i++) {
+    uint64_t remainder = 0;
+    for (uint32_t i = decimal->first; i < decimal->end || remainder != 0; i++) {
         if (i == LIMBS) {
-            decimal->more = true;
+            decimal->sticky = true;
             break;
         }
-        rest = rest * LIMB + decimal->limbs[i];
-        decimal->limbs[i] = (uint32_t)(rest >> bits);
-        rest &= (1ull << bits) - 1;
+        remainder = remainder * LIMB_BASE + decimal->limbs[i];
+        decimal->limbs[i] = (uint32_t)(remainder >> bits);
+        remainder &= (1ull << bits) - 1;
         if (i >= decimal->end)
             decimal->end = i + 1;
     }
@@ -70,12 +70,12 @@ static void divide(struct decimal *decimal, unsigned bits)
 }
 
 /* Gets the integer part. Returns false if it is too large to fit safely in 63 bits. */
-static bool decimal_integer_part(const struct decimal *decimal, uint64_t *whole)
+static bool decimal_integer_part(const struct decimal *decimal, uint64_t *integer)
 {
     const uint32_t *units = decimal->limbs + INTEGER_LIMBS - 1;
     if (decimal->first < INTEGER_LIMBS - 3 || units[-2] >= 9)
         return false;
-    *whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
+    *integer = ((uint64_t)units[-2] * LIMB_BASE + units[-1]) * LIMB_BASE + units[0];
     return true;
 }
 
@@ -84,7 +84,7 @@ static bool decimal_integer_part(const struct decimal *decimal, uint64_t *whole)
 /* Rounds mantissa * 2^exponent to a double, with ties to even. The mantissa's highest bit is
  * 2^62, and `sticky` means that nonzero lower bits were dropped. Returns false if the result
  * overflows or rounds to 0. */
-static bool round_binary(uint64_t mantissa, int exponent, bool more, uint64_t *bits)
+static bool round_binary(uint64_t mantissa, int exponent, bool sticky, uint64_t *bits)
 {
     int drop = 62 - (int)FRACTION_BITS;
     if (exponent + drop < LOWEST_BIT)
@@ -92,32 +92,32 @@ static bool round_binary(uint64_t mantissa, int exponent, bool more, uint64_t *b
     *bits = 0;
     if (drop > 63)
         return false;
-    uint64_t kept = mantissa >> drop, rest = mantissa & ((1ull << drop) - 1);
+    uint64_t rounded = mantissa >> drop, remainder = mantissa & ((1ull << drop) - 1);
     uint64_t half = 1ull << (drop - 1);
-    kept += rest > half || (rest == half && (more || (kept & 1) != 0));
+    rounded += remainder > half || (remainder == half && (sticky || (rounded & 1) != 0));
     if (exponent + drop - LOWEST_BIT > 2045)
-        kept = SCORE_INFINITE;
+        rounded = SCORE_INFINITE;
     else
-        kept += (uint64_t)(exponent + drop - LOWEST_BIT) << FRACTION_BITS;
-    *bits = kept < SCORE_INFINITE ? kept : SCORE_INFINITE;
-    return kept != 0 && kept < SCORE_INFINITE;
+        rounded += (uint64_t)(exponent + drop - LOWEST_BIT) << FRACTION_BITS;
+    *bits = rounded < SCORE_INFINITE ? rounded : SCORE_INFINITE;
+    return rounded != 0 && rounded < SCORE_INFINITE;
 }
 
 static bool round_decimal(struct decimal *decimal, uint64_t *bits)
 {
-    uint64_t whole;
+    uint64_t integer;
     int exponent = 0;
-    for (; !decimal_integer_part(decimal, &whole); exponent += (int)SHIFT)
+    for (; !decimal_integer_part(decimal, &integer); exponent += (int)SHIFT)
         divide(decimal, SHIFT);
-    while (whole < 1ull << 62) {
-        unsigned spare_bits = whole == 0 ? SHIFT : (unsigned)__builtin_clzll(whole) - 1;
+    while (integer < 1ull << 62) {
+        unsigned spare_bits = integer == 0 ? SHIFT : (unsigned)__builtin_clzll(integer) - 1;
         spare_bits = spare_bits < SHIFT ? spare_bits : SHIFT;
         multiply(decimal, spare_bits);
         exponent -= (int)spare_bits;
         const uint32_t *units = decimal->limbs + INTEGER_LIMBS - 1;
-        whole = ((uint64_t)units[-2] * LIMB + units[-1]) * LIMB + units[0];
+        integer = ((uint64_t)units[-2] * LIMB_BASE + units[-1]) * LIMB_BASE + units[0];
     }
-    return round_binary(whole, exponent, decimal->end > INTEGER_LIMBS || decimal->more, bits);
+    return round_binary(integer, exponent, decimal->end > INTEGER_LIMBS || decimal->sticky, bits);
 }
 
 /* --- Parsing ---------------------------------------------------------------------------------- */
@@ -130,49 +130,49 @@ struct digits {
     int64_t first_power;    /* Power of the base that the first nonzero digit represents. */
 };
 
-static unsigned digit_of(char letter)
+static unsigned digit_of(char character)
 {
-    if (letter >= '0' && letter <= '9')
-        return (unsigned)(letter - '0');
-    letter = (char)(letter | 0x20);
-    return letter >= 'a' && letter <= 'f' ? (unsigned)(letter - 'a') + 10 : 255;
+    if (character >= '0' && character <= '9')
+        return (unsigned)(character - '0');
+    character = (char)(character | 0x20);
+    return character >= 'a' && character <= 'f' ? (unsigned)(character - 'a') + 10 : 255;
 }
 
 /* Reads a run of digits and advances *cursor past it. Returns false if there are no digits. */
-static bool digits_read(const char **at, const char *end, unsigned base, uint32_t room,
+static bool digits_read(const char **cursor, const char *end, unsigned base, uint32_t max_leading,
                         struct digits *digits)
 {
-    const char *c = *at;
-    bool point = false, any = false;
+    const char *c = *cursor;
+    bool has_point = false, has_digits = false;
     *digits = (struct digits){.first_power = -1};
-    for (; c < end && (digit_of(*c) < base || (*c == '.' && !point)); c++) {
+    for (; c < end && (digit_of(*c) < base || (*c == '.' && !has_point)); c++) {
         if (*c == '.') {
-            point = true;
+            has_point = true;
             continue;
         }
-        any = true;
+        has_digits = true;
         if (digits->count == 0 && *c == '0') {
-            digits->first_power -= point;
+            digits->first_power -= has_point;
             continue;
         }
         if (digits->count++ == 0)
             digits->from = c;
-        if (digits->count <= room)
+        if (digits->count <= max_leading)
             digits->leading = digits->leading * base + digit_of(*c);
-        digits->first_power += !point;
+        digits->first_power += !has_point;
     }
     digits->end = c;
-    if (any)
-        *at = c;
-    return any;
+    if (has_digits)
+        *cursor = c;
+    return has_digits;
 }
 
 /* Reads an exponent such as e-5 or p+3. Without digits, the letter is not part of the number. */
-static int64_t exponent_read(const char **at, const char *end, char letter)
+static int64_t read_exponent(const char **cursor, const char *end, char character)
 {
-    const char *c = *at;
+    const char *c = *cursor;
     int64_t exponent = 0;
-    if (c == end || (*c | 0x20) != letter)
+    if (c == end || (*c | 0x20) != character)
         return 0;
     c++;
     bool negative = c < end && *c == '-';
@@ -181,7 +181,7 @@ static int64_t exponent_read(const char **at, const char *end, char letter)
         return 0;
     for (; c < end && *c >= '0' && *c <= '9'; c++)
         exponent = exponent < SCORE_EXPONENT_MAX ? exponent * 10 + (*c - '0') : exponent;
-    *at = c;
+    *cursor = c;
     return negative ? -exponent : exponent;
 }
 
@@ -213,13 +213,13 @@ static bool read_decimal(const struct digits *digits, uint64_t *bits)
                                         100000, 1000000, 10000000, 100000000};
         if (*c == '.')
             continue;
-        int64_t place = power-- + (int64_t)FRACTION_LIMBS * LIMB_DIGITS;
-        uint32_t limb = place < 0 ? LIMBS : LIMBS - 1 - (uint32_t)(place / LIMB_DIGITS);
+        int64_t digit_index = power-- + (int64_t)FRACTION_LIMBS * LIMB_DIGITS;
+        uint32_t limb = digit_index < 0 ? LIMBS : LIMBS - 1 - (uint32_t)(digit_index / LIMB_DIGITS);
         if (limb == LIMBS) {
-            decimal.more = decimal.more || *c != '0';
+            decimal.sticky = decimal.sticky || *c != '0';
             continue;
         }
-        decimal.limbs[limb] += (uint32_t)(*c - '0') * tens[place % LIMB_DIGITS];
+        decimal.limbs[limb] += (uint32_t)(*c - '0') * tens[digit_index % LIMB_DIGITS];
         decimal.first = limb < decimal.first ? limb : decimal.first;
         decimal.end = limb + 1;
     }
@@ -231,29 +231,30 @@ static bool read_hex(const struct digits *digits, int64_t exponent, uint64_t *bi
 {
     uint32_t leading = digits->count < 15 ? digits->count : 15;
     int64_t power = (digits->first_power - leading + 1) * 4 + exponent;
-    bool more = false;
-    uint32_t seen = 0;
+    bool sticky = false;
+    uint32_t digit_count = 0;
     for (const char *c = digits->from; c < digits->end; c++)
-        if (*c != '.' && seen++ >= leading)
-            more = more || *c != '0';
+        if (*c != '.' && digit_count++ >= leading)
+            sticky = sticky || *c != '0';
     *bits = power > 0 ? SCORE_INFINITE : 0;
     if (power > 2000 || power < -2000)
         return false;
     int spare_bits = __builtin_clzll(digits->leading) - 1;
-    return round_binary(digits->leading << spare_bits, (int)power - spare_bits, more, bits);
+    return round_binary(digits->leading << spare_bits, (int)power - spare_bits, sticky, bits);
 }
 
-static bool has_name(const char *at, const char *end, const char *name)
+static bool has_name(const char *start, const char *end, const char *name)
 {
     uint32_t bytes = (uint32_t)strlen(name);
-    return (uint64_t)(end - at) >= bytes && string_is((struct string){at, bytes}, name);
+    return (uint64_t)(end - start) >= bytes && string_is((struct string){start, bytes}, name);
 }
 
 /* Parses like strtod. Returns the end of the number, or `start` if there is no number. *fits is
  * false if the number overflows or underflows to 0. */
-static const char *parse_double_prefix(const char *at, const char *end, uint64_t *bits, bool *fits)
+static const char *parse_double_prefix(const char *start, const char *end, uint64_t *bits,
+                                       bool *fits)
 {
-    const char *c = at;
+    const char *c = start;
     struct digits digits;
     bool negative = c < end && *c == '-', hex = false;
     *fits = true;
@@ -270,8 +271,8 @@ static const char *parse_double_prefix(const char *at, const char *end, uint64_t
         c -= hex ? 0 : 2;
     }
     if (!hex && !digits_read(&c, end, 10, LEADING_DIGITS_MAX, &digits))
-        return at;
-    int64_t exponent = exponent_read(&c, end, hex ? 'p' : 'e');
+        return start;
+    int64_t exponent = read_exponent(&c, end, hex ? 'p' : 'e');
     if (digits.count != 0 && hex) {
         *fits = read_hex(&digits, exponent, bits);
     } else if (digits.count != 0) {
@@ -282,26 +283,26 @@ static const char *parse_double_prefix(const char *at, const char *end, uint64_t
     return c;
 }
 
-bool score_read(struct string word, uint64_t *score)
+bool score_parse(struct string input, uint64_t *score)
 {
     bool fits;
-    const char *end = word.at + word.bytes;
-    return word.bytes != 0 && parse_double_prefix(word.at, end, score, &fits) == end && fits;
+    const char *end = input.at + input.bytes;
+    return input.bytes != 0 && parse_double_prefix(input.at, end, score, &fits) == end && fits;
 }
 
-bool score_read_bound(struct string word, uint32_t from, uint64_t *score)
+bool score_parse_bound(struct string input, uint32_t from, uint64_t *score)
 {
     bool fits;
-    const char *at = word.at + from, *end = at + strlen(at);
-    while (*at == ' ' || (*at >= '\t' && *at <= '\r'))
-        at++;
-    const char *number_end = parse_double_prefix(at, end, score, &fits);
-    return number_end == end && (number_end != at || at == word.at + from);
+    const char *start = input.at + from, *end = start + strlen(start);
+    while (*start == ' ' || (*start >= '\t' && *start <= '\r'))
+        start++;
+    const char *number_end = parse_double_prefix(start, end, score, &fits);
+    return number_end == end && (number_end != start || start == input.at + from);
 }
 
 /* --- Formatting ------------------------------------------------------------------------------- */
 
-static uint32_t score_write_integer(char *to, uint64_t number)
+static uint32_t score_write_integer(char *out, uint64_t number)
 {
     char digits[LEADING_DIGITS_MAX + 1];
     uint32_t count = 0, bytes = 0;
@@ -309,7 +310,7 @@ static uint32_t score_write_integer(char *to, uint64_t number)
         digits[count++] = (char)('0' + number % 10);
     while ((number /= 10) != 0);
     while (count > 0)
-        to[bytes++] = digits[--count];
+        out[bytes++] = digits[--count];
     return bytes;
 }
 
@@ -323,8 +324,8 @@ static void decimal_of(struct decimal *decimal, uint64_t bits)
     mantissa >>= trailing_zeros;
     exponent += trailing_zeros;
     *decimal = (struct decimal){.first = INTEGER_LIMBS - 2, .end = INTEGER_LIMBS};
-    decimal->limbs[INTEGER_LIMBS - 2] = (uint32_t)(mantissa / LIMB);
-    decimal->limbs[INTEGER_LIMBS - 1] = (uint32_t)(mantissa % LIMB);
+    decimal->limbs[INTEGER_LIMBS - 2] = (uint32_t)(mantissa / LIMB_BASE);
+    decimal->limbs[INTEGER_LIMBS - 1] = (uint32_t)(mantissa % LIMB_BASE);
     trim(decimal);
     for (int step; exponent > 0; exponent -= step)
         multiply(decimal, (unsigned)(step = exponent < (int)SHIFT ? exponent : (int)SHIFT));
@@ -333,16 +334,16 @@ static void decimal_of(struct decimal *decimal, uint64_t bits)
 }
 
 /* Returns the first 17 digits, rounded, as an integer. *power is the first digit's power of ten. */
-static uint64_t digits_round(const struct decimal *decimal, int *power)
+static uint64_t round_to_digits(const struct decimal *decimal, int *power)
 {
-    uint64_t kept = 0, rest = 0, unit = 1;
-    uint32_t limb = decimal->first, left = DIGITS_WRITTEN;
+    uint64_t rounded = 0, remainder = 0, unit = 1;
+    uint32_t limb = decimal->first, remaining = DIGITS_WRITTEN;
     int first_digits = 0;
     for (uint32_t top = decimal->limbs[limb]; top != 0; top /= 10)
         first_digits++;
     *power = (int)(INTEGER_LIMBS - 1 - limb) * LIMB_DIGITS + first_digits - 1;
-    for (uint32_t digits = (uint32_t)first_digits; left != 0; digits = LIMB_DIGITS, limb++) {
-        uint32_t taken = digits < left ? digits : left;
+    for (uint32_t digits = (uint32_t)first_digits; remaining != 0; digits = LIMB_DIGITS, limb++) {
+        uint32_t taken = digits < remaining ? digits : remaining;
         uint64_t shift = 1;
         unit = 1;
         for (uint32_t i = 0; i < taken; i++)
@@ -350,82 +351,83 @@ static uint64_t digits_round(const struct decimal *decimal, int *power)
         for (uint32_t i = taken; i < digits; i++)
             unit *= 10;
         uint32_t value = limb < LIMBS ? decimal->limbs[limb] : 0;
-        kept = kept * shift + value / unit;
-        rest = value % unit;
-        left -= taken;
+        rounded = rounded * shift + value / unit;
+        remainder = value % unit;
+        remaining -= taken;
     }
     if (unit == 1) { /* The whole limb was used, so the next limb decides the rounding. */
-        unit = LIMB;
-        rest = limb < LIMBS ? decimal->limbs[limb++] : 0;
+        unit = LIMB_BASE;
+        remainder = limb < LIMBS ? decimal->limbs[limb++] : 0;
     }
-    bool more = decimal->end > limb;
-    return kept + (rest * 2 > unit || (rest * 2 == unit && (more || (kept & 1) != 0)));
+    bool sticky = decimal->end > limb;
+    return rounded +
+           (remainder * 2 > unit || (remainder * 2 == unit && (sticky || (rounded & 1) != 0)));
 }
 
 /* Lays out the digits as %g does: with an exponent for very large or small numbers, and without
  * trailing zeros. */
-static uint32_t format_g_digits(char *to, const char *digits, uint32_t count, int power)
+static uint32_t format_g_digits(char *out, const char *digits, uint32_t count, int power)
 {
     uint32_t used = 0;
     bool small = power < -4, large = power >= DIGITS_WRITTEN;
-    int point = small || large ? 0 : power; /* The decimal point follows this digit. */
-    if (point < 0) {
-        to[used++] = '0';
-        to[used++] = '.';
-        for (int i = point + 1; i < 0; i++)
-            to[used++] = '0';
+    int point_index = small || large ? 0 : power; /* The decimal point follows this digit. */
+    if (point_index < 0) {
+        out[used++] = '0';
+        out[used++] = '.';
+        for (int i = point_index + 1; i < 0; i++)
+            out[used++] = '0';
     }
-    for (int i = 0; i < (int)count || i <= point; i++) {
-        if (i == point + 1 && point >= 0)
-            to[used++] = '.';
-        to[used++] = (char)(i < (int)count ? digits[i] : '0');
+    for (int i = 0; i < (int)count || i <= point_index; i++) {
+        if (i == point_index + 1 && point_index >= 0)
+            out[used++] = '.';
+        out[used++] = (char)(i < (int)count ? digits[i] : '0');
     }
     if (!small && !large)
         return used;
-    to[used++] = 'e';
-    to[used++] = small ? '-' : '+';
-    uint32_t size = (uint32_t)(small ? -power : power);
-    if (size < 10)
-        to[used++] = '0';
-    return used + score_write_integer(to + used, size);
+    out[used++] = 'e';
+    out[used++] = small ? '-' : '+';
+    uint32_t magnitude = (uint32_t)(small ? -power : power);
+    if (magnitude < 10)
+        out[used++] = '0';
+    return used + score_write_integer(out + used, magnitude);
 }
 
-uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
+uint32_t score_write(char out[SCORE_BYTES], uint64_t score)
 {
     uint32_t used = 0;
-    uint64_t size = score & ~SCORE_MINUS_0;
-    double number = double_of_bits(size);
-    if (score != size)
-        to[used++] = '-';
-    if (size >= SCORE_INFINITE) {
-        memcpy(to + used, size == SCORE_INFINITE ? "inf" : "nan", 3);
+    uint64_t magnitude = score & ~SCORE_MINUS_0;
+    double number = double_of_bits(magnitude);
+    if (score != magnitude)
+        out[used++] = '-';
+    if (magnitude >= SCORE_INFINITE) {
+        memcpy(out + used, magnitude == SCORE_INFINITE ? "inf" : "nan", 3);
         used += 3;
     } else if (number < (double)EXACT_INTEGER_MAX && (double)(uint64_t)number == number) {
-        used += score_write_integer(to + used, (uint64_t)number);
+        used += score_write_integer(out + used, (uint64_t)number);
     } else {
         char digits[LEADING_DIGITS_MAX + 1];
         struct decimal decimal;
         int power;
-        decimal_of(&decimal, size);
-        uint32_t count = score_write_integer(digits, digits_round(&decimal, &power));
+        decimal_of(&decimal, magnitude);
+        uint32_t count = score_write_integer(digits, round_to_digits(&decimal, &power));
         power += count > DIGITS_WRITTEN; /* Rounding added a digit, as when 99.9 becomes 100. */
         while (count > 1 && digits[count - 1] == '0')
             count--;
-        used += format_g_digits(to + used, digits, count, power);
+        used += format_g_digits(out + used, digits, count, power);
     }
-    to[used] = '\0';
+    out[used] = '\0';
     return used;
 }
 
-uint32_t score_write_packed(char to[SCORE_BYTES], uint64_t score)
+uint32_t score_write_packed(char out[SCORE_BYTES], uint64_t score)
 {
     double number = double_of_bits(score & ~SCORE_MINUS_0);
     if (number > (double)PACKED_INTEGER_MAX || (double)(uint64_t)number != number)
-        return score_write(to, score);
+        return score_write(out, score);
     uint32_t sign = score >= SCORE_MINUS_0;
-    to[0] = '-';
-    uint32_t used = sign + score_write_integer(to + sign, (uint64_t)number);
-    to[used] = '\0';
+    out[0] = '-';
+    uint32_t used = sign + score_write_integer(out + sign, (uint64_t)number);
+    out[used] = '\0';
     return used;
 }
 

@@ -21,15 +21,15 @@ static inline int64_t score_rank(uint64_t score)
 }
 
 /* Parses a score (string2d). The whole input must be a number that a double can represent. */
-bool score_read(struct string word, uint64_t *score);
+bool score_parse(struct string input, uint64_t *score);
 /* Parses a range bound, starting at byte `from`. An empty bound is 0, and a number that is too
  * large is infinite. */
-bool score_read_bound(struct string word, uint32_t from, uint64_t *score);
+bool score_parse_bound(struct string input, uint32_t from, uint64_t *score);
 /* Writes the score and a NUL, and returns the length of the text. */
-uint32_t score_write(char to[SCORE_BYTES], uint64_t score);
+uint32_t score_write(char out[SCORE_BYTES], uint64_t score);
 
 /* Like score_write, but in listpack format, where integers up to 2^62 have no exponent. */
-uint32_t score_write_packed(char to[SCORE_BYTES], uint64_t score);
+uint32_t score_write_packed(char out[SCORE_BYTES], uint64_t score);
 
 bool score_is_number(uint64_t score); /* True for infinity, false for NaN. */
 uint64_t score_sum(uint64_t a, uint64_t b);

@@ -4,223 +4,227 @@
 #define FIRST_ITEMS 4u
 
 static char *items_of(const struct region *region, const struct sequence *sequence,
-                      const struct sequence_piece *piece, uint32_t item)
+                      const struct sequence_chunk *chunk, uint32_t item)
 {
-    return (char *)arena_at(region, piece->items) + (uint64_t)item * sequence->item_bytes;
+    return (char *)arena_at(region, chunk->items) + (uint64_t)item * sequence->item_bytes;
 }
 
 /* --- Lookup ----------------------------------------------------------------------------------- */
 
-struct sequence_place sequence_find(const struct region *region, const struct sequence *sequence,
-                                    uint32_t index)
+struct sequence_position sequence_find(const struct region *region, const struct sequence *sequence,
+                                       uint32_t index)
 {
-    uint32_t pieces = sequence->pieces.count, left = sequence->count - index;
-    if (pieces == 0)
-        return (struct sequence_place){0};
-    if (index <= left) {
+    uint32_t chunk_count = sequence->chunks.count, from_end = sequence->count - index;
+    if (chunk_count == 0)
+        return (struct sequence_position){0};
+    if (index <= from_end) {
         uint32_t i = 0;
-        while (i + 1 < pieces && index >= sequence_piece(region, sequence, i)->count)
-            index -= sequence_piece(region, sequence, i++)->count;
-        return (struct sequence_place){i, index};
+        while (i + 1 < chunk_count && index >= sequence_chunk(region, sequence, i)->count)
+            index -= sequence_chunk(region, sequence, i++)->count;
+        return (struct sequence_position){i, index};
     }
-    uint32_t i = pieces - 1;
-    while (left > sequence_piece(region, sequence, i)->count)
-        left -= sequence_piece(region, sequence, i--)->count;
-    return (struct sequence_place){i, sequence_piece(region, sequence, i)->count - left};
+    uint32_t i = chunk_count - 1;
+    while (from_end > sequence_chunk(region, sequence, i)->count)
+        from_end -= sequence_chunk(region, sequence, i--)->count;
+    return (struct sequence_position){i, sequence_chunk(region, sequence, i)->count - from_end};
 }
 
 uint32_t sequence_index(const struct region *region, const struct sequence *sequence,
-                        struct sequence_place place)
+                        struct sequence_position position)
 {
-    uint32_t index = place.item;
-    for (uint32_t i = 0; i < place.piece; i++)
-        index += sequence_piece(region, sequence, i)->count;
+    uint32_t index = position.item;
+    for (uint32_t i = 0; i < position.chunk; i++)
+        index += sequence_chunk(region, sequence, i)->count;
     return index;
 }
 
 bool sequence_next(const struct region *region, const struct sequence *sequence,
-                   struct sequence_place *place)
+                   struct sequence_position *position)
 {
-    if (++place->item < sequence_piece(region, sequence, place->piece)->count)
+    if (++position->item < sequence_chunk(region, sequence, position->chunk)->count)
         return true;
-    place->item = 0;
-    return ++place->piece < sequence->pieces.count;
+    position->item = 0;
+    return ++position->chunk < sequence->chunks.count;
 }
 
 bool sequence_previous(const struct region *region, const struct sequence *sequence,
-                       struct sequence_place *place)
+                       struct sequence_position *position)
 {
-    if (place->item == 0 && place->piece == 0)
+    if (position->item == 0 && position->chunk == 0)
         return false;
-    if (place->item == 0)
-        place->item = sequence_piece(region, sequence, --place->piece)->count;
-    place->item--;
+    if (position->item == 0)
+        position->item = sequence_chunk(region, sequence, --position->chunk)->count;
+    position->item--;
     return true;
 }
 
 /* --- Chunks ----------------------------------------------------------------------------------- */
 
 /* Inserts an empty chunk before the chunk `before`. Returns NULL if the region is full. */
-static struct sequence_piece *piece_new(struct region *region, struct sequence *sequence,
-                                        uint32_t before, uint32_t limit)
+static struct sequence_chunk *chunk_new(struct region *region, struct sequence *sequence,
+                                        uint32_t before, uint32_t capacity)
 {
-    ref items = arena_take(region, (uint64_t)limit * sequence->item_bytes);
-    if (items == 0 || vector_push(region, &sequence->pieces, sizeof(struct sequence_piece)) == NULL)
+    ref items = arena_take(region, (uint64_t)capacity * sequence->item_bytes);
+    if (items == 0 || vector_push(region, &sequence->chunks, sizeof(struct sequence_chunk)) == NULL)
         return NULL;
-    struct sequence_piece *piece = sequence_piece(region, sequence, before);
-    memmove(piece + 1, piece, (sequence->pieces.count - 1 - before) * sizeof *piece);
-    *piece = (struct sequence_piece){.items = items, .limit = limit};
-    return piece;
+    struct sequence_chunk *chunk = sequence_chunk(region, sequence, before);
+    memmove(chunk + 1, chunk, (sequence->chunks.count - 1 - before) * sizeof *chunk);
+    *chunk = (struct sequence_chunk){.items = items, .capacity = capacity};
+    return chunk;
 }
 
-static void piece_remove(struct region *region, struct sequence *sequence, uint32_t i)
+static void chunk_remove(struct region *region, struct sequence *sequence, uint32_t i)
 {
-    struct sequence_piece *piece = sequence_piece(region, sequence, i);
-    arena_give(region, piece->items, (uint64_t)piece->limit * sequence->item_bytes);
-    uint32_t last = --sequence->pieces.count;
-    memmove(piece, piece + 1, (last - i) * sizeof *piece);
-    *sequence_piece(region, sequence, last) = (struct sequence_piece){0};
+    struct sequence_chunk *chunk = sequence_chunk(region, sequence, i);
+    arena_give(region, chunk->items, (uint64_t)chunk->capacity * sequence->item_bytes);
+    uint32_t last_index = --sequence->chunks.count;
+    memmove(chunk, chunk + 1, (last_index - i) * sizeof *chunk);
+    *sequence_chunk(region, sequence, last_index) = (struct sequence_chunk){0};
 }
 
 /* Doubles the capacity, and leaves the free space on the side where the next item will go. */
-static bool piece_grow(struct region *region, struct sequence *sequence,
-                       struct sequence_piece *piece, bool in_front)
+static bool chunk_grow(struct region *region, struct sequence *sequence,
+                       struct sequence_chunk *chunk, bool in_front)
 {
-    uint32_t limit = piece->limit * 2, first = in_front ? limit - piece->count : 0;
-    ref items = arena_take(region, (uint64_t)limit * sequence->item_bytes);
+    uint32_t capacity = chunk->capacity * 2, first = in_front ? capacity - chunk->count : 0;
+    ref items = arena_take(region, (uint64_t)capacity * sequence->item_bytes);
     if (items == 0)
         return false;
-    struct sequence_piece larger = *piece;
+    struct sequence_chunk larger = *chunk;
     larger.items = items;
-    larger.limit = limit;
+    larger.capacity = capacity;
     larger.first = first;
     memcpy(items_of(region, sequence, &larger, first),
-           items_of(region, sequence, piece, piece->first),
-           (uint64_t)piece->count * sequence->item_bytes);
-    arena_give(region, piece->items, (uint64_t)piece->limit * sequence->item_bytes);
-    *piece = larger;
+           items_of(region, sequence, chunk, chunk->first),
+           (uint64_t)chunk->count * sequence->item_bytes);
+    arena_give(region, chunk->items, (uint64_t)chunk->capacity * sequence->item_bytes);
+    *chunk = larger;
     return true;
 }
 
-bool sequence_cut(struct region *region, struct sequence *sequence, struct sequence_place place)
+bool sequence_split_chunk(struct region *region, struct sequence *sequence,
+                          struct sequence_position position)
 {
-    uint32_t moved = sequence_piece(region, sequence, place.piece)->count - place.item;
-    uint32_t limit = FIRST_ITEMS;
-    while (limit <= moved)
-        limit *= 2;
-    struct sequence_piece *to = piece_new(region, sequence, place.piece + 1, limit);
+    uint32_t moved = sequence_chunk(region, sequence, position.chunk)->count - position.item;
+    uint32_t capacity = FIRST_ITEMS;
+    while (capacity <= moved)
+        capacity *= 2;
+    struct sequence_chunk *to = chunk_new(region, sequence, position.chunk + 1, capacity);
     if (to == NULL)
         return false;
-    struct sequence_piece *from = to - 1;
-    char *at = items_of(region, sequence, from, from->first + place.item);
+    struct sequence_chunk *from = to - 1;
+    char *at = items_of(region, sequence, from, from->first + position.item);
     memcpy(items_of(region, sequence, to, 0), at, (uint64_t)moved * sequence->item_bytes);
     memset(at, 0, (uint64_t)moved * sequence->item_bytes);
     to->count = moved;
-    from->count = place.item;
+    from->count = position.item;
     return true;
 }
 
-bool sequence_join(struct region *region, struct sequence *sequence, uint32_t piece)
+bool sequence_merge_chunks(struct region *region, struct sequence *sequence, uint32_t chunk)
 {
-    struct sequence_piece *to = sequence_piece(region, sequence, piece);
-    const struct sequence_piece *from = to + 1;
-    while (to->first + to->count + from->count > to->limit)
-        if (!piece_grow(region, sequence, to, false))
+    struct sequence_chunk *to = sequence_chunk(region, sequence, chunk);
+    const struct sequence_chunk *from = to + 1;
+    while (to->first + to->count + from->count > to->capacity)
+        if (!chunk_grow(region, sequence, to, false))
             return false;
     memcpy(items_of(region, sequence, to, to->first + to->count),
            items_of(region, sequence, from, from->first),
            (uint64_t)from->count * sequence->item_bytes);
     to->count += from->count;
-    piece_remove(region, sequence, piece + 1);
+    chunk_remove(region, sequence, chunk + 1);
     return true;
 }
 
 /* --- Items ------------------------------------------------------------------------------------ */
 
 /* Opens a zeroed slot before `item`. The shorter side moves if there is room on that side. */
-static char *piece_open_slot(struct region *region, struct sequence *sequence,
-                             struct sequence_piece *piece, uint32_t item)
+static char *chunk_open_slot(struct region *region, struct sequence *sequence,
+                             struct sequence_chunk *chunk, uint32_t item)
 {
-    bool in_front = item < piece->count - item;
-    bool room_before = piece->first > 0, room_after = piece->first + piece->count < piece->limit;
+    bool in_front = item < chunk->count - item;
+    bool room_before = chunk->first > 0, room_after = chunk->first + chunk->count < chunk->capacity;
     uint64_t bytes = sequence->item_bytes;
     if (!room_before && !room_after) {
-        if (!piece_grow(region, sequence, piece, in_front))
+        if (!chunk_grow(region, sequence, chunk, in_front))
             return NULL;
-        room_before = piece->first > 0;
+        room_before = chunk->first > 0;
         room_after = !room_before;
     }
     if (room_before && (in_front || !room_after)) {
-        char *at = items_of(region, sequence, piece, --piece->first);
+        char *at = items_of(region, sequence, chunk, --chunk->first);
         memmove(at, at + bytes, item * bytes);
     } else {
-        char *at = items_of(region, sequence, piece, piece->first + item);
-        memmove(at + bytes, at, (piece->count - item) * bytes);
+        char *at = items_of(region, sequence, chunk, chunk->first + item);
+        memmove(at + bytes, at, (chunk->count - item) * bytes);
     }
-    piece->count++;
+    chunk->count++;
     sequence->count++;
-    char *to = items_of(region, sequence, piece, piece->first + item);
+    char *to = items_of(region, sequence, chunk, chunk->first + item);
     memset(to, 0, bytes);
     return to;
 }
 
-void *sequence_insert_piece(struct region *region, struct sequence *sequence, uint32_t before)
+void *sequence_insert_chunk(struct region *region, struct sequence *sequence, uint32_t before)
 {
-    struct sequence_piece *piece = piece_new(region, sequence, before, FIRST_ITEMS);
-    return piece == NULL ? NULL : piece_open_slot(region, sequence, piece, 0);
+    struct sequence_chunk *chunk = chunk_new(region, sequence, before, FIRST_ITEMS);
+    return chunk == NULL ? NULL : chunk_open_slot(region, sequence, chunk, 0);
 }
 
 void *sequence_insert(struct region *region, struct sequence *sequence,
-                      struct sequence_place *place, uint32_t max_items)
+                      struct sequence_position *position, uint32_t max_items)
 {
-    if (sequence->pieces.count == 0)
-        return sequence_insert_piece(region, sequence, 0);
-    struct sequence_piece *piece = sequence_piece(region, sequence, place->piece);
-    if (piece->count >= max_items) {
+    if (sequence->chunks.count == 0)
+        return sequence_insert_chunk(region, sequence, 0);
+    struct sequence_chunk *chunk = sequence_chunk(region, sequence, position->chunk);
+    if (chunk->count >= max_items) {
         /* At either end, start a new chunk, so that inserting in order leaves the chunks full. */
-        bool last = place->piece + 1 == sequence->pieces.count && place->item == piece->count;
-        if (last || (place->piece == 0 && place->item == 0)) {
-            *place = (struct sequence_place){last ? place->piece + 1 : 0, 0};
-            return sequence_insert_piece(region, sequence, place->piece);
+        bool is_last =
+            position->chunk + 1 == sequence->chunks.count && position->item == chunk->count;
+        if (is_last || (position->chunk == 0 && position->item == 0)) {
+            *position = (struct sequence_position){is_last ? position->chunk + 1 : 0, 0};
+            return sequence_insert_chunk(region, sequence, position->chunk);
         }
-        uint32_t half = piece->count / 2;
-        if (!sequence_cut(region, sequence, (struct sequence_place){place->piece, half}))
+        uint32_t half = chunk->count / 2;
+        if (!sequence_split_chunk(region, sequence,
+                                  (struct sequence_position){position->chunk, half}))
             return NULL;
-        if (place->item > half) {
-            place->piece++;
-            place->item -= half;
+        if (position->item > half) {
+            position->chunk++;
+            position->item -= half;
         }
-        piece = sequence_piece(region, sequence, place->piece);
+        chunk = sequence_chunk(region, sequence, position->chunk);
     }
-    return piece_open_slot(region, sequence, piece, place->item);
+    return chunk_open_slot(region, sequence, chunk, position->item);
 }
 
-void sequence_remove(struct region *region, struct sequence *sequence, struct sequence_place place)
+void sequence_remove(struct region *region, struct sequence *sequence,
+                     struct sequence_position position)
 {
-    struct sequence_piece *piece = sequence_piece(region, sequence, place.piece);
+    struct sequence_chunk *chunk = sequence_chunk(region, sequence, position.chunk);
     uint64_t bytes = sequence->item_bytes;
-    char *at = items_of(region, sequence, piece, piece->first + place.item);
-    if (place.item < piece->count - place.item - 1) {
-        char *first = items_of(region, sequence, piece, piece->first++);
-        memmove(first + bytes, first, place.item * bytes);
+    char *at = items_of(region, sequence, chunk, chunk->first + position.item);
+    if (position.item < chunk->count - position.item - 1) {
+        char *first = items_of(region, sequence, chunk, chunk->first++);
+        memmove(first + bytes, first, position.item * bytes);
         at = first;
     } else {
-        memmove(at, at + bytes, (piece->count - place.item - 1) * bytes);
-        at = items_of(region, sequence, piece, piece->first + piece->count - 1);
+        memmove(at, at + bytes, (chunk->count - position.item - 1) * bytes);
+        at = items_of(region, sequence, chunk, chunk->first + chunk->count - 1);
     }
     memset(at, 0, bytes);
     sequence->count--;
-    if (--piece->count == 0)
-        piece_remove(region, sequence, place.piece);
+    if (--chunk->count == 0)
+        chunk_remove(region, sequence, position.chunk);
 }
 
 void sequence_clear(struct region *region, struct sequence *sequence)
 {
-    for (uint32_t i = 0; i < sequence->pieces.count; i++) {
-        const struct sequence_piece *piece = sequence_piece(region, sequence, i);
-        arena_give(region, piece->items, (uint64_t)piece->limit * sequence->item_bytes);
+    for (uint32_t i = 0; i < sequence->chunks.count; i++) {
+        const struct sequence_chunk *chunk = sequence_chunk(region, sequence, i);
+        arena_give(region, chunk->items, (uint64_t)chunk->capacity * sequence->item_bytes);
     }
-    if (sequence->pieces.at != 0)
-        vector_clear(region, &sequence->pieces);
+    if (sequence->chunks.at != 0)
+        vector_clear(region, &sequence->chunks);
     sequence->count = 0;
 }

@@ -31,42 +31,45 @@ static inline struct xid xid_after(struct xid id)
     return (struct xid){id.ms + (id.seq == UINT64_MAX), id.seq + 1};
 }
 
-struct by_id {
+struct id_index {
     struct sequence items;
     uint32_t branches; /* Nodes that a radix tree of these IDs would have, excluding the root. */
 };
 
 /* These return the first item >= id, the last item <= id, the first item > id and the item with
  * this ID, respectively. They return NULL if there is no such item. */
-void *by_id_from(const struct region *region, const struct by_id *index, struct xid id);
-void *by_id_upto(const struct region *region, const struct by_id *index, struct xid id);
-void *by_id_after(const struct region *region, const struct by_id *index, struct xid id);
-void *by_id_find(const struct region *region, const struct by_id *index, struct xid id);
+void *id_index_ceiling(const struct region *region, const struct id_index *index, struct xid id);
+void *id_index_floor(const struct region *region, const struct id_index *index, struct xid id);
+void *id_index_next(const struct region *region, const struct id_index *index, struct xid id);
+void *id_index_find(const struct region *region, const struct id_index *index, struct xid id);
 /* Adds an item whose ID is not in the index yet. Other items may move. Returns NULL if the
  * region is full. */
-void *by_id_add(struct region *region, struct by_id *index, struct xid id, uint32_t item_bytes);
+void *id_index_add(struct region *region, struct id_index *index, struct xid id,
+                   uint32_t item_bytes);
 /* The ID must exist. */
-void by_id_remove(struct region *region, struct by_id *index, struct xid id);
+void id_index_remove(struct region *region, struct id_index *index, struct xid id);
 
-struct named {
+struct name_key {
     ref at; /* NUL-terminated. */
     uint32_t bytes;
 };
-static inline struct string named_word(const struct region *region, const struct named *named)
+static inline struct string name_key_string(const struct region *region, const struct name_key *key)
 {
-    return (struct string){arena_at(region, named->at), named->bytes};
+    return (struct string){arena_at(region, key->at), key->bytes};
 }
-void *by_name_find(const struct region *region, const struct sequence *index, struct string name);
+void *name_index_find(const struct region *region, const struct sequence *index,
+                      struct string name);
 /* Returns the item after `key`, or the first item if `key` is NULL. Returns NULL at the end. */
-void *by_name_next(const struct region *region, const struct sequence *index,
-                   const struct named *named);
+void *name_index_next(const struct region *region, const struct sequence *index,
+                      const struct name_key *key);
 /* Adds a zeroed struct whose name is not in the index yet. The struct never moves. Returns NULL
  * if the region is full. */
-void *by_name_add(struct region *region, struct sequence *index, struct string name,
-                  uint32_t bytes);
+void *name_index_add(struct region *region, struct sequence *index, struct string name,
+                     uint32_t bytes);
 /* The name must be in the index. */
-ref by_name_get_ref(const struct region *region, const struct sequence *index, struct string name);
-void by_name_remove(struct region *region, struct sequence *index, const struct named *named,
-                    uint32_t bytes);
+ref name_index_get_ref(const struct region *region, const struct sequence *index,
+                       struct string name);
+void name_index_remove(struct region *region, struct sequence *index, const struct name_key *key,
+                       uint32_t bytes);
 
 #endif

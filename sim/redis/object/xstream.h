@@ -16,7 +16,7 @@
 
 struct xentry {
     struct xid id;
-    ref words; /* Packed strings: field, value, ... */
+    ref packed_fields; /* Packed strings: field, value, ... */
     uint32_t bytes, count;
     uint32_t deleted;
 };
@@ -24,9 +24,10 @@ struct xentry {
 struct xnode {
     struct xid id;         /* ID of the first entry. */
     struct vector entries; /* struct xentry */
-    uint32_t live;
-    uint32_t spare; /* Bytes that Redis preallocates for a node, until the next node starts. */
-    uint64_t bytes; /* Size of the listpack, excluding the two entry counts. */
+    uint32_t live_count;
+    uint32_t preallocated_bytes; /* Bytes that Redis preallocates for a node, until the next node
+                                    starts. */
+    uint64_t bytes;              /* Size of the listpack, excluding the two entry counts. */
 };
 
 struct xpending {
@@ -36,44 +37,46 @@ struct xpending {
 };
 
 struct xconsumer {
-    struct named name;
-    struct by_id pending; /* struct xid */
+    struct name_key name;
+    struct id_index pending; /* struct xid */
     ref self;
     uint64_t seen_ms;
     uint64_t id_bytes; /* Size of the pending IDs in RESP. */
 };
 
 struct xgroup {
-    struct named name;
-    struct xid last; /* Last delivered ID. */
-    int64_t read;
-    struct by_id pending;      /* struct xpending */
+    struct name_key name;
+    struct xid last_id; /* Last delivered ID. */
+    int64_t entries_read;
+    struct id_index pending;   /* struct xpending */
     struct sequence consumers; /* Sorted by name. */
 };
 
 struct xstream {
-    struct xid last, most_deleted;
-    uint64_t added;
-    struct by_id nodes;     /* struct xnode */
+    struct xid last_id, max_deleted_id;
+    uint64_t entries_added;
+    struct id_index nodes;  /* struct xnode */
     struct sequence groups; /* Sorted by name. */
 };
 
 static inline struct xstream *xstream_of(const struct region *region, const struct object *object)
 {
-    return arena_at(region, object->head);
+    return arena_at(region, object->stream);
 }
 
 /* --- xstream_entries.c ------------------------------------------------------------------------ */
 
-struct string xid_word(struct xid id, char room[XID_BYTES]);
-struct string xnumber_word(int64_t number, char room[XID_BYTES]);
+struct string xid_to_string(struct xid id, char buffer[XID_BYTES]);
+struct string xnumber_to_string(int64_t number, char buffer[XID_BYTES]);
 /* Parses an ID such as "5-1". If it has no sequence number, as in "5", `seq` is used. */
-bool xid_read(struct string word, uint64_t seq, struct xid *id);
+bool xid_parse(struct string input, uint64_t seq, struct xid *id);
 
 /* These return the first entry >= id, the last entry <= id and the entry with this ID,
  * respectively. They return NULL if there is no such entry. */
-struct xentry *xentry_from(const struct region *region, const struct object *object, struct xid id);
-struct xentry *xentry_upto(const struct region *region, const struct object *object, struct xid id);
+struct xentry *xentry_ceiling(const struct region *region, const struct object *object,
+                              struct xid id);
+struct xentry *xentry_floor(const struct region *region, const struct object *object,
+                            struct xid id);
 struct xentry *xentry_find(const struct region *region, const struct object *object, struct xid id);
 /* Returns the ID of the first entry, or 0-0 if the stream is empty. */
 struct xid xstream_first(const struct region *region, const struct object *object);
@@ -81,8 +84,8 @@ struct xid xstream_first(const struct region *region, const struct object *objec
 /* Returns whether an entry whose fields and values total `bytes` fits into the last node. */
 bool xentry_fits_last_node(const struct region *region, const struct object *object,
                            uint64_t bytes);
-void xentry_add(struct region *region, struct object *object, struct xid id, const char *words,
-                const char *end);
+void xentry_add(struct region *region, struct object *object, struct xid id,
+                const char *packed_fields, const char *end);
 void xentry_delete(struct region *region, struct object *object, struct xid id);
 void xentries_trim(struct region *region, struct object *object, uint64_t length);
 
@@ -99,8 +102,8 @@ void xnode_elements(const struct region *region, const struct xnode *node, xelem
 struct xgroup *xgroup_find(const struct region *region, const struct object *object,
                            struct string name);
 /* Returns a group's entries-read counter after it receives entry `id`, given the previous value. */
-int64_t xgroup_read_with(const struct region *region, const struct object *object, int64_t read,
-                         struct xid id);
+int64_t xgroup_next_entries_read(const struct region *region, const struct object *object,
+                                 int64_t entries_read, struct xid id);
 /* Gets the number of entries that the group has not read. Returns false if deletions make the
  * number unknown. */
 bool xgroup_lag(const struct region *region, const struct object *object,
@@ -123,12 +126,12 @@ uint64_t xid_rdb_bytes(struct xid id);
 uint64_t xid_resp_bytes(struct xid id);
 
 /* An xcommand is one edit: its arguments, followed by the fields and values of an entry. */
-#define XCOMMAND_WORDS 12u
+#define XCOMMAND_ARGS_MAX 12u
 struct xcommand {
     enum edit_op op;
     uint32_t count;
-    struct string words[XCOMMAND_WORDS];
-    char room[4][XID_BYTES];
+    struct string args[XCOMMAND_ARGS_MAX];
+    char buffers[4][XID_BYTES];
     const struct xentry *entry; /* May be NULL. */
 };
 /* Builds the XCLAIM that recreates this pending entry. With `last`, it also advances the group. */
@@ -136,7 +139,7 @@ void xcommand_claim(struct xcommand *command, struct string group, struct string
                     const struct xpending *pending, const struct xid *last);
 /* Builds XGROUP CREATE or XGROUP SETID. */
 void xcommand_group(struct xcommand *command, enum edit_op op, struct string group, struct xid last,
-                    int64_t read);
+                    int64_t entries_read);
 /* xstream_commands passes the edits that recreate a stream to this callback. XSETID comes last. */
 typedef void xcommand_callback(void *user, const struct xcommand *command);
 void xstream_commands(const struct region *region, const struct object *object,

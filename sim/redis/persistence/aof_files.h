@@ -23,7 +23,7 @@ enum snapshot_mark {
     SNAPSHOT_POSITION,
     SNAPSHOT_KEYS,
     SNAPSHOT_BYTES,
-    SNAPSHOT_PICTURE, /* From journal_checkpoint_create: the lineage that the snapshot holds. */
+    SNAPSHOT_PICTURE, /* From journal_picture_take: the lineage that the snapshot holds. */
     SNAPSHOT_REPLID,  /* 0 if the snapshot has no replication information. */
     SNAPSHOT_OFFSET
 };
@@ -34,7 +34,7 @@ struct label aof_base_name(uint64_t sequence, uint64_t type);
 struct label aof_incr_name(uint64_t sequence);
 uint64_t manifest_bytes(const uint64_t mark[4]);
 uint32_t manifest_file(const struct world *world, uint32_t id);
-/* Writes a new manifest next to the old one. `event` is delivered when it is on disk, and the
+/* Writes a new manifest next to the old one. `what` is delivered when it is on disk, and the
  * caller then calls manifest_switch. */
 bool manifest_write(struct world *world, uint32_t id, const uint64_t mark[4], uint8_t what);
 void manifest_switch(struct world *world, uint32_t id);

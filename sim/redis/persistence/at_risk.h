@@ -17,7 +17,7 @@ struct pieces {
 };
 
 /* Returns the last position that a restart would load, and appends all loaded intervals to
- * `loaded` unless it is NULL. With `after_power_loss`, data that is only in the page cache is
+ * `pieces` unless it is NULL. With `power`, data that is only in the page cache is
  * excluded. */
 uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
                                         struct pieces *pieces);

@@ -28,27 +28,27 @@ struct missing_search {
     struct pieces cached[CACHED_NODES]; /* What the stopped nodes would load, in ring order. */
 };
 
-static bool store_has_data_in_memory(const struct world *world, uint32_t id)
+static bool has_data_in_memory(const struct world *world, uint32_t id)
 {
     return store_is_up(world, id) && store_at(world, id)->loading == LOADING_NO;
 }
 
 /* Returns the last position that a restart would load. A host with power keeps its page cache. */
 static uint64_t find_restorable_intervals(const struct world *world, uint32_t id,
-                                          struct pieces *pieces)
+                                          struct pieces *intervals)
 {
-    const struct store *store = store_at(world, id);
+    const struct store *redis = store_at(world, id);
     const bool has_power = component_at(world, component_at(world, id)->machine)->up;
     uint64_t last = 0;
-    pieces->count = 0;
-    if (!store_is_up(world, id) || store->down == 0 || store->load.refused != 0)
-        return store_find_restorable_position(world, id, !has_power, pieces);
+    intervals->count = 0;
+    if (!store_is_up(world, id) || redis->down == 0 || redis->load.refused != 0)
+        return store_find_restorable_position(world, id, !has_power, intervals);
     /* Startup continues with the files that it opened, even if an orphaned child replaces them. */
-    for (uint32_t i = 0; i < store->load.pieces.count; i++) {
-        const struct journal_interval *row = vector_at(&world->region, &store->load.pieces, i);
-        if (pieces->count < PIECES_MAX)
-            pieces->rows[pieces->count++] = *row;
-        last = max_u64(last, row->to);
+    for (uint32_t i = 0; i < redis->load.pieces.count; i++) {
+        const struct journal_interval *interval = vector_at(&world->region, &redis->load.pieces, i);
+        if (intervals->count < PIECES_MAX)
+            intervals->rows[intervals->count++] = *interval;
+        last = max_u64(last, interval->to);
     }
     return last;
 }
@@ -57,25 +57,25 @@ static uint64_t find_restorable_intervals(const struct world *world, uint32_t id
  * is paused or busy applies these commands later, even if its master is gone by then. */
 static uint64_t find_last_received_position(const struct world *world, uint32_t id)
 {
-    const struct store *store = store_at(world, id);
+    const struct store *redis = store_at(world, id);
     const struct message *unread =
-        store->repl.link == 0 ? NULL : tcp_peek_last(world, store->repl.link, id, RESP_COMMAND);
-    for (uint32_t i = store->inbox.count; unread == NULL && i-- > 0;) {
-        const struct letter *letter = letter_at(world, &store->inbox, i);
-        if (letter->link != 0 && letter->message.type == RESP_COMMAND)
-            unread = &letter->message;
+        redis->repl.link == 0 ? NULL : tcp_peek_last(world, redis->repl.link, id, RESP_COMMAND);
+    for (uint32_t i = redis->inbox.count; unread == NULL && i-- > 0;) {
+        const struct letter *buffered = letter_at(world, &redis->inbox, i);
+        if (buffered->link != 0 && buffered->message.type == RESP_COMMAND)
+            unread = &buffered->message;
     }
     return unread == NULL ? 0 : unread->stream.last;
 }
 
-static bool intervals_contain_position(const struct world *world, const struct pieces *pieces,
+static bool intervals_contain_position(const struct world *world, const struct pieces *intervals,
                                        uint32_t position)
 {
-    assert(pieces->count <= PIECES_MAX);
+    assert(intervals->count <= PIECES_MAX);
     uint32_t writer = journal_taker(world, position);
-    for (uint32_t i = 0; i < pieces->count; i++)
-        if (pieces->rows[i].writer == writer && position >= pieces->rows[i].from &&
-            position <= pieces->rows[i].to)
+    for (uint32_t i = 0; i < intervals->count; i++)
+        if (intervals->rows[i].writer == writer && position >= intervals->rows[i].from &&
+            position <= intervals->rows[i].to)
             return true;
     return false;
 }
@@ -93,34 +93,35 @@ static bool other_node_holds_write(const struct missing_search *search, uint32_t
         if (id == 0)
             continue;
         unsigned state = journal_fate(world, member, write).state;
-        if (store_has_data_in_memory(world, id)) {
+        if (has_data_in_memory(world, id)) {
             if (state == WRITE_THERE)
                 return true;
             continue;
         }
         struct pieces uncached;
-        const struct pieces *pieces = &uncached;
+        const struct pieces *intervals = &uncached;
         if (stopped < search->cached_count)
-            pieces = &search->cached[stopped++];
+            intervals = &search->cached[stopped++];
         else
             find_restorable_intervals(world, id, &uncached);
-        if (state != WRITE_GONE && intervals_contain_position(world, pieces, position))
+        if (state != WRITE_GONE && intervals_contain_position(world, intervals, position))
             return true;
     }
     return false;
 }
 
 /* Returns the position up to which this server's files or another node hold its whole history. */
-static uint64_t find_surviving_history_prefix(struct missing_search *search, uint64_t own)
+static uint64_t find_surviving_history_prefix(struct missing_search *search,
+                                              uint64_t restorable_end)
 {
     const struct world *world = search->world;
-    uint64_t prefix = own, last = 0;
+    uint64_t prefix = restorable_end, last = 0;
     for (uint32_t member = ledger_next_kin(world, search->member); member != search->member;
          member = ledger_next_kin(world, member)) {
         uint32_t id = journal_store(world, member);
         if (id == 0)
             continue;
-        if (store_has_data_in_memory(world, id)) {
+        if (has_data_in_memory(world, id)) {
             prefix = max_u64(prefix, journal_common(world, search->id, id));
             last = max_u64(last, journal_end_position(world, id));
             uint64_t received = find_last_received_position(world, id);
@@ -141,8 +142,8 @@ static uint64_t find_surviving_history_prefix(struct missing_search *search, uin
     return prefix;
 }
 
-static const struct store_loss *get_recorded_fault(const struct missing_search *search,
-                                                   uint32_t index)
+static const struct store_loss *recorded_fault_at(const struct missing_search *search,
+                                                  uint32_t index)
 {
     if (search->id == 0)
         return NULL;
@@ -159,9 +160,9 @@ static void count_write_if_missing(void *user, uint32_t write, uint32_t position
         return;
     const struct store_loss *fault;
     uint32_t index = 0;
-    while ((fault = get_recorded_fault(search, index)) != NULL && fault->from >= position)
+    while ((fault = recorded_fault_at(search, index)) != NULL && fault->from >= position)
         index++;
-    loss_scan_add_missing_write_count(
+    loss_scan_add_missing_count(
         search->scan, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
@@ -181,13 +182,13 @@ static void find_missing_writes_by_key(struct missing_search *search, const stru
 /* The files hold the history up to `restorable_end`, so only the keys that changed later can
  * miss a write. */
 static void find_missing_writes_of_changed_keys(struct missing_search *search,
-                                                const struct pieces *files, uint64_t own)
+                                                const struct pieces *files, uint64_t restorable_end)
 {
     const struct world *world = search->world;
     const struct keyspace *keys = &store_at(world, search->id)->keys;
     const struct journal_visitor visitor = {count_write_if_missing, search};
     search->others_hold_more = true;
-    for (uint64_t position = own + 1; position <= journal_end(world); position++) {
+    for (uint64_t position = restorable_end + 1; position <= journal_end(world); position++) {
         const struct journal_entry *entry = journal_entry(world, position);
         if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST ||
             op_is_counted(entry->op))
@@ -205,27 +206,29 @@ void store_find_missing_writes(const struct world *world, uint32_t member, struc
     struct missing_search search = {
         .world = world, .scan = scan, .member = member, .id = id, .file_cause = LOST_DISK};
     struct pieces files = {.count = 0};
-    const uint64_t own = id == 0 ? 0 : find_restorable_intervals(world, id, &files);
-    const uint64_t prefix = find_surviving_history_prefix(&search, own);
+    const uint64_t restorable_end = id == 0 ? 0 : find_restorable_intervals(world, id, &files);
+    const uint64_t prefix = find_surviving_history_prefix(&search, restorable_end);
     if (id != 0) /* A server that is loading without having been down is in a full resync. */
         search.file_cause =
             store_at(world, id)->down != 0 ? store_get_file_loss_cause(world, id) : LOST_RESYNC;
-    if ((own != 0 && !journal_holds(world, id, own)) ||
+    if ((restorable_end != 0 && !journal_holds(world, id, restorable_end)) ||
         (prefix != 0 && journal_made_up(world, id, prefix))) {
         /* Other servers keep extending the journal, so its tail may be the longer search. */
-        if (journal_holds(world, id, own) && journal_end(world) - own < journal_above(world, id, 0))
-            find_missing_writes_of_changed_keys(&search, &files, own);
+        if (journal_holds(world, id, restorable_end) &&
+            journal_end(world) - restorable_end < journal_above(world, id, 0))
+            find_missing_writes_of_changed_keys(&search, &files, restorable_end);
         else
             find_missing_writes_by_key(&search, &files);
         return;
     }
     /* Screens call this several times a second, so the common cases avoid a pass over the
      * writes. */
-    const uint64_t asked = loss_scan_get_stored_write_count(scan);
-    if (!search.others_hold_more && !loss_scan_needs_loss_causes(scan)) {
-        if (prefix == 0 || asked == journal_above(world, id, 0)) {
-            loss_scan_add_missing_write_count(
-                scan, prefix == 0 ? asked : journal_above(world, id, prefix), search.file_cause);
+    const uint64_t write_count = loss_scan_stored_count(scan);
+    if (!search.others_hold_more && !loss_scan_needs_causes(scan)) {
+        if (prefix == 0 || write_count == journal_above(world, id, 0)) {
+            loss_scan_add_missing_count(
+                scan, prefix == 0 ? write_count : journal_above(world, id, prefix),
+                search.file_cause);
             return;
         }
     }

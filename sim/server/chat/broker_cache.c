@@ -6,7 +6,7 @@
 
 struct cache_entry {
     uint32_t next;
-    uint32_t audience, first_seat;
+    uint32_t audience, first_user;
     uint32_t unused;
 };
 
@@ -25,7 +25,7 @@ static void evict_oldest(struct world *world, struct broker_cache *cache)
 {
     const uint32_t entry = row_queue_pop(entry_links(world, cache), &cache->order);
     const struct cache_entry *oldest = entry_at(world, cache, entry);
-    *connected_users_entry(world, &cache->rooms, oldest->audience, oldest->first_seat) = 0;
+    *connected_users_entry(world, &cache->rooms, oldest->audience, oldest->first_user) = 0;
     rows_give(&world->region, &cache->entries, sizeof(struct cache_entry), entry);
     cache->count--;
 }
@@ -41,7 +41,7 @@ bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws
         return false; /* The region is full, so the simulation stops. */
     *connected_users_entry(world, &cache->rooms, audience, room.number) = 1;
     *entry_at(world, cache, entry) =
-        (struct cache_entry){.audience = audience, .first_seat = room.number};
+        (struct cache_entry){.audience = audience, .first_user = room.number};
     row_queue_push(entry_links(world, cache), &cache->order, entry);
     cache->count++;
     while (cache->count > max_rooms)

@@ -16,7 +16,7 @@ const char *bus_names(const struct world *world, uint32_t id)
     return parameter_text(world, id, is_set(world, id, SERVER_BUS) ? SERVER_BUS : SERVER_PUBLISH);
 }
 
-const char *bus_via(const struct world *world, const char *names)
+const char *bus_sentinel_names(const struct world *world, const char *names)
 {
     uint32_t first = component_named(world, names, 0);
     return first != 0 && component_at(world, first)->kind == KIND_SENTINEL ? names : "";
@@ -39,22 +39,23 @@ bool bus_is_used(const struct world *world, uint32_t id)
 
 /* --- Parameters ------------------------------------------------------------------------------- */
 
-static bool names_check(struct world *world, uint32_t id, const uint64_t *values,
-                        uint16_t parameter, struct error *error)
+static bool check_bus_names(struct world *world, uint32_t id, const uint64_t *values,
+                            uint16_t parameter, struct error *error)
 {
     const char *names = string_at(world, (ref)values[parameter]);
     if (names[0] == 0 || strcmp(names, parameter_text(world, id, parameter)) == 0)
         return true; /* An unchanged value is valid even if its components were removed. */
-    if (bus_via(world, names)[0] != 0)
+    if (bus_sentinel_names(world, names)[0] != 0)
         return sentinel_check_names(world, names, parameter, error);
     char name[NAME_BYTES];
     while (text_list_next(&names, name, sizeof name)) {
-        uint32_t to = component_find(world, name);
-        if (to == 0)
+        uint32_t component = component_find(world, name);
+        if (component == 0)
             return error_set(error, ERROR_NOTHING_NAMED, parameter, name);
-        uint16_t kind = component_at(world, to)->kind;
-        if (kind != KIND_STORE && kind != KIND_KAFKA && !call_is_exchange(world, to))
-            return error_set(error, ERROR_NO_BUS, parameter, name, component_kind(world, to)->name);
+        uint16_t kind = component_at(world, component)->kind;
+        if (kind != KIND_STORE && kind != KIND_KAFKA && !call_is_exchange(world, component))
+            return error_set(error, ERROR_NO_BUS, parameter, name,
+                             component_kind(world, component)->name);
     }
     return true;
 }
@@ -66,12 +67,12 @@ bool bus_check(struct world *world, uint32_t id, const uint64_t *values, struct 
     uint16_t conflicting = has_subscribe ? SERVER_SUBSCRIBE : SERVER_PUBLISH;
     if (has_bus && string_at(world, (ref)values[conflicting])[0] != 0)
         return error_set(error, ERROR_BUS_TWICE, conflicting, server_parameters[conflicting].name);
-    return names_check(world, id, values, SERVER_BUS, error) &&
-           names_check(world, id, values, SERVER_SUBSCRIBE, error) &&
-           names_check(world, id, values, SERVER_PUBLISH, error);
+    return check_bus_names(world, id, values, SERVER_BUS, error) &&
+           check_bus_names(world, id, values, SERVER_SUBSCRIBE, error) &&
+           check_bus_names(world, id, values, SERVER_PUBLISH, error);
 }
 
-static void keepalive_apply(struct world *world, uint32_t id, uint32_t socket)
+static void apply_keepalive(struct world *world, uint32_t id, uint32_t socket)
 {
     tcp_set_option(world, socket, id, TCP_OPTION_KEEPIDLE,
                    parameter_get(world, id, SERVER_TCP_KEEPIDLE));
@@ -87,13 +88,13 @@ uint32_t bus_open(struct world *world, uint32_t id, uint32_t to)
 {
     uint32_t socket = connector_connect(world, id, to);
     if (socket != 0 && parameter_get(world, id, SERVER_SO_KEEPALIVE) != 0)
-        keepalive_apply(world, id, socket);
+        apply_keepalive(world, id, socket);
     return socket;
 }
 
 void bus_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    const struct server *v = server_of(world, id);
+    const struct server *server = server_of(world, id);
     if (parameter == SERVER_BUS || parameter == SERVER_PUBLISH)
         call_target_reconnect(world, id, server_target_index(POOL_BUS));
     if (parameter == SERVER_BUS || parameter == SERVER_SUBSCRIBE)
@@ -105,25 +106,26 @@ void bus_changed(struct world *world, uint32_t id, unsigned parameter)
     if (parameter < SERVER_SO_KEEPALIVE || parameter > SERVER_TCP_KEEPCNT)
         return;
     call_target_reconnect(world, id, server_target_index(POOL_BUS));
-    if (v->subscription.on.socket != 0)
-        keepalive_apply(world, id, v->subscription.on.socket);
+    if (server->subscription.connector.socket != 0)
+        apply_keepalive(world, id, server->subscription.connector.socket);
 }
 
 /* --- Publishing ------------------------------------------------------------------------------- */
 
 void bus_publish_job(struct world *world, uint32_t id, uint32_t job)
 {
-    struct server *v = server_of(world, id);
-    ref post = job_at(world, v, job)->post;
-    const struct bus_message *said = bus_message_at(world, post);
+    struct server *server = server_of(world, id);
+    ref post = job_at(world, server, job)->post;
+    const struct bus_message *message = bus_message_at(world, post);
     struct call_request request = {
         .target = server_target_index(POOL_BUS),
-        .message = {.bytes = resp_request_bytes(RESP_POST, said->room.first, said->body),
+        .message = {.bytes =
+                        resp_request_bytes(RESP_POST, message->room.first, message->body_bytes),
                     .type = RESP_POST}};
     bus_message_carry(&request.message, post);
     if (bus_is_topic(world, bus_names(world, id))) {
         request.flags = CALL_DELEGATED;
-        job_push(world, v, &v->publishing, job);
+        job_push(world, server, &server->publishing, job);
     }
     job_call_start(world, id, job, STAGE_BUS, &request);
 }

@@ -22,18 +22,18 @@ enum subscription_state {
 };
 struct subscription {
     union {
-        struct connector on;
+        struct connector connector;
         struct exchange_link link; /* For RabbitMQ. Its first member overlaps `connector`. */
     };
-    struct discovery route;
-    event_id event;    /* Reconnect delay or connect timeout. */
-    uint32_t state;    /* enum subscription_state */
-    uint32_t channel;  /* The channel that the subscription's jobs belong to. */
-    uint32_t job;      /* The message being processed. The next one is read only afterwards. */
-    uint16_t readable; /* 1 if there may be data to read. */
-    uint16_t ended;    /* 1 if the peer has closed the connection. */
-    uint32_t late;     /* 1 if the event fired while the process was stopped. */
-    uint32_t away;     /* 1 if the subscription was lost or a connection attempt failed. */
+    struct discovery discovery;
+    event_id event;       /* Reconnect delay or connect timeout. */
+    uint32_t state;       /* enum subscription_state */
+    uint32_t channel;     /* The channel that the subscription's jobs belong to. */
+    uint32_t job;         /* The message being processed. The next one is read only afterwards. */
+    uint16_t readable;    /* 1 if there may be data to read. */
+    uint16_t peer_closed; /* 1 if the peer has closed the connection. */
+    uint32_t is_overdue;  /* 1 if the event fired while the process was stopped. */
+    uint32_t has_failed;  /* 1 if the subscription was lost or a connection attempt failed. */
     struct vector sentinels; /* The connections that listen for +switch-master. */
     event_id monitor_event;
     uint64_t monitor_ns;
@@ -46,7 +46,7 @@ struct job;
 /* Returns the names of the bus that the server publishes to, or "". */
 const char *bus_names(const struct world *world, uint32_t id);
 /* Returns `names` if they are Sentinels, and "" otherwise. */
-const char *bus_via(const struct world *world, const char *names);
+const char *bus_sentinel_names(const struct world *world, const char *names);
 bool bus_publishes(const struct world *world, uint32_t id);
 bool bus_subscribes(const struct world *world, uint32_t id);
 /* Returns whether chat messages go through a bus instead of directly to the server's own users. */
@@ -71,7 +71,8 @@ bool bus_read_state(struct world *world, uint32_t id, struct value *value);
 void bus_monitor_begin(struct world *world, uint32_t id);
 void bus_monitor_arm(struct world *world, uint32_t id, uint64_t due_ns);
 void bus_monitor_due(struct world *world, uint32_t id);
-void bus_monitor_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+void bus_monitor_on_socket(struct world *world, uint32_t id, uint32_t socket,
+                           enum socket_event event);
 
 /* --- bus_topic.c: Kafka as the bus ------------------------------------------------------------ */
 
@@ -80,7 +81,7 @@ bool bus_is_topic(const struct world *world, const char *names);
 void bus_topic_begin(struct world *world, uint32_t id);
 void bus_topic_poll(struct world *world, uint32_t id); /* Sends the requests that are due. */
 void bus_topic_due(struct world *world, uint32_t id);  /* Handles the periodic timer. */
-void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
+void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event event);
 /* Publishes the first waiting message. Returns true if it made progress. */
 bool bus_topic_settle(struct world *world, uint32_t id);
 /* Removes a job from the publishing queue after its call has ended. */
@@ -92,17 +93,17 @@ void bus_topic_end(struct world *world, uint32_t id); /* The process has exited.
 
 /* Returns the names of the bus that the server subscribes to, or "". */
 const char *subscription_names(const struct world *world, uint32_t id);
-void subscription_established(struct world *world, uint32_t id, uint32_t at);
+void subscription_established(struct world *world, uint32_t id, uint32_t bus);
 /* Returns whether the server is running and has detected that its bus is unavailable. */
 bool subscription_is_down(const struct world *world, uint32_t id);
 /* Called when the server starts listening or a parameter changes. */
 void subscription_begin(struct world *world, uint32_t id);
 void subscription_due(struct world *world, uint32_t id); /* Handles the subscription's timer. */
 /* Resubscribes at the master, unless it is already connected there. */
-void subscription_follow(struct world *world, uint32_t id, uint32_t master);
+void subscription_follow_master(struct world *world, uint32_t id, uint32_t master);
 void subscription_thaw(struct world *world, uint32_t id);
 void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
-                         enum socket_event what);
+                         enum socket_event event);
 /* Reads the next message or handles the end of the connection. Returns true if it made progress. */
 bool subscription_settle(struct world *world, uint32_t id);
 /* The job has finished or is waiting for a slow reader, so the next message may be read. */

@@ -12,31 +12,33 @@
 struct sentinel_watch {
     uint32_t socket;
     uint16_t connected;
-    uint16_t switched; /* A +switch-master message is waiting for the new address. */
-    uint32_t master;   /* The master last reported on this connection, or 0. */
+    uint16_t switch_pending; /* A +switch-master message is waiting for the new address. */
+    uint32_t master;         /* The master last reported on this connection, or 0. */
 };
 
-static struct sentinel_watch *watch_at(const struct world *world, const struct subscription *s,
-                                       uint32_t index)
+static struct sentinel_watch *watch_at(const struct world *world,
+                                       const struct subscription *subscription, uint32_t index)
 {
-    return vector_at(&world->region, &s->sentinels, index);
+    return vector_at(&world->region, &subscription->sentinels, index);
 }
 
 void bus_monitor_arm(struct world *world, uint32_t id, uint64_t due_ns)
 {
-    static const struct payload nothing;
-    struct subscription *s = &server_of(world, id)->subscription;
-    if (due_ns == TIME_NEVER || (s->monitor_event != 0 && s->monitor_ns <= due_ns))
+    static const struct payload empty_payload;
+    struct subscription *subscription = &server_of(world, id)->subscription;
+    if (due_ns == TIME_NEVER ||
+        (subscription->monitor_event != 0 && subscription->monitor_ns <= due_ns))
         return;
-    world_cancel(world, s->monitor_event);
-    s->monitor_ns = due_ns;
-    s->monitor_event = world_at(world, due_ns, id, SERVER_EVENT_BUS_MONITOR, &nothing);
+    world_cancel(world, subscription->monitor_event);
+    subscription->monitor_ns = due_ns;
+    subscription->monitor_event =
+        world_at(world, due_ns, id, SERVER_EVENT_BUS_MONITOR, &empty_payload);
 }
 
 /* --- RabbitMQ --------------------------------------------------------------------------------- */
 
 /* Returns false if the link timed out; its socket is then closed. */
-static bool heartbeat(struct world *world, uint32_t id, struct exchange_link *link)
+static bool check_heartbeat(struct world *world, uint32_t id, struct exchange_link *link)
 {
     if (exchange_heartbeat(world, id, link)) {
         bus_monitor_arm(world, id, exchange_heartbeat_due(link));
@@ -44,19 +46,20 @@ static bool heartbeat(struct world *world, uint32_t id, struct exchange_link *li
     }
     component_log_often(world, id,
                         "com.rabbitmq.client.MissedHeartbeatException: Heartbeat missing");
-    tcp_close(world, link->on.socket, id);
+    tcp_close(world, link->connector.socket, id);
     return false;
 }
 
-static void heartbeats(struct world *world, uint32_t id)
+static void check_heartbeats(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    if (!heartbeat(world, id, &v->subscription.link))
-        subscription_socket(world, id, v->subscription.on.socket, SOCKET_RESET);
-    for (uint32_t i = 1; i <= v->calls.connections.used; i++) {
+    struct server *server = server_of(world, id);
+    if (!check_heartbeat(world, id, &server->subscription.link))
+        subscription_socket(world, id, server->subscription.connector.socket, SOCKET_RESET);
+    for (uint32_t i = 1; i <= server->calls.connections.used; i++) {
         struct exchange_link *link = &call_connection_at(world, id, i)->link;
-        if (!heartbeat(world, id, link))
-            server_call_socket(world, id, CALL_COOKIE_BIT | i, link->on.socket, SOCKET_RESET);
+        if (!check_heartbeat(world, id, link))
+            server_call_socket(world, id, CALL_COOKIE_BIT | i, link->connector.socket,
+                               SOCKET_RESET);
     }
 }
 
@@ -72,10 +75,10 @@ static bool follows_failover(const struct world *world, uint32_t id)
 
 static const char *sentinel_names(const struct world *world, uint32_t id)
 {
-    const char *names = bus_via(world, subscription_names(world, id));
+    const char *names = bus_sentinel_names(world, subscription_names(world, id));
     if (!follows_failover(world, id))
         return "";
-    return names[0] != 0 ? names : bus_via(world, bus_names(world, id));
+    return names[0] != 0 ? names : bus_sentinel_names(world, bus_names(world, id));
 }
 
 static void send_command(struct world *world, uint32_t id, uint32_t socket, enum resp_type type)
@@ -86,15 +89,16 @@ static void send_command(struct world *world, uint32_t id, uint32_t socket, enum
 }
 
 /* The PING makes a Sentinel whose host has restarted reset the old connection. */
-static void sentinels_ping(struct world *world, uint32_t id)
+static void ping_sentinels(struct world *world, uint32_t id)
 {
-    struct subscription *s = &server_of(world, id)->subscription;
+    struct subscription *subscription = &server_of(world, id)->subscription;
     const char *names = sentinel_names(world, id);
     for (uint32_t i = 0; i < names_count(names); i++) {
-        if (i == s->sentinels.count &&
-            vector_push(&world->region, &s->sentinels, sizeof(struct sentinel_watch)) == NULL)
+        if (i == subscription->sentinels.count &&
+            vector_push(&world->region, &subscription->sentinels, sizeof(struct sentinel_watch)) ==
+                NULL)
             return;
-        struct sentinel_watch *watch = watch_at(world, s, i);
+        struct sentinel_watch *watch = watch_at(world, subscription, i);
         if (watch->connected != 0)
             send_command(world, id, watch->socket, RESP_PING);
         else if (watch->socket == 0 &&
@@ -108,67 +112,70 @@ static void sentinels_ping(struct world *world, uint32_t id)
  * disconnected. */
 static void sentinel_subscribe(struct world *world, uint32_t id, uint32_t socket)
 {
-    const struct string words[] = {string_of("SUBSCRIBE"), string_of("+switch-master")};
+    const struct string args[] = {string_of("SUBSCRIBE"), string_of("+switch-master")};
     struct message subscribe = {.bytes = 40, .type = RESP_QUERY};
-    char *packed = payload_write(world, &subscribe, strings_packed_bytes(words, 2));
+    char *packed = payload_write(world, &subscribe, strings_packed_bytes(args, 2));
     if (packed == NULL)
         return;
-    strings_pack(packed, words, 2);
+    strings_pack(packed, args, 2);
     tcp_send(world, socket, id, &subscribe);
     send_command(world, id, socket, RESP_GET_MASTER);
 }
 
 /* A Sentinel that has just restarted may still report the old master, so without +switch-master
  * an address counts only if no other Sentinel contradicts it. */
-static void master_reported(struct world *world, uint32_t id, uint32_t index, uint32_t master)
+static void on_master_reported(struct world *world, uint32_t id, uint32_t index, uint32_t master)
 {
-    struct server *v = server_of(world, id);
-    struct sentinel_watch *watch = watch_at(world, &v->subscription, index);
-    bool switched = watch->switched != 0, agreed = true;
+    struct server *server = server_of(world, id);
+    struct sentinel_watch *watch = watch_at(world, &server->subscription, index);
+    bool switch_pending = watch->switch_pending != 0, is_unanimous = true;
     watch->master = master;
-    watch->switched = 0;
-    for (uint32_t i = 0; i < v->subscription.sentinels.count; i++) {
-        uint32_t other = watch_at(world, &v->subscription, i)->master;
-        agreed = agreed && (other == 0 || other == master);
+    watch->switch_pending = 0;
+    for (uint32_t i = 0; i < server->subscription.sentinels.count; i++) {
+        uint32_t other = watch_at(world, &server->subscription, i)->master;
+        is_unanimous = is_unanimous && (other == 0 || other == master);
     }
-    if (master == 0 || !(switched || agreed))
+    if (master == 0 || !(switch_pending || is_unanimous))
         return;
     uint32_t bus = server_target_index(POOL_BUS);
-    for (uint32_t i = 1; i <= v->calls.connections.used; i++) {
+    for (uint32_t i = 1; i <= server->calls.connections.used; i++) {
         const struct call_connection *connection = call_connection_at(world, id, i);
-        if (connection->target == bus && connection->on.asks == 0 && connection->on.to != master &&
+        if (connection->target == bus && connection->connector.asks == 0 &&
+            connection->connector.to != master &&
             call_target_at(world, id, bus)->settings.lookup == LOOKUP_SENTINELS)
             call_target_reconnect(world, id, bus);
     }
     if (call_target_at(world, id, bus)->settings.lookup == LOOKUP_SENTINELS)
         lettuce_follow_master(world, id, bus, master);
-    subscription_follow(world, id, master);
+    subscription_follow_master(world, id, master);
 }
 
-void bus_monitor_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+void bus_monitor_on_socket(struct world *world, uint32_t id, uint32_t socket,
+                           enum socket_event event)
 {
-    struct subscription *s = &server_of(world, id)->subscription;
+    struct subscription *subscription = &server_of(world, id)->subscription;
     uint32_t index = 0;
-    while (index < s->sentinels.count && watch_at(world, s, index)->socket != socket)
+    while (index < subscription->sentinels.count &&
+           watch_at(world, subscription, index)->socket != socket)
         index++;
-    if (index == s->sentinels.count)
+    if (index == subscription->sentinels.count)
         return;
-    struct sentinel_watch *watch = watch_at(world, s, index);
-    if (what == SOCKET_CONNECTED) {
+    struct sentinel_watch *watch = watch_at(world, subscription, index);
+    if (event == SOCKET_CONNECTED) {
         watch->connected = 1;
         sentinel_subscribe(world, id, socket);
     }
-    if (what == SOCKET_CLOSED)
+    if (event == SOCKET_CLOSED)
         tcp_close(world, socket, id);
-    if (what == SOCKET_CLOSED || what == SOCKET_FAILED || what == SOCKET_RESET)
+    if (event == SOCKET_CLOSED || event == SOCKET_FAILED || event == SOCKET_RESET)
         *watch = (struct sentinel_watch){0};
     struct message message;
-    while (what == SOCKET_READABLE && tcp_receive(world, socket, id, &message)) {
+    while (event == SOCKET_READABLE && tcp_receive(world, socket, id, &message)) {
         if (message.type == RESP_ADDRESS)
-            master_reported(world, id, index, message.address.master);
+            on_master_reported(world, id, index, message.address.master);
         if (message.type != RESP_ANSWER || message.flags == 0)
             continue;
-        watch->switched = 1;
+        watch->switch_pending = 1;
         send_command(world, id, socket, RESP_GET_MASTER);
     }
 }
@@ -182,17 +189,17 @@ void bus_monitor_due(struct world *world, uint32_t id)
         bus_monitor_arm(world, id, world->now_ns + 100 * MS_NS);
         return;
     }
-    heartbeats(world, id);
-    sentinels_ping(world, id);
+    check_heartbeats(world, id);
+    ping_sentinels(world, id);
 }
 
 void bus_monitor_begin(struct world *world, uint32_t id)
 {
-    struct subscription *s = &server_of(world, id)->subscription;
-    for (uint32_t i = 0; i < s->sentinels.count; i++)
-        if (watch_at(world, s, i)->socket != 0)
-            tcp_close(world, watch_at(world, s, i)->socket, id);
-    vector_clear(&world->region, &s->sentinels);
+    struct subscription *subscription = &server_of(world, id)->subscription;
+    for (uint32_t i = 0; i < subscription->sentinels.count; i++)
+        if (watch_at(world, subscription, i)->socket != 0)
+            tcp_close(world, watch_at(world, subscription, i)->socket, id);
+    vector_clear(&world->region, &subscription->sentinels);
     if (component_at(world, id)->up)
-        sentinels_ping(world, id);
+        ping_sentinels(world, id);
 }

@@ -36,38 +36,39 @@ static enum state topic_state(const struct world *world, const struct kafka_view
 }
 
 /* Returns whether a majority of the running Sentinels report another master. */
-static bool was_replaced(const struct world *world, const char *sentinels, uint32_t store)
+static bool was_replaced(const struct world *world, const char *sentinels, uint32_t master)
 {
     int votes = 0;
     for (uint32_t i = 0; i < names_count(sentinels); i++) {
         uint32_t sentinel = component_named(world, sentinels, i);
         if (sentinel != 0 && sentinel_answers(world, sentinel))
-            votes += sentinel_master(world, sentinel) != store ? 1 : -1;
+            votes += sentinel_master(world, sentinel) != master ? 1 : -1;
     }
     return votes > 0;
 }
 
 static enum state state_of(const struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
-    if (v->subscription.state != SUBSCRIPTION_ACTIVE)
+    const struct server *server = server_of(world, id);
+    if (server->subscription.state != SUBSCRIPTION_ACTIVE)
         return DISCONNECTED;
-    if (v->topic.reads != 0)
-        return topic_state(world, &v->topic.producer.view);
-    return was_replaced(world, bus_via(world, subscription_names(world, id)), v->subscription.on.to)
+    if (server->topic.is_consumer != 0)
+        return topic_state(world, &server->topic.producer.view);
+    return was_replaced(world, bus_sentinel_names(world, subscription_names(world, id)),
+                        server->subscription.connector.to)
                ? OLD_MASTER
-               : connection_state(world, v->subscription.on.socket);
+               : connection_state(world, server->subscription.connector.socket);
 }
 
 enum server_bus server_bus_now(const struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
+    const struct server *server = server_of(world, id);
     if (!bus_subscribes(world, id))
         return BUS_NONE;
-    if (v->topic.reads != 0 && v->subscription.state == SUBSCRIPTION_ACTIVE)
+    if (server->topic.is_consumer != 0 && server->subscription.state == SUBSCRIPTION_ACTIVE)
         return BUS_HEARS; /* A Kafka consumer catches up after an outage. */
     enum state state = state_of(world, id);
-    if (state == UNREACHABLE && component_at(world, v->subscription.on.to)->paused)
+    if (state == UNREACHABLE && component_at(world, server->subscription.connector.to)->paused)
         return BUS_HEARS; /* A frozen bus delivers when it resumes. */
     return state == SUBSCRIBED ? BUS_HEARS : state >= HALF_OPEN ? BUS_STALE : BUS_AWAY;
 }

@@ -11,7 +11,7 @@
 static const struct error_code not_a_table = {
     .message = {{"`{0}` is of kind {1}, but history= requires a table",
                  "`{0}`의 종류는 {1}입니다. history=에는 테이블을 지정하세요"}}};
-static const struct error_code second_history = {
+static const struct error_code conflicting_history = {
     .message = {{"{0} already has history={1}, and all servers must use the same table",
                  "{0} 서버에 이미 history={1} 설정이 있습니다. 모든 서버가 같은 테이블을 써야 "
                  "합니다"}}};
@@ -33,19 +33,19 @@ bool catch_up_check(const struct world *world, uint32_t id, const uint64_t *valu
     if (strcmp(name, parameter_text(world, id, SERVER_HISTORY)) == 0)
         return true;
     /* The pods of a Deployment get a new value one after another. */
-    const struct fleet *fleet = fleet_with(world, id);
+    const struct fleet *fleet = fleet_containing(world, id);
     for (uint32_t other = 0; (other = component_next(world, other, KIND_SERVER)) != 0;) {
         const uint64_t *file = arena_at(&world->region, component_at(world, other)->file);
-        const char *used = string_at(world, (ref)file[SERVER_HISTORY]);
-        if (other != id && used[0] != 0 && strcmp(used, name) != 0 &&
-            (fleet == NULL || fleet != fleet_with(world, other)))
-            return error_set(error, &second_history, SERVER_HISTORY,
-                             component_at(world, other)->name, used);
+        const char *other_name = string_at(world, (ref)file[SERVER_HISTORY]);
+        if (other != id && other_name[0] != 0 && strcmp(other_name, name) != 0 &&
+            (fleet == NULL || fleet != fleet_containing(world, other)))
+            return error_set(error, &conflicting_history, SERVER_HISTORY,
+                             component_at(world, other)->name, other_name);
     }
     return true;
 }
 
-static uint32_t table_named_by(const struct world *world, uint32_t id)
+static uint32_t configured_table(const struct world *world, uint32_t id)
 {
     const char *name = parameter_text(world, id, SERVER_HISTORY);
     const uint32_t table = name[0] != 0 ? component_find(world, name) : 0;
@@ -54,10 +54,10 @@ static uint32_t table_named_by(const struct world *world, uint32_t id)
 
 void catch_up_configure(struct world *world, uint32_t id, bool is_removed)
 {
-    uint32_t table = is_removed ? 0 : table_named_by(world, id);
+    uint32_t table = is_removed ? 0 : configured_table(world, id);
     for (uint32_t other = 0; table == 0 && history_table(world) != 0 &&
                              (other = component_next(world, other, KIND_SERVER)) != 0;)
-        table = other != id ? table_named_by(world, other) : 0;
+        table = other != id ? configured_table(world, other) : 0;
     history_set_table(world, table);
 }
 
@@ -76,17 +76,17 @@ void catch_up_frame_read(struct world *world, uint32_t id, struct job *j,
         j->catch_up.after = frame->page.after;
     } else if (frame->type == WS_TEXT) {
         uint32_t message = history_message(world, host_key_of(world, id, j), frame->ws.number);
-        j->request = message != 0 ? history_request(world, message) : 0;
+        j->request = message != 0 ? history_request_id(world, message) : 0;
     }
 }
 
 /* Returns true if the job has finished, because its route returned an outcome other than `ok`. */
-static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
+static bool acknowledge_message(struct world *world, uint32_t id, uint32_t job)
 {
-    const struct server *v = server_of(world, id);
-    const struct job *j = job_at(world, v, job);
+    const struct server *server = server_of(world, id);
+    const struct job *j = job_at(world, server, job);
     const uint32_t host_key = host_key_of(world, id, j);
-    struct channel *channel = channel_at(world, v, j->channel);
+    struct channel *channel = channel_at(world, server, j->channel);
     if (history_message(world, host_key, j->number) == 0)
         return false; /* The message was sent while no server had a history. */
     const struct message ack = {.bytes = WS_ACK_BYTES, .type = WS_ACK, .ws = {.number = j->number}};
@@ -118,54 +118,54 @@ void catch_up_free(struct world *world, struct job *j)
  * so a page that is larger than both the kernel's buffer and the server's is rejected here. */
 static bool page_send(struct world *world, uint32_t id, const struct job *j)
 {
-    struct server *v = server_of(world, id);
-    const struct channel *s = channel_at(world, v, j->channel);
+    struct server *server = server_of(world, id);
+    const struct channel *channel = channel_at(world, server, j->channel);
     const struct history_page *page = arena_at(&world->region, j->page);
     const uint64_t bytes = ws_frame_bytes(WS_PAGE_DATA_BYTES + page->bytes, false);
     const uint64_t capacity =
         parameter_get(world, component_at(world, id)->machine, MACHINE_TCP_WMEM) +
         parameter_get(world, id, SERVER_SEND_BUFFER);
-    if (bytes > capacity || bytes > INT32_MAX || (s->flags & CHANNEL_FULL) != 0 ||
-        s->kept.first != 0)
+    if (bytes > capacity || bytes > INT32_MAX || (channel->flags & CHANNEL_FULL) != 0 ||
+        channel->kept.first != 0)
         return false;
     struct message reply = {
         .bytes = (uint32_t)bytes,
         .type = WS_PAGE,
-        .page = {j->catch_up.room, j->catch_up.after, page->until, page->count}};
+        .page = {j->catch_up.room, j->catch_up.after, page->last_id, page->count}};
     const uint32_t id_bytes = page->count * (uint32_t)sizeof page->ids[0];
     void *ids = page->count != 0 ? payload_write(world, &reply, id_bytes) : NULL;
     if (ids != NULL)
         memcpy(ids, page->ids, id_bytes);
     if (world->region.full ||
-        !channel_send_frame(world, id, channel_at(world, v, j->channel), &reply))
+        !channel_send_frame(world, id, channel_at(world, server, j->channel), &reply))
         return false;
-    v->deliveries += page->count;
+    server->deliveries += page->count;
     return true;
 }
 
 /* Sends the page.  Without a page, the route has failed, and the connection is closed. */
 static void request_end(struct world *world, uint32_t id, uint32_t job)
 {
-    struct server *v = server_of(world, id);
-    struct job *j = job_at(world, v, job);
-    const struct channel *s = channel_at(world, v, j->channel);
-    if (s->socket != 0 && j->page == 0)
+    struct server *server = server_of(world, id);
+    struct job *j = job_at(world, server, job);
+    const struct channel *channel = channel_at(world, server, j->channel);
+    if (channel->socket != 0 && j->page == 0)
         channel_close(world, id, j->channel);
-    else if (s->socket != 0 && !page_send(world, id, j))
+    else if (channel->socket != 0 && !page_send(world, id, j))
         fanout_close_slow(world, id, j->channel);
-    catch_up_free(world, job_at(world, v, job));
+    catch_up_free(world, job_at(world, server, job));
     work_over(world, id, job);
 }
 
 /* Reads the page now, and sends it after its CPU time. */
-static void page_prepare(struct world *world, uint32_t id, uint32_t job, uint32_t max)
+static void prepare_page(struct world *world, uint32_t id, uint32_t job, uint32_t max_messages)
 {
     struct job *j = job_at(world, server_of(world, id), job);
     uint64_t cost_ns = 0;
     j->page = arena_take(&world->region, sizeof(struct history_page));
     if (j->page != 0) {
         struct history_page *page = arena_at(&world->region, j->page);
-        history_page_read(world, j->catch_up.room, j->catch_up.after, max, page);
+        history_page_read(world, j->catch_up.room, j->catch_up.after, max_messages, page);
         cost_ns = page->count * parameter_get(world, id, SERVER_DELIVERY_COST);
     }
     j->state = JOB_WORKS;
@@ -177,20 +177,20 @@ static void page_prepare(struct world *world, uint32_t id, uint32_t job, uint32_
 
 void catch_up_worked(struct world *world, uint32_t id, uint32_t job)
 {
-    const struct server *v = server_of(world, id);
-    struct job *j = job_at(world, v, job);
+    const struct server *server = server_of(world, id);
+    struct job *j = job_at(world, server, job);
     if (j->page != 0) {
         request_end(world, id, job);
         return;
     }
-    if (table_named_by(world, id) != 0)
+    if (configured_table(world, id) != 0)
         j->route = component_find(world, parameter_text(world, id, SERVER_HISTORY_ROUTE));
     if (j->route == 0) {
-        page_prepare(world, id, job, 0);
+        prepare_page(world, id, job, 0);
         return;
     }
     j->request =
-        history_new_request(world, j->catch_up.room, channel_at(world, v, j->channel)->member);
+        history_new_request(world, j->catch_up.room, channel_at(world, server, j->channel)->member);
     job_run_start(world, id, job);
 }
 
@@ -199,9 +199,9 @@ bool catch_up_route_ended(struct world *world, uint32_t id, uint32_t job, uint32
     const struct job *j = job_at(world, server_of(world, id), job);
     if (j->type != WS_CATCH_UP)
         return j->type == WS_TEXT && j->stage == STAGE_NONE && status == 200 &&
-               message_acknowledge(world, id, job);
+               acknowledge_message(world, id, job);
     if (status == 200)
-        page_prepare(world, id, job, HISTORY_PAGE_MAX);
+        prepare_page(world, id, job, HISTORY_PAGE_MAX);
     else
         request_end(world, id, job);
     return true;

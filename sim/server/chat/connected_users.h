@@ -31,7 +31,7 @@ void audiences_clear(struct world *world, struct rows *audiences);
 /* --- sessions.c: login sessions --------------------------------------------------------------- */
 
 /* Returns the name of the Redis that stores the sessions, or "" if there is none. */
-const char *sessions_store(const struct world *world, uint32_t id);
+const char *sessions_redis_name(const struct world *world, uint32_t id);
 /* Returns whether the request comes from a user who needs a session. */
 bool sessions_wanted(const struct job *job); /* Only call this if the server keeps sessions. */
 /* Looks up the session in this server's memory and returns 200 or 401. Returns 0 if Redis must

@@ -26,17 +26,17 @@ uint64_t stomp_thread_count(const struct world *world, uint32_t id, unsigned par
         parameter_get(world, component_at(world, id)->machine, MACHINE_CORES));
 }
 
-static void take_thread(struct world *world, struct stomp_pool *pool)
+static void acquire_thread(struct world *world, struct stomp_pool *pool)
 {
     busy_time_set(&pool->time, world->now_ns, ++pool->busy);
     pool->started = (uint32_t)max_u64(pool->started, pool->busy);
 }
 
-void stomp_take_outbound_thread(struct world *world, uint32_t id, uint32_t job)
+void stomp_acquire_outbound_thread(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *server = server_of(world, id);
     job_at(world, server, job)->thread = THREAD_OUTBOUND;
-    take_thread(world, &server->stomp.outbound);
+    acquire_thread(world, &server->stomp.outbound);
 }
 
 void stomp_release_thread(struct world *world, struct stomp *stomp, struct job *job)
@@ -76,7 +76,7 @@ static void start_inbound(struct world *world, uint32_t id)
     struct job *frame = job_at(world, server, job);
     release_heap(server, frame, MESSAGE_OVERHEAD_BYTES + frame->body);
     frame->thread = THREAD_INBOUND;
-    take_thread(world, &server->stomp.inbound);
+    acquire_thread(world, &server->stomp.inbound);
     work_run(world, id, job);
 }
 
@@ -158,7 +158,7 @@ static void start_outbound(struct world *world, uint32_t id)
         return;
     const struct job *slice = job_at(world, server, job);
     release_heap(server, slice, delivery_bytes(slice));
-    stomp_take_outbound_thread(world, id, job);
+    stomp_acquire_outbound_thread(world, id, job);
     if (slice->type == WS_CONNECT)
         stomp_session_open(world, id, job);
     else
@@ -183,7 +183,7 @@ bool stomp_settle(struct world *world, uint32_t id)
     return true;
 }
 
-static void empty_pool(struct world *world, struct stomp_pool *pool)
+static void reset_pool(struct world *world, struct stomp_pool *pool)
 {
     busy_time_set(&pool->time, world->now_ns, 0);
     *pool = (struct stomp_pool){.time = pool->time};
@@ -192,8 +192,8 @@ static void empty_pool(struct world *world, struct stomp_pool *pool)
 void stomp_end(struct world *world, uint32_t id)
 {
     struct stomp *stomp = &server_of(world, id)->stomp;
-    empty_pool(world, &stomp->inbound);
-    empty_pool(world, &stomp->outbound);
+    reset_pool(world, &stomp->inbound);
+    reset_pool(world, &stomp->outbound);
     broker_cache_clear(world, &stomp->cache);
     stomp->subscriptions = stomp->queued_bytes = stomp->blocked_writes = 0;
 }

@@ -52,7 +52,7 @@ void stomp_broadcast(struct world *world, uint32_t id, uint32_t job);
 void stomp_queue_outbound(struct world *world, uint32_t id, uint32_t job);
 /* Puts the rest of a slice back at the front of the outbound queue. */
 void stomp_requeue(struct world *world, uint32_t id, uint32_t job);
-void stomp_take_outbound_thread(struct world *world, uint32_t id, uint32_t job);
+void stomp_acquire_outbound_thread(struct world *world, uint32_t id, uint32_t job);
 /* The process has ended. */
 void stomp_end(struct world *world, uint32_t id);
 

@@ -62,7 +62,7 @@ static void block_thread(struct world *world, uint32_t id, uint32_t job, uint32_
         stomp_requeue(world, id, job);
     else
         work_over(world, id, job);
-    stomp_take_outbound_thread(world, id, writer);
+    stomp_acquire_outbound_thread(world, id, writer);
     server->stomp.blocked_writes++;
     start_write(world, id, writer);
 }

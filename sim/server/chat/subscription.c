@@ -29,9 +29,9 @@ static struct connecting connecting_of(const struct world *world, uint32_t id)
 {
     return (struct connecting){.component = id,
                                .to = subscription_names(world, id),
-                               .via = bus_via(world, subscription_names(world, id)),
+                               .via = bus_sentinel_names(world, subscription_names(world, id)),
                                .guide = &sentinel_guide,
-                               .route = &subscription_of(world, id)->route,
+                               .route = &subscription_of(world, id)->discovery,
                                .open = bus_open,
                                .cookie = (uint64_t)SERVER_SOCKET_BUS << 32};
 }
@@ -39,7 +39,8 @@ static struct connecting connecting_of(const struct world *world, uint32_t id)
 static bool subscribes_with_lettuce(const struct world *world, uint32_t id)
 {
     const char *names = subscription_names(world, id);
-    return lettuce_serves(world, id, names, call_lookup_of(world, names, LOOKUP_DIRECT), false);
+    return lettuce_handles_target(world, id, names, call_lookup_of(world, names, LOOKUP_DIRECT),
+                                  false);
 }
 
 static uint64_t subscription_connect_timeout(const struct world *world, uint32_t id)
@@ -62,85 +63,89 @@ static uint64_t subscription_reconnect_delay(const struct world *world, uint32_t
 
 bool subscription_is_down(const struct world *world, uint32_t id)
 {
-    return component_at(world, id)->up && subscription_of(world, id)->away != 0;
+    return component_at(world, id)->up && subscription_of(world, id)->has_failed != 0;
 }
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
 static void subscription_set_timer(struct world *world, uint32_t id, uint64_t delay_ns)
 {
-    static const struct payload nothing;
-    struct subscription *s = subscription_of(world, id);
-    if (s->event != 0)
-        world_cancel(world, s->event);
-    s->event = delay_ns == 0 ? 0 : world_after(world, delay_ns, id, SERVER_EVENT_BUS, &nothing);
+    static const struct payload empty_payload;
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->event != 0)
+        world_cancel(world, subscription->event);
+    subscription->event =
+        delay_ns == 0 ? 0 : world_after(world, delay_ns, id, SERVER_EVENT_BUS, &empty_payload);
 }
 
 static void subscription_back_off(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
-    if (s->state == SUBSCRIPTION_ACTIVE)
-        trace(world, id, TRACE_BUS_LOST, s->on.to, 0);
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->state == SUBSCRIPTION_ACTIVE)
+        trace(world, id, TRACE_BUS_LOST, subscription->connector.to, 0);
     else
-        call_skip_broker(world, subscription_names(world, id), &s->route, s->on.to);
-    s->on.socket = 0;
-    s->state = SUBSCRIPTION_BACKING_OFF;
-    s->away = 1;
-    s->readable = s->ended = 0;
-    subscription_set_timer(world, id,
-                           subscription_reconnect_delay(world, id, (uint32_t)++s->attempts));
+        call_skip_broker(world, subscription_names(world, id), &subscription->discovery,
+                         subscription->connector.to);
+    subscription->connector.socket = 0;
+    subscription->state = SUBSCRIPTION_BACKING_OFF;
+    subscription->has_failed = 1;
+    subscription->readable = subscription->peer_closed = 0;
+    subscription_set_timer(
+        world, id, subscription_reconnect_delay(world, id, (uint32_t)++subscription->attempts));
 }
 
 static void subscription_connect(struct world *world, uint32_t id)
 {
-    const struct connecting by = connecting_of(world, id);
-    struct subscription *s = subscription_of(world, id);
-    s->state = SUBSCRIPTION_CONNECTING;
+    const struct connecting connecting = connecting_of(world, id);
+    struct subscription *subscription = subscription_of(world, id);
+    subscription->state = SUBSCRIPTION_CONNECTING;
     subscription_set_timer(world, id, subscription_connect_timeout(world, id));
-    if (call_is_exchange(world, component_named(world, by.to, 0)))
-        exchange_open(world, &by, CALL_EXCHANGE, true, &s->link);
+    if (call_is_exchange(world, component_named(world, connecting.to, 0)))
+        exchange_open(world, &connecting, CALL_EXCHANGE, true, &subscription->link);
     else
-        connector_open(world, &by, &s->on);
+        connector_open(world, &connecting, &subscription->connector);
 }
 
 static void subscription_close(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
-    if (s->on.socket != 0)
-        tcp_close(world, s->on.socket, id);
-    s->on.socket = 0;
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->connector.socket != 0)
+        tcp_close(world, subscription->connector.socket, id);
+    subscription->connector.socket = 0;
 }
 
 void subscription_begin(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    struct subscription *s = &v->subscription;
+    struct server *server = server_of(world, id);
+    struct subscription *subscription = &server->subscription;
     subscription_close(world, id);
     subscription_set_timer(world, id, 0);
-    s->state = SUBSCRIPTION_NONE;
-    s->away = 0;
-    s->readable = s->ended = 0;
-    s->link = (struct exchange_link){0};
-    s->attempts = 0;
+    subscription->state = SUBSCRIPTION_NONE;
+    subscription->has_failed = 0;
+    subscription->readable = subscription->peer_closed = 0;
+    subscription->link = (struct exchange_link){0};
+    subscription->attempts = 0;
     bus_monitor_begin(world, id);
     if (!bus_subscribes(world, id) || !component_at(world, id)->up)
         return;
-    if (s->channel == 0) {
-        s->channel = rows_take(&world->region, &v->channels, sizeof(struct channel));
-        if (s->channel == 0)
+    if (subscription->channel == 0) {
+        subscription->channel =
+            rows_take(&world->region, &server->channels, sizeof(struct channel));
+        if (subscription->channel == 0)
             return; /* The region is full, so the simulation stops. */
-        *channel_at(world, v, s->channel) =
+        *channel_at(world, server, subscription->channel) =
             (struct channel){.state = CHANNEL_OPEN, .flags = CHANNEL_BUS};
     }
     if (!bus_is_topic(world, subscription_names(world, id)))
         subscription_connect(world, id);
 }
 
-void subscription_follow(struct world *world, uint32_t id, uint32_t master)
+void subscription_follow_master(struct world *world, uint32_t id, uint32_t master)
 {
-    const struct connecting by = connecting_of(world, id);
-    struct subscription *s = subscription_of(world, id);
-    if (by.via[0] == 0 || s->on.socket == 0 || s->on.asks != 0 || s->on.to == master)
+    const struct connecting connecting = connecting_of(world, id);
+    struct subscription *subscription = subscription_of(world, id);
+    if (connecting.via[0] == 0 || subscription->connector.socket == 0 ||
+        subscription->connector.asks != 0 || subscription->connector.to == master)
         return;
     char line[100];
     text_printf(&TEXT(line), "sentinel: new master addr=%s, resubscribing",
@@ -148,24 +153,24 @@ void subscription_follow(struct world *world, uint32_t id, uint32_t master)
     component_log(world, id, line);
     subscription_close(world, id);
     subscription_back_off(world, id);
-    s->state = SUBSCRIPTION_CONNECTING;
-    s->route.told = master;
+    subscription->state = SUBSCRIPTION_CONNECTING;
+    subscription->discovery.told = master;
     subscription_set_timer(world, id, subscription_connect_timeout(world, id));
-    connector_redirect(world, &by, &s->on, master);
+    connector_redirect(world, &connecting, &subscription->connector, master);
 }
 
 void subscription_due(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
-    s->event = 0;
+    struct subscription *subscription = subscription_of(world, id);
+    subscription->event = 0;
     if (server_stands(world, id)) {
-        s->late = 1;
+        subscription->is_overdue = 1;
         return;
     }
-    if (s->state == SUBSCRIPTION_BACKING_OFF) {
+    if (subscription->state == SUBSCRIPTION_BACKING_OFF) {
         subscription_connect(world, id);
-    } else if (s->state == SUBSCRIPTION_CONNECTING) {
-        connector_skip_discovery_node(&s->on, &s->route);
+    } else if (subscription->state == SUBSCRIPTION_CONNECTING) {
+        connector_skip_discovery_node(&subscription->connector, &subscription->discovery);
         subscription_close(world, id);
         subscription_back_off(world, id);
     }
@@ -173,10 +178,10 @@ void subscription_due(struct world *world, uint32_t id)
 
 void subscription_thaw(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
-    if (s->late == 0 || server_stands(world, id))
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->is_overdue == 0 || server_stands(world, id))
         return;
-    s->late = 0;
+    subscription->is_overdue = 0;
     subscription_due(world, id);
 }
 
@@ -186,85 +191,86 @@ static void subscription_send_psubscribe(struct world *world, uint32_t id)
 {
     const struct message command = {.bytes = resp_request_bytes(RESP_PSUBSCRIBE, 0, 0),
                                     .type = RESP_PSUBSCRIBE};
-    tcp_send(world, subscription_of(world, id)->on.socket, id, &command);
+    tcp_send(world, subscription_of(world, id)->connector.socket, id, &command);
 }
 
-void subscription_established(struct world *world, uint32_t id, uint32_t at)
+void subscription_established(struct world *world, uint32_t id, uint32_t bus)
 {
-    struct subscription *s = subscription_of(world, id);
+    struct subscription *subscription = subscription_of(world, id);
     subscription_set_timer(world, id, 0);
-    s->state = SUBSCRIPTION_ACTIVE;
-    s->away = 0;
-    s->attempts = 0;
-    s->readable = 1;
-    s->on.to = at;
-    trace(world, id, TRACE_BUS_JOINED, at, 0);
+    subscription->state = SUBSCRIPTION_ACTIVE;
+    subscription->has_failed = 0;
+    subscription->attempts = 0;
+    subscription->readable = 1;
+    subscription->connector.to = bus;
+    trace(world, id, TRACE_BUS_JOINED, bus, 0);
 }
 
 /* After an error such as -LOADING or too many clients, the server reconnects. */
 static void subscription_handle_reply(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
-    struct message answer;
-    if (!tcp_receive(world, s->on.socket, id, &answer))
+    struct subscription *subscription = subscription_of(world, id);
+    struct message reply;
+    if (!tcp_receive(world, subscription->connector.socket, id, &reply))
         return;
-    if (answer.type != RESP_SUBSCRIBED) {
+    if (reply.type != RESP_SUBSCRIBED) {
         subscription_close(world, id);
         subscription_back_off(world, id);
         return;
     }
-    subscription_established(world, id, s->on.to);
+    subscription_established(world, id, subscription->connector.to);
 }
 
 /* Handles a socket event for RabbitMQ. Messages after the handshake are read later, by
- * subscription_read_next. */
-static void subscription_exchange(struct world *world, uint32_t id, enum socket_event what)
+ * subscription_settle. */
+static void on_exchange_socket(struct world *world, uint32_t id, enum socket_event what)
 {
-    struct subscription *s = subscription_of(world, id);
-    struct exchange_link_event news;
-    if (what == SOCKET_CLOSED && s->state == SUBSCRIPTION_ACTIVE) {
-        s->ended = 1;
-    } else if (!exchange_socket(world, id, &s->link, what)) {
+    struct subscription *subscription = subscription_of(world, id);
+    struct exchange_link_event link_event;
+    if (what == SOCKET_CLOSED && subscription->state == SUBSCRIPTION_ACTIVE) {
+        subscription->peer_closed = 1;
+    } else if (!exchange_socket(world, id, &subscription->link, what)) {
         subscription_back_off(world, id);
-    } else if (s->state == SUBSCRIPTION_ACTIVE) {
-        s->readable = 1;
-    } else if (exchange_receive(world, id, &s->link, &news)) {
-        subscription_established(world, id, s->on.to);
+    } else if (subscription->state == SUBSCRIPTION_ACTIVE) {
+        subscription->readable = 1;
+    } else if (exchange_receive(world, id, &subscription->link, &link_event)) {
+        subscription_established(world, id, subscription->connector.to);
         if (parameter_text(world, id, SERVER_BUS)[0] != 0) /* Publish to the same node. */
-            server_target(world, id, POOL_BUS)->discovery.turn = s->route.turn;
-        bus_monitor_arm(world, id, exchange_heartbeat_due(&s->link));
+            server_target(world, id, POOL_BUS)->discovery.node_index =
+                subscription->discovery.node_index;
+        bus_monitor_arm(world, id, exchange_heartbeat_due(&subscription->link));
     }
 }
 
 void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
-                         enum socket_event what)
+                         enum socket_event event)
 {
-    struct subscription *s = subscription_of(world, id);
-    if (s->on.socket != connection) {
-        bus_monitor_socket(world, id, connection, what);
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->connector.socket != connection) {
+        bus_monitor_on_socket(world, id, connection, event);
         return;
     }
-    if (s->on.asks != 0) {
-        const struct connecting by = connecting_of(world, id);
-        if (!connector_handle_discovery(world, &by, &s->on, what))
+    if (subscription->connector.asks != 0) {
+        const struct connecting connecting = connecting_of(world, id);
+        if (!connector_handle_discovery(world, &connecting, &subscription->connector, event))
             subscription_back_off(world, id);
         return;
     }
-    if (call_is_exchange(world, s->on.to)) {
-        subscription_exchange(world, id, what);
+    if (call_is_exchange(world, subscription->connector.to)) {
+        on_exchange_socket(world, id, event);
         return;
     }
-    switch (what) {
+    switch (event) {
     case SOCKET_CONNECTED:
         subscription_send_psubscribe(world, id);
         break;
     case SOCKET_READABLE:
-        if (s->state == SUBSCRIPTION_CONNECTING)
+        if (subscription->state == SUBSCRIPTION_CONNECTING)
             subscription_handle_reply(world, id);
-        s->readable = 1;
+        subscription->readable = 1;
         break;
     case SOCKET_CLOSED:
-        s->ended = 1; /* Data that has already arrived is read first. */
+        subscription->peer_closed = 1; /* Data that has already arrived is read first. */
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
@@ -279,26 +285,26 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
 
 static void subscription_queue_message(struct world *world, uint32_t id, ref post)
 {
-    struct server *v = server_of(world, id);
-    uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
+    struct server *server = server_of(world, id);
+    uint32_t job = rows_take(&world->region, &server->jobs, sizeof(struct job));
     if (job == 0)
         return; /* The region is full, so the simulation stops. */
-    const struct bus_message *p = bus_message_at(world, post);
-    *job_at(world, v, job) =
-        (struct job){.channel = v->subscription.channel,
+    const struct bus_message *message = bus_message_at(world, post);
+    *job_at(world, server, job) =
+        (struct job){.channel = server->subscription.channel,
                      .type = RESP_PUSHED,
                      .since_ns = world->now_ns,
-                     .number = p->number,
-                     .who = p->who,
-                     .room = p->room,
-                     .sent_ns = p->sent_ns,
-                     .body = p->body,
-                     .audience = connected_users_find(world, &v->audiences, p->audience),
+                     .number = message->number,
+                     .who = message->sender,
+                     .room = message->room,
+                     .sent_ns = message->sent_ns,
+                     .body = message->body_bytes,
+                     .audience = connected_users_find(world, &server->audiences, message->audience),
                      .post = post};
     bus_message_hold(world, post);
-    channel_at(world, v, v->subscription.channel)->jobs++;
-    v->subscription.job = job;
-    trace(world, id, TRACE_BUS_HEARD, p->number, ws_client_of(world, p->who.client));
+    channel_at(world, server, server->subscription.channel)->jobs++;
+    server->subscription.job = job;
+    trace(world, id, TRACE_BUS_HEARD, message->number, ws_client_of(world, message->sender.client));
     work_queue(world, id, job);
 }
 
@@ -306,10 +312,10 @@ static void subscription_queue_message(struct world *world, uint32_t id, ref pos
  * operator, which has no recipients. */
 static bool subscription_receive(struct world *world, uint32_t id, ref *post)
 {
-    struct subscription *s = subscription_of(world, id);
-    struct exchange_link_event news;
+    struct subscription *subscription = subscription_of(world, id);
+    struct exchange_link_event link_event;
     struct message message = {0};
-    if (server_of(world, id)->topic.reads != 0) {
+    if (server_of(world, id)->topic.is_consumer != 0) {
         if (!topic_read(world, &server_of(world, id)->topic, post))
             return false;
         bus_message_carry(&message, *post);
@@ -318,32 +324,33 @@ static bool subscription_receive(struct world *world, uint32_t id, ref *post)
             bus_topic_poll(world, id);
         return true;
     }
-    if (call_is_exchange(world, s->on.to)) {
-        bool received = exchange_receive(world, id, &s->link, &news);
-        *post = received ? news.word.post : 0;
+    if (call_is_exchange(world, subscription->connector.to)) {
+        bool received = exchange_receive(world, id, &subscription->link, &link_event);
+        *post = received ? link_event.message.chat_message : 0;
         return received;
     }
-    bool received = tcp_receive(world, s->on.socket, id, &message);
+    bool received = tcp_receive(world, subscription->connector.socket, id, &message);
     *post = received ? bus_message_of(&message) : 0;
     return received;
 }
 
 bool subscription_settle(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    struct subscription *s = &v->subscription;
+    struct server *server = server_of(world, id);
+    struct subscription *subscription = &server->subscription;
     ref post;
-    bool waits = s->readable != 0 || s->ended != 0 || v->topic.records.count != 0;
-    if (s->state != SUBSCRIPTION_ACTIVE || s->job != 0 || !waits)
+    bool has_input = subscription->readable != 0 || subscription->peer_closed != 0 ||
+                     server->topic.records.count != 0;
+    if (subscription->state != SUBSCRIPTION_ACTIVE || subscription->job != 0 || !has_input)
         return false;
     if (subscription_receive(world, id, &post)) {
-        v->bus_received++;
+        server->bus_received++;
         if (post != 0)
             subscription_queue_message(world, id, post);
         return true;
     }
-    s->readable = 0;
-    if (s->ended == 0)
+    subscription->readable = 0;
+    if (subscription->peer_closed == 0)
         return false;
     subscription_close(world, id);
     subscription_back_off(world, id);
@@ -352,17 +359,17 @@ bool subscription_settle(struct world *world, uint32_t id)
 
 void subscription_job_done(struct world *world, uint32_t id, uint32_t job)
 {
-    struct subscription *s = subscription_of(world, id);
-    if (s->job == job)
-        s->job = 0;
+    struct subscription *subscription = subscription_of(world, id);
+    if (subscription->job == job)
+        subscription->job = 0;
 }
 
 void subscription_end(struct world *world, uint32_t id)
 {
-    struct subscription *s = subscription_of(world, id);
+    struct subscription *subscription = subscription_of(world, id);
     subscription_set_timer(world, id, 0);
-    if (s->monitor_event != 0)
-        world_cancel(world, s->monitor_event);
-    vector_clear(&world->region, &s->sentinels);
-    *s = (struct subscription){.route = s->route};
+    if (subscription->monitor_event != 0)
+        world_cancel(world, subscription->monitor_event);
+    vector_clear(&world->region, &subscription->sentinels);
+    *subscription = (struct subscription){.discovery = subscription->discovery};
 }

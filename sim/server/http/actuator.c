@@ -12,20 +12,20 @@ static bool has_indicator(const struct world *world, const char *names)
 {
     uint32_t to = component_named(world, names, 0);
     return to != 0 && (pools_accepts_sql(world, to) || resp_is_target(world, to) ||
-                       call_is_exchange(world, to) || bus_via(world, names)[0] != 0);
+                       call_is_exchange(world, to) || bus_sentinel_names(world, names)[0] != 0);
 }
 
-bool actuator_checks(const struct world *world, uint32_t id, uint32_t pool)
+bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool)
 {
     const struct call_settings *call = &server_target(world, id, pool)->settings;
     if (pool < POOL_CALLS)
         return call->name[0] != 0 && !bus_is_topic(world, call->name);
-    return call->sql || call->lookup != LOOKUP_DIRECT || has_indicator(world, call->name);
+    return call->is_sql || call->lookup != LOOKUP_DIRECT || has_indicator(world, call->name);
 }
 
 uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool)
 {
-    return call_target_leads_to(world, server_target(world, id, pool), 0);
+    return call_target_destination(world, server_target(world, id, pool), 0);
 }
 
 bool actuator_bus_is_down(const struct world *world, uint32_t id)
@@ -48,18 +48,18 @@ static uint32_t next_target(struct world *world, uint32_t id, struct job *j)
     struct route_targets targets;
     for (; j->indicator < POOLS; j->indicator++)
         if (j->indicator < server_of(world, id)->calls_end &&
-            actuator_checks(world, id, j->indicator))
+            actuator_has_indicator(world, id, j->indicator))
             return server_target_index(j->indicator++);
     route_targets_of(world, id, &targets);
     while (j->indicator - POOLS < targets.count) {
-        const char *names = targets.at[j->indicator++ - POOLS].names;
+        const char *names = targets.items[j->indicator++ - POOLS].names;
         if (!has_indicator(world, names) || is_checked_by_settings(world, id, names))
             continue;
         uint32_t target = call_target(world, id, names);
         if (target != 0) {
             struct call_settings *settings = &call_target_at(world, id, target)->settings;
-            settings->sql = pools_accepts_sql(world, component_find(world, names));
-            if (!settings->lettuce)
+            settings->is_sql = pools_accepts_sql(world, component_find(world, names));
+            if (!settings->uses_lettuce)
                 settings->timeout_ns = runs_of(world, id)->timeout_ns;
             if (call_names_are_redis(world, names, settings->lookup))
                 settings->timeout_ns = calls_redis_timeout(world, id, settings->timeout_ns);

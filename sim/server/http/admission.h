@@ -12,13 +12,13 @@
 
 /* Gradient2Limit of Netflix's concurrency-limits (TRUTH cures.shed.gradient2). */
 struct gradient {
-    uint64_t limit;    /* In millionths. */
-    uint64_t usual_ns; /* Long-term average of the response time. */
-    uint64_t sum_ns;   /* Sum of the first samples, which use a simple average. */
+    uint64_t limit;      /* In millionths. */
+    uint64_t average_ns; /* Long-term average of the response time. */
+    uint64_t sum_ns;     /* Sum of the first samples, which use a simple average. */
     uint64_t samples;
 };
 
-void gradient_begin(struct gradient *gradient);
+void gradient_init(struct gradient *gradient);
 /* Records a response time. `in_flight` is the number of requests in progress when the request
  * arrived, including itself. */
 void gradient_sample(struct gradient *gradient, uint64_t latency_ns, uint64_t in_flight);
@@ -27,7 +27,7 @@ uint64_t gradient_limit(const struct gradient *gradient);
 struct admission {
     uint64_t useless, shed;
     uint64_t in_flight; /* Admitted requests that have not finished. */
-    uint64_t worked;    /* Requests that this process has started. */
+    uint64_t started;   /* Requests that this process has started. */
     struct gradient gradient;
     event_id timer; /* Timeout of the request that has waited longest. */
     uint64_t timer_ns;
@@ -35,7 +35,7 @@ struct admission {
 
 /* The fail-answers and slow-answers faults. Like a bug, they survive a restart. */
 struct spoiled {
-    uint64_t fail_share, status;
+    uint64_t fail_share, fail_status;
     uint64_t slow_share, slow_ns;
     struct stream draws;
 };
@@ -48,12 +48,12 @@ struct job_queue;
 void admit_begin(struct world *world, uint32_t id); /* Called when the process starts. */
 void admit_end(struct world *world, uint32_t id);
 /* Returns the current limit, or 0 if there is none. */
-uint64_t admit_limit(const struct world *world, uint32_t id);
+uint64_t admission_limit(const struct world *world, uint32_t id);
 /* Returns false if the request is shed. */
 bool admit_request(struct world *world, uint32_t id, struct job *job);
 void admit_request_finished(struct world *world, uint32_t id, const struct job *job);
-/* Responds with 503 to the first queued request if it has waited for queue_timeout, and returns
- * true if so. */
+/* Responds with 503 to the first queued request if it has waited for queue_timeout, and
+ * returns true if so. */
 bool admit_expire_first(struct world *world, uint32_t id, struct job_queue *queue);
 /* Returns the CPU time of the next request, given that a warm process needs `cost_ns`. */
 uint64_t warmup_cost(struct world *world, uint32_t id, uint64_t cost_ns);

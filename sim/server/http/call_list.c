@@ -16,9 +16,9 @@
 #define CALL_VALUE_BYTES_DEFAULT 100u
 
 struct call_list {
-    struct call_settings at[CALLS_MOST];
-    uint32_t listed; /* Calls from calls= and via=. Value lists must have this length. */
-    uint32_t count;  /* Also includes the calls that only calls_at_start= names. */
+    struct call_settings calls[CALLS_MOST];
+    uint32_t listed_count; /* Calls from calls= and via=. Value lists must have this length. */
+    uint32_t count;        /* Also includes the calls that only calls_at_start= names. */
     bool too_many;
 };
 
@@ -49,19 +49,20 @@ static struct call_settings *list_add(const struct world *world, struct call_lis
                                       const char *name)
 {
     list->too_many = list->too_many || list->count == CALLS_MOST;
-    struct call_settings *call = &list->at[list->too_many ? CALLS_MOST - 1 : list->count++];
+    struct call_settings *call = &list->calls[list->too_many ? CALLS_MOST - 1 : list->count++];
     memset(call, 0, sizeof *call);
     memcpy(call->name, name, strlen(name));
-    call->sql = pools_accepts_sql(world, component_find(world, name));
+    call->is_sql = pools_accepts_sql(world, component_find(world, name));
     return call;
 }
 
-static void list_via(const struct world *world, struct call_list *list)
+static void apply_via(const struct world *world, struct call_list *list)
 {
     for (uint32_t i = 0; i < list->count; i++) {
-        unsigned kind = kind_named(world, list->at[i].name);
-        if (!list->at[i].sql && (list->count == 1 || kind == KIND_STORE || kind == KIND_NONE)) {
-            list->at[i].lookup = LOOKUP_SENTINELS;
+        unsigned kind = kind_named(world, list->calls[i].name);
+        if (!list->calls[i].is_sql &&
+            (list->count == 1 || kind == KIND_STORE || kind == KIND_NONE)) {
+            list->calls[i].lookup = LOOKUP_SENTINELS;
             return;
         }
     }
@@ -69,20 +70,20 @@ static void list_via(const struct world *world, struct call_list *list)
 }
 
 /* A route replaces `calls=` and `via=`, but not the calls at startup. */
-static void list_names(const struct world *world, const uint64_t *values, bool has_route,
-                       struct call_list *list)
+static void collect_calls(const struct world *world, const uint64_t *values, bool has_route,
+                          struct call_list *list)
 {
     const char *names = has_route ? "" : string_at(world, (ref)values[SERVER_CALLS]), *rest = names;
-    const char *first = string_at(world, (ref)values[SERVER_CALLS_AT_START]);
+    const char *startup_names = string_at(world, (ref)values[SERVER_CALLS_AT_START]);
     char name[NAME_BYTES];
     list->count = 0;
     list->too_many = false;
     while (text_list_next(&rest, name, sizeof name))
-        list_add(world, list, name)->at_start = list_has(first, name);
+        list_add(world, list, name)->at_start = list_has(startup_names, name);
     if (!has_route && string_at(world, (ref)values[SERVER_VIA])[0] != 0)
-        list_via(world, list);
-    list->listed = list->count;
-    while (text_list_next(&first, name, sizeof name))
+        apply_via(world, list);
+    list->listed_count = list->count;
+    while (text_list_next(&startup_names, name, sizeof name))
         if (!list_has(names, name))
             list_add(world, list, name)->at_start = 1;
 }
@@ -90,44 +91,45 @@ static void list_names(const struct world *world, const uint64_t *values, bool h
 /* --- Validation ------------------------------------------------------------------------------- */
 
 /* Names from the current value are not checked, because their components may have been removed. */
-static bool names_check(const struct world *world, uint32_t id, const uint64_t *values,
-                        uint16_t row, struct error *error)
+static bool check_target_names(const struct world *world, uint32_t id, const uint64_t *values,
+                               uint16_t parameter, struct error *error)
 {
-    const char *names = string_at(world, (ref)values[row]);
+    const char *names = string_at(world, (ref)values[parameter]);
     char name[NAME_BYTES];
     while (text_list_next(&names, name, sizeof name)) {
         uint32_t to = component_find(world, name);
         unsigned kind = kind_named(world, name);
-        if (list_has(parameter_text(world, id, row), name))
+        if (list_has(parameter_text(world, id, parameter), name))
             continue;
         if (to == 0)
-            return error_set(error, ERROR_NOTHING_NAMED, row, name);
+            return error_set(error, ERROR_NOTHING_NAMED, parameter, name);
         if (kind != KIND_STORE && kind != KIND_SERVER && kind != KIND_BALANCER &&
             !pools_accepts_sql(world, to))
-            return error_set(error, ERROR_SERVER_CALLS, row, name, catalog[kind]->name);
+            return error_set(error, ERROR_SERVER_CALLS, parameter, name, catalog[kind]->name);
     }
     return true;
 }
 
-static bool length_error(uint16_t row, uint32_t count, struct error *error)
+static bool length_error(uint16_t parameter, uint32_t count, struct error *error)
 {
     char number[24];
     text_add_u64(&TEXT(number), count);
-    return error_set(error, ERROR_CALLS_LENGTH, row, server_parameters[row].name, number);
+    return error_set(error, ERROR_CALLS_LENGTH, parameter, server_parameters[parameter].name,
+                     number);
 }
 
-static bool optional_check(const struct world *world, uint32_t id, const char *names,
-                           const struct call_list *list, struct error *error)
+static bool check_optional_names(const struct world *world, uint32_t id, const char *names,
+                                 const struct call_list *list, struct error *error)
 {
     char name[NAME_BYTES];
     uint32_t count = names_count(names);
     bool is_unchanged = strcmp(names, parameter_text(world, id, SERVER_CALLS_OPTIONAL)) == 0;
     while (text_list_next(&names, name, sizeof name)) {
         bool known = is_unchanged || is_yes_or_no(name);
-        if (is_yes_or_no(name) && count > 1 && count != list->listed)
-            return length_error(SERVER_CALLS_OPTIONAL, list->listed, error);
+        if (is_yes_or_no(name) && count > 1 && count != list->listed_count)
+            return length_error(SERVER_CALLS_OPTIONAL, list->listed_count, error);
         for (uint32_t i = 0; i < list->count; i++)
-            known = known || strcmp(list->at[i].name, name) == 0;
+            known = known || strcmp(list->calls[i].name, name) == 0;
         if (!known)
             return error_set(error, ERROR_CALLS_OPTIONAL, SERVER_CALLS_OPTIONAL, name);
     }
@@ -162,22 +164,24 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
         !(slots_via_is_cluster(world, via) ? slots_check_names(world, via, SERVER_VIA, error)
                                            : sentinel_check_names(world, via, SERVER_VIA, error)))
         return false;
-    if (!names_check(world, id, values, SERVER_CALLS, error) ||
-        !names_check(world, id, values, SERVER_CALLS_AT_START, error))
+    if (!check_target_names(world, id, values, SERVER_CALLS, error) ||
+        !check_target_names(world, id, values, SERVER_CALLS_AT_START, error))
         return false;
-    list_names(world, values, false, &list);
+    collect_calls(world, values, false, &list);
     if (list.too_many)
         return error_set(error, ERROR_CALLS_MANY, SERVER_CALLS, NULL);
     for (uint32_t i = 0; i < list.count; i++) {
-        uint32_t to = component_find(world, list.at[i].name);
-        if (list.at[i].sql && !pools_check_level(world, to, values, SERVER_POOL, error))
+        uint32_t to = component_find(world, list.calls[i].name);
+        if (list.calls[i].is_sql &&
+            !pools_check_commit_level(world, to, values, SERVER_POOL, error))
             return false;
     }
-    for (uint16_t row = SERVER_CALLS_OP; calls_take_list(row) && list.listed != 0; row++)
-        if (!parameter_item(world, values[row], 0, list.listed, &item))
-            return length_error(row, list.listed, error);
-    return optional_check(world, id, string_at(world, (ref)values[SERVER_CALLS_OPTIONAL]), &list,
-                          error) &&
+    for (uint16_t parameter = SERVER_CALLS_OP; calls_take_list(parameter) && list.listed_count != 0;
+         parameter++)
+        if (!parameter_item(world, values[parameter], 0, list.listed_count, &item))
+            return length_error(parameter, list.listed_count, error);
+    return check_optional_names(world, id, string_at(world, (ref)values[SERVER_CALLS_OPTIONAL]),
+                                &list, error) &&
            (cache[0] == 0 || strcmp(cache, parameter_text(world, id, SERVER_CACHE)) == 0 ||
             calls_check_redis(world, cache, SERVER_CACHE, ERROR_NO_CACHE, error)) &&
            route_parameter_check(world, values, SERVER_ROUTE, error) &&
@@ -189,79 +193,80 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
 
 /* Returns a setting's value for call i. A call that has no entry in a list gets `default_value`,
  * and a single value applies to all calls. */
-static uint64_t value_for(const struct world *world, uint32_t id, unsigned row,
+static uint64_t value_for(const struct world *world, uint32_t id, unsigned parameter,
                           const struct call_list *list, uint32_t i, uint64_t default_value)
 {
-    uint64_t value = parameter_get(world, id, row), item;
-    if (parameter_is_list(value) && i >= list->listed)
+    uint64_t value = parameter_get(world, id, parameter), item;
+    if (parameter_is_list(value) && i >= list->listed_count)
         return default_value;
-    return parameter_item(world, value, i, list->listed, &item) ? item : default_value;
+    return parameter_item(world, value, i, list->listed_count, &item) ? item : default_value;
 }
 
 static bool is_optional(const char *names, const struct call_settings *call, uint32_t i)
 {
     char word[NAME_BYTES];
-    bool alone = names_count(names) == 1;
+    bool is_single = names_count(names) == 1;
     for (uint32_t at = 0; text_list_next(&names, word, sizeof word); at++)
-        if (is_yes(word) ? alone || at == i : strcmp(word, call->name) == 0)
+        if (is_yes(word) ? is_single || at == i : strcmp(word, call->name) == 0)
             return true;
     return false;
 }
 
-static void call_values(const struct world *world, uint32_t id, const struct call_list *list,
-                        uint32_t i, struct call_settings *call)
+static void read_call_settings(const struct world *world, uint32_t id, const struct call_list *list,
+                               uint32_t i, struct call_settings *call)
 {
     call->op = (uint8_t)value_for(world, id, SERVER_CALLS_OP, list, i, CALL_OP_GET);
-    call->keys = value_for(world, id, SERVER_CALLS_KEYS, list, i, CALL_KEYS_DEFAULT);
+    call->key_count = value_for(world, id, SERVER_CALLS_KEYS, list, i, CALL_KEYS_DEFAULT);
     call->value_bytes = value_for(world, id, SERVER_CALLS_VALUE, list, i, CALL_VALUE_BYTES_DEFAULT);
-    call->connections =
+    call->max_connections =
         (uint32_t)value_for(world, id, SERVER_CALLS_CONNECTIONS, list, i, CALL_CONNECTIONS_DEFAULT);
     call->timeout_ns = value_for(world, id, SERVER_CALLS_TIMEOUT, list, i, CALL_TIMEOUT_DEFAULT_NS);
     call->optional = is_optional(parameter_text(world, id, SERVER_CALLS_OPTIONAL), call, i) ||
                      (!call->at_start && parameter_get(world, id, SERVER_FALLBACK) != 0);
-    if (call->at_start && i >= list->listed)
+    if (call->at_start && i >= list->listed_count)
         call->op = CALL_OP_GET;
-    if (!call->sql)
+    if (!call->is_sql)
         return;
     if (!parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
         call->timeout_ns = 0;
     if (!parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS) ||
         (parameter_is_written(world, id, SERVER_POOL + POOL_MAXIMUM_SIZE) &&
          server_of(world, id)->sized_by_calls == 0))
-        call->connections = 0;
+        call->max_connections = 0;
 }
 
 /* The cache is in front of the first database, or else of the first call. */
-static void list_cached(struct call_list *list)
+static void mark_cached_calls(struct call_list *list)
 {
     const struct call_settings *cached_call = NULL;
-    for (uint32_t i = 0; i < list->listed; i++)
-        if (!list->at[i].at_start && (cached_call == NULL || list->at[i].sql > cached_call->sql))
-            cached_call = &list->at[i];
-    for (uint32_t i = 0; i < list->listed && cached_call != NULL; i++)
-        list->at[i].cached =
-            !list->at[i].at_start && strcmp(list->at[i].name, cached_call->name) == 0;
+    for (uint32_t i = 0; i < list->listed_count; i++)
+        if (!list->calls[i].at_start &&
+            (cached_call == NULL || list->calls[i].is_sql > cached_call->is_sql))
+            cached_call = &list->calls[i];
+    for (uint32_t i = 0; i < list->listed_count && cached_call != NULL; i++)
+        list->calls[i].cached =
+            !list->calls[i].at_start && strcmp(list->calls[i].name, cached_call->name) == 0;
 }
 
-static void databases_use(struct world *world, uint32_t id, const struct call_list *list)
+static void configure_database_pools(struct world *world, uint32_t id, const struct call_list *list)
 {
     struct pool_target targets[CALLS_MOST];
     uint32_t count = 0;
     for (uint32_t i = 0; i < list->count; i++)
-        if (list->at[i].sql) {
-            memcpy(targets[count].name, list->at[i].name, NAME_BYTES);
-            targets[count++].size = list->at[i].connections;
+        if (list->calls[i].is_sql) {
+            memcpy(targets[count].name, list->calls[i].name, NAME_BYTES);
+            targets[count++].size = list->calls[i].max_connections;
         }
     pools_use(world, id, targets, count);
 }
 
-static void client_choose(const struct world *world, uint32_t id, const char *names, bool previous,
-                          struct call_settings *call)
+static void choose_redis_client(const struct world *world, uint32_t id, const char *names,
+                                bool used_lettuce, struct call_settings *call)
 {
-    call->lettuce = lettuce_serves(world, id, names, call->lookup, previous);
-    if (call->lettuce && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
+    call->uses_lettuce = lettuce_handles_target(world, id, names, call->lookup, used_lettuce);
+    if (call->uses_lettuce && !parameter_is_written(world, id, SERVER_CALLS_TIMEOUT))
         call->timeout_ns = LETTUCE_TIMEOUT_NS;
-    if (call->lettuce || call_names_are_redis(world, names, call->lookup))
+    if (call->uses_lettuce || call_names_are_redis(world, names, call->lookup))
         call->timeout_ns = calls_redis_timeout(world, id, call->timeout_ns);
 }
 
@@ -272,10 +277,11 @@ static void configure_auxiliary_target(struct world *world, uint32_t id,
                                        const char *names)
 {
     struct call_settings call = {.lookup = server_target(world, id, pool)->settings.lookup};
-    call_values(world, id, list, CALLS_MOST, &call);
+    read_call_settings(world, id, list, CALLS_MOST, &call);
     text_add(&TEXT(call.name), names);
     call.lookup = (uint8_t)call_lookup_of(world, names, call.lookup);
-    client_choose(world, id, names, server_target(world, id, pool)->settings.lettuce, &call);
+    choose_redis_client(world, id, names, server_target(world, id, pool)->settings.uses_lettuce,
+                        &call);
     if (pool == POOL_CACHE && parameter_get(world, id, SERVER_CACHE_TIMEOUT) != 0)
         call.timeout_ns = parameter_get(world, id, SERVER_CACHE_TIMEOUT);
     if (pool == POOL_BUS) {
@@ -291,10 +297,10 @@ static void configure_auxiliary_target(struct world *world, uint32_t id,
     call_target_set(world, id, server_target_index(pool), names, &call);
 }
 
-static void list_read(struct world *world, uint32_t id, struct call_list *list)
+static void configure_call_targets(struct world *world, uint32_t id, struct call_list *list)
 {
     /* Calls may still be waiting for a target that is no longer in the list. */
-    static const struct call_settings unused_target = {.connections = CALL_CONNECTIONS_DEFAULT,
+    static const struct call_settings unused_target = {.max_connections = CALL_CONNECTIONS_DEFAULT,
                                                        .timeout_ns = CALL_TIMEOUT_DEFAULT_NS};
     const char *via = parameter_text(world, id, SERVER_VIA);
     bool reads_later = false;
@@ -303,43 +309,43 @@ static void list_read(struct world *world, uint32_t id, struct call_list *list)
     for (uint32_t i = list->count; i-- > 0;) {
         /* The copy avoids a false -Wstringop-overread from gcc 12 with sanitizers. */
         const struct call_settings previous = call_target_at(world, id, i + 1)->settings;
-        struct call_settings *call = &list->at[i];
+        struct call_settings *call = &list->calls[i];
         if (kind_named(world, call->name) == KIND_NONE && strcmp(previous.name, call->name) == 0)
-            call->sql = previous.sql; /* The target was removed. */
-        call_values(world, id, list, i, call);
+            call->is_sql = previous.is_sql; /* The target was removed. */
+        read_call_settings(world, id, list, i, call);
         call->reads_later = reads_later;
-        reads_later = reads_later || (call->sql && !call_writes(call));
+        reads_later = reads_later || (call->is_sql && !call_op_is_write(call));
         if (call->lookup != LOOKUP_DIRECT &&
             call_lookup_of(world, via, previous.lookup) == LOOKUP_CLUSTER)
             call->lookup = LOOKUP_CLUSTER;
         if (call->name[0] == 0)
             text_add(&TEXT(call->name), via);
         const char *names = call->lookup != LOOKUP_DIRECT ? via : call->name;
-        client_choose(world, id, names, previous.lettuce, call);
+        choose_redis_client(world, id, names, previous.uses_lettuce, call);
         call_target_set(world, id, i + 1, names, call);
     }
 }
 
 /* The circuit breakers exist from the start, so that /actuator/circuitbreakers lists them. */
-static void steps_compile(struct world *world, uint32_t id, const struct call_list *list)
+static void compile_steps(struct world *world, uint32_t id, const struct call_list *list)
 {
     const char *publish = parameter_text(world, id, SERVER_PUBLISH);
-    bool cached = server_target(world, id, POOL_CACHE)->settings.name[0] != 0;
+    bool has_cache = server_target(world, id, POOL_CACHE)->settings.name[0] != 0;
     const struct shorthand_options options = {
         .call_count = list->count,
-        .cache_target = cached ? server_target_index(POOL_CACHE) : 0,
+        .cache_target = has_cache ? server_target_index(POOL_CACHE) : 0,
         .cache_ttl_ns = parameter_get(world, id, SERVER_CACHE_TTL),
-        .cold = parameter_get(world, id, SERVER_COLD),
+        .cold_share = parameter_get(world, id, SERVER_COLD),
         .single_flight = parameter_get(world, id, SERVER_SINGLE_FLIGHT) != 0,
-        .cache_breaker = cached &&
+        .cache_breaker = has_cache &&
                          parameter_get(world, id, SERVER_MITIGATIONS + MITIGATION_BREAKER) != 0 &&
                          parameter_get(world, id, SERVER_CACHE_BREAKER) != 0};
-    bool to_queue =
+    bool publishes_to_queue =
         bus_is_topic(world, publish) || call_is_exchange(world, component_named(world, publish, 0));
     shorthand_compile(world, id, &options,
-                      to_queue && server_of(world, id)->route == 0 ? publish : "");
+                      publishes_to_queue && server_of(world, id)->route == 0 ? publish : "");
     for (uint32_t i = 0; i < list->count && mitigations_are_on(world, id); i++)
-        if (!list->at[i].at_start)
+        if (!list->calls[i].at_start)
             call_target_gate(world, id, i + 1);
     if (options.cache_breaker)
         call_target_gate(world, id, options.cache_target);
@@ -347,47 +353,47 @@ static void steps_compile(struct world *world, uint32_t id, const struct call_li
 
 void calls_read(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
+    struct server *server = server_of(world, id);
     struct call_list list;
-    v->route = component_find(world, parameter_text(world, id, SERVER_ROUTE));
-    const char *cache = v->route == 0 ? parameter_text(world, id, SERVER_CACHE) : "";
-    list_names(world, arena_at(&world->region, component_at(world, id)->running), v->route != 0,
-               &list);
+    server->route = component_find(world, parameter_text(world, id, SERVER_ROUTE));
+    const char *cache = server->route == 0 ? parameter_text(world, id, SERVER_CACHE) : "";
+    collect_calls(world, arena_at(&world->region, component_at(world, id)->running),
+                  server->route != 0, &list);
     if (cache[0] != 0)
-        list_cached(&list);
-    const struct redis_client_rows rows = {SERVER_LETTUCE, SERVER_REDIS_OPTIONS,
-                                           SERVER_SO_KEEPALIVE, SERVER_RETRY_ATTEMPTS};
-    redis_client_configure(world, id, rows,
+        mark_cached_calls(&list);
+    const struct redis_client_parameters parameters = {SERVER_LETTUCE, SERVER_REDIS_OPTIONS,
+                                                       SERVER_SO_KEEPALIVE, SERVER_RETRY_ATTEMPTS};
+    redis_client_configure(world, id, parameters,
                            parameter_is_written(world, id, SERVER_CALLS_TIMEOUT)
                                ? value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, 0)
                                : 0);
     configure_auxiliary_target(world, id, &list, POOL_BUS, bus_names(world, id));
-    configure_auxiliary_target(world, id, &list, POOL_SESSIONS, sessions_store(world, id));
+    configure_auxiliary_target(world, id, &list, POOL_SESSIONS, sessions_redis_name(world, id));
     configure_auxiliary_target(world, id, &list, POOL_CACHE, cache);
-    list_read(world, id, &list);
-    v->calls_end = POOL_CALLS + list.count;
-    steps_compile(world, id, &list);
-    databases_use(world, id, &list);
+    configure_call_targets(world, id, &list);
+    server->calls_end = POOL_CALLS + list.count;
+    compile_steps(world, id, &list);
+    configure_database_pools(world, id, &list);
     const struct call_settings *shared = &server_target(world, id, POOL_SESSIONS)->settings;
-    v->calls.connections_max = shared->connections;
-    v->calls.http_connections_max = parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS)
-                                        ? shared->connections
-                                        : UINT32_MAX;
+    server->calls.connections_max = shared->max_connections;
+    server->calls.http_connections_max = parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS)
+                                             ? shared->max_connections
+                                             : UINT32_MAX;
     call_configure_idle_eviction(world, id, SERVER_HTTP_POOL);
-    v->runs.timeout_ns =
+    server->runs.timeout_ns =
         value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, CALL_TIMEOUT_DEFAULT_NS);
-    v->runs.sql_timeout_ns =
-        parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? v->runs.timeout_ns : 0;
-    server_schedule(world, id);
+    server->runs.sql_timeout_ns =
+        parameter_is_written(world, id, SERVER_CALLS_TIMEOUT) ? server->runs.timeout_ns : 0;
+    server_update_scheduler(world, id);
 }
 
 /* Spring starts its scheduler when the application is ready, and stops it at shutdown. */
-void server_schedule(struct world *world, uint32_t id)
+void server_update_scheduler(struct world *world, uint32_t id)
 {
-    const struct server *v = server_of(world, id);
+    const struct server *server = server_of(world, id);
     uint32_t route = component_find(world, parameter_text(world, id, SERVER_SCHEDULED));
     if (component_at(world, id)->up)
-        runs_configure(world, id, v->ready && !v->draining ? route : 0,
+        runs_configure(world, id, server->ready && !server->draining ? route : 0,
                        parameter_get(world, id, SERVER_FIXED_DELAY));
 }
 

@@ -88,7 +88,7 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
 bool calls_check_redis(struct world *world, const char *names, uint16_t parameter,
                        const struct error_code *wrong_kind, struct error *error);
 void calls_read(struct world *world, uint32_t id); /* Called at startup and after each change. */
-void server_schedule(struct world *world, uint32_t id);
+void server_update_scheduler(struct world *world, uint32_t id);
 void calls_changed(struct world *world, uint32_t id, unsigned parameter);
 
 /* --- calls.c: runs and calls --- */
@@ -113,7 +113,7 @@ bool calls_at_start(struct world *world, uint32_t id);
 /* --- actuator.c: /actuator/health --- */
 
 /* Returns whether the target of this call has a health indicator. */
-bool actuator_checks(const struct world *world, uint32_t id, uint32_t pool);
+bool actuator_has_indicator(const struct world *world, uint32_t id, uint32_t pool);
 /* Returns 0 if there is none. */
 uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool);
 /* Returns whether the server subscribes to a bus that has an indicator, and is disconnected from
@@ -126,6 +126,6 @@ void actuator_continue(struct world *world, uint32_t id, uint32_t job);
 
 unsigned server_asks(const struct world *world, uint32_t id);
 uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i);
-void server_depends(const struct world *world, uint32_t id, struct dependencies *on);
+void server_depends(const struct world *world, uint32_t id, struct dependencies *dependencies);
 
 #endif

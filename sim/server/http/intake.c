@@ -6,7 +6,7 @@
 #include "sim/server/server_state.h"
 
 static void job_init_from_request(struct world *world, uint32_t id, struct job *j,
-                                  struct channel *s, const struct message *request)
+                                  struct channel *channel, const struct message *request)
 {
     j->number = ws_request_number(request);
     if (message_protocol(request) == PROTOCOL_HTTP) {
@@ -29,9 +29,9 @@ static void job_init_from_request(struct world *world, uint32_t id, struct job *
         j->body = request->position.move_ns;
         j->sent_ns = request->position.phase_ns;
     }
-    s->requests++;
+    channel->requests++;
     server_of(world, id)->requests++;
-    trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, s->socket, id));
+    trace(world, id, TRACE_REQUEST_GOT, j->number, socket_peer(world, channel->socket, id));
 }
 
 COLD static void job_init_from_frame(struct world *world, uint32_t id, struct job *j,
@@ -50,11 +50,12 @@ COLD static void job_init_from_frame(struct world *world, uint32_t id, struct jo
     j->room = message->ws.room;
     j->sent_ns = message->ws.sent_ns;
     j->body = ws_data_bytes(message->bytes, true);
-    const struct server *v = server_of(world, id);
-    if (v->usual.publishes || v->usual.subscribes) {
-        const struct bus_message post = {.audience = audience_at(world, v, j->audience)->client,
-                                         .body = (uint32_t)j->body,
-                                         .who = j->who,
+    const struct server *server = server_of(world, id);
+    if (server->usual.publishes || server->usual.subscribes) {
+        const struct bus_message post = {.audience =
+                                             audience_at(world, server, j->audience)->client,
+                                         .body_bytes = (uint32_t)j->body,
+                                         .sender = j->who,
                                          .room = j->room,
                                          .number = j->number,
                                          .sent_ns = j->sent_ns};
@@ -65,48 +66,48 @@ COLD static void job_init_from_frame(struct world *world, uint32_t id, struct jo
 }
 
 /* The queue is full.  Tomcat's executor throws, and its connector closes the socket. */
-COLD static void refuse(struct world *world, uint32_t id, uint32_t job)
+COLD static void reject_queue_full(struct world *world, uint32_t id, uint32_t job)
 {
-    struct server *v = server_of(world, id);
-    v->refused++;
+    struct server *server = server_of(world, id);
+    server->refused++;
     if (parameter_get(world, id, SERVER_QUEUE_FULL) == SERVER_FULL_503) {
         answer_begin(world, id, job, 503);
         return;
     }
-    channel_close(world, id, job_at(world, v, job)->channel);
+    channel_close(world, id, job_at(world, server, job)->channel);
     work_over(world, id, job);
 }
 
 void work_request(struct world *world, uint32_t id, uint32_t channel, const struct message *request)
 {
-    struct server *v = server_of(world, id);
-    uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
+    struct server *server = server_of(world, id);
+    uint32_t job = rows_take(&world->region, &server->jobs, sizeof(struct job));
     if (job == 0)
         return; /* The region is full, so the simulation stops. */
-    struct channel *s = channel_at(world, v, channel);
-    struct job *j = job_at(world, v, job);
+    struct channel *connection = channel_at(world, server, channel);
+    struct job *j = job_at(world, server, job);
     j->channel = channel;
     j->flags = request->flags;
     j->type = request->type;
     j->since_ns = world->now_ns;
-    j->audience = s->audience;
+    j->audience = connection->audience;
     j->post = bus_message_of(request);
     if (j->post != 0)
         bus_message_hold(world, j->post);
     channel_busy(world, id, channel);
-    s->jobs++;
-    bool frame = (s->flags & CHANNEL_WS) != 0;
-    if (frame) {
+    connection->jobs++;
+    bool is_frame = (connection->flags & CHANNEL_WS) != 0;
+    if (is_frame) {
         job_init_from_frame(world, id, j, request);
-        if ((s->flags & CHANNEL_STOMP) != 0) {
+        if ((connection->flags & CHANNEL_STOMP) != 0) {
             stomp_receive(world, id, job);
             return;
         }
     } else {
-        job_init_from_request(world, id, j, s, request);
+        job_init_from_request(world, id, j, connection, request);
     }
-    if (!frame && work_is_full(world, id, s)) {
-        refuse(world, id, job);
+    if (!is_frame && work_is_full(world, id, connection)) {
+        reject_queue_full(world, id, job);
         return;
     }
     if (!admit_request(world, id, j)) {
@@ -116,6 +117,6 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     if (work_at_once(world, id, job))
         return;
     work_queue(world, id, job);
-    if (!work_settle(world, id) && !frame)
-        trace(world, id, TRACE_REQUEST_WAITS, j->number, v->queued - 1);
+    if (!work_settle(world, id) && !is_frame)
+        trace(world, id, TRACE_REQUEST_WAITS, j->number, server->queued - 1);
 }

@@ -3,21 +3,21 @@
 
 #include "sim/server/server_state.h"
 
-void queue_view_take(const struct world *world, uint32_t server, struct queue_view *view)
+void queue_view_compute(const struct world *world, uint32_t id, struct queue_view *view)
 {
-    const struct server *v = server_of(world, server);
-    uint64_t unseen = (uint64_t)v->queued + v->threads_busy;
+    const struct server *state = server_of(world, id);
+    uint64_t remaining = (uint64_t)state->queued + state->threads_busy;
     *view = (struct queue_view){0};
-    for (uint32_t i = 1; i <= v->jobs.used && unseen > 0; i++) {
-        const struct job *j = job_at(world, v, i);
+    for (uint32_t i = 1; i <= state->jobs.used && remaining > 0; i++) {
+        const struct job *j = job_at(world, state, i);
         if (j->state == 0 || (j->state != JOB_WAITING && j->thread != THREAD_REQUEST))
             continue;
-        unseen--;
+        remaining--;
         if (j->type != HTTP_REQUEST || j->channel == 0)
             continue;
-        const struct channel *s = channel_at(world, v, j->channel);
-        bool left = s->socket == 0 || (s->flags & CHANNEL_ENDED) != 0;
-        view->working_left += left && j->thread;
-        view->queued_left += left && !j->thread;
+        const struct channel *channel = channel_at(world, state, j->channel);
+        bool is_abandoned = channel->socket == 0 || (channel->flags & CHANNEL_ENDED) != 0;
+        view->working_abandoned += is_abandoned && j->thread;
+        view->queued_abandoned += is_abandoned && !j->thread;
     }
 }

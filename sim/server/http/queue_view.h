@@ -11,9 +11,9 @@ struct world;
 
 /* Requests whose caller has closed the connection, so nobody will read their responses. */
 struct queue_view {
-    uint32_t queued_left;  /* Those waiting for a thread or an event loop. */
-    uint32_t working_left; /* Those that hold a thread. */
+    uint32_t queued_abandoned;  /* Those waiting for a thread or an event loop. */
+    uint32_t working_abandoned; /* Those that hold a thread. */
 };
-void queue_view_take(const struct world *world, uint32_t server, struct queue_view *view);
+void queue_view_compute(const struct world *world, uint32_t id, struct queue_view *view);
 
 #endif

@@ -17,7 +17,7 @@ static const char *sessions_setting(const struct world *world, uint32_t id)
     return parameter_text(world, id, SERVER_SESSIONS);
 }
 
-const char *sessions_store(const struct world *world, uint32_t id)
+const char *sessions_redis_name(const struct world *world, uint32_t id)
 {
     const char *setting = sessions_setting(world, id);
     return text_same_key(setting, "no") || text_same_key(setting, "memory") ? "" : setting;
@@ -39,11 +39,11 @@ static void start_login(struct job *job)
 /* A 401 is not counted if the caller has disconnected, because it then logs nobody out. */
 static uint32_t status_of(struct world *world, uint32_t id, const struct job *job, bool known)
 {
-    struct server *v = server_of(world, id);
+    struct server *server = server_of(world, id);
     if (known)
         return 200;
-    const struct channel *s = channel_at(world, v, job->channel);
-    v->sessions_unknown += s->socket != 0 && (s->flags & CHANNEL_ENDED) == 0;
+    const struct channel *channel = channel_at(world, server, job->channel);
+    server->sessions_unknown += channel->socket != 0 && (channel->flags & CHANNEL_ENDED) == 0;
     return 401;
 }
 
@@ -54,21 +54,21 @@ enum { REQUESTED_LAST, STARTED_LAST, LOGINS };
 
 uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job)
 {
-    struct server *v = server_of(world, id);
-    bool begins = job->login == 0;
-    if (begins)
+    struct server *server = server_of(world, id);
+    bool is_new_login = job->login == 0;
+    if (is_new_login)
         start_login(job);
     if (!text_same_key(sessions_setting(world, id), "memory"))
         return 0;
-    const struct ws_who last = {job->visitor.client, job->visitor.number * LOGINS};
-    uint32_t row = begins ? connected_users_need(world, &v->visitors, last)
-                          : connected_users_find(world, &v->visitors, last.client);
-    uint32_t *logins = connected_users_entry(world, &v->visitors, row, last.number);
+    const struct ws_who last_entry = {job->visitor.client, job->visitor.number * LOGINS};
+    uint32_t row = is_new_login ? connected_users_need(world, &server->visitors, last_entry)
+                                : connected_users_find(world, &server->visitors, last_entry.client);
+    uint32_t *logins = connected_users_entry(world, &server->visitors, row, last_entry.number);
     if (logins == NULL)
         return status_of(world, id, job, false);
     logins -= STARTED_LAST;
-    if (begins) {
-        v->sessions += logins[STARTED_LAST] == 0;
+    if (is_new_login) {
+        server->sessions += logins[STARTED_LAST] == 0;
         if (logins[STARTED_LAST] == 0 || job->login - logins[REQUESTED_LAST] <= INT32_MAX)
             logins[REQUESTED_LAST] = job->login;
         logins[STARTED_LAST] = job->login;
@@ -79,23 +79,23 @@ uint32_t sessions_lookup(struct world *world, uint32_t id, struct job *job)
 }
 
 /* Returns the session's Redis key, which is as long as a real one. */
-static uint64_t key_of_session(const struct job *job)
+static uint64_t session_key(const struct job *job)
 {
-    uint64_t visitor = (uint64_t)job->visitor.client << 32 | job->visitor.number;
-    return (uint64_t)1 << 62 | ((visitor * 0x9e3779b97f4a7c15u ^ job->login) >> 2);
+    uint64_t user = (uint64_t)job->visitor.client << 32 | job->visitor.number;
+    return (uint64_t)1 << 62 | ((user * 0x9e3779b97f4a7c15u ^ job->login) >> 2);
 }
 
 void sessions_query_redis(struct world *world, uint32_t id, uint32_t job)
 {
     const struct job *j = job_at(world, server_of(world, id), job);
-    bool begins = (j->flags & HTTP_FLAG_SESSION) != 0;
-    enum resp_type type = begins ? RESP_SET : RESP_GET;
-    uint64_t value = begins ? SESSION_BYTES : 0;
+    bool is_new_login = (j->flags & HTTP_FLAG_SESSION) != 0;
+    enum resp_type type = is_new_login ? RESP_SET : RESP_GET;
+    uint64_t value = is_new_login ? SESSION_BYTES : 0;
     struct call_request request = {
         .target = server_target_index(POOL_SESSIONS),
-        .message = {.bytes = resp_request_bytes(type, key_of_session(j), value),
+        .message = {.bytes = resp_request_bytes(type, session_key(j), value),
                     .type = (uint16_t)type,
-                    .command = {.key = key_of_session(j), .value_bytes = value}}};
+                    .command = {.key = session_key(j), .value_bytes = value}}};
     job_call_start(world, id, job, STAGE_SESSION, &request);
 }
 

@@ -9,11 +9,11 @@
 
 /* Implements kind->tell. Database errors are printed to `output`; `error` is only for SQL that
  * the lab does not simulate. */
-bool sql_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
+bool sql_tell(struct world *world, uint32_t id, const struct command *args, struct text *output,
               struct error *error);
 
 /* Example statements for kind->tells. */
-#define POSTGRES_TELLS                                                                             \
+#define POSTGRES_EXAMPLE_STATEMENTS                                                                \
     "SELECT * FROM pg_stat_activity|SELECT * FROM pg_locks|SELECT * FROM pg_stat_replication|"     \
     "SELECT * FROM pg_replication_slots|"                                                          \
     "SELECT state, count(*) FROM pg_stat_activity GROUP BY state|"                                 \
@@ -22,7 +22,7 @@ bool sql_tell(struct world *world, uint32_t id, const struct command *words, str
     "SELECT pg_promote()|SELECT pg_create_physical_replication_slot('NAME')|"                      \
     "SELECT pg_drop_replication_slot('NAME')|SELECT pg_reload_conf()|SHOW ALL|"                    \
     "SHOW synchronous_commit|ALTER SYSTEM SET lock_timeout = '2s'|CHECKPOINT"
-#define MYSQL_TELLS                                                                                \
+#define MYSQL_EXAMPLE_STATEMENTS                                                                   \
     "SHOW PROCESSLIST|SHOW STATUS|SHOW VARIABLES|SHOW REPLICA STATUS|SET GLOBAL read_only = ON|"   \
     "SHOW TABLES|SELECT * FROM information_schema.innodb_trx|SELECT count(*) FROM data|KILL ID|"   \
     "STOP REPLICA SQL_THREAD|START REPLICA|"                                                       \

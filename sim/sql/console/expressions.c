@@ -5,7 +5,7 @@
 #define MINUTE_NS (60 * SECOND_NS)
 #define HOUR_NS   (60 * MINUTE_NS)
 
-void datum_put_text(struct datum *datum, const char *string)
+void datum_set_text(struct datum *datum, const char *string)
 {
     struct text text = datum_text(datum);
     if (string != NULL)
@@ -14,7 +14,7 @@ void datum_put_text(struct datum *datum, const char *string)
         datum->type = DATUM_NULL;
 }
 
-static void interval_add(struct text *text, int64_t number)
+static void append_interval(struct text *text, int64_t number)
 {
     uint64_t ns = number < 0 ? 0 - (uint64_t)number : (uint64_t)number;
     text_add(text, number < 0 ? "-" : "");
@@ -27,7 +27,7 @@ static void interval_add(struct text *text, int64_t number)
     text_add_padded(text, ns % SECOND_NS / MS_NS, 3);
 }
 
-static void hex_add(struct text *text, uint32_t number)
+static void append_hex(struct text *text, uint32_t number)
 {
     int shift = 28;
     while (shift != 0 && number >> shift == 0)
@@ -36,11 +36,11 @@ static void hex_add(struct text *text, uint32_t number)
         text_add_char(text, "0123456789ABCDEF"[number >> shift & 15]);
 }
 
-void datum_add(const struct console *tell, struct text *text, const struct datum *datum)
+void datum_append(const struct console *console, struct text *text, const struct datum *datum)
 {
     switch (datum->type) {
     case DATUM_NULL:
-        text_add(text, tell->mysql ? "NULL" : "");
+        text_add(text, console->mysql ? "NULL" : "");
         break;
     case DATUM_TEXT:
         text_add(text, datum->text);
@@ -49,16 +49,16 @@ void datum_add(const struct console *tell, struct text *text, const struct datum
         text_add_i64(text, datum->number);
         break;
     case DATUM_BOOLEAN:
-        text_add_char(text, (tell->mysql ? "01" : "ft")[datum->number != 0]);
+        text_add_char(text, (console->mysql ? "01" : "ft")[datum->number != 0]);
         break;
     case DATUM_TIME:
     case DATUM_INTERVAL:
-        interval_add(text, datum->number);
+        append_interval(text, datum->number);
         break;
     case DATUM_LSN:
-        hex_add(text, (uint32_t)((uint64_t)datum->number >> 32));
+        append_hex(text, (uint32_t)((uint64_t)datum->number >> 32));
         text_add_char(text, '/');
-        hex_add(text, (uint32_t)datum->number);
+        append_hex(text, (uint32_t)datum->number);
     }
 }
 
@@ -76,7 +76,7 @@ static const char *digits_read(const char *string, uint64_t *number)
 }
 
 /* Parses an interval such as `5 seconds`, `1min` or `00:01:30`. */
-static bool interval_read(const char *string, uint64_t *ns)
+static bool parse_interval(const char *string, uint64_t *ns)
 {
     static const struct {
         const char *names;
@@ -108,7 +108,7 @@ bool datum_convert(struct datum *datum, enum datum_type type)
     if (datum->type != DATUM_TEXT || type == DATUM_TEXT || type == DATUM_NULL)
         return true;
     if (type == DATUM_TIME || type == DATUM_INTERVAL) {
-        if (!interval_read(string, &number))
+        if (!parse_interval(string, &number))
             return false;
     } else if (type == DATUM_BOOLEAN) {
         number = console_equals_nocase("true", 4, string) || console_equals_nocase("t", 1, string);
@@ -118,18 +118,18 @@ bool datum_convert(struct datum *datum, enum datum_type type)
     } else if ((string = digits_read(string, &number)) == NULL || *string != 0) {
         return false;
     }
-    datum_put(datum, type, number);
+    datum_set(datum, type, number);
     return true;
 }
 
 /* NULL sorts last in PostgreSQL and first in MySQL. MySQL also compares text case-insensitively. */
-int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b)
+int datum_compare(const struct console *console, const struct datum *a, const struct datum *b)
 {
     if (a->type == DATUM_NULL || b->type == DATUM_NULL)
-        return ((a->type == DATUM_NULL) - (b->type == DATUM_NULL)) * (tell->mysql ? -1 : 1);
+        return ((a->type == DATUM_NULL) - (b->type == DATUM_NULL)) * (console->mysql ? -1 : 1);
     if (a->type != DATUM_TEXT || b->type != DATUM_TEXT)
         return (a->number > b->number) - (a->number < b->number);
-    if (!tell->mysql)
+    if (!console->mysql)
         return strcmp(a->text, b->text);
     size_t i = 0;
     while (a->text[i] != 0 && ascii_lower(a->text[i]) == ascii_lower(b->text[i]))
@@ -137,22 +137,22 @@ int datum_compare(const struct console *tell, const struct datum *a, const struc
     return (unsigned char)ascii_lower(a->text[i]) - (unsigned char)ascii_lower(b->text[i]);
 }
 
-bool console_like(const char *string, const char *pattern, bool any_case)
+bool console_like(const char *string, const char *pattern, bool ignore_case)
 {
     /* The pattern after the last %, and the end of the text that this % has matched so far. */
-    const char *star = NULL, *tried = NULL;
+    const char *star = NULL, *matched_end = NULL;
     while (*string != 0) {
         const char *letter = pattern + (pattern[0] == '\\' && pattern[1] != 0);
         if (*pattern == '%') {
             star = ++pattern;
-            tried = string;
+            matched_end = string;
         } else if (*pattern == '_' || *letter == *string ||
-                   (any_case && ascii_lower(*letter) == ascii_lower(*string))) {
+                   (ignore_case && ascii_lower(*letter) == ascii_lower(*string))) {
             pattern = letter + 1;
             string++;
         } else if (star != NULL) {
             pattern = star;
-            string = ++tried;
+            string = ++matched_end;
         } else {
             return false;
         }
@@ -161,34 +161,34 @@ bool console_like(const char *string, const char *pattern, bool any_case)
 }
 
 /* Converts a value to `type`. Invalid text is an error in PostgreSQL, but MySQL treats it as 0. */
-static void datum_coerce(struct console *tell, struct datum *datum, enum datum_type type)
+static void datum_coerce(struct console *console, struct datum *datum, enum datum_type type)
 {
     static const char *const names[] = {"",          "text",     "integer", "boolean",
                                         "timestamp", "interval", "pg_lsn"};
     if (datum_convert(datum, type))
         return;
-    if (!tell->mysql)
-        console_fail(tell, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
+    if (!console->mysql)
+        console_fail(console, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
                      datum->text);
-    datum_put(datum, type, 0);
+    datum_set(datum, type, 0);
 }
 
 static void evaluate_aggregate(struct query *query, const struct node *node, struct datum *datum)
 {
     const struct group group = query->group;
     struct datum row_value;
-    datum_put(datum, node->type == NODE_COUNT ? DATUM_NUMBER : DATUM_NULL, 0);
-    if (node->left == 0 || query->counted) {
-        datum->number = (int64_t)(query->counted ? query->count : group.count);
+    datum_set(datum, node->type == NODE_COUNT ? DATUM_NUMBER : DATUM_NULL, 0);
+    if (node->left == 0 || query->count_only) {
+        datum->number = (int64_t)(query->count_only ? query->count : group.count);
         return;
     }
     for (uint32_t i = 0; i < group.count; i++) {
-        query->group =
-            *(struct group *)vector_at(&query->tell->world->region, &query->rows, group.first + i);
-        query_value(query, node->left, &row_value);
+        query->group = *(struct group *)vector_at(&query->console->world->region, &query->rows,
+                                                  group.first + i);
+        query_evaluate(query, node->left, &row_value);
         if (row_value.type == DATUM_NULL)
             continue;
-        int order = datum_compare(query->tell, &row_value, datum);
+        int order = datum_compare(query->console, &row_value, datum);
         if (node->type == NODE_COUNT)
             datum->number++;
         else if (datum->type == DATUM_NULL || (node->type == NODE_MIN && order < 0) ||
@@ -200,42 +200,42 @@ static void evaluate_aggregate(struct query *query, const struct node *node, str
     query->group = group;
 }
 
-static void evaluate_add_or_subtract(struct console *tell, bool minus, struct datum *a,
+static void evaluate_add_or_subtract(struct console *console, bool minus, struct datum *a,
                                      struct datum *b)
 {
-    datum_coerce(tell, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
-    datum_coerce(tell, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
+    datum_coerce(console, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
+    datum_coerce(console, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
     uint64_t left = (uint64_t)a->number, right = (uint64_t)b->number;
     enum datum_type type = a->type;
     if (minus && a->type == b->type && (type == DATUM_TIME || type == DATUM_LSN))
         type = type == DATUM_TIME ? DATUM_INTERVAL : DATUM_NUMBER;
-    datum_put(a, type, minus ? left - right : left + right);
+    datum_set(a, type, minus ? left - right : left + right);
 }
 
 /* Applies a binary operator and stores the result in `a`. */
-static void evaluate_binary_operator(struct console *tell, const struct node *node, struct datum *a,
-                                     struct datum *b)
+static void evaluate_binary_operator(struct console *console, const struct node *node,
+                                     struct datum *a, struct datum *b)
 {
     bool unknown = a->type == DATUM_NULL || b->type == DATUM_NULL;
     if (node->type == NODE_OR || node->type == NODE_AND) {
-        bool decides = node->type == NODE_OR;
-        bool decided = (a->type != DATUM_NULL && (a->number != 0) == decides) ||
-                       (b->type != DATUM_NULL && (b->number != 0) == decides);
-        datum_put(a, unknown && !decided ? DATUM_NULL : DATUM_BOOLEAN, decided == decides);
+        bool is_or = node->type == NODE_OR;
+        bool decided = (a->type != DATUM_NULL && (a->number != 0) == is_or) ||
+                       (b->type != DATUM_NULL && (b->number != 0) == is_or);
+        datum_set(a, unknown && !decided ? DATUM_NULL : DATUM_BOOLEAN, decided == is_or);
     } else if (unknown) {
-        datum_put(a, DATUM_NULL, 0);
+        datum_set(a, DATUM_NULL, 0);
     } else if (node->type == NODE_LIKE) {
         char string[CONSOLE_TEXT_BYTES];
-        datum_add(tell, &TEXT_CLEARED(string), a);
-        datum_put(a, DATUM_BOOLEAN,
-                  console_like(string, b->text, tell->mysql || node->number != 0));
+        datum_append(console, &TEXT_CLEARED(string), a);
+        datum_set(a, DATUM_BOOLEAN,
+                  console_like(string, b->text, console->mysql || node->number != 0));
     } else if (node->type == NODE_COMPARE) {
-        datum_coerce(tell, a, b->type);
-        datum_coerce(tell, b, a->type);
-        int order = datum_compare(tell, a, b);
-        datum_put(a, DATUM_BOOLEAN, node->number >> ((order >= 0) + (order > 0)) & 1);
+        datum_coerce(console, a, b->type);
+        datum_coerce(console, b, a->type);
+        int order = datum_compare(console, a, b);
+        datum_set(a, DATUM_BOOLEAN, node->number >> ((order >= 0) + (order > 0)) & 1);
     } else {
-        evaluate_add_or_subtract(tell, node->type == NODE_MINUS, a, b);
+        evaluate_add_or_subtract(console, node->type == NODE_MINUS, a, b);
     }
 }
 
@@ -244,48 +244,48 @@ static void evaluate_leaf(struct query *query, const struct node *node, struct d
     char name[CONSOLE_NAME_BYTES];
     if (node->type == NODE_COLUMN) {
         if (query->group.count != 0)
-            query->view->cell(query->tell, query->group.row, node->number, datum);
+            query->view->cell(query->console, query->group.row, node->number, datum);
     } else if (node->type == NODE_SETTING) {
         token_text(&node->token, name, sizeof name);
-        console_setting(query->tell, name, datum);
+        console_read_setting(query->console, name, datum);
     } else if (node->number != DATUM_NULL) {
         datum->type = DATUM_TEXT;
         token_text(&node->token, datum->text, sizeof datum->text);
-        datum_coerce(query->tell, datum, (enum datum_type)node->number);
+        datum_coerce(query->console, datum, (enum datum_type)node->number);
     }
 }
 
-void query_value(struct query *query, uint8_t index, struct datum *datum)
+void query_evaluate(struct query *query, uint8_t index, struct datum *datum)
 {
     const struct node *node = &query->nodes[index];
-    datum_put(datum, DATUM_NULL, 0);
-    if (index == 0 || query->tell->failed)
+    datum_set(datum, DATUM_NULL, 0);
+    if (index == 0 || query->console->failed)
         return;
     if (node->type < NODE_CALL) {
         evaluate_leaf(query, node, datum);
-    } else if (node->act != 0) {
-        *datum = query->acted[node->act - 1];
+    } else if (node->side_effect != 0) {
+        *datum = query->side_effect_results[node->side_effect - 1];
     } else if (node->type == NODE_CALL) {
         struct datum arguments[2];
-        query_value(query, node->left, &arguments[0]);
-        query_value(query, node->right, &arguments[1]);
+        query_evaluate(query, node->left, &arguments[0]);
+        query_evaluate(query, node->right, &arguments[1]);
         node->function->call(query, arguments, datum);
     } else if (node->type <= NODE_SUM) {
         evaluate_aggregate(query, node, datum);
     } else if (node->type == NODE_NOT || node->type == NODE_IS_NULL) {
-        query_value(query, node->left, datum);
+        query_evaluate(query, node->left, datum);
         if (node->type == NODE_IS_NULL || datum->type != DATUM_NULL)
-            datum_put(datum, DATUM_BOOLEAN,
+            datum_set(datum, DATUM_BOOLEAN,
                       node->type == NODE_NOT ? datum->number == 0 : datum->type == DATUM_NULL);
     } else {
         struct datum right;
-        query_value(query, node->left, datum);
+        query_evaluate(query, node->left, datum);
         /* AND short-circuits, which matters for `... AND pg_terminate_backend(pid)`. */
         bool decided = node->type == NODE_AND && datum->number == 0 &&
                        (datum->type != DATUM_NULL || query->nodes[node->right].type == NODE_CALL);
-        query_value(query, decided ? 0 : node->right, &right);
+        query_evaluate(query, decided ? 0 : node->right, &right);
         if (node->left == 0) /* Unary minus. */
-            datum_put(datum, DATUM_NUMBER, 0);
-        evaluate_binary_operator(query->tell, node, datum, &right);
+            datum_set(datum, DATUM_NUMBER, 0);
+        evaluate_binary_operator(query->console, node, datum, &right);
     }
 }

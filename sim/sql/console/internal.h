@@ -20,7 +20,7 @@ enum token_type {
     TOKEN_NUMBER,
     TOKEN_STRING,
     TOKEN_UNTERMINATED, /* An unterminated quoted string. */
-    TOKEN_SIGN
+    TOKEN_SYMBOL
 };
 
 struct token {
@@ -34,18 +34,18 @@ struct console {
     struct world *world;
     uint32_t id;
     uint32_t pid;
-    uint32_t likely;     /* The last session visited, which pid lookups try first. */
-    bool mysql, mariadb; /* Both are true for MariaDB. */
-    bool vertical;       /* The statement ended with \G. */
+    uint32_t last_session; /* The last session visited, which pid lookups try first. */
+    bool mysql, mariadb;   /* Both are true for MariaDB. */
+    bool vertical;         /* The statement ended with \G. */
     bool failed;
-    bool has_acted; /* A statement has changed the world. */
+    bool has_side_effects; /* A statement has changed the world. */
     /* An enum sql_error, set if the statement canceled itself or terminated its own session. */
-    unsigned own_signal;
+    unsigned self_signal;
     const char *line;
     /* The start of the statement, and the end of the previous token. */
-    const char *statement, *behind;
+    const char *statement, *previous_end;
     struct token token;
-    struct text *answer;
+    struct text *output;
     struct error error; /* A limitation of the lab; the real database would accept the statement. */
     uint64_t lock_timeout_ns;     /* The lock timeout from SET. */
     struct vector signals;        /* Signals to send when the statement ends. */
@@ -54,35 +54,37 @@ struct console {
 };
 
 /* console.c */
-void console_signal(struct console *tell, uint32_t session, bool terminates);
+void console_signal(struct console *console, uint32_t session, bool terminate);
 /* Prints a note about input that the lab accepts but the real server refuses, with the error and
  * an alternative that works. */
-void console_note(struct console *tell, const char *error, const char *advice, const char *name);
+void console_print_note(struct console *console, const char *error, const char *advice,
+                        const char *name);
 /* Reports a successful change. `tag` is the command tag that psql prints. */
-bool console_done(struct console *tell, const char *tag);
+bool console_report_success(struct console *console, const char *tag);
 
 /* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
 bool console_equals_nocase(const char *a, size_t bytes, const char *b);
-size_t console_width(const char *words, size_t bytes); /* Counts UTF-8 characters. */
+size_t console_width(const char *text, size_t bytes); /* Counts UTF-8 characters. */
 /* Copies the text without its quotes. */
 void token_text(const struct token *token, char *to, size_t capacity);
-void console_next(struct console *tell);
-bool console_is(const struct console *tell, const char *word);
-bool console_is_listed(const char *name, const char *words); /* `list` is separated by spaces. */
-bool console_is_one_of(const struct console *tell, const char *words);
+void console_next(struct console *console);
+bool console_is(const struct console *console, const char *word);
+bool console_is_listed(const char *name, const char *list); /* `list` is separated by spaces. */
+bool console_is_one_of(const struct console *console, const char *words);
 /* Consumes all of the words, or none. */
-bool console_accept(struct console *tell, const char *words);
-bool console_expect(struct console *tell, const char *words);
-bool console_expect_end(struct console *tell); /* Fails unless the statement ends here. */
-bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
+bool console_accept(struct console *console, const char *words);
+bool console_expect(struct console *console, const char *words);
+bool console_expect_end(struct console *console); /* Fails unless the statement ends here. */
+bool console_parse_name(struct console *console, char name[CONSOLE_NAME_BYTES]);
 /* Reads a.b.c and keeps c. */
-bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
+bool console_parse_qualified_name(struct console *console, char name[CONSOLE_NAME_BYTES]);
 /* Prints a database error. The messages are templates with {0} and {1}. `at` is the error's
  * position in the line, or NULL. */
-bool console_fail(struct console *tell, const char *at, const char *postgres, const char *mysql,
+bool console_fail(struct console *console, const char *at, const char *postgres, const char *mysql,
                   const char *a, const char *b);
-bool console_fail_syntax(struct console *tell);
-bool console_fail_lab(struct console *tell, const struct error_code *id, const char *word);
+bool console_fail_syntax(struct console *console);
+bool console_fail_unsupported(struct console *console, const struct error_code *id,
+                              const char *word);
 
 /* --- values ----------------------------------------------------------------------------------- */
 
@@ -102,7 +104,7 @@ struct datum {
     char text[CONSOLE_TEXT_BYTES];
 };
 
-static inline void datum_put(struct datum *datum, enum datum_type type, uint64_t number)
+static inline void datum_set(struct datum *datum, enum datum_type type, uint64_t number)
 {
     datum->type = type;
     datum->number = (int64_t)number;
@@ -111,46 +113,48 @@ static inline void datum_put(struct datum *datum, enum datum_type type, uint64_t
 /* Sets the datum to an empty string and returns a text for appending to it. */
 static inline struct text datum_text(struct datum *datum)
 {
-    datum_put(datum, DATUM_TEXT, 0);
+    datum_set(datum, DATUM_TEXT, 0);
     return TEXT(datum->text);
 }
-void datum_put_text(struct datum *datum, const char *string); /* A null pointer yields SQL NULL. */
-void datum_add(const struct console *tell, struct text *text, const struct datum *datum);
+void datum_set_text(struct datum *datum, const char *string); /* A null pointer yields SQL NULL. */
+void datum_append(const struct console *console, struct text *text, const struct datum *datum);
 /* Converts a text datum to `type` and leaves other datums unchanged. Returns false if the text
  * is not a valid value of that type. */
 bool datum_convert(struct datum *datum, enum datum_type type);
-int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b);
-bool console_like(const char *string, const char *pattern, bool any_case);
+int datum_compare(const struct console *console, const struct datum *a, const struct datum *b);
+bool console_like(const char *string, const char *pattern, bool ignore_case);
 
 /* --- views and functions ---------------------------------------------------------------------- */
 
-enum { IN_POSTGRES = 1, IN_MYSQL = 2, IN_MARIADB = 4, IN_INNODB = 6, IN_ALL = 7 };
-static inline bool console_is_in(const struct console *tell, unsigned in)
+enum { ON_POSTGRES = 1, ON_MYSQL = 2, ON_MARIADB = 4, ON_INNODB = 6, ON_ALL_DIALECTS = 7 };
+static inline bool console_has_dialect(const struct console *console, unsigned dialects)
 {
-    return (in & (tell->mariadb ? IN_MARIADB : tell->mysql ? IN_MYSQL : IN_POSTGRES)) != 0;
+    return (dialects & (console->mariadb ? ON_MARIADB
+                        : console->mysql ? ON_MYSQL
+                                         : ON_POSTGRES)) != 0;
 }
 
 struct view_column {
     const char *name;
     uint16_t field; /* The id that is passed to `cell`. */
-    bool rare;      /* `SELECT *` omits this column. */
+    bool is_hidden; /* `SELECT *` omits this column. */
 };
 
 struct view {
     const char *name;
-    unsigned in;
+    unsigned dialects;
     const struct view_column *columns; /* Ends with a NULL name. */
     /* Returns the row after `row`, or the first row if `row` is 0. Returns 0 after the last row. */
-    uint64_t (*next)(struct console *tell, uint64_t row);
+    uint64_t (*next)(struct console *console, uint64_t row);
     void (*cell)(struct console *tell, uint64_t row, unsigned field, struct datum *datum);
 };
 
 struct query;
 struct function {
     const char *name;
-    unsigned in;
-    uint8_t least, most; /* The minimum and maximum number of arguments. */
-    bool acts;           /* It has side effects, so it is called once instead of once per row. */
+    unsigned dialects;
+    uint8_t min_arguments, max_arguments; /* The minimum and maximum number of arguments. */
+    bool has_side_effects; /* It has side effects, so it is called once instead of once per row. */
     void (*call)(struct query *query, const struct datum *arguments, struct datum *result);
 };
 
@@ -160,11 +164,11 @@ extern const struct view console_session_views[], console_setting_views[],
 extern const struct view_column console_variable_columns[];
 
 /* Returns the session with this pid, or 0 if there is none or the pid is the console's own. */
-uint32_t console_session_of(const struct console *tell, uint64_t pid);
+uint32_t console_session_of(const struct console *console, uint64_t pid);
 /* Returns the table's number. On failure, reports the error and returns SQL_NO_NUMBER. */
-uint16_t console_table(struct console *tell, const char *name, const char *at);
-const struct view *console_view(const struct console *tell, const char *name);
-const struct function *console_function(const struct console *tell, const char *name);
+uint16_t console_find_table(struct console *console, const char *name, const char *at);
+const struct view *console_find_view(const struct console *console, const char *name);
+const struct function *console_find_function(const struct console *console, const char *name);
 
 /* --- SELECT ----------------------------------------------------------------------------------- */
 
@@ -192,8 +196,9 @@ enum { LESS = 1, EQUAL = 2, GREATER = 4 };
 struct node {
     uint8_t type;        /* enum node_type */
     uint8_t left, right; /* Child nodes, counted from 1. For a call, these are the arguments. */
-    uint8_t act;         /* The index of the call's result in `side_effect_results`, counted from 1. */
-    uint32_t number;     /* For a column, its field. */
+    uint8_t
+        side_effect; /* The index of the call's result in `side_effect_results`, counted from 1. */
+    uint32_t number; /* For a column, its field. */
     struct token token;
     const struct function *function;
 };
@@ -206,7 +211,7 @@ struct output {
 
 struct outputs {
     unsigned count;
-    struct output at[CONSOLE_COLUMNS];
+    struct output items[CONSOLE_COLUMNS];
 };
 
 /* The rows of a view that produce one row of the result. */
@@ -216,29 +221,29 @@ struct group {
 };
 
 struct query {
-    struct console *tell;
+    struct console *console;
     const struct view *view; /* If NULL, the query reads one row with no columns. */
     struct view table_view;  /* The view of a declared table. */
     struct node nodes[CONSOLE_NODES + 1];
-    unsigned node_count, depth, act_count;
+    unsigned node_count, depth, side_effect_count;
     struct outputs columns, groups, order;
     uint8_t where;
-    bool aggregates;
-    bool counted; /* The rows are not scanned; `count` holds their number. */
-    bool signals; /* Functions send their signals during this pass. */
+    bool has_aggregates;
+    bool count_only;    /* The rows are not scanned; `count` holds their number. */
+    bool sends_signals; /* Functions send their signals during this pass. */
     uint64_t count, limit;
     struct vector rows; /* The matching rows, each as a struct group of one row. */
     struct group group; /* The group that is being evaluated. */
-    struct datum acted[CONSOLE_MAX_SIDE_EFFECTS];
+    struct datum side_effect_results[CONSOLE_MAX_SIDE_EFFECTS];
 };
 
 /* select_parser.c. Functions that return a node return 0 after an error. */
-uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8_t right);
-uint8_t query_expression(struct query *query);
-bool query_all_columns(struct query *query);
+uint8_t query_add_node(struct query *query, enum node_type type, uint8_t left, uint8_t right);
+uint8_t query_parse_expression(struct query *query);
+bool query_add_all_columns(struct query *query);
 bool console_parse_select(struct query *query); /* Parses what follows the keyword SELECT. */
 /* expressions.c */
-void query_value(struct query *query, uint8_t index, struct datum *datum);
+void query_evaluate(struct query *query, uint8_t index, struct datum *datum);
 /* select_executor.c: executes the query and prints the result. */
 bool console_execute_select(struct query *query);
 /* result_format.c */
@@ -250,12 +255,13 @@ bool query_from_table(struct query *query, const char *name, const char *at);
 bool query_plan(struct query *query);
 
 /* replication_views.c: these read what follows the word START or STOP. */
-bool console_start(struct console *tell);
-bool console_stop(struct console *tell);
+bool console_run_start(struct console *console);
+bool console_run_stop(struct console *console);
 /* settings.c */
-bool console_setting(struct console *tell, const char *name, struct datum *datum);
-bool console_set(struct console *tell);          /* Parses and runs what follows SET. */
-bool console_alter_system(struct console *tell); /* Parses and runs what follows ALTER SYSTEM. */
-void console_reload(struct console *tell);
+bool console_read_setting(struct console *console, const char *name, struct datum *datum);
+bool console_run_set(struct console *console); /* Parses and runs what follows SET. */
+bool console_run_alter_system(
+    struct console *console); /* Parses and runs what follows ALTER SYSTEM. */
+void console_reload(struct console *console);
 
 #endif

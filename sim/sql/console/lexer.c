@@ -27,90 +27,92 @@ static size_t quoted_bytes(const char *at)
     return 0;
 }
 
-static struct token token_at(const struct console *tell, const char *at)
+static struct token token_at(const struct console *console, const char *at)
 {
-    static const char *const pairs[] = {"<>", "!=", "<=", ">=", "::", "@@", "\\G", "\\g"};
-    struct token token = {TOKEN_SIGN, at, 1};
+    static const char *const two_char_symbols[] = {
+        "<>", "!=", "<=", ">=", "::", "@@", "\\G", "\\g"};
+    struct token token = {TOKEN_SYMBOL, at, 1};
     if (*at == 0)
         return (struct token){TOKEN_END, at, 0};
     if (is_letter(*at) || ascii_is_digit(*at)) {
         token.type = ascii_is_digit(*at) ? TOKEN_NUMBER : TOKEN_WORD;
         while (ascii_is_digit(at[token.bytes]) || is_letter(at[token.bytes]))
             token.bytes++;
-    } else if (*at == '\'' || *at == '"' || (*at == '`' && tell->mysql)) {
+    } else if (*at == '\'' || *at == '"' || (*at == '`' && console->mysql)) {
         size_t bytes = quoted_bytes(at);
-        token.type = *at == '\'' || (*at == '"' && tell->mysql) ? TOKEN_STRING : TOKEN_NAME;
+        token.type = *at == '\'' || (*at == '"' && console->mysql) ? TOKEN_STRING : TOKEN_NAME;
         token.type = bytes != 0 ? token.type : TOKEN_UNTERMINATED;
         token.bytes = bytes != 0 ? bytes : strlen(at);
     }
-    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++)
-        if (strncmp(at, pairs[i], 2) == 0)
+    for (size_t i = 0; i < sizeof two_char_symbols / sizeof two_char_symbols[0]; i++)
+        if (strncmp(at, two_char_symbols[i], 2) == 0)
             token.bytes = 2;
     return token;
 }
 
-void console_next(struct console *tell)
+void console_next(struct console *console)
 {
-    const char *at = tell->token.at + tell->token.bytes;
-    tell->behind = at;
+    const char *at = console->token.at + console->token.bytes;
+    console->previous_end = at;
     at += strspn(at, " \t\r\n");
     if (strncmp(at, "--", 2) == 0)
         at += strlen(at);
-    tell->token = token_at(tell, at);
+    console->token = token_at(console, at);
 }
 
-bool console_is(const struct console *tell, const char *word)
+bool console_is(const struct console *console, const char *word)
 {
-    return console_equals_nocase(tell->token.at, tell->token.bytes, word);
+    return console_equals_nocase(console->token.at, console->token.bytes, word);
 }
 
-bool console_is_listed(const char *name, const char *words)
+bool console_is_listed(const char *name, const char *list)
 {
     char word[CONSOLE_NAME_BYTES];
-    while (text_list_next(&words, word, sizeof word))
+    while (text_list_next(&list, word, sizeof word))
         if (text_same_key(word, name))
             return true;
     return false;
 }
 
-bool console_is_one_of(const struct console *tell, const char *words)
+bool console_is_one_of(const struct console *console, const char *words)
 {
     char word[32];
     while (text_list_next(&words, word, sizeof word))
-        if (console_is(tell, word))
+        if (console_is(console, word))
             return true;
     return false;
 }
 
-bool console_accept(struct console *tell, const char *words)
+bool console_accept(struct console *console, const char *words)
 {
-    const struct token first = tell->token;
-    const char *behind = tell->behind;
+    const struct token first = console->token;
+    const char *previous_end = console->previous_end;
     while (*words != 0) {
         char word[32] = "";
         size_t bytes = strcspn(words, " ");
         memcpy(word, words, bytes < sizeof word ? bytes : sizeof word - 1);
-        if (!console_is(tell, word)) {
-            tell->token = first;
-            tell->behind = behind;
+        if (!console_is(console, word)) {
+            console->token = first;
+            console->previous_end = previous_end;
             return false;
         }
-        console_next(tell);
+        console_next(console);
         words += bytes + (words[bytes] == ' ');
     }
     return true;
 }
 
-bool console_expect(struct console *tell, const char *words)
+bool console_expect(struct console *console, const char *words)
 {
-    return console_accept(tell, words) || console_fail_syntax(tell);
+    return console_accept(console, words) || console_fail_syntax(console);
 }
 
-bool console_expect_end(struct console *tell)
+bool console_expect_end(struct console *console)
 {
-    tell->vertical = tell->mysql && tell->token.bytes == 2 && memcmp(tell->token.at, "\\G", 2) == 0;
-    return tell->token.type == TOKEN_END || console_is(tell, ";") || console_is(tell, "\\g") ||
-           console_fail_syntax(tell);
+    console->vertical =
+        console->mysql && console->token.bytes == 2 && memcmp(console->token.at, "\\G", 2) == 0;
+    return console->token.type == TOKEN_END || console_is(console, ";") ||
+           console_is(console, "\\g") || console_fail_syntax(console);
 }
 
 void token_text(const struct token *token, char *to, size_t capacity)
@@ -126,67 +128,69 @@ void token_text(const struct token *token, char *to, size_t capacity)
     to[used] = 0;
 }
 
-bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES])
+bool console_parse_name(struct console *console, char name[CONSOLE_NAME_BYTES])
 {
-    if (tell->token.type != TOKEN_WORD && tell->token.type != TOKEN_NAME)
-        return console_fail_syntax(tell);
-    token_text(&tell->token, name, CONSOLE_NAME_BYTES);
-    for (char *c = name; *c != 0 && !tell->mysql && tell->token.type == TOKEN_WORD; c++)
+    if (console->token.type != TOKEN_WORD && console->token.type != TOKEN_NAME)
+        return console_fail_syntax(console);
+    token_text(&console->token, name, CONSOLE_NAME_BYTES);
+    for (char *c = name; *c != 0 && !console->mysql && console->token.type == TOKEN_WORD; c++)
         *c = ascii_lower(*c);
-    console_next(tell);
+    console_next(console);
     return true;
 }
 
-bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES])
+bool console_parse_qualified_name(struct console *console, char name[CONSOLE_NAME_BYTES])
 {
     do {
-        if (!console_name(tell, name))
+        if (!console_parse_name(console, name))
             return false;
-    } while (console_accept(tell, "."));
+    } while (console_accept(console, "."));
     return true;
 }
 
-size_t console_width(const char *words, size_t bytes)
+size_t console_width(const char *text, size_t bytes)
 {
     size_t width = 0;
-    for (size_t i = 0; i < bytes && words[i] != 0; i++)
-        width += ((unsigned char)words[i] & 0xC0) != 0x80;
+    for (size_t i = 0; i < bytes && text[i] != 0; i++)
+        width += ((unsigned char)text[i] & 0xC0) != 0x80;
     return width;
 }
 
 /* psql prints the line, with a caret under the error's position. */
-static void append_error_position(const struct console *tell, const char *at)
+static void append_error_position(const struct console *console, const char *at)
 {
-    text_printf(tell->answer, "LINE 1: %s\n        ", tell->line);
-    for (size_t i = console_width(tell->line, (size_t)(at - tell->line)); i != 0; i--)
-        text_add_char(tell->answer, ' ');
-    text_add(tell->answer, "^\n");
+    text_printf(console->output, "LINE 1: %s\n        ", console->line);
+    for (size_t i = console_width(console->line, (size_t)(at - console->line)); i != 0; i--)
+        text_add_char(console->output, ' ');
+    text_add(console->output, "^\n");
 }
 
-bool console_fail(struct console *tell, const char *at, const char *postgres, const char *mysql,
+bool console_fail(struct console *console, const char *at, const char *postgres, const char *mysql,
                   const char *a, const char *b)
 {
     const char *const arguments[4] = {a, b, NULL, NULL};
-    if (tell->failed)
+    if (console->failed)
         return false;
-    tell->failed = true;
-    text_add(tell->answer, tell->mysql ? "ERROR " : "ERROR:  ");
-    text_add_template(tell->answer, tell->mysql ? mysql : postgres, arguments);
-    text_add_char(tell->answer, '\n');
-    if (at != NULL && !tell->mysql)
-        append_error_position(tell, at);
+    console->failed = true;
+    text_add(console->output, console->mysql ? "ERROR " : "ERROR:  ");
+    text_add_template(console->output, console->mysql ? mysql : postgres, arguments);
+    text_add_char(console->output, '\n');
+    if (at != NULL && !console->mysql)
+        append_error_position(console, at);
     return false;
 }
 
-bool console_fail_lab(struct console *tell, const struct error_code *id, const char *word)
+bool console_fail_unsupported(struct console *console, const struct error_code *id,
+                              const char *word)
 {
-    if (tell->failed)
+    if (console->failed)
         return false;
-    tell->failed = true;
-    return error_set(&tell->error, id, 0, word, NULL, component_at(tell->world, tell->id)->name);
+    console->failed = true;
+    return error_set(&console->error, id, 0, word, NULL,
+                     component_at(console->world, console->id)->name);
 }
 
-bool console_fail_syntax(struct console *tell)
+bool console_fail_syntax(struct console *console)
 {
     /* These keywords probably indicate valid SQL, so they are reported as not simulated instead
      * of as a syntax error. */
@@ -196,20 +200,20 @@ bool console_fail_syntax(struct console *tell)
         "EXCEPT EXISTS EXPLAIN FILTER FLUSH FOR GRANT HAVING INNER INSERT JOIN LEFT OFFSET OVER "
         "PURGE REINDEX RIGHT ROLLBACK SELECT START TRUNCATE UNION UPDATE USE VACUUM WITH";
     char near[NEAR_BYTES + 1];
-    struct token word = tell->token;
-    bool is_unsupported = console_is_one_of(tell, unsupported_keywords);
-    word.type = TOKEN_SIGN;
-    word.bytes = tell->mysql && !is_unsupported ? strlen(word.at) : word.bytes;
+    struct token word = console->token;
+    bool is_unsupported = console_is_one_of(console, unsupported_keywords);
+    word.type = TOKEN_SYMBOL;
+    word.bytes = console->mysql && !is_unsupported ? strlen(word.at) : word.bytes;
     token_text(&word, near, is_unsupported ? CONSOLE_NAME_BYTES : sizeof near);
     if (is_unsupported)
-        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, near);
-    return console_fail(tell, tell->token.at,
-                        tell->token.type == TOKEN_END ? "syntax error at end of input"
-                        : tell->token.type == TOKEN_UNTERMINATED
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, near);
+    return console_fail(console, console->token.at,
+                        console->token.type == TOKEN_END ? "syntax error at end of input"
+                        : console->token.type == TOKEN_UNTERMINATED
                             ? "unterminated quoted string at or near \"{0}\""
                             : "syntax error at or near \"{0}\"",
                         "1064 (42000): You have an error in your SQL syntax; check the manual that "
                         "corresponds to your {1} server version for the right syntax to use near "
                         "'{0}' at line 1",
-                        near, tell->mariadb ? "MariaDB" : "MySQL");
+                        near, console->mariadb ? "MariaDB" : "MySQL");
 }

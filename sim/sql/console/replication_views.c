@@ -10,7 +10,7 @@
 struct item {
     enum datum_type type;
     uint64_t number;
-    const char *words;
+    const char *text;
 };
 #define WORDS(words)                                                                               \
     {                                                                                              \
@@ -29,12 +29,12 @@ struct item {
         (ns) != 0 ? DATUM_TIME : DATUM_NULL, ns, NULL                                              \
     }
 
-static void item_put(const struct item *item, struct datum *datum)
+static void item_to_datum(const struct item *item, struct datum *datum)
 {
     if (item->type == DATUM_TEXT)
-        datum_put_text(datum, item->words);
+        datum_set_text(datum, item->text);
     else
-        datum_put(datum, item->type, item->type != DATUM_NULL ? item->number : 0);
+        datum_set(datum, item->type, item->type != DATUM_NULL ? item->number : 0);
 }
 
 static const char *host_of(const struct world *world, uint32_t id)
@@ -42,16 +42,17 @@ static const char *host_of(const struct world *world, uint32_t id)
     return id != 0 ? component_at(world, component_at(world, id)->machine)->name : "";
 }
 
-static uint64_t single_row_next(struct console *tell, uint64_t row)
+static uint64_t single_row_next(struct console *console, uint64_t row)
 {
-    (void)tell;
+    (void)console;
     return row == 0;
 }
 
-static uint64_t replica_next(struct console *tell, uint64_t row)
+static uint64_t replica_next(struct console *console, uint64_t row)
 {
     struct replica_row replica;
-    return replication_row(tell->world, tell->id, (uint32_t)row, &replica) ? row + 1 : 0;
+    return replication_replica_row(console->world, console->id, (uint32_t)row, &replica) ? row + 1
+                                                                                         : 0;
 }
 
 static const struct view_column replicas[] = {{"application_name", 0, false},
@@ -68,55 +69,55 @@ static const struct view_column replicas[] = {{"application_name", 0, false},
 static const struct view_column replica_hosts[] = {
     {"Server_Id", 10, false}, {"Host", 1, false}, {"Port", 11, false}, {0}};
 
-static void replica_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void replica_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
-    struct replica_row r;
-    if (!replication_row(tell->world, tell->id, (uint32_t)row - 1, &r))
+    struct replica_row replica;
+    if (!replication_replica_row(console->world, console->id, (uint32_t)row - 1, &replica))
         return;
-    const struct item items[] = {WORDS(component_at(tell->world, r.component)->name),
-                                 WORDS(host_of(tell->world, r.component)),
-                                 WORDS(r.state),
-                                 LSN(r.sent_lsn),
-                                 LSN(r.write_lsn),
-                                 LSN(r.flush_lsn),
-                                 LSN(r.replay_lsn),
-                                 {DATUM_INTERVAL, r.replay_lag_ns, NULL},
-                                 NUMBER(r.priority),
-                                 WORDS(r.sync_state),
-                                 NUMBER(r.component),
-                                 NUMBER(component_port(tell->world, r.component))};
-    item_put(&items[field], datum);
+    const struct item items[] = {WORDS(component_at(console->world, replica.component)->name),
+                                 WORDS(host_of(console->world, replica.component)),
+                                 WORDS(replica.state),
+                                 LSN(replica.sent_lsn),
+                                 LSN(replica.write_lsn),
+                                 LSN(replica.flush_lsn),
+                                 LSN(replica.replay_lsn),
+                                 {DATUM_INTERVAL, replica.replay_lag_ns, NULL},
+                                 NUMBER(replica.priority),
+                                 WORDS(replica.sync_state),
+                                 NUMBER(replica.component),
+                                 NUMBER(component_port(console->world, replica.component))};
+    item_to_datum(&items[field], datum);
 }
 
-static uint64_t slot_next(struct console *tell, uint64_t row)
+static uint64_t slot_next(struct console *console, uint64_t row)
 {
     struct slot_row slot;
-    return replication_slot_row(tell->world, tell->id, (uint32_t)row, &slot) ? row + 1 : 0;
+    return replication_slot_row(console->world, console->id, (uint32_t)row, &slot) ? row + 1 : 0;
 }
 
 static const struct view_column slots[] = {{"slot_name", 0, false},  {"slot_type", 1, false},
                                            {"active", 2, false},     {"restart_lsn", 3, false},
                                            {"wal_status", 4, false}, {0}};
 
-static void slot_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void slot_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
     struct slot_row slot;
-    if (!replication_slot_row(tell->world, tell->id, (uint32_t)row - 1, &slot))
+    if (!replication_slot_row(console->world, console->id, (uint32_t)row - 1, &slot))
         return;
     const struct item items[] = {WORDS(slot.name),
                                  WORDS("physical"),
                                  {DATUM_BOOLEAN, slot.active, NULL},
                                  {slot.lost ? DATUM_NULL : DATUM_LSN, slot.restart_lsn, NULL},
                                  WORDS(slot.wal_status)};
-    item_put(&items[field], datum);
+    item_to_datum(&items[field], datum);
 }
 
 /* PostgreSQL shows a row only while the WAL receiver is running. */
-static uint64_t receiver_next(struct console *tell, uint64_t row)
+static uint64_t receiver_next(struct console *console, uint64_t row)
 {
     struct receiver_row receiver;
-    return row == 0 && replication_receiver(tell->world, tell->id, &receiver) &&
-           (tell->mysql || receiver.streaming);
+    return row == 0 && replication_receiver_row(console->world, console->id, &receiver) &&
+           (console->mysql || receiver.streaming);
 }
 
 static const struct view_column receiver[] = {
@@ -134,90 +135,94 @@ static const struct view_column slave_status[] = {
     {"Seconds_Behind_Master", 6, false}, {"Last_IO_Error", 7, false},
     {"Last_SQL_Error", 10, false},       {0}};
 
-static void receiver_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void receiver_cell(struct console *console, uint64_t row, unsigned field,
+                          struct datum *datum)
 {
-    struct receiver_row r;
+    struct receiver_row status;
     (void)row;
-    if (!replication_receiver(tell->world, tell->id, &r))
+    if (!replication_receiver_row(console->world, console->id, &status))
         return;
     const char *waiting_state =
-        tell->mariadb ? "Waiting for master to send event" : "Waiting for source to send event";
-    const char *connecting_state = tell->mariadb ? "Connecting to master" : "Connecting to source";
+        console->mariadb ? "Waiting for master to send event" : "Waiting for source to send event";
+    const char *connecting_state =
+        console->mariadb ? "Connecting to master" : "Connecting to source";
     const struct item items[] = {
-        WORDS(r.streaming ? waiting_state
-              : r.stopped ? ""
-                          : connecting_state),
-        WORDS(host_of(tell->world, r.source)),
-        NUMBER(r.received_lsn),
-        WORDS(r.streaming ? "Yes"
-              : r.stopped ? "No"
-                          : "Connecting"),
-        WORDS(r.applying ? "Yes" : "No"),
-        NUMBER(r.replayed_lsn),
-        {r.applying && (r.streaming || r.behind_ns != 0) ? DATUM_NUMBER : DATUM_NULL,
-         r.behind_ns / SECOND_NS, NULL},
-        WORDS(r.error),
+        WORDS(status.streaming ? waiting_state
+              : status.stopped ? ""
+                               : connecting_state),
+        WORDS(host_of(console->world, status.source)),
+        NUMBER(status.received_lsn),
+        WORDS(status.streaming ? "Yes"
+              : status.stopped ? "No"
+                               : "Connecting"),
+        WORDS(status.applying ? "Yes" : "No"),
+        NUMBER(status.replayed_lsn),
+        {status.applying && (status.streaming || status.behind_ns != 0) ? DATUM_NUMBER : DATUM_NULL,
+         status.behind_ns / SECOND_NS, NULL},
+        WORDS(status.error),
         WORDS("streaming"),
-        LSN(r.received_lsn),
-        WORDS(r.apply_error)};
-    item_put(&items[field], datum);
+        LSN(status.received_lsn),
+        WORDS(status.apply_error)};
+    item_to_datum(&items[field], datum);
 }
 
-static bool threads_set_running(struct console *tell, bool running)
+static bool set_replica_threads_running(struct console *console, bool running)
 {
-    const bool is_removed = !tell->mariadb && console_is(tell, "SLAVE");
+    const bool uses_removed_syntax = !console->mariadb && console_is(console, "SLAVE");
     bool io = false, sql = false;
-    if (!console_accept(tell, "REPLICA") && !console_accept(tell, "SLAVE"))
-        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, running ? "START" : "STOP");
+    if (!console_accept(console, "REPLICA") && !console_accept(console, "SLAVE"))
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
+                                        running ? "START" : "STOP");
     do {
-        io = console_accept(tell, "IO_THREAD") || io;
-        sql = console_accept(tell, "SQL_THREAD") || sql;
-    } while (console_accept(tell, ","));
-    if (!console_expect_end(tell))
+        io = console_accept(console, "IO_THREAD") || io;
+        sql = console_accept(console, "SQL_THREAD") || sql;
+    } while (console_accept(console, ","));
+    if (!console_expect_end(console))
         return false;
-    if (sql_of(tell->world, tell->id)->replication.standby != 0)
-        replication_set_running(tell->world, tell->id, io || !sql, sql || !io, running);
+    if (sql_of(console->world, console->id)->replication.standby != 0)
+        replication_set_running(console->world, console->id, io || !sql, sql || !io, running);
     else if (running)
-        return console_fail(tell, NULL, "",
-                            tell->mariadb
+        return console_fail(console, NULL, "",
+                            console->mariadb
                                 ? "1200 (HY000): Misconfigured slave: MASTER_HOST was not "
                                   "set; Fix in config file or with CHANGE MASTER TO"
                                 : "1200 (HY000): The server is not configured as replica; "
                                   "fix in config file or with CHANGE REPLICATION SOURCE TO",
                             NULL, NULL);
-    if (is_removed)
-        console_note(tell, "1064 (42000)", "use", running ? "START REPLICA" : "STOP REPLICA");
-    return console_done(tell, "");
+    if (uses_removed_syntax)
+        console_print_note(console, "1064 (42000)", "use",
+                           running ? "START REPLICA" : "STOP REPLICA");
+    return console_report_success(console, "");
 }
 
-bool console_start(struct console *tell)
+bool console_run_start(struct console *console)
 {
-    return console_accept(tell, "TRANSACTION")
-               ? console_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, "START")
-               : threads_set_running(tell, true);
+    return console_accept(console, "TRANSACTION")
+               ? console_fail_unsupported(console, ERROR_SQL_NO_TRANSACTION, "START")
+               : set_replica_threads_running(console, true);
 }
 
-bool console_stop(struct console *tell)
+bool console_run_stop(struct console *console)
 {
-    return threads_set_running(tell, false);
+    return set_replica_threads_running(console, false);
 }
 
-static uint64_t binlog_next(struct console *tell, uint64_t row)
+static uint64_t binlog_next(struct console *console, uint64_t row)
 {
-    return row == 0 && sql_of(tell->world, tell->id)->set.log_bin != 0;
+    return row == 0 && sql_of(console->world, console->id)->settings.log_bin != 0;
 }
 
 static const struct view_column binlog[] = {{"File", 0, false}, {"Position", 1, false}, {0}};
 
-static void binlog_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void binlog_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
-    const struct sql_files *files = &sql_of(tell->world, tell->id)->log.bin;
+    const struct sql_files *files = &sql_of(console->world, console->id)->log.bin;
     struct text text = datum_text(datum);
     (void)row;
     if (field == 0)
         text_printf(&text, "binlog.%06u", files->number);
     else
-        datum_put(datum, DATUM_NUMBER, files->written_lsn);
+        datum_set(datum, DATUM_NUMBER, files->written_lsn);
 }
 
 static const struct view_column archiver[] = {{"archived_count", 0, false},
@@ -226,36 +231,39 @@ static const struct view_column archiver[] = {{"archived_count", 0, false},
                                               {"last_failed_time", 3, false},
                                               {0}};
 
-static void archiver_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void archiver_cell(struct console *console, uint64_t row, unsigned field,
+                          struct datum *datum)
 {
-    const struct archiver_row a = backup_archiver(tell->world, tell->id);
-    const struct item items[] = {NUMBER(a.archived), TIME(a.archived_ns), NUMBER(a.failed),
-                                 TIME(a.failed_ns)};
+    const struct archiver_stats stats = backup_archiver_stats(console->world, console->id);
+    const struct item items[] = {NUMBER(stats.archived), TIME(stats.archived_ns),
+                                 NUMBER(stats.failed), TIME(stats.failed_ns)};
     (void)row;
-    item_put(&items[field], datum);
+    item_to_datum(&items[field], datum);
 }
 
 static const struct view_column database[] = {
     {"datname", 0, false},       {"numbackends", 1, false}, {"xact_commit", 2, false},
     {"xact_rollback", 3, false}, {"deadlocks", 4, false},   {0}};
 
-static void database_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void database_cell(struct console *console, uint64_t row, unsigned field,
+                          struct datum *datum)
 {
-    const struct sql *db = sql_of(tell->world, tell->id);
+    const struct sql *db = sql_of(console->world, console->id);
     const struct item items[] = {WORDS("app"), NUMBER(db->connections + 1), NUMBER(db->commits),
                                  NUMBER(db->rollbacks), NUMBER(db->locks.deadlocks)};
     (void)row;
-    item_put(&items[field], datum);
+    item_to_datum(&items[field], datum);
 }
 
 /* Reads a row of SHOW STATUS, counted from 1. Returns false after the last row. The counts
  * include the console's own session. */
-static bool status_read(const struct console *tell, uint64_t row, const char **name,
-                        struct item *item)
+static bool read_status_row(const struct console *console, uint64_t row, const char **name,
+                            struct item *item)
 {
-    const struct sql *db = sql_of(tell->world, tell->id);
-    uint64_t clients = db->set.semi_sync ? replication_replicas(tell->world, tell->id) : 0;
-    uint64_t now = db->connections + 1;
+    const struct sql *db = sql_of(console->world, console->id);
+    uint64_t clients =
+        db->settings.semi_sync ? replication_replica_count(console->world, console->id) : 0;
+    uint64_t connected = db->connections + 1;
     const struct {
         const char *name;
         struct item item;
@@ -264,20 +272,21 @@ static bool status_read(const struct console *tell, uint64_t row, const char **n
         {"Connection_errors_max_connections", NUMBER(db->rejected)},
         {"Handler_commit", NUMBER(db->commits)},
         {"Handler_rollback", NUMBER(db->rollbacks)},
-        {tell->mariadb ? "Innodb_deadlocks" : NULL, NUMBER(db->locks.deadlocks)},
+        {console->mariadb ? "Innodb_deadlocks" : NULL, NUMBER(db->locks.deadlocks)},
         {"Innodb_data_fsyncs", NUMBER(db->fsyncs)},
         {"Innodb_row_lock_current_waits", NUMBER(db->locks.row_waiting)},
         {"Innodb_row_lock_time", NUMBER(db->locks.row_wait_ns / MS_NS)},
         {"Innodb_row_lock_waits", NUMBER(db->locks.row_waits)},
-        {"Max_used_connections", NUMBER(db->most_connections > now ? db->most_connections : now)},
+        {"Max_used_connections",
+         NUMBER(db->max_used_connections > connected ? db->max_used_connections : connected)},
         {"Questions", NUMBER(db->statements)},
-        {tell->mariadb ? "Rpl_semi_sync_master_clients" : "Rpl_semi_sync_source_clients",
+        {console->mariadb ? "Rpl_semi_sync_master_clients" : "Rpl_semi_sync_source_clients",
          NUMBER(clients)},
-        {tell->mariadb ? "Rpl_semi_sync_master_status" : "Rpl_semi_sync_source_status",
-         WORDS(replication_semi_sync(tell->world, tell->id) ? "ON" : "OFF")},
-        {"Threads_connected", NUMBER(now)},
+        {console->mariadb ? "Rpl_semi_sync_master_status" : "Rpl_semi_sync_source_status",
+         WORDS(replication_semi_sync_is_on(console->world, console->id) ? "ON" : "OFF")},
+        {"Threads_connected", NUMBER(connected)},
         {"Threads_running", NUMBER(db->active + 1)},
-        {"Uptime", NUMBER((tell->world->now_ns - db->started_ns) / SECOND_NS)}};
+        {"Uptime", NUMBER((console->world->now_ns - db->started_ns) / SECOND_NS)}};
     if (row > sizeof rows / sizeof rows[0])
         return false;
     *name = rows[row - 1].name;
@@ -285,40 +294,40 @@ static bool status_read(const struct console *tell, uint64_t row, const char **n
     return true;
 }
 
-static uint64_t status_next(struct console *tell, uint64_t row)
+static uint64_t status_next(struct console *console, uint64_t row)
 {
     const char *name;
     struct item item;
-    while (status_read(tell, ++row, &name, &item))
+    while (read_status_row(console, ++row, &name, &item))
         if (name != NULL)
             return row;
     return 0;
 }
 
-static void status_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void status_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
     const char *name;
     struct item item;
-    if (!status_read(tell, row, &name, &item))
+    if (!read_status_row(console, row, &name, &item))
         return;
     struct text text = datum_text(datum);
     if (field == 0 || item.type == DATUM_TEXT)
-        text_add(&text, field == 0 ? name : item.words);
+        text_add(&text, field == 0 ? name : item.text);
     else
         text_add_u64(&text, item.number);
 }
 
 /* Views whose names contain a space are reachable only through SHOW. */
 const struct view console_replication_views[] = {
-    {"pg_stat_replication", IN_POSTGRES, replicas, replica_next, replica_cell},
-    {"pg_replication_slots", IN_POSTGRES, slots, slot_next, slot_cell},
-    {"pg_stat_wal_receiver", IN_POSTGRES, receiver, receiver_next, receiver_cell},
-    {"pg_stat_archiver", IN_POSTGRES, archiver, single_row_next, archiver_cell},
-    {"pg_stat_database", IN_POSTGRES, database, single_row_next, database_cell},
-    {"global_status", IN_INNODB, console_variable_columns, status_next, status_cell},
-    {"replica hosts", IN_INNODB, replica_hosts, replica_next, replica_cell},
-    {"replica status", IN_MYSQL, replica_status, receiver_next, receiver_cell},
-    {"replica status", IN_MARIADB, slave_status, receiver_next, receiver_cell},
-    {"slave status", IN_INNODB, slave_status, receiver_next, receiver_cell},
-    {"binlog status", IN_INNODB, binlog, binlog_next, binlog_cell},
+    {"pg_stat_replication", ON_POSTGRES, replicas, replica_next, replica_cell},
+    {"pg_replication_slots", ON_POSTGRES, slots, slot_next, slot_cell},
+    {"pg_stat_wal_receiver", ON_POSTGRES, receiver, receiver_next, receiver_cell},
+    {"pg_stat_archiver", ON_POSTGRES, archiver, single_row_next, archiver_cell},
+    {"pg_stat_database", ON_POSTGRES, database, single_row_next, database_cell},
+    {"global_status", ON_INNODB, console_variable_columns, status_next, status_cell},
+    {"replica hosts", ON_INNODB, replica_hosts, replica_next, replica_cell},
+    {"replica status", ON_MYSQL, replica_status, receiver_next, receiver_cell},
+    {"replica status", ON_MARIADB, slave_status, receiver_next, receiver_cell},
+    {"slave status", ON_INNODB, slave_status, receiver_next, receiver_cell},
+    {"binlog status", ON_INNODB, binlog, binlog_next, binlog_cell},
     {0}};

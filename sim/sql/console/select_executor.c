@@ -3,7 +3,7 @@
 
 static struct group *group_at(const struct query *query, const struct vector *groups, uint32_t i)
 {
-    return vector_at_sized(&query->tell->world->region, groups, i, sizeof(struct group));
+    return vector_at_sized(&query->console->world->region, groups, i, sizeof(struct group));
 }
 
 static bool is_aggregate(const struct node *node)
@@ -21,7 +21,7 @@ static bool expressions_equal(const struct query *query, uint8_t a, uint8_t b)
            expressions_equal(query, x->right, y->right);
 }
 
-static bool column_find(struct query *query, struct node *node)
+static bool resolve_column(struct query *query, struct node *node)
 {
     /* The real views have these columns, so they are reported as not simulated instead of as
      * unknown. */
@@ -39,8 +39,8 @@ static bool column_find(struct query *query, struct node *node)
             return true;
         }
     if (query->view != NULL && console_is_listed(name, unsupported_columns))
-        return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
-    return console_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
+        return console_fail_unsupported(query->console, ERROR_SQL_NOT_SIMULATED, name);
+    return console_fail(query->console, node->token.at, "column \"{0}\" does not exist",
                         "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
 }
 
@@ -53,15 +53,16 @@ static bool check_grouping(struct query *query, uint8_t index, bool per_group)
     if (index == 0)
         return true;
     for (unsigned i = 0; per_group && i < query->groups.count; i++)
-        if (expressions_equal(query, index, query->groups.at[i].node))
+        if (expressions_equal(query, index, query->groups.items[i].node))
             return true;
     if (is_aggregate(node) && !per_group)
-        return console_fail(query->tell, node->token.at, "aggregate functions are not allowed here",
+        return console_fail(query->console, node->token.at,
+                            "aggregate functions are not allowed here",
                             "1111 (HY000): Invalid use of group function", NULL, NULL);
-    if (node->type == NODE_COLUMN && per_group && !query->tell->mariadb) {
+    if (node->type == NODE_COLUMN && per_group && !query->console->mariadb) {
         token_text(&node->token, name, sizeof name);
         return console_fail(
-            query->tell, NULL,
+            query->console, NULL,
             "column \"{1}.{0}\" must appear in the GROUP BY clause or be used in an "
             "aggregate function",
             "1055 (42000): Expression of SELECT list is not in GROUP BY clause and "
@@ -78,7 +79,7 @@ static bool check_outputs_grouping(struct query *query, const struct outputs *ou
                                    bool per_group)
 {
     for (unsigned i = 0; i < outputs->count; i++)
-        if (!check_grouping(query, outputs->at[i].node, per_group))
+        if (!check_grouping(query, outputs->items[i].node, per_group))
             return false;
     return true;
 }
@@ -88,59 +89,59 @@ static bool query_check(struct query *query)
     for (unsigned i = 1; i <= query->node_count; i++) {
         struct node *node = &query->nodes[i];
         /* When rows are only counted, count(*) is the only query that can be answered. */
-        if (query->counted && (node->left != 0 || node->type == NODE_COLUMN || query->where != 0 ||
-                               !query->aggregates))
-            return console_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
-        if (node->type == NODE_COLUMN && !column_find(query, node))
+        if (query->count_only && (node->left != 0 || node->type == NODE_COLUMN ||
+                                  query->where != 0 || !query->has_aggregates))
+            return console_fail_unsupported(query->console, ERROR_SQL_ONLY_COUNT, NULL);
+        if (node->type == NODE_COLUMN && !resolve_column(query, node))
             return false;
     }
-    query->aggregates = query->aggregates || query->groups.count != 0;
+    query->has_aggregates = query->has_aggregates || query->groups.count != 0;
     return check_grouping(query, query->where, false) &&
            check_outputs_grouping(query, &query->groups, false) &&
-           check_outputs_grouping(query, &query->columns, query->aggregates) &&
-           check_outputs_grouping(query, &query->order, query->aggregates);
+           check_outputs_grouping(query, &query->columns, query->has_aggregates) &&
+           check_outputs_grouping(query, &query->order, query->has_aggregates);
 }
 
 static bool run_side_effect_calls(struct query *query)
 {
-    for (unsigned i = 1; i <= query->node_count && !query->tell->failed; i++) {
+    for (unsigned i = 1; i <= query->node_count && !query->console->failed; i++) {
         const struct node *node = &query->nodes[i];
         struct datum arguments[2];
-        if (node->act == 0)
+        if (node->side_effect == 0)
             continue;
-        query_value(query, node->left, &arguments[0]);
-        query_value(query, node->right, &arguments[1]);
-        node->function->call(query, arguments, &query->acted[node->act - 1]);
+        query_evaluate(query, node->left, &arguments[0]);
+        query_evaluate(query, node->right, &arguments[1]);
+        node->function->call(query, arguments, &query->side_effect_results[node->side_effect - 1]);
     }
-    return !query->tell->failed;
+    return !query->console->failed;
 }
 
-static int keys_compare(struct query *query, const struct outputs *keys, const struct group *a,
+static int compare_keys(struct query *query, const struct outputs *keys, const struct group *a,
                         const struct group *b)
 {
     struct datum x, y;
     for (unsigned i = 0; i < keys->count; i++) {
         query->group = *a;
-        query_value(query, keys->at[i].node, &x);
+        query_evaluate(query, keys->items[i].node, &x);
         query->group = *b;
-        query_value(query, keys->at[i].node, &y);
-        int order = datum_compare(query->tell, &x, &y);
+        query_evaluate(query, keys->items[i].node, &y);
+        int order = datum_compare(query->console, &x, &y);
         if (order != 0)
-            return keys->at[i].descending ? -order : order;
+            return keys->items[i].descending ? -order : order;
     }
     return 0;
 }
 
 /* A merge sort, because it is stable and evaluates a large group only a few times. */
-static void groups_sort(struct query *query, const struct outputs *keys, struct vector *groups)
+static void sort_groups(struct query *query, const struct outputs *keys, struct vector *groups)
 {
-    struct region *region = &query->tell->world->region;
+    struct region *region = &query->console->world->region;
     uint32_t count = groups->count;
     uint64_t bytes = (uint64_t)count * sizeof(struct group);
-    ref spare = keys->count != 0 && count > 1 ? arena_take(region, bytes) : 0;
-    if (spare == 0)
+    ref scratch = keys->count != 0 && count > 1 ? arena_take(region, bytes) : 0;
+    if (scratch == 0)
         return;
-    struct group *from = group_at(query, groups, 0), *to = arena_at(region, spare);
+    struct group *from = group_at(query, groups, 0), *to = arena_at(region, scratch);
     for (uint32_t run = 1; run < count; run *= 2) {
         for (uint32_t i = 0, a = 0, b = 0, middle = 0, end = 0; i < count; i++) {
             if (i == end) {
@@ -148,65 +149,65 @@ static void groups_sort(struct query *query, const struct outputs *keys, struct 
                 b = middle = i + run < count ? i + run : count;
                 end = middle + run < count ? middle + run : count;
             }
-            bool first =
-                b == end || (a < middle && keys_compare(query, keys, &from[a], &from[b]) <= 0);
-            to[i] = from[first ? a++ : b++];
+            bool take_left =
+                b == end || (a < middle && compare_keys(query, keys, &from[a], &from[b]) <= 0);
+            to[i] = from[take_left ? a++ : b++];
         }
         memcpy(from, to, bytes);
     }
-    arena_give(region, spare, bytes);
+    arena_give(region, scratch, bytes);
 }
 
 static void group_add(struct query *query, struct vector *groups, struct group group)
 {
-    struct group *added = vector_push(&query->tell->world->region, groups, sizeof group);
+    struct group *added = vector_push(&query->console->world->region, groups, sizeof group);
     if (added != NULL)
         *added = group;
 }
 
-static void rows_gather(struct query *query)
+static void collect_rows(struct query *query)
 {
     const struct view *view = query->view;
     struct datum matches;
-    query->signals = true;
-    for (uint64_t row = view != NULL ? view->next(query->tell, 0) : 1; row != 0;
-         row = view != NULL ? view->next(query->tell, row) : 0) {
+    query->sends_signals = true;
+    for (uint64_t row = view != NULL ? view->next(query->console, 0) : 1; row != 0;
+         row = view != NULL ? view->next(query->console, row) : 0) {
         query->group = (struct group){row, 0, 1};
-        query_value(query, query->where, &matches);
+        query_evaluate(query, query->where, &matches);
         if (query->where == 0 || matches.number != 0)
             group_add(query, &query->rows, query->group);
     }
-    query->signals = false;
+    query->sends_signals = false;
 }
 
-static void groups_gather(struct query *query, struct vector *groups)
+static void collect_groups(struct query *query, struct vector *groups)
 {
-    groups_sort(query, &query->groups, &query->rows);
+    sort_groups(query, &query->groups, &query->rows);
     for (uint32_t i = 0; i < query->rows.count; i++) {
         const struct group *row = group_at(query, &query->rows, i);
-        if (groups->count != 0 && query->aggregates &&
-            keys_compare(query, &query->groups, row - 1, row) == 0)
+        if (groups->count != 0 && query->has_aggregates &&
+            compare_keys(query, &query->groups, row - 1, row) == 0)
             group_at(query, groups, groups->count - 1)->count++;
         else
             group_add(query, groups, (struct group){row->row, i, 1});
     }
-    if (query->rows.count == 0 && query->aggregates && query->groups.count == 0)
+    if (query->rows.count == 0 && query->has_aggregates && query->groups.count == 0)
         group_add(query, groups, (struct group){0, 0, 0});
 }
 
 bool console_execute_select(struct query *query)
 {
-    struct region *region = &query->tell->world->region;
+    struct region *region = &query->console->world->region;
     struct vector groups = {0};
-    if (query->tell->failed || !query_check(query) || !query_plan(query) ||
+    if (query->console->failed || !query_check(query) || !query_plan(query) ||
         !run_side_effect_calls(query))
         return false;
-    rows_gather(query);
-    groups_gather(query, &groups);
-    groups_sort(query, &query->order, &groups);
+    collect_rows(query);
+    collect_groups(query, &groups);
+    sort_groups(query, &query->order, &groups);
     uint32_t count = groups.count < query->limit ? groups.count : (uint32_t)query->limit;
     query_print(query, count != 0 ? group_at(query, &groups, 0) : NULL, count);
     vector_clear(region, &groups);
     vector_clear(region, &query->rows);
-    return !query->tell->failed;
+    return !query->console->failed;
 }

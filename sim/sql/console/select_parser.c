@@ -9,7 +9,7 @@ static const char reserved[] =
     "GROUP HAVING ILIKE IN INNER IS JOIN LEFT LIKE LIMIT NOT OFFSET OR "
     "ORDER OVER RIGHT SELECT UNION WHERE";
 
-enum level { LEVEL_OR, LEVEL_AND, LEVEL_COMPARE, LEVEL_SUM, LEVEL_SINGLE };
+enum level { LEVEL_OR, LEVEL_AND, LEVEL_COMPARE, LEVEL_SUM, LEVEL_UNARY };
 
 static const struct sql_operator {
     const char *words;
@@ -41,18 +41,18 @@ static const struct sql_operator {
 
 static uint8_t fail_query_too_long(struct query *query)
 {
-    console_fail_lab(query->tell, ERROR_SQL_TOO_LONG, NULL);
+    console_fail_unsupported(query->console, ERROR_SQL_TOO_LONG, NULL);
     return 0;
 }
 
-uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8_t right)
+uint8_t query_add_node(struct query *query, enum node_type type, uint8_t left, uint8_t right)
 {
-    if (query->tell->failed)
+    if (query->console->failed)
         return 0;
     if (query->node_count == CONSOLE_NODES)
         return fail_query_too_long(query);
     query->nodes[++query->node_count] = (struct node){
-        .type = (uint8_t)type, .left = left, .right = right, .token = query->tell->token};
+        .type = (uint8_t)type, .left = left, .right = right, .token = query->console->token};
     return (uint8_t)query->node_count;
 }
 
@@ -65,21 +65,22 @@ static uint8_t node_set_number(struct query *query, uint8_t node, unsigned numbe
 
 static uint8_t parse_sql_literal(struct query *query, enum datum_type type)
 {
-    uint8_t node = node_set_number(query, query_node(query, NODE_VALUE, 0, 0), type);
+    uint8_t node = node_set_number(query, query_add_node(query, NODE_VALUE, 0, 0), type);
     struct datum datum;
     if (node != 0)
-        query_value(query, node, &datum); /* Reports an invalid literal. */
-    console_next(query->tell);
+        query_evaluate(query, node, &datum); /* Reports an invalid literal. */
+    console_next(query->console);
     return node;
 }
 
 static uint8_t parse_aggregate_call(struct query *query, enum node_type type)
 {
-    struct console *tell = query->tell;
-    uint8_t of = type == NODE_COUNT && console_accept(tell, "*") ? 0 : query_expression(query);
-    console_expect(tell, ")");
-    query->aggregates = true;
-    return query_node(query, type, of, 0);
+    struct console *console = query->console;
+    uint8_t argument =
+        type == NODE_COUNT && console_accept(console, "*") ? 0 : query_parse_expression(query);
+    console_expect(console, ")");
+    query->has_aggregates = true;
+    return query_add_node(query, type, argument, 0);
 }
 
 static uint8_t parse_function_call(struct query *query, const char *name, const char *at)
@@ -88,156 +89,162 @@ static uint8_t parse_function_call(struct query *query, const char *name, const 
     static const char unsupported_functions[] =
         "avg coalesce concat database date_trunc length lower pg_database_size "
         "pg_sleep pg_switch_wal round sleep substr substring upper";
-    struct console *tell = query->tell;
+    struct console *console = query->console;
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
     for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
         if (console_equals_nocase(name, strlen(name), aggregates[i]))
             return parse_aggregate_call(query, (enum node_type)(NODE_COUNT + i));
-    while (!tell->failed && !console_is(tell, ")") && (count == 0 || console_expect(tell, ",")))
-        arguments[count++ != 0] = query_expression(query);
-    console_expect(tell, ")");
-    const struct function *function = console_function(tell, name);
+    while (!console->failed && !console_is(console, ")") &&
+           (count == 0 || console_expect(console, ",")))
+        arguments[count++ != 0] = query_parse_expression(query);
+    console_expect(console, ")");
+    const struct function *function = console_find_function(console, name);
     if (function == NULL && console_is_listed(name, unsupported_functions))
-        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
-    if (function == NULL || count < function->least || count > function->most)
-        return console_fail(tell, at, "function {0}({1}) does not exist",
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, name);
+    if (function == NULL || count < function->min_arguments || count > function->max_arguments)
+        return console_fail(console, at, "function {0}({1}) does not exist",
                             "1305 (42000): FUNCTION app.{0} does not exist", name,
                             count == 0 ? "" : "unknown");
-    if (function->acts && query->act_count == CONSOLE_MAX_SIDE_EFFECTS)
+    if (function->has_side_effects && query->side_effect_count == CONSOLE_MAX_SIDE_EFFECTS)
         return fail_query_too_long(query);
-    uint8_t node = query_node(query, NODE_CALL, arguments[0], arguments[1]);
+    uint8_t node = query_add_node(query, NODE_CALL, arguments[0], arguments[1]);
     query->nodes[node].function = function;
-    query->nodes[node].act = (uint8_t)(function->acts ? ++query->act_count : 0);
+    query->nodes[node].side_effect =
+        (uint8_t)(function->has_side_effects ? ++query->side_effect_count : 0);
     return node;
 }
 
 /* Parses a column, a function call or a setting. The node's token is the last part of a.b.c. */
 static uint8_t parse_qualified_name(struct query *query, enum node_type type)
 {
-    struct console *tell = query->tell;
+    struct console *console = query->console;
     char name[CONSOLE_NAME_BYTES];
     struct token last;
     do {
-        last = tell->token;
-        if (!console_name(tell, name))
+        last = console->token;
+        if (!console_parse_name(console, name))
             return 0;
-    } while (console_accept(tell, "."));
-    uint8_t node = type == NODE_COLUMN && console_accept(tell, "(")
+    } while (console_accept(console, "."));
+    uint8_t node = type == NODE_COLUMN && console_accept(console, "(")
                        ? parse_function_call(query, name, last.at)
-                       : query_node(query, type, 0, 0);
+                       : query_add_node(query, type, 0, 0);
     query->nodes[node].token = last;
     return node;
 }
 
 static uint8_t parse_sql_primary(struct query *query)
 {
-    struct console *tell = query->tell;
-    if (console_accept(tell, "(")) {
-        uint8_t node = query_expression(query);
-        return console_expect(tell, ")") ? node : 0;
+    struct console *console = query->console;
+    if (console_accept(console, "(")) {
+        uint8_t node = query_parse_expression(query);
+        return console_expect(console, ")") ? node : 0;
     }
-    if (tell->mysql && console_accept(tell, "@@"))
+    if (console->mysql && console_accept(console, "@@"))
         return parse_qualified_name(query, NODE_SETTING);
-    if (tell->token.type == TOKEN_NUMBER || tell->token.type == TOKEN_STRING)
+    if (console->token.type == TOKEN_NUMBER || console->token.type == TOKEN_STRING)
         return parse_sql_literal(query,
-                                 tell->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
-    if (console_is_one_of(tell, "TRUE FALSE NULL"))
-        return parse_sql_literal(query, console_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
-    if (console_accept(tell, "INTERVAL"))
-        return tell->token.type == TOKEN_STRING
+                                 console->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
+    if (console_is_one_of(console, "TRUE FALSE NULL"))
+        return parse_sql_literal(query, console_is(console, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
+    if (console_accept(console, "INTERVAL"))
+        return console->token.type == TOKEN_STRING
                    ? parse_sql_literal(query, DATUM_INTERVAL)
-                   : console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
-    return console_is_one_of(tell, reserved) ? console_fail_syntax(tell)
-                                             : parse_qualified_name(query, NODE_COLUMN);
+                   : console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
+    return console_is_one_of(console, reserved) ? console_fail_syntax(console)
+                                                : parse_qualified_name(query, NODE_COLUMN);
 }
 
 /* Parses `a IN (b, c)` as `a = b OR a = c`. */
 static uint8_t parse_in_list(struct query *query, uint8_t left)
 {
-    uint8_t all = 0;
+    uint8_t disjunction = 0;
     if (query->nodes[left].type >= NODE_CALL) /* The left side would be evaluated once per item. */
-        return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
+        return console_fail_unsupported(query->console, ERROR_SQL_NOT_SIMULATED, "(...) IN");
     do {
-        uint8_t right = query_expression(query);
-        uint8_t same = node_set_number(query, query_node(query, NODE_COMPARE, left, right), EQUAL);
-        all = all != 0 ? query_node(query, NODE_OR, all, same) : same;
-    } while (!query->tell->failed && console_accept(query->tell, ","));
-    return console_expect(query->tell, ")") ? all : 0;
+        uint8_t right = query_parse_expression(query);
+        uint8_t comparison =
+            node_set_number(query, query_add_node(query, NODE_COMPARE, left, right), EQUAL);
+        disjunction =
+            disjunction != 0 ? query_add_node(query, NODE_OR, disjunction, comparison) : comparison;
+    } while (!query->console->failed && console_accept(query->console, ","));
+    return console_expect(query->console, ")") ? disjunction : 0;
 }
 
-static const struct sql_operator *accept_sql_operator(struct console *tell, enum level level)
+static const struct sql_operator *accept_sql_operator(struct console *console, enum level level)
 {
-    for (size_t i = 0; i < sizeof sql_operators / sizeof sql_operators[0] && !tell->failed; i++)
-        if (sql_operators[i].level == level && console_accept(tell, sql_operators[i].words))
+    for (size_t i = 0; i < sizeof sql_operators / sizeof sql_operators[0] && !console->failed; i++)
+        if (sql_operators[i].level == level && console_accept(console, sql_operators[i].words))
             return &sql_operators[i];
     return NULL;
 }
 
 static uint8_t parse_precedence_level(struct query *query, enum level level)
 {
-    struct console *tell = query->tell;
+    struct console *console = query->console;
     char type[CONSOLE_NAME_BYTES];
-    unsigned nots = 0;
-    if (level == LEVEL_SINGLE) {
-        uint8_t node = console_accept(tell, "-")
-                           ? query_node(query, NODE_MINUS, 0, parse_sql_primary(query))
+    unsigned negations = 0;
+    if (level == LEVEL_UNARY) {
+        uint8_t node = console_accept(console, "-")
+                           ? query_add_node(query, NODE_MINUS, 0, parse_sql_primary(query))
                            : parse_sql_primary(query);
-        while (!tell->failed && !tell->mysql && console_accept(tell, "::"))
+        while (!console->failed && !console->mysql && console_accept(console, "::"))
             /* Casts are ignored, because comparisons convert text anyway. */
-            console_name(tell, type);
+            console_parse_name(console, type);
         return node;
     }
-    while (level == LEVEL_COMPARE && console_accept(tell, "NOT"))
-        nots++;
+    while (level == LEVEL_COMPARE && console_accept(console, "NOT"))
+        negations++;
     uint8_t left = parse_precedence_level(query, level + 1);
     for (const struct sql_operator *sql_operator;
-         (sql_operator = accept_sql_operator(tell, level)) != NULL;) {
-        bool list = level == LEVEL_COMPARE && sql_operator->type == NODE_OR;
-        uint8_t right = list || sql_operator->type == NODE_IS_NULL
+         (sql_operator = accept_sql_operator(console, level)) != NULL;) {
+        bool is_in_list = level == LEVEL_COMPARE && sql_operator->type == NODE_OR;
+        uint8_t right = is_in_list || sql_operator->type == NODE_IS_NULL
                             ? 0
                             : parse_precedence_level(query, level + 1);
-        left = list ? parse_in_list(query, left)
-                    : node_set_number(query, query_node(query, sql_operator->type, left, right),
-                                      sql_operator->number);
-        nots += sql_operator->negated;
+        left = is_in_list
+                   ? parse_in_list(query, left)
+                   : node_set_number(query, query_add_node(query, sql_operator->type, left, right),
+                                     sql_operator->number);
+        negations += sql_operator->negated;
         if (level == LEVEL_COMPARE)
             break;
     }
-    return nots % 2 != 0 ? query_node(query, NODE_NOT, left, 0) : left;
+    return negations % 2 != 0 ? query_add_node(query, NODE_NOT, left, 0) : left;
 }
 
-uint8_t query_expression(struct query *query)
+uint8_t query_parse_expression(struct query *query)
 {
-    if (query->tell->failed || query->depth == MAX_EXPRESSION_DEPTH)
+    if (query->console->failed || query->depth == MAX_EXPRESSION_DEPTH)
         return fail_query_too_long(query);
     query->depth++;
     uint8_t node = parse_precedence_level(query, LEVEL_OR);
     query->depth--;
-    return query->tell->failed ? 0 : node;
+    return query->console->failed ? 0 : node;
 }
 
 static struct output *output_add(struct query *query, struct outputs *outputs, uint8_t node)
 {
     if (outputs->count == CONSOLE_COLUMNS)
         fail_query_too_long(query);
-    if (query->tell->failed)
+    if (query->console->failed)
         return NULL;
-    outputs->at[outputs->count] = (struct output){.node = node};
-    return &outputs->at[outputs->count++];
+    outputs->items[outputs->count] = (struct output){.node = node};
+    return &outputs->items[outputs->count++];
 }
 
-bool query_all_columns(struct query *query)
+bool query_add_all_columns(struct query *query)
 {
-    if (query->counted)
-        return console_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
+    if (query->count_only)
+        return console_fail_unsupported(query->console, ERROR_SQL_ONLY_COUNT, NULL);
     if (query->view == NULL)
-        return console_fail(query->tell, NULL, "SELECT * with no tables specified is not valid",
+        return console_fail(query->console, NULL, "SELECT * with no tables specified is not valid",
                             "1096 (HY000): No tables used", NULL, NULL);
     for (const struct view_column *column = query->view->columns; column->name != NULL; column++) {
-        if (column->rare)
+        if (column->is_hidden)
             continue;
-        uint8_t node = node_set_number(query, query_node(query, NODE_COLUMN, 0, 0), column->field);
+        uint8_t node =
+            node_set_number(query, query_add_node(query, NODE_COLUMN, 0, 0), column->field);
         struct output *output = output_add(query, &query->columns, node);
         if (output == NULL)
             return false;
@@ -251,25 +258,25 @@ bool query_all_columns(struct query *query)
  * uses the text as typed. */
 static bool parse_output_column(struct query *query)
 {
-    struct console *tell = query->tell;
-    struct token typed = {TOKEN_SIGN, tell->token.at, 0};
-    if (console_accept(tell, "*"))
-        return query_all_columns(query);
-    struct output *output = output_add(query, &query->columns, query_expression(query));
+    struct console *console = query->console;
+    struct token heading = {TOKEN_SYMBOL, console->token.at, 0};
+    if (console_accept(console, "*"))
+        return query_add_all_columns(query);
+    struct output *output = output_add(query, &query->columns, query_parse_expression(query));
     if (output == NULL)
         return false;
-    if (console_accept(tell, "AS") ||
-        (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
-        return console_name(tell, output->name);
+    if (console_accept(console, "AS") ||
+        (console->token.type == TOKEN_WORD && !console_is_one_of(console, reserved)))
+        return console_parse_name(console, output->name);
     const struct node *node = &query->nodes[output->node];
-    typed.bytes = (size_t)(tell->behind - typed.at);
+    heading.bytes = (size_t)(console->previous_end - heading.at);
     if (node->type == NODE_COLUMN ||
-        (!tell->mysql && node->type <= NODE_SUM && node->type != NODE_VALUE))
-        typed = node->token;
-    else if (!tell->mysql)
-        typed = (struct token){TOKEN_SIGN, "?column?", strlen("?column?")};
-    token_text(&typed, output->name, sizeof output->name);
-    for (char *c = output->name; *c != 0 && !tell->mysql; c++)
+        (!console->mysql && node->type <= NODE_SUM && node->type != NODE_VALUE))
+        heading = node->token;
+    else if (!console->mysql)
+        heading = (struct token){TOKEN_SYMBOL, "?column?", strlen("?column?")};
+    token_text(&heading, output->name, sizeof output->name);
+    for (char *c = output->name; *c != 0 && !console->mysql; c++)
         *c = ascii_lower(*c);
     return true;
 }
@@ -277,7 +284,7 @@ static bool parse_output_column(struct query *query)
 /* In GROUP BY and ORDER BY, a number or a name may refer to an output column. */
 static uint8_t parse_sort_key(struct query *query)
 {
-    uint8_t node = query_expression(query);
+    uint8_t node = query_parse_expression(query);
     const struct node *key = &query->nodes[node];
     struct datum position = {0};
     char name[CONSOLE_NAME_BYTES];
@@ -285,17 +292,17 @@ static uint8_t parse_sort_key(struct query *query)
         return 0;
     token_text(&key->token, name, sizeof name);
     if (key->type == NODE_VALUE && key->number == DATUM_NUMBER)
-        query_value(query, node, &position);
+        query_evaluate(query, node, &position);
     for (unsigned i = 0; i < query->columns.count; i++)
         if (position.number == i + 1 ||
             (key->type == NODE_COLUMN &&
-             console_equals_nocase(name, strlen(name), query->columns.at[i].name))) {
+             console_equals_nocase(name, strlen(name), query->columns.items[i].name))) {
             query->node_count--;
-            return query->columns.at[i].node;
+            return query->columns.items[i].node;
         }
     if (position.type == DATUM_NULL)
         return node;
-    return console_fail(query->tell, key->token.at, "position {0} is not in select list",
+    return console_fail(query->console, key->token.at, "position {0} is not in select list",
                         "1054 (42S22): Unknown column '{0}' in 'order clause'", name, NULL);
 }
 
@@ -305,57 +312,57 @@ static void parse_sort_keys(struct query *query, struct outputs *keys)
         struct output *key = output_add(query, keys, parse_sort_key(query));
         if (key == NULL)
             return;
-        if (keys == &query->order && !console_accept(query->tell, "ASC"))
-            key->descending = console_accept(query->tell, "DESC");
-    } while (console_accept(query->tell, ","));
+        if (keys == &query->order && !console_accept(query->console, "ASC"))
+            key->descending = console_accept(query->console, "DESC");
+    } while (console_accept(query->console, ","));
 }
 
 /* Parses the FROM clause. It is parsed before the columns because they depend on it. */
 static bool parse_from_clause(struct query *query)
 {
-    struct console *tell = query->tell;
+    struct console *console = query->console;
     char name[CONSOLE_NAME_BYTES], alias[CONSOLE_NAME_BYTES];
-    const char *at = tell->token.at;
-    if (console_accept(tell, "(") || !console_last_name(tell, name))
-        return console_fail_syntax(tell);
-    if (console_accept(tell, "AS") ||
-        (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
-        console_name(tell, alias);
-    if (console_is(tell, ",") || console_is(tell, "("))
-        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED,
-                                console_is(tell, ",") ? "JOIN" : "FROM f()");
-    query->view = console_view(tell, name);
+    const char *at = console->token.at;
+    if (console_accept(console, "(") || !console_parse_qualified_name(console, name))
+        return console_fail_syntax(console);
+    if (console_accept(console, "AS") ||
+        (console->token.type == TOKEN_WORD && !console_is_one_of(console, reserved)))
+        console_parse_name(console, alias);
+    if (console_is(console, ",") || console_is(console, "("))
+        return console_fail_unsupported(console, ERROR_SQL_NOT_SIMULATED,
+                                        console_is(console, ",") ? "JOIN" : "FROM f()");
+    query->view = console_find_view(console, name);
     return query->view != NULL || query_from_table(query, name, at);
 }
 
 bool console_parse_select(struct query *query)
 {
-    struct console *tell = query->tell;
-    const struct token first = tell->token;
-    for (int depth = 0; tell->token.type != TOKEN_END && !console_is(tell, ";") &&
-                        (depth != 0 || !console_is(tell, "FROM"));
-         console_next(tell))
-        depth += console_is(tell, "(") - console_is(tell, ")");
-    bool from = console_accept(tell, "FROM");
-    if (from && !parse_from_clause(query))
+    struct console *console = query->console;
+    const struct token first = console->token;
+    for (int depth = 0; console->token.type != TOKEN_END && !console_is(console, ";") &&
+                        (depth != 0 || !console_is(console, "FROM"));
+         console_next(console))
+        depth += console_is(console, "(") - console_is(console, ")");
+    bool has_from = console_accept(console, "FROM");
+    if (has_from && !parse_from_clause(query))
         return false;
-    const struct token rest = tell->token;
-    tell->token = first;
-    while (parse_output_column(query) && console_accept(tell, ","))
+    const struct token after_from = console->token;
+    console->token = first;
+    while (parse_output_column(query) && console_accept(console, ","))
         continue;
-    if (from && console_expect(tell, "FROM"))
-        tell->token = rest;
-    if (console_accept(tell, "WHERE"))
-        query->where = query_expression(query);
-    if (console_accept(tell, "GROUP BY"))
+    if (has_from && console_expect(console, "FROM"))
+        console->token = after_from;
+    if (console_accept(console, "WHERE"))
+        query->where = query_parse_expression(query);
+    if (console_accept(console, "GROUP BY"))
         parse_sort_keys(query, &query->groups);
-    if (console_accept(tell, "ORDER BY"))
+    if (console_accept(console, "ORDER BY"))
         parse_sort_keys(query, &query->order);
-    if (console_accept(tell, "LIMIT") &&
-        (tell->token.type == TOKEN_NUMBER || console_fail_syntax(tell))) {
+    if (console_accept(console, "LIMIT") &&
+        (console->token.type == TOKEN_NUMBER || console_fail_syntax(console))) {
         struct datum limit;
-        query_value(query, parse_sql_literal(query, DATUM_NUMBER), &limit);
+        query_evaluate(query, parse_sql_literal(query, DATUM_NUMBER), &limit);
         query->limit = (uint64_t)limit.number;
     }
-    return !tell->failed && console_expect_end(tell);
+    return !console->failed && console_expect_end(console);
 }

@@ -41,30 +41,30 @@ enum field {
 static const struct {
     const char *wait_type, *wait, *mysql, *mariadb;
 } states[] = {
-    [SESSION_LOGS_IN] = {"Client", "ClientRead", "login", "login"},
+    [SESSION_LOGGING_IN] = {"Client", "ClientRead", "login", "login"},
     [SESSION_IDLE] = {"Client", "ClientRead", "", ""},
-    [SESSION_WAITS_TABLE] = {"Lock", "relation", "Waiting for table metadata lock",
-                             "Waiting for table metadata lock"},
-    [SESSION_WAITS_ROW] = {"Lock", "transactionid", "updating", "Updating"},
+    [SESSION_WAITING_FOR_TABLE] = {"Lock", "relation", "Waiting for table metadata lock",
+                                   "Waiting for table metadata lock"},
+    [SESSION_WAITING_FOR_ROW] = {"Lock", "transactionid", "updating", "Updating"},
     [SESSION_RUNS] = {NULL, NULL, "executing", "Sending data"},
-    [SESSION_SLEEPS] = {NULL, NULL, "executing", "Sending data"},
-    [SESSION_COMMITS] = {"IO", "WALSync", "waiting for handler commit", "Commit"},
-    [SESSION_WAITS_STANDBY] = {"IPC", "SyncRep", "Waiting for semi-sync ACK from replica",
-                               "Waiting for semi-sync ACK from slave"},
+    [SESSION_SLEEPING] = {NULL, NULL, "executing", "Sending data"},
+    [SESSION_COMMITTING] = {"IO", "WALSync", "waiting for handler commit", "Commit"},
+    [SESSION_WAITING_FOR_STANDBY] = {"IPC", "SyncRep", "Waiting for semi-sync ACK from replica",
+                                     "Waiting for semi-sync ACK from slave"},
 };
 
 /* The console's own session is the row after all other sessions. */
-static uint64_t own_row(const struct console *tell)
+static uint64_t console_row(const struct console *console)
 {
-    return sql_of(tell->world, tell->id)->sessions.used + 1u;
+    return sql_of(console->world, console->id)->sessions.used + 1u;
 }
 
-static struct sql_session session_of(const struct console *tell, uint64_t row)
+static struct sql_session session_of(const struct console *console, uint64_t row)
 {
-    uint64_t now = tell->world->now_ns;
-    if (row != own_row(tell))
-        return *sql_session(tell->world, sql_of(tell->world, tell->id), (uint32_t)row);
-    return (struct sql_session){.pid = tell->pid,
+    uint64_t now = console->world->now_ns;
+    if (row != console_row(console))
+        return *sql_session(console->world, sql_of(console->world, console->id), (uint32_t)row);
+    return (struct sql_session){.pid = console->pid,
                                 .state = SESSION_RUNS,
                                 .opened_ns = now,
                                 .transaction_ns = now,
@@ -72,26 +72,26 @@ static struct sql_session session_of(const struct console *tell, uint64_t row)
                                 .state_ns = now};
 }
 
-uint32_t console_session_of(const struct console *tell, uint64_t pid)
+uint32_t console_session_of(const struct console *console, uint64_t pid)
 {
-    uint32_t likely = tell->likely;
-    const struct sql *db = sql_of(tell->world, tell->id);
-    if (pid == 0 || pid == tell->pid)
+    uint32_t last_session = console->last_session;
+    const struct sql *db = sql_of(console->world, console->id);
+    if (pid == 0 || pid == console->pid)
         return 0;
-    if (likely != 0 && likely <= db->sessions.used &&
-        sql_session(tell->world, db, likely)->pid == pid)
-        return likely;
+    if (last_session != 0 && last_session <= db->sessions.used &&
+        sql_session(console->world, db, last_session)->pid == pid)
+        return last_session;
     for (uint32_t row = 1; row <= db->sessions.used; row++)
-        if (sql_session(tell->world, db, row)->pid == pid)
+        if (sql_session(console->world, db, row)->pid == pid)
             return row;
     return 0;
 }
 
-static uint64_t session_next(struct console *tell, uint64_t row)
+static uint64_t session_next(struct console *console, uint64_t row)
 {
-    while (++row <= own_row(tell)) {
-        unsigned state = session_of(tell, row).state;
-        if (state != SESSION_FREE && (state != SESSION_LOGS_IN || tell->mysql))
+    while (++row <= console_row(console)) {
+        unsigned state = session_of(console, row).state;
+        if (state != SESSION_FREE && (state != SESSION_LOGGING_IN || console->mysql))
             return row;
     }
     return 0;
@@ -104,11 +104,11 @@ static bool session_is_active(const struct sql_session *session)
 
 /* InnoDB registers a transaction when it first accesses a row, so a session that waits for a
  * table lock is not listed. */
-static uint64_t transaction_next(struct console *tell, uint64_t row)
+static uint64_t transaction_next(struct console *console, uint64_t row)
 {
-    while (++row < own_row(tell)) {
-        const struct sql_session session = session_of(tell, row);
-        if (session.state != SESSION_FREE && session.state != SESSION_WAITS_TABLE &&
+    while (++row < console_row(console)) {
+        const struct sql_session session = session_of(console, row);
+        if (session.state != SESSION_FREE && session.state != SESSION_WAITING_FOR_TABLE &&
             (session.in_transaction || session_is_active(&session)))
             return row;
     }
@@ -145,31 +145,32 @@ static const char *statement_sql_template(unsigned type, bool mysql)
     }
 }
 
-static void query_put(const struct console *tell, const struct sql_session *session,
-                      struct datum *datum)
+static void read_query_text(const struct console *console, const struct sql_session *session,
+                            struct datum *datum)
 {
     char key[24];
     struct text text = datum_text(datum), number = TEXT(key);
-    const char *const arguments[4] = {sql_table_name(tell->world, session->statement.sql.table),
+    const char *const arguments[4] = {sql_table_name(console->world, session->statement.sql.table),
                                       key};
     text_add_u64(&number, session->statement.sql.key);
     if (named_lock_is_statement(session)) {
-        named_lock_append_statement(&text, tell->world, sql_dialect_of(tell->world, tell->id),
-                                    session);
+        named_lock_append_statement(&text, console->world,
+                                    sql_dialect_of(console->world, console->id), session);
         return;
     }
-    if (session->pid != tell->pid) {
-        const char *dump = tell->mysql ? "SELECT * FROM {0}" : "COPY {0} TO stdout";
-        text_add_template(
-            &text,
-            session->dumps ? dump : statement_sql_template(session->statement.type, tell->mysql),
-            arguments);
+    if (session->pid != console->pid) {
+        const char *dump = console->mysql ? "SELECT * FROM {0}" : "COPY {0} TO stdout";
+        text_add_template(&text,
+                          session->is_dump
+                              ? dump
+                              : statement_sql_template(session->statement.type, console->mysql),
+                          arguments);
         return;
     }
     /* The console's own statement is truncated, because it would otherwise make the column very
      * wide. */
-    struct token own = {TOKEN_SIGN, tell->statement, strcspn(tell->statement, ";\\")};
-    token_text(&own, datum->text, CONSOLE_NAME_BYTES);
+    struct token statement = {TOKEN_SYMBOL, console->statement, strcspn(console->statement, ";\\")};
+    token_text(&statement, datum->text, CONSOLE_NAME_BYTES);
 }
 
 static const char *activity_state_name(const struct sql_session *session)
@@ -180,38 +181,42 @@ static const char *activity_state_name(const struct sql_session *session)
                                       : "idle";
 }
 
-static const char *wait_event_name(const struct console *tell, uint32_t row, unsigned state)
+static const char *wait_event_name(const struct console *console, uint32_t row, unsigned state)
 {
-    const struct lock_set set = lock_set_of(tell->world, tell->id);
-    if (state == SESSION_WAITS_TABLE &&
-        named_lock_is_statement(sql_session(tell->world, sql_of(tell->world, tell->id), row)))
+    const struct lock_set set = lock_set_of(console->world, console->id);
+    if (state == SESSION_WAITING_FOR_TABLE &&
+        named_lock_is_statement(
+            sql_session(console->world, sql_of(console->world, console->id), row)))
         return "advisory";
-    uint32_t wanted = state == SESSION_WAITS_ROW ? locker_at(&set, row)->wanted : 0;
-    return wanted != 0 && claim_at(&set, wanted)->step == ROW_QUEUED ? "tuple" : states[state].wait;
+    uint32_t waiting_claim =
+        state == SESSION_WAITING_FOR_ROW ? locker_at(&set, row)->waiting_claim : 0;
+    return waiting_claim != 0 && claim_at(&set, waiting_claim)->step == ROW_QUEUED
+               ? "tuple"
+               : states[state].wait;
 }
 
-static const char *session_text_field(const struct console *tell, const struct sql_session *session,
-                                      unsigned field)
+static const char *session_text_field(const struct console *console,
+                                      const struct sql_session *session, unsigned field)
 {
-    const struct component *peer = component_at(tell->world, session->peer);
+    const struct component *peer = component_at(console->world, session->peer);
     bool is_admin = session->peer == 0;
     if (session->applier != 0 && field == FIELD_BACKEND_TYPE)
         return "startup";
     if (session->applier != 0 && field == FIELD_STATE)
         return NULL;
     if (session->applier != 0 && field >= FIELD_USER && field <= FIELD_HOST)
-        return field == FIELD_USER && tell->mysql ? "system user" : "";
+        return field == FIELD_USER && console->mysql ? "system user" : "";
     switch (field) {
     case FIELD_DATABASE:
         return "app";
     case FIELD_USER:
-        return !is_admin ? "app" : tell->mysql ? "root" : "postgres";
+        return !is_admin ? "app" : console->mysql ? "root" : "postgres";
     case FIELD_APPLICATION:
-        return session->dumps ? "pg_dump" : is_admin ? "psql" : peer->name;
+        return session->is_dump ? "pg_dump" : is_admin ? "psql" : peer->name;
     case FIELD_HOST:
-        return !is_admin     ? component_at(tell->world, peer->machine)->name
-               : tell->mysql ? "localhost"
-                             : NULL;
+        return !is_admin        ? component_at(console->world, peer->machine)->name
+               : console->mysql ? "localhost"
+                                : NULL;
     case FIELD_BACKEND_TYPE:
         return "client backend";
     case FIELD_WAIT_TYPE:
@@ -223,98 +228,100 @@ static const char *session_text_field(const struct console *tell, const struct s
                : session->state == SESSION_IDLE ? "Sleep"
                                                 : "Connect";
     case FIELD_THREAD_STATE:
-        if (session->state == SESSION_WAITS_TABLE && named_lock_is_statement(session))
+        if (session->state == SESSION_WAITING_FOR_TABLE && named_lock_is_statement(session))
             return "User lock";
-        if (session->statement.type == SQL_ALTER && session->state == SESSION_SLEEPS)
+        if (session->statement.type == SQL_ALTER && session->state == SESSION_SLEEPING)
             return session->statement.sql.key == LOCK_NO_WRITE ? "copy to tmp table"
                                                                : "altering table";
-        return tell->mariadb ? states[session->state].mariadb : states[session->state].mysql;
+        return console->mariadb ? states[session->state].mariadb : states[session->state].mysql;
     case FIELD_TRX_STATE:
-        return session->state == SESSION_WAITS_ROW ? "LOCK WAIT"
-               : session->state >= SESSION_COMMITS ? "COMMITTING"
-                                                   : "RUNNING";
+        return session->state == SESSION_WAITING_FOR_ROW ? "LOCK WAIT"
+               : session->state >= SESSION_COMMITTING    ? "COMMITTING"
+                                                         : "RUNNING";
     default:
         return NULL;
     }
 }
 
-static void session_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void session_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
-    const struct sql_session session = session_of(tell, row);
+    const struct sql_session session = session_of(console, row);
     struct lock_claim wait;
     bool is_active = session_is_active(&session);
-    tell->likely = (uint32_t)row;
+    console->last_session = (uint32_t)row;
     if (field == FIELD_PID)
-        datum_put(datum, DATUM_NUMBER, session.pid);
+        datum_set(datum, DATUM_NUMBER, session.pid);
     else if (field == FIELD_OPENED)
-        datum_put(datum, DATUM_TIME, session.opened_ns);
+        datum_set(datum, DATUM_TIME, session.opened_ns);
     else if (field == FIELD_TRANSACTION_START && (is_active || session.in_transaction))
-        datum_put(datum, DATUM_TIME,
+        datum_set(datum, DATUM_TIME,
                   session.in_transaction ? session.transaction_ns : session.statement_ns);
     else if (field == FIELD_QUERY_START && (is_active || session.statement.type != 0))
-        datum_put(datum, DATUM_TIME, session.statement_ns);
+        datum_set(datum, DATUM_TIME, session.statement_ns);
     else if (field == FIELD_STATE_CHANGE)
-        datum_put(datum, DATUM_TIME, is_active ? session.statement_ns : session.state_ns);
+        datum_set(datum, DATUM_TIME, is_active ? session.statement_ns : session.state_ns);
     else if (field == FIELD_TIME)
-        datum_put(datum, DATUM_NUMBER,
-                  (tell->world->now_ns - (is_active ? session.statement_ns : session.state_ns)) /
+        datum_set(datum, DATUM_NUMBER,
+                  (console->world->now_ns - (is_active ? session.statement_ns : session.state_ns)) /
                       SECOND_NS);
     else if (field == FIELD_WAIT)
-        datum_put_text(datum, wait_event_name(tell, (uint32_t)row, session.state));
+        datum_set_text(datum, wait_event_name(console, (uint32_t)row, session.state));
     else if (field == FIELD_QUERY || (field == FIELD_INFO && is_active))
-        query_put(tell, &session, datum);
+        read_query_text(console, &session, datum);
     else if (field == FIELD_WAIT_START &&
-             locks_wait_of(tell->world, tell->id, (uint32_t)row, &wait))
-        datum_put(datum, DATUM_TIME, wait.since_ns);
+             locks_wait_of(console->world, console->id, (uint32_t)row, &wait))
+        datum_set(datum, DATUM_TIME, wait.since_ns);
     else if (field == FIELD_ROWS_LOCKED)
-        datum_put(datum, DATUM_NUMBER, query_rows_locked(tell->world, tell->id, (uint32_t)row));
+        datum_set(datum, DATUM_NUMBER,
+                  query_rows_locked(console->world, console->id, (uint32_t)row));
     else if (field == FIELD_ROWS_CHANGED)
-        datum_put(datum, DATUM_NUMBER, query_changes(tell->world, tell->id, (uint32_t)row));
+        datum_set(datum, DATUM_NUMBER,
+                  query_undo_count(console->world, console->id, (uint32_t)row));
     else
-        datum_put_text(datum, session_text_field(tell, &session, field));
+        datum_set_text(datum, session_text_field(console, &session, field));
 }
 
 /* PostgreSQL stores row locks in the row itself, so pg_locks lists only the sessions that wait
  * for one. */
-static uint64_t claim_next(struct console *tell, uint64_t row)
+static uint64_t claim_next(struct console *console, uint64_t row)
 {
-    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    const struct lock_set set = lock_set_of(console->world, console->id);
     while (++row <= set.locks->claims.used) {
         const struct claim *claim = claim_at(&set, (uint32_t)row);
-        if (claim->session != 0 &&
-            (!lock_is_on_rows(claim->mode) || locker_at(&set, claim->session)->wanted == row))
+        if (claim->session != 0 && (!lock_is_on_rows(claim->mode) ||
+                                    locker_at(&set, claim->session)->waiting_claim == row))
             return row;
     }
     return 0;
 }
 
-static void claim_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
+static void claim_cell(struct console *console, uint64_t row, unsigned field, struct datum *datum)
 {
     static const char *const modes[] = {"", "AccessShareLock", "RowExclusiveLock",
                                         "AccessExclusiveLock", "ShareLock"};
-    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    const struct lock_set set = lock_set_of(console->world, console->id);
     const struct claim *claim = claim_at(&set, (uint32_t)row);
-    const struct lock_object *thing = lock_object_at(&set, claim->thing);
-    bool waits = locker_at(&set, claim->session)->wanted == row;
+    const struct lock_object *object = lock_object_at(&set, claim->object);
+    bool is_waiting = locker_at(&set, claim->session)->waiting_claim == row;
     bool is_row_lock = lock_is_on_rows(claim->mode),
          tuple = is_row_lock && claim->step == ROW_QUEUED;
     const bool is_named = claim_is_named(&set, (uint32_t)row);
     if (is_named && (field == FIELD_LOCK_TYPE || field == FIELD_RELATION))
-        datum_put_text(datum, field == FIELD_LOCK_TYPE ? "advisory" : NULL);
+        datum_set_text(datum, field == FIELD_LOCK_TYPE ? "advisory" : NULL);
     else if (field == FIELD_LOCK_TYPE)
-        datum_put_text(datum, tuple ? "tuple" : is_row_lock ? "transactionid" : "relation");
+        datum_set_text(datum, tuple ? "tuple" : is_row_lock ? "transactionid" : "relation");
     else if (field == FIELD_RELATION)
-        datum_put_text(datum,
-                       is_row_lock && !tuple ? NULL : sql_table_name(tell->world, thing->table));
+        datum_set_text(
+            datum, is_row_lock && !tuple ? NULL : sql_table_name(console->world, object->table));
     else if (field == FIELD_TUPLE)
-        datum_put(datum, tuple ? DATUM_NUMBER : DATUM_NULL, tuple ? thing->key : 0);
+        datum_set(datum, tuple ? DATUM_NUMBER : DATUM_NULL, tuple ? object->key : 0);
     else if (field == FIELD_MODE)
-        datum_put_text(datum, tuple || is_named ? "ExclusiveLock"
+        datum_set_text(datum, tuple || is_named ? "ExclusiveLock"
                                                 : modes[is_row_lock ? LOCK_ROW : claim->mode]);
     else if (field == FIELD_GRANTED)
-        datum_put(datum, DATUM_BOOLEAN, !waits);
-    else if (field != FIELD_WAIT_START || waits)
-        session_cell(tell, claim->session, field, datum);
+        datum_set(datum, DATUM_BOOLEAN, !is_waiting);
+    else if (field != FIELD_WAIT_START || is_waiting)
+        session_cell(console, claim->session, field, datum);
 }
 
 static const struct view_column activity[] = {{"datname", FIELD_DATABASE, true},
@@ -360,8 +367,8 @@ static const struct view_column transactions[] = {{"trx_state", FIELD_TRX_STATE,
                                                   {0}};
 
 const struct view console_session_views[] = {
-    {"pg_stat_activity", IN_POSTGRES, activity, session_next, session_cell},
-    {"pg_locks", IN_POSTGRES, locks, claim_next, claim_cell},
-    {"processlist", IN_INNODB, processes, session_next, session_cell},
-    {"innodb_trx", IN_INNODB, transactions, transaction_next, session_cell},
+    {"pg_stat_activity", ON_POSTGRES, activity, session_next, session_cell},
+    {"pg_locks", ON_POSTGRES, locks, claim_next, claim_cell},
+    {"processlist", ON_INNODB, processes, session_next, session_cell},
+    {"innodb_trx", ON_INNODB, transactions, transaction_next, session_cell},
     {0}};

@@ -9,23 +9,23 @@
 static void an_unsaved_world_is_saved(void **state)
 {
     (void)state;
-    struct where place = place_make();
+    struct where location = place_make();
     char path[PATH_OF + 64];
-    assert_int_equal(setenv("XDG_DATA_HOME", place.folder, 1), 0);
+    assert_int_equal(setenv("XDG_DATA_HOME", location.folder, 1), 0);
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_sandbox(lab);
     model_command(&lab->model, "machine spare-1");
     assert_true(building_is_unsaved(&lab->model));
     location_go(&lab->model, "#");
     assert_ptr_equal(lab->model.screen, lab->model.screens[0]);
-    snprintf(path, sizeof path, "%s/outage/worlds/unsaved.lab", place.folder);
+    snprintf(path, sizeof path, "%s/outage/worlds/unsaved.lab", location.folder);
     char *saved = read_whole(path);
     assert_contains(saved, "machine spare-1");
     free(saved);
-    for (; strcmp(path, place.folder) != 0; *strrchr(path, '/') = 0)
+    for (; strcmp(path, location.folder) != 0; *strrchr(path, '/') = 0)
         assert_int_equal(remove(path), 0);
     close_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_running_incident_warns_first(void **state)
@@ -52,13 +52,13 @@ static void a_running_incident_warns_first(void **state)
 static void a_host_keeps_a_guess_and_a_takeaway(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, SHORT_TOPIC);
+    struct where location = place_make();
+    struct lab *lab = begin_meeting(&location, SHORT_TOPIC);
     struct saved_sentence stored[4];
     type(lab, "4321");
     location_go(&lab->model, "#");
     kill_lab(lab);
-    lab = resume_meeting(&place);
+    lab = resume_meeting(&location);
     assert_true(rounds_guess(&lab->model, 0)->locked);
     assert_int_equal(rounds_guess(&lab->model, 0)->number, 4321);
     go_on_to(lab, &takeaway_screen);
@@ -68,13 +68,13 @@ static void a_host_keeps_a_guess_and_a_takeaway(void **state)
     assert_int_equal(progress_sentences(lab->model.progress, SHORT_LESSON, NOW, stored, 4), 1);
     assert_string_equal(stored[0].words, "fsync");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_guest_only_switches_the_round(void **state)
 {
     (void)state;
-    const char *first = "#meeting=01-plug&part=1&question=1&round=1";
+    const char *first_round_link = "#meeting=01-plug&part=1&question=1&round=1";
     char address[LINE_BYTES] = "";
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
@@ -82,9 +82,9 @@ static void a_guest_only_switches_the_round(void **state)
     submit_words(lab, "Minsu");
     submit_words(lab, "400");
     type(lab, "2");
-    location_go(&lab->model, first);
+    location_go(&lab->model, first_round_link);
     location_address_add(&TEXT(address), &lab->model);
-    assert_string_equal(address, first);
+    assert_string_equal(address, first_round_link);
     assert_string_equal(rounds_field(&lab->model)->text, "400");
     send_key(lab, &(struct key){.code = KEY_CODE_CONTROL, .letter = 'e', .control = true});
     type(lab, "0"); /* The page appends to a field in this way. */

@@ -16,29 +16,29 @@
 static char output[32768];
 
 /* Runs a line in an empty folder, where `o` is the program. */
-static void assert_prints(int status, const char *line, const char *words)
+static void assert_prints(int status, const char *line, const char *expected)
 {
     char command[1024];
     text_printf(&TEXT(command),
                 "d=$(mktemp -d) && cd \"$d\" && trap 'rm -r \"$d\"' EXIT && o() { "
                 "\"$OUTAGE_PROGRAM\" --lang en \"$@\"; } && { %s; } 2>&1",
                 line);
-    if (shell_run(command, output, sizeof output) != status || !strstr(output, words))
-        fail_msg("`%s` must print `%s` and exit with %d:\n%s", line, words, status, output);
+    if (shell_run(command, output, sizeof output) != status || !strstr(output, expected))
+        fail_msg("`%s` must print `%s` and exit with %d:\n%s", line, expected, status, output);
 }
 
 static bool is_item_open(struct lab *lab, const char *kind, const char *name, const char *title)
 {
     const struct model *model = &lab->model;
-    char shown[LINE_BYTES] = "";
+    char open_title[LINE_BYTES] = "";
     if (strcmp(kind, "lesson") == 0)
         return flow_of(model)->lesson && strcmp(flow_of(model)->lesson->id, name) == 0;
     if (strcmp(kind, "incident") == 0)
         return strcmp(oncall_incident(on_call_of(model)->oncall)->id, name) == 0;
     if (strcmp(kind, "brief") == 0)
         return model->screen == PLACE_READING && shows(lab, title);
-    location_title_add(&TEXT(shown), model);
-    return strcmp(shown, title) == 0 &&
+    location_title_add(&TEXT(open_title), model);
+    return strcmp(open_title, title) == 0 &&
            (model->screen == &experiment_screen) == (strcmp(kind, "explore") == 0);
 }
 
@@ -66,7 +66,7 @@ static void every_listed_name_opens_its_item(void **state)
     close_lab(lab);
 }
 
-static void an_experiment_takes_no_name_from_anything_else(void **state)
+static void an_experiment_does_not_shadow_other_names(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {{"keep-alive", "/08-keep-alive"},
@@ -74,7 +74,7 @@ static void an_experiment_takes_no_name_from_anything_else(void **state)
                                            {"dirty-read", "/worlds/dirty-read.lab"},
                                            {"retry-storm.lab", "/worlds/overload.lab"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        char *path = open_path_of(cases[i][0]);
+        char *path = open_resolve_path(cases[i][0]);
         assert_non_null(strstr(path, cases[i][1]));
         free(path);
     }
@@ -93,7 +93,7 @@ static void an_unknown_word_is_searched_for_but_a_path_is_not(void **state)
     assert_string_equal(strchr(output, '\n'), "\n");
 }
 
-static void the_template_passes_and_takes_a_number(void **state)
+static void the_experiment_template_passes_and_accepts_a_field_value(void **state)
 {
     (void)state;
     assert_prints(0, "o new experiment a && o --lang ko new experiment b && o check",
@@ -128,9 +128,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_listed_name_opens_its_item),
-        cmocka_unit_test(an_experiment_takes_no_name_from_anything_else),
+        cmocka_unit_test(an_experiment_does_not_shadow_other_names),
         cmocka_unit_test(an_unknown_word_is_searched_for_but_a_path_is_not),
-        cmocka_unit_test(the_template_passes_and_takes_a_number),
+        cmocka_unit_test(the_experiment_template_passes_and_accepts_a_field_value),
         cmocka_unit_test(a_search_result_opens_the_lesson_where_the_term_is),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

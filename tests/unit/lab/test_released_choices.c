@@ -18,9 +18,9 @@
 #include "lab/course/lesson/reading.h"
 #include "lab/screens/lesson/fix/fix.h"
 
-#define TODAY     OUTAGE_SOURCE_DIR "/lessons"
-#define ROW_BYTES 1024
-#define EMPTY     "-"
+#define CURRENT_LESSONS OUTAGE_SOURCE_DIR "/lessons"
+#define ROW_BYTES       1024
+#define EMPTY           "-"
 
 enum { CELL_KIND, CELL_SOURCE, CELL_HASH, CELL_NAME };
 enum { CELL_VALUE = CELL_HASH, CELL_COMPARED, CELL_IMPLIED, CELL_SETTINGS, CELL_FAULTS, CELLS };
@@ -33,7 +33,7 @@ struct source {
     struct experiment *experiment;
 };
 
-static void source_close(struct source *source)
+static void close_source(struct source *source)
 {
     table_close(source->table);
     if (source->lesson)
@@ -42,23 +42,23 @@ static void source_close(struct source *source)
     *source = (struct source){0};
 }
 
-static void source_open(struct source *source, const char *root, const char *name, bool is_lesson)
+static void open_source(struct source *source, const char *root, const char *name, bool is_lesson)
 {
-    char path[ROW_BYTES] = "", why[ROW_BYTES] = "";
-    source_close(source);
+    char path[ROW_BYTES] = "", error_text[ROW_BYTES] = "";
+    close_source(source);
     text_add(&TEXT(source->name), name);
     text_printf(&TEXT(path), "%s/%s%s", root, is_lesson ? "" : "experiments/", name);
     if (is_lesson) {
-        source->lesson = lesson_open(path, LANGUAGE_EN, &TEXT(why));
+        source->lesson = lesson_open(path, LANGUAGE_EN, &TEXT(error_text));
     } else {
         char *file = reading_file(path, NULL, &(struct error){0});
         if (file)
             source->experiment =
-                experiment_parse(path, file, strlen(file), LANGUAGE_EN, &TEXT(why));
+                experiment_parse(path, file, strlen(file), LANGUAGE_EN, &TEXT(error_text));
         free(file);
     }
     if (!source->lesson && !source->experiment)
-        fail_msg("%s does not open: %s", path, why);
+        fail_msg("%s does not open: %s", path, error_text);
     if (source->lesson) {
         source->table = table_open(source->lesson, "");
         table_solution(source->table, &source->lesson->text[LANGUAGE_EN]);
@@ -94,8 +94,8 @@ static glob_t list_files(const char *root, const char *pattern)
 static void record_options(const struct source *released)
 {
     const struct lesson_text *text = &released->lesson->text[LANGUAGE_EN];
-    struct source today = {0};
-    source_open(&today, TODAY, released->name, true);
+    struct source current = {0};
+    open_source(&current, CURRENT_LESSONS, released->name, true);
     for (unsigned i = 0; i <= SOURCE_SOLUTION; i++) {
         struct lesson_option option = {.label = "Solution"};
         if (!lesson_option(text, i, &option) &&
@@ -103,21 +103,21 @@ static void record_options(const struct source *released)
             continue;
         uint32_t hash = fix_hash_source(released->table, i);
         printf("fix\t%s\t%" PRIx32 "\t%s\t%s\n", released->name, hash,
-               find_option_name(&today, hash), option.label);
+               find_option_name(&current, hash), option.label);
     }
-    source_close(&today);
+    close_source(&current);
 }
 
-static void append_implied_settings(struct text *to, const struct experiment *experiment,
+static void append_implied_settings(struct text *out, const struct experiment *experiment,
                                     const struct experiment_plan *plan, const char *value)
 {
     uint32_t implied = explore_find_implied_settings(experiment, plan, &value, 1);
-    plan_append_settings(to, experiment, plan, implied);
-    text_add(to, implied ? "" : EMPTY);
+    plan_append_settings(out, experiment, plan, implied);
+    text_add(out, implied ? "" : EMPTY);
 }
 
 /* Appends the last three cells of a row, or nothing if the combination is rejected. */
-static void append_outcome(struct text *to, const struct experiment *experiment, const char *value,
+static void append_outcome(struct text *out, const struct experiment *experiment, const char *value,
                            int tab)
 {
     struct explore_position position;
@@ -125,20 +125,20 @@ static void append_outcome(struct text *to, const struct experiment *experiment,
     if (!explore_parse_position(&position, experiment, &value, 1, experiment->controls[tab].name,
                                 &(struct error){0}))
         return;
-    append_implied_settings(to, experiment, &position.plan, value);
+    append_implied_settings(out, experiment, &position.plan, value);
     for (int i = 0; i < experiment->control_count; i++)
         if (plan_has_control(experiment, &position.plan, i))
-            text_printf(to, "%c%s", i ? ' ' : '\t', experiment->controls[i].name);
+            text_printf(out, "%c%s", i ? ' ' : '\t', experiment->controls[i].name);
     for (int i = 0; i < experiment->action_count; i++) {
         if (!plan_meets_filter(experiment, &position.plan, tab, &experiment->actions[i].when))
             continue;
-        text_printf(to, "%c%s", faults++ ? ' ' : '\t', experiment->actions[i].key);
+        text_printf(out, "%c%s", faults++ ? ' ' : '\t', experiment->actions[i].key);
         if (!experiment_is_stepper(experiment)) {
-            text_add(to, "@");
-            plan_append_time(to, experiment->length_ns);
+            text_add(out, "@");
+            plan_append_time(out, experiment->length_ns);
         }
     }
-    text_add(to, faults ? "" : "\t" EMPTY);
+    text_add(out, faults ? "" : "\t" EMPTY);
 }
 
 /* The compared settings that have the same outcome share a row. */
@@ -182,13 +182,13 @@ static void record_files(const char *root, const char *pattern, bool are_lessons
     struct source source = {0};
     glob_t files = list_files(root, pattern);
     for (size_t i = 0; i < files.gl_pathc; i++) {
-        source_open(&source, root, strrchr(files.gl_pathv[i], '/') + 1, are_lessons);
+        open_source(&source, root, strrchr(files.gl_pathv[i], '/') + 1, are_lessons);
         if (source.lesson)
             record_options(&source);
         for (int k = 0; source.experiment && k < source.experiment->control_count; k++)
             record_control(&source, &source.experiment->controls[k]);
     }
-    source_close(&source);
+    close_source(&source);
     globfree(&files);
 }
 
@@ -218,27 +218,28 @@ static bool fault_resolves(const struct experiment *experiment, struct explore_p
             explore_apply_argument(&position, experiment, fault, &(int){0}, &(struct error){0}));
 }
 
-static void append_differences(struct text *why, const struct experiment *experiment,
+static void append_differences(struct text *differences, const struct experiment *experiment,
                                const char *const cells[CELLS], const char *compared)
 {
     struct explore_position position;
     struct error error;
     char word[ROW_BYTES] = "";
     if (!explore_parse_position(&position, experiment, &cells[CELL_VALUE], 1, compared, &error)) {
-        error_add(why, &error, LANGUAGE_EN);
+        error_add(differences, &error, LANGUAGE_EN);
         return;
     }
     append_implied_settings(&TEXT(word), experiment, &position.plan, cells[CELL_VALUE]);
     if (strcmp(word, cells[CELL_IMPLIED]) != 0)
-        text_printf(why, "It implies `%s` instead of `%s`. ", word, cells[CELL_IMPLIED]);
+        text_printf(differences, "It implies `%s` instead of `%s`. ", word, cells[CELL_IMPLIED]);
     for (const char *list = cells[CELL_SETTINGS]; read_list_word(&list, TEXT(word));) {
         int control = experiment_find_control(experiment, word);
         if (control == EXPERIMENT_NONE || !plan_has_control(experiment, &position.plan, control))
-            text_printf(why, "The setting `%s` is missing; hide it with listed= instead. ", word);
+            text_printf(differences, "The setting `%s` is missing; hide it with listed= instead. ",
+                        word);
     }
     for (const char *list = cells[CELL_FAULTS]; read_list_word(&list, TEXT(word));)
         if (!fault_resolves(experiment, position, word))
-            text_printf(why, "The fault `%s` no longer applies. ", word);
+            text_printf(differences, "The fault `%s` no longer applies. ", word);
 }
 
 /* Prints each failure of a row, and returns their number. */
@@ -250,7 +251,8 @@ static int check_row(struct source *source, const char *release, char *row)
     for (int i = 0; i < CELLS; i++)
         cells[i] = row ? strsep(&row, "\t\n") : "";
     if (strcmp(source->name, cells[CELL_SOURCE]) != 0)
-        source_open(source, TODAY, cells[CELL_SOURCE], strcmp(cells[CELL_KIND], "fix") == 0);
+        open_source(source, CURRENT_LESSONS, cells[CELL_SOURCE],
+                    strcmp(cells[CELL_KIND], "fix") == 0);
     if (source->lesson) {
         const char *name = find_option_name(source, (uint32_t)strtoul(cells[CELL_HASH], NULL, 16));
         if (strcmp(name, cells[CELL_NAME]) == 0)
@@ -260,12 +262,12 @@ static int check_row(struct source *source, const char *release, char *row)
         return 1;
     }
     for (const char *list = cells[CELL_COMPARED]; read_list_word(&list, TEXT(compared));) {
-        char why[ROW_BYTES] = "";
-        append_differences(&TEXT(why), source->experiment, cells, compared);
-        if (why[0])
+        char differences[ROW_BYTES] = "";
+        append_differences(&TEXT(differences), source->experiment, cells, compared);
+        if (differences[0])
             print_error("%s: %s %s --compare %s: %s\n", release, source->name, cells[CELL_VALUE],
-                        compared, why);
-        failures += why[0] != 0;
+                        compared, differences);
+        failures += differences[0] != 0;
     }
     return failures;
 }
@@ -286,7 +288,7 @@ static void every_released_choice_resolves(void **state)
                 failures += check_row(&source, strrchr(files.gl_pathv[i], '/') + 1, row);
         fclose(file);
     }
-    source_close(&source);
+    close_source(&source);
     globfree(&files);
     assert_int_equal(failures, 0);
 }

@@ -15,9 +15,9 @@
 
 static struct lesson *open_released(const char *id)
 {
-    char folder[PATH_OF * 4], why[LINE_BYTES];
+    char folder[PATH_OF * 4], error_text[LINE_BYTES];
     snprintf(folder, sizeof folder, RELEASED_DATA "/lessons/%s", id);
-    return lesson_open(folder, LANGUAGE_EN, &TEXT(why));
+    return lesson_open(folder, LANGUAGE_EN, &TEXT(error_text));
 }
 
 static const struct question *question_named(const struct lesson_text *text, const char *name)
@@ -30,29 +30,31 @@ static const struct question *question_named(const struct lesson_text *text, con
 
 static void assert_same_words(const char *marked, const char *plain)
 {
-    char words[LINE_BYTES * 2];
+    char unmarked[LINE_BYTES * 2];
     assert_int_equal(marked != NULL, plain != NULL);
     if (!marked)
         return;
-    lesson_plain(&TEXT_CLEARED(words), marked, marked + strlen(marked));
-    assert_string_equal(words, plain);
+    lesson_plain(&TEXT_CLEARED(unmarked), marked, marked + strlen(marked));
+    assert_string_equal(unmarked, plain);
 }
 
 /* A record holds a number or the position of a choice, so a name must keep its meaning. */
-static void assert_kept_or_retired(const struct lesson *today, const struct question *old,
+static void assert_kept_or_retired(const struct lesson *current, const struct question *old,
                                    enum language language, bool has_last_wording)
 {
-    const struct question *kept = question_named(&today->text[language], old->name);
-    const struct retired_question *retired = retired_find(today->id, old->name);
-    if (!kept == !retired)
-        fail_msg("%s: `%s` must be either asked or in retired.def", today->id, old->name);
+    const struct question *current_question = question_named(&current->text[language], old->name);
+    const struct retired_question *retired = retired_find(current->id, old->name);
+    if (!current_question == !retired)
+        fail_msg("%s: `%s` must be either asked or in retired.def", current->id, old->name);
     if (retired && has_last_wording) {
         assert_same_words(old->words, retired->text[language][0]);
         for (unsigned i = 0; i < LESSON_CHOICES; i++)
             assert_same_words(old->choices[i], retired->text[language][1 + i]);
-    } else if (kept && (kept->form != old->form || kept->answer_choice != old->answer_choice ||
-                        (old->form == QUESTION_NUMBER && strcmp(kept->unit, old->unit) != 0))) {
-        fail_msg("%s: `%s` has changed, so it needs a new name", today->id, old->name);
+    } else if (current_question &&
+               (current_question->form != old->form ||
+                current_question->answer_choice != old->answer_choice ||
+                (old->form == QUESTION_NUMBER && strcmp(current_question->unit, old->unit) != 0))) {
+        fail_msg("%s: `%s` has changed, so it needs a new name", current->id, old->name);
     }
 }
 
@@ -72,10 +74,10 @@ static bool read_released_question(FILE *file, struct released_question *release
         CELL_NAME,
         CELL_LANGUAGE,
         CELL_FORM,
-        CELL_RIGHT,
+        CELL_ANSWER,
         CELL_UNIT,
-        CELL_WORDS,
-        CELLS = CELL_WORDS + 1 + LESSON_CHOICES
+        CELL_TEXT,
+        CELLS = CELL_TEXT + 1 + LESSON_CHOICES
     };
     char *cells[CELLS] = {0};
     struct question *question = &released->question;
@@ -89,14 +91,14 @@ static bool read_released_question(FILE *file, struct released_question *release
     released->act = cells[CELL_ACT];
     released->language = strcmp(cells[CELL_LANGUAGE], "ko") == 0 ? LANGUAGE_KO : LANGUAGE_EN;
     *question = (struct question){
-        .words = cells[CELL_WORDS],
-        .answer_choice = (char)(cells[CELL_RIGHT][0] == '-' ? 0 : cells[CELL_RIGHT][0]),
+        .words = cells[CELL_TEXT],
+        .answer_choice = (char)(cells[CELL_ANSWER][0] == '-' ? 0 : cells[CELL_ANSWER][0]),
         .form = strcmp(cells[CELL_FORM], "number") == 0   ? QUESTION_NUMBER
                 : strcmp(cells[CELL_FORM], "choice") == 0 ? QUESTION_CHOICE
                                                           : QUESTION_MAP};
     text_add(&TEXT(question->name), cells[CELL_NAME]);
     text_add(&TEXT(question->unit), strcmp(cells[CELL_UNIT], "-") == 0 ? "" : cells[CELL_UNIT]);
-    memcpy(question->choices, cells + CELL_WORDS + 1, sizeof question->choices);
+    memcpy(question->choices, cells + CELL_TEXT + 1, sizeof question->choices);
     return true;
 }
 
@@ -119,11 +121,11 @@ static void every_released_question_keeps_its_meaning_or_its_wording(void **stat
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
     unsigned compared = 0;
-    char why[LINE_BYTES];
+    char error_text[LINE_BYTES];
     (void)state;
     for (uint32_t i = 0; i < home->lesson_count; i++) {
         struct lesson *old = open_released(home->lessons[i]->id);
-        assert_true(lesson_read(home->lessons[i], LANGUAGE_EN, &TEXT(why)));
+        assert_true(lesson_read(home->lessons[i], LANGUAGE_EN, &TEXT(error_text)));
         for (unsigned language = 0; old && language < LANGUAGES; language++)
             for (uint32_t k = 0; k < old->text[language].question_count; k++, compared++)
                 assert_kept_or_retired(
@@ -138,23 +140,24 @@ static void every_released_question_keeps_its_meaning_or_its_wording(void **stat
 
 /* A guest's link must open the same question, or show a notice that the question has been
  * replaced. */
-static void assert_link_opens(struct lab *lab, const struct lesson *today,
+static void assert_link_opens(struct lab *lab, const struct lesson *current,
                               const struct released_question *released)
 {
     char link[LINE_BYTES];
-    const struct question *kept =
-        question_named(&today->text[LANGUAGE_EN], released->question.name);
+    const struct question *current_question =
+        question_named(&current->text[LANGUAGE_EN], released->question.name);
     snprintf(link, sizeof link, "#meeting=%s:%s", released->lesson, released->act);
     model_home(&lab->model);
-    assert_true(go_to(lab, link));
+    assert_true(open_url(lab, link));
     if (!flow_active(&lab->model)) {
         field_set(&lab->model.field, "Minsu");
         press(lab, KEY_CODE_ENTER);
     }
     uint32_t act = flow_of(&lab->model)->act;
     bool has_notice = strstr(lab->model.message, "has been replaced") != NULL;
-    if (kept ? act != kept->part || has_notice : act != act_default(today) || !has_notice)
-        fail_msg("%s opens %s, %s a notice", link, act_name(today, act),
+    if (current_question ? act != current_question->part || has_notice
+                         : act != act_default(current) || !has_notice)
+        fail_msg("%s opens %s, %s a notice", link, act_name(current, act),
                  has_notice ? "with" : "without");
 }
 
@@ -168,11 +171,11 @@ static void the_questions_and_links_of_0_8_0_keep_their_meaning(void **state)
     assert_non_null(file);
     lab->model.slices = true;
     for (; read_released_question(file, &released); compared++) {
-        const struct lesson *today =
+        const struct lesson *current =
             home_open(&lab->model, meeting_find_lesson(&lab->model, released.lesson));
-        assert_kept_or_retired(today, &released.question, released.language, true);
+        assert_kept_or_retired(current, &released.question, released.language, true);
         if (released.language == LANGUAGE_EN)
-            assert_link_opens(lab, today, &released);
+            assert_link_opens(lab, current, &released);
     }
     assert_int_equal(compared, 2 * 78);
     assert_int_equal(fclose(file), 0);
@@ -193,8 +196,8 @@ static void store_attempt(struct progress *progress, const struct lesson *old, c
 
 static void an_unfinished_lesson_resumes_and_its_links_open(void **state)
 {
-    struct where place = place_make();
-    struct progress *progress = open_good(&place);
+    struct where location = place_make();
+    struct progress *progress = open_good(&location);
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct model *model = &lab->model;
     (void)state;
@@ -208,7 +211,7 @@ static void an_unfinished_lesson_resumes_and_its_links_open(void **state)
         store_attempt(progress, old, id);
         snprintf(link, sizeof link, "#%s&step=guess&part=%u", id,
                  old->text[0].part_count[STEP_PREDICT]);
-        assert_true(go_to(lab, link));
+        assert_true(open_url(lab, link));
         assert_true(flow_active(model));
         assert_int_equal(flow_of(model)->attempt.started_ms, NOW);
         assert_in_range(flow_of(model)->step, STEP_PREDICT, STEP_WATCH);
@@ -218,7 +221,7 @@ static void an_unfinished_lesson_resumes_and_its_links_open(void **state)
     }
     close_lab(lab);
     progress_close(progress);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 /* Every lesson starts its first run, and the first lesson is played to its end.  */

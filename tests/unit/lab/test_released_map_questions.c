@@ -35,7 +35,7 @@ static void the_preview_picks_joins_and_corrects_lines(void **state)
     close_lab(lab);
 }
 
-static void until_work(struct lab *lab)
+static void run_until_task_starts(struct lab *lab)
 {
     while (!task_is_on(&lab->model))
         assert_true(drive_work(&lab->model) || task_is_on(&lab->model));
@@ -46,20 +46,20 @@ static void a_lesson_searches_again_after_esc(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
     lab->model.slices = true;
-    assert_true(go_to(lab, "#spof"));
+    assert_true(open_url(lab, "#spof"));
     flow_of(&lab->model)->locked[0] = true;
     flow_hide(&lab->model);
     flow_step(&lab->model, STEP_WATCH);
     flow_finish(&lab->model);
-    until_work(lab);
+    run_until_task_starts(lab);
     uint64_t events = session_events(lab->model.session);
     press(lab, KEY_CODE_ESCAPE);
-    assert_false(flow_of(&lab->model)->script.done);
+    assert_false(flow_of(&lab->model)->script.is_done);
     press(lab, KEY_CODE_ENTER);
-    until_work(lab);
+    run_until_task_starts(lab);
     assert_int_equal(session_events(lab->model.session), events);
-    frames(lab, SECOND_NS);
-    assert_true(flow_of(&lab->model)->script.done && flow_of(&lab->model)->counted_known[0]);
+    run_frames(lab, SECOND_NS);
+    assert_true(flow_of(&lab->model)->script.is_done && flow_of(&lab->model)->counted_known[0]);
     assert_true(singles_of(&lab->model)->spof->spofs > 0);
     close_lab(lab);
 }

@@ -70,9 +70,9 @@ static void force_slow_paths(struct world *world)
     server->may_accept = 1;
 }
 
-static uint64_t digest_of(uint64_t seed, bool slow_paths)
+static uint64_t run_and_digest(uint64_t seed, bool slow_paths)
 {
-    struct stream dice = stream_of(seed, "short ways", "changes");
+    struct stream rng = stream_of(seed, "short ways", "changes");
     struct world *world = plain_open();
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         plain_say(world, parts[i]);
@@ -84,7 +84,7 @@ static uint64_t digest_of(uint64_t seed, bool slow_paths)
                 force_slow_paths(world);
             run_more_ms(world, 1);
         }
-        plain_say(world, changes[stream_below(&dice, sizeof changes / sizeof changes[0])]);
+        plain_say(world, changes[stream_below(&rng, sizeof changes / sizeof changes[0])]);
     }
     assert_true(plain_metric(world, "c.acked") > 0);
     uint64_t digest = trace_digest(world);
@@ -96,7 +96,7 @@ static void fast_and_slow_paths_give_the_same_digest(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= SEEDS; seed++)
-        assert_int_equal(digest_of(seed, false), digest_of(seed, true));
+        assert_int_equal(run_and_digest(seed, false), run_and_digest(seed, true));
 }
 
 int main(void)

@@ -5,14 +5,14 @@
 #include "tests/unit/fixtures/session_fixture.h"
 
 /* Returns the live arena bytes after running this many Redis servers, each with its own client. */
-static uint64_t arena_bytes_for_servers(unsigned stores)
+static uint64_t arena_bytes_for_servers(unsigned server_count)
 {
     char script[16384];
     struct text text = TEXT(script);
     struct error error;
     text_clear(&text);
     text_add(&text, "seed 3\n");
-    for (unsigned i = 0; i < stores; i++) {
+    for (unsigned i = 0; i < server_count; i++) {
         char lines[160];
         snprintf(lines, sizeof lines,
                  "machine m%u\nadd store s%u on m%u\n"
@@ -33,10 +33,10 @@ static uint64_t arena_bytes_for_servers(unsigned stores)
 static void memory_grows_with_the_writes(void **state)
 {
     (void)state;
-    uint64_t few = arena_bytes_for_servers(10), many = arena_bytes_for_servers(40);
+    uint64_t small_bytes = arena_bytes_for_servers(10), large_bytes = arena_bytes_for_servers(40);
     /* Four times the writes must take less than eight times the memory. Up to 16 servers share a
      * chunk of rows. */
-    assert_true(many < 8 * few);
+    assert_true(large_bytes < 8 * small_bytes);
 }
 
 int main(void)

@@ -11,14 +11,14 @@
 #include "sim/net/wire.h"
 #include "sim/net/ws.h"
 
-struct heard {
-    unsigned of[PROTOCOLS][64]; /* Count of each message type. */
+struct message_counts {
+    unsigned by_type[PROTOCOLS][64]; /* Count of each message type. */
 };
 
-static void expect_words(const struct message *message)
+static void assert_text_fits_wire_size(const struct message *message)
 {
-    char words[2048];
-    struct text head = TEXT(words);
+    char buffer[2048];
+    struct text head = TEXT(buffer);
     struct spelling spelling = {.head = head};
     text_clear(&spelling.head);
     message_serialize(&spelling, message);
@@ -29,27 +29,29 @@ static void expect_words(const struct message *message)
 
 static void on_wire_segment(void *user, struct world *world, const struct wire_segment *segment)
 {
-    struct heard *heard = user;
-    struct wire_message one;
+    struct message_counts *message_counts = user;
+    struct wire_message entry;
     uint32_t cursor = 0;
-    while (segment->packet != 0 && wire_next_message(world, segment, &cursor, &one)) {
-        const struct message_row *row = message_row_of(&one.message);
+    while (segment->packet != 0 && wire_next_message(world, segment, &cursor, &entry)) {
+        const struct message_row *row = message_row_of(&entry.message);
         if (row == NULL) {
-            fail_msg("type %x has no row", one.message.type);
+            fail_msg("type %x has no row", entry.message.type);
             return;
         }
-        if (row->way != MESSAGE_EITHER)
-            assert_int_equal(row->way, segment->opener ? MESSAGE_IS_REQUEST : MESSAGE_IS_RESPONSE);
-        expect_words(&one.message);
-        heard->of[message_protocol(&one.message)][one.message.type & 63]++;
+        if (row->direction != MESSAGE_EITHER)
+            assert_int_equal(row->direction,
+                             segment->opener ? MESSAGE_IS_REQUEST : MESSAGE_IS_RESPONSE);
+        assert_text_fits_wire_size(&entry.message);
+        message_counts->by_type[message_protocol(&entry.message)][entry.message.type & 63]++;
     }
 }
 
 /* The fault happens halfway through the run. */
-static void play(struct heard *heard, const char *const *lines, const char *fault, uint64_t seconds)
+static void run_scenario(struct message_counts *message_counts, const char *const *lines,
+                         const char *fault, uint64_t seconds)
 {
     struct world *world = plain_open();
-    wire_listen(world, on_wire_segment, heard);
+    wire_listen(world, on_wire_segment, message_counts);
     for (; *lines != NULL; lines++)
         plain_say(world, *lines);
     plain_run(world, seconds * SECOND_NS / 2);
@@ -76,14 +78,14 @@ static void redis_and_sentinel_messages_are_well_formed(void **unused)
         "add client writes on c via=n2,n3 op=set rate=50/s wait=1 retry=unlimited",
         "add client reads on c via=n3,n2 op=get rate=50/s",
         NULL};
-    struct heard heard = {0};
-    play(&heard, lines, "power-cut a", 60);
-    assert_true(heard.of[PROTOCOL_RESP][RESP_SET & 63] > 100);
-    assert_true(heard.of[PROTOCOL_REPLICATION][RESP_FULLRESYNC & 63] >= 2);
-    assert_true(heard.of[PROTOCOL_SENTINEL][RESP_INFO_HEAD & 63] > 10);
-    assert_true(heard.of[PROTOCOL_SENTINEL][RESP_SLAVEOF & 63] >= 1);
-    assert_true(heard.of[PROTOCOL_SENTINEL][RESP_VOTE & 63] >= 1);
-    assert_true(heard.of[PROTOCOL_SENTINEL][RESP_ADDRESS & 63] >= 1);
+    struct message_counts message_counts = {0};
+    run_scenario(&message_counts, lines, "power-cut a", 60);
+    assert_true(message_counts.by_type[PROTOCOL_RESP][RESP_SET & 63] > 100);
+    assert_true(message_counts.by_type[PROTOCOL_REPLICATION][RESP_FULLRESYNC & 63] >= 2);
+    assert_true(message_counts.by_type[PROTOCOL_SENTINEL][RESP_INFO_HEAD & 63] > 10);
+    assert_true(message_counts.by_type[PROTOCOL_SENTINEL][RESP_SLAVEOF & 63] >= 1);
+    assert_true(message_counts.by_type[PROTOCOL_SENTINEL][RESP_VOTE & 63] >= 1);
+    assert_true(message_counts.by_type[PROTOCOL_SENTINEL][RESP_ADDRESS & 63] >= 1);
 }
 
 static void server_messages_are_well_formed(void **unused)
@@ -102,13 +104,13 @@ static void server_messages_are_well_formed(void **unused)
         "add client sees on b to=web op=location connections=5 mode=longpoll update=1s",
         "add client told on b to=web op=location connections=5 mode=ws update=1s",
         NULL};
-    struct heard heard = {0};
-    play(&heard, lines, "set chat connections=10", 10);
-    assert_true(heard.of[PROTOCOL_HTTP][HTTP_RESPONSE & 63] > 100);
-    assert_true(heard.of[PROTOCOL_TLS][TLS_CLIENT_HELLO & 63] >= 1);
-    assert_true(heard.of[PROTOCOL_WEBSOCKET][WS_DELIVERY & 63] > 10);
-    assert_true(heard.of[PROTOCOL_WEBSOCKET][WS_CLOSE & 63] >= 10);
-    assert_true(heard.of[PROTOCOL_POSITION][POSITION & 63] > 10);
+    struct message_counts message_counts = {0};
+    run_scenario(&message_counts, lines, "set chat connections=10", 10);
+    assert_true(message_counts.by_type[PROTOCOL_HTTP][HTTP_RESPONSE & 63] > 100);
+    assert_true(message_counts.by_type[PROTOCOL_TLS][TLS_CLIENT_HELLO & 63] >= 1);
+    assert_true(message_counts.by_type[PROTOCOL_WEBSOCKET][WS_DELIVERY & 63] > 10);
+    assert_true(message_counts.by_type[PROTOCOL_WEBSOCKET][WS_CLOSE & 63] >= 10);
+    assert_true(message_counts.by_type[PROTOCOL_POSITION][POSITION & 63] > 10);
 }
 
 int main(void)

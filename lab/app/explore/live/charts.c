@@ -7,10 +7,10 @@
 #include "lab/tui/ui/diagram.h"
 #include "sim/engine/minmax.h"
 
-#define MAX_COLUMN_NS (1500 * MS_NS) /* Wider columns would hide a short outage. */
-#define SLOWER_FACTOR 2 /* Above this multiple of its baseline, a latency is amber. */
-#define CALM_HEADROOM 2 /* The scale leaves room above a normal latency. */
-#define AXIS_MARGIN   2 /* These columns stay visible to the left of the playhead. */
+#define MAX_COLUMN_NS     (1500 * MS_NS) /* Wider columns would hide a short outage. */
+#define SLOW_FACTOR       2 /* Above this multiple of its baseline, a latency is amber. */
+#define BASELINE_HEADROOM 2 /* The scale leaves room above a normal latency. */
+#define AXIS_MARGIN       2 /* These columns stay visible to the left of the playhead. */
 
 /* --- The axis --------------------------------------------------------------------------------- */
 
@@ -60,15 +60,17 @@ static int find_plot_line(const struct explore *explore, enum plot_slot slot)
     return EXPERIMENT_NONE;
 }
 
-static bool can_lose_data(const struct look *look)
+static bool can_lose_data(const struct look *snapshot)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        if ((part_is_user(part) && part->writes) || part->kept.acked > 0)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        if ((part_is_user(component) && component->writes) || component->kept.acked > 0)
             return true;
-    return look->status.values[STATUS_LOST] > 0 || look->status.lost_unit == STATUS_DELIVERIES;
+    return snapshot->status.values[STATUS_LOST] > 0 ||
+           snapshot->status.lost_unit == STATUS_DELIVERIES;
 }
 
-static struct live_chart choose_status_chart(const struct look *look, enum plot_slot slot)
+static struct live_chart choose_status_chart(const struct look *snapshot, enum plot_slot slot)
 {
     enum { FAILED = PLOT_CHARTS, WRONG, DELIVERED };
     static const struct live_chart charts[] = {
@@ -88,27 +90,28 @@ static struct live_chart choose_status_chart(const struct look *look, enum plot_
         [DELIVERED] = {LIVE_CHART_LEVEL, EXPERIMENT_NONE, STATUS_THROUGHPUT, SENSE_BENEFIT,
                        .label = {{"Deliveries", "메시지 전달"}},
                        .short_label = {{"Deliveries", "전달"}}}};
-    if (look && slot == PLOT_LOST && status_is_wrong(&look->status))
+    if (snapshot && slot == PLOT_LOST && status_is_wrong(&snapshot->status))
         return charts[WRONG];
-    if (look && slot == PLOT_LOST && !can_lose_data(look))
+    if (snapshot && slot == PLOT_LOST && !can_lose_data(snapshot))
         return charts[FAILED];
-    if (look && slot == PLOT_CAPACITY && look_user(look) && look_user(look)->stays)
+    if (snapshot && slot == PLOT_CAPACITY && look_user(snapshot) && look_user(snapshot)->stays)
         return charts[DELIVERED];
     return charts[slot];
 }
 
 bool live_chart_choose(struct live_chart *chart, const struct explore *explore, enum plot_slot slot)
 {
-    const struct look *look = explore->player.snapshot ? &explore->player.snapshot->look : NULL;
+    const struct look *snapshot =
+        explore->player.snapshot ? &explore->player.snapshot->current : NULL;
     int index = find_plot_line(explore, slot);
     for (int other = PLOT_CHARTS; slot == PLOT_STRIP && index == EXPERIMENT_NONE && other-- > 0;)
         if (live_chart_choose(chart, explore, (enum plot_slot)other))
             return true;
     if (index == EXPERIMENT_NONE) {
-        *chart = choose_status_chart(look, slot == PLOT_STRIP ? PLOT_CAPACITY : slot);
-        bool has_user = !look;
-        for (uint32_t i = 0; look && i < look->part_count; i++)
-            has_user |= part_is_user(&look->parts[i]);
+        *chart = choose_status_chart(snapshot, slot == PLOT_STRIP ? PLOT_CAPACITY : slot);
+        bool has_user = !snapshot;
+        for (uint32_t i = 0; snapshot && i < snapshot->part_count; i++)
+            has_user |= part_is_user(&snapshot->parts[i]);
         return has_user;
     }
     const struct experiment_plot *plot = &explore->experiment->plots[index];
@@ -166,7 +169,7 @@ static int64_t get_chart_total(const struct live_chart *chart, const struct live
 }
 
 /* Returns the value just before the first fault, or 0. */
-static int64_t find_usual_value(const struct live_chart *chart, const struct live_row *row)
+static int64_t find_baseline_value(const struct live_chart *chart, const struct live_row *row)
 {
     const struct experiment_plan *plan = &row->shown.plan;
     uint64_t count = plan->fault_count ? plan->faults[0].time_ns / LOOK_SAMPLE_NS : 0;
@@ -176,7 +179,7 @@ static int64_t find_usual_value(const struct live_chart *chart, const struct liv
 }
 
 static enum style get_chart_style(const struct live_chart *chart, const struct live_sample *sample,
-                                  int64_t usual)
+                                  int64_t baseline)
 {
     int64_t value = get_chart_value(chart, sample), total = get_chart_total(chart, sample);
     if (value == UI_NO_VALUE || (chart->metric_flags & METRIC_AT_RISK))
@@ -184,14 +187,15 @@ static enum style get_chart_style(const struct live_chart *chart, const struct l
     if (chart->shape == LIVE_CHART_SPIKES || value == UI_NO_RESPONSE)
         return value > 0 ? STYLE_BAD : STYLE_FLOW;
     if (chart->shape == LIVE_CHART_LATENCY)
-        return value >= (int64_t)SECOND_NS || (usual && value / SLOWER_FACTOR > usual) ? STYLE_WARN
-                                                                                       : STYLE_FLOW;
+        return value >= (int64_t)SECOND_NS || (baseline && value / SLOW_FACTOR > baseline)
+                   ? STYLE_WARN
+                   : STYLE_FLOW;
     if (value == 0 && sample->is_down && chart->sense != SENSE_HARM)
         return STYLE_BAD;
     if (chart->plot == EXPERIMENT_NONE)
-        return sample->falls_short ? STYLE_WARN : STYLE_FLOW;
+        return sample->is_underserving ? STYLE_WARN : STYLE_FLOW;
     if (chart->sense == SENSE_BENEFIT)
-        return value < (total ? total - total / 10 : usual / 2) ? STYLE_WARN : STYLE_FLOW;
+        return value < (total ? total - total / 10 : baseline / 2) ? STYLE_WARN : STYLE_FLOW;
     return total ? ui_utilization_style(value, total) : STYLE_FLOW;
 }
 
@@ -249,31 +253,33 @@ void live_chart_append_figure(struct text *to, const struct live_chart *chart,
         [RATE_SHARE] = {{{"{0} of {1} a second", "초당 {1}건 중 {0}건"}},
                         {{"{0} of {1}/s", "초당 {0}건"}}},
         [SHARE] = {{{"{0} of {1}", "{0} / {1}"}}, {{"{0}", "{0}"}}}};
-    int64_t value = get_chart_value(chart, &row->present), usual = find_usual_value(chart, row);
-    int64_t total = get_chart_total(chart, &row->present);
-    enum style style = get_chart_style(chart, &row->present, usual);
-    char amount[64] = "", styled[80] = "", other[64] = "", words[2][EXPLORE_LABEL_BYTES] = {"", ""};
+    int64_t value = get_chart_value(chart, &row->latest),
+            baseline = find_baseline_value(chart, row);
+    int64_t total = get_chart_total(chart, &row->latest);
+    enum style style = get_chart_style(chart, &row->latest, baseline);
+    char amount[64] = "", styled[80] = "", other[64] = "",
+         candidates[2][EXPLORE_LABEL_BYTES] = {"", ""};
     int form = total ? SHARE : PLAIN;
     if (value == UI_NO_VALUE || value == UI_NO_RESPONSE) {
-        text_add(to, describe_missing_value(&row->present, value, language));
+        text_add(to, describe_missing_value(&row->latest, value, language));
         return;
     }
     if (chart->shape == LIVE_CHART_SPIKES)
         form = TOTAL;
     else if (chart->shape == LIVE_CHART_LATENCY)
-        form = usual && value / SLOWER_FACTOR > usual ? CHANGED : CURRENT;
+        form = baseline && value / SLOW_FACTOR > baseline ? CHANGED : CURRENT;
     else if (chart->plot == EXPERIMENT_NONE || row->units[chart->plot] == UNIT_PER_SECOND)
         form =
             total && value <= total ? RATE_SHARE : RATE; /* A draining backlog exceeds the load. */
     else if (row->units[chart->plot] == UNIT_PERCENT)
         form = PLAIN;
     append_chart_amount(&TEXT(amount), chart, row, value, language);
-    append_chart_amount(&TEXT(other), chart, row, form == CHANGED ? usual : total, language);
+    append_chart_amount(&TEXT(other), chart, row, form == CHANGED ? baseline : total, language);
     text_printf(&TEXT(styled), UI_STYLED("%s"),
                 UI_LETTER(style == STYLE_FLOW ? STYLE_STRONG : style | STYLE_BOLD), amount);
     for (int i = 0; i < 2; i++)
-        TEXT_TEMPLATE(&TEXT(words[i]), forms[form][i].in[language], styled, other);
-    const char *fitting = UI_FIT(columns, words[0], words[1]);
+        TEXT_TEMPLATE(&TEXT(candidates[i]), forms[form][i].in[language], styled, other);
+    const char *fitting = UI_FIT(columns, candidates[0], candidates[1]);
     text_add(to, fitting[0] ? fitting : styled);
     if (!fitting[0] && form == RATE_SHARE)
         text_add(to, "/s");
@@ -283,10 +289,10 @@ void live_chart_append_figure(struct text *to, const struct live_chart *chart,
 
 /* Data that was missing for a while but came back was never lost, so each total is capped at the
  * lowest later total. */
-static void take_spike_series(struct status_series *to, const struct live_chart *chart,
-                              const struct live_row *row, const struct live_axis *axis)
+static void build_spike_series(struct status_series *to, const struct live_chart *chart,
+                               const struct live_row *row, const struct live_axis *axis)
 {
-    int64_t later = get_raw_value(chart, &row->present);
+    int64_t later = get_raw_value(chart, &row->latest);
     memset(to->values, 0, sizeof to->values);
     for (uint32_t i = row->shown_sample_count + 1; later > 0 && i-- > 0;) {
         int64_t earlier = i ? get_raw_value(chart, &row->samples[i - 1]) : 0;
@@ -314,25 +320,25 @@ static bool is_worse_point(const struct status_series *series, int column, int64
 }
 
 /* Iterates backwards, because a loss colors the writes at risk that had piled up before it. */
-static void take_level_series(struct status_series *to, const struct live_chart *chart,
-                              const struct live_row *row, const struct live_axis *axis)
+static void build_level_series(struct status_series *to, const struct live_chart *chart,
+                               const struct live_row *row, const struct live_axis *axis)
 {
-    int64_t usual = find_usual_value(chart, row);
+    int64_t baseline = find_baseline_value(chart, row);
     int playhead = to->series.count - 1;
-    bool is_destroyed = false;
+    bool was_lost = false;
     for (uint32_t i = row->shown_sample_count + 1; i-- > 0;) {
         const struct live_sample *sample = live_row_get_sample(row, i),
                                  *next = live_row_get_sample(row, i + 1);
         int64_t value = get_chart_value(chart, sample);
-        int last = live_axis_find_column(axis, sample->time_ns - (sample != &row->present));
+        int last = live_axis_find_column(axis, sample->time_ns - (sample != &row->latest));
         if (last < 0 || (i == 0 && row->shown_sample_count > 1)) /* A rate needs a whole second. */
             break;
-        is_destroyed = (chart->metric_flags & METRIC_AT_RISK) && value > 0 &&
-                       (next->status[STATUS_LOST] > sample->status[STATUS_LOST] ||
-                        (is_destroyed && value <= get_chart_value(chart, next)));
-        enum style style = is_destroyed ? STYLE_BAD : get_chart_style(chart, sample, usual);
+        was_lost = (chart->metric_flags & METRIC_AT_RISK) && value > 0 &&
+                   (next->status[STATUS_LOST] > sample->status[STATUS_LOST] ||
+                    (was_lost && value <= get_chart_value(chart, next)));
+        enum style style = was_lost ? STYLE_BAD : get_chart_style(chart, sample, baseline);
         /* The playhead's column must not show an outage beside the figure of a recovered system. */
-        if (sample->is_down && !row->present.is_down)
+        if (sample->is_down && !row->latest.is_down)
             last = ui_min(last, playhead - 1);
         for (int column = ui_max(0, live_axis_find_column(axis, i * LOOK_SAMPLE_NS));
              column <= last; column++)
@@ -364,22 +370,22 @@ static void scale_chart_series(struct status_series *to, const struct live_chart
         min = *value < min ? *value : min;
         *max = *value > *max ? *value : *max;
     }
-    if (chart->shape == LIVE_CHART_LATENCY && min != INT64_MAX && *max < CALM_HEADROOM * min)
-        *max = CALM_HEADROOM * min;
+    if (chart->shape == LIVE_CHART_LATENCY && min != INT64_MAX && *max < BASELINE_HEADROOM * min)
+        *max = BASELINE_HEADROOM * min;
     for (int i = 0; chart->shape == LIVE_CHART_SPIKES && i < to->series.count; i++)
         if (to->values[i] > 0 && to->values[i] < *max / 3)
             to->values[i] = *max / 3;
 }
 
-void live_chart_take_series(struct status_series *to, const struct live_chart *chart,
-                            const struct live_row *row, const struct live_axis *axis)
+void live_chart_build_series(struct status_series *to, const struct live_chart *chart,
+                             const struct live_row *row, const struct live_axis *axis)
 {
-    int count = live_axis_find_column(axis, row->present.time_ns) + 1;
+    int count = live_axis_find_column(axis, row->latest.time_ns) + 1;
     assert(count > 0 && count <= axis->count);
     to->series = (struct ui_series){.values = to->values,
                                     .count = count,
                                     .span = axis->count,
-                                    .max = get_chart_total(chart, &row->present),
+                                    .max = get_chart_total(chart, &row->latest),
                                     .styles = to->styles,
                                     .low_is_worse = chart->sense == SENSE_BENEFIT};
     for (int i = 0; i < count; i++) {
@@ -387,8 +393,8 @@ void live_chart_take_series(struct status_series *to, const struct live_chart *c
         to->styles[i] = STYLE_FLOW;
     }
     if (chart->shape == LIVE_CHART_SPIKES)
-        take_spike_series(to, chart, row, axis);
+        build_spike_series(to, chart, row, axis);
     else
-        take_level_series(to, chart, row, axis);
+        build_level_series(to, chart, row, axis);
     scale_chart_series(to, chart);
 }

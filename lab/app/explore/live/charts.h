@@ -29,8 +29,8 @@ bool live_chart_choose(struct live_chart *chart, const struct explore *explore,
 void live_chart_append_figure(struct text *to, const struct live_chart *chart,
                               const struct live_row *row, int columns, enum language language);
 /* Fills each column with its worst sample. `series.max` is based on this row alone. */
-void live_chart_take_series(struct status_series *to, const struct live_chart *chart,
-                            const struct live_row *row, const struct live_axis *axis);
+void live_chart_build_series(struct status_series *to, const struct live_chart *chart,
+                             const struct live_row *row, const struct live_axis *axis);
 /* Returns the maximum number of writes that any row has had at risk, or 0 if the strip does not
  * count them. */
 int64_t live_chart_find_max_at_risk(const struct explore *explore);
@@ -43,7 +43,7 @@ int live_axis_find_column(const struct live_axis *axis, uint64_t time_ns);
 static inline const struct live_sample *live_row_get_sample(const struct live_row *row,
                                                             uint32_t index)
 {
-    return index < row->shown_sample_count ? &row->samples[index] : &row->present;
+    return index < row->shown_sample_count ? &row->samples[index] : &row->latest;
 }
 
 #endif

@@ -6,13 +6,14 @@
 #include "sim/engine/minmax.h"
 
 /* These durations are wall-clock time. */
-#define STEP_NS          (95 * MS_NS)
-#define SLOW_STEP_NS     (250 * MS_NS) /* A step that takes longer is halved. */
-#define PHASE_NS         SECOND_NS     /* Each phase is shown for at least this long. */
-#define OUTAGE_PHASE_NS  (2 * SECOND_NS)
-#define RESULT_NS        (6500 * MS_NS) /* This leaves three seconds for phases that come late. */
-#define LAST_HOLD_NS     (8 * SECOND_NS)
-#define CALM_RESULT_NS   (3 * SECOND_NS) /* The rest takes at most this long while nothing fails. */
+#define STEP_NS         (95 * MS_NS)
+#define SLOW_STEP_NS    (250 * MS_NS) /* A step that takes longer is halved. */
+#define PHASE_NS        SECOND_NS     /* Each phase is shown for at least this long. */
+#define OUTAGE_PHASE_NS (2 * SECOND_NS)
+#define RESULT_NS       (6500 * MS_NS) /* This leaves three seconds for phases that come late. */
+#define LAST_HOLD_NS    (8 * SECOND_NS)
+#define RECOVERED_RESULT_NS                                                                        \
+    (3 * SECOND_NS) /* The rest takes at most this long while nothing fails. */
 #define MIN_REMAINING_NS (500 * MS_NS)
 #define CLIP_NS          (3 * SECOND_NS)
 
@@ -44,7 +45,7 @@ void player_sweep_to(struct player *player, uint64_t time_ns)
     player->pace.sweep_speed = ((double)time_ns - (double)player->clock_ns) / (double)SECOND_NS;
 }
 
-static bool is_outcome_unfolding(const struct player *player)
+static bool is_outcome_pending(const struct player *player)
 {
     const struct live_row *row = player->rows[0];
     return (row->shown.plan.fault_count || player->has_outcome) && !row->shown_outcome.is_settled &&
@@ -57,7 +58,7 @@ bool player_holds_phase(const struct player *player)
     if (!player->is_playing || player->is_seeking || player->is_clip ||
         player->shown_ns < player->pace.sweep_to_ns)
         return false;
-    return is_outcome_unfolding(player) && row->shown.plan.fault_count == row->run.next_fault &&
+    return is_outcome_pending(player) && row->shown.plan.fault_count == row->run.next_fault &&
            row->outcome.phase_number != row->shown_outcome.phase_number &&
            player->pace.phase_ns < PHASE_NS && player->pace.outcome_ns < LAST_HOLD_NS;
 }
@@ -87,22 +88,22 @@ static double choose_outcome_speed(const struct player *player)
         min_u64(player->pause_ns, plan_get_end_ns(player->experiment, &row->shown.plan));
     uint64_t periods =
         plan_get_settle_ns(player->experiment, &row->shown.plan) / REAL_TIME_SETTLE_NS;
-    double slow =
+    double min_speed =
         is_slow_motion(player) ? get_usual_speed(player) : round_speed_up((double)periods);
     if (pace->outcome_ns < LAST_HOLD_NS && !outcome->is_concluded &&
         pace->phase_ns <
             (outcome->is_down && pace->outcome_ns < RESULT_NS ? OUTAGE_PHASE_NS : PHASE_NS))
-        return slow;
+        return min_speed;
     uint64_t left_ns = compute_time_left_ns(RESULT_NS, pace->outcome_ns);
     if (outcome->has_recovered || outcome->is_concluded)
-        left_ns = min_u64(left_ns, compute_time_left_ns(CALM_RESULT_NS, pace->phase_ns));
-    double needed = ((double)end_ns - (double)player->clock_ns) / (double)left_ns;
-    if (needed < MIN_FAST_SPEED && !is_slow_motion(player))
-        needed = MIN_FAST_SPEED;
-    if (needed > 1)
-        needed = round_speed_up(needed);
-    needed = needed > slow ? needed : slow;
-    return needed > pace->speed ? needed : pace->speed;
+        left_ns = min_u64(left_ns, compute_time_left_ns(RECOVERED_RESULT_NS, pace->phase_ns));
+    double required_speed = ((double)end_ns - (double)player->clock_ns) / (double)left_ns;
+    if (required_speed < MIN_FAST_SPEED && !is_slow_motion(player))
+        required_speed = MIN_FAST_SPEED;
+    if (required_speed > 1)
+        required_speed = round_speed_up(required_speed);
+    required_speed = required_speed > min_speed ? required_speed : min_speed;
+    return required_speed > pace->speed ? required_speed : pace->speed;
 }
 
 static double choose_clock_speed(const struct player *player)
@@ -111,7 +112,7 @@ static double choose_clock_speed(const struct player *player)
         return (double)player->clip_ns / (double)CLIP_NS;
     if (player->clock_ns < player->pace.sweep_to_ns && player->pace.sweep_speed >= 1)
         return round_speed_up(player->pace.sweep_speed);
-    return is_outcome_unfolding(player) ? choose_outcome_speed(player) : get_usual_speed(player);
+    return is_outcome_pending(player) ? choose_outcome_speed(player) : get_usual_speed(player);
 }
 
 static uint64_t choose_next_clock_ns(struct player *player)
@@ -125,9 +126,9 @@ static uint64_t choose_next_clock_ns(struct player *player)
     if (pace->max_step_ns > wanted_ns)
         pace->max_step_ns = 0;
     uint64_t due_ns =
-        player->clock_ns + pace->owed_ns + (pace->max_step_ns ? pace->max_step_ns : wanted_ns);
+        player->clock_ns + pace->carry_ns + (pace->max_step_ns ? pace->max_step_ns : wanted_ns);
     uint64_t next_ns = max_u64(player->clock_ns, due_ns - due_ns % unit_ns);
-    pace->owed_ns = due_ns - next_ns;
+    pace->carry_ns = due_ns - next_ns;
     if (player->clock_ns < pace->sweep_to_ns)
         next_ns = min_u64(next_ns, pace->sweep_to_ns);
     return max_u64(player->clock_ns,

@@ -22,25 +22,27 @@
 static void restart_player_row(struct player *player, struct live_row *row)
 {
     if (player->snapshot && player->snapshot == row->recording.snapshot) {
-        assert(!player->stale);
-        player->stale = row->recording.snapshot;
+        assert(!player->stale_snapshot);
+        player->stale_snapshot = row->recording.snapshot;
         row->recording.snapshot = NULL;
     }
     live_row_restart(row);
 }
 
-static void take_player_offers(struct player_offers *offers, const struct experiment_run *run)
+static void collect_available_actions(struct available_actions *available,
+                                      const struct experiment_run *run)
 {
-    offers->actions = offers->repairs = 0;
+    available->actions = available->repairs = 0;
     if (experiment_run_find_repair(run, EXPERIMENT_NONE,
-                                   &offers->repair_operations[EXPERIMENT_REPAIR]))
-        offers->repairs = bitset_make_single(EXPERIMENT_REPAIR);
+                                   &available->repair_operations[EXPERIMENT_REPAIR]))
+        available->repairs = bitset_of(EXPERIMENT_REPAIR);
     for (int i = 0; i < run->experiment->action_count; i++) {
-        offers->action_operations[i] = experiment_run_resolve_action(run, i);
+        available->action_operations[i] = experiment_run_resolve_action(run, i);
         if (experiment_run_allows_action(run, i))
-            offers->actions |= bitset_make_single(i);
-        if (offers->repairs && experiment_run_find_repair(run, i, &offers->repair_operations[i]))
-            offers->repairs |= bitset_make_single(i);
+            available->actions |= bitset_of(i);
+        if (available->repairs &&
+            experiment_run_find_repair(run, i, &available->repair_operations[i]))
+            available->repairs |= bitset_of(i);
     }
 }
 
@@ -48,10 +50,10 @@ static void show_selected_picture(struct player *player)
 {
     struct live_row *row = player->rows[0];
     trial_worker_take_snapshot(&row->worker, 0);
-    trial_snapshot_free(player->stale);
-    player->stale = NULL;
+    trial_snapshot_free(player->stale_snapshot);
+    player->stale_snapshot = NULL;
     player->snapshot = row->recording.snapshot;
-    take_player_offers(&player->offers, &row->run);
+    collect_available_actions(&player->available, &row->run);
 }
 
 const struct live_row *player_find_row(const struct player *player,
@@ -111,7 +113,7 @@ static void begin_jump(struct player *player, uint64_t time_ns)
 }
 
 void player_set_plans(struct player *player, const struct experiment *experiment,
-                      const struct experiment_plan *plans, int count, unsigned records)
+                      const struct experiment_plan *plans, int count, unsigned record_flags)
 {
     struct live_row *old[PLAYER_ROWS];
     int old_count = player->row_count;
@@ -131,7 +133,7 @@ void player_set_plans(struct player *player, const struct experiment *experiment
             continue;
         struct live_row *row = take_row_with_values(old, old_count, plan);
         if (!row) {
-            row = live_row_open(experiment, plan, records);
+            row = live_row_open(experiment, plan, record_flags);
             player->limit_ns = 0;
         } else if (!live_row_change_faults(row, plan)) {
             restart_player_row(player, row);
@@ -157,7 +159,7 @@ void player_close(struct player *player)
 {
     for (int i = 0; i < player->row_count; i++)
         live_row_close(player->rows[i]);
-    trial_snapshot_free(player->stale);
+    trial_snapshot_free(player->stale_snapshot);
     memset(player, 0, sizeof *player);
 }
 
@@ -182,7 +184,7 @@ void player_play(struct player *player, uint64_t pause_ns)
 {
     player->pause_ns = pause_ns;
     player->is_playing = true;
-    player->has_paused_itself = false;
+    player->is_auto_paused = false;
 }
 
 void player_seek(struct player *player, uint64_t time_ns)
@@ -275,7 +277,7 @@ static void show_selected_row(struct player *player)
         player->pace.outcome_ns = 0;
     if (row->outcome.phase_number != row->shown_outcome.phase_number)
         player->pace.phase_ns = 0;
-    live_row_show(row);
+    live_row_publish(row);
     if (row->run.result.error.id)
         return;
     player->shown_ns = row->reached_ns;
@@ -294,14 +296,14 @@ static void show_player_frame(struct player *player)
     show_selected_row(player);
     for (int i = 1; i < player->row_count; i++)
         if (is_row_at(player->rows[i], player->clock_ns))
-            live_row_show(player->rows[i]);
+            live_row_publish(player->rows[i]);
     player->is_frame_due = player->is_seeking = player->is_skipping = false;
     if (measure_world_bytes(player) > player->max_bytes)
         player->limit_ns = player->clock_ns;
     if (has_reached_pause(player) || player_has_ended(player) ||
         player->rows[0]->run.result.error.id) {
         player->is_playing = false;
-        player->has_paused_itself = true;
+        player->is_auto_paused = true;
         player->pause_ns = TIME_NEVER;
     }
 }
@@ -376,7 +378,7 @@ bool player_simulate_slice(struct player *player)
     if (shorten_run_if_out_of_memory(player, row))
         return false;
     if (!player->is_frame_due && is_row_at(row, player->clock_ns)) {
-        live_row_show(row);
+        live_row_publish(row);
         return true;
     }
     if (row != player->rows[0] || !is_on_tick || !player->is_seeking ||

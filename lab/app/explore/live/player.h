@@ -15,7 +15,7 @@
 
 /* The actions and repairs that the selected row allows in this frame. The repair at index
  * EXPERIMENT_REPAIR undoes the latest fault. */
-struct player_offers {
+struct available_actions {
     uint32_t actions, repairs;
     struct plan_operation action_operations[EXPERIMENT_ACTIONS];
     struct plan_operation repair_operations[EXPERIMENT_REPAIR + 1];
@@ -24,7 +24,7 @@ struct player_offers {
 struct player_pace {
     /* Wall-clock time: in total, since the latest fault, in this phase and in this step. */
     uint64_t played_ns, outcome_ns, phase_ns, step_ns;
-    uint64_t owed_ns;     /* Simulated time that was too short for a step. */
+    uint64_t carry_ns;    /* Simulated time that was too short for a step. */
     uint64_t max_step_ns; /* It limits the steps of a heavy system, and is 0 for a light one. */
     uint64_t sweep_to_ns; /* Up to here the clock runs at `sweep_speed`. */
     double sweep_speed, speed; /* Multiples of real time. */
@@ -45,20 +45,20 @@ struct player {
     uint64_t max_bytes; /* For the worlds of all rows. */
     bool is_playing, is_frame_due;
     bool is_seeking, is_skipping; /* The step is a jump, which may end at the result. */
-    bool has_paused_itself;
+    bool is_auto_paused;
     struct player_pace pace;
 
     uint64_t shown_ns;
     uint64_t axis_ns;                      /* The timeline scrolls to keep this time in view. */
     const struct trial_snapshot *snapshot; /* NULL before the first frame. */
-    struct trial_snapshot *stale;          /* It keeps `snapshot` alive if its row has restarted. */
-    struct player_offers offers;
+    struct trial_snapshot *stale_snapshot; /* It keeps `snapshot` alive if its row has restarted. */
+    struct available_actions available;
 };
 
 /* Makes these plans the rows, and keeps the clock. A row that has the same past keeps running.
  * Duplicates, and plans with a typed value that has no number, are left out. */
 void player_set_plans(struct player *player, const struct experiment *experiment,
-                      const struct experiment_plan *plans, int count, unsigned records);
+                      const struct experiment_plan *plans, int count, unsigned record_flags);
 void player_close(struct player *player);
 
 void player_play(struct player *player, uint64_t pause_ns);

@@ -29,7 +29,7 @@ static struct experiment_plan get_past_plan(const struct live_row *row)
 
 static const struct status_history *get_row_history(const struct live_row *row)
 {
-    return &row->worker.recorders[0]->live.look.tracks.status;
+    return &row->worker.recorders[0]->live.current.tracks.status;
 }
 
 static int64_t read_plotted_probe(const struct live_row *row, int probe, enum unit *unit)
@@ -59,8 +59,8 @@ static struct live_sample make_live_sample(struct live_row *row, const struct sy
         .response = status->response,
         .is_down = downtime_is_ongoing(world) || (follows_fault && downtime_is_imminent(world)),
         .is_failing = status->failing,
-        .falls_short = status_sample_style(&bar, status, get_row_history(row), STATUS_THROUGHPUT) !=
-                       STYLE_STRONG};
+        .is_underserving = status_sample_style(&bar, status, get_row_history(row),
+                                               STATUS_THROUGHPUT) != STYLE_STRONG};
     memcpy(sample.status, status->values, sizeof sample.status);
     for (int i = 0; i < experiment->plot_count; i++) {
         const struct experiment_plot *plot = &experiment->plots[i];
@@ -108,7 +108,7 @@ static bool is_conclusion_due(const struct live_row *row, const struct experimen
         return outcome->is_settled;
     if (moment_ns != EXPERIMENT_MOMENT_RECOVERY)
         return row->reached_ns - plan_get_last_fault_ns(past) >= moment_ns;
-    return outcome->harmed_ns && row->reached_ns >= outcome->harmed_ns + CALM_NS &&
+    return outcome->last_impact_ns && row->reached_ns >= outcome->last_impact_ns + CALM_NS &&
            !outcome->phase && !experiment_run_has_pending_commands(&row->run);
 }
 
@@ -129,15 +129,16 @@ static void update_unsettled_outcome(struct live_row *row)
     const struct experiment_headline *phase = headline_find_phase(&row->run);
     struct live_outcome *outcome = &row->outcome;
     bool is_down = downtime_is_ongoing(get_row_world(row)), was_concluded = outcome->is_concluded;
-    bool recovers = outcome->is_down && !is_down;
+    bool just_recovered = outcome->is_down && !is_down;
     /* An authored phase lasts as long as its sentence does, whatever happens meanwhile. */
-    bool begins_phase = phase != outcome->phase || (!phase && (recovers || row->has_milestone));
+    bool begins_phase =
+        phase != outcome->phase || (!phase && (just_recovered || row->has_milestone));
     bool is_repairing =
         phase && past.fault_count && past.faults[past.fault_count - 1].action == EXPERIMENT_REPAIR;
     if (is_down || is_repairing ||
         (row->sample_count && row->samples[row->sample_count - 1].is_failing))
-        outcome->harmed_ns = row->reached_ns;
-    outcome->has_recovered = !is_down && (recovers || outcome->has_recovered);
+        outcome->last_impact_ns = row->reached_ns;
+    outcome->has_recovered = !is_down && (just_recovered || outcome->has_recovered);
     outcome->is_down = is_down;
     outcome->phase = phase;
     row->has_milestone = false;
@@ -158,13 +159,13 @@ static void record_lapsed_conditions(struct live_row *row)
 /* --- Running ---------------------------------------------------------------------------------- */
 
 struct live_row *live_row_open(const struct experiment *experiment,
-                               const struct experiment_plan *plan, unsigned records)
+                               const struct experiment_plan *plan, unsigned record_flags)
 {
     struct live_row *row = xcalloc(1, sizeof *row);
     assert(!plan->moment_ns);
     row->run = (struct experiment_run){.experiment = experiment, .plan = *plan};
     row->shown.state = EXPLORE_ROW_QUEUED;
-    row->records = records;
+    row->record_flags = record_flags;
     return row;
 }
 
@@ -210,7 +211,7 @@ static void open_live_session(struct live_row *row)
 {
     const struct experiment_plan plan = row->run.plan;
     row->worker = (struct trial_worker){.recordings = &row->recording,
-                                        .records = row->records,
+                                        .record_flags = row->record_flags,
                                         .owner = row,
                                         .on_sample = record_live_sample,
                                         .on_record = record_milestone};
@@ -270,8 +271,8 @@ bool live_row_step(struct live_row *row, uint64_t until_ns, uint64_t max_events)
     int faults = run->next_fault;
     bool arrived = experiment_run_advance(run, min_u64(tick_ns, until_ns), max_events);
     /* Only a second fault can make a delayed command pointless. Otherwise it is a mistake. */
-    if (row->worker.skipped.id && run->next_fault < 2 && !run->result.error.id)
-        run->result.error = row->worker.skipped;
+    if (row->worker.skip_error.id && run->next_fault < 2 && !run->result.error.id)
+        run->result.error = row->worker.skip_error;
     if (run->next_fault != faults) {
         row->outcome = (struct live_outcome){.phase_number = row->outcome.phase_number + 1};
         row->reached_ns = tick_ns;
@@ -288,7 +289,7 @@ bool live_row_step(struct live_row *row, uint64_t until_ns, uint64_t max_events)
     return true;
 }
 
-void live_row_show(struct live_row *row)
+void live_row_publish(struct live_row *row)
 {
     struct system_status status;
     experiment_run_measure_results(&row->run);
@@ -301,7 +302,7 @@ void live_row_show(struct live_row *row)
         return;
     assert(live_row_get_time_ns(row) == row->reached_ns);
     status_take(&status, get_row_world(row), get_row_history(row));
-    row->present = make_live_sample(row, &status);
+    row->latest = make_live_sample(row, &status);
     row->shown_outcome = row->outcome;
     row->shown_outcome.phase = headline_find_phase(&row->run);
     row->shown_sample_count = row->sample_count;

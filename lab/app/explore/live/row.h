@@ -18,7 +18,7 @@ struct live_sample {
     int64_t status[STATUS_FIELDS], offered;
     enum status_unit lost_unit;
     enum status_response response;
-    bool is_down, is_failing, falls_short;
+    bool is_down, is_failing, is_underserving;
     int64_t values[EXPERIMENT_PLOTS], totals[EXPERIMENT_PLOTS];
 };
 
@@ -27,7 +27,7 @@ struct live_sample {
 struct live_outcome {
     const struct experiment_headline *phase; /* May be NULL. */
     uint32_t phase_number;                   /* It grows whenever another phase begins. */
-    uint64_t harmed_ns; /* When clients last saw failures or a repair was in progress, or 0. */
+    uint64_t last_impact_ns; /* When clients last saw failures or a repair was in progress, or 0. */
     bool is_down, has_recovered;
     bool is_concluded; /* The caption may state the result. */
     bool is_settled;   /* The run has reached the moment that --compare reads. */
@@ -39,7 +39,7 @@ struct live_row {
     /* The screen reads only these. The plan of `shown` has just the faults that have happened. */
     struct explore_row shown;
     struct live_outcome shown_outcome;
-    struct live_sample present;
+    struct live_sample latest;
     struct live_sample *samples; /* Sample i is taken at (i + 1) * LOOK_SAMPLE_NS. */
     uint32_t shown_sample_count;
     enum unit units[EXPERIMENT_PLOTS];
@@ -48,7 +48,7 @@ struct live_row {
     struct trial_worker worker;
     struct recording recording;
     struct live_outcome outcome;
-    unsigned records;
+    unsigned record_flags;
     uint32_t sample_count, sample_capacity;
     bool has_milestone;  /* An event such as a promotion has happened since the last tick. */
     uint64_t reached_ns; /* Every event up to this time has happened. */
@@ -57,7 +57,7 @@ struct live_row {
 
 /* `record_flags` selects the data that the pictures need. The row must not move in memory. */
 struct live_row *live_row_open(const struct experiment *experiment,
-                               const struct experiment_plan *plan, unsigned records);
+                               const struct experiment_plan *plan, unsigned record_flags);
 void live_row_close(struct live_row *row); /* Accepts NULL. */
 /* Frees the session and the snapshot, but keeps what is shown. */
 void live_row_restart(struct live_row *row);
@@ -72,6 +72,6 @@ bool live_row_has_reached(const struct live_row *row, uint64_t time_ns);
 /* Simulates about `max_events` events, at most to the next tick. Returns true if it got there. */
 bool live_row_step(struct live_row *row, uint64_t until_ns, uint64_t max_events);
 /* Publishes the row's current state for the screen to read. */
-void live_row_show(struct live_row *row);
+void live_row_publish(struct live_row *row);
 
 #endif

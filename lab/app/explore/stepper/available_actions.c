@@ -41,8 +41,8 @@ struct explore_position stepper_get_row_position(const struct explore *explore, 
     return position;
 }
 
-struct race_version stepper_get_race_configuration(const struct explore *explore,
-                                                   const struct explore_position *position)
+struct race_version stepper_get_race_version(const struct explore *explore,
+                                             const struct explore_position *position)
 {
     struct race_version version = {.plan = position->plan, .actions = ~explore->hidden.actions};
     text_add(&TEXT(version.edits), position->uses_edits ? position->edits : "");
@@ -52,11 +52,11 @@ struct race_version stepper_get_race_configuration(const struct explore *explore
 const struct order_row *stepper_find_row(const struct explore *explore, int row)
 {
     const struct explore_position position = stepper_get_row_position(explore, row);
-    const struct race_version version = stepper_get_race_configuration(explore, &position);
+    const struct race_version version = stepper_get_race_version(explore, &position);
     if (explore->position.tab != EXPERIMENT_NONE && row != STEPPER_EDITED_ROW &&
-        explore_is_result_hidden_by_tour(explore, row))
+        explore_tour_hides_result(explore, row))
         return NULL;
-    return order_rows_find_cached_result(&explore->stepper->rows, &version);
+    return order_rows_find(&explore->stepper->rows, &version);
 }
 
 bool stepper_has_challenge(const struct explore *explore)
@@ -79,13 +79,13 @@ bool stepper_shows_table(const struct explore *explore)
     return !explore_is_touring(explore);
 }
 
-const char *stepper_get_unsafe_execution_order(const struct explore *explore)
+const char *stepper_get_unsafe_order(const struct explore *explore)
 {
     const struct order_row *row =
-        order_rows_find_cached_result(&explore->stepper->rows, &explore->stepper->version);
-    if (!row || (!row->counts.broken && !row->counts.deadlocks))
+        order_rows_find(&explore->stepper->rows, &explore->stepper->version);
+    if (!row || (!row->counts.violations && !row->counts.deadlocks))
         return NULL;
-    return row->counts.broken ? row->counts.shortest_broken : row->counts.shortest_deadlock;
+    return row->counts.violations ? row->counts.shortest_violation : row->counts.shortest_deadlock;
 }
 
 static struct stepper_step get_tour_step(const struct explore *explore)
@@ -107,14 +107,13 @@ struct stepper_step stepper_get_next_step(const struct explore *explore)
     if (explore_is_touring(explore) || stepper_has_challenge(explore) ||
         (explore->position.stop != EXPERIMENT_NONE && explore->host->go_next))
         return get_tour_step(explore);
-    if (stepper_get_unsafe_execution_order(explore) && !stepper->script[0] &&
+    if (stepper_get_unsafe_order(explore) && !stepper->autoplay_order[0] &&
         (stepper->run.outcome == ORDER_SAFE || stepper->run.outcome == ORDER_INCONCLUSIVE ||
          !stepper->run.move_count))
         return (struct stepper_step){STEPPER_PLAY_UNSAFE, 0};
     int row_count = stepper_list_rows(explore, rows);
-    int row = explore_find_next_int_in_list(rows, row_count, stepper_get_selected_row(explore));
-    int tab = explore_find_next_int_in_list(tabs, explore_list_tabs(explore, tabs),
-                                            explore->position.tab);
+    int row = explore_next_in_list(rows, row_count, stepper_get_selected_row(explore));
+    int tab = explore_next_in_list(tabs, explore_list_tabs(explore, tabs), explore->position.tab);
     if (row != EXPERIMENT_NONE)
         return (struct stepper_step){STEPPER_NEXT_ROW, row};
     if (explore->host->go_next)

@@ -9,7 +9,7 @@
 #define EDITOR_ROWS        18
 
 /* The sections of the screen, from top to bottom. */
-enum stepper_part {
+enum stepper_section {
     STEPPER_CAPTION,
     STEPPER_CAPTION_GAP,
     STEPPER_REQUESTS,
@@ -20,10 +20,10 @@ enum stepper_part {
     STEPPER_NOTE,
     STEPPER_TABLE_GAP,
     STEPPER_BUTTON_ROW,
-    STEPPER_PARTS
+    STEPPER_SECTIONS
 };
 
-static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct model *model,
+static void set_preferred_stepper_heights(int rows[STEPPER_SECTIONS], const struct model *model,
                                           const struct canvas *canvas, int columns,
                                           int caption_rows, const char *note)
 {
@@ -52,13 +52,13 @@ static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct 
 
 /* Shrinks the sections in this order until all of them fit. A phone keeps its buttons at the
  * bottom. */
-static void fit_stepper_heights(int rows[STEPPER_PARTS], const struct explore *explore,
+static void fit_stepper_heights(int rows[STEPPER_SECTIONS], const struct explore *explore,
                                 const struct canvas *canvas, int available)
 {
     const int requests = rows[STEPPER_REQUESTS],
               values = stepper_list_rows(explore, (int[STEPPER_ROWS]){0});
     const struct {
-        enum stepper_part part;
+        enum stepper_section part;
         int min;
     } cuts[] = {{STEPPER_TABLE_GAP, 0},
                 {STEPPER_CAPTION_GAP, 0},
@@ -71,12 +71,12 @@ static void fit_stepper_heights(int rows[STEPPER_PARTS], const struct explore *e
                 {STEPPER_CAPTION, 2},
                 {STEPPER_NOTE, 0}};
     int excess = -available;
-    for (int i = 0; i < STEPPER_PARTS; i++)
+    for (int i = 0; i < STEPPER_SECTIONS; i++)
         excess += rows[i];
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        int taken = ui_max(0, ui_min(excess, rows[cuts[i].part] - cuts[i].min));
-        rows[cuts[i].part] -= taken;
-        excess -= taken;
+        int removed = ui_max(0, ui_min(excess, rows[cuts[i].part] - cuts[i].min));
+        rows[cuts[i].part] -= removed;
+        excess -= removed;
     }
     if (canvas->phone && excess < 0)
         rows[rows[STEPPER_REQUESTS] ? STEPPER_REQUESTS : STEPPER_TABLE_GAP] -= excess;
@@ -112,7 +112,8 @@ static void draw_request_buttons(const struct model *model, struct canvas *canva
 static bool should_hide_main_button(const struct explore *explore, const struct canvas *canvas)
 {
     const struct stepper *stepper = explore->stepper;
-    if (!canvas->phone || stepper->shows_orders || stepper->script[0] || !stepper->run.move_count)
+    if (!canvas->phone || stepper->shows_orders || stepper->autoplay_order[0] ||
+        !stepper->run.move_count)
         return false;
     for (int i = 0; i < stepper->race.move_count; i++)
         if (race_allows_move(&stepper->run, stepper->race.moves[i].key))
@@ -165,8 +166,8 @@ static void draw_editor(const struct model *model, struct canvas *canvas, struct
 void stepper_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "", note[EXPLORE_TEXT_BYTES] = "";
-    struct rect areas[STEPPER_PARTS], sides[RACE_SIDES];
-    int rows[STEPPER_PARTS];
+    struct rect areas[STEPPER_SECTIONS], sides[RACE_SIDES];
+    int rows[STEPPER_SECTIONS];
     if (explore_get_state(model)->stepper->is_editing) {
         draw_editor(model, canvas, body);
         return;
@@ -176,7 +177,7 @@ void stepper_draw(const struct model *model, struct canvas *canvas, struct rect 
     set_preferred_stepper_heights(rows, model, canvas, body.columns,
                                   ui_paragraph_rows(body.columns, caption), note);
     fit_stepper_heights(rows, explore_get_state(model), canvas, body.rows);
-    for (int i = 0, row = body.row; i < STEPPER_PARTS; row += rows[i++])
+    for (int i = 0, row = body.row; i < STEPPER_SECTIONS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[STEPPER_CAPTION], 0, STYLE_TEXT, caption);
     if (rows[STEPPER_REQUESTS]) {

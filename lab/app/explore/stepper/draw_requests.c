@@ -34,7 +34,7 @@ static bool is_uppercase_letter(char letter)
  * an operand if it can, because that is where a clause of SQL starts. */
 static size_t find_code_wrap_position(const char *text, int columns)
 {
-    size_t max = (size_t)ui_max(1, columns), blank = 0;
+    size_t max = (size_t)ui_max(1, columns), last_space = 0;
     if (strlen(text) <= max)
         return strlen(text);
     for (size_t end = max; end > 0; end--) {
@@ -43,9 +43,9 @@ static size_t find_code_wrap_position(const char *text, int columns)
         if (end > max / 3 && (text[end - 1] == ')' || (is_uppercase_letter(text[end + 1]) &&
                                                        !is_uppercase_letter(text[end - 1]))))
             return end;
-        blank = blank ? blank : end;
+        last_space = last_space ? last_space : end;
     }
-    return blank ? blank : max;
+    return last_space ? last_space : max;
 }
 
 /* The rows are the same whether or not the line has run, so that nothing moves. The last row
@@ -78,12 +78,12 @@ static int draw_code_line(struct canvas *canvas, struct rect area, int row,
     static const struct {
         const char *glyph;
         enum style mark, text, result;
-    } looks[] = {[MARK_NONE] = {"", STYLE_MUTED, STYLE_TEXT, STYLE_MUTED},
-                 [MARK_NEXT] = {"▶", STYLE_YOU, STYLE_STRONG, STYLE_MUTED},
-                 [MARK_WAITS] = {"■", STYLE_WARN, STYLE_WARN, STYLE_WARN},
-                 [MARK_DONE] = {"✓", STYLE_MUTED, STYLE_MUTED, STYLE_STRONG},
-                 [MARK_SKIPPED] = {"✓", STYLE_MUTED, STYLE_MUTED, STYLE_MUTED},
-                 [MARK_FAILED] = {"×", STYLE_BAD, STYLE_MUTED, STYLE_BAD}};
+    } mark_styles[] = {[MARK_NONE] = {"", STYLE_MUTED, STYLE_TEXT, STYLE_MUTED},
+                       [MARK_NEXT] = {"▶", STYLE_YOU, STYLE_STRONG, STYLE_MUTED},
+                       [MARK_WAITING] = {"■", STYLE_WARN, STYLE_WARN, STYLE_WARN},
+                       [MARK_DONE] = {"✓", STYLE_MUTED, STYLE_MUTED, STYLE_STRONG},
+                       [MARK_SKIPPED] = {"✓", STYLE_MUTED, STYLE_MUTED, STYLE_MUTED},
+                       [MARK_FAILED] = {"×", STYLE_BAD, STYLE_MUTED, STYLE_BAD}};
     size_t ends[LINE_ROWS_MAX], start = 0;
     int count = wrap_line(line, area.columns, ends, LINE_ROWS_MAX),
         end = area.column + area.columns;
@@ -94,12 +94,13 @@ static int draw_code_line(struct canvas *canvas, struct rect area, int row,
         text_add_bytes(&TEXT(text), line->text + start, ends[i] - start);
         if (i == 0)
             ui_right(canvas, row, area.column + MARK_COLUMNS - (line->step_number < 100),
-                     looks[line->mark].mark,
-                     line->step_number ? GROUPED(line->step_number) : looks[line->mark].glyph);
+                     mark_styles[line->mark].mark,
+                     line->step_number ? GROUPED(line->step_number)
+                                       : mark_styles[line->mark].glyph);
         int column = ui_text(canvas, row + i, area.column + MARK_COLUMNS + (i ? WRAP_INDENT : 0),
-                             end, looks[line->mark].text, text);
+                             end, mark_styles[line->mark].text, text);
         if (i + 1 == count)
-            ui_right(canvas, row + i, end, looks[line->mark].result,
+            ui_right(canvas, row + i, end, mark_styles[line->mark].result,
                      UI_FIT(end - column - 2, line->result)[0]
                          ? line->result
                          : UI_FIT(end - column - 1, line->short_result));
@@ -124,10 +125,11 @@ static void draw_request_box(const struct model *model, struct canvas *canvas, s
     int total = count_listing_rows(listing, listing->line_count, inside.columns);
     int margin = canvas->large && inside.rows >= total + 2;
     /* The current line is in the middle of a window, so that its neighbors show too. */
-    int before = count_listing_rows(listing, listing->current, inside.columns);
-    int own = count_listing_rows(listing, listing->current + 1, inside.columns) - before;
-    int first =
-        ui_max(0, ui_min(before - ui_max(0, inside.rows - own + 1) / 2, total - inside.rows));
+    int rows_before = count_listing_rows(listing, listing->current, inside.columns);
+    int current_rows =
+        count_listing_rows(listing, listing->current + 1, inside.columns) - rows_before;
+    int first = ui_max(0, ui_min(rows_before - ui_max(0, inside.rows - current_rows + 1) / 2,
+                                 total - inside.rows));
     for (int i = 0, row = inside.row + margin - first; i < listing->line_count; i++)
         row += draw_code_line(canvas, inside, row, &listing->lines[i]);
     ui_scrollbar(canvas, inside.row, area.column + area.columns - 1, inside.rows, first,
@@ -138,9 +140,9 @@ static void draw_request_box(const struct model *model, struct canvas *canvas, s
 
 static enum style get_value_style(const struct race_run *run)
 {
-    return run->outcome == ORDER_BROKEN ? STYLE_BAD | STYLE_BOLD
-           : run->outcome == ORDER_SAFE ? STYLE_GOOD | STYLE_BOLD
-                                        : STYLE_STRONG;
+    return run->outcome == ORDER_VIOLATION ? STYLE_BAD | STYLE_BOLD
+           : run->outcome == ORDER_SAFE    ? STYLE_GOOD | STYLE_BOLD
+                                           : STYLE_STRONG;
 }
 
 static void draw_shared_items_box(struct canvas *canvas, struct rect area,

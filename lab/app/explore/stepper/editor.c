@@ -13,7 +13,7 @@ static const struct world *get_edited_world(const struct model *model)
 static bool can_build_edited_race(struct model *model, const struct explore_position *position)
 {
     const struct explore *explore = explore_get_state(model);
-    const struct race_version version = stepper_get_race_configuration(explore, position);
+    const struct race_version version = stepper_get_race_version(explore, position);
     struct race race;
     struct error error;
     bool is_built = experiment_build_race(&race, explore->experiment, &version, &error);
@@ -69,6 +69,6 @@ void stepper_open_editor(struct model *model)
     while (editor->route + 1 < code_subject(model).route_count &&
            code_subject(model).definition->route != stepper->race.requests[0].route)
         editor->route++;
-    stepper->script[0] = 0;
+    stepper->autoplay_order[0] = 0;
     stepper->is_editing = true;
 }

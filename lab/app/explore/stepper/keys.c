@@ -55,16 +55,15 @@ static void clear_played_moves(struct model *model)
         stepper_play_execution_order(model, "");
 }
 
-static bool can_play_unsafe_execution_order(const struct model *model)
+static bool can_play_unsafe_order(const struct model *model)
 {
     return stepper_shows_table(explore_get_state(model)) &&
-           stepper_get_unsafe_execution_order(explore_get_state(model));
+           stepper_get_unsafe_order(explore_get_state(model));
 }
 
-static void play_unsafe_execution_order(struct model *model)
+static void play_unsafe_order(struct model *model)
 {
-    stepper_play_execution_order(model,
-                                 stepper_get_unsafe_execution_order(explore_get_state(model)));
+    stepper_play_execution_order(model, stepper_get_unsafe_order(explore_get_state(model)));
 }
 
 static bool can_show_hint(const struct model *model)
@@ -87,11 +86,11 @@ void stepper_show_hint(struct model *model)
             clear_played_moves(model);
         return;
     }
-    while (!stepper_get_unsafe_execution_order(explore_get_state(model)) &&
-           order_rows_search_for_time_slice(&get_stepper(model)->rows))
+    while (!stepper_get_unsafe_order(explore_get_state(model)) &&
+           order_rows_run_slice(&get_stepper(model)->rows))
         continue;
-    if (stepper_get_unsafe_execution_order(explore_get_state(model)))
-        play_unsafe_execution_order(model);
+    if (stepper_get_unsafe_order(explore_get_state(model)))
+        play_unsafe_order(model);
 }
 
 static const char *get_hint_label(const struct model *model)
@@ -118,7 +117,7 @@ void stepper_press_main_button(struct model *model)
         clear_played_moves(model);
         break;
     case STEPPER_PLAY_UNSAFE:
-        play_unsafe_execution_order(model);
+        play_unsafe_order(model);
         break;
     case STEPPER_NEXT_ROW:
         stepper_choose_row(model, step.index);
@@ -177,7 +176,7 @@ static bool can_switch_to_table(const struct model *model)
     return explore_is_phone_sized(model) && stepper_shows_table(explore_get_state(model));
 }
 
-static void toggle_execution_orders_table(struct model *model)
+static void toggle_orders_table(struct model *model)
 {
     get_stepper(model)->shows_orders = !get_stepper(model)->shows_orders;
 }
@@ -211,7 +210,7 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
     const struct explore *explore = explore_get_state(model);
     const enum language language = model->language;
     int count = 0;
-    const bool shows_moves = !explore->stepper->script[0] &&
+    const bool shows_moves = !explore->stepper->autoplay_order[0] &&
                              !(can_switch_to_table(model) && explore->stepper->shows_orders);
     for (int i = 0; i < explore->experiment->action_count; i++) {
         const struct experiment_action *action = &explore->experiment->actions[i];
@@ -231,10 +230,10 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
                                                     : tr(language, "All orders", "모든 순서")};
     if (can_show_hint(model))
         buttons[count++] = (struct ui_button){.key = "h", .label = get_hint_label(model)};
-    if (can_play_unsafe_execution_order(model) && !explore_is_touring(explore) &&
+    if (can_play_unsafe_order(model) && !explore_is_touring(explore) &&
         stepper_get_next_step(explore).kind != STEPPER_PLAY_UNSAFE)
-        buttons[count++] = (struct ui_button){
-            .key = "p", .label = stepper_get_play_unsafe_button_label(explore, language)};
+        buttons[count++] =
+            (struct ui_button){.key = "p", .label = stepper_get_unsafe_label(explore, language)};
     if (can_open_editor(model))
         buttons[count++] =
             (struct ui_button){.key = "e", .label = tr(language, "Edit the code", "코드 수정")};
@@ -284,7 +283,7 @@ static const struct action *list_move_keys(const struct model *model)
     return rows;
 }
 
-static enum listing get_stepper_skip_key_hint_placement(const struct model *model)
+static enum listing stepper_skip_key_listing(const struct model *model)
 {
     return stepper_get_next_step(explore_get_state(model)).kind == STEPPER_LEAVE ? IN_HELP
                                                                                  : ON_LINE;
@@ -317,7 +316,7 @@ static const struct action order_keys[] = {
      .here = shows_multiple_setting_tabs},
     {"Shift Tab", UNLISTED, .step = explore_cycle_tab, .by = -1,
      .here = shows_multiple_setting_tabs},
-    EXPLORE_KEY_SKIP(.here = explore_has_next_step, .listed = get_stepper_skip_key_hint_placement),
+    EXPLORE_KEY_SKIP(.here = explore_has_next_step, .listed = stepper_skip_key_listing),
     {.also = no_move_keys, .also_listed_by = list_move_keys},
     {"W",
      IN_HELP,
@@ -330,8 +329,8 @@ static const struct action order_keys[] = {
     {"p",
      IN_HELP,
      {"play an unsafe order", "버그 재현"},
-     .call = play_unsafe_execution_order,
-     .here = can_play_unsafe_execution_order},
+     .call = play_unsafe_order,
+     .here = can_play_unsafe_order},
     {"e",
      IN_HELP,
      {"edit the code", "코드 수정"},
@@ -340,12 +339,12 @@ static const struct action order_keys[] = {
     {"O",
      IN_HELP,
      {"all orders", "모든 순서"},
-     .call = toggle_execution_orders_table,
+     .call = toggle_orders_table,
      .here = can_switch_to_table},
     EXPLORE_KEY_TOUR,
-    EXPLORE_KEY_COPY_LINK(IF_ROOM, .listed = explore_get_optional_key_hint_placement),
+    EXPLORE_KEY_COPY_LINK(IF_ROOM, .listed = explore_optional_key_listing),
     EXPLORE_KEY_COPY_TABLE(IF_ROOM, "copy the table", .here = explore_shows_table,
-                           .listed = explore_get_optional_key_hint_placement),
+                           .listed = explore_optional_key_listing),
     EXPLORE_KEY_MENU(explore_is_phone_sized),
     {0}};
 

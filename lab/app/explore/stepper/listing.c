@@ -54,16 +54,16 @@ void listing_append_result(struct text *to, const struct race_run *run,
         append_step_return_value(to, run, step, is_short, language);
     else if (step->status == ORDER_STEP_FAILED)
         text_add(to, is_short ? tr(language, "error", "오류") : step->error);
-    else if (step->status == ORDER_STEP_UNDER_WAY)
+    else if (step->status == ORDER_STEP_IN_PROGRESS)
         text_add(to, tr(language, "waits", "대기"));
     else if (step->status == ORDER_STEP_SKIPPED &&
              !listing_get_route_definition(run, step->side)->lines[step->line].iterator)
         text_add(to, "false");
 }
 
-static enum line_mark get_line_mark_for_step_status(const struct order_step *step)
+static enum line_mark mark_for_step(const struct order_step *step)
 {
-    static const enum line_mark marks[] = {[ORDER_STEP_UNDER_WAY] = MARK_WAITS,
+    static const enum line_mark marks[] = {[ORDER_STEP_IN_PROGRESS] = MARK_WAITING,
                                            [ORDER_STEP_DONE] = MARK_DONE,
                                            [ORDER_STEP_SKIPPED] = MARK_SKIPPED,
                                            [ORDER_STEP_FAILED] = MARK_FAILED,
@@ -103,7 +103,7 @@ void listing_build_for_request(struct request_listing *listing, const struct exp
         const struct route_line *source = &code->lines[i];
         bool is_next = has_next && i == listing->current;
         *line = (struct listed_line){.mark = is_next     ? MARK_NEXT
-                                             : latest[i] ? get_line_mark_for_step_status(latest[i])
+                                             : latest[i] ? mark_for_step(latest[i])
                                                          : MARK_NONE,
                                      .can_have_result =
                                          step_has_trait(source->step.type, TRAIT_RESULT) ||

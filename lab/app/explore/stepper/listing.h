@@ -27,7 +27,7 @@ const char *listing_get_column_name(const struct experiment *experiment, const c
 
 /* --- Results (listing.c) ---------------------------------------------------------------------- */
 
-enum line_mark { MARK_NONE, MARK_NEXT, MARK_WAITS, MARK_DONE, MARK_SKIPPED, MARK_FAILED };
+enum line_mark { MARK_NONE, MARK_NEXT, MARK_WAITING, MARK_DONE, MARK_SKIPPED, MARK_FAILED };
 
 struct listed_line {
     char text[LISTING_TEXT_BYTES];

@@ -5,13 +5,13 @@
 #include "lab/course/experiment/build_race.h"
 #include "lab/search/interleavings/order_search.h"
 
-#define ORDER_WANTED_ROWS (EXPERIMENT_VALUES + 2)
-#define ORDER_CACHED_ROWS 24
+#define ORDER_REQUESTED_ROWS (EXPERIMENT_VALUES + 2)
+#define ORDER_CACHED_ROWS    24
 
 struct order_row {
     struct race_version version;
     bool is_done;
-    uint64_t last_use;          /* 0 if the row is free. The least recently used row is evicted first. */
+    uint64_t last_use; /* 0 if the row is free. The least recently used row is evicted first. */
     struct order_counts counts; /* They grow while the row is searched. */
 };
 
@@ -19,11 +19,11 @@ struct order_row {
 struct order_rows {
     const struct experiment *experiment;
     struct order_row cache[ORDER_CACHED_ROWS];
-    struct order_row *wanted[ORDER_WANTED_ROWS];
-    int wanted_count;
-    uint64_t uses;
+    struct order_row *requested[ORDER_REQUESTED_ROWS];
+    int requested_count;
+    uint64_t use_clock;
     /* One row is searched at a time, which bounds the memory. */
-    struct order_row *searched;
+    struct order_row *active;
     struct race race;
     struct order_search *search;
 };
@@ -32,11 +32,11 @@ struct order_rows {
 void order_rows_queue_searches(struct order_rows *rows, const struct experiment *experiment,
                                const struct race_version *versions, int count);
 /* Returns NULL if the row has not been requested. */
-const struct order_row *order_rows_find_cached_result(const struct order_rows *rows,
-                                                      const struct race_version *version);
-bool order_rows_have_unfinished_search(const struct order_rows *rows);
+const struct order_row *order_rows_find(const struct order_rows *rows,
+                                        const struct race_version *version);
+bool order_rows_are_pending(const struct order_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool order_rows_search_for_time_slice(struct order_rows *rows);
+bool order_rows_run_slice(struct order_rows *rows);
 void order_rows_clear_cache(struct order_rows *rows);
 
 /* Both accept NULL. */

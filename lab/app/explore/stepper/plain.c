@@ -30,7 +30,7 @@ static void format_search_result_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_B
                     !row                   ? "?"
                     : row->counts.error.id ? "-"
                                            : GROUPED(i == 1   ? row->counts.orders
-                                                     : i == 2 ? row->counts.broken
+                                                     : i == 2 ? row->counts.violations
                                                               : row->counts.deadlocks),
                     row && !row->counts.error.id && !row->counts.is_complete ? "+" : "");
 }
@@ -89,7 +89,7 @@ void stepper_append_markdown_table(struct text *to, const struct explore *explor
     int count = stepper_list_rows(explore, (int[STEPPER_ROWS]){0});
     char cells[1 + STEPPER_ROWS][TABLE_COLUMNS][EXPLORE_LABEL_BYTES] = {{""}};
     char note[EXPLORE_TEXT_BYTES] = "";
-    struct markdown_table table = {.text = to, .figure_count = TABLE_COLUMNS - 1};
+    struct markdown_table table = {.text = to, .numeric_columns = TABLE_COLUMNS - 1};
     format_search_table(cells, &TEXT(note), explore, language);
     for (int line = 0; line <= count; line++) {
         for (int i = 0; i < TABLE_COLUMNS; i++)
@@ -135,7 +135,7 @@ void stepper_append_moves(struct text *to, const struct explore *explore, enum l
         listing_append_code_line(to, explore->experiment, run, step->side, step->line,
                                  step->is_rollback);
         listing_append_result(&TEXT(result), run, step, false, language);
-        if (step->has_waited && step->status != ORDER_STEP_UNDER_WAY)
+        if (step->has_waited && step->status != ORDER_STEP_IN_PROGRESS)
             text_printf(to,
                         step->ended_at > i
                             ? tr(language, "   (waits until move %d)", "   (%d번째 동작까지 대기)")
@@ -153,7 +153,7 @@ static void append_request_listings(struct text *to, const struct explore *explo
                                     enum language language)
 {
     static const char *const marks[] = {
-        [MARK_NONE] = " ", [MARK_NEXT] = ">",    [MARK_WAITS] = "~",
+        [MARK_NONE] = " ", [MARK_NEXT] = ">",    [MARK_WAITING] = "~",
         [MARK_DONE] = "+", [MARK_SKIPPED] = "+", [MARK_FAILED] = "x"};
     static struct request_listing listing; /* It is too large for the stack. */
     const struct race_run *run = &explore->stepper->run;
@@ -190,8 +190,8 @@ static void append_available_commands(struct text *to, const struct explore *exp
     if (stepper_has_challenge(explore))
         text_add(to, explore->stepper->shows_hint ? tr(language, "h: Show me\n", "h: 정답 보기\n")
                                                   : tr(language, "h: Hint\n", "h: 힌트\n"));
-    else if (stepper_shows_table(explore) && stepper_get_unsafe_execution_order(explore))
-        text_printf(to, "p: %s\n", stepper_get_play_unsafe_button_label(explore, language));
+    else if (stepper_shows_table(explore) && stepper_get_unsafe_order(explore))
+        text_printf(to, "p: %s\n", stepper_get_unsafe_label(explore, language));
     stepper_append_step_label(&TEXT(label), explore, language);
     if (!label[0])
         return;
@@ -220,15 +220,15 @@ static bool play_typed_moves(struct model *model, const char *order)
 {
     const struct explore *explore = explore_get_state(model);
     for (int i = 0; order[i]; i++) {
-        char why[LINE_BYTES] = "";
+        char error_text[LINE_BYTES] = "";
         struct error error;
         if (!explore->stepper->error.id && race_allows_move(&explore->stepper->run, order[i])) {
             stepper_make_move(model, order[i]);
             continue;
         }
-        stepper_set_impossible_move_error(&error, order, (size_t)i);
-        error_add(&TEXT(why), &error, model->language);
-        puts(why);
+        stepper_set_move_error(&error, order, (size_t)i);
+        error_add(&TEXT(error_text), &error, model->language);
+        puts(error_text);
         return i > 0;
     }
     return true;
@@ -238,7 +238,7 @@ static bool play_typed_moves(struct model *model, const char *order)
 static bool run_stepper_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_get_state(model);
-    const char *unsafe = stepper_get_unsafe_execution_order(explore);
+    const char *unsafe = stepper_get_unsafe_order(explore);
     char order[ORDER_BYTES];
     if (!line[0]) {
         stepper_press_main_button(model);
@@ -262,15 +262,15 @@ enum plain_way stepper_run_plain_mode(struct model *model)
     static char state[STATE_BYTES]; /* It is too large for the stack. */
     struct explore *explore = explore_get_state(model);
     char line[LINE_BYTES];
-    unsigned offers = PLAIN_AT_STEPPER | PLAIN_TEXT |
-                      (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
-                      (explore->tour ? PLAIN_HAS_TOUR : 0);
+    unsigned prompt_flags = PLAIN_AT_STEPPER | PLAIN_TEXT |
+                            (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
+                            (explore->tour ? PLAIN_HAS_TOUR : 0);
     bool has_listed_settings = false;
     for (bool changed = true; stepper_is_open(model);
          changed = run_stepper_input_line(model, line)) {
         if (changed) {
             struct text text = TEXT_CLEARED(state);
-            stepper_finish_autoplay_and_searches(explore);
+            stepper_run_to_completion(explore);
             if (!has_listed_settings && !explore_is_touring(explore) &&
                 stepper_shows_table(explore)) {
                 explore_append_settings(&text, model);
@@ -279,9 +279,9 @@ enum plain_way stepper_run_plain_mode(struct model *model)
             stepper_describe_screen(model, &text);
             printf("\n%s", state);
         }
-        enum plain_way way = plain_read(model, line, sizeof line, offers);
-        if (way != PLAIN_LINE)
-            return way;
+        enum plain_way result = plain_read(model, line, sizeof line, prompt_flags);
+        if (result != PLAIN_LINE)
+            return result;
     }
     return PLAIN_LINE;
 }

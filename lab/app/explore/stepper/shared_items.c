@@ -22,12 +22,12 @@ struct item_list {
  * the buffer discards its input. */
 static struct text add_shared_item(struct item_list *list, const char *name)
 {
-    static char nowhere[1];
+    static char discard[1];
     for (int i = 0; i < list->count; i++)
         if (strcmp(list->items[i].name, name) == 0)
-            return TEXT(nowhere);
+            return TEXT(discard);
     if (list->count == SHARED_ITEMS_MAX)
-        return TEXT(nowhere);
+        return TEXT(discard);
     struct shared_item *item = &list->items[list->count++];
     *item = (struct shared_item){0};
     text_add(&TEXT(item->name), name);
@@ -85,11 +85,11 @@ static void add_sql_table_item(struct item_list *list, const struct route_step *
                         GROUPED((uint64_t)rows.number));
     } else if (step->key.type != TERM_ABSENT && !step->key.is_list && !step->limit) {
         /* Next to a Redis key, a row's name also says that it is stored in the database. */
-        const char *store = uses_redis_keys(list->run) ? "DB " : "";
+        const char *prefix = uses_redis_keys(list->run) ? "DB " : "";
         if (route_command_table_has_one_row(world, step->target) && key == 1)
-            text_printf(&TEXT(name), "%s%s", store, strcmp(column, "value") == 0 ? table : column);
+            text_printf(&TEXT(name), "%s%s", prefix, strcmp(column, "value") == 0 ? table : column);
         else
-            text_printf(&TEXT(name), "%s%s #%" PRId64, store, table, key);
+            text_printf(&TEXT(name), "%s%s #%" PRId64, prefix, table, key);
         struct text value = add_shared_item(list, name);
         const struct table_row row = table_row(world, step->target, key);
         if (row.count)
@@ -117,8 +117,7 @@ static void append_local_lock_holders(struct text *to, const struct race_run *ru
     }
 }
 
-static void add_redis_key_or_lock_item(struct item_list *list, const struct route_step *step,
-                                       int64_t key)
+static void add_key_or_lock_item(struct item_list *list, const struct route_step *step, int64_t key)
 {
     struct world *world = race_get_world(list->run);
     bool is_lock = step->type == STEP_LOCK;
@@ -169,7 +168,7 @@ int listing_collect_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
             if (step_is_sql(step))
                 add_sql_table_item(&list, step, find_key_used_by_line(run, side, i));
             else if (step->type == STEP_LOCK || step_class_of(step->type) == STEP_CLASS_REDIS)
-                add_redis_key_or_lock_item(&list, step, find_key_used_by_line(run, side, i));
+                add_key_or_lock_item(&list, step, find_key_used_by_line(run, side, i));
         }
     }
     return list.count;

@@ -22,8 +22,8 @@ struct stepper {
     struct race_run run;
     struct experiment_result result; /* The current result of `run`. */
     struct order_rows rows;
-    char script[ORDER_BYTES]; /* The order that is being played automatically, or "". */
-    uint64_t script_wait_ns;  /* The wall-clock time since its last move. */
+    char autoplay_order[ORDER_BYTES]; /* The order that is being played automatically, or "". */
+    uint64_t autoplay_wait_ns;        /* The wall-clock time since its last move. */
     bool shows_hint;
     bool is_editing;
     bool shows_orders; /* A phone has room for either the requests or the table. */
@@ -37,13 +37,13 @@ static inline bool stepper_is_open(const struct model *model)
 /* --- The position (state.c) ------------------------------------------------------------------- */
 
 /* Brings the race and the rows to Explore's position. */
-void stepper_sync_with_explore_state(struct explore *explore, bool has_entered_stop);
+void stepper_sync(struct explore *explore, bool has_entered_stop);
 void stepper_close(struct explore *explore);
 /* `index` is the position of the impossible move in the order, from 0. */
-void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index);
+void stepper_set_move_error(struct error *error, const char *order, size_t index);
 /* Returns true and sets the error if the stepper could play only the start of the `requested`
  * order. */
-bool stepper_find_impossible_move(const struct explore *explore, const char *asked,
+bool stepper_find_impossible_move(const struct explore *explore, const char *requested,
                                   struct error *error);
 /* Both do nothing if a move is impossible. The second starts from the first move, one at a time. */
 void stepper_make_move(struct model *model, char letter);
@@ -52,7 +52,7 @@ void stepper_choose_row(struct model *model, int row);
 /* Returns true if a move was played. */
 bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns);
 /* Plays the rest of the automatic order and completes the table, for output without a clock. */
-void stepper_finish_autoplay_and_searches(struct explore *explore);
+void stepper_run_to_completion(struct explore *explore);
 
 /* --- Available rows and steps (available_actions.c) ------------------------------------------- */
 
@@ -61,15 +61,15 @@ void stepper_finish_autoplay_and_searches(struct explore *explore);
 int stepper_list_rows(const struct explore *explore, int rows[STEPPER_ROWS]);
 int stepper_get_selected_row(const struct explore *explore);
 struct explore_position stepper_get_row_position(const struct explore *explore, int row);
-struct race_version stepper_get_race_configuration(const struct explore *explore,
-                                                   const struct explore_position *position);
+struct race_version stepper_get_race_version(const struct explore *explore,
+                                             const struct explore_position *position);
 /* Returns NULL while a tour withholds the row. */
 const struct order_row *stepper_find_row(const struct explore *explore, int row);
 /* Returns false once the challenge has been won. */
 bool stepper_has_challenge(const struct explore *explore);
 bool stepper_shows_table(const struct explore *explore);
 /* Returns the selected row's shortest order that is not safe, or NULL. */
-const char *stepper_get_unsafe_execution_order(const struct explore *explore);
+const char *stepper_get_unsafe_order(const struct explore *explore);
 
 struct stepper_step {
     enum {
@@ -92,8 +92,7 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
                           enum language language);
 void stepper_append_step_label(struct text *to, const struct explore *explore,
                                enum language language);
-const char *stepper_get_play_unsafe_button_label(const struct explore *explore,
-                                                 enum language language);
+const char *stepper_get_unsafe_label(const struct explore *explore, enum language language);
 void stepper_append_row_label(struct text *to, const struct explore *explore, int row,
                               enum language language);
 void stepper_append_request_title(struct text *to, const struct explore *explore, int side,

@@ -111,13 +111,12 @@ void stepper_append_move_label(struct text *to, const struct explore *explore, c
                     'A' + side);
 }
 
-const char *stepper_get_play_unsafe_button_label(const struct explore *explore,
-                                                 enum language language)
+const char *stepper_get_unsafe_label(const struct explore *explore, enum language language)
 {
     const struct order_row *row =
-        order_rows_find_cached_result(&explore->stepper->rows, &explore->stepper->version);
-    return row && !row->counts.broken ? tr(language, "Play a deadlock", "데드락 재현")
-                                      : tr(language, "Play an unsafe order", "버그 재현");
+        order_rows_find(&explore->stepper->rows, &explore->stepper->version);
+    return row && !row->counts.violations ? tr(language, "Play a deadlock", "데드락 재현")
+                                          : tr(language, "Play an unsafe order", "버그 재현");
 }
 
 void stepper_append_step_label(struct text *to, const struct explore *explore,
@@ -146,7 +145,7 @@ void stepper_append_step_label(struct text *to, const struct explore *explore,
         text_add(to, tr(language, "Try another order", "다른 순서로 다시"));
         break;
     case STEPPER_PLAY_UNSAFE:
-        text_add(to, stepper_get_play_unsafe_button_label(explore, language));
+        text_add(to, stepper_get_unsafe_label(explore, language));
         break;
     case STEPPER_NEXT_ROW:
         text_add(to, tr(language, "Try: ", "다음: "));
@@ -167,33 +166,33 @@ const char *stepper_get_violation_heading(const struct explore *explore, enum la
 void stepper_append_violation_count(struct text *to, const struct order_row *row,
                                     enum language language)
 {
-    text_printf(to, tr(language, "%s of ", "%s / "), GROUPED(row->counts.broken));
+    text_printf(to, tr(language, "%s of ", "%s / "), GROUPED(row->counts.violations));
     text_printf(to, "%s%s", GROUPED(row->counts.orders), row->counts.is_complete ? "" : "+");
 }
 
 /* --- The caption ------------------------------------------------------------------------------ */
 
-struct stepper_filler {
+struct placeholder_context {
     const struct explore *explore;
     enum language language;
 };
 
 static bool fill_stepper_placeholder(void *user, const char *placeholder, struct text *to)
 {
-    const struct stepper_filler *filler = user;
-    const struct explore *explore = filler->explore;
+    const struct placeholder_context *context = user;
+    const struct explore *explore = context->explore;
     const struct stepper *stepper = explore->stepper;
-    const struct order_row *row = order_rows_find_cached_result(&stepper->rows, &stepper->version);
+    const struct order_row *row = order_rows_find(&stepper->rows, &stepper->version);
     int control = experiment_find_control(explore->experiment, placeholder);
     int probe = experiment_find_measured_metric(explore->experiment, placeholder);
     if (control != EXPERIMENT_NONE)
         explore_append_value_label(to, explore->experiment, &explore->position.plan, control,
-                                   explore->position.plan.values[control], filler->language);
-    else if (probe != EXPERIMENT_NONE && bitset_contains(stepper->result.known, probe))
-        figures_add_result(to, &stepper->result.figures[probe], filler->language);
+                                   explore->position.plan.values[control], context->language);
+    else if (probe != EXPERIMENT_NONE && bitset_contains(stepper->result.known_probes, probe))
+        figures_add_result(to, &stepper->result.values[probe], context->language);
     else if (probe == EXPERIMENT_NONE && row && row->is_done)
         text_add(to, GROUPED(strcmp(placeholder, "orders") == 0 ? row->counts.orders
-                                                                : row->counts.broken));
+                                                                : row->counts.violations));
     else
         text_add(to, "...");
     return true;
@@ -202,16 +201,16 @@ static bool fill_stepper_placeholder(void *user, const char *placeholder, struct
 static void fill_stepper_caption(struct explore_caption *caption, const struct explore *explore,
                                  const struct experiment_text *text, enum language language)
 {
-    struct stepper_filler filler = {explore, language};
+    struct placeholder_context context = {explore, language};
     lesson_prose(&TEXT_CLEARED(caption->headline), text->headline.in[language],
-                 fill_stepper_placeholder, &filler);
+                 fill_stepper_placeholder, &context);
     lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[language],
-                 fill_stepper_placeholder, &filler);
+                 fill_stepper_placeholder, &context);
 }
 
 /* A headline with `if=` or `after=` describes a finished order, and any other describes the
  * code. None of them applies to code that the learner has edited. */
-static const struct experiment_text *find_headline(const struct explore *explore, bool of_result)
+static const struct experiment_text *find_headline(const struct explore *explore, bool for_result)
 {
     const struct stepper *stepper = explore->stepper;
     char keys[RACE_MOVES + 1] = "";
@@ -221,8 +220,8 @@ static const struct experiment_text *find_headline(const struct explore *explore
     for (int i = 0; !explore->position.uses_edits && i < explore->experiment->headline_count; i++) {
         const struct experiment_headline *headline = &explore->experiment->headlines[i];
         bool has_condition = headline->guard.count > 0,
-             has_keys = headline->after[0] || headline->after_any;
-        if ((has_condition || has_keys) == of_result &&
+             has_keys = headline->fault_keys[0] || headline->after_any;
+        if ((has_condition || has_keys) == for_result &&
             experiment_result_meets_guard(&stepper->result, &headline->guard) &&
             (!has_keys || headline_matches_faults(headline, keys)) &&
             plan_meets_filter(explore->experiment, &explore->position.plan, explore->position.tab,
@@ -240,9 +239,9 @@ static void append_broken_invariants(struct text *to, const struct explore *expl
         const struct experiment_invariant *invariant =
             experiment_get_invariant(explore->experiment, &explore->position.plan, i);
         char found[EXPLORE_LABEL_BYTES] = "";
-        if (!bitset_contains(stepper->run.broken, i))
+        if (!bitset_contains(stepper->run.violated, i))
             continue;
-        figures_add_result(&TEXT(found), &stepper->result.figures[invariant->probe], language);
+        figures_add_result(&TEXT(found), &stepper->result.values[invariant->probe], language);
         text_printf(to,
                     tr(language, "%sExpected " UI_CODE("%s") ", but found %s.",
                        "%s기대한 조건은 " UI_CODE("%s") ", 실제 값은 %s입니다."),
@@ -252,11 +251,11 @@ static void append_broken_invariants(struct text *to, const struct explore *expl
 
 static const char *explain_deadlock(const struct race_run *run, enum language language)
 {
-    if (run->met_deadlock)
+    if (run->had_deadlock)
         return tr(language,
                   "Each request waited for the other's lock, so the database rolled one back.",
                   "두 요청이 서로의 락을 기다리자 데이터베이스가 하나를 롤백했습니다.");
-    if (run->met_timeout_deadlock)
+    if (run->had_timeout_deadlock)
         return tr(language, "Only a timeout could end the wait for a lock or a connection.",
                   "락이나 커넥션을 기다리며 멈춰 있다가 타임아웃으로만 풀렸습니다.");
     return tr(language, "A request waits for a lock that nothing will ever release.",
@@ -265,8 +264,7 @@ static const char *explain_deadlock(const struct race_run *run, enum language la
 
 static bool stepper_is_inconclusive(const struct stepper *stepper)
 {
-    return order_row_is_inconclusive(
-        order_rows_find_cached_result(&stepper->rows, &stepper->version));
+    return order_row_is_inconclusive(order_rows_find(&stepper->rows, &stepper->version));
 }
 
 static void build_outcome_caption(struct explore_caption *caption, const struct explore *explore,
@@ -275,7 +273,7 @@ static void build_outcome_caption(struct explore_caption *caption, const struct 
     const struct race_run *run = &explore->stepper->run;
     const struct experiment_text *text = find_headline(explore, true);
     struct text headline = TEXT(caption->headline), detail = TEXT(caption->detail);
-    const int quitter = stall_find_request_that_gave_up(run);
+    const int timed_out_side = stall_find_request_that_gave_up(run);
     if (race_has_harmless_deadlock(run)) {
         text_add(&headline, tr(language, "The data is safe, but a deadlock needs a retry.",
                                "데이터는 안전하지만 데드락이 나서 재시도가 필요합니다."));
@@ -292,13 +290,13 @@ static void build_outcome_caption(struct explore_caption *caption, const struct 
     } else if (run->outcome == ORDER_INCONCLUSIVE) {
         text_add(&headline, tr(language, "This order proves nothing, because no request succeeded.",
                                "성공한 요청이 없어 이 순서로는 판단할 수 없습니다."));
-    } else if (quitter != RACE_NO_SIDE) {
+    } else if (timed_out_side != RACE_NO_SIDE) {
         text_add(&headline, tr(language, "This order is safe.", "이 순서는 안전합니다."));
         text_printf(&detail,
                     tr(language,
                        "%c did not get the lock in time, and gave up without changing anything.",
                        "%c는 제때 락을 얻지 못해 아무것도 바꾸지 않고 포기했습니다."),
-                    'A' + quitter);
+                    'A' + timed_out_side);
     } else if (text) {
         fill_stepper_caption(caption, explore, text, language);
     } else if (run->outcome == ORDER_SAFE && stepper_is_inconclusive(explore->stepper)) {
@@ -337,18 +335,18 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
     const struct stepper *stepper = explore->stepper;
     const struct experiment_stop *stop =
         explore->position.uses_edits ? NULL : explore_get_tour_stop(explore);
-    const struct order_row *row = order_rows_find_cached_result(&stepper->rows, &stepper->version);
+    const struct order_row *row = order_rows_find(&stepper->rows, &stepper->version);
     const struct error *error = stepper->error.id                     ? &stepper->error
                                 : stepper->run.outcome == ORDER_ERROR ? &stepper->run.error
                                 : row && row->counts.error.id         ? &row->counts.error
                                                                       : NULL;
-    bool is_stops_order = stop && stop->order && strcmp(stop->order, explore->position.order) == 0;
+    bool is_tour_order = stop && stop->order && strcmp(stop->order, explore->position.order) == 0;
     *caption = (struct explore_caption){0};
     if (error) {
         text_add(&TEXT(caption->headline),
                  tr(language, "This run failed.", "실행에 실패했습니다."));
         experiment_append_error(&TEXT(caption->detail), explore->experiment, error, language);
-    } else if (stepper->run.outcome != ORDER_UNFINISHED && !is_stops_order) {
+    } else if (stepper->run.outcome != ORDER_UNFINISHED && !is_tour_order) {
         build_outcome_caption(caption, explore, language);
     } else if (stop) {
         fill_stepper_caption(caption, explore, &stop->text, language);

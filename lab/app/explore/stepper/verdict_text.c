@@ -10,7 +10,7 @@ const char *stepper_get_verdict_label(const struct order_counts *counts, enum la
 {
     return counts->needs_only_retry
                ? tr(language, "data is safe, needs a retry", "데이터 안전, 재시도 필요")
-               : verdict_get_word(counts->verdict, language);
+               : verdict_get_label(counts->verdict, language);
 }
 
 void stepper_append_warning(struct text *to, const struct race_scope *scope, enum language language)
@@ -46,7 +46,7 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
                  tr(language,
                     " The exception is a request that times out on its lock and changes nothing.",
                     " 락 대기 시간이 초과돼 아무것도 바꾸지 않고 끝난 요청은 예외로 봅니다."));
-    if (counts->broken)
+    if (counts->violations)
         text_add(to, tr(language, " The invariant can break.", " 불변 조건이 깨질 수 있습니다."));
     if (counts->needs_only_retry)
         text_add(to, tr(language,

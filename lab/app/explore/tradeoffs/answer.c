@@ -4,12 +4,12 @@
 #include "lab/app/explore/tradeoffs/cells.h"
 #include "lab/course/lesson/annotations.h"
 
-enum sentence_state { SENTENCE_HOLDS, SENTENCE_WAITS, SENTENCE_FAILS };
+enum sentence_state { SENTENCE_TRUE, SENTENCE_PENDING, SENTENCE_FALSE };
 
 static enum sentence_state evaluate_sentence(const struct tradeoffs_report *report,
                                              const struct tradeoffs_sentence *sentence)
 {
-    enum sentence_state state = SENTENCE_HOLDS;
+    enum sentence_state state = SENTENCE_TRUE;
     for (int i = 0; i < sentence->condition_count; i++) {
         const struct tradeoffs_claim *claim = &sentence->conditions[i];
         const struct explore_row *left =
@@ -17,27 +17,27 @@ static enum sentence_state evaluate_sentence(const struct tradeoffs_report *repo
         const struct explore_row *right =
             report->figures[claim->right.option][claim->right.column].row;
         if (!left || !right)
-            state = SENTENCE_WAITS;
+            state = SENTENCE_PENDING;
         else if (!tradeoffs_verify_claim(report->table, claim, &left->result, &right->result,
                                          &(struct error){0}))
-            return SENTENCE_FAILS;
+            return SENTENCE_FALSE;
     }
     return state;
 }
 
-struct cell_filling {
+struct cell_context {
     const struct tradeoffs_report *report;
     bool has_pending_cell;
 };
 
 static bool fill_cell_placeholder(void *user, const char *placeholder, struct text *to)
 {
-    struct cell_filling *filling = user;
+    struct cell_context *context = user;
     struct tradeoffs_cell cell;
-    if (!tradeoffs_parse_cell(filling->report->table, placeholder, &cell))
+    if (!tradeoffs_parse_cell(context->report->table, placeholder, &cell))
         return false;
-    const struct tradeoffs_figure *figure = &filling->report->figures[cell.option][cell.column];
-    filling->has_pending_cell |= !figure->row;
+    const struct tradeoffs_figure *figure = &context->report->figures[cell.option][cell.column];
+    context->has_pending_cell |= !figure->row;
     text_add(to, figure->row ? figure->text : "...");
     return true;
 }
@@ -48,12 +48,12 @@ static bool append_known_sentences(struct text *to, const struct tradeoffs_repor
                                    const char *prose)
 {
     while (*prose) {
-        struct cell_filling filling = {report, false};
+        struct cell_context context = {report, false};
         char sentence[EXPLORE_TEXT_BYTES] = "", filled[EXPLORE_TEXT_BYTES] = "";
         size_t bytes = lesson_sentence_length(prose);
         text_add_bytes(&TEXT(sentence), prose, bytes);
-        lesson_prose(&TEXT(filled), sentence, fill_cell_placeholder, &filling);
-        if (filling.has_pending_cell)
+        lesson_prose(&TEXT(filled), sentence, fill_cell_placeholder, &context);
+        if (context.has_pending_cell)
             return false;
         text_printf(to, "%s%s", to->used ? " " : "", filled);
         prose += bytes + strspn(prose + bytes, " \n");
@@ -67,8 +67,8 @@ static bool append_recommendation(struct text *to, const struct tradeoffs_report
     for (int i = 0; i < report->table->recommendation_count; i++) {
         const struct tradeoffs_sentence *sentence = &report->table->recommendations[i];
         enum sentence_state state = evaluate_sentence(report, sentence);
-        if (state != SENTENCE_FAILS)
-            return state == SENTENCE_HOLDS &&
+        if (state != SENTENCE_FALSE)
+            return state == SENTENCE_TRUE &&
                    append_known_sentences(to, report, sentence->text.in[report->language]);
     }
     return true;
@@ -83,11 +83,11 @@ void tradeoffs_write_answer(struct tradeoffs_report *report)
     if (!is_complete && !answer.used)
         text_add(&answer, tr(report->language, "Simulating...", "시뮬레이션하고 있습니다..."));
     for (int i = 0; is_complete && i < table->sentence_count; i++) {
-        if (evaluate_sentence(report, &table->answer[i]) != SENTENCE_HOLDS)
+        if (evaluate_sentence(report, &table->answers[i]) != SENTENCE_TRUE)
             continue;
         text_add(&answer, answer.used ? " " : "");
-        lesson_prose(&answer, table->answer[i].text.in[report->language], fill_cell_placeholder,
-                     &(struct cell_filling){report, false});
+        lesson_prose(&answer, table->answers[i].text.in[report->language], fill_cell_placeholder,
+                     &(struct cell_context){report, false});
     }
 }
 
@@ -102,7 +102,7 @@ const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum lan
                                 : tr(language, "Option", "선택지");
 }
 
-const char *tradeoffs_get_suits_heading(const struct tradeoffs *table, enum language language)
+const char *tradeoffs_get_use_case_heading(const struct tradeoffs *table, enum language language)
 {
     return table->is_cumulative ? tr(language, "Note", "참고")
                                 : tr(language, "Suits", "적합한 경우");

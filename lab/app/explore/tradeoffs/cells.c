@@ -28,7 +28,7 @@ void tradeoffs_request_rows(struct explore *explore)
     for (int column = 0; column < count_computed_columns(explore); column++)
         for (int option = 0; option < count_computed_options(explore); option++)
             plans[count++] = tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
-    explore_rows_queue_simulations(&explore->rows, explore->experiment, plans, count);
+    explore_rows_request(&explore->rows, explore->experiment, plans, count);
 }
 
 /* --- One cell --------------------------------------------------------------------------------- */
@@ -39,7 +39,7 @@ const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum lang
         [CAPACITY_KEEPS_UP] = {{"keeps up", "감당함"}},
         [CAPACITY_CANNOT_CONNECT] = {{"users cannot connect", "일부 접속 불가"}},
         [CAPACITY_OUT_OF_MEMORY] = {{"out of memory", "메모리 부족"}},
-        [CAPACITY_PILES_UP] = {{"messages pile up", "메시지가 밀림"}},
+        [CAPACITY_OVERLOADED] = {{"messages pile up", "메시지가 밀림"}},
         [CAPACITY_TOO_SLOW] = {{"messages are slow", "메시지가 느림"}},
         [CAPACITY_NO_HEADROOM] = {{"no spare capacity", "여유 없음"}}};
     return labels[outcome].in[language];
@@ -65,7 +65,7 @@ static void describe_capacity(struct tradeoffs_figure *figure,
 {
     const struct capacity_search *search = &result->capacity;
     bool has_limit = capacity_search_has_limit(search);
-    if (!search->passed && !has_limit)
+    if (!search->max_passed && !has_limit)
         return;
     text_printf(&TEXT(figure->text), "%s%s", GROUPED(capacity_search_get_limit(search)),
                 has_limit ? "" : "+");
@@ -77,17 +77,17 @@ static void describe_metric(struct tradeoffs_figure *figure, const struct tradeo
                             const struct tradeoffs_report *report)
 {
     const struct experiment_result *result = &figure->row->result;
-    const struct value *value = &result->figures[column->measure.probe];
+    const struct value *value = &result->values[column->measure.probe];
     struct text text = TEXT_CLEARED(figure->text);
     bool is_rounded = column->measure.is_limit && result->ended_early_ns &&
-                      experiment_result_has_figure(result, &column->measure) &&
+                      experiment_result_has_value(result, &column->measure) &&
                       value->unit == UNIT_COUNT && value->number > 0;
     for (int i = 0; i < column->note_count && !figure->note && !text.used; i++) {
         const struct tradeoffs_note *note = &column->notes[i];
         if (!experiment_result_meets_guard(result, &note->guard))
             continue;
         is_rounded &= !note->is_exact;
-        if (note->replaces_figure)
+        if (note->replaces_value)
             text_add(&text, note->text.in[report->language]);
         else
             figure->note = note->text.in[report->language];
@@ -130,8 +130,8 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
     figure->rank =
         tradeoffs_is_failure(column, &row->result) ? TRADEOFFS_FAILURE : TRADEOFFS_ORDINARY;
     if (column->kind == TRADEOFFS_VERDICT)
-        text_add(&TEXT(figure->text),
-                 tradeoffs_get_outcome_label(row->result.capacity.own.outcome, report->language));
+        text_add(&TEXT(figure->text), tradeoffs_get_outcome_label(
+                                          row->result.capacity.initial.outcome, report->language));
     else if (column->kind == TRADEOFFS_METRIC)
         describe_metric(figure, column, report);
 }
@@ -195,12 +195,12 @@ static bool is_figure_good(const struct tradeoffs_report *report, struct tradeof
         metric_name_of(report->experiment->probes[column->measure.probe].metric);
     if (column->kind != TRADEOFFS_METRIC)
         return column->kind == TRADEOFFS_VERDICT;
-    if (column->good != EXPERIMENT_NONE)
-        return experiment_result_meets_condition(&figure->row->result, column->good);
+    if (column->good_condition != EXPERIMENT_NONE)
+        return experiment_result_meets_condition(&figure->row->result, column->good_condition);
     bool is_harm = metric.sense == SENSE_HARM || metric.sense == SENSE_BACKLOG ||
                    (metric.flags & METRIC_DOWNTIME);
     if (column->is_unranked || !figure->is_best ||
-        (is_harm && figure->row->result.figures[column->measure.probe].number > 0))
+        (is_harm && figure->row->result.values[column->measure.probe].number > 0))
         return false;
     for (int i = 0; i < report->table->option_count; i++)
         if (!report->figures[i][cell.column].is_best)

@@ -50,7 +50,7 @@ void tradeoffs_write_answer(struct tradeoffs_report *report);
 const char *tradeoffs_get_warning_label(enum language language); /* "Watch out:" */
 /* These are the headings above the options' labels, and above their `suits` lines. */
 const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum language language);
-const char *tradeoffs_get_suits_heading(const struct tradeoffs *table, enum language language);
+const char *tradeoffs_get_use_case_heading(const struct tradeoffs *table, enum language language);
 
 /* --- Text and Markdown (export.c) ------------------------------------------------------------- */
 

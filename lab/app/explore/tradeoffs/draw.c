@@ -61,16 +61,17 @@ static int draw_question_and_answer(const struct tradeoffs_drawing *drawing)
 {
     const struct tradeoffs_report *report = &drawing->report;
     struct canvas *canvas = drawing->canvas;
-    bool recommends = report->table->recommendation_count > 0;
+    bool has_recommendation = report->table->recommendation_count > 0;
     char answer[sizeof report->answer + 8] = "";
     text_printf(&TEXT(answer), UI_STRONG("%.*s") "%s", (int)report->advice_bytes, report->answer,
                 report->answer + report->advice_bytes);
-    int top = draw_tradeoffs_paragraph(canvas, 0, recommends ? STYLE_TEXT : STYLE_STRONG,
+    int top = draw_tradeoffs_paragraph(canvas, 0, has_recommendation ? STYLE_TEXT : STYLE_STRONG,
                                        report->table->question.in[report->language]) +
-              (recommends && canvas->large && !drawing->is_tight);
+              (has_recommendation && canvas->large && !drawing->is_compact);
     int end =
         draw_tradeoffs_paragraph(canvas, top, report->error.id ? STYLE_BAD : STYLE_TEXT, answer);
-    return recommends ? ui_max(end, top + (canvas->large ? LARGE_ANSWER_ROWS : ANSWER_ROWS)) : end;
+    return has_recommendation ? ui_max(end, top + (canvas->large ? LARGE_ANSWER_ROWS : ANSWER_ROWS))
+                              : end;
 }
 
 /* Returns the number of rows. */
@@ -80,12 +81,12 @@ static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
     const char *conditions = report->table->conditions.in[report->language];
     struct canvas *canvas = drawing->canvas;
     bool has_fields = report->experiment->fields.count > 0;
-    int row = draw_question_and_answer(drawing) + (!drawing->is_tight || !has_fields);
+    int row = draw_question_and_answer(drawing) + (!drawing->is_compact || !has_fields);
     if (has_fields)
-        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_tight || !conditions);
+        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_compact || !conditions);
     if (conditions)
         row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
-    drawing->top = row + (canvas->large && !drawing->is_tight);
+    drawing->top = row + (canvas->large && !drawing->is_compact);
     int end = canvas->phone ? 0 : tradeoffs_draw_grid(drawing);
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);
 }
@@ -149,7 +150,7 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     struct canvas content;
     struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
                                         .canvas = &content,
-                                        .typed =
+                                        .typed_text =
                                             tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};
     if (warning)
@@ -170,7 +171,7 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     }
     if (rows > body.rows) {
         canvas_release(&content);
-        drawing.is_tight = true;
+        drawing.is_compact = true;
         rows = draw_into_part(&drawing, canvas, body.columns);
     }
     if (rows == body.rows + warning_gap) {
@@ -180,8 +181,9 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
     int hidden = ui_max(0, rows - body.rows), first = ui_min((int)model->scroll, hidden);
     if (explore->tradeoffs.follows_cursor)
         first = ui_max(first, ui_min(drawing.cursor_end - body.rows, hidden));
-    page_window(canvas, body, &content, first);
-    if (drawing.typed && content.cursor_row >= first && content.cursor_row < first + body.rows) {
+    page_draw_window(canvas, body, &content, first);
+    if (drawing.typed_text && content.cursor_row >= first &&
+        content.cursor_row < first + body.rows) {
         canvas->cursor_row = body.row + content.cursor_row - first;
         canvas->cursor_column = body.column + content.cursor_column;
     }
@@ -191,7 +193,7 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
                  (struct rect){body.row + ui_min(rows, body.rows) + warning_gap, body.column,
                                warning_rows, body.columns},
                  0, STYLE_TEXT, styled);
-    if (hidden && canvas->phone && !drawing.typed)
+    if (hidden && canvas->phone && !drawing.typed_text)
         page_scroll_button(canvas, &buttons, first < hidden ? "PgDn" : "Home", first == hidden);
     else
         ui_scrollbar(canvas, body.row, body.column + body.columns, body.rows, first, body.rows,

@@ -3,10 +3,10 @@
 
 #include "lab/app/explore/tradeoffs/view.h"
 
-#define HEADING_ROWS     3
-#define MIN_FIGURE_WIDTH 8 /* It keeps most columns in place while their figures arrive. */
-#define MAX_COLUMN_GAP   5
-#define OPEN_OPTION_ROWS 2 /* These rows hold the label and the option's use case. */
+#define HEADING_ROWS         3
+#define MIN_FIGURE_WIDTH     8 /* It keeps most columns in place while their figures arrive. */
+#define MAX_COLUMN_GAP       5
+#define EXPANDED_OPTION_ROWS 2 /* These rows hold the label and the option's use case. */
 
 struct grid_heading {
     char lines[HEADING_ROWS][EXPLORE_LABEL_BYTES];
@@ -18,29 +18,29 @@ struct tradeoffs_grid {
     int starts[TRADEOFFS_COLUMNS], ends[TRADEOFFS_COLUMNS]; /* A start includes the gap. */
     int cause_widths[TRADEOFFS_COLUMNS]; /* A capacity is followed by its cause. */
     int heading_rows;
-    bool is_open; /* Every option has a second row, with its use case and its notes. */
+    bool is_expanded; /* Every option has a second row, with its use case and its notes. */
 };
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
 /* Returns false if the text needs more than `max_rows` lines of this width. */
-static bool wrap_grid_heading(struct grid_heading *heading, const char *words, int width,
+static bool wrap_grid_heading(struct grid_heading *heading, const char *text, int width,
                               int max_rows)
 {
     *heading = (struct grid_heading){.count = 1, .width = width};
     struct text line = TEXT(heading->lines[0]);
-    while (*words) {
-        size_t bytes = strcspn(words, " ");
-        int cells = (int)text_cells(words, bytes);
-        bool breaks = line.used && ui_width(line.at) + 1 + cells > width;
-        if (cells > width || (breaks && heading->count == max_rows))
+    while (*text) {
+        size_t bytes = strcspn(text, " ");
+        int cells = (int)text_cells(text, bytes);
+        bool needs_break = line.used && ui_width(line.at) + 1 + cells > width;
+        if (cells > width || (needs_break && heading->count == max_rows))
             return false;
-        if (breaks) {
+        if (needs_break) {
             line = TEXT(heading->lines[heading->count]);
             heading->count++;
         }
-        text_printf(&line, "%s%.*s", line.used ? " " : "", (int)bytes, words);
-        words += bytes + strspn(words + bytes, " ");
+        text_printf(&line, "%s%.*s", line.used ? " " : "", (int)bytes, text);
+        text += bytes + strspn(text + bytes, " ");
     }
     return true;
 }
@@ -78,8 +78,8 @@ static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_
         width++;
     for (int i = 0; i < report->table->option_count; i++)
         width = ui_max(width, tradeoffs_measure_figure(&report->figures[i][index]));
-    for (int i = 0; grid->is_open && i < column->note_count; i++)
-        if (!column->notes[i].replaces_figure)
+    for (int i = 0; grid->is_expanded && i < column->note_count; i++)
+        if (!column->notes[i].replaces_value)
             width = ui_max(width, ui_width(column->notes[i].text.in[report->language]));
     heading->width = width;
     grid->heading_rows = ui_max(grid->heading_rows, heading->count);
@@ -88,31 +88,31 @@ static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_
 static bool has_notes_below_figures(const struct tradeoffs_column *column)
 {
     for (int i = 0; i < column->note_count; i++)
-        if (!column->notes[i].replaces_figure)
+        if (!column->notes[i].replaces_value)
             return true;
     return false;
 }
 
 /* An option's use case may extend under the figures, up to the first column that has notes. */
-static bool do_suits_fit(const struct tradeoffs_grid *grid, const struct tradeoffs_report *report)
+static bool use_cases_fit(const struct tradeoffs_grid *grid, const struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
     for (int column = 0; column < table->column_count; column++)
         for (int i = 0; has_notes_below_figures(&table->columns[column]) && i < table->option_count;
              i++)
-            if (1 + ui_width(table->options[i].suits.in[report->language]) + 2 >
+            if (1 + ui_width(table->options[i].use_case.in[report->language]) + 2 >
                 grid->ends[column] - grid->headings[column].width)
                 return false;
     return true;
 }
 
 static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_drawing *drawing,
-                         bool is_open, int max_heading_rows)
+                         bool is_expanded, int max_heading_rows)
 {
     const struct tradeoffs_report *report = &drawing->report;
     const struct tradeoffs *table = report->table;
     int label_end = 0;
-    *grid = (struct tradeoffs_grid){.is_open = is_open};
+    *grid = (struct tradeoffs_grid){.is_expanded = is_expanded};
     for (int i = 0; i < table->option_count; i++)
         label_end = ui_max(label_end, 1 + ui_width(table->options[i].label.in[report->language]));
     for (int i = 0; i < table->column_count; i++)
@@ -123,7 +123,7 @@ static bool lay_out_grid(struct tradeoffs_grid *grid, const struct tradeoffs_dra
             grid->ends[i] = end;
             grid->starts[i] = end -= grid->headings[i].width + gap;
         }
-        if (end >= label_end && (!is_open || do_suits_fit(grid, report)))
+        if (end >= label_end && (!is_expanded || use_cases_fit(grid, report)))
             return true;
     }
     return false;
@@ -137,7 +137,7 @@ static void draw_grid_headings(const struct tradeoffs_drawing *drawing,
     int end = drawing->top + grid->heading_rows;
     const struct tradeoffs *table = drawing->report.table;
     const enum language language = drawing->report.language;
-    if (grid->is_open || table->is_cumulative)
+    if (grid->is_expanded || table->is_cumulative)
         ui_text(drawing->canvas, end - 1, 1, 0, STYLE_MUTED,
                 UI_FIT(grid->starts[0],
                        table->is_cumulative
@@ -168,7 +168,7 @@ static void draw_grid_cell(const struct tradeoffs_drawing *drawing,
     tradeoffs_draw_figure(drawing, cell, row, end, column->kind == TRADEOFFS_METRIC);
     if (figure->note && column->kind == TRADEOFFS_CAPACITY)
         ui_printf(drawing->canvas, row, end + 1, 0, STYLE_MUTED, "(%s)", figure->note);
-    else if (grid->is_open)
+    else if (grid->is_expanded)
         ui_right(drawing->canvas, row + 1, end, STYLE_MUTED, figure->note);
 }
 
@@ -179,16 +179,16 @@ static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tra
     const struct tradeoffs_option *option = &report->table->options[index];
     struct canvas *canvas = drawing->canvas;
     bool is_selected = index == drawing->view->cursor.option;
-    int rows = 1 + grid->is_open;
+    int rows = 1 + grid->is_expanded;
     if (is_selected) {
-        ui_slab(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE,
-                grid->is_open && !drawing->is_tight);
+        ui_fill_panel(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE,
+                      grid->is_expanded && !drawing->is_compact);
         drawing->cursor_end = row + rows;
     }
-    ui_text(canvas, row, 1, 0, is_selected || grid->is_open ? STYLE_STRONG : STYLE_TEXT,
+    ui_text(canvas, row, 1, 0, is_selected || grid->is_expanded ? STYLE_STRONG : STYLE_TEXT,
             option->label.in[report->language]);
-    if (grid->is_open)
-        ui_text(canvas, row + 1, 1, 0, STYLE_MUTED, option->suits.in[report->language]);
+    if (grid->is_expanded)
+        ui_text(canvas, row + 1, 1, 0, STYLE_MUTED, option->use_case.in[report->language]);
     for (int i = 0; i < report->table->column_count; i++)
         draw_grid_cell(drawing, grid, (struct tradeoffs_cell){index, i}, row);
     canvas_spot(canvas, row, 0, rows, canvas->columns,
@@ -206,18 +206,18 @@ static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
     const struct tradeoffs_cell cursor = drawing->view->cursor;
     const struct tradeoffs_figure *figure = &report->figures[cursor.option][cursor.column];
     struct canvas *canvas = drawing->canvas;
-    char words[EXPLORE_TEXT_BYTES] = "";
-    struct text text = TEXT(words);
+    char footer[EXPLORE_TEXT_BYTES] = "";
+    struct text text = TEXT(footer);
     text_printf(&text, UI_MUTED("%s:") " %s",
-                tradeoffs_get_suits_heading(report->table, report->language),
-                report->table->options[cursor.option].suits.in[report->language]);
+                tradeoffs_get_use_case_heading(report->table, report->language),
+                report->table->options[cursor.option].use_case.in[report->language]);
     if (figure->note && report->table->columns[cursor.column].kind == TRADEOFFS_METRIC)
         text_printf(&text, "\n" UI_MUTED("%s:") " %s (%s)",
                     report->table->columns[cursor.column].measure.label.in[report->language],
                     figure->text, figure->note);
     return row + ui_paragraph(canvas,
                               (struct rect){row, 1, canvas->rows - row, canvas->columns - 1}, 0,
-                              STYLE_TEXT, words);
+                              STYLE_TEXT, footer);
 }
 
 int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
@@ -227,15 +227,15 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
         !lay_out_grid(&grid, drawing, false, 2) &&
         !lay_out_grid(&grid, drawing, false, HEADING_ROWS))
         return 0;
-    const int gap = grid.is_open && !drawing->is_tight;
+    const int gap = grid.is_expanded && !drawing->is_compact;
     int row = drawing->top + grid.heading_rows + 1;
     draw_grid_headings(drawing, &grid);
     for (int i = 0; i < drawing->report.table->option_count; i++) {
         draw_grid_option(drawing, &grid, i, row + gap);
-        row += gap + (grid.is_open ? OPEN_OPTION_ROWS : 1);
+        row += gap + (grid.is_expanded ? EXPANDED_OPTION_ROWS : 1);
     }
-    if (grid.is_open)
+    if (grid.is_expanded)
         return row + gap;
-    bool has_blank_row = !drawing->is_tight && !drawing->report.table->warning.in[LANGUAGE_EN];
+    bool has_blank_row = !drawing->is_compact && !drawing->report.table->warning.in[LANGUAGE_EN];
     return drawing->cursor_end = draw_grid_footer(drawing, row + has_blank_row);
 }

@@ -54,7 +54,7 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
     int rows =
         ui_max(canvas->phone ? MIN_TAP_ROWS : 1, (figure->note ? note_row : figure_row) + 1 - top);
     if (is_selected) {
-        ui_slab(canvas, (struct rect){top, 0, rows, canvas->columns}, STYLE_SURFACE, false);
+        ui_fill_panel(canvas, (struct rect){top, 0, rows, canvas->columns}, STYLE_SURFACE, false);
         drawing->cursor_end = top + rows;
     }
     ui_text(canvas, top, 1, 0, STYLE_MUTED, is_selected ? UI_YOU("●") : "○");
@@ -72,13 +72,13 @@ static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int to
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing)
 {
     const struct tradeoffs_report *report = &drawing->report;
-    char suits[EXPLORE_TEXT_BYTES] = "";
+    char use_case[EXPLORE_TEXT_BYTES] = "";
     int row = draw_column_heading(drawing);
     for (int i = 0; i < report->table->option_count; i++)
         row = draw_list_option(drawing, i, row);
-    text_printf(&TEXT(suits), UI_MUTED("%s:") " %s",
-                tradeoffs_get_suits_heading(report->table, report->language),
-                report->table->options[drawing->view->cursor.option].suits.in[report->language]);
+    text_printf(&TEXT(use_case), UI_MUTED("%s:") " %s",
+                tradeoffs_get_use_case_heading(report->table, report->language),
+                report->table->options[drawing->view->cursor.option].use_case.in[report->language]);
     return row +
-           draw_list_text(drawing->canvas, row, 1, drawing->canvas->columns, STYLE_TEXT, suits);
+           draw_list_text(drawing->canvas, row, 1, drawing->canvas->columns, STYLE_TEXT, use_case);
 }

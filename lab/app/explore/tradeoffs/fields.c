@@ -32,13 +32,13 @@ const struct script_field *tradeoffs_get_edited_field(const struct model *model)
 bool tradeoffs_apply_fields(struct model *model, const struct script_fields *fields)
 {
     struct explore *explore = explore_get_state(model);
-    char why[LINE_BYTES] = "";
+    char error_text[LINE_BYTES] = "";
     bool is_changed = false;
     for (int i = 0; i < fields->count; i++)
         is_changed |= fields->items[i].value != explore->experiment->fields.items[i].value;
-    if (!is_changed || explore_set_fields(explore, fields, model->language, &TEXT(why)))
+    if (!is_changed || explore_set_fields(explore, fields, model->language, &TEXT(error_text)))
         return true;
-    model_tell(model, "%s", why);
+    model_tell(model, "%s", error_text);
     return false;
 }
 
@@ -129,23 +129,24 @@ static int measure_field(const struct script_field *field, enum language languag
                   ui_max(ui_width(value), MIN_FIELD_WIDTH) + 2 * FIELD_MARGIN + 1);
 }
 
-static void draw_field(const struct tradeoffs_drawing *drawing, int index, struct rect well)
+static void draw_field(const struct tradeoffs_drawing *drawing, int index, struct rect box)
 {
     const struct tradeoffs_report *report = &drawing->report;
     const struct script_field *field = &report->experiment->fields.items[index];
-    bool is_focused = drawing->typed && drawing->view->field == index;
+    bool is_focused = drawing->typed_text && drawing->view->field == index;
     char value[EXPLORE_LABEL_BYTES] = "";
     script_field_append_value(&TEXT(value), field, report->language);
-    ui_text(drawing->canvas, well.row - 1, well.column, 0,
+    ui_text(drawing->canvas, box.row - 1, box.column, 0,
             is_focused ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, field->labels[report->language]);
     if (is_focused) {
-        struct ui_field input = {.text = drawing->typed, .placeholder = value, .focused = true};
-        ui_field(drawing->canvas, well, &input);
+        struct ui_field input = {
+            .text = drawing->typed_text, .placeholder = value, .focused = true};
+        ui_field(drawing->canvas, box, &input);
     } else {
-        ui_field(drawing->canvas, well, &(struct ui_field){0});
-        ui_text(drawing->canvas, well.row, well.column + FIELD_MARGIN, 0, STYLE_STRONG, value);
+        ui_field(drawing->canvas, box, &(struct ui_field){0});
+        ui_text(drawing->canvas, box.row, box.column + FIELD_MARGIN, 0, STYLE_STRONG, value);
     }
-    canvas_spot(drawing->canvas, well.row - 1, well.column, 2, well.columns,
+    canvas_spot(drawing->canvas, box.row - 1, box.column, 2, box.columns,
                 (struct spot){SPOT_ITEM, EXPLORE_FIRST_FIELD + index});
 }
 

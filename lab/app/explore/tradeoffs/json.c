@@ -8,16 +8,16 @@
 
 static void write_prose_json(struct json *json, const char *name, const char *prose)
 {
-    char words[2 * EXPLORE_TEXT_BYTES] = "";
-    lesson_plain(&TEXT(words), prose, prose + strlen(prose));
-    json_string(json, name, words);
+    char plain[2 * EXPLORE_TEXT_BYTES] = "";
+    lesson_plain(&TEXT(plain), prose, prose + strlen(prose));
+    json_string(json, name, plain);
 }
 
 /* Appends the arguments that open the cell's run, which follow the experiment's name. */
 static void append_cell_arguments(struct text *to, const struct tradeoffs_report *report,
                                   struct tradeoffs_cell cell, char separator)
 {
-    const struct experiment_plan plan = tradeoffs_make_watched_plan(report->table, cell);
+    const struct experiment_plan plan = tradeoffs_make_playback_plan(report->table, cell);
     questions_append_arguments(to, report->experiment, separator);
     plan_append_settings_and_faults(to, report->experiment, &plan, separator);
 }
@@ -39,7 +39,7 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
     json_string(json, "text", figure->text);
     json_string(json, "metric", experiment->probes[probe].metric);
     if (tradeoffs_get_value(column, &row->result, &value) ||
-        bitset_contains(row->result.known, probe))
+        bitset_contains(row->result.known_probes, probe))
         json_value(json, "value", &value);
     else
         json_null(json, "value");
@@ -76,7 +76,7 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     json_string(json, "name", option->name);
     json_bool(json, "listed", index < report->table->option_count);
     write_prose_json(json, "label", option->label.in[report->language]);
-    write_prose_json(json, "suits", option->suits.in[report->language]);
+    write_prose_json(json, "suits", option->use_case.in[report->language]);
     char settings[EXPLORE_TEXT_BYTES] = "";
     tradeoffs_append_settings(&TEXT(settings), report, index);
     json_string(json, "settings", settings);
@@ -163,14 +163,14 @@ bool explore_verify_tradeoffs_claims(const struct tradeoffs_report *report)
             report->figures[claim->left.option][claim->left.column].row;
         const struct explore_row *right =
             report->figures[claim->right.option][claim->right.column].row;
-        char why[LINE_BYTES] = "";
+        char error_text[LINE_BYTES] = "";
         struct error error;
         if (tradeoffs_verify_claim(report->table, claim, &left->result, &right->result, &error))
             continue;
         error.line = claim->line;
         error.column = 1;
-        experiment_append_error(&TEXT(why), report->experiment, &error, report->language);
-        fprintf(stderr, "%s\n", PRINTABLE(why));
+        experiment_append_error(&TEXT(error_text), report->experiment, &error, report->language);
+        fprintf(stderr, "%s\n", PRINTABLE(error_text));
         all_hold = false;
     }
     return all_hold;

@@ -33,10 +33,10 @@ void tradeoffs_open(struct model *model)
         return;
     bool keeps_question = experiment->parent || explore->host->is_after_questions ||
                           explore->tradeoffs.state != TRADEOFFS_CLOSED;
-    tradeoffs_open_question(model, keeps_question
-                                       ? questions_find_selected(experiment)
-                                       : questions_find_fitting(experiment, &explore->position.plan,
-                                                                explore->position.tab));
+    tradeoffs_open_question(model, keeps_question ? questions_find_selected(experiment)
+                                                  : questions_find_matching(experiment,
+                                                                            &explore->position.plan,
+                                                                            explore->position.tab));
 }
 
 bool tradeoffs_has_next_question(const struct model *model)
@@ -81,7 +81,7 @@ static void watch_selected_cell(struct model *model)
     struct explore *explore = explore_get_state(model);
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
     const struct explore_position position = {
-        .plan = tradeoffs_make_watched_plan(explore->experiment->tradeoffs, cell),
+        .plan = tradeoffs_make_playback_plan(explore->experiment->tradeoffs, cell),
         .tab = tradeoffs_get_tab(explore->experiment, cell),
         .stop = EXPERIMENT_NONE};
     explore->tradeoffs.state = TRADEOFFS_WATCHED;
@@ -96,7 +96,7 @@ bool tradeoffs_shows_watched_cell(const struct explore *explore)
     if (explore->tradeoffs.state != TRADEOFFS_WATCHED)
         return false;
     const struct experiment_plan plan =
-        tradeoffs_make_watched_plan(explore->experiment->tradeoffs, cell);
+        tradeoffs_make_playback_plan(explore->experiment->tradeoffs, cell);
     return plan_equals(explore->experiment, &plan, &explore->position.plan) &&
            explore->position.tab == tradeoffs_get_tab(explore->experiment, cell);
 }
@@ -178,7 +178,7 @@ bool tradeoffs_is_shown(const struct model *model)
     return tradeoffs_is_open(explore_get_state(model));
 }
 
-static bool has_explore_behind(const struct model *model)
+static bool can_return_to_explore(const struct model *model)
 {
     return !explore_has_next_step(model);
 }
@@ -198,7 +198,7 @@ static bool came_from_tradeoffs(const struct model *model)
     return explore_get_state(model)->tradeoffs.state == TRADEOFFS_WATCHED;
 }
 
-static enum listing place_tradeoffs_key(const struct model *model)
+static enum listing tradeoffs_key_listing(const struct model *model)
 {
     return came_from_tradeoffs(model) ? IN_HELP : ON_LINE;
 }
@@ -252,7 +252,7 @@ const struct action tradeoffs_keys[] = {
      IF_ROOM,
      {"back to Explore", "실험으로"},
      .call = tradeoffs_close,
-     .here = has_explore_behind},
+     .here = can_return_to_explore},
     {"]",
      IN_HELP,
      {"next page", "다음 페이지"},
@@ -268,7 +268,7 @@ const struct action tradeoffs_entry_keys[] = {{"]",
                                                {"trade-offs", "트레이드오프"},
                                                .call = tradeoffs_open,
                                                .here = can_open_tradeoffs,
-                                               .listed = place_tradeoffs_key},
+                                               .listed = tradeoffs_key_listing},
                                               {"Esc",
                                                ON_LINE,
                                                {"trade-offs", "트레이드오프"},

@@ -24,8 +24,8 @@ void tradeoffs_print_plain_choices(const struct model *model)
 /* No row can be selected here, so every option's settings are printed. */
 static void print_settings_and_notes(const struct model *model)
 {
-    char words[EXPLORE_TABLE_BYTES] = "";
-    struct text text = TEXT(words);
+    char buffer[EXPLORE_TABLE_BYTES] = "";
+    struct text text = TEXT(buffer);
     struct tradeoffs_report report;
     tradeoffs_make_report(&report, explore_get_state(model), model->language);
     int last = report.table->option_count - 1;
@@ -37,7 +37,7 @@ static void print_settings_and_notes(const struct model *model)
         text_add(&text, "\n");
     }
     tradeoffs_append_notes(&text, &report, last);
-    fputs(words, stdout);
+    fputs(buffer, stdout);
 }
 
 /* A value may contain spaces, as in `ram=8 GiB`, so it ends only before the next NAME=. */
@@ -80,13 +80,13 @@ enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *l
 {
     if (strcmp(line, "i") == 0) {
         print_settings_and_notes(model);
-        return TRADEOFFS_ANSWERED;
+        return TRADEOFFS_HANDLED;
     }
     if (strcmp(line, "]") == 0 && tradeoffs_has_next_question(model)) {
         tradeoffs_open_next_question(model);
         return TRADEOFFS_CHANGED;
     }
     if (explore_find_argument_field(&explore_get_state(model)->experiment->fields, line) < 0)
-        return TRADEOFFS_NOT_UNDERSTOOD;
-    return apply_typed_fields(model, line) ? TRADEOFFS_CHANGED : TRADEOFFS_ANSWERED;
+        return TRADEOFFS_UNRECOGNIZED;
+    return apply_typed_fields(model, line) ? TRADEOFFS_CHANGED : TRADEOFFS_HANDLED;
 }

@@ -52,7 +52,7 @@ bool tradeoffs_apply_fields(struct model *model, const struct script_fields *fie
 
 /* --- The interactive mode of --plain (plain.c) ------------------------------------------------ */
 
-enum tradeoffs_reply { TRADEOFFS_NOT_UNDERSTOOD, TRADEOFFS_ANSWERED, TRADEOFFS_CHANGED };
+enum tradeoffs_reply { TRADEOFFS_UNRECOGNIZED, TRADEOFFS_HANDLED, TRADEOFFS_CHANGED };
 enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *line);
 void tradeoffs_print_plain_choices(const struct model *model);
 
@@ -63,11 +63,11 @@ void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rec
 struct tradeoffs_drawing {
     struct tradeoffs_report report;
     const struct tradeoffs_view *view;
-    struct canvas *canvas; /* It is as wide as the body, and taller than any table. */
-    const char *typed;     /* The text of the field that is being edited, or NULL. */
-    int top;               /* The table's first row. */
-    bool is_tight;         /* The screen has no rows to spare. */
-    int cursor_end;        /* The row after the selected option. */
+    struct canvas *canvas;  /* It is as wide as the body, and taller than any table. */
+    const char *typed_text; /* The text of the field that is being edited, or NULL. */
+    int top;                /* The table's first row. */
+    bool is_compact;        /* The screen has no rows to spare. */
+    int cursor_end;         /* The row after the selected option. */
 };
 
 /* Each returns the row after what it has drawn. The grid returns 0 and draws nothing if it is too

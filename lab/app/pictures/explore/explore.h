@@ -11,22 +11,22 @@
 #include "lab/app/view/picture.h"
 
 /* Draws Redis's memory and its disk. */
-bool persistence_draw_memory(struct frame_context *stage, struct canvas *canvas);
+bool persistence_draw_memory(struct frame_context *frame, struct canvas *canvas);
 /* Draws a master with at most one replica and any number of Sentinels. */
-bool failover_draw_master_and_replica(struct frame_context *stage, struct canvas *canvas);
+bool failover_draw_master_and_replica(struct frame_context *frame, struct canvas *canvas);
 /* Draws the packets of the client's first request. */
-bool packet_ladder_draw_first_request(struct frame_context *stage, struct canvas *canvas);
+bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas *canvas);
 /* Draws a chain of up to four tiers that have one or two components each. */
-bool tiers_draw_system(struct frame_context *stage, struct canvas *canvas);
+bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas);
 /* Draws a Redis Cluster whose masters have one range of slots and at most one replica each. */
-bool slot_bar_draw_cluster(struct frame_context *stage, struct canvas *canvas);
+bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas);
 /* Draws a client's load on a server that has a thread pool and calls nothing. */
-bool retry_load_draw_against_capacity(struct frame_context *stage, struct canvas *canvas);
+bool retry_load_draw_against_capacity(struct frame_context *frame, struct canvas *canvas);
 /* Draws the pools of the servers that run the only route. */
-bool pool_lanes_draw_connections(struct frame_context *stage, struct canvas *canvas);
+bool pool_lanes_draw_connections(struct frame_context *frame, struct canvas *canvas);
 /* Draws the consumers that push posts from a queue. */
-bool feed_lanes_draw_consumers(struct frame_context *stage, struct canvas *canvas);
+bool feed_lanes_draw_consumers(struct frame_context *frame, struct canvas *canvas);
 /* Draws the progress of a celebrity's post on the last row, while one is being pushed. */
-bool feed_lanes_draw_unqueued_post(struct frame_context *stage, struct canvas *canvas);
+bool feed_lanes_draw_unqueued_post(struct frame_context *frame, struct canvas *canvas);
 
 #endif

@@ -22,13 +22,13 @@ static void draw_latency_bar(struct canvas *canvas, int column, int eighths, enu
         ui_text(canvas, row, column, 0, style, glyphs[ui_min(eighths, 8) - 1]);
 }
 
-static void draw_latencies(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_latencies(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     const struct request_log *log =
-        stage->recorded ? stage->requests : request_log_of(stage->model, stage->variants[side]);
-    if (!log || stage->open || canvas->rows < LATENCIES_MIN_ROWS ||
+        frame->recorded ? frame->requests : request_log_of(frame->model, frame->variants[side]);
+    if (!log || frame->unanswered || canvas->rows < LATENCIES_MIN_ROWS ||
         canvas->columns < LATENCIES_MIN_COLUMNS) {
-        picture_map.draw(stage, side, canvas);
+        picture_map.draw(frame, side, canvas);
         return;
     }
     int left = LATENCIES_SCALE_COLUMNS, columns = canvas->columns - left, rows = canvas->rows - 1;
@@ -44,7 +44,7 @@ static void draw_latencies(struct frame_context *stage, unsigned side, struct ca
     for (uint64_t i = first; i < log->latency_count; i++)
         top_ns = max_u64(top_ns, log->latencies_ns[i % REQUEST_LOG_LATENCIES]);
     top_ns = (uint64_t)ui_round_up((int64_t)max_u64(top_ns, MS_NS));
-    ui_right(canvas, 0, left - 1, STYLE_MUTED, format_packet_capture_time(stage, top_ns));
+    ui_right(canvas, 0, left - 1, STYLE_MUTED, format_packet_capture_time(frame, top_ns));
     ui_right(canvas, rows - 1, left - 1, STYLE_MUTED, "0");
     for (uint64_t i = first; i < log->latency_count; i++) {
         uint64_t latency_ns = log->latencies_ns[i % REQUEST_LOG_LATENCIES];
@@ -56,4 +56,4 @@ static void draw_latencies(struct frame_context *stage, unsigned side, struct ca
 }
 
 const struct picture picture_latencies = {
-    .name = "latencies", .draw = draw_latencies, .records = RECORDS_REQUESTS};
+    .name = "latencies", .draw = draw_latencies, .required_records = RECORDS_REQUESTS};

@@ -51,7 +51,7 @@ static bool is_application_message_type(uint16_t type)
            type != HTTP_SETTINGS_ACK;
 }
 
-static const char *get_message_name(const struct frame_context *stage, uint16_t type,
+static const char *get_message_name(const struct frame_context *frame, uint16_t type,
                                     unsigned http_status)
 {
     const struct message_row *row = message_row_of(&(struct message){.type = type});
@@ -68,8 +68,7 @@ bool is_captured_segment_lost(const struct ladder_segment *segment)
 }
 
 /* Returns whether a segment without data is the ACK that completes a handshake or a close. */
-static bool is_final_handshake_or_close_ack(const struct captured_request *request,
-                                            const struct wire_segment *wire)
+static bool is_final_ack(const struct captured_request *request, const struct wire_segment *wire)
 {
     assert(request->count > 1);
     const struct captured_packet *last = &request->packets[request->count - 1];
@@ -78,7 +77,7 @@ static bool is_final_handshake_or_close_ack(const struct captured_request *reque
             (last->phase == PHASE_CLOSE && last[-1].phase == PHASE_CLOSE));
 }
 
-static void add_tcp_segment(const struct frame_context *stage, struct captured_requests *requests,
+static void add_tcp_segment(const struct frame_context *frame, struct captured_requests *requests,
                             const struct ladder_segment *segment)
 {
     const struct wire_segment *wire = &segment->wire;
@@ -100,16 +99,16 @@ static void add_tcp_segment(const struct frame_context *stage, struct captured_r
         packet.name = wire->opener ? "SYN" : "SYN-ACK";
     } else if (is_payload) {
         packet.phase = PHASE_REQUEST;
-        packet.name = segment->begins ? get_message_name(stage, type, segment->http_status) : NULL;
+        packet.name = segment->begins ? get_message_name(frame, type, segment->http_status) : NULL;
         if (!wire->opener && segment->ends && !packet.lost)
             request->end_ns = packet.arrival_ns - requests->start_ns;
         if (type == HTTP_RESPONSE)
             request->server_closes = (segment->message_flags & HTTP_FLAG_CLOSE) != 0;
     } else if (type >= TLS_CLIENT_HELLO && type <= TLS_SERVER_FINISHED && segment->begins) {
         packet.phase = PHASE_TLS;
-        packet.name = get_message_name(stage, type, 0);
+        packet.name = get_message_name(frame, type, 0);
     } else if (!wire->length && !(wire->flags & (WIRE_FIN | WIRE_RST)) && request->count > 1 &&
-               is_final_handshake_or_close_ack(request, wire)) {
+               is_final_ack(request, wire)) {
         packet.phase = request->packets[request->count - 1].phase;
         packet.name = "ACK";
         packet.is_ack = true;
@@ -117,12 +116,12 @@ static void add_tcp_segment(const struct frame_context *stage, struct captured_r
                !(wire->opener && request->end_ns)) {
         /* TCP delivers in order, so even a lost session ticket holds back the response. */
         packet.phase = request->packets[request->count - 1].phase;
-        packet.name = get_message_name(stage, type, 0);
+        packet.name = get_message_name(frame, type, 0);
         if (request->end_ns && type && !packet.lost)
             request->end_ns = packet.arrival_ns - requests->start_ns;
     } else if (packet.lost && !(wire->flags & (WIRE_FIN | WIRE_RST)) && request->count > 0) {
         packet.phase = request->packets[request->count - 1].phase;
-        packet.name = type ? get_message_name(stage, type, 0) : "ACK";
+        packet.name = type ? get_message_name(frame, type, 0) : "ACK";
         packet.is_ack = true;
     }
     add_packet_to_request(requests, request, packet);
@@ -135,7 +134,7 @@ static void add_tcp_segment(const struct frame_context *stage, struct captured_r
 
 /* --- QUIC ------------------------------------------------------------------------------------- */
 
-static void add_quic_datagram(const struct frame_context *stage, struct captured_requests *requests,
+static void add_quic_datagram(const struct frame_context *frame, struct captured_requests *requests,
                               const struct wire_datagram *datagram)
 {
     struct captured_request *request = find_latest_request(requests, datagram->connection);
@@ -165,49 +164,48 @@ static void add_quic_datagram(const struct frame_context *stage, struct captured
         packet.name = "ACK";
         packet.is_ack = true;
     } else if (is_data) {
-        bool continues = !datagram->opener && request->end_ns;
+        bool is_continuation = !datagram->opener && request->end_ns;
         packet.phase = PHASE_REQUEST;
         packet.name =
-            continues ? NULL : get_message_name(stage, type, datagram->message.http.status);
+            is_continuation ? NULL : get_message_name(frame, type, datagram->message.http.status);
         if (!datagram->opener && !packet.lost)
             request->end_ns = datagram->arrival_ns - requests->start_ns;
     }
     add_packet_to_request(requests, request, packet);
 }
 
-void read_requests_from_packet_capture(const struct frame_context *stage, unsigned side,
-                                       const struct endpoints *ends,
-                                       struct captured_requests *requests)
+void read_captured_requests(const struct frame_context *frame, unsigned side,
+                            const struct endpoints *endpoints, struct captured_requests *requests)
 {
     /* A capture with only QUIC datagrams has no scene, so endpoints_capture() would omit it. */
     const struct ladder_side *capture =
-        stage->recorded ? stage->capture : endpoints_capture(stage, side);
-    uint32_t client = ends->client->id;
+        frame->recorded ? frame->capture : endpoints_capture(frame, side);
+    uint32_t client = endpoints->client->id;
     memset(requests, 0, sizeof *requests);
     for (uint32_t i = 0; capture && i < capture->record.datagram_count; i++) {
         const struct wire_datagram *datagram = &capture->record.datagrams[i];
         if ((datagram->opener ? datagram->from : datagram->to) == client)
-            add_quic_datagram(stage, requests, datagram);
+            add_quic_datagram(frame, requests, datagram);
     }
     bool is_quic = requests->count > 0;
     for (uint32_t i = 0; capture && !is_quic && i < capture->record.count; i++) {
         const struct ladder_segment *segment = ladder_at(&capture->record, i);
         if ((segment->wire.opener ? segment->wire.from : segment->wire.to) == client)
-            add_tcp_segment(stage, requests, segment);
+            add_tcp_segment(frame, requests, segment);
     }
-    if (requests->count > 0 && ends->look->now_ns > requests->start_ns)
-        requests->now_ns = ends->look->now_ns - requests->start_ns;
+    if (requests->count > 0 && endpoints->snapshot->now_ns > requests->start_ns)
+        requests->now_ns = endpoints->snapshot->now_ns - requests->start_ns;
 }
 
-const char *format_packet_capture_time(struct frame_context *stage, uint64_t time_ns)
+const char *format_packet_capture_time(struct frame_context *frame, uint64_t time_ns)
 {
     uint64_t tenths = time_ns / (MS_NS / 10), ms = time_ns / MS_NS;
     if (ms >= 10000)
-        return frame_context_age(stage, time_ns);
+        return frame_context_age(frame, time_ns);
     if (ms < 20 && tenths % 10 != 0)
-        return frame_context_print(stage, "%d.%d ms", (int)ms, (int)(tenths % 10));
+        return frame_context_print(frame, "%d.%d ms", (int)ms, (int)(tenths % 10));
     return frame_context_print(
-        stage, "%s ms", frame_context_count(stage, (int64_t)(ms >= 1000 ? ms / 10 * 10 : ms)));
+        frame, "%s ms", frame_context_count(frame, (int64_t)(ms >= 1000 ? ms / 10 * 10 : ms)));
 }
 
 enum style get_request_phase_style(enum request_phase phase)

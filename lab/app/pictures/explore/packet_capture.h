@@ -37,19 +37,18 @@ struct captured_requests {
     uint64_t round_trip_ns;
 };
 
-void read_requests_from_packet_capture(const struct frame_context *stage, unsigned side,
-                                       const struct endpoints *ends,
-                                       struct captured_requests *requests);
+void read_captured_requests(const struct frame_context *frame, unsigned side,
+                            const struct endpoints *endpoints, struct captured_requests *requests);
 bool is_captured_segment_lost(const struct ladder_segment *segment);
 /* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
-const char *format_packet_capture_time(struct frame_context *stage, uint64_t time_ns);
+const char *format_packet_capture_time(struct frame_context *frame, uint64_t time_ns);
 enum style get_request_phase_style(enum request_phase phase);
 
 /* Draws one packet as an arrow along `line`, on whose left the client is. */
 void packet_ladder_draw_packet(struct canvas *canvas, struct rect line,
                                const struct captured_packet *packet, uint64_t now_ns);
 /* Draws the packets that open a request's connection, with one round trip in each row. */
-void packet_ladder_draw_handshake(struct frame_context *stage,
+void packet_ladder_draw_handshake(struct frame_context *frame,
                                   const struct captured_request *request, uint64_t now_ns,
                                   struct canvas *canvas);
 

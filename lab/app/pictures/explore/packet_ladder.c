@@ -12,7 +12,7 @@ enum {
     PACKET_LADDER_MIN_COLUMNS = 34,
     PACKET_LADDER_WIDE_COLUMNS = 66, /* From this width on, the margins hold names and phases. */
     PACKET_LADDER_MAX_COLUMNS = 100,
-    PACKET_LADDER_OF_CLOSE = 2, /* Each side sends a FIN. */
+    PACKET_LADDER_CLOSE_FLIGHTS = 2, /* Each side sends a FIN. */
     PACKET_LADDER_TIME_COLUMNS = 8,
     PACKET_LADDER_PHASE_COLUMNS = 15
 };
@@ -28,7 +28,7 @@ struct packet_ladder {
     uint64_t now_ns;
 };
 
-static struct packet_ladder group_packets_into_flights(struct frame_context *stage,
+static struct packet_ladder group_packets_into_flights(struct frame_context *frame,
                                                        const struct captured_request *request,
                                                        uint64_t now_ns,
                                                        enum request_phase last_phase)
@@ -45,14 +45,14 @@ static struct packet_ladder group_packets_into_flights(struct frame_context *sta
             flights.list[flights.count++] = (struct flight){packet->name, *packet};
             continue;
         }
-        flight->names = frame_context_print(stage, "%s, %s", flight->names, packet->name);
+        flight->names = frame_context_print(frame, "%s, %s", flight->names, packet->name);
         if (packet->phase != PHASE_CLOSE)
             flight->last = *packet;
     }
     return flights;
 }
 
-static const char *get_phase_name(const struct frame_context *stage, enum request_phase phase)
+static const char *get_phase_name(const struct frame_context *frame, enum request_phase phase)
 {
     switch (phase) {
     case PHASE_TCP:
@@ -99,7 +99,7 @@ void packet_ladder_draw_packet(struct canvas *canvas, struct rect line,
 }
 
 /* Writes when the client sent or received the flight, ending before the column `end`. */
-static void draw_flight_time(struct frame_context *stage, struct canvas *canvas, int row, int end,
+static void draw_flight_time(struct frame_context *frame, struct canvas *canvas, int row, int end,
                              const struct flight *flight, uint64_t now_ns)
 {
     const struct captured_packet *packet = &flight->last;
@@ -107,14 +107,14 @@ static void draw_flight_time(struct frame_context *stage, struct canvas *canvas,
     uint64_t time_ns = packet->from_client ? packet->sent_ns : packet->arrival_ns;
     if (time_ns <= now_ns && (packet->from_client || !packet->lost))
         ui_right(canvas, row, end, is_response ? STYLE_STRONG : STYLE_MUTED,
-                 format_packet_capture_time(stage, time_ns));
+                 format_packet_capture_time(frame, time_ns));
 }
 
-static void draw_phase_name(struct frame_context *stage, struct canvas *canvas, int row, int column,
+static void draw_phase_name(struct frame_context *frame, struct canvas *canvas, int row, int column,
                             enum request_phase phase)
 {
     ui_text(canvas, row, column, 0, get_request_phase_style(phase),
-            UI_FIT(canvas->columns - column, get_phase_name(stage, phase)));
+            UI_FIT(canvas->columns - column, get_phase_name(frame, phase)));
 }
 
 /* --- One round trip in each row --------------------------------------------------------------- */
@@ -141,7 +141,7 @@ static int pair_flights_into_round_trips(const struct packet_ladder *flights, in
     return ui_max(0, trips->count - max_rows);
 }
 
-static void draw_one_round_trip_per_row(struct frame_context *stage,
+static void draw_one_round_trip_per_row(struct frame_context *frame,
                                         const struct packet_ladder *flights, struct canvas *canvas)
 {
     const char *app = SAY("app", "앱"), *server = SAY("server", "서버");
@@ -178,38 +178,38 @@ static void draw_one_round_trip_per_row(struct frame_context *stage,
                               (struct rect){row, middle + center - after, 1, arrow + after + inset},
                               received, flights->now_ns, false);
         if (sent && left)
-            draw_flight_time(stage, canvas, row, left, sent, flights->now_ns);
+            draw_flight_time(frame, canvas, row, left, sent, flights->now_ns);
         if (received || !left)
-            draw_flight_time(stage, canvas, row, end, received ? received : sent, flights->now_ns);
+            draw_flight_time(frame, canvas, row, end, received ? received : sent, flights->now_ns);
         enum request_phase phase = (sent ? sent : received)->last.phase;
         const struct flight *above = i == first ? NULL : trips.sent[i - 1];
         if (has_phases && (!above || above->last.phase != phase))
-            draw_phase_name(stage, canvas, row, end + 2, phase);
+            draw_phase_name(frame, canvas, row, end + 2, phase);
     }
 }
 
-void packet_ladder_draw_handshake(struct frame_context *stage,
+void packet_ladder_draw_handshake(struct frame_context *frame,
                                   const struct captured_request *request, uint64_t now_ns,
                                   struct canvas *canvas)
 {
-    struct packet_ladder flights = group_packets_into_flights(stage, request, now_ns, PHASE_QUIC);
-    draw_one_round_trip_per_row(stage, &flights, canvas);
+    struct packet_ladder flights = group_packets_into_flights(frame, request, now_ns, PHASE_QUIC);
+    draw_one_round_trip_per_row(frame, &flights, canvas);
 }
 
 /* --- One flight in each row ------------------------------------------------------------------- */
 
 /* Returns the flights of a request up to its second FIN, so that the layout is known before they
  * have been sent. */
-static int count_expected_flights(const struct endpoints *ends)
+static int count_expected_flights(const struct endpoints *endpoints)
 {
-    uint64_t tls = look_setting(ends->look, ends->client, "tls");
+    uint64_t tls = look_setting(endpoints->snapshot, endpoints->client, "tls");
     return 6 + (tls == TLS_1_2 ? 4 : tls == TLS_1_3 ? 2 : 0);
 }
 
-static void draw_one_flight_per_row(struct frame_context *stage, const struct endpoints *ends,
+static void draw_one_flight_per_row(struct frame_context *frame, const struct endpoints *endpoints,
                                     struct packet_ladder *flights, struct canvas *canvas)
 {
-    int top = count_expected_flights(ends) < canvas->rows, rows = canvas->rows - top;
+    int top = count_expected_flights(endpoints) < canvas->rows, rows = canvas->rows - top;
     bool wide = canvas->columns >= PACKET_LADDER_WIDE_COLUMNS;
     int margin = wide ? ui_max(canvas->columns / 5, PACKET_LADDER_PHASE_COLUMNS + 9) : 0;
     int left = wide ? margin : PACKET_LADDER_TIME_COLUMNS + 1, right = canvas->columns - 1 - margin;
@@ -232,27 +232,27 @@ static void draw_one_flight_per_row(struct frame_context *stage, const struct en
         int row = top + i - first;
         draw_flight_arrow(canvas, (struct rect){row, left + 1, 1, right - left - 1}, flight,
                           flights->now_ns, !flight->last.from_client);
-        draw_flight_time(stage, canvas, row, left - 1, flight, flights->now_ns);
+        draw_flight_time(frame, canvas, row, left - 1, flight, flights->now_ns);
         if (wide && (i == first || flight[-1].last.phase != flight->last.phase))
-            draw_phase_name(stage, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
+            draw_phase_name(frame, canvas, row, right + 2 + (row == 0 ? ui_width(server) + 2 : 0),
                             flight->last.phase);
     }
 }
 
-bool packet_ladder_draw_first_request(struct frame_context *stage, struct canvas *canvas)
+bool packet_ladder_draw_first_request(struct frame_context *frame, struct canvas *canvas)
 {
-    struct endpoints ends;
+    struct endpoints endpoints;
     struct captured_requests requests;
     if (canvas->rows < 3 || canvas->columns < PACKET_LADDER_MIN_COLUMNS ||
-        !endpoints_find(stage->looks[0], &ends))
+        !endpoints_find(frame->looks[0], &endpoints))
         return false;
-    read_requests_from_packet_capture(stage, 0, &ends, &requests);
+    read_captured_requests(frame, 0, &endpoints, &requests);
     struct packet_ladder flights =
-        group_packets_into_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
+        group_packets_into_flights(frame, &requests.list[0], requests.now_ns, PHASE_CLOSE);
     /* Arrows in both directions are easier to read, so they are used if the response fits. */
-    if (canvas->rows >= count_expected_flights(&ends) - PACKET_LADDER_OF_CLOSE)
-        draw_one_flight_per_row(stage, &ends, &flights, canvas);
+    if (canvas->rows >= count_expected_flights(&endpoints) - PACKET_LADDER_CLOSE_FLIGHTS)
+        draw_one_flight_per_row(frame, &endpoints, &flights, canvas);
     else
-        draw_one_round_trip_per_row(stage, &flights, canvas);
+        draw_one_round_trip_per_row(frame, &flights, canvas);
     return true;
 }

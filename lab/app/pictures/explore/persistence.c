@@ -21,7 +21,7 @@ enum {
 #define SLOW_FSYNC_NS (50 * MS_NS)
 
 struct persistence {
-    const struct look *look;
+    const struct look *snapshot;
     const struct part *client, *redis;
     struct writes writes;
     bool has_aof, is_loading;
@@ -30,104 +30,105 @@ struct persistence {
     int64_t restored;  /* The acknowledged writes that the running process loaded at its start. */
 };
 
-static void read_latest_loss(const struct frame_context *stage, struct persistence *view)
+static void read_latest_loss(const struct frame_context *frame, struct persistence *view)
 {
-    const struct look *before = stage->before[0];
+    const struct look *before = frame->pre_fault[0];
     const struct part *earlier = before ? look_part(before, view->redis->name) : NULL;
     int64_t lost = view->writes.gone - (earlier ? (int64_t)earlier->loss.lost : 0);
-    view->in_aftermath = !before || !view->redis->up || view->is_loading || stage->ended ||
-                         view->look->now_ns - before->now_ns < AFTERMATH_NS;
+    view->in_aftermath = !before || !view->redis->up || view->is_loading || frame->ended ||
+                         view->snapshot->now_ns - before->now_ns < AFTERMATH_NS;
     view->lost = view->in_aftermath && lost > 0 ? lost : 0;
 }
 
-static bool read_persistence_state(const struct frame_context *stage, const struct canvas *canvas,
+static bool read_persistence_state(const struct frame_context *frame, const struct canvas *canvas,
                                    struct persistence *view)
 {
-    *view = (struct persistence){.look = stage->looks[0],
-                                 .client = frame_context_user(stage, 0),
-                                 .redis = frame_context_store(stage, 0),
-                                 .writes = frame_context_writes(stage, 0)};
-    view->has_aof = look_setting(view->look, view->redis, "appendonly") != 0;
+    *view = (struct persistence){.snapshot = frame->looks[0],
+                                 .client = frame_context_client(frame, 0),
+                                 .redis = frame_context_data_store(frame, 0),
+                                 .writes = frame_context_writes(frame, 0)};
+    view->has_aof = look_setting(view->snapshot, view->redis, "appendonly") != 0;
     if (view->redis && view->redis->up) {
-        view->is_loading = look_number(view->look, view->redis, "loading") != 0;
-        view->restored = view->is_loading ? 0 : look_number(view->look, view->redis, "restored");
+        view->is_loading = look_number(view->snapshot, view->redis, "loading") != 0;
+        view->restored =
+            view->is_loading ? 0 : look_number(view->snapshot, view->redis, "restored");
     }
     if (view->redis)
-        read_latest_loss(stage, view);
+        read_latest_loss(frame, view);
     return view->redis && view->redis->kind == KIND_STORE && canvas->rows >= 4 &&
            canvas->columns >= PERSISTENCE_MIN_COLUMNS;
 }
 
 /* A process that is down has no metrics, so those from before the fault are used instead. */
-static int64_t read_metric_before_fault(const struct frame_context *stage, const struct part *part,
-                                        const char *metric)
+static int64_t read_metric_before_fault(const struct frame_context *frame,
+                                        const struct part *component, const char *metric)
 {
-    const struct look *before = stage->before[0];
-    return before ? look_number(before, look_part(before, part->name), metric) : 0;
+    const struct look *before = frame->pre_fault[0];
+    return before ? look_number(before, look_part(before, component->name), metric) : 0;
 }
 
 /* Adds the count and the dots of the writes that volatile storage has lost or still holds. */
-static void add_unsaved_writes_to_box(struct frame_context *stage, struct ui_box *box, int64_t lost,
-                                      int64_t held)
+static void add_unsaved_writes_to_box(struct frame_context *frame, struct ui_box *box, int64_t lost,
+                                      int64_t at_risk)
 {
     if (lost > 0) {
         box->lines[0] =
-            PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(stage, STYLE_BAD, lost));
+            PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(frame, STYLE_BAD, lost));
         box->short_lines[0] =
-            PRINT(UI_BAD("%s lost"), UI_BAD("%s건 유실"), redis_number(stage, STYLE_BAD, lost));
+            PRINT(UI_BAD("%s lost"), UI_BAD("%s건 유실"), redis_number(frame, STYLE_BAD, lost));
     }
-    box->dots = (struct ui_dots){
-        .groups = {{lost, STYLE_BAD}, {held, STYLE_WARN}},
-        .capacity = shape_compute_writes_in_full_dot_grid(stage, UINT64_MAX, lost + held),
-        .unit = redis_dot_unit(stage)};
+    box->dots = (struct ui_dots){.groups = {{lost, STYLE_BAD}, {at_risk, STYLE_WARN}},
+                                 .capacity = shape_dot_capacity(frame, UINT64_MAX, lost + at_risk),
+                                 .unit = redis_dot_unit(frame)};
 }
 
 /* Says on the box's second line what the last start loaded, and how long that took. */
-static void add_recovery_to_box(struct frame_context *stage, const struct persistence *view,
+static void add_recovery_to_box(struct frame_context *frame, const struct persistence *view,
                                 struct ui_box *box)
 {
     if (!view->in_aftermath && view->writes.gone > 0)
         box->lines[1] = PRINT("%s lost earlier", "이전 유실 %s건",
-                              redis_number(stage, STYLE_MUTED, view->writes.gone));
+                              redis_number(frame, STYLE_MUTED, view->writes.gone));
     if (view->restored == 0 || !view->in_aftermath)
         return;
-    const char *count = redis_number(stage, STYLE_GOOD, view->restored);
-    int64_t load_ns = look_number(view->look, view->redis, "load_time");
+    const char *count = redis_number(frame, STYLE_GOOD, view->restored);
+    int64_t load_ns = look_number(view->snapshot, view->redis, "load_time");
     const struct value load_time =
         figures_round_time(0, (struct value){.unit = UNIT_DURATION, .number = load_ns});
     char time[40] = ""; /* It is rounded as in the table. */
-    figures_add_result(&TEXT(time), &load_time, stage->model->language);
+    figures_add_result(&TEXT(time), &load_time, frame->model->language);
     box->lines[1] = PRINT("%s loaded from disk in %s", "디스크에서 %s건 로드, %s", count, time);
     box->short_lines[1] = PRINT("%s loaded in %s", "%s건 로드, %s", count, time);
 }
 
 /* Memory holds the saved writes too, so it empties in a crash and refills from the file. */
-static void add_saved_writes_to_dots(const struct frame_context *stage,
+static void add_saved_writes_to_dots(const struct frame_context *frame,
                                      const struct persistence *view, struct ui_dots *dots)
 {
     const struct writes *writes = &view->writes;
     int64_t saved = view->redis->up && !view->is_loading ? writes->safe : 0;
     int64_t restored = view->restored < saved ? view->restored : saved;
-    int64_t seconds = (int64_t)(stage->span_ns / SECOND_NS);
-    int64_t due = (int64_t)(look_setting(view->look, view->client, "rate") / RATE_ONE) * seconds;
+    int64_t seconds = (int64_t)(frame->span_ns / SECOND_NS);
+    int64_t expected =
+        (int64_t)(look_setting(view->snapshot, view->client, "rate") / RATE_ONE) * seconds;
     if (saved > 0)
         *dots = (struct ui_dots){.groups = {{restored, STYLE_GOOD},
                                             {view->lost, STYLE_BAD},
                                             {saved - restored, STYLE_GOOD},
                                             {writes->risk, STYLE_WARN}},
                                  .unit = dots->unit};
-    dots->capacity = shape_compute_writes_in_full_dot_grid(stage, UINT64_MAX, writes->acked);
+    dots->capacity = shape_dot_capacity(frame, UINT64_MAX, writes->acked);
     /* All writes of the run fit, so that the scale does not change while it plays. */
-    if (due >= writes->acked && due > 0 && due < INT32_MAX && stage->max_at_risk > 0)
-        dots->capacity = due;
+    if (expected >= writes->acked && expected > 0 && expected < INT32_MAX && frame->max_at_risk > 0)
+        dots->capacity = expected;
 }
 
-static struct ui_box make_memory_box(struct frame_context *stage, const struct persistence *view,
+static struct ui_box make_memory_box(struct frame_context *frame, const struct persistence *view,
                                      int columns)
 {
     const struct writes *writes = &view->writes;
     struct ui_box box =
-        shape_make_component_box(stage, view->redis, SAY("Redis memory", "Redis 메모리"));
+        shape_make_component_box(frame, view->redis, SAY("Redis memory", "Redis 메모리"));
     enum style style = writes->risk > 0 ? STYLE_WARN : STYLE_STRONG;
     box.name = "memory";
     if (!box.state && view->is_loading) {
@@ -135,64 +136,64 @@ static struct ui_box make_memory_box(struct frame_context *stage, const struct p
         box.border = STYLE_WARN;
     }
     if (!view->redis->up || view->is_loading || (view->in_aftermath && writes->gone > 0) ||
-        (stage->ended && view->restored > 0)) {
+        (frame->ended && view->restored > 0)) {
         box.lines[0] = writes->gone > 0 ? SAY(UI_GOOD("no new loss"), UI_GOOD("추가 유실 없음"))
                                         : SAY(UI_GOOD("nothing lost"), UI_GOOD("유실 없음"));
     } else {
         box.lines[0] =
-            PRINT("%s only in memory", "메모리에만 %s", redis_amount(stage, style, writes->risk));
+            PRINT("%s only in memory", "메모리에만 %s", redis_amount(frame, style, writes->risk));
         box.short_lines[0] =
-            PRINT("%s only here", "여기만 %s건", redis_number(stage, style, writes->risk));
+            PRINT("%s only here", "여기만 %s건", redis_number(frame, style, writes->risk));
     }
-    add_unsaved_writes_to_box(stage, &box, view->lost, writes->risk);
+    add_unsaved_writes_to_box(frame, &box, view->lost, writes->risk);
     if (view->lost > 0 && view->lost < writes->gone)
         box.lines[0] = PRINT(UI_BAD("%s more lost"), UI_BAD("%s건 추가 유실"),
-                             redis_number(stage, STYLE_BAD, view->lost));
-    add_saved_writes_to_dots(stage, view, &box.dots);
-    add_recovery_to_box(stage, view, &box);
+                             redis_number(frame, STYLE_BAD, view->lost));
+    add_saved_writes_to_dots(frame, view, &box.dots);
+    add_recovery_to_box(frame, view, &box);
     if (columns < 30) /* The legend would take the whole border. */
         box.dots.unit = SAY("", "건");
     return box;
 }
 
-static bool has_saved_snapshot(const struct frame_context *stage, const struct persistence *view)
+static bool has_saved_snapshot(const struct frame_context *frame, const struct persistence *view)
 {
-    return look_number(view->look, view->redis, "rdb_saves") > 0 ||
-           read_metric_before_fault(stage, view->redis, "rdb_saves") > 0;
+    return look_number(view->snapshot, view->redis, "rdb_saves") > 0 ||
+           read_metric_before_fault(frame, view->redis, "rdb_saves") > 0;
 }
 
-static const char *get_persistence_file_name(const struct frame_context *stage,
+static const char *get_persistence_file_name(const struct frame_context *frame,
                                              const struct persistence *view, int columns)
 {
-    if (look_number(view->look, view->redis, "connected_replicas"))
+    if (look_number(view->snapshot, view->redis, "connected_replicas"))
         return SAY("or replica", "또는 레플리카");
     if (!view->has_aof)
         return "dump.rdb";
-    return has_saved_snapshot(stage, view)
+    return has_saved_snapshot(frame, view)
                ? UI_FIT(columns - 5, "dump.rdb + AOF", "RDB + AOF", "RDB+AOF")
                : UI_FIT(columns - 5, "appendonly.aof", "AOF");
 }
 
-static void add_file_size_to_box(struct frame_context *stage, const struct persistence *view,
+static void add_file_size_to_box(struct frame_context *frame, const struct persistence *view,
                                  struct ui_box *box)
 {
-    const struct part *host = look_part_id(view->look, view->redis->machine);
-    int64_t bytes = look_number(view->look, host, "disk_used");
+    const struct part *host = look_part_id(view->snapshot, view->redis->machine);
+    int64_t bytes = look_number(view->snapshot, host, "disk_used");
     char size[40] = "";
     figures_add_rounded_size(&TEXT(size), bytes);
     if (bytes > 0)
-        box->lines[1] = frame_context_print(stage, "%s", size);
+        box->lines[1] = frame_context_print(frame, "%s", size);
 }
 
-static struct ui_box make_disk_box(struct frame_context *stage, const struct persistence *view,
+static struct ui_box make_disk_box(struct frame_context *frame, const struct persistence *view,
                                    int64_t writes, int columns)
 {
     struct ui_box box = {.title = SAY("disk", "디스크"),
                          .name = "disk",
                          .component = view->redis->name,
                          .lines = {SAY("empty", "비어 있음")}};
-    const struct part *host = look_part_id(view->look, view->redis->machine);
-    if (look_setting(view->look, host, "fsync") >= SLOW_FSYNC_NS) {
+    const struct part *host = look_part_id(view->snapshot, view->redis->machine);
+    if (look_setting(view->snapshot, host, "fsync") >= SLOW_FSYNC_NS) {
         box.title = UI_FIT(columns - 4, SAY("slow disk", "느린 디스크"), box.title);
         box.border = STYLE_WARN;
     }
@@ -200,18 +201,18 @@ static struct ui_box make_disk_box(struct frame_context *stage, const struct per
         box.border = STYLE_BAD;
         box.lines[0] = SAY(UI_BAD("destroyed"), UI_BAD("파괴됨"));
     } else if (writes > 0) {
-        box.lines[0] = redis_amount(stage, STYLE_GOOD, writes);
-        box.short_lines[0] = redis_number(stage, STYLE_GOOD, writes);
-        box.legend = get_persistence_file_name(stage, view, columns);
+        box.lines[0] = redis_amount(frame, STYLE_GOOD, writes);
+        box.short_lines[0] = redis_number(frame, STYLE_GOOD, writes);
+        box.legend = get_persistence_file_name(frame, view, columns);
     } else if (view->has_aof && view->writes.acked == 0 &&
-               look_number(view->look, view->client, "unacked_kept") > 0) {
+               look_number(view->snapshot, view->client, "unacked_kept") > 0) {
         /* The AOF is not empty, but each of its writes timed out before the reply. */
         box.lines[0] = SAY("none", "성공한 쓰기");
         box.lines[1] = SAY("acknowledged", "없음");
-    } else if (view->has_aof && has_saved_snapshot(stage, view)) {
+    } else if (view->has_aof && has_saved_snapshot(frame, view)) {
         /* The snapshot has writes, but a restart would not load it. */
         box.lines[0] = SAY("AOF is empty", "AOF 비어 있음");
-        box.legend = get_persistence_file_name(stage, view, columns);
+        box.legend = get_persistence_file_name(frame, view, columns);
     } else if (view->has_aof) {
         /* The file has a header, whose size a table may show. */
         box.lines[0] = SAY("no data", "데이터 없음");
@@ -220,21 +221,21 @@ static struct ui_box make_disk_box(struct frame_context *stage, const struct per
 }
 
 /* Draws the client at the left edge, with its wire to the box in `next`. */
-static void draw_writing_client(struct frame_context *stage, const struct persistence *view,
+static void draw_writing_client(struct frame_context *frame, const struct persistence *view,
                                 struct canvas *canvas, int columns, struct rect next)
 {
     struct rect area = shape_center_area(canvas, 0, columns, 5);
-    struct ui_box box = shape_make_writer_box(stage, view->client, columns);
-    struct ui_wire wire = shape_make_request_wire(stage, view->client, view->redis);
+    struct ui_box box = shape_make_writer_box(frame, view->client, columns);
+    struct ui_wire wire = shape_make_request_wire(frame, view->client, view->redis);
     /* Other writers are not counted here, but they explain the size of the file. */
-    for (uint32_t i = 0; i < view->look->part_count; i++) {
-        const struct part *other = &view->look->parts[i];
+    for (uint32_t i = 0; i < view->snapshot->part_count; i++) {
+        const struct part *other = &view->snapshot->parts[i];
         if (other != view->client && other->kind == KIND_CLIENT &&
-            look_setting(view->look, other, "disposable")) {
+            look_setting(view->snapshot, other, "disposable")) {
             const char *name =
                 strcmp(other->name, "sessions") == 0 ? SAY("sessions", "세션") : other->name;
             box.lines[2] = PRINT("also writes %s", "%s도 저장", name);
-            box.short_lines[2] = frame_context_print(stage, "+ %s", name);
+            box.short_lines[2] = frame_context_print(frame, "+ %s", name);
         }
     }
     wire.above = next.column - columns >= 7 ? "SET" : NULL;
@@ -242,10 +243,10 @@ static void draw_writing_client(struct frame_context *stage, const struct persis
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, area, next, &wire);
 }
 
-bool persistence_draw_memory(struct frame_context *stage, struct canvas *canvas)
+bool persistence_draw_memory(struct frame_context *frame, struct canvas *canvas)
 {
     struct persistence view;
-    if (!read_persistence_state(stage, canvas, &view))
+    if (!read_persistence_state(frame, canvas, &view))
         return false;
     int columns = canvas->columns, rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS);
     bool wide = columns >= PERSISTENCE_WIDE_COLUMNS;
@@ -261,22 +262,22 @@ bool persistence_draw_memory(struct frame_context *stage, struct canvas *canvas)
         disk_area = (struct rect){rows - 3, 0, 3, columns};
     } else {
         bool saving = view.has_aof
-                          ? view.client && frame_context_client_is_active(stage, 0, view.client)
-                          : look_number(view.look, view.redis, "rdb_bgsave_in_progress");
-        bool flowing = (saving || view.is_loading) && !frame_context_is_dead(stage, 0, view.redis);
+                          ? view.client && frame_context_client_is_active(frame, 0, view.client)
+                          : look_number(view.snapshot, view.redis, "rdb_bgsave_in_progress");
+        bool flowing = (saving || view.is_loading) && !frame_context_is_dead(frame, 0, view.redis);
         shape_connect_boxes(canvas, (canvas->rows - 1) / 2, memory_area, disk_area,
-                            &(struct ui_wire){.state = flowing ? WIRE_FLOWING : WIRE_STILL,
+                            &(struct ui_wire){.state = flowing ? WIRE_FLOWING : WIRE_IDLE,
                                               .leftward = view.is_loading,
-                                              .beat = stage->beat});
+                                              .animation_step = frame->animation_tick});
     }
-    struct ui_box memory_box = make_memory_box(stage, &view, memory_area.columns);
-    struct ui_box disk_box = make_disk_box(stage, &view, view.writes.safe, disk_area.columns);
+    struct ui_box memory_box = make_memory_box(frame, &view, memory_area.columns);
+    struct ui_box disk_box = make_disk_box(frame, &view, view.writes.safe, disk_area.columns);
     if (view.writes.safe > 0 && !view.redis->destroyed)
-        add_file_size_to_box(stage, &view, &disk_box);
+        add_file_size_to_box(frame, &view, &disk_box);
     ui_box(canvas, memory_area, &memory_box);
     ui_box(canvas, disk_area, &disk_box);
     if (client)
-        draw_writing_client(stage, &view, canvas, client, memory_area);
+        draw_writing_client(frame, &view, canvas, client, memory_area);
     return true;
 }
 
@@ -287,42 +288,44 @@ struct aof_layers {
     int64_t on_disk;
 };
 
-static struct ui_box make_aof_layer_box(struct frame_context *stage, const char *title,
-                                        int64_t lost, int64_t held)
+static struct ui_box make_aof_layer_box(struct frame_context *frame, const char *title,
+                                        int64_t lost, int64_t at_risk)
 {
     struct ui_box box = {.title = title, .lines = {SAY("empty", "비어 있음")}};
-    if (held > 0) {
-        box.lines[0] = PRINT("%s at risk", "%s 유실 위험", redis_amount(stage, STYLE_WARN, held));
+    if (at_risk > 0) {
+        box.lines[0] =
+            PRINT("%s at risk", "%s 유실 위험", redis_amount(frame, STYLE_WARN, at_risk));
         box.short_lines[0] =
-            PRINT("%s at risk", "%s건 위험", redis_number(stage, STYLE_WARN, held));
+            PRINT("%s at risk", "%s건 위험", redis_number(frame, STYLE_WARN, at_risk));
     }
-    add_unsaved_writes_to_box(stage, &box, lost, held);
+    add_unsaved_writes_to_box(frame, &box, lost, at_risk);
     return box;
 }
 
 /* A killed process loses only its own buffer, because the page cache belongs to the OS. */
-static struct aof_layers make_aof_layers(struct frame_context *stage,
+static struct aof_layers make_aof_layers(struct frame_context *frame,
                                          const struct persistence *view)
 {
-    const struct part *redis = view->redis, *host = look_part_id(view->look, redis->machine);
+    const struct part *redis = view->redis, *host = look_part_id(view->snapshot, redis->machine);
     bool has_power = !host || host->up;
-    int64_t lost = view->lost, buffer_lost = read_metric_before_fault(stage, redis, "at_risk_kill");
-    if (buffer_lost > lost || !shape_has_latest_fault_hit_host(stage, redis))
+    int64_t lost = view->lost, buffer_lost = read_metric_before_fault(frame, redis, "at_risk_kill");
+    if (buffer_lost > lost || !shape_has_latest_fault_hit_host(frame, redis))
         buffer_lost = lost;
-    int64_t unwritten = look_number(view->look, redis, "at_risk_kill");
-    int64_t cached = has_power ? look_number(view->look, redis, "at_risk_power") - unwritten : 0;
+    int64_t unwritten = look_number(view->snapshot, redis, "at_risk_kill");
+    int64_t cached =
+        has_power ? look_number(view->snapshot, redis, "at_risk_power") - unwritten : 0;
     int64_t buffered = redis->up ? unwritten : 0;
     cached = cached > 0 ? cached : 0;
     struct aof_layers layers = {
-        .buffer = make_aof_layer_box(stage, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
+        .buffer = make_aof_layer_box(frame, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
         .page_cache =
-            make_aof_layer_box(stage, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
+            make_aof_layer_box(frame, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
         .on_disk = view->writes.acked - view->writes.gone - buffered - cached};
     layers.buffer.component = layers.page_cache.component = redis->name;
     layers.buffer.name = "buffer";
     layers.buffer.dots = (struct ui_dots){0};
     layers.buffer.legend = SAY("in Redis", "Redis 내부");
-    layers.buffer.state = shape_get_component_state(stage, redis);
+    layers.buffer.state = shape_get_component_state(frame, redis);
     layers.buffer.border = layers.buffer.state ? STYLE_BAD : STYLE_TEXT;
     if (view->is_loading) {
         layers.buffer.state = SAY("LOADING", "로딩 중");
@@ -330,10 +333,10 @@ static struct aof_layers make_aof_layers(struct frame_context *stage,
     }
     layers.page_cache.name = "page-cache";
     if (host) { /* The OS writes dirty pages back after this time, even without an fsync. */
-        int64_t max_age_ns = frame_context_setting(stage, 0, host, "dirty_expire") +
-                             frame_context_setting(stage, 0, host, "dirty_writeback");
-        layers.page_cache.dots.capacity = shape_compute_writes_in_full_dot_grid(
-            stage, (uint64_t)max_age_ns, lost - buffer_lost + cached);
+        int64_t max_age_ns = frame_context_setting(frame, 0, host, "dirty_expire") +
+                             frame_context_setting(frame, 0, host, "dirty_writeback");
+        layers.page_cache.dots.capacity =
+            shape_dot_capacity(frame, (uint64_t)max_age_ns, lost - buffer_lost + cached);
     }
     layers.page_cache.tag = SAY("in the OS", "OS 내부");
     layers.page_cache.state = has_power ? NULL : layers.buffer.state;
@@ -342,14 +345,14 @@ static struct aof_layers make_aof_layers(struct frame_context *stage,
 }
 
 /* A narrow picture has no room for the buffer's box, so the buffer becomes its first row. */
-static void draw_narrow_aof_layers(struct frame_context *stage, const struct persistence *view,
+static void draw_narrow_aof_layers(struct frame_context *frame, const struct persistence *view,
                                    struct aof_layers *layers, struct canvas *canvas)
 {
     int disk = canvas->columns >= 50 ? 19 : 13, top = canvas->rows > 4;
     int rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS) - top;
     struct rect cache_area = {top, 0, rows, canvas->columns - disk - 2};
     struct rect disk_area = {top, canvas->columns - disk, ui_min(rows, 5), disk};
-    struct ui_box disk_box = make_disk_box(stage, view, layers->on_disk, disk);
+    struct ui_box disk_box = make_disk_box(frame, view, layers->on_disk, disk);
     if (top) {
         const struct ui_box *buffer = &layers->buffer;
         int column =
@@ -362,15 +365,15 @@ static void draw_narrow_aof_layers(struct frame_context *stage, const struct per
     ui_box(canvas, cache_area, &layers->page_cache);
     ui_box(canvas, disk_area, &disk_box);
     shape_connect_boxes(canvas, top + (disk_area.rows - 1) / 2, cache_area, disk_area,
-                        &(struct ui_wire){.state = WIRE_STILL});
+                        &(struct ui_wire){.state = WIRE_IDLE});
 }
 
-static void draw_aof_layers(struct frame_context *stage, const struct persistence *view,
+static void draw_aof_layers(struct frame_context *frame, const struct persistence *view,
                             struct canvas *canvas)
 {
-    struct aof_layers layers = make_aof_layers(stage, view);
+    struct aof_layers layers = make_aof_layers(frame, view);
     if (canvas->columns < AOF_BUFFER_BOX_COLUMNS) {
-        draw_narrow_aof_layers(stage, view, &layers, canvas);
+        draw_narrow_aof_layers(frame, view, &layers, canvas);
         return;
     }
     int columns = canvas->columns, middle = (canvas->rows - 1) / 2;
@@ -383,30 +386,31 @@ static void draw_aof_layers(struct frame_context *stage, const struct persistenc
     struct rect cache_area =
         shape_center_area(canvas, left + buffer + wire, cache, PERSISTENCE_MAX_ROWS);
     struct rect disk_area = shape_center_area(canvas, columns - disk, disk, 5);
-    struct ui_box disk_box = make_disk_box(stage, view, layers.on_disk, disk);
-    struct ui_wire write = shape_make_request_wire(stage, view->client, view->redis);
-    write.state = write.state == WIRE_FLOWING ? WIRE_FLOWING : WIRE_STILL;
+    struct ui_box disk_box = make_disk_box(frame, view, layers.on_disk, disk);
+    struct ui_wire write = shape_make_request_wire(frame, view->client, view->redis);
+    write.state = write.state == WIRE_FLOWING ? WIRE_FLOWING : WIRE_IDLE;
     write.above = "write";
     /* Without an fsync, only the OS's own writeback reaches the disk. */
-    bool syncs = look_setting(view->look, view->redis, "appendfsync") != FSYNC_NO;
-    struct ui_wire sync = {
-        .state = syncs ? write.state : WIRE_UNUSED, .beat = stage->beat, .above = "fsync"};
+    bool uses_fsync = look_setting(view->snapshot, view->redis, "appendfsync") != FSYNC_NO;
+    struct ui_wire sync = {.state = uses_fsync ? write.state : WIRE_UNUSED,
+                           .animation_step = frame->animation_tick,
+                           .above = "fsync"};
     ui_box(canvas, buffer_area, &layers.buffer);
     ui_box(canvas, cache_area, &layers.page_cache);
     ui_box(canvas, disk_area, &disk_box);
     shape_connect_boxes(canvas, middle, buffer_area, cache_area, &write);
     shape_connect_boxes(canvas, middle, cache_area, disk_area, &sync);
     if (client)
-        draw_writing_client(stage, view, canvas, client, buffer_area);
+        draw_writing_client(frame, view, canvas, client, buffer_area);
 }
 
-static void draw_page_cache(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_page_cache(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct persistence view;
-    if (stage->exploring && read_persistence_state(stage, canvas, &view) && view.has_aof)
-        draw_aof_layers(stage, &view, canvas);
+    if (frame->exploring && read_persistence_state(frame, canvas, &view) && view.has_aof)
+        draw_aof_layers(frame, &view, canvas);
     else
-        picture_disk.draw(stage, side, canvas);
+        picture_disk.draw(frame, side, canvas);
 }
 
 const struct picture picture_page_cache = {.name = "page-cache", .draw = draw_page_cache};

@@ -14,7 +14,7 @@ enum {
 };
 
 struct budget {
-    const struct look *look;
+    const struct look *snapshot;
     /* It is indexed by the kind of limit, such as the heap or the threads. */
     const struct wall_use *limits;
     const struct server_memory *memory;
@@ -23,47 +23,50 @@ struct budget {
     bool down, out_of_memory, oom_killed, has_traffic;
 };
 
-static bool read_memory_budget(const struct frame_context *stage, unsigned side,
+static bool read_memory_budget(const struct frame_context *frame, unsigned side,
                                struct budget *budget)
 {
-    const struct look *look = stage->looks[side];
+    const struct look *snapshot = frame->looks[side];
     *budget = (struct budget){
-        .look = look,
-        .limits = look->walls.of,
-        .memory = &look->walls.memory,
-        .oom_killed = look->walls.oom_killed,
-        .users = look->crowd.client ? look_part_id(look, look->crowd.client) : look_user(look),
-        .server = look->walls.server ? look_part_id(look, look->walls.server) : NULL};
+        .snapshot = snapshot,
+        .limits = snapshot->walls.of,
+        .memory = &snapshot->walls.memory,
+        .oom_killed = snapshot->walls.oom_killed,
+        .users = snapshot->crowd.client ? look_part_id(snapshot, snapshot->crowd.client)
+                                        : look_user(snapshot),
+        .server = snapshot->walls.server ? look_part_id(snapshot, snapshot->walls.server) : NULL};
     if (!budget->users || !budget->server || budget->limits[WALL_HEAP].limit == UINT64_MAX)
         return false;
-    budget->host = look_part_id(look, budget->server->machine);
-    budget->down = frame_context_is_dead(stage, side, budget->server);
+    budget->host = look_part_id(snapshot, budget->server->machine);
+    budget->down = frame_context_is_dead(frame, side, budget->server);
     budget->out_of_memory = !budget->down && budget->limits[WALL_HEAP].full &&
-                            look_number(look, budget->server, "oom") > 0;
-    budget->has_traffic = !budget->users->stays || look_setting(look, budget->users, "send") > 0;
-    budget->connected = look_number(look, budget->users, "connections");
+                            look_number(snapshot, budget->server, "oom") > 0;
+    budget->has_traffic =
+        !budget->users->stays || look_setting(snapshot, budget->users, "send") > 0;
+    budget->connected = look_number(snapshot, budget->users, "connections");
     /* The client also counts an attempt that a dead server is about to refuse. */
     if (!budget->server->up && budget->users->to == budget->server->id)
         budget->connected = 0;
     /* Every user is unconnected for one handshake, which is not worth a warning. */
-    bool stuck = look_number(look, budget->users, "waits") > (int64_t)SECOND_NS / 10 ||
-                 look_number(look, budget->users, "gave_up") > 0 || budget->server->stopped_ns ||
-                 budget->limits[WALL_CONNECTIONS].full || budget->out_of_memory;
-    if (stuck && look->crowd.came > budget->connected)
-        budget->not_connected = look->crowd.came - budget->connected;
+    bool stuck = look_number(snapshot, budget->users, "waits") > (int64_t)SECOND_NS / 10 ||
+                 look_number(snapshot, budget->users, "gave_up") > 0 ||
+                 budget->server->stopped_ns || budget->limits[WALL_CONNECTIONS].full ||
+                 budget->out_of_memory;
+    if (stuck && snapshot->crowd.started_count > budget->connected)
+        budget->not_connected = snapshot->crowd.started_count - budget->connected;
     return true;
 }
 
 /* Memory is in the binary units of -Xmx, with three significant digits. */
-static const char *format_memory_size(struct frame_context *stage, uint64_t bytes)
+static const char *format_memory_size(struct frame_context *frame, uint64_t bytes)
 {
     char size[32] = "";
     figures_add_binary_size(&TEXT(size), (int64_t)bytes);
-    return frame_context_print(stage, "%s", size);
+    return frame_context_print(frame, "%s", size);
 }
 
 /* Describes `bytes` as the number of connections times the size of one. */
-static const char *format_connection_memory(struct frame_context *stage,
+static const char *format_connection_memory(struct frame_context *frame,
                                             const struct budget *budget, uint64_t bytes)
 {
     int64_t count = (int64_t)budget->memory->connections;
@@ -72,21 +75,21 @@ static const char *format_connection_memory(struct frame_context *stage,
     double kilobytes = (double)bytes / (double)count / 1000;
     int64_t users = budget->connected;
     if (budget->oom_killed)
-        users = look_number(budget->look, budget->users, "connected_max");
+        users = look_number(budget->snapshot, budget->users, "connected_max");
     if (budget->users->stays && budget->users->to == budget->server->id && users < count) {
         /* Unfinished and abandoned handshakes hold memory too, but they are not users. */
         if (count - users > count / 10)
-            return PRINT("%s sockets", "소켓 %s개", frame_context_count(stage, count));
+            return PRINT("%s sockets", "소켓 %s개", frame_context_count(frame, count));
         /* The server is slightly ahead of its users, and both counts are on the screen. */
         count = users;
     }
-    return frame_context_print(stage, "%s × %.*f KB", frame_context_count(stage, count),
+    return frame_context_print(frame, "%s × %.*f KB", frame_context_count(frame, count),
                                kilobytes < 9.95, kilobytes);
 }
 
-static int scale_to_columns(uint64_t part, uint64_t whole, int columns)
+static int scale_to_columns(uint64_t amount, uint64_t total, int columns)
 {
-    return part < whole ? (int)((double)part / (double)whole * columns + 0.5) : columns;
+    return amount < total ? (int)((double)amount / (double)total * columns + 0.5) : columns;
 }
 
 /* Draws the used part of a bar, with its label inside or else after it.  Returns the width of both.
@@ -115,7 +118,7 @@ static void draw_memory_bracket(struct canvas *canvas, struct rect area, const c
 }
 
 /* `size` is the part of -Xmx for which the RAM has room. */
-static void draw_heap_bar(struct frame_context *stage, const struct budget *budget,
+static void draw_heap_bar(struct frame_context *frame, const struct budget *budget,
                           struct canvas *canvas, struct rect area, uint64_t size)
 {
     uint64_t used = min_u64(budget->memory->heap_live, size),
@@ -128,28 +131,28 @@ static void draw_heap_bar(struct frame_context *stage, const struct budget *budg
     }
     int drawn =
         draw_used_memory(canvas, area, filled, style,
-                         format_connection_memory(stage, budget, budget->memory->connection_heap));
-    int rest = area.columns - drawn;
+                         format_connection_memory(frame, budget, budget->memory->connection_heap));
+    int free_columns = area.columns - drawn;
     const char *label = "";
     if (budget->oom_killed)
-        label = UI_FIT(rest - 1, SAY("garbage", "가비지"));
+        label = UI_FIT(free_columns - 1, SAY("garbage", "가비지"));
     else if (budget->server->up)
-        label =
-            UI_FIT(rest - 1, PRINT("%s free", "여유 %s", format_memory_size(stage, size - used)),
-                   SAY("free", "여유"));
-    shape_fill_bar(canvas, area.row, area.column + drawn, rest,
+        label = UI_FIT(free_columns - 1,
+                       PRINT("%s free", "여유 %s", format_memory_size(frame, size - used)),
+                       SAY("free", "여유"));
+    shape_fill_bar(canvas, area.row, area.column + drawn, free_columns,
                    &(struct bar_style){STYLE_SURFACE, STYLE_MUTED, STYLE_LINE, "·"}, label);
-    const char *max = format_memory_size(stage, limit);
+    const char *max = format_memory_size(frame, limit);
     if (size < limit)
         label = PRINT(" RAM left for the heap: %s ", " 힙이 쓸 수 있는 RAM: %s ",
-                      format_memory_size(stage, size));
+                      format_memory_size(frame, size));
     else
         label = PRINT(" heap: %s ", " 힙: %s ", max);
     draw_memory_bracket(canvas, area, UI_FIT(area.columns - 2, label, SAY(" heap ", " 힙 ")));
 }
 
 /* The `size` bytes outside the heap hold the OS, the JVM itself and the buffers of compression. */
-static void draw_native_bar(struct frame_context *stage, const struct budget *budget,
+static void draw_native_bar(struct frame_context *frame, const struct budget *budget,
                             struct canvas *canvas, struct rect area, uint64_t size)
 {
     static const struct bar_style system_style = {STYLE_RAISED, STYLE_TEXT, STYLE_LINE, "░"};
@@ -164,7 +167,7 @@ static void draw_native_bar(struct frame_context *stage, const struct budget *bu
     int filled = ui_max(scale_to_columns(native, size, bar.columns), 1);
     const char *label =
         UI_FIT(ui_max(filled, bar.columns - filled) - 2,
-               format_connection_memory(stage, budget, native), format_memory_size(stage, native));
+               format_connection_memory(frame, budget, native), format_memory_size(frame, native));
     int drawn =
         draw_used_memory(canvas, bar, filled, budget->oom_killed ? STYLE_BAD : STYLE_FLOW, label);
     shape_fill_bar(canvas, area.row, area.column + drawn, area.columns - drawn, &system_style, "");
@@ -184,30 +187,30 @@ static uint64_t measure_available_heap(const struct budget *budget)
     return min_u64(available, min_u64(budget->limits[WALL_HEAP].limit, ram->limit));
 }
 
-static void draw_memory_bar(struct frame_context *stage, const struct budget *budget,
+static void draw_memory_bar(struct frame_context *frame, const struct budget *budget,
                             struct canvas *canvas, struct rect area)
 {
     uint64_t ram = budget->limits[WALL_RAM].limit, heap = measure_available_heap(budget);
     int outside = ui_min(scale_to_columns(ram - heap, ram, area.columns), area.columns - 2);
-    draw_native_bar(stage, budget, canvas, (struct rect){area.row, area.column, area.rows, outside},
+    draw_native_bar(frame, budget, canvas, (struct rect){area.row, area.column, area.rows, outside},
                     ram - heap);
-    draw_heap_bar(stage, budget, canvas,
+    draw_heap_bar(frame, budget, canvas,
                   (struct rect){area.row, area.column + outside, area.rows, area.columns - outside},
                   heap);
 }
 
 /* Returns false unless messages are waiting for a database connection. */
-static bool read_pool_meter(struct frame_context *stage, const struct budget *budget,
+static bool read_pool_meter(struct frame_context *frame, const struct budget *budget,
                             struct ui_meter *meter)
 {
-    int64_t active = look_number(budget->look, budget->server, "pool_active");
-    int64_t size = (int64_t)look_setting(budget->look, budget->server, "maximumPoolSize");
-    if (size <= 0 || look_number(budget->look, budget->server, "pool_pending") <= 0)
+    int64_t active = look_number(budget->snapshot, budget->server, "pool_active");
+    int64_t size = (int64_t)look_setting(budget->snapshot, budget->server, "maximumPoolSize");
+    if (size <= 0 || look_number(budget->snapshot, budget->server, "pool_pending") <= 0)
         return false;
     *meter =
         (struct ui_meter){.label = SAY("DB pool", "DB 풀"),
-                          .value = PRINT("%s of %s", "%s / %s", frame_context_count(stage, active),
-                                         frame_context_count(stage, size)),
+                          .value = PRINT("%s of %s", "%s / %s", frame_context_count(frame, active),
+                                         frame_context_count(frame, size)),
                           .used = active,
                           .total = size};
     return true;
@@ -215,18 +218,19 @@ static bool read_pool_meter(struct frame_context *stage, const struct budget *bu
 
 /* Collects the other limits that are nearly reached, and those that messages use.  The status bar
  * reports connections from half of their limit on, and an idle server has room to explain that. */
-static int collect_limit_meters(struct frame_context *stage, const struct budget *budget,
+static int collect_limit_meters(struct frame_context *frame, const struct budget *budget,
                                 struct ui_meter meters[BUDGET_MAX_METERS])
 {
     static const enum server_wall kinds[BUDGET_LIMITS] = {WALL_CONNECTIONS, WALL_FILES,
                                                           WALL_THREADS, WALL_CPU};
-    const char *labels[BUDGET_LIMITS] = {
-        "maxConnections", SAY("open files", "열린 파일"),
-        budget->look->walls.loops ? SAY("event loops", "이벤트 루프") : SAY("threads", "스레드"),
-        "CPU"};
+    const char *labels[BUDGET_LIMITS] = {"maxConnections", SAY("open files", "열린 파일"),
+                                         budget->snapshot->walls.loops
+                                             ? SAY("event loops", "이벤트 루프")
+                                             : SAY("threads", "스레드"),
+                                         "CPU"};
     if (budget->down || budget->out_of_memory)
         return 0;
-    int count = read_pool_meter(stage, budget, &meters[0]) ? 1 : 0;
+    int count = read_pool_meter(frame, budget, &meters[0]) ? 1 : 0;
     for (int i = 0; i < BUDGET_LIMITS; i++) {
         struct wall_use use = budget->limits[kinds[i]];
         bool serves_messages = kinds[i] == WALL_THREADS || kinds[i] == WALL_CPU;
@@ -235,14 +239,14 @@ static int collect_limit_meters(struct frame_context *stage, const struct budget
         if (use.limit == UINT64_MAX || (!is_near && !(serves_messages && budget->has_traffic)))
             continue;
         /* An event loop is busy for a moment with every message, which the CPU already shows. */
-        if (kinds[i] == WALL_THREADS && budget->look->walls.loops && !use.full)
+        if (kinds[i] == WALL_THREADS && budget->snapshot->walls.loops && !use.full)
             continue;
         const char *value =
             use.unit == UNIT_PERCENT
-                ? frame_context_print(stage, "%d%%",
+                ? frame_context_print(frame, "%d%%",
                                       (int)((use.used + PERCENT_ONE / 2) / PERCENT_ONE))
-                : PRINT("%s of %s", "%s / %s", frame_context_count(stage, (int64_t)use.used),
-                        frame_context_count(stage, (int64_t)use.limit));
+                : PRINT("%s of %s", "%s / %s", frame_context_count(frame, (int64_t)use.used),
+                        frame_context_count(frame, (int64_t)use.limit));
         meters[count++] = (struct ui_meter){.label = labels[i],
                                             .value = value,
                                             .used = (int64_t)use.used,
@@ -264,18 +268,18 @@ static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui
     assert(count > 0 && count <= BUDGET_MAX_METERS);
     int needed;
     for (;; count--) {
-        int emptiest = 0;
+        int least_used = 0;
         needed = -GAP;
         for (int i = 0; i < count; i++) {
             needed += measure_meter_width(&meters[i]) + GAP;
             if ((double)meters[i].used / (double)meters[i].total <
-                (double)meters[emptiest].used / (double)meters[emptiest].total)
-                emptiest = i;
+                (double)meters[least_used].used / (double)meters[least_used].total)
+                least_used = i;
         }
         if (needed <= area.columns || count == 1)
             break;
-        memmove(meters + emptiest, meters + emptiest + 1,
-                (size_t)(count - emptiest - 1) * sizeof *meters);
+        memmove(meters + least_used, meters + least_used + 1,
+                (size_t)(count - least_used - 1) * sizeof *meters);
     }
     for (int i = 0, column = area.column; i < count; i++) {
         int columns = measure_meter_width(&meters[i]) + (area.columns - needed) / count;
@@ -284,59 +288,59 @@ static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui
     }
 }
 
-static const char *format_server_stack_and_cores(struct frame_context *stage,
+static const char *format_server_stack_and_cores(struct frame_context *frame,
                                                  const struct budget *budget)
 {
-    const char *stack = server_stack_name(look_setting(budget->look, budget->server, "stack"));
-    int cores = (int)look_setting(budget->look, budget->host, "cores");
-    const char *name = stack ? frame_context_print(stage, "%s, ", stack) : "";
+    const char *stack = server_stack_name(look_setting(budget->snapshot, budget->server, "stack"));
+    int cores = (int)look_setting(budget->snapshot, budget->host, "cores");
+    const char *name = stack ? frame_context_print(frame, "%s, ", stack) : "";
     return cores == 1 ? PRINT("%s%d core", "%s%d코어", name, cores)
                       : PRINT("%s%d cores", "%s%d코어", name, cores);
 }
 
-static void draw_server_memory_box(struct frame_context *stage, unsigned side,
+static void draw_server_memory_box(struct frame_context *frame, unsigned side,
                                    const struct budget *budget, struct canvas *canvas,
                                    struct rect area)
 {
-    const char *ram = format_memory_size(stage, budget->limits[WALL_RAM].limit);
-    struct ui_box box = endpoint_box(stage, side, budget->server, "server",
+    const char *ram = format_memory_size(frame, budget->limits[WALL_RAM].limit);
+    struct ui_box box = endpoint_box(frame, side, budget->server, "server",
                                      PRINT("server memory: %s", "서버 메모리: %s", ram));
-    box.tag = format_server_stack_and_cores(stage, budget);
+    box.tag = format_server_stack_and_cores(frame, budget);
     if (budget->out_of_memory) {
         box.state = "OutOfMemoryError";
         box.border = STYLE_BAD;
     } else if (budget->oom_killed) {
         box.state = SAY("RAM full: OOM kill", "RAM 부족: OOM kill");
-        if (stage->exploring) /* The chart below shows that the memory is free by now. */
+        if (frame->exploring) /* The chart below shows that the memory is free by now. */
             box.title = SAY("memory at the kill", "종료 직전 메모리");
     }
     struct rect inside = ui_box(canvas, area, &box);
     struct ui_meter meters[BUDGET_MAX_METERS];
-    int count = collect_limit_meters(stage, budget, meters), end = inside.row + inside.rows;
+    int count = collect_limit_meters(frame, budget, meters), end = inside.row + inside.rows;
     bool has_meters = count > 0 && inside.rows > 1;
     int top = inside.row + (inside.rows >= 4);
-    draw_memory_bar(stage, budget, canvas,
+    draw_memory_bar(frame, budget, canvas,
                     (struct rect){top, inside.column, end - top - has_meters, inside.columns});
     if (has_meters)
         draw_limit_meters(canvas, (struct rect){end - 1, inside.column, 1, inside.columns}, meters,
                           count);
 }
 
-static void draw_memory_budget(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_memory_budget(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct budget budget;
     /* The bar would give away the answer to a question about the server's limits. */
-    if (stage->open || canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
-        !read_memory_budget(stage, side, &budget)) {
-        picture_walls.draw(stage, side, canvas);
+    if (frame->unanswered || canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
+        !read_memory_budget(frame, side, &budget)) {
+        picture_walls.draw(frame, side, canvas);
         return;
     }
-    const char *missing = redis_number(stage, STYLE_BAD, budget.not_connected);
+    const char *missing = redis_number(frame, STYLE_BAD, budget.not_connected);
     struct ui_box users = {.title = SAY("users", "사용자"),
                            .name = "users",
                            .component = budget.users->name,
                            .lines = {PRINT("%s connected", "%s명 연결됨",
-                                           redis_number(stage, STYLE_STRONG, budget.connected))}};
+                                           redis_number(frame, STYLE_STRONG, budget.connected))}};
     if (budget.not_connected > 0) {
         users.lines[1] = PRINT(UI_BAD("%s not connected"), UI_BAD("%s명 연결 안 됨"), missing);
         users.short_lines[1] = PRINT(UI_BAD("%s offline"), UI_BAD("미연결 %s명"), missing);
@@ -346,7 +350,7 @@ static void draw_memory_budget(struct frame_context *stage, unsigned side, struc
         if (users.lines[1])
             ui_text(canvas, 0, column, 0, STYLE_MUTED,
                     UI_FIT(canvas->columns - column, users.lines[1], users.short_lines[1]));
-        draw_server_memory_box(stage, side, &budget, canvas,
+        draw_server_memory_box(frame, side, &budget, canvas,
                                (struct rect){1, 0, ui_min(canvas->rows - 1, 7), canvas->columns});
         return;
     }
@@ -356,16 +360,16 @@ static void draw_memory_budget(struct frame_context *stage, unsigned side, struc
     struct rect server_area = shape_center_area(canvas, left, canvas->columns - left, 7);
     /* The bar is in the third row, and the wire points at it. */
     server_area.row = ui_min(users_area.row, canvas->rows - server_area.rows);
-    bool arriving =
-        budget.look->crowd.came < look_setting(budget.look, budget.users, "connections");
-    struct ui_wire wire = {.beat = stage->beat};
+    bool arriving = budget.snapshot->crowd.started_count <
+                    look_setting(budget.snapshot, budget.users, "connections");
+    struct ui_wire wire = {.animation_step = frame->animation_tick};
     wire.state = budget.down || budget.out_of_memory    ? WIRE_FAILING
                  : budget.limits[WALL_CONNECTIONS].full ? WIRE_WAITING
                  : arriving || budget.has_traffic       ? WIRE_FLOWING
-                                                        : WIRE_STILL;
+                                                        : WIRE_IDLE;
     ui_box(canvas, users_area, &users);
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, users_area, server_area, &wire);
-    draw_server_memory_box(stage, side, &budget, canvas, server_area);
+    draw_server_memory_box(frame, side, &budget, canvas, server_area);
 }
 
 const struct picture picture_budget = {.name = "budget", .draw = draw_memory_budget};

@@ -21,14 +21,14 @@ struct request_queries {
     int count;
     int64_t trips;
     uint64_t time_ns;
-    int64_t pool_waits;               /* Summed over all routes. */
-    const struct code_listing *rival; /* The other route that holds the most connections. */
-    int64_t rival_connections;
+    int64_t pool_waits;                    /* Summed over all routes. */
+    const struct code_listing *competitor; /* The other route that holds the most connections. */
+    int64_t competitor_connections;
 };
 
-static int64_t count_round_trips_of_code_line(const struct code_line *line)
+static int64_t count_round_trips(const struct code_line *line)
 {
-    return line->loops ? (int64_t)line->view.iterations : line->view.passed > 0;
+    return line->is_loop ? (int64_t)line->view.iterations : line->view.executions > 0;
 }
 
 static bool read_request_queries(const struct look_code *code, struct request_queries *queries)
@@ -47,22 +47,22 @@ static bool read_request_queries(const struct look_code *code, struct request_qu
                 continue;
             assert(queries->count < CODE_LINES);
             queries->lines[queries->count++] = line;
-            queries->trips += count_round_trips_of_code_line(line);
+            queries->trips += count_round_trips(line);
             queries->time_ns += line->view.mean_ns;
         }
-        if (i > 0 && running > queries->rival_connections) {
-            queries->rival = listing;
-            queries->rival_connections = running;
+        if (i > 0 && running > queries->competitor_connections) {
+            queries->competitor = listing;
+            queries->competitor_connections = running;
         }
     }
     return queries->count > 0 && code->fact_count > 0;
 }
 
-static const char *format_round_trip_time(struct frame_context *stage, uint64_t time_ns)
+static const char *format_round_trip_time(struct frame_context *frame, uint64_t time_ns)
 {
     double ms = (double)time_ns / (double)MS_NS;
-    return ms >= 1000 ? frame_context_age(stage, time_ns)
-                      : frame_context_print(stage, "%.*f ms",
+    return ms >= 1000 ? frame_context_age(frame, time_ns)
+                      : frame_context_print(frame, "%.*f ms",
                                             ms < 0.995  ? 2
                                             : ms < 9.95 ? 1
                                                         : 0,
@@ -71,20 +71,20 @@ static const char *format_round_trip_time(struct frame_context *stage, uint64_t 
 
 static enum style get_round_trip_style(const struct code_line *line)
 {
-    return line->loops ? STYLE_WARN : STYLE_FLOW;
+    return line->is_loop ? STYLE_WARN : STYLE_FLOW;
 }
 
 static const char *get_round_trip_glyph(const struct canvas *canvas, const struct code_line *line)
 {
-    return line->loops && canvas->flat ? "▒" : "●";
+    return line->is_loop && canvas->flat ? "▒" : "●";
 }
 
 /* A narrow row names the step as Spring does, in place of its code. */
-static void draw_query_row(struct frame_context *stage, struct canvas *canvas, struct rect row,
+static void draw_query_row(struct frame_context *frame, struct canvas *canvas, struct rect row,
                            const struct code_line *line, int code_columns)
 {
-    const char *spring = line->spring[stage->model->language];
-    int64_t trips = count_round_trips_of_code_line(line);
+    const char *spring = line->spring[frame->model->language];
+    int64_t trips = count_round_trips(line);
     int column = row.column + 2, room = row.columns - 2 - TRIP_COST_COLUMNS;
     ui_text(canvas, row.row, row.column, 0, get_round_trip_style(line),
             get_round_trip_glyph(canvas, line));
@@ -97,8 +97,8 @@ static void draw_query_row(struct frame_context *stage, struct canvas *canvas, s
     if (trips)
         ui_right(canvas, row.row, row.column + row.columns, STYLE_MUTED,
                  frame_context_print(
-                     stage, UI_STRONG("%s") " × %s", frame_context_count(stage, trips),
-                     format_round_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
+                     frame, UI_STRONG("%s") " × %s", frame_context_count(frame, trips),
+                     format_round_trip_time(frame, line->view.mean_ns / (uint64_t)trips)));
 }
 
 /* Fills the area in reading order, and returns how many round trips a dot represents. */
@@ -106,99 +106,102 @@ static int64_t draw_round_trip_dots(struct canvas *canvas, struct rect area,
                                     const struct request_queries *queries)
 {
     int pitch = queries->trips <= (int64_t)area.rows * ((area.columns + 1) / 2) ? 2 : 1;
-    int across = (area.columns + pitch - 1) / pitch, slots = area.rows * across, drawn = 0;
+    int dots_per_row = (area.columns + pitch - 1) / pitch, slots = area.rows * dots_per_row,
+        drawn = 0;
     int64_t per_dot = queries->trips > slots ? (queries->trips + slots - 1) / slots : 1, sum = 0;
     for (int i = 0; i < queries->count; i++) {
-        sum += count_round_trips_of_code_line(queries->lines[i]);
+        sum += count_round_trips(queries->lines[i]);
         for (; drawn * per_dot < sum; drawn++)
-            ui_text(canvas, area.row + drawn / across, area.column + pitch * (drawn % across), 0,
+            ui_text(canvas, area.row + drawn / dots_per_row,
+                    area.column + pitch * (drawn % dots_per_row), 0,
                     get_round_trip_style(queries->lines[i]),
                     get_round_trip_glyph(canvas, queries->lines[i]));
     }
     return per_dot;
 }
 
-static void draw_request_box(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_request_box(struct frame_context *frame, struct canvas *canvas, struct rect area,
                              const struct request_queries *queries)
 {
-    const char *trips = frame_context_count(stage, queries->trips);
-    struct ui_frame frame = {
+    const char *trips = frame_context_count(frame, queries->trips);
+    struct ui_frame box = {
         .title = UI_FIT(area.columns - ui_width("╭  ─ 000 round trips ─╮"),
                         SAY("mean request so far", "지금까지의 요청 평균"),
                         SAY("mean request", "요청 평균")),
         .tag = PRINT(UI_STRONG("%s") " round trips", "왕복 " UI_STRONG("%s") "번", trips)};
-    const struct part *server = chain_first(stage->looks[0], KIND_SERVER);
-    const char *state = frame_context_state(stage, 0, server);
+    const struct part *server = chain_first(frame->looks[0], KIND_SERVER);
+    const char *state = frame_context_state(frame, 0, server);
     if (state) {
-        frame.tag = frame_context_print(stage, UI_BAD_BOLD("%s"), state);
-        frame.border = STYLE_BAD;
+        box.tag = frame_context_print(frame, UI_BAD_BOLD("%s"), state);
+        box.border = STYLE_BAD;
     }
-    struct rect inside = ui_frame(canvas, area, 1, &frame);
+    struct rect inside = ui_frame(canvas, area, 1, &box);
     int code_columns = 0;
     for (int i = 0; i < queries->count; i++)
         code_columns = ui_max(code_columns, ui_width(queries->lines[i]->text));
     for (int i = 0; i < queries->count; i++, inside.row++, inside.rows--)
-        draw_query_row(stage, canvas, inside, queries->lines[i], code_columns);
+        draw_query_row(frame, canvas, inside, queries->lines[i], code_columns);
     if (inside.rows > 3) /* A blank row separates the dots from the lines. */
         inside.row++, inside.rows--;
     int64_t per_dot = draw_round_trip_dots(canvas, inside, queries);
-    if (queries->rival && queries->pool_waits)
-        frame.legend =
-            PRINT(UI_WARN("%s holds %s connections"), UI_WARN("%s: 커넥션 %s개 점유"),
-                  queries->rival->name, frame_context_count(stage, queries->rival_connections));
+    if (queries->competitor && queries->pool_waits)
+        box.legend = PRINT(UI_WARN("%s holds %s connections"), UI_WARN("%s: 커넥션 %s개 점유"),
+                           queries->competitor->name,
+                           frame_context_count(frame, queries->competitor_connections));
     else if (per_dot > 1)
-        frame.legend =
-            PRINT("● = %s round trips", "● = 왕복 %s번", frame_context_count(stage, per_dot));
+        box.legend =
+            PRINT("● = %s round trips", "● = 왕복 %s번", frame_context_count(frame, per_dot));
     else
-        frame.legend = SAY("● = 1 round trip", "● = 왕복 1번");
-    ui_frame(canvas, area, 1, &frame);
+        box.legend = SAY("● = 1 round trip", "● = 왕복 1번");
+    ui_frame(canvas, area, 1, &box);
     if (server)
-        ui_parts_add(canvas, area, NULL, server->name);
+        ui_regions_add(canvas, area, NULL, server->name);
 }
 
 /* The wires are as long as a round trip takes, as far as there is room. */
-static void draw_database_box_and_wires(struct frame_context *stage, struct canvas *canvas,
+static void draw_database_box_and_wires(struct frame_context *frame, struct canvas *canvas,
                                         int column, const struct request_queries *queries)
 {
-    const struct look *look = stage->looks[0];
-    const struct part *database = look_part_id(look, look->code.facts[0].keeper);
+    const struct look *snapshot = frame->looks[0];
+    const struct part *database = look_part_id(snapshot, snapshot->code.facts[0].owner);
     uint64_t trip_ns = queries->trips ? queries->time_ns / (uint64_t)queries->trips : 0;
     uint64_t room = (uint64_t)(canvas->columns - column - DATABASE_COLUMNS);
-    uint64_t wanted = MIN_TRIP_COLUMNS - 1 + trip_ns * TRIP_COLUMNS_PER_MS / MS_NS;
-    int length = ui_max(MIN_TRIP_COLUMNS, (int)(wanted < room ? wanted : room));
+    uint64_t ideal_length = MIN_TRIP_COLUMNS - 1 + trip_ns * TRIP_COLUMNS_PER_MS / MS_NS;
+    int length = ui_max(MIN_TRIP_COLUMNS, (int)(ideal_length < room ? ideal_length : room));
     int middle = (canvas->rows - 1) / 2;
-    struct ui_wire wire = chain_wire(stage, 0, database, true);
+    struct ui_wire wire = chain_wire(frame, 0, database, true);
     ui_wire(canvas, middle - 1, column, length, &wire);
     wire.leftward = true;
     ui_wire(canvas, middle + 1, column, length, &wire);
     /* After a fault or beside another route, the mean includes waits that are not round trips. */
-    if (trip_ns && !queries->pool_waits && !stage->before[0] && look->code.listing_count == 1)
+    if (trip_ns && !queries->pool_waits && !frame->pre_fault[0] &&
+        snapshot->code.listing_count == 1)
         ui_center(canvas, middle, column, length, STYLE_TEXT,
-                  format_round_trip_time(stage, trip_ns));
-    struct ui_meter cpu = chain_cpu(stage, 0, database, false);
-    struct ui_box box = chain_node(stage, 0, database, NULL, chain_database_name(database), 0).box;
+                  format_round_trip_time(frame, trip_ns));
+    struct ui_meter cpu = chain_cpu(frame, 0, database, false);
+    struct ui_box box = chain_node(frame, 0, database, NULL, chain_database_name(database), 0).box;
     box.lines[0] = frame_context_print(
-        stage, "CPU " UI_STYLED("%s"),
+        frame, "CPU " UI_STYLED("%s"),
         UI_LETTER(cpu.used >= 80 ? ui_utilization_style(cpu.used, cpu.total) : STYLE_TEXT),
         cpu.value);
     ui_box(canvas, (struct rect){middle - 2, column + length, 5, DATABASE_COLUMNS}, &box);
 }
 
-bool round_trips_draw_request(struct frame_context *stage, struct canvas *canvas)
+bool round_trips_draw_request(struct frame_context *frame, struct canvas *canvas)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *snapshot = frame->looks[0];
     struct request_queries queries;
-    if (!read_request_queries(&look->code, &queries) || canvas->rows < queries.count + 3 ||
+    if (!read_request_queries(&snapshot->code, &queries) || canvas->rows < queries.count + 3 ||
         canvas->columns < ENDPOINTS_MIN_COLUMNS)
         return false;
     int columns =
         ui_min(MAX_REQUEST_COLUMNS, canvas->columns - DATABASE_COLUMNS - MIN_TRIP_COLUMNS);
     bool has_database = columns >= MIN_REQUEST_COLUMNS && canvas->rows >= 5 &&
-                        look_part_id(look, look->code.facts[0].keeper);
-    draw_request_box(stage, canvas,
+                        look_part_id(snapshot, snapshot->code.facts[0].owner);
+    draw_request_box(frame, canvas,
                      (struct rect){0, 0, canvas->rows, has_database ? columns : canvas->columns},
                      &queries);
     if (has_database)
-        draw_database_box_and_wires(stage, canvas, columns, &queries);
+        draw_database_box_and_wires(frame, canvas, columns, &queries);
     return true;
 }

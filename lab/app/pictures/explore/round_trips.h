@@ -6,6 +6,6 @@
 
 /* Draws the queries of one request to the first route, with a dot for each round trip.  Returns
  * false, and draws nothing, if a route does anything else or the queries do not fit. */
-bool round_trips_draw_request(struct frame_context *stage, struct canvas *canvas);
+bool round_trips_draw_request(struct frame_context *frame, struct canvas *canvas);
 
 #endif

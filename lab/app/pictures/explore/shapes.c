@@ -5,48 +5,52 @@
 
 enum { DEFAULT_SPAN_S = 60, MIN_DOT_CAPACITY = 10, ONE_LINE_WRITER_COLUMNS = 24 };
 
-const char *shape_get_component_state(const struct frame_context *stage, const struct part *part)
+const char *shape_get_component_state(const struct frame_context *frame,
+                                      const struct part *component)
 {
-    return part->destroyed ? SAY("DESTROYED", "파괴됨") : frame_context_state(stage, 0, part);
+    return component->destroyed ? SAY("DESTROYED", "파괴됨")
+                                : frame_context_state(frame, 0, component);
 }
 
-struct ui_box shape_make_component_box(const struct frame_context *stage, const struct part *part,
-                                       const char *title)
+struct ui_box shape_make_component_box(const struct frame_context *frame,
+                                       const struct part *component, const char *title)
 {
-    const char *state = shape_get_component_state(stage, part);
+    const char *state = shape_get_component_state(frame, component);
     return (struct ui_box){.title = title,
-                           .component = part->name,
+                           .component = component->name,
                            .state = state,
                            .border = state ? STYLE_BAD : STYLE_TEXT};
 }
 
-const char *shape_get_client_title(const struct frame_context *stage, const struct part *client)
+const char *shape_get_client_title(const struct frame_context *frame, const struct part *client)
 {
     return strcmp(client->name, "orders") == 0  ? SAY("order app", "주문 앱")
            : strcmp(client->name, "users") == 0 ? SAY("users", "사용자")
                                                 : client->name;
 }
 
-bool shape_has_latest_fault_hit_host(const struct frame_context *stage, const struct part *part)
+bool shape_has_latest_fault_hit_host(const struct frame_context *frame,
+                                     const struct part *component)
 {
-    const struct part *host = look_part_id(stage->looks[0], part->machine);
-    for (uint32_t i = 0; host && stage->before[0] && i < stage->news_count; i++) {
-        const struct news *news = &stage->news[i];
-        if (frame_context_has_news(stage, 0, news) && news->time_ns >= stage->before[0]->now_ns &&
-            (news->what == TRACE_POWER_CUT || news->what == TRACE_DESTROYED) &&
-            strcmp(news->who, host->name) == 0)
+    const struct part *host = look_part_id(frame->looks[0], component->machine);
+    for (uint32_t i = 0; host && frame->pre_fault[0] && i < frame->event_count; i++) {
+        const struct news *event = &frame->events[i];
+        if (frame_context_has_event(frame, 0, event) &&
+            event->time_ns >= frame->pre_fault[0]->now_ns &&
+            (event->what == TRACE_POWER_CUT || event->what == TRACE_DESTROYED) &&
+            strcmp(event->who, host->name) == 0)
             return true;
     }
     return host && !host->up;
 }
 
-struct ui_box shape_make_writer_box(struct frame_context *stage, const struct part *client,
+struct ui_box shape_make_writer_box(struct frame_context *frame, const struct part *client,
                                     int columns)
 {
     const char *acked =
-        redis_number(stage, STYLE_STRONG, look_number(stage->looks[0], client, "acked"));
+        redis_number(frame, STYLE_STRONG, look_number(frame->looks[0], client, "acked"));
     struct ui_box box = {
-        .title = UI_FIT(columns - 5, shape_get_client_title(stage, client), SAY("app", "앱")),
+        .title = UI_FIT(columns - 5, shape_get_client_title(frame, client), SAY("app", "앱")),
         .name = "client",
         .component = client->name};
     if (columns >= ONE_LINE_WRITER_COLUMNS) {
@@ -59,36 +63,36 @@ struct ui_box shape_make_writer_box(struct frame_context *stage, const struct pa
     return box;
 }
 
-const char *shape_format_failures(struct frame_context *stage, const struct part *client,
+const char *shape_format_failures(struct frame_context *frame, const struct part *client,
                                   bool in_outage)
 {
-    int64_t failed = look_number(stage->looks[0], client, "failed");
+    int64_t failed = look_number(frame->looks[0], client, "failed");
     if (failed > 0)
         return PRINT(UI_BAD("%s failed"), UI_BAD("실패 %s건"),
-                     redis_number(stage, STYLE_BAD, failed));
+                     redis_number(frame, STYLE_BAD, failed));
     return in_outage ? SAY(UI_BAD("no response"), UI_BAD("응답 없음")) : NULL;
 }
 
-struct ui_wire shape_make_request_wire(struct frame_context *stage, const struct part *client,
+struct ui_wire shape_make_request_wire(struct frame_context *frame, const struct part *client,
                                        const struct part *server)
 {
-    if (frame_context_is_dead(stage, 0, server))
+    if (frame_context_is_dead(frame, 0, server))
         return (struct ui_wire){.state = WIRE_FAILING};
-    return redis_request_wire(stage, 0, client, server);
+    return redis_request_wire(frame, 0, client, server);
 }
 
-int64_t shape_compute_writes_in_full_dot_grid(const struct frame_context *stage, uint64_t max_ns,
-                                              int64_t amount)
+int64_t shape_dot_capacity(const struct frame_context *frame, uint64_t max_ns, int64_t amount)
 {
-    const struct look *look = stage->looks[0];
-    const struct part *client = look_user(look);
-    uint64_t span_ns = stage->span_ns ? stage->span_ns : DEFAULT_SPAN_S * SECOND_NS;
+    const struct look *snapshot = frame->looks[0];
+    const struct part *client = look_user(snapshot);
+    uint64_t span_ns = frame->span_ns ? frame->span_ns : DEFAULT_SPAN_S * SECOND_NS;
     uint64_t seconds = (span_ns < max_ns ? span_ns : max_ns) / SECOND_NS;
-    uint64_t count = look_setting(look, client, "count");
-    uint64_t due = look_setting(look, client, "rate") / RATE_ONE * seconds;
-    due = count && count < due ? count : due;
-    due = stage->max_at_risk > 0 ? (uint64_t)stage->max_at_risk : due;
-    int64_t capacity = due > MIN_DOT_CAPACITY && due < INT32_MAX ? (int64_t)due : MIN_DOT_CAPACITY;
+    uint64_t count = look_setting(snapshot, client, "count");
+    uint64_t expected = look_setting(snapshot, client, "rate") / RATE_ONE * seconds;
+    expected = count && count < expected ? count : expected;
+    expected = frame->max_at_risk > 0 ? (uint64_t)frame->max_at_risk : expected;
+    int64_t capacity =
+        expected > MIN_DOT_CAPACITY && expected < INT32_MAX ? (int64_t)expected : MIN_DOT_CAPACITY;
     while (capacity + capacity / 20 < amount)
         capacity *= 2;
     return capacity;
@@ -128,8 +132,8 @@ void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
         ui_text(canvas, row, start, 0, canvas->flat ? STYLE_TEXT : style->text, label);
 }
 
-bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, enum style style,
-                                    const char *text)
+bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
+                          const char *text)
 {
     int end = column + ui_width(text);
     if (row < 0 || row >= canvas->rows || column < 0 || end > canvas->columns)
@@ -166,20 +170,20 @@ int64_t shape_draw_pile(struct canvas *canvas, struct rect area, const struct sh
     return per_dot;
 }
 
-const char *shape_format_waiting(struct frame_context *stage, int64_t count)
+const char *shape_format_waiting(struct frame_context *frame, int64_t count)
 {
-    return frame_context_amount(stage, STYLE_WARN, count, "%s waiting", "%s건 대기");
+    return frame_context_amount(frame, STYLE_WARN, count, "%s waiting", "%s건 대기");
 }
 
-int shape_draw_component_label(struct frame_context *stage, struct canvas *canvas, struct rect area,
-                               const struct part *part, const char *title)
+int shape_draw_component_label(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                               const struct part *component, const char *title)
 {
-    const char *state = shape_get_component_state(stage, part);
-    const char *whole = state ? frame_context_print(stage, "%s %s", title, state) : title;
+    const char *state = shape_get_component_state(frame, component);
+    const char *full_label = state ? frame_context_print(frame, "%s %s", title, state) : title;
     const int end = ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns,
                                      state ? STYLE_BAD | STYLE_BOLD : STYLE_STRONG,
-                                     ui_width(whole) <= area.columns ? whole : title);
-    ui_parts_add(canvas, (struct rect){area.row, area.column, 1, end - area.column}, NULL,
-                 part->name);
+                                     ui_width(full_label) <= area.columns ? full_label : title);
+    ui_regions_add(canvas, (struct rect){area.row, area.column, 1, end - area.column}, NULL,
+                   component->name);
     return end + 1;
 }

@@ -8,27 +8,28 @@
 #include "lab/app/pictures/redis.h"
 
 /* Like frame_context_state(), but it distinguishes a destroyed host from one without power. */
-const char *shape_get_component_state(const struct frame_context *stage, const struct part *part);
+const char *shape_get_component_state(const struct frame_context *frame,
+                                      const struct part *component);
 /* Returns a box that is red and names its state while the component is down. */
-struct ui_box shape_make_component_box(const struct frame_context *stage, const struct part *part,
-                                       const char *title);
-const char *shape_get_client_title(const struct frame_context *stage, const struct part *client);
+struct ui_box shape_make_component_box(const struct frame_context *frame,
+                                       const struct part *component, const char *title);
+const char *shape_get_client_title(const struct frame_context *frame, const struct part *client);
 /* Returns true if the latest fault took down the component's host, even if it is up again. */
-bool shape_has_latest_fault_hit_host(const struct frame_context *stage, const struct part *part);
+bool shape_has_latest_fault_hit_host(const struct frame_context *frame,
+                                     const struct part *component);
 /* Returns the box of a client that writes, with the count of its acknowledged writes. */
-struct ui_box shape_make_writer_box(struct frame_context *stage, const struct part *client,
+struct ui_box shape_make_writer_box(struct frame_context *frame, const struct part *client,
                                     int columns);
 /* Returns "900 failed", "no response" while the first requests of an outage wait, or NULL. */
-const char *shape_format_failures(struct frame_context *stage, const struct part *client,
+const char *shape_format_failures(struct frame_context *frame, const struct part *client,
                                   bool in_outage);
 /* Returns the wire of a client's requests.  The client may be NULL. */
-struct ui_wire shape_make_request_wire(struct frame_context *stage, const struct part *client,
+struct ui_wire shape_make_request_wire(struct frame_context *frame, const struct part *client,
                                        const struct part *server);
 
 /* Returns the capacity of a grid of dots: the writes of the whole run, or of at most `max_ns`,
  * so that every value of a setting has the same scale. It is doubled until it holds `amount`. */
-int64_t shape_compute_writes_in_full_dot_grid(const struct frame_context *stage, uint64_t max_ns,
-                                              int64_t amount);
+int64_t shape_dot_capacity(const struct frame_context *frame, uint64_t max_ns, int64_t amount);
 
 /* Returns an area of at most `rows` rows that is centered on the canvas's middle row. */
 struct rect shape_center_area(const struct canvas *canvas, int column, int columns, int rows);
@@ -47,8 +48,8 @@ extern const struct bar_style bar_healthy, bar_waiting, bar_failing;
 void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
                     const struct bar_style *style, const char *label);
 /* Writes text only if it fits and has a blank cell on each side.  Returns whether it did. */
-bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, enum style style,
-                                    const char *text);
+bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
+                          const char *text);
 
 /* Returns the amount's share of the cells, from 0 to `cells`.  A positive amount gets at least 1.
  */
@@ -62,11 +63,11 @@ struct shape_pile {
 };
 /* Stacks dots against the area's right edge, and returns how many requests a dot represents. */
 int64_t shape_draw_pile(struct canvas *canvas, struct rect area, const struct shape_pile *pile);
-const char *shape_format_waiting(struct frame_context *stage, int64_t count); /* "17 waiting" */
+const char *shape_format_waiting(struct frame_context *frame, int64_t count); /* "17 waiting" */
 
 /* Stands in for a component's box: writes its title and any state at the start of the area, and
  * gives that text the component's name.  Returns the column at which more text may follow. */
-int shape_draw_component_label(struct frame_context *stage, struct canvas *canvas, struct rect area,
-                               const struct part *part, const char *title);
+int shape_draw_component_label(struct frame_context *frame, struct canvas *canvas, struct rect area,
+                               const struct part *component, const char *title);
 
 #endif

@@ -20,19 +20,20 @@ struct slot_range {
 };
 
 /* Returns 0 unless every range has room for its nodes. */
-static int read_slot_ranges(const struct look *look, struct slot_range ranges[MAX_SLOT_RANGES])
+static int read_slot_ranges(const struct look *snapshot, struct slot_range ranges[MAX_SLOT_RANGES])
 {
-    const struct shard_members *members = &look->tracks.shards;
+    const struct shard_members *members = &snapshot->tracks.shards;
     int count = 0;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (!part->slot_count)
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++) {
+        if (!component->slot_count)
             continue;
         if (count == MAX_SLOT_RANGES)
             return 0;
-        struct slot_range range = {.master = part};
+        struct slot_range range = {.master = component};
         for (uint32_t i = 0; i < members->count; i++) {
-            const struct part *node = look_part_id(look, members->list[i].node);
-            if (!node || members->list[i].first_slot != part->first_slot)
+            const struct part *node = look_part_id(snapshot, members->list[i].node);
+            if (!node || members->list[i].first_slot != component->first_slot)
                 continue;
             if (range.node_count == RANGE_MAX_NODES)
                 return 0;
@@ -41,7 +42,7 @@ static int read_slot_ranges(const struct look *look, struct slot_range ranges[MA
         if (!range.node_count)
             return 0;
         int index = count++;
-        for (; index > 0 && ranges[index - 1].master->first_slot > part->first_slot; index--)
+        for (; index > 0 && ranges[index - 1].master->first_slot > component->first_slot; index--)
             ranges[index] = ranges[index - 1];
         ranges[index] = range;
     }
@@ -49,21 +50,21 @@ static int read_slot_ranges(const struct look *look, struct slot_range ranges[MA
 }
 
 /* Draws the range's part of the bar, below a row that says what becomes of its requests. */
-static void draw_slot_range_bar(struct frame_context *stage, struct canvas *canvas,
+static void draw_slot_range_bar(struct frame_context *frame, struct canvas *canvas,
                                 struct rect area, const struct part *master)
 {
-    const struct look *look = stage->looks[0];
-    const struct part *client = look_user(look);
+    const struct look *snapshot = frame->looks[0];
+    const struct part *client = look_user(snapshot);
     const struct bar_style *style = &bar_failing;
     const char *failure = NULL;
-    if (frame_context_state(stage, 0, master)) {
+    if (frame_context_state(frame, 0, master)) {
         failure = SAY("no master", "마스터 없음");
-    } else if (client && frame_context_is_cut(stage, 0, client, master)) {
+    } else if (client && frame_context_is_cut(frame, 0, client, master)) {
         failure = SAY("unreachable", "연결 불가");
-    } else if (redis_is_cluster_down(look, master)) {
+    } else if (redis_is_cluster_down(snapshot, master)) {
         failure = "CLUSTERDOWN";
         style = &bar_waiting;
-    } else if (redis_is_out_of_memory(look, master)) {
+    } else if (redis_is_out_of_memory(snapshot, master)) {
         failure = "OOM";
         style = &bar_waiting;
     } else {
@@ -71,10 +72,10 @@ static void draw_slot_range_bar(struct frame_context *stage, struct canvas *canv
     }
     if (failure)
         ui_center(canvas, area.row, area.column, area.columns, style->flat | STYLE_BOLD,
-                  UI_FIT(area.columns, frame_context_print(stage, "× %s", failure), failure));
-    else if (client && frame_context_client_is_active(stage, 0, client))
+                  UI_FIT(area.columns, frame_context_print(frame, "× %s", failure), failure));
+    else if (client && frame_context_client_is_active(frame, 0, client))
         ui_center(canvas, area.row, area.column, area.columns, STYLE_FLOW, "▼  ▼  ▼");
-    const char *slots = frame_context_print(stage, "%d-%d", master->first_slot,
+    const char *slots = frame_context_print(frame, "%d-%d", master->first_slot,
                                             master->first_slot + master->slot_count - 1);
     shape_fill_bar(canvas, area.row + 1, area.column, area.columns, style,
                    area.columns >= ui_width("slots 00000-00000")
@@ -82,48 +83,50 @@ static void draw_slot_range_bar(struct frame_context *stage, struct canvas *canv
                        : slots);
 }
 
-static void draw_slot_range_node(struct frame_context *stage, struct canvas *canvas,
+static void draw_slot_range_node(struct frame_context *frame, struct canvas *canvas,
                                  struct rect area, const struct slot_range *range, int index)
 {
-    const struct look *look = stage->looks[0];
+    const struct look *snapshot = frame->looks[0];
     const struct part *node = range->nodes[index];
     const bool is_master = node == range->master;
-    struct ui_box box = shape_make_component_box(stage, node, node->name);
+    struct ui_box box = shape_make_component_box(frame, node, node->name);
     box.tag = SAY("replica", "레플리카");
     if (is_master && index > 0)
         box.tag = SAY(UI_GOOD_BOLD("promoted"), UI_GOOD_BOLD("승격됨"));
     else if (is_master)
         box.tag = SAY(UI_TEXT("master"), UI_TEXT("마스터"));
-    else if (redis_has_role(look, node, "master")) /* It has not learned of the failover yet. */
+    else if (redis_has_role(snapshot, node, "master")) /* It has not learned of the failover yet. */
         box.tag = SAY(UI_WARN("replaced"), UI_WARN("대체됨"));
     const char *keys = box.state
                            ? ""
                            : PRINT("%s keys", "키 %s개",
-                                   frame_context_count(stage, look_number(look, node, "keys")));
+                                   frame_context_count(frame, look_number(snapshot, node, "keys")));
     if (area.rows >= RANGE_BOX_ROWS) {
         box.meter = (struct ui_meter){
-            .label = frame_context_print(stage, "%s  RAM", keys),
-            .used = look_number(look, node, "used_memory"),
-            .total = box.state || !is_master ? 0 : (int64_t)look_setting(look, node, "maxmemory")};
+            .label = frame_context_print(frame, "%s  RAM", keys),
+            .used = look_number(snapshot, node, "used_memory"),
+            .total =
+                box.state || !is_master ? 0 : (int64_t)look_setting(snapshot, node, "maxmemory")};
         box.lines[0] = box.meter.total ? NULL : keys;
         ui_box(canvas, area, &box);
         return;
     }
     const char *name = box.state
-                           ? frame_context_print(stage, UI_BAD_BOLD("%s %s"), node->name, box.state)
-                           : frame_context_print(stage, UI_STRONG("%s") " %s", node->name, box.tag);
-    const char *whole = area.rows == 1 ? frame_context_print(stage, "%s  %s", name, keys) : name;
+                           ? frame_context_print(frame, UI_BAD_BOLD("%s %s"), node->name, box.state)
+                           : frame_context_print(frame, UI_STRONG("%s") " %s", node->name, box.tag);
+    const char *full_label =
+        area.rows == 1 ? frame_context_print(frame, "%s  %s", name, keys) : name;
     ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
-            UI_FIT(area.columns, whole, name, node->name));
+            UI_FIT(area.columns, full_label, name, node->name));
     if (area.rows > 1)
         ui_text(canvas, area.row + 1, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, keys));
-    ui_parts_add(canvas, area, NULL, node->name);
+    ui_regions_add(canvas, area, NULL, node->name);
 }
 
-bool slot_bar_draw_cluster(struct frame_context *stage, struct canvas *canvas)
+bool slot_bar_draw_cluster(struct frame_context *frame, struct canvas *canvas)
 {
     struct slot_range ranges[MAX_SLOT_RANGES];
-    const int count = read_slot_ranges(stage->looks[0], ranges);
+    const int count = read_slot_ranges(frame->looks[0], ranges);
     const int pitch = count ? (canvas->columns + 1) / count : 0;
     if (pitch <= RANGE_MIN_COLUMNS || canvas->rows < SLOT_BAR_MIN_ROWS)
         return false;
@@ -131,10 +134,10 @@ bool slot_bar_draw_cluster(struct frame_context *stage, struct canvas *canvas)
                                  pitch > RANGE_BOX_COLUMNS ? RANGE_BOX_ROWS : 2);
     for (int i = 0; i < count; i++) {
         struct rect area = {0, i * pitch, node_rows, pitch - 1};
-        draw_slot_range_bar(stage, canvas, area, ranges[i].master);
+        draw_slot_range_bar(frame, canvas, area, ranges[i].master);
         area.row = 2;
         for (int k = 0; k < ranges[i].node_count; k++, area.row += node_rows)
-            draw_slot_range_node(stage, canvas, area, &ranges[i], k);
+            draw_slot_range_node(frame, canvas, area, &ranges[i], k);
     }
     return true;
 }

@@ -49,7 +49,7 @@ static struct close_handshake read_close_handshake(const struct ladder_side *cap
     return handshake;
 }
 
-static const char *get_close_packet_label(struct frame_context *stage,
+static const char *get_close_packet_label(struct frame_context *frame,
                                           const struct close_packet *packet, bool closed_first,
                                           int columns)
 {
@@ -61,7 +61,7 @@ static const char *get_close_packet_label(struct frame_context *stage,
         return ack;
     if (packet->acknowledges_fin)
         return UI_FIT(columns, PRINT("%s + %s in one packet", "%s + %s (패킷 하나)", ack, fin),
-                      frame_context_print(stage, "%s + %s", ack, fin), "ACK+FIN");
+                      frame_context_print(frame, "%s + %s", ack, fin), "ACK+FIN");
     if (wire->again)
         return UI_FIT(columns, PRINT("%s, resent", "%s 재전송", fin), fin);
     if (packet->segment->http_status)
@@ -86,7 +86,7 @@ static unsigned get_socket_state_after(const struct ladder_segment *segment, boo
 }
 
 /* The names are those of netstat. */
-static const char *get_socket_state_label(struct frame_context *stage, unsigned state, int columns)
+static const char *get_socket_state_label(struct frame_context *frame, unsigned state, int columns)
 {
     static const char *const names[] = {
         [TCP_CLOSED] = "CLOSED",         [TCP_SYN_SENT] = "SYN_SENT",
@@ -98,16 +98,16 @@ static const char *get_socket_state_label(struct frame_context *stage, unsigned 
         return UI_FIT(columns, names[state]);
     return UI_FIT(columns,
                   PRINT(UI_WARN_BOLD("TIME_WAIT") " for %s", "%s간 " UI_WARN_BOLD("TIME_WAIT"),
-                        frame_context_age(stage, LADDER_TIME_WAIT_NS)),
+                        frame_context_age(frame, LADDER_TIME_WAIT_NS)),
                   UI_WARN_BOLD("TIME_WAIT"));
 }
 
-static void draw_close_packet(struct frame_context *stage, struct canvas *canvas, struct rect line,
+static void draw_close_packet(struct frame_context *frame, struct canvas *canvas, struct rect line,
                               const struct close_packet *packet, bool closed_first, uint64_t now_ns)
 {
     const struct wire_segment *wire = &packet->segment->wire;
     struct captured_packet arrow = {
-        .name = get_close_packet_label(stage, packet, closed_first, line.columns - 3),
+        .name = get_close_packet_label(frame, packet, closed_first, line.columns - 3),
         .sent_ns = wire->time_ns,
         .arrival_ns = wire->arrival_ns,
         .phase = PHASE_CLOSE,
@@ -116,16 +116,16 @@ static void draw_close_packet(struct frame_context *stage, struct canvas *canvas
     packet_ladder_draw_packet(canvas, line, &arrow, now_ns);
 }
 
-static void draw_tcp_close(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_tcp_close(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
-    struct endpoints ends;
-    if (stage->open || canvas->rows < CLOSE_STEPS || canvas->columns < CLOSE_MIN_COLUMNS ||
-        !endpoints_find(stage->looks[side], &ends)) {
-        picture_time_wait.draw(stage, side, canvas);
+    struct endpoints endpoints;
+    if (frame->unanswered || canvas->rows < CLOSE_STEPS || canvas->columns < CLOSE_MIN_COLUMNS ||
+        !endpoints_find(frame->looks[side], &endpoints)) {
+        picture_time_wait.draw(frame, side, canvas);
         return;
     }
     struct close_handshake handshake =
-        read_close_handshake(endpoints_capture(stage, side), ends.client->id);
+        read_close_handshake(endpoints_capture(frame, side), endpoints.client->id);
     int margin = canvas->columns >= CLOSE_WIDE_COLUMNS ? canvas->columns / 4 : CLOSE_STATE_COLUMNS;
     int left = margin + 1, right = canvas->columns - margin - 2;
     int count = ui_max(handshake.count, CLOSE_STEPS), step = canvas->rows > 2 * count ? 2 : 1;
@@ -140,21 +140,23 @@ static void draw_tcp_close(struct frame_context *stage, unsigned side, struct ca
     for (int i = first; i < handshake.count; i++) {
         const struct close_packet *packet = &handshake.packets[i];
         int row = (i - first + 1) * step;
-        draw_close_packet(stage, canvas, (struct rect){row, left + 1, 1, right - left - 1}, packet,
+        draw_close_packet(frame, canvas, (struct rect){row, left + 1, 1, right - left - 1}, packet,
                           packet->segment->wire.opener == handshake.packets[0].segment->wire.opener,
-                          ends.look->now_ns);
+                          endpoints.snapshot->now_ns);
         unsigned next_client = get_socket_state_after(packet->segment, true, client);
         unsigned next_server = get_socket_state_after(packet->segment, false, server);
         if (next_client != client)
             ui_right(canvas, row, margin, STYLE_TEXT,
-                     get_socket_state_label(stage, next_client, margin));
+                     get_socket_state_label(frame, next_client, margin));
         if (next_server != server)
             ui_text(canvas, row, right + 2, 0, STYLE_TEXT,
-                    get_socket_state_label(stage, next_server, margin));
+                    get_socket_state_label(frame, next_server, margin));
         client = next_client;
         server = next_server;
     }
 }
 
-const struct picture picture_tcp_close = {
-    .name = "tcp-close", .draw = draw_tcp_close, .records = RECORDS_WIRE, .has_time_axis = true};
+const struct picture picture_tcp_close = {.name = "tcp-close",
+                                          .draw = draw_tcp_close,
+                                          .required_records = RECORDS_WIRE,
+                                          .has_time_axis = true};

@@ -17,7 +17,7 @@ enum {
 };
 
 struct tier_member {
-    const struct part *part;
+    const struct part *component;
     const char *state; /* It is NULL while the component runs. */
     bool called;       /* Requests are sent to it. */
     bool ejected;      /* It runs, but the balancer has no backend that passes its checks. */
@@ -31,71 +31,76 @@ struct tier {
 };
 
 struct tiers {
-    const struct look *look;
+    const struct look *snapshot;
     struct tier list[MAX_TIERS];
     int count, sentinels, live_sentinels;
 };
 
 /* --- The system ------------------------------------------------------------------------------- */
 
-static const struct look_call *find_request_call(const struct look *look, const struct part *from,
-                                                 const struct part *to)
+static const struct look_call *find_request_call(const struct look *snapshot,
+                                                 const struct part *from, const struct part *to)
 {
-    for (const struct look_call *call = look->calls; call < look->calls + look->call_count; call++)
+    for (const struct look_call *call = snapshot->calls;
+         call < snapshot->calls + snapshot->call_count; call++)
         if (call->from == from->id && call->to == to->id && !call->copies)
             return call;
     return NULL;
 }
 
-static bool tiers_contain_component(const struct tiers *tiers, const struct part *part)
+static bool tiers_contain_component(const struct tiers *tiers, const struct part *component)
 {
     for (int i = 0; i < tiers->count; i++)
         for (int k = 0; k < tiers->list[i].count; k++)
-            if (tiers->list[i].members[k].part == part)
+            if (tiers->list[i].members[k].component == component)
                 return true;
     return false;
 }
 
 /* A standby or a replica belongs to the tier of the component that it can replace. */
-static bool tier_calls_replica_group(const struct look *look, const struct tier *tier,
+static bool tier_calls_replica_group(const struct look *snapshot, const struct tier *tier,
                                      uint32_t family)
 {
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
-        for (int i = 0; part->family == family && i < tier->count; i++)
-            if (find_request_call(look, tier->members[i].part, part))
+    for (const struct part *component = snapshot->parts;
+         component < snapshot->parts + snapshot->part_count; component++)
+        for (int i = 0; component->family == family && i < tier->count; i++)
+            if (find_request_call(snapshot, tier->members[i].component, component))
                 return true;
     return false;
 }
 
-static bool is_process_without_tier(const struct tiers *tiers, const struct part *part)
+static bool is_process_without_tier(const struct tiers *tiers, const struct part *component)
 {
-    return catalog[part->kind]->process && part->kind != KIND_SENTINEL &&
-           !tiers_contain_component(tiers, part);
+    return catalog[component->kind]->process && component->kind != KIND_SENTINEL &&
+           !tiers_contain_component(tiers, component);
 }
 
 /* Returns false unless every process belongs to a tier. */
-static bool group_processes_into_tiers(const struct frame_context *stage, struct tiers *tiers)
+static bool group_processes_into_tiers(const struct frame_context *frame, struct tiers *tiers)
 {
-    const struct look *look = stage->looks[0];
-    const struct part *end = look->parts + look->part_count, *client = look_user(look);
-    *tiers = (struct tiers){.look = look, .list = {{{{.part = client}}, 1}}, .count = 1};
-    if (!client || client->stays || look->omitted_processes)
+    const struct look *snapshot = frame->looks[0];
+    const struct part *end = snapshot->parts + snapshot->part_count, *client = look_user(snapshot);
+    *tiers =
+        (struct tiers){.snapshot = snapshot, .list = {{{{.component = client}}, 1}}, .count = 1};
+    if (!client || client->stays || snapshot->omitted_processes)
         return false;
     while (tiers->count < MAX_TIERS) {
         struct tier next = {0};
-        for (const struct part *part = look->parts; part < end && next.count < TIER_MEMBERS; part++)
-            if (is_process_without_tier(tiers, part) &&
-                tier_calls_replica_group(look, &tiers->list[tiers->count - 1], part->family))
+        for (const struct part *component = snapshot->parts;
+             component < end && next.count < TIER_MEMBERS; component++)
+            if (is_process_without_tier(tiers, component) &&
+                tier_calls_replica_group(snapshot, &tiers->list[tiers->count - 1],
+                                         component->family))
                 next.members[next.count++] = (struct tier_member){
-                    .part = part, .state = shape_get_component_state(stage, part)};
+                    .component = component, .state = shape_get_component_state(frame, component)};
         if (next.count == 0)
             break;
         tiers->list[tiers->count++] = next;
     }
-    for (const struct part *part = look->parts; part < end; part++) {
+    for (const struct part *part = snapshot->parts; part < end; part++) {
         tiers->sentinels += part->kind == KIND_SENTINEL;
         tiers->live_sentinels +=
-            part->kind == KIND_SENTINEL && !shape_get_component_state(stage, part);
+            part->kind == KIND_SENTINEL && !shape_get_component_state(frame, part);
         if (is_process_without_tier(tiers, part))
             return false;
     }
@@ -108,11 +113,12 @@ static bool are_tiers_redundant(const struct tiers *tiers)
 {
     for (int i = 1; i < tiers->count; i++) {
         const struct tier *tier = &tiers->list[i];
-        const struct part *first = tier->members[0].part, *caller = tier[-1].members[0].part;
-        const struct look_call *call = find_request_call(tiers->look, caller, first);
+        const struct part *first = tier->members[0].component,
+                          *caller = tier[-1].members[0].component;
+        const struct look_call *call = find_request_call(tiers->snapshot, caller, first);
         if (call && (call->optional || call->taken))
             return false;
-        if (tier->count > 1 && tier->members[1].part->family != first->family &&
+        if (tier->count > 1 && tier->members[1].component->family != first->family &&
             caller->kind != KIND_BALANCER)
             return false;
     }
@@ -127,38 +133,38 @@ static bool is_tier_sending_requests(const struct tier *tier)
     return false;
 }
 
-static void trace_requests_through_tiers(const struct frame_context *stage, struct tiers *tiers)
+static void trace_requests_through_tiers(const struct frame_context *frame, struct tiers *tiers)
 {
     struct tier_member *client = &tiers->list[0].members[0];
-    client->called = frame_context_client_is_active(stage, 0, client->part);
+    client->called = frame_context_client_is_active(frame, 0, client->component);
     for (int i = 1; i < tiers->count; i++)
         for (int from = 0; from < tiers->list[i - 1].count; from++)
             for (int to = 0; to < tiers->list[i].count; to++) {
                 const struct tier_member *caller = &tiers->list[i - 1].members[from];
                 struct tier_member *callee = &tiers->list[i].members[to];
                 const struct look_call *call =
-                    find_request_call(tiers->look, caller->part, callee->part);
+                    find_request_call(tiers->snapshot, caller->component, callee->component);
                 callee->called |= caller->called && !caller->state && call && call->used;
             }
     /* A path can be complete and still fail, as with a read-only replica or a stale connection. */
-    bool is_stalled = look_number(tiers->look, client->part, "failed") > 0 &&
-                      look_number(tiers->look, client->part, "throughput") == 0;
+    bool is_stalled = look_number(tiers->snapshot, client->component, "failed") > 0 &&
+                      look_number(tiers->snapshot, client->component, "throughput") == 0;
     bool next_succeeds = true;
     for (int i = tiers->count - 1; i >= 0; i--) {
         struct tier *tier = &tiers->list[i];
-        bool any = false;
-        bool has_no_backend = i > 0 && tier[-1].members[0].part->kind == KIND_BALANCER &&
+        bool any_succeeds = false;
+        bool has_no_backend = i > 0 && tier[-1].members[0].component->kind == KIND_BALANCER &&
                               is_tier_sending_requests(tier - 1) && !is_tier_sending_requests(tier);
         for (int k = 0; k < tier->count; k++) {
             struct tier_member *member = &tier->members[k];
-            bool rejects_writes = redis_has_role(tiers->look, member->part, "replica") &&
-                                  writes_of_all(tiers->look).acked > 0;
+            bool rejects_writes = redis_has_role(tiers->snapshot, member->component, "replica") &&
+                                  writes_of_all(tiers->snapshot).acked > 0;
             member->ejected = has_no_backend && !member->state;
             member->succeeds =
                 member->called && !member->state && next_succeeds && !is_stalled && !rejects_writes;
-            any = any || member->succeeds;
+            any_succeeds = any_succeeds || member->succeeds;
         }
-        next_succeeds = any;
+        next_succeeds = any_succeeds;
     }
 }
 
@@ -168,53 +174,55 @@ static bool is_tier_down(const struct tier *tier)
     return tier->members[0].state && tier->members[tier->count - 1].state;
 }
 
-static const char *format_member_status(struct frame_context *stage, const struct tiers *tiers,
+static const char *format_member_status(struct frame_context *frame, const struct tiers *tiers,
                                         const struct tier *tier, int index, int columns)
 {
     assert(index >= 0 && index < tier->count);
     const struct tier_member *member = &tier->members[index];
-    const struct part *part = member->part;
-    if (tier == tiers->list && stage->open)
-        return PRINT(
-            "%s/s", "초당 %s건",
-            redis_number(stage, STYLE_STRONG, frame_context_offered_load(tiers->look, part)));
+    const struct part *component = member->component;
+    if (tier == tiers->list && frame->unanswered)
+        return PRINT("%s/s", "초당 %s건",
+                     redis_number(frame, STYLE_STRONG,
+                                  frame_context_offered_load(tiers->snapshot, component)));
     if (tier == tiers->list) {
         const char *failures =
-            shape_format_failures(stage, part, member->called && !member->succeeds);
+            shape_format_failures(frame, component, member->called && !member->succeeds);
         const char *failed =
-            redis_number(stage, STYLE_BAD, look_number(tiers->look, part, "failed"));
+            redis_number(frame, STYLE_BAD, look_number(tiers->snapshot, component, "failed"));
         return failures ? UI_FIT(columns, failures,
-                                 frame_context_print(stage, UI_BAD("× ") "%s", failed))
+                                 frame_context_print(frame, UI_BAD("× ") "%s", failed))
                         : PRINT("%s failed", "실패 %s건", UI_STRONG("0"));
     }
     if (member->state)
-        return frame_context_print(stage, UI_BAD_BOLD("%s"),
+        return frame_context_print(frame, UI_BAD_BOLD("%s"),
                                    UI_FIT(columns, member->state, SAY("DOWN", "다운")));
     if (member->succeeds)
         return SAY(UI_FLOW("serving"), UI_FLOW("처리 중"));
-    if (member->called && redis_has_role(tiers->look, part, "replica"))
+    if (member->called && redis_has_role(tiers->snapshot, component, "replica"))
         return UI_FIT(columns, SAY(UI_WARN("read-only"), UI_WARN("읽기 전용")),
                       SAY(UI_WARN("errors"), UI_WARN("에러")));
-    if (member->called && redis_has_role(tiers->look, part, "master"))
+    if (member->called && redis_has_role(tiers->snapshot, component, "master"))
         return SAY("master", "마스터");
-    if (member->called && tiers->look->status.response == STATUS_ONLY_ERRORS)
+    if (member->called && tiers->snapshot->status.response == STATUS_ONLY_ERRORS)
         return SAY(UI_WARN("errors"), UI_WARN("에러"));
     if (member->called)
         return SAY(UI_WARN("waiting"), UI_WARN("대기 중"));
     if (member->ejected)
         return UI_FIT(columns, SAY(UI_WARN("unhealthy"), UI_WARN("헬스 체크 실패")),
                       SAY(UI_WARN("failing"), UI_WARN("비정상")));
-    if (redis_has_role(tiers->look, part, "replica"))
+    if (redis_has_role(tiers->snapshot, component, "replica"))
         return SAY("replica", "레플리카");
-    bool is_master = tier->count > 1 && redis_has_role(tiers->look, part, "master");
-    if (is_master && index > 0 && !redis_has_role(tiers->look, tier->members[0].part, "replica"))
-        return frame_context_print(stage, UI_WARN("%s"),
+    bool is_master = tier->count > 1 && redis_has_role(tiers->snapshot, component, "master");
+    if (is_master && index > 0 &&
+        !redis_has_role(tiers->snapshot, tier->members[0].component, "replica"))
+        return frame_context_print(frame, UI_WARN("%s"),
                                    UI_FIT(columns, SAY("promoted, unused", "승격됨, 요청 없음"),
                                           SAY("promoted", "승격됨"), SAY("idle", "승격")));
     if (is_master)
         return SAY("master", "마스터");
-    return part->kind == KIND_BALANCER && part->family != part->id ? SAY("standby", "스탠바이")
-                                                                   : SAY("idle", "유휴");
+    return component->kind == KIND_BALANCER && component->family != component->id
+               ? SAY("standby", "스탠바이")
+               : SAY("idle", "유휴");
 }
 
 /* A balancer stops calling a dead backend, but without another one the path still ends there. */
@@ -229,13 +237,14 @@ static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int in
     return member->called ? WIRE_FLOWING : WIRE_UNUSED;
 }
 
-static const char *format_member_title(struct frame_context *stage, const struct tiers *tiers,
-                                       const struct part *part, int columns)
+static const char *format_member_title(struct frame_context *frame, const struct tiers *tiers,
+                                       const struct part *component, int columns)
 {
-    const char *title =
-        part == tiers->list[0].members[0].part ? shape_get_client_title(stage, part) : part->name;
+    const char *title = component == tiers->list[0].members[0].component
+                            ? shape_get_client_title(frame, component)
+                            : component->name;
     return ui_width(title) <= columns ? title
-                                      : frame_context_print(stage, "%.*s..", columns - 2, title);
+                                      : frame_context_print(frame, "%.*s..", columns - 2, title);
 }
 
 /* --- From left to right ----------------------------------------------------------------------- */
@@ -251,7 +260,7 @@ static void draw_member_label(struct canvas *canvas, const struct tier_member *m
 {
     struct rect area = member->area;
     int end = area.column + area.columns - 1;
-    ui_parts_add(canvas, area, NULL, member->part->name);
+    ui_regions_add(canvas, area, NULL, member->component->name);
     if (canvas->flat) {
         ui_text(canvas, area.row, area.column, 0, member->state ? STYLE_BAD : STYLE_LINE, "[");
         ui_text(canvas, area.row, end, 0, member->state ? STYLE_BAD : STYLE_LINE, "]");
@@ -269,30 +278,30 @@ static void draw_member_label(struct canvas *canvas, const struct tier_member *m
 }
 
 /* Sentinels have no boxes, but they die with the hosts that they share. */
-static const char *format_sentinel_count(struct frame_context *stage, const struct tiers *tiers)
+static const char *format_sentinel_count(struct frame_context *frame, const struct tiers *tiers)
 {
     if (tiers->live_sentinels < tiers->sentinels)
         return PRINT("%d/%d Sentinels", "Sentinel %d/%d", tiers->live_sentinels, tiers->sentinels);
     return PRINT("%d Sentinels", "Sentinel %d대", tiers->sentinels);
 }
 
-static void draw_tier_boxes(struct frame_context *stage, const struct tiers *tiers,
+static void draw_tier_boxes(struct frame_context *frame, const struct tiers *tiers,
                             const struct tier *tier, struct canvas *canvas)
 {
     for (int i = 0; i < tier->count; i++) {
         const struct tier_member *member = &tier->members[i];
         struct rect area = member->area;
-        const char *title = format_member_title(stage, tiers, member->part, area.columns - 4);
+        const char *title = format_member_title(frame, tiers, member->component, area.columns - 4);
         int room = area.columns - (area.rows == 1 ? 3 + ui_width(title) : 4);
-        const char *status = format_member_status(stage, tiers, tier, i, room);
+        const char *status = format_member_status(frame, tiers, tier, i, room);
         struct ui_box box = {.title = title,
-                             .component = member->part->name,
+                             .component = member->component->name,
                              .border = member->state ? STYLE_BAD : STYLE_TEXT,
                              .lines = {status}};
-        if (member->part->kind == KIND_STORE) {
+        if (member->component->kind == KIND_STORE) {
             box.tag = "Redis";
             if (tiers->sentinels && i == tier->count - 1)
-                box.legend = format_sentinel_count(stage, tiers);
+                box.legend = format_sentinel_count(frame, tiers);
         }
         if (area.rows == 1)
             draw_member_label(canvas, member, title, status);
@@ -320,7 +329,7 @@ static void draw_wire_to_junction(struct canvas *canvas, int row, int from, int 
     }
 }
 
-static void draw_tier_wires(const struct frame_context *stage, const struct tier *tier,
+static void draw_tier_wires(const struct frame_context *frame, const struct tier *tier,
                             struct canvas *canvas)
 {
     const struct tier *callers = tier - 1;
@@ -333,14 +342,15 @@ static void draw_tier_wires(const struct frame_context *stage, const struct tier
     for (int i = 0; i < tier->count; i++) {
         int start = forks || merges ? junction + 1 : from;
         ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                &(struct ui_wire){.state = get_inbound_wire_state(tier, i), .beat = stage->beat});
+                &(struct ui_wire){.state = get_inbound_wire_state(tier, i),
+                                  .animation_step = frame->animation_tick});
     }
     if (!forks && !merges)
         return;
     for (int i = 0; i < callers->count; i++) {
         const struct tier_member *caller = &callers->members[i];
         draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
-                              caller->called && !caller->state, stage->beat);
+                              caller->called && !caller->state, frame->animation_tick);
     }
     int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
     for (int row = top; row <= bottom; row++) {
@@ -357,7 +367,7 @@ static void draw_tier_wires(const struct frame_context *stage, const struct tier
     }
 }
 
-static void draw_tiers_left_to_right(struct frame_context *stage, struct tiers *tiers,
+static void draw_tiers_left_to_right(struct frame_context *frame, struct tiers *tiers,
                                      struct canvas *canvas)
 {
     assert(tiers->count > 1);
@@ -374,16 +384,16 @@ static void draw_tiers_left_to_right(struct frame_context *stage, struct tiers *
         for (int k = 0; tier->count > 1 && k < tier->count; k++)
             tier->members[k].area = (struct rect){middle + (k ? spread : -spread) - rows / 2,
                                                   left + i * step, rows, width};
-        draw_tier_boxes(stage, tiers, tier, canvas);
+        draw_tier_boxes(frame, tiers, tier, canvas);
         if (i > 0)
-            draw_tier_wires(stage, tier, canvas);
+            draw_tier_wires(frame, tier, canvas);
     }
 }
 
 /* --- From top to bottom ----------------------------------------------------------------------- */
 
 /* The arrow that leads to a member is above it, or on its left if there are no rows between. */
-static void draw_tiers_top_to_bottom(struct frame_context *stage, struct tiers *tiers,
+static void draw_tiers_top_to_bottom(struct frame_context *frame, struct tiers *tiers,
                                      struct canvas *canvas)
 {
     bool spaced = canvas->rows >= 2 * tiers->count - 1;
@@ -395,10 +405,10 @@ static void draw_tiers_top_to_bottom(struct frame_context *stage, struct tiers *
             struct tier_member *member = &tier->members[k];
             int width = tier->count > 1 ? half - 1 : 2 * half - 1, row = top + i * step;
             member->area = (struct rect){row, left + k * half + 1, 1, width};
-            const char *title = format_member_title(stage, tiers, member->part, width - 4);
+            const char *title = format_member_title(frame, tiers, member->component, width - 4);
             draw_member_label(
                 canvas, member, title,
-                format_member_status(stage, tiers, tier, k, width - 3 - ui_width(title)));
+                format_member_status(frame, tiers, tier, k, width - 3 - ui_width(title)));
             enum ui_wire_state state = i > 0 ? get_inbound_wire_state(tier, k) : WIRE_UNUSED;
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
             if (state == WIRE_FAILING)
@@ -411,17 +421,17 @@ static void draw_tiers_top_to_bottom(struct frame_context *stage, struct tiers *
     }
 }
 
-bool tiers_draw_system(struct frame_context *stage, struct canvas *canvas)
+bool tiers_draw_system(struct frame_context *frame, struct canvas *canvas)
 {
     struct tiers tiers;
     if (canvas->rows < MAX_TIERS || canvas->columns < TIERS_MIN_COLUMNS ||
-        !group_processes_into_tiers(stage, &tiers) || !are_tiers_redundant(&tiers))
+        !group_processes_into_tiers(frame, &tiers) || !are_tiers_redundant(&tiers))
         return false;
-    trace_requests_through_tiers(stage, &tiers);
+    trace_requests_through_tiers(frame, &tiers);
     if (canvas->columns >=
         tiers.count * (TIER_MIN_COLUMNS + TIER_MIN_WIRE_COLUMNS) - TIER_MIN_WIRE_COLUMNS)
-        draw_tiers_left_to_right(stage, &tiers, canvas);
+        draw_tiers_left_to_right(frame, &tiers, canvas);
     else
-        draw_tiers_top_to_bottom(stage, &tiers, canvas);
+        draw_tiers_top_to_bottom(frame, &tiers, canvas);
     return true;
 }

@@ -17,7 +17,7 @@ enum {
 };
 
 struct waterfall {
-    struct endpoints ends;
+    struct endpoints endpoints;
     struct captured_requests requests;
     int expected;         /* This many requests will be drawn in the end. */
     uint64_t axis_ns;     /* The time that the whole track represents. */
@@ -48,7 +48,7 @@ static uint64_t get_request_end_ns(const struct waterfall *view,
     if (request->end_ns)
         return request->end_ns < now_ns ? request->end_ns : now_ns;
     /* A request that never got a response ended with its connection, or with its timeout. */
-    uint64_t timeout_ns = look_setting(view->ends.look, view->ends.client, "timeout");
+    uint64_t timeout_ns = look_setting(view->endpoints.snapshot, view->endpoints.client, "timeout");
     uint64_t end_ns = timeout_ns ? request->packets[0].sent_ns + timeout_ns : now_ns;
     const struct captured_packet *close = find_first_close_packet(request);
     if (close)
@@ -74,35 +74,36 @@ static uint64_t get_left_aligned_axis_ns(const struct waterfall *view)
     return longest_ns ? 2 * longest_ns : MS_NS;
 }
 
-static bool read_waterfall_state(struct frame_context *stage, unsigned side, int columns,
+static bool read_waterfall_state(struct frame_context *frame, unsigned side, int columns,
                                  struct waterfall *view)
 {
-    if (!endpoints_find(stage->looks[side], &view->ends))
+    if (!endpoints_find(frame->looks[side], &view->endpoints))
         return false;
     const struct captured_requests *requests = &view->requests;
-    read_requests_from_packet_capture(stage, side, &view->ends, &view->requests);
-    uint64_t count = look_setting(view->ends.look, view->ends.client, "count"), end_ns = 0;
+    read_captured_requests(frame, side, &view->endpoints, &view->requests);
+    uint64_t count = look_setting(view->endpoints.snapshot, view->endpoints.client, "count"),
+             end_ns = 0;
     bool shows_all = count > 0 && count <= CAPTURED_MAX_REQUESTS;
-    int answered = 0;
+    int completed = 0;
     view->expected = ui_max(shows_all ? (int)count : CAPTURED_MAX_REQUESTS, requests->count);
     for (int i = 0; i < requests->count; i++) {
         uint64_t request_end_ns = get_request_end_ns(view, &requests->list[i]);
         end_ns = request_end_ns > end_ns ? request_end_ns : end_ns;
-        answered += request_end_ns == requests->list[i].end_ns && request_end_ns > 0;
+        completed += request_end_ns == requests->list[i].end_ns && request_end_ns > 0;
     }
-    view->total_ns = answered == view->expected ? end_ns : 0;
+    view->total_ns = completed == view->expected ? end_ns : 0;
     /* The spans describe the whole run, so they do not fit the first requests of a longer one. */
     uint64_t start_ns = requests->start_ns;
-    uint64_t span_ns = shows_all && stage->span_ns > start_ns ? stage->span_ns - start_ns : 0;
+    uint64_t span_ns = shows_all && frame->span_ns > start_ns ? frame->span_ns - start_ns : 0;
     view->previous_ns =
-        shows_all && stage->previous_span_ns > start_ns ? stage->previous_span_ns - start_ns : 0;
+        shows_all && frame->previous_span_ns > start_ns ? frame->previous_span_ns - start_ns : 0;
     /* A lesson does not know the span in advance, so its axis has room for five handshakes. */
-    if (!stage->exploring)
+    if (!frame->exploring)
         span_ns = 2 * requests->round_trip_ns * (uint64_t)view->expected;
     view->axis_ns = span_ns > end_ns ? span_ns : end_ns > 0 ? end_ns : MS_NS;
     if (view->previous_ns > view->axis_ns && view->previous_ns <= MAX_AXIS_RATIO * view->axis_ns)
         view->axis_ns = view->previous_ns;
-    view->has_pauses = look_setting(view->ends.look, view->ends.client, "think") > 0;
+    view->has_pauses = look_setting(view->endpoints.snapshot, view->endpoints.client, "think") > 0;
     if (view->has_pauses) {
         view->axis_ns = get_left_aligned_axis_ns(view);
         view->total_ns = view->previous_ns = 0;
@@ -113,7 +114,7 @@ static bool read_waterfall_state(struct frame_context *stage, unsigned side, int
     return true;
 }
 
-static int convert_time_to_column(const struct waterfall *view, uint64_t time_ns)
+static int column_at_time(const struct waterfall *view, uint64_t time_ns)
 {
     assert(view->axis_ns > 0);
     time_ns = time_ns < view->axis_ns ? time_ns : view->axis_ns;
@@ -121,11 +122,11 @@ static int convert_time_to_column(const struct waterfall *view, uint64_t time_ns
            (int)((time_ns * (uint64_t)view->track + view->axis_ns / 2) / view->axis_ns);
 }
 
-static int convert_request_time_to_column(const struct waterfall *view,
-                                          const struct captured_request *request, uint64_t time_ns)
+static int request_column_at(const struct waterfall *view, const struct captured_request *request,
+                             uint64_t time_ns)
 {
     uint64_t origin_ns = view->has_pauses ? request->packets[0].sent_ns : 0;
-    return convert_time_to_column(view, time_ns > origin_ns ? time_ns - origin_ns : 0);
+    return column_at_time(view, time_ns > origin_ns ? time_ns - origin_ns : 0);
 }
 
 /* --- The bars --------------------------------------------------------------------------------- */
@@ -138,16 +139,17 @@ static struct bar_style get_bar_style(enum request_phase phase)
 }
 
 /* One round trip decides the wording, so that bars of the same length have the same label. */
-static const char *get_bar_label(const struct frame_context *stage, const struct waterfall *view,
+static const char *get_bar_label(const struct frame_context *frame, const struct waterfall *view,
                                  enum request_phase phase, int columns)
 {
     static const char *const names[] = {"TCP", "TLS", "QUIC"};
     if (phase == PHASE_REQUEST)
-        return view->ends.server->kind == KIND_STORE ? UI_FIT(columns, SAY("request", "요청"))
-                                                     : UI_FIT(columns, "GET /", "GET");
+        return view->endpoints.server->kind == KIND_STORE ? UI_FIT(columns, SAY("request", "요청"))
+                                                          : UI_FIT(columns, "GET /", "GET");
     /* A short name leaves its bar's last cell blank, because the next label may fill its bar. */
     const char *name = UI_FIT(columns - 1, names[phase]);
-    if (phase == PHASE_TCP && !look_setting(view->ends.look, view->ends.client, "tls"))
+    if (phase == PHASE_TCP &&
+        !look_setting(view->endpoints.snapshot, view->endpoints.client, "tls"))
         return UI_FIT(columns, SAY("handshake", "핸드셰이크"), name);
     return name;
 }
@@ -178,7 +180,7 @@ static int find_packet_ending_bar(const struct captured_request *request, int fi
     return next;
 }
 
-static void draw_request_bars(struct frame_context *stage, struct waterfall *view,
+static void draw_request_bars(struct frame_context *frame, struct waterfall *view,
                               struct canvas *canvas, int row,
                               const struct captured_request *request, unsigned item)
 {
@@ -197,15 +199,15 @@ static void draw_request_bars(struct frame_context *stage, struct waterfall *vie
         } else if (next < request->count && request->packets[next].sent_ns < end_ns) {
             to_ns = request->packets[next].sent_ns;
         }
-        int column = convert_request_time_to_column(view, request, from_ns),
-            columns = convert_request_time_to_column(view, request, to_ns) - column;
+        int column = request_column_at(view, request, from_ns),
+            columns = request_column_at(view, request, to_ns) - column;
         if (columns == 0 && to_ns == end_ns) { /* A request must not vanish on a long axis. */
             column = ui_min(column, canvas->columns - 1);
             columns = 1;
         }
         struct bar_style style = get_bar_style(packet->phase);
         const char *label =
-            get_bar_label(stage, view, packet->phase,
+            get_bar_label(frame, view, packet->phase,
                           to_ns < end_ns ? ui_min(columns, trip_columns) : trip_columns);
         if (packet->lost) {
             style = (struct bar_style){STYLE_BAD, STYLE_BASE, STYLE_BAD, "×"};
@@ -218,76 +220,74 @@ static void draw_request_bars(struct frame_context *stage, struct waterfall *vie
         } else if (!label[0]) {
             view->unlabeled |= 1u << packet->phase;
         }
-        if (!packet->lost && packet->phase < PHASE_REQUEST && item == stage->selected)
+        if (!packet->lost && packet->phase < PHASE_REQUEST && item == frame->selected)
             style.fill = style.flat = STYLE_YOU;
         shape_fill_bar(canvas, row, column, columns, &style, label);
         if (packet->phase < PHASE_REQUEST)
             canvas_spot(canvas, row, column, 1, columns, (struct spot){SPOT_ITEM, (int32_t)item});
-        ui_parts_add(canvas, (struct rect){row, column, 1, columns},
-                     packet->phase < PHASE_REQUEST ? "handshake" : "request", NULL);
+        ui_regions_add(canvas, (struct rect){row, column, 1, columns},
+                       packet->phase < PHASE_REQUEST ? "handshake" : "request", NULL);
         from_ns = to_ns;
     }
 }
 
 /* A lost ACK or FIN delays no response, so it is only named beside the bars. */
-static void draw_lost_ack_or_fin_note(struct frame_context *stage, const struct waterfall *view,
-                                      struct canvas *canvas, int row,
-                                      const struct captured_request *request)
+static void draw_lost_packet_note(struct frame_context *frame, const struct waterfall *view,
+                                  struct canvas *canvas, int row,
+                                  const struct captured_request *request)
 {
     for (int i = 0; i < request->count; i++) {
         const struct captured_packet *packet = &request->packets[i];
         if (!packet->lost || (!packet->is_ack && packet->phase != PHASE_CLOSE))
             continue;
         const char *text = PRINT("× %s lost", "× %s 손실", packet->name);
-        int start = convert_request_time_to_column(view, request, request->packets[0].sent_ns);
-        if (!shape_write_text_if_area_blank(
+        int start = request_column_at(view, request, request->packets[0].sent_ns);
+        if (!shape_write_if_blank(
                 canvas, row,
-                convert_request_time_to_column(view, request, get_request_end_ns(view, request)) +
-                    1,
-                STYLE_BAD, text))
-            shape_write_text_if_area_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD,
-                                           text);
+                request_column_at(view, request, get_request_end_ns(view, request)) + 1, STYLE_BAD,
+                text))
+            shape_write_if_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD, text);
         return;
     }
 }
 
 /* Describes what happened to the connection in the pause that the axis leaves out. */
-static void draw_connection_outcome_note(struct frame_context *stage, const struct waterfall *view,
+static void draw_connection_outcome_note(struct frame_context *frame, const struct waterfall *view,
                                          struct canvas *canvas, int row,
                                          const struct captured_request *request)
 {
     const struct captured_packet *close = find_first_close_packet(request);
-    int column =
-        convert_request_time_to_column(view, request, get_request_end_ns(view, request)) + 1;
+    int column = request_column_at(view, request, get_request_end_ns(view, request)) + 1;
     int room = canvas->columns - column;
-    uint64_t max_idle_ns = look_setting(view->ends.look, view->ends.client, "maxIdleTime");
+    uint64_t max_idle_ns =
+        look_setting(view->endpoints.snapshot, view->endpoints.client, "maxIdleTime");
     if (has_request_failed(view, request)) {
         const char *failed = SAY("failed", "실패");
-        shape_write_text_if_area_blank(
+        shape_write_if_blank(
             canvas, row, column, STYLE_BAD,
             close ? UI_FIT(room, SAY("failed: connection closed", "실패: 이미 닫힌 커넥션"), failed)
                   : UI_FIT(room, failed));
     } else if (request->end_ns && close && !close->from_client && !request->server_closes &&
                close->sent_ns <= view->requests.now_ns) {
-        uint64_t idle_ns = look_setting(view->ends.look, view->ends.server, "keepalive_timeout");
-        const char *idle = frame_context_age(stage, idle_ns);
-        shape_write_text_if_area_blank(
-            canvas, row, column, STYLE_MUTED,
-            UI_FIT(room, PRINT("closed after %s idle", "%s 뒤 서버가 닫음", idle),
-                   SAY("then closed", "이후 닫힘")));
+        uint64_t idle_ns =
+            look_setting(view->endpoints.snapshot, view->endpoints.server, "keepalive_timeout");
+        const char *idle = frame_context_age(frame, idle_ns);
+        shape_write_if_blank(canvas, row, column, STYLE_MUTED,
+                             UI_FIT(room, PRINT("closed after %s idle", "%s 뒤 서버가 닫음", idle),
+                                    SAY("then closed", "이후 닫힘")));
     } else if (request->end_ns && close && close->from_client && max_idle_ns &&
                close->sent_ns >= request->end_ns + max_idle_ns) {
-        shape_write_text_if_area_blank(canvas, row, column, STYLE_MUTED,
-                                       UI_FIT(room,
-                                              SAY("idle too long, so the client closed it",
-                                                  "유휴 시간이 지나 클라이언트가 닫음"),
-                                              SAY("closed by the client", "클라이언트가 닫음"),
-                                              SAY("then closed", "이후 닫힘")));
+        shape_write_if_blank(canvas, row, column, STYLE_MUTED,
+                             UI_FIT(room,
+                                    SAY("idle too long, so the client closed it",
+                                        "유휴 시간이 지나 클라이언트가 닫음"),
+                                    SAY("closed by the client", "클라이언트가 닫음"),
+                                    SAY("then closed", "이후 닫힘")));
     }
 }
 
 /* Draws `count` requests, starting with the one that has the index `first`. */
-static void draw_request_rows(struct frame_context *stage, struct waterfall *view,
+static void draw_request_rows(struct frame_context *frame, struct waterfall *view,
                               struct canvas *canvas, int first, int count)
 {
     assert(first >= 0 && first + count <= CAPTURED_MAX_REQUESTS);
@@ -297,88 +297,88 @@ static void draw_request_rows(struct frame_context *stage, struct waterfall *vie
         item += request_has_handshake(request);
         if (i < first)
             continue;
-        bool selected = request_has_handshake(request) && item == stage->selected;
+        bool selected = request_has_handshake(request) && item == frame->selected;
         ui_text(canvas, i - first, 0, 0, selected ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
                 UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", i + 1),
-                       frame_context_print(stage, "%d", i + 1)));
+                       frame_context_print(frame, "%d", i + 1)));
         if (request->count == 0)
             continue;
-        draw_request_bars(stage, view, canvas, i - first, request, item);
-        draw_lost_ack_or_fin_note(stage, view, canvas, i - first, request);
+        draw_request_bars(frame, view, canvas, i - first, request, item);
+        draw_lost_packet_note(frame, view, canvas, i - first, request);
         if (view->has_pauses)
-            draw_connection_outcome_note(stage, view, canvas, i - first, request);
+            draw_connection_outcome_note(frame, view, canvas, i - first, request);
     }
 }
 
 /* The bars form a staircase, so the legend fits above its right end or below its left end. */
-static void draw_phase_legend(struct frame_context *stage, const struct waterfall *view,
+static void draw_phase_legend(struct frame_context *frame, const struct waterfall *view,
                               struct canvas *canvas, int rows)
 {
     const char *legend = "";
     for (enum request_phase phase = PHASE_TCP; phase <= PHASE_REQUEST; phase++) {
         struct bar_style style = get_bar_style(phase);
         if (view->unlabeled & 1u << phase)
-            legend = frame_context_print(stage, "%s%s" UI_STYLED("%s") " %s", legend,
+            legend = frame_context_print(frame, "%s%s" UI_STYLED("%s") " %s", legend,
                                          legend[0] ? " " : "", UI_LETTER(style.fill),
                                          canvas->flat ? style.flat_glyph : "■",
-                                         get_bar_label(stage, view, phase, 7));
+                                         get_bar_label(frame, view, phase, 7));
     }
     for (int row = 0; row < rows && legend[0]; row++)
-        if (shape_write_text_if_area_blank(canvas, row, canvas->columns - ui_width(legend),
-                                           STYLE_MUTED, legend))
+        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(legend), STYLE_MUTED,
+                                 legend))
             return;
 }
 
 /* --- The axis --------------------------------------------------------------------------------- */
 
 /* Writes a label after an arrow that points at a time, or before it if there is no room. */
-static bool draw_time_mark(struct frame_context *stage, struct canvas *canvas, int row, int column,
+static bool draw_time_mark(struct frame_context *frame, struct canvas *canvas, int row, int column,
                            enum style style, const char *label)
 {
     column = ui_min(column, canvas->columns - 1);
-    return shape_write_text_if_area_blank(canvas, row, column, style,
-                                          frame_context_print(stage, "↑ %s", label)) ||
-           shape_write_text_if_area_blank(canvas, row, column - ui_width(label) - 1, style,
-                                          frame_context_print(stage, "%s ↑", label));
+    return shape_write_if_blank(canvas, row, column, style,
+                                frame_context_print(frame, "↑ %s", label)) ||
+           shape_write_if_blank(canvas, row, column - ui_width(label) - 1, style,
+                                frame_context_print(frame, "%s ↑", label));
 }
 
 /* A total is rounded as in the table, which shows the same figure. */
-static const char *format_total_time(struct frame_context *stage, uint64_t time_ns)
+static const char *format_total_time(struct frame_context *frame, uint64_t time_ns)
 {
     const struct value total = {.unit = UNIT_DURATION, .number = (int64_t)time_ns};
-    return format_packet_capture_time(stage, (uint64_t)figures_round_time(0, total).number);
+    return format_packet_capture_time(frame, (uint64_t)figures_round_time(0, total).number);
 }
 
 /* The marks have the row below the last request, if there is one. */
-static void draw_total_time_labels(struct frame_context *stage, const struct waterfall *view,
+static void draw_total_time_labels(struct frame_context *frame, const struct waterfall *view,
                                    struct canvas *canvas, int rows)
 {
-    int end = convert_time_to_column(view, view->total_ns), last = rows - 1;
-    const char *total = format_total_time(stage, view->total_ns);
+    int end = column_at_time(view, view->total_ns), last = rows - 1;
+    const char *total = format_total_time(frame, view->total_ns);
     if (view->total_ns && rows < canvas->rows) {
-        draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
+        draw_time_mark(frame, canvas, rows, end, STYLE_STRONG, total);
     } else if (view->total_ns &&
-               !shape_write_text_if_area_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
+               !shape_write_if_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
         const char *text = PRINT(UI_MUTED("total") " %s", UI_MUTED("합계") " %s", total);
         for (int column = end; column >= view->left; column--)
-            if (shape_write_text_if_area_blank(canvas, last, column, STYLE_STRONG, text))
+            if (shape_write_if_blank(canvas, last, column, STYLE_STRONG, text))
                 break;
     }
     if (!view->previous_ns)
         return;
     const char *before =
-        PRINT("before: %s", "이전: %s", format_total_time(stage, view->previous_ns));
+        PRINT("before: %s", "이전: %s", format_total_time(frame, view->previous_ns));
     if (rows < canvas->rows && view->previous_ns <= view->axis_ns &&
-        draw_time_mark(stage, canvas, rows, convert_time_to_column(view, view->previous_ns),
-                       STYLE_MUTED, before))
+        draw_time_mark(frame, canvas, rows, column_at_time(view, view->previous_ns), STYLE_MUTED,
+                       before))
         return;
     for (int row = 0; row < rows; row++)
-        if (shape_write_text_if_area_blank(canvas, row, canvas->columns - ui_width(before),
-                                           STYLE_MUTED, before))
+        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(before), STYLE_MUTED,
+                                 before))
             return;
 }
 
-static void draw_time_axis(struct frame_context *stage, const struct waterfall *view,
+static void draw_time_axis(struct frame_context *frame, const struct waterfall *view,
                            struct canvas *canvas, int row)
 {
     enum { TICK_COLUMNS = 13 };
@@ -389,26 +389,26 @@ static void draw_time_axis(struct frame_context *stage, const struct waterfall *
     if (row + 1 < canvas->rows)
         ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
     for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
-        const char *label = format_packet_capture_time(stage, time_ns);
-        int column =
-            ui_max(view->left, convert_time_to_column(view, time_ns) - ui_width(label) / 2);
-        shape_write_text_if_area_blank(
-            canvas, row, ui_min(column, canvas->columns - ui_width(label)), STYLE_MUTED, label);
+        const char *label = format_packet_capture_time(frame, time_ns);
+        int column = ui_max(view->left, column_at_time(view, time_ns) - ui_width(label) / 2);
+        shape_write_if_blank(canvas, row, ui_min(column, canvas->columns - ui_width(label)),
+                             STYLE_MUTED, label);
     }
 }
 
 /* --- The details ------------------------------------------------------------------------------ */
 
-static void draw_response_headers(struct frame_context *stage, unsigned side,
+static void draw_response_headers(struct frame_context *frame, unsigned side,
                                   const struct waterfall *view, struct canvas *canvas, int top)
 {
     const struct captured_request *request = &view->requests.list[0];
-    int64_t timeout_ns = frame_context_setting(stage, side, view->ends.server, "keepalive_timeout");
+    int64_t timeout_ns =
+        frame_context_setting(frame, side, view->endpoints.server, "keepalive_timeout");
     struct ui_box box = {.title = SAY("response headers", "응답 헤더"), .name = "headers"};
     if (!request->end_ns) {
         box.lines[0] = SAY("no response yet", "아직 응답 없음");
     } else if (request->is_quic ||
-               look_setting(view->ends.look, view->ends.client, "http") == HTTP_2) {
+               look_setting(view->endpoints.snapshot, view->endpoints.client, "http") == HTTP_2) {
         box.lines[0] = SAY("Only HTTP/1.x has a", "Keep-Alive 헤더는");
         box.lines[1] = SAY("Keep-Alive header.", "HTTP/1.x에만 있습니다.");
     } else if (request->server_closes) {
@@ -416,7 +416,7 @@ static void draw_response_headers(struct frame_context *stage, unsigned side,
     } else {
         box.lines[0] = UI_CODE("Connection: keep-alive");
         if (timeout_ns >= 0) /* An unlimited timeout is negative here. */
-            box.lines[1] = frame_context_print(stage, UI_STRONG("Keep-Alive: timeout=%lld"),
+            box.lines[1] = frame_context_print(frame, UI_STRONG("Keep-Alive: timeout=%lld"),
                                                (long long)(timeout_ns / (int64_t)SECOND_NS));
     }
     ui_box(canvas, (struct rect){top, view->left, WATERFALL_DETAIL_ROWS, ui_min(view->track, 32)},
@@ -424,56 +424,56 @@ static void draw_response_headers(struct frame_context *stage, unsigned side,
 }
 
 /* Returns the index of the request whose handshake is selected, or -1. */
-static int find_selected_request(const struct frame_context *stage, const struct waterfall *view)
+static int find_selected_request(const struct frame_context *frame, const struct waterfall *view)
 {
     unsigned item = 0;
     for (int i = 0; i < view->requests.count; i++)
-        if (request_has_handshake(&view->requests.list[i]) && ++item == stage->selected)
+        if (request_has_handshake(&view->requests.list[i]) && ++item == frame->selected)
             return i;
     return -1;
 }
 
-static void draw_waterfall(struct frame_context *stage, unsigned side, struct canvas *canvas)
+static void draw_waterfall(struct frame_context *frame, unsigned side, struct canvas *canvas)
 {
     struct waterfall view;
-    if (stage->open || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
-        !read_waterfall_state(stage, side, canvas->columns, &view)) {
-        picture_stairs.draw(stage, side, canvas);
+    if (frame->unanswered || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
+        !read_waterfall_state(frame, side, canvas->columns, &view)) {
+        picture_stairs.draw(frame, side, canvas);
         return;
     }
-    int selected = find_selected_request(stage, &view);
-    bool has_headers = stage->detail && strcmp(stage->detail, "headers") == 0;
+    int selected = find_selected_request(frame, &view);
+    bool has_headers = frame->detail && strcmp(frame->detail, "headers") == 0;
     int detail_rows = selected >= 0 || has_headers ? WATERFALL_DETAIL_ROWS : 0;
     int rows = ui_min(view.expected, canvas->rows - detail_rows);
-    draw_request_rows(stage, &view, canvas, ui_max(0, selected + 1 - rows), rows);
+    draw_request_rows(frame, &view, canvas, ui_max(0, selected + 1 - rows), rows);
     if (!detail_rows) {
-        draw_total_time_labels(stage, &view, canvas, rows);
-        draw_time_axis(stage, &view, canvas, rows + !view.has_pauses);
+        draw_total_time_labels(frame, &view, canvas, rows);
+        draw_time_axis(frame, &view, canvas, rows + !view.has_pauses);
     }
-    draw_phase_legend(stage, &view, canvas, rows);
+    draw_phase_legend(frame, &view, canvas, rows);
     if (selected >= 0) {
         /* The last rows are those of the longest handshake, so a short one gets a gap above it. */
         int top = rows + (rows > 0 && canvas->columns >= 66);
         struct rect area = {top, 0, canvas->rows - top, canvas->columns};
-        struct canvas part;
-        if (ui_part_begin(&part, canvas, area)) {
-            packet_ladder_draw_handshake(stage, &view.requests.list[selected], view.requests.now_ns,
-                                         &part);
-            ui_part_end(&part, canvas, area);
+        struct canvas subcanvas;
+        if (ui_part_begin(&subcanvas, canvas, area)) {
+            packet_ladder_draw_handshake(frame, &view.requests.list[selected], view.requests.now_ns,
+                                         &subcanvas);
+            ui_part_end(&subcanvas, canvas, area);
         }
     } else if (has_headers) {
-        draw_response_headers(stage, side, &view, canvas, rows);
+        draw_response_headers(frame, side, &view, canvas, rows);
     }
 }
 
-static unsigned count_handshakes(const struct frame_context *stage)
+static unsigned count_handshakes(const struct frame_context *frame)
 {
-    struct endpoints ends;
+    struct endpoints endpoints;
     struct captured_requests requests;
     unsigned count = 0;
-    if (!endpoints_find(stage->looks[0], &ends))
+    if (!endpoints_find(frame->looks[0], &endpoints))
         return 0;
-    read_requests_from_packet_capture(stage, 0, &ends, &requests);
+    read_captured_requests(frame, 0, &endpoints, &requests);
     for (int i = 0; i < requests.count; i++)
         count += request_has_handshake(&requests.list[i]);
     return count;
@@ -481,6 +481,6 @@ static unsigned count_handshakes(const struct frame_context *stage)
 
 const struct picture picture_waterfall = {.name = "waterfall",
                                           .draw = draw_waterfall,
-                                          .records = RECORDS_WIRE,
+                                          .required_records = RECORDS_WIRE,
                                           .has_time_axis = true,
                                           .count_items = count_handshakes};

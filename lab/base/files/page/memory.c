@@ -108,8 +108,8 @@ void memory_prefer_large_pages(void *from, uint64_t bytes)
     (void)bytes;
 }
 
-bool memory_is_low(uint64_t *taken)
+bool memory_is_low(uint64_t *used_bytes)
 {
-    *taken = (uintptr_t)sbrk(0);
+    *used_bytes = (uintptr_t)sbrk(0);
     return !memory_has_room_for(SHORTAGE_BYTES);
 }

@@ -10,7 +10,7 @@
 
 static struct oncall_alert make_oncall_alert(struct oncall *oncall, const struct alert_view *view)
 {
-    struct world *world = call_world(oncall);
+    struct world *world = oncall_world(oncall);
     int rule = parameter_find(component_kind(world, view->alert), "expr");
     const char *condition = rule < 0 ? "" : parameter_text(world, view->alert, (unsigned)rule);
     return (struct oncall_alert){.name = component_at(world, view->alert)->name,
@@ -18,16 +18,16 @@ static struct oncall_alert make_oncall_alert(struct oncall *oncall, const struct
                                  .rule = promql_classify(condition),
                                  .state = view->state,
                                  .since_ns = view->since_ns,
-                                 .pages_people = view->pages_people};
+                                 .is_paging = view->is_paging};
 }
 
 uint32_t oncall_alerts(struct oncall *oncall, struct oncall_alert *alerts, uint32_t max_count)
 {
     struct alert_view views[ALERTS_MAX];
-    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX), count = 0;
+    uint32_t found = monitor_alerts(oncall_world(oncall), views, ALERTS_MAX), count = 0;
     for (int ticket = 0; ticket < 2; ticket++)
         for (uint32_t i = 0; i < found && count < max_count; i++)
-            if (views[i].pages_people != ticket)
+            if (views[i].is_paging != ticket)
                 alerts[count++] = make_oncall_alert(oncall, &views[i]);
     return count;
 }
@@ -39,32 +39,32 @@ void oncall_alerts_add(struct oncall *oncall, struct text *to)
     for (const struct oncall_alert *alert = alerts; alert < alerts + count; alert++)
         if (alert->state != ALERT_INACTIVE)
             text_printf(to, "%s  %s  %s  %s\n", alert->name,
-                        alert->state == ALERT_FIRING ? CALL_TR(oncall, "firing", "발생 중")
-                                                     : CALL_TR(oncall, "pending", "대기 중"),
+                        alert->state == ALERT_FIRING ? ONCALL_TR(oncall, "firing", "발생 중")
+                                                     : ONCALL_TR(oncall, "pending", "대기 중"),
                         alert->condition,
-                        alert->pages_people
-                            ? CALL_TR(oncall, "page", "호출")
-                            : CALL_TR(oncall, "ticket, not urgent", "티켓, 급하지 않음"));
+                        alert->is_paging
+                            ? ONCALL_TR(oncall, "page", "호출")
+                            : ONCALL_TR(oncall, "ticket, not urgent", "티켓, 급하지 않음"));
 }
 
 bool oncall_page(struct oncall *oncall, struct oncall_alert *alert)
 {
     struct alert_view views[ALERTS_MAX];
-    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    uint32_t found = monitor_alerts(oncall_world(oncall), views, ALERTS_MAX);
     for (uint32_t i = 0; i < found; i++)
-        if (views[i].alert == oncall->pager) {
+        if (views[i].alert == oncall->paging_alert) {
             *alert = make_oncall_alert(oncall, &views[i]);
             return true;
         }
     return false;
 }
 
-bool oncall_is_quiet(struct oncall *oncall)
+bool oncall_alerts_cleared(struct oncall *oncall)
 {
     struct alert_view views[ALERTS_MAX];
-    uint32_t found = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    uint32_t found = monitor_alerts(oncall_world(oncall), views, ALERTS_MAX);
     for (uint32_t i = 0; i < found; i++)
-        if (views[i].pages_people && views[i].state != ALERT_INACTIVE)
+        if (views[i].is_paging && views[i].state != ALERT_INACTIVE)
             return false;
     return true;
 }
@@ -77,49 +77,50 @@ static void send_page(struct oncall *oncall, const char *name)
     bool first = oncall->paged_ns == TIME_NEVER;
     if (first) {
         oncall->paged_ns = oncall->changed_ns = now_ns;
-        ways_from_page(oncall);
+        comparison_start_at_page(oncall);
     }
-    if (oncall->stage == ONCALL_QUIET || oncall->stage == ONCALL_ASLEEP)
+    if (oncall->stage == ONCALL_BEFORE_PAGE || oncall->stage == ONCALL_RESOLVED)
         oncall->stage = ONCALL_RINGING;
-    oncall->rang_ns = now_ns;
+    oncall->last_page_ns = now_ns;
     oncall->recovered_ns = oncall->ended_ns = TIME_NEVER;
-    call_printf(oncall, ONCALL_PAGED, CALL_TR(oncall, "Paged: %s", "호출: %s"), name);
-    call_news(oncall);
+    transcript_printf(oncall, ONCALL_PAGED, ONCALL_TR(oncall, "Paged: %s", "호출: %s"), name);
+    oncall_end_wait(oncall);
 }
 
-static struct seen *get_seen_alert(struct oncall *oncall, uint32_t alert)
+static struct observed_alert *get_observed_alert(struct oncall *oncall, uint32_t alert)
 {
-    for (uint32_t i = 0; i < oncall->seen_count; i++)
-        if (oncall->seen[i].alert == alert)
-            return &oncall->seen[i];
-    if (oncall->seen_count == ALERTS_MAX)
+    for (uint32_t i = 0; i < oncall->observed_alert_count; i++)
+        if (oncall->observed_alerts[i].alert == alert)
+            return &oncall->observed_alerts[i];
+    if (oncall->observed_alert_count == ALERTS_MAX)
         return NULL;
-    struct seen *seen = &oncall->seen[oncall->seen_count++];
-    *seen = (struct seen){.alert = alert};
-    return seen;
+    struct observed_alert *observed = &oncall->observed_alerts[oncall->observed_alert_count++];
+    *observed = (struct observed_alert){.alert = alert};
+    return observed;
 }
 
 static void check_alert_state(struct oncall *oncall, const struct alert_view *view)
 {
-    struct seen *seen = get_seen_alert(oncall, view->alert);
-    const char *name = component_at(call_world(oncall), view->alert)->name;
-    if (!seen)
+    struct observed_alert *observed = get_observed_alert(oncall, view->alert);
+    const char *name = component_at(oncall_world(oncall), view->alert)->name;
+    if (!observed)
         return;
-    struct seen was = *seen;
-    *seen = (struct seen){view->alert, view->state, view->pages};
-    if (view->pages_people && view->pages > was.pages) {
-        oncall->pager = view->alert;
+    struct observed_alert previous = *observed;
+    *observed = (struct observed_alert){view->alert, view->state, view->pages};
+    if (view->is_paging && view->pages > previous.pages) {
+        oncall->paging_alert = view->alert;
         send_page(oncall, name);
         return;
     }
-    bool has_changed = (view->state == ALERT_FIRING) != (was.state == ALERT_FIRING);
+    bool has_changed = (view->state == ALERT_FIRING) != (previous.state == ALERT_FIRING);
     if (!has_changed || oncall->paged_ns == TIME_NEVER)
         return;
-    call_printf(oncall, ONCALL_ALERT,
-                view->state == ALERT_FIRING ? CALL_TR(oncall, "Alert firing: %s", "알림 발생: %s")
-                                            : CALL_TR(oncall, "Alert cleared: %s", "알림 해제: %s"),
-                name);
-    call_news(oncall);
+    transcript_printf(oncall, ONCALL_ALERT,
+                      view->state == ALERT_FIRING
+                          ? ONCALL_TR(oncall, "Alert firing: %s", "알림 발생: %s")
+                          : ONCALL_TR(oncall, "Alert cleared: %s", "알림 해제: %s"),
+                      name);
+    oncall_end_wait(oncall);
 }
 
 static void detect_script_end(struct oncall *oncall)
@@ -139,19 +140,20 @@ static bool needs_fallback_page(const struct oncall *oncall, uint32_t alerts)
 void alerts_poll(struct oncall *oncall)
 {
     struct alert_view views[ALERTS_MAX];
-    uint32_t count = monitor_alerts(call_world(oncall), views, ALERTS_MAX);
+    uint32_t count = monitor_alerts(oncall_world(oncall), views, ALERTS_MAX);
     detect_script_end(oncall);
     for (uint32_t i = 0; i < count; i++)
         check_alert_state(oncall, &views[i]);
     if (needs_fallback_page(oncall, count))
         send_page(oncall, oncall->incident->text[oncall->options.language].title);
-    if (oncall->stage == ONCALL_RINGING && oncall_now(oncall) >= oncall->rang_ns + PAGE_REPEAT_NS) {
-        oncall->rang_ns = oncall_now(oncall);
-        call_log(oncall, ONCALL_PAGED,
-                 CALL_TR(oncall, "The page was not acknowledged, so it was sent again.",
-                         "온콜 호출에 응답하지 않아 알림이 다시 발송되었습니다."));
+    if (oncall->stage == ONCALL_RINGING &&
+        oncall_now(oncall) >= oncall->last_page_ns + PAGE_REPEAT_NS) {
+        oncall->last_page_ns = oncall_now(oncall);
+        transcript_add(oncall, ONCALL_PAGED,
+                       ONCALL_TR(oncall, "The page was not acknowledged, so it was sent again.",
+                                 "온콜 호출에 응답하지 않아 알림이 다시 발송되었습니다."));
     }
     if (oncall->paged_ns != TIME_NEVER && oncall->recovered_ns == TIME_NEVER && count &&
-        oncall_is_quiet(oncall))
+        oncall_alerts_cleared(oncall))
         oncall->recovered_ns = oncall_now(oncall);
 }

@@ -21,38 +21,38 @@ static bool dry_run_change(struct oncall *oncall, const struct command *command,
     struct error ignored;
     if (!trial)
         return false;
-    for (uint32_t i = 0; i < oncall->order_count; i++)
-        session_line(trial, oncall->orders[i].line, &ignored);
-    bool works = session_command(trial, command, error);
+    for (uint32_t i = 0; i < oncall->pending_count; i++)
+        session_line(trial, oncall->pending_changes[i].line, &ignored);
+    bool succeeded = session_command(trial, command, error);
     session_close(trial);
-    return works;
+    return succeeded;
 }
 
 /* Splits `after D COMMAND` into the command and the delay. Any other command has a delay of 0. */
 static bool parse_after_prefix(struct oncall *oncall, const struct command *command,
-                               struct command *inner, uint64_t *later_ns)
+                               struct command *inner, uint64_t *delay_ns)
 {
     struct error error;
-    enum act act;
+    enum command_kind kind;
     *inner = *command;
-    *later_ns = 0;
+    *delay_ns = 0;
     if (strcmp(command_word(command, 0), "after") != 0)
         return true;
     if (!need_count(command, 3, COMMAND_WORDS, "after D COMMAND", &error) ||
-        !need_value(command, 1, UNIT_DURATION, NULL, later_ns, &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        !need_value(command, 1, UNIT_DURATION, NULL, delay_ns, &error)) {
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
     command_tail(inner, command, 2);
-    if (!rules_read(oncall, inner, &act, &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+    if (!rules_classify(oncall, inner, &kind, &error)) {
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
-    bool changes =
-        act == ACT_CHANGE || (act == ACT_TELL && rules_tell_changes(call_world(oncall), inner));
+    bool changes = kind == COMMAND_KIND_CHANGE ||
+                   (kind == COMMAND_KIND_TELL && rules_tell_changes(oncall_world(oncall), inner));
     if (changes && strcmp(command_word(inner, 0), "after") != 0)
         return true;
-    call_log_not_allowed(oncall, command_word(inner, 0));
+    transcript_add_not_allowed(oncall, command_word(inner, 0));
     return false;
 }
 
@@ -60,12 +60,12 @@ static bool parse_after_prefix(struct oncall *oncall, const struct command *comm
  * job, so the lab does not search all hosts for it. */
 static bool is_restore_without_host(const struct command *command)
 {
-    bool dump = false, where = false;
+    bool from_dump = false, has_host = false;
     for (unsigned i = 2; i < command->count; i++) {
-        dump = dump || strcmp(command_word(command, i), "from=dump") == 0;
-        where = where || strncmp(command_word(command, i), "on=", 3) == 0;
+        from_dump = from_dump || strcmp(command_word(command, i), "from=dump") == 0;
+        has_host = has_host || strncmp(command_word(command, i), "on=", 3) == 0;
     }
-    return strcmp(command_word(command, 0), "restore") == 0 && dump && !where;
+    return strcmp(command_word(command, 0), "restore") == 0 && from_dump && !has_host;
 }
 
 /* Rejects changes that an on-call engineer could not make. */
@@ -73,28 +73,30 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
 {
     const char *verb = command_word(command, 0);
     if (is_restore_without_host(command)) {
-        call_log(oncall, ONCALL_REFUSED,
-                 CALL_TR(oncall,
-                         "Use on=MACHINE to specify the host that has the dump. `tell MACHINE ls "
-                         "-l` lists the files on a host.",
-                         "덤프가 있는 호스트를 on=MACHINE으로 지정하세요. 파일 목록은 `tell "
-                         "MACHINE ls -l`로 확인합니다."));
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(oncall,
+                      "Use on=MACHINE to specify the host that has the dump. `tell MACHINE ls "
+                      "-l` lists the files on a host.",
+                      "덤프가 있는 호스트를 on=MACHINE으로 지정하세요. 파일 목록은 `tell "
+                      "MACHINE ls -l`로 확인합니다."));
         return false;
     }
     if (!rules_preserves_user_traffic(oncall, command)) {
-        call_log(
-            oncall, ONCALL_REFUSED,
-            CALL_TR(oncall,
-                    "You cannot change user traffic. Change the components that handle it instead.",
-                    "사용자가 보내는 트래픽은 바꿀 수 없습니다. 요청을 처리하는 구성 요소를 "
-                    "변경하세요."));
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(
+                oncall,
+                "You cannot change user traffic. Change the components that handle it instead.",
+                "사용자가 보내는 트래픽은 바꿀 수 없습니다. 요청을 처리하는 구성 요소를 "
+                "변경하세요."));
         return false;
     }
-    if (strcmp(verb, "heal") == 0 && !isolation_is(oncall, command_word(command, 1))) {
-        call_log(oncall, ONCALL_REFUSED,
-                 CALL_TR(oncall,
-                         "`heal` only reconnects a host that you disconnected with `isolate`.",
-                         "`heal`로는 `isolate`로 직접 격리한 호스트만 다시 연결할 수 있습니다."));
+    if (strcmp(verb, "heal") == 0 && !isolation_is_active(oncall, command_word(command, 1))) {
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(oncall, "`heal` only reconnects a host that you disconnected with `isolate`.",
+                      "`heal`로는 `isolate`로 직접 격리한 호스트만 다시 연결할 수 있습니다."));
         return false;
     }
     return true;
@@ -106,26 +108,28 @@ static bool is_allowed(struct oncall *oncall, const struct command *command)
  * the Sentinels in `via=`. */
 static void warn_if_via_overrides_calls(struct oncall *oncall, const struct command *command)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     uint32_t id = component_find(world, command_word(command, 1));
     int via = id ? parameter_find(component_kind(world, id), "via") : -1;
-    bool calls = false, asks = via >= 0 && parameter_text(world, id, (unsigned)via)[0];
+    bool sets_calls = false,
+         uses_sentinels = via >= 0 && parameter_text(world, id, (unsigned)via)[0];
     for (unsigned i = 2; i < command->count; i++)
-        calls = calls || strncmp(command_word(command, i), "calls=", 6) == 0;
-    if (strcmp(command_word(command, 0), "set") == 0 && calls && asks)
-        call_printf(
-            oncall, ONCALL_TOLD,
-            CALL_TR(oncall,
-                    "The setting was applied, but %s still gets the address from Sentinel (via=).",
-                    "설정은 적용했지만 %s 서버는 여전히 Sentinel에서 주소를 조회합니다 (via=)."),
+        sets_calls = sets_calls || strncmp(command_word(command, i), "calls=", 6) == 0;
+    if (strcmp(command_word(command, 0), "set") == 0 && sets_calls && uses_sentinels)
+        transcript_printf(
+            oncall, ONCALL_STATUS,
+            ONCALL_TR(
+                oncall,
+                "The setting was applied, but %s still gets the address from Sentinel (via=).",
+                "설정은 적용했지만 %s 서버는 여전히 Sentinel에서 주소를 조회합니다 (via=)."),
             command_word(command, 1));
 }
 
-bool change_now(struct oncall *oncall, const struct command *command)
+bool change_apply(struct oncall *oncall, const struct command *command)
 {
     const char *verb = command_word(command, 0);
-    char words[4 * LINE_MAX_BYTES];
-    struct text text = TEXT_CLEARED(words);
+    char output[4 * LINE_MAX_BYTES];
+    struct text text = TEXT_CLEARED(output);
     struct error error;
     if (strcmp(verb, "isolate") == 0)
         isolation_begin(oncall, command_word(command, 1));
@@ -133,128 +137,131 @@ bool change_now(struct oncall *oncall, const struct command *command)
     bool done = session_command(oncall->session, command, &error);
     oncall->capture = NULL;
     if (!done) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
     warn_if_via_overrides_calls(oncall, command);
     if (strcmp(verb, "heal") == 0)
         isolation_end(oncall, command_word(command, 1));
     if (text.used)
-        call_log(oncall, ONCALL_ANSWER, words);
+        transcript_add(oncall, ONCALL_OUTPUT, output);
     return true;
 }
 
-static void order(struct oncall *oncall, const struct command *command, uint64_t takes_ns)
+static void schedule_change(struct oncall *oncall, const struct command *command,
+                            uint64_t total_delay_ns)
 {
     char when[32];
-    if (oncall->order_count == ORDERS_MAX) {
-        call_log(oncall, ONCALL_REFUSED,
-                 CALL_TR(oncall, "Eight changes are already in progress. Wait for one to finish.",
-                         "이미 변경 8건이 진행 중입니다. 하나가 끝난 뒤에 다시 시도하세요."));
+    if (oncall->pending_count == PENDING_CHANGES_MAX) {
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(oncall, "Eight changes are already in progress. Wait for one to finish.",
+                      "이미 변경 8건이 진행 중입니다. 하나가 끝난 뒤에 다시 시도하세요."));
         return;
     }
-    struct ordered *ordered = &oncall->orders[oncall->order_count++];
-    struct text line = TEXT(ordered->line);
-    ordered->due_ns = oncall_now(oncall) + takes_ns;
+    struct pending_change *pending = &oncall->pending_changes[oncall->pending_count++];
+    struct text line = TEXT(pending->line);
+    pending->due_ns = oncall_now(oncall) + total_delay_ns;
     text_clear(&line);
     language_join(&line, command);
-    clock_add(&TEXT(when), ordered->due_ns, 0);
-    call_printf(oncall, ONCALL_TOLD,
-                CALL_TR(oncall, "In progress. The change takes effect at %s.",
-                        "진행 중입니다. %s에 적용됩니다."),
-                when);
+    clock_add(&TEXT(when), pending->due_ns, 0);
+    transcript_printf(oncall, ONCALL_STATUS,
+                      ONCALL_TR(oncall, "In progress. The change takes effect at %s.",
+                                "진행 중입니다. %s에 적용됩니다."),
+                      when);
 }
 
-static enum act act_of(const struct command *command)
+static enum command_kind command_kind_of(const struct command *command)
 {
-    return strcmp(command_word(command, 0), "tell") == 0 ? ACT_TELL : ACT_CHANGE;
+    return strcmp(command_word(command, 0), "tell") == 0 ? COMMAND_KIND_TELL : COMMAND_KIND_CHANGE;
 }
 
 /* Most changes print nothing, and silence would look as if the command had been ignored. */
-static void change_at_once(struct oncall *oncall, const struct command *command)
+static void apply_change_and_confirm(struct oncall *oncall, const struct command *command)
 {
-    uint32_t said_before = oncall->said_count;
-    if (!change_now(oncall, command))
+    uint32_t entries_before = oncall->transcript_count;
+    if (!change_apply(oncall, command))
         return;
-    if (said_typed(oncall))
-        said_typed(oncall)->acts = true;
-    if (oncall->said_count == said_before)
-        call_log(oncall, ONCALL_TOLD, CALL_TR(oncall, "Done.", "적용했습니다."));
+    if (transcript_last_command(oncall))
+        transcript_last_command(oncall)->took_effect = true;
+    if (oncall->transcript_count == entries_before)
+        transcript_add(oncall, ONCALL_STATUS, ONCALL_TR(oncall, "Done.", "적용했습니다."));
 }
 
 void change_begin(struct oncall *oncall, const struct command *command)
 {
     struct command inner;
     struct reachability reach;
-    uint64_t later_ns;
-    if (!parse_after_prefix(oncall, command, &inner, &later_ns))
+    uint64_t delay_ns;
+    if (!parse_after_prefix(oncall, command, &inner, &delay_ns))
         return;
-    ways_from_repair(oncall);
-    oncall->changes++;
+    comparison_start_at_change(oncall);
+    oncall->change_count++;
     oncall->changed_ns = oncall_now(oncall);
-    uint64_t takes_ns =
-        later_ns + incident_command_delay(oncall->incident, call_world(oncall), &inner);
-    if (takes_ns)
-        order(oncall, &inner, takes_ns);
-    else if (inquiry_unreached(oncall, &inner, act_of(&inner), &reach))
-        inquiry_begin(oncall, &inner, act_of(&inner));
+    uint64_t total_delay_ns =
+        delay_ns + incident_command_delay(oncall->incident, oncall_world(oncall), &inner);
+    if (total_delay_ns)
+        schedule_change(oncall, &inner, total_delay_ns);
+    else if (diagnostic_is_unreachable(oncall, &inner, command_kind_of(&inner), &reach))
+        diagnostic_begin(oncall, &inner, command_kind_of(&inner));
     else
-        change_at_once(oncall, &inner);
+        apply_change_and_confirm(oncall, &inner);
 }
 
-void change_type(struct oncall *oncall, const struct command *command)
+void change_submit(struct oncall *oncall, const struct command *command)
 {
     struct command inner;
     struct error error;
     struct reachability reach;
-    uint64_t later_ns;
-    if (!parse_after_prefix(oncall, command, &inner, &later_ns) || !is_allowed(oncall, &inner))
+    uint64_t delay_ns;
+    if (!parse_after_prefix(oncall, command, &inner, &delay_ns) || !is_allowed(oncall, &inner))
         return;
-    if (!inquiry_unreached(oncall, &inner, act_of(&inner), &reach) &&
+    if (!diagnostic_is_unreachable(oncall, &inner, command_kind_of(&inner), &reach) &&
         !dry_run_change(oncall, &inner, &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return;
     }
-    oncall->said[oncall->said_count - 1].changes = true; /* Marks the typed line. */
-    if (!bet_asks(oncall, command))
+    oncall->transcript[oncall->transcript_count - 1].is_change = true; /* Marks the typed line. */
+    if (!prediction_request(oncall, command))
         change_begin(oncall, command);
 }
 
 /* --- Pending changes -------------------------------------------------------------------------- */
 
-uint64_t change_next(const struct oncall *oncall)
+uint64_t change_next_due_ns(const struct oncall *oncall)
 {
     uint64_t next_ns = TIME_NEVER;
-    for (uint32_t i = 0; i < oncall->order_count; i++)
-        if (oncall->orders[i].due_ns < next_ns)
-            next_ns = oncall->orders[i].due_ns;
-    for (uint32_t i = 0; i < oncall->wager_count; i++)
-        if (!oncall->wagers[i].turn[0] && oncall->wagers[i].due_ns < next_ns)
-            next_ns = oncall->wagers[i].due_ns;
+    for (uint32_t i = 0; i < oncall->pending_count; i++)
+        if (oncall->pending_changes[i].due_ns < next_ns)
+            next_ns = oncall->pending_changes[i].due_ns;
+    for (uint32_t i = 0; i < oncall->graph_check_count; i++)
+        if (!oncall->graph_checks[i].change[0] && oncall->graph_checks[i].due_ns < next_ns)
+            next_ns = oncall->graph_checks[i].due_ns;
     return next_ns;
 }
 
 static void apply_pending_change(struct oncall *oncall, uint32_t i)
 {
-    const struct ordered ordered = oncall->orders[i];
+    const struct pending_change pending = oncall->pending_changes[i];
     struct command command;
     struct error error;
-    memmove(&oncall->orders[i], &oncall->orders[i + 1],
-            (--oncall->order_count - i) * sizeof ordered);
-    call_printf(oncall, ONCALL_ARRIVED, CALL_TR(oncall, "Completed: %s", "완료: %s"), ordered.line);
-    uint32_t said = oncall->said_count - 1;
-    oncall->said[said].bet = ordered.bet;
-    if (language_split(&command, ordered.line, 0, &error) && change_now(oncall, &command))
-        oncall->said[said].acts = true;
-    call_news(oncall);
+    memmove(&oncall->pending_changes[i], &oncall->pending_changes[i + 1],
+            (--oncall->pending_count - i) * sizeof pending);
+    transcript_printf(oncall, ONCALL_COMPLETED, ONCALL_TR(oncall, "Completed: %s", "완료: %s"),
+                      pending.line);
+    uint32_t entry_index = oncall->transcript_count - 1;
+    oncall->transcript[entry_index].predicted_graph = pending.predicted_graph;
+    if (language_split(&command, pending.line, 0, &error) && change_apply(oncall, &command))
+        oncall->transcript[entry_index].took_effect = true;
+    oncall_end_wait(oncall);
 }
 
-void change_due(struct oncall *oncall)
+void change_apply_due(struct oncall *oncall)
 {
-    for (uint32_t i = 0; i < oncall->order_count;)
-        if (oncall->orders[i].due_ns <= oncall_now(oncall))
+    for (uint32_t i = 0; i < oncall->pending_count;)
+        if (oncall->pending_changes[i].due_ns <= oncall_now(oncall))
             apply_pending_change(oncall, i);
         else
             i++;
-    bet_due(oncall);
+    prediction_evaluate_due(oncall);
 }

@@ -28,7 +28,7 @@ static bool first_word_is_in(const char *text, const char *list)
 /* Returns the graph number in a prediction such as "1" or "3!", or -1 if the text is not one. */
 static int parse_graph_number(const char *text)
 {
-    int choice = chat_choice(text, ONCALL_GRAPHS);
+    int choice = chat_parse_choice(text, ONCALL_GRAPHS);
     if (text[0] >= '0' && text[0] <= '0' + ONCALL_GRAPHS && !text[1])
         return text[0] - '0';
     return choice >= 0 && strpbrk(text, "1234") ? choice + 1 : -1;
@@ -41,7 +41,7 @@ static bool mentions_component(const struct oncall *oncall, const char *text)
     while (*text) {
         size_t bytes = strspn(text, letters);
         snprintf(name, sizeof name, "%.*s", (int)bytes, text);
-        if (bytes && component_find(call_world(oncall), name))
+        if (bytes && component_find(oncall_world(oncall), name))
             return true;
         text += bytes ? bytes : 1;
     }
@@ -65,7 +65,7 @@ static bool is_conversation(const char *text)
 static bool is_oncall_command(const char *text)
 {
     const char *last = strrchr(text, ' ');
-    if (!typing_is_word(text))
+    if (!prompt_is_builtin(text))
         return false;
     return !last || strcmp(text, "자러 가기") == 0 ||
            (last == strchr(text, ' ') &&
@@ -102,10 +102,10 @@ static bool is_for_shell(const struct oncall *oncall, const char *text)
  * balancer" is not a command. */
 static bool is_command(const struct oncall *oncall, const char *text)
 {
-    char words[LINE_MAX_BYTES];
+    char token[LINE_MAX_BYTES];
     struct command command;
     struct error error;
-    enum act act;
+    enum command_kind kind;
     if (is_oncall_command(text))
         return true;
     if (is_conversation(text))
@@ -114,99 +114,103 @@ static bool is_command(const struct oncall *oncall, const char *text)
         return true;
     size_t verb = strcspn(text, " ");
     const char *object = text + verb + strspn(text + verb, " ");
-    snprintf(words, sizeof words, "%.*s", (int)verb, text);
-    if (!language_split(&command, words, 0, &error) || !rules_read(oncall, &command, &act, &error))
+    snprintf(token, sizeof token, "%.*s", (int)verb, text);
+    if (!language_split(&command, token, 0, &error) ||
+        !rules_classify(oncall, &command, &kind, &error))
         return false;
-    snprintf(words, sizeof words, "%.*s", (int)strcspn(object, " "), object);
-    return mentions_component(oncall, words) || strpbrk(words, "0123456789-=(") ||
+    snprintf(token, sizeof token, "%.*s", (int)strcspn(object, " "), object);
+    return mentions_component(oncall, token) || strpbrk(token, "0123456789-=(") ||
            (first_word_is_in(text, "add cluster") && mentions_component(oncall, object));
 }
 
-enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *who,
+enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *author,
                                       const char *text)
 {
     if (text[0] == '#')
-        return text[1 + strspn(text + 1, " ")] ? ONCALL_LINE_NOTE : ONCALL_LINE_TALK;
+        return text[1 + strspn(text + 1, " ")] ? ONCALL_LINE_NOTE : ONCALL_LINE_SMALL_TALK;
     if (parse_graph_number(text) >= 0)
-        return ONCALL_LINE_BET;
-    if (!who[0] || is_command(oncall, text))
+        return ONCALL_LINE_PREDICTION;
+    if (!author[0] || is_command(oncall, text))
         return ONCALL_LINE_COMMAND;
-    return chat_is_small_talk(text) ? ONCALL_LINE_TALK : ONCALL_LINE_NOTE;
+    return chat_is_small_talk(text) ? ONCALL_LINE_SMALL_TALK : ONCALL_LINE_NOTE;
 }
 
 /* --- Running the queued lines ----------------------------------------------------------------- */
 
-bool oncall_chat_enqueue(struct oncall *oncall, const char *who, const char *text)
+bool oncall_chat_enqueue(struct oncall *oncall, const char *author, const char *text)
 {
-    if (oncall->heard_count == MAX_QUEUED_CHAT_LINES)
+    if (oncall->chat_queue_count == MAX_QUEUED_CHAT_LINES)
         return false;
-    if (!oncall->heard)
-        oncall->heard = xcalloc(MAX_QUEUED_CHAT_LINES, sizeof *oncall->heard);
-    struct heard_line *line = &oncall->heard[oncall->heard_count++];
-    snprintf(line->who, sizeof line->who, "%s", who);
+    if (!oncall->chat_queue)
+        oncall->chat_queue = xcalloc(MAX_QUEUED_CHAT_LINES, sizeof *oncall->chat_queue);
+    struct queued_line *line = &oncall->chat_queue[oncall->chat_queue_count++];
+    snprintf(line->author, sizeof line->author, "%s", author);
     snprintf(line->text, sizeof line->text, "%s", text);
-    line->kind = oncall_classify_line(oncall, who, text);
-    oncall_group_join(&oncall->group, who);
+    line->kind = oncall_classify_line(oncall, author, text);
+    oncall_group_join(&oncall->group, author);
     return true;
 }
 
-static struct heard_line dequeue_chat_line(struct oncall *oncall, uint32_t i)
+static struct queued_line dequeue_chat_line(struct oncall *oncall, uint32_t i)
 {
-    const struct heard_line line = oncall->heard[i];
-    memmove(&oncall->heard[i], &oncall->heard[i + 1], (--oncall->heard_count - i) * sizeof line);
+    const struct queued_line line = oncall->chat_queue[i];
+    memmove(&oncall->chat_queue[i], &oncall->chat_queue[i + 1],
+            (--oncall->chat_queue_count - i) * sizeof line);
     return line;
 }
 
 /* Assigns the next run of predictions to the pending change, even if other queued lines come
  * first. Predictions that follow a further command are kept for a later change. */
-static void bets_gather(struct oncall *oncall)
+static void collect_predictions(struct oncall *oncall)
 {
-    bool found = false, later = false;
-    for (uint32_t i = 0; i < oncall->heard_count;) {
-        struct heard_line *next = &oncall->heard[i];
-        later = later || (found && next->kind == ONCALL_LINE_COMMAND);
-        if (later)
-            next->not_for = oncall->held_said + 1;
-        if (next->kind != ONCALL_LINE_BET || next->not_for == oncall->held_said + 1) {
+    bool found = false, after_command = false;
+    for (uint32_t i = 0; i < oncall->chat_queue_count;) {
+        struct queued_line *next = &oncall->chat_queue[i];
+        after_command = after_command || (found && next->kind == ONCALL_LINE_COMMAND);
+        if (after_command)
+            next->excluded_entry = oncall->held_entry + 1;
+        if (next->kind != ONCALL_LINE_PREDICTION ||
+            next->excluded_entry == oncall->held_entry + 1) {
             i++;
             continue;
         }
-        const struct heard_line line = dequeue_chat_line(oncall, i);
-        bet_place(oncall, line.who, (uint32_t)parse_graph_number(line.text));
+        const struct queued_line line = dequeue_chat_line(oncall, i);
+        prediction_record(oncall, line.author, (uint32_t)parse_graph_number(line.text));
         found = true;
     }
 }
 
-static void command_run(struct oncall *oncall, const char *text)
+static void run_chat_command(struct oncall *oncall, const char *text)
 {
-    oncall->asks = ONCALL_ASKS_COMMAND;
-    if (!typing_is_word(text) || first_word_is_in(text, "help page hint 도움말 호출 힌트")) {
-        oncall_type(oncall, text);
+    oncall->prompt_state = ONCALL_PROMPT_COMMAND;
+    if (!prompt_is_builtin(text) || first_word_is_in(text, "help page hint 도움말 호출 힌트")) {
+        oncall_submit_line(oncall, text);
         return;
     }
     session_shell(oncall->session)->rest[0] = 0;
     /* The command advances time, so it needs confirmation. */
-    snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text);
-    call_log(oncall, ONCALL_TYPED, text);
-    bet_hold(oncall, 0);
+    snprintf(oncall->held_builtin, sizeof oncall->held_builtin, "%s", text);
+    transcript_add(oncall, ONCALL_TYPED, text);
+    prediction_hold_command(oncall, 0);
 }
 
-static void line_run(struct oncall *oncall, const struct heard_line *line)
+static void run_chat_line(struct oncall *oncall, const struct queued_line *line)
 {
     const char *note = line->text + strspn(line->text, "# ");
-    snprintf(oncall->speaker, sizeof oncall->speaker, "%s", line->who);
+    snprintf(oncall->speaker, sizeof oncall->speaker, "%s", line->author);
     oncall->pasted = true;
     if (line->kind == ONCALL_LINE_COMMAND) {
-        command_run(oncall, line->text);
-    } else if (line->kind == ONCALL_LINE_BET) {
-        call_printf(oncall, ONCALL_TOLD,
-                    CALL_TR(oncall, "Ignored the prediction %s, because no change is pending.",
-                            "대기 중인 변경이 없어 예측(%s)을 무시했습니다."),
-                    line->text);
-    } else if (line->kind == ONCALL_LINE_NOTE && oncall->asks > ONCALL_ASKS_BET) {
-        oncall_type(oncall, note);
+        run_chat_command(oncall, line->text);
+    } else if (line->kind == ONCALL_LINE_PREDICTION) {
+        transcript_printf(oncall, ONCALL_STATUS,
+                          ONCALL_TR(oncall,
+                                    "Ignored the prediction %s, because no change is pending.",
+                                    "대기 중인 변경이 없어 예측(%s)을 무시했습니다."),
+                          line->text);
+    } else if (line->kind == ONCALL_LINE_NOTE && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
+        oncall_submit_line(oncall, note);
     } else if (line->kind == ONCALL_LINE_NOTE) {
-        call_log(oncall, ONCALL_NOTE, note);
+        transcript_add(oncall, ONCALL_NOTE, note);
     }
     oncall->speaker[0] = 0;
     oncall->pasted = false;
@@ -215,24 +219,25 @@ static void line_run(struct oncall *oncall, const struct heard_line *line)
 void oncall_chat_run_queued(struct oncall *oncall)
 {
     while (oncall->stage == ONCALL_WORKING || oncall->stage == ONCALL_PAUSED) {
-        if (oncall->asks == ONCALL_ASKS_BET)
-            bets_gather(oncall);
+        if (oncall->prompt_state == ONCALL_PROMPT_PREDICTION)
+            collect_predictions(oncall);
         /* Notes never wait. */
-        bool waits = oncall->stage == ONCALL_PAUSED || oncall->asks == ONCALL_ASKS_BET;
-        if (!oncall->heard_count || oncall->hand.busy ||
-            (waits && oncall->heard[0].kind != ONCALL_LINE_NOTE))
+        bool must_wait =
+            oncall->stage == ONCALL_PAUSED || oncall->prompt_state == ONCALL_PROMPT_PREDICTION;
+        if (!oncall->chat_queue_count || oncall->diagnostic.busy ||
+            (must_wait && oncall->chat_queue[0].kind != ONCALL_LINE_NOTE))
             return;
-        const struct heard_line line = dequeue_chat_line(oncall, 0);
-        line_run(oncall, &line);
+        const struct queued_line line = dequeue_chat_line(oncall, 0);
+        run_chat_line(oncall, &line);
     }
 }
 
 uint32_t oncall_chat_queued_count(const struct oncall *oncall)
 {
-    return oncall->heard_count;
+    return oncall->chat_queue_count;
 }
 
 void oncall_chat_clear(struct oncall *oncall)
 {
-    oncall->heard_count = 0;
+    oncall->chat_queue_count = 0;
 }

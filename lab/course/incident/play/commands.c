@@ -36,7 +36,7 @@ const char *command_summary(const struct oncall *oncall, const char *name)
     return command->summary.in[oncall->options.language];
 }
 
-void commands_say(struct oncall *oncall)
+void commands_show_help(struct oncall *oncall)
 {
     char help[4096];
     struct text text = TEXT(help);
@@ -49,7 +49,7 @@ void commands_say(struct oncall *oncall)
     }
     text_add(
         &text,
-        CALL_TR(
+        ONCALL_TR(
             oncall,
             "A line that starts with # is a note. `print` also accepts an alert or a PromQL "
             "expression.\n"
@@ -62,10 +62,10 @@ void commands_say(struct oncall *oncall)
         text_printf(&text,
                     "%s: show ROUTE, edit ROUTE move LINE before|after LINE, edit ROUTE replace "
                     "LINE \"TEXT\", edit ROUTE remove LINE\n",
-                    CALL_TR(oncall, "For code", "코드"));
+                    ONCALL_TR(oncall, "For code", "코드"));
     if (rules_has_database(oncall))
         text_printf(&text,
                     "%s: tell NAME SQL, promote NAME, dump NAME, restore NAME from=dump on=MACHINE",
-                    CALL_TR(oncall, "For databases", "데이터베이스"));
-    call_log(oncall, ONCALL_ANSWER, help);
+                    ONCALL_TR(oncall, "For databases", "데이터베이스"));
+    transcript_add(oncall, ONCALL_OUTPUT, help);
 }

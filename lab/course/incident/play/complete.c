@@ -8,7 +8,7 @@
 static bool is_hidden_metric(void *user, const char *metric)
 {
     (void)user;
-    return rules_secret_metric(metric);
+    return rules_is_secret_metric(metric);
 }
 
 static const char *no_variant(void *user, uint32_t i, const char **change)
@@ -38,9 +38,9 @@ static void offer_if_allowed(void *user, const char *word, const char *help)
     const struct filter *filter = user;
     struct command command;
     struct error error;
-    enum act act;
+    enum command_kind kind;
     command_of(&command, word, (const char *)NULL);
-    if (rules_read(filter->oncall, &command, &act, &error) && act != ACT_CLOSED)
+    if (rules_classify(filter->oncall, &command, &kind, &error) && kind != COMMAND_KIND_UNAVAILABLE)
         filter->candidate(filter->user, word, help);
 }
 
@@ -48,21 +48,21 @@ void oncall_complete(struct oncall *oncall, const char *line, language_candidate
                      void *user)
 {
     const struct language_names names = {.language = oncall->options.language,
-                                         .world = call_world(oncall),
+                                         .world = oncall_world(oncall),
                                          .user = oncall,
                                          .hidden = is_hidden_metric,
                                          .variant = no_variant,
                                          .mark = no_mark};
     struct filter filter = {oncall, candidate, user};
-    bool first = !strchr(line + strspn(line, " "), ' ');
-    if (oncall->stage != ONCALL_WORKING || oncall->asks != ONCALL_ASKS_COMMAND)
+    bool is_first_word = !strchr(line + strspn(line, " "), ' ');
+    if (oncall->stage != ONCALL_WORKING || oncall->prompt_state != ONCALL_PROMPT_COMMAND)
         return;
     if (shell_complete(session_shell(oncall->session), &names, line, candidate, user))
         return;
-    if (!first) {
+    if (!is_first_word) {
         language_complete(&names, line, candidate, user);
         return;
     }
-    typing_complete(oncall, line, candidate, user);
+    prompt_complete_builtin(oncall, line, candidate, user);
     language_complete(&names, line, offer_if_allowed, &filter);
 }

@@ -29,7 +29,7 @@
 /* --- print: the last scrape ------------------------------------------------------------------- */
 
 /* Reads an alert's metric directly, because the monitor computes it rather than scraping it. */
-static bool alert_read(struct world *world, const char *name, struct value *value)
+static bool read_alert_metric(struct world *world, const char *name, struct value *value)
 {
     struct metric_ref metric;
     struct error error;
@@ -44,14 +44,14 @@ static void append_metric(struct oncall *oncall, struct text_table *table, const
     uint64_t at_ns;
     text_add(text_table_cell(table), name);
     struct text *cell = text_table_cell(table);
-    if (alert_read(call_world(oncall), name, &value)) {
+    if (read_alert_metric(oncall_world(oncall), name, &value)) {
         value_add_screen(cell, &value);
-    } else if (monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
+    } else if (monitor_last_scraped(oncall_world(oncall), name, &value, &at_ns)) {
         value_add_screen(cell, &value);
-        text_printf(cell, CALL_TR(oncall, " (%u s ago)", " (%u초 전)"),
+        text_printf(cell, ONCALL_TR(oncall, " (%u s ago)", " (%u초 전)"),
                     (unsigned)((oncall_now(oncall) - at_ns) / SECOND_NS));
     } else {
-        text_add(cell, CALL_TR(oncall, "no data", "데이터 없음"));
+        text_add(cell, ONCALL_TR(oncall, "no data", "데이터 없음"));
     }
     text_table_end_row(table);
 }
@@ -62,19 +62,19 @@ static bool may_print(struct oncall *oncall, const char *name)
 {
     struct metric_ref metric;
     struct error error;
-    if (component_find(call_world(oncall), name))
+    if (component_find(oncall_world(oncall), name))
         return true;
-    if (rules_secret_metric(name)) {
-        call_log_unavailable(oncall, name);
+    if (rules_is_secret_metric(name)) {
+        transcript_add_unavailable(oncall, name);
         return false;
     }
-    if (!world_metric(call_world(oncall), name, &metric, &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+    if (!world_metric(oncall_world(oncall), name, &metric, &error)) {
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
     if (metric.form == METRIC_NOW)
         return true;
-    call_log_unavailable(oncall, name);
+    transcript_add_unavailable(oncall, name);
     return false;
 }
 
@@ -85,7 +85,7 @@ static bool may_query(struct oncall *oncall, const struct query_words *query)
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-0123456789";
     struct error error;
-    for (const char *at = query->words; *at && !query->alert; at++) {
+    for (const char *at = query->expression; *at && !query->alert; at++) {
         char metric[NAME_BYTES];
         size_t bytes = strspn(at, letters);
         snprintf(metric, sizeof metric, ".%.*s", (int)bytes, at);
@@ -93,14 +93,14 @@ static bool may_query(struct oncall *oncall, const struct query_words *query)
             *c = '_';
         for (char *c = metric; *c; c++)
             *c = ascii_lower(*c);
-        if (at[bytes] != '.' && rules_secret_metric(metric)) {
-            call_log_unavailable(oncall, metric + 1);
+        if (at[bytes] != '.' && rules_is_secret_metric(metric)) {
+            transcript_add_unavailable(oncall, metric + 1);
             return false;
         }
     }
-    if (monitor_query_check(call_world(oncall), query, &error))
+    if (monitor_query_check(oncall_world(oncall), query, &error))
         return true;
-    call_log_error(oncall, ONCALL_REFUSED, &error);
+    transcript_add_error(oncall, ONCALL_REJECTED, &error);
     return false;
 }
 
@@ -109,10 +109,10 @@ static bool may_print_all(struct oncall *oncall, const struct command *command)
     struct query_words query;
     struct error error;
     if (!need_count(command, 2, COMMAND_WORDS, "print NAME.METRIC | ALERT | EXPRESSION", &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return false;
     }
-    if (monitor_query_read(call_world(oncall), command, &query))
+    if (monitor_query_read(oncall_world(oncall), command, &query))
         return may_query(oncall, &query);
     for (unsigned i = 1; i < command->count; i++)
         if (!may_print(oncall, command_word(command, i)))
@@ -123,14 +123,14 @@ static bool may_print_all(struct oncall *oncall, const struct command *command)
 /* A component's name stands for every metric that the monitor has scraped from it. */
 static void append_component(struct oncall *oncall, struct text_table *table, uint32_t id)
 {
-    struct world *world = call_world(oncall);
+    struct world *world = oncall_world(oncall);
     const char *owner = component_at(world, id)->name;
     bool has_any = false;
     for (unsigned i = 0; i < component_metric_count(world, id); i++) {
         char name[2 * NAME_BYTES];
         text_printf(&TEXT(name), "%s.%s", owner, component_metric_name(world, id, i));
-        if (rules_secret_metric(name) ||
-            !monitor_scraped(world, name, &(struct value){0}, &(uint64_t){0}))
+        if (rules_is_secret_metric(name) ||
+            !monitor_last_scraped(world, name, &(struct value){0}, &(uint64_t){0}))
             continue;
         append_metric(oncall, table, name);
         has_any = true;
@@ -139,18 +139,19 @@ static void append_component(struct oncall *oncall, struct text_table *table, ui
         append_metric(oncall, table, owner);
 }
 
-static void print_answer(struct oncall *oncall, const struct command *command, struct text *text)
+static void append_print_output(struct oncall *oncall, const struct command *command,
+                                struct text *text)
 {
     struct query_words query;
-    if (monitor_query_read(call_world(oncall), command, &query)) {
+    if (monitor_query_read(oncall_world(oncall), command, &query)) {
         if (may_query(oncall, &query))
-            monitor_query_add(text, call_world(oncall), &query, oncall->options.language);
+            monitor_query_add(text, oncall_world(oncall), &query, oncall->options.language);
         return;
     }
     struct text_table table = text_table_begin(text, oncall->options.language);
     TEXT_TABLE_COLUMNS(&table, {.width = 31});
     for (unsigned i = 1; i < command->count; i++) {
-        uint32_t id = component_find(call_world(oncall), command_word(command, i));
+        uint32_t id = component_find(oncall_world(oncall), command_word(command, i));
         if (id)
             append_component(oncall, &table, id);
         else
@@ -161,11 +162,11 @@ static void print_answer(struct oncall *oncall, const struct command *command, s
 
 /* --- show: the configuration file and the log ------------------------------------------------- */
 
-static bool is_default(const struct parameter *row, uint64_t value, const char *words)
+static bool is_default(const struct parameter *row, uint64_t value, const char *value_text)
 {
     struct error error;
     uint64_t initial;
-    if (strcmp(words, row->initial) == 0)
+    if (strcmp(value_text, row->initial) == 0)
         return true;
     return row->unit != UNIT_TEXT &&
            value_parse(row->initial, row->unit, row->named, &initial, &error) && initial == value;
@@ -173,16 +174,17 @@ static bool is_default(const struct parameter *row, uint64_t value, const char *
 
 static void append_config_file(struct text_table *table, const struct world *world, uint32_t id)
 {
-    const struct component *part = component_at(world, id);
+    const struct component *component = component_at(world, id);
     const struct kind *kind = component_kind(world, id);
-    const uint64_t *values = arena_at(&world->region, part->file ? part->file : part->running);
+    const uint64_t *values =
+        arena_at(&world->region, component->file ? component->file : component->running);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
-        char words[COMMAND_BYTES];
-        parameter_add(&TEXT_CLEARED(words), world, &kind->parameters[i], values[i]);
-        if (is_default(&kind->parameters[i], values[i], words))
+        char value_text[COMMAND_BYTES];
+        parameter_add(&TEXT_CLEARED(value_text), world, &kind->parameters[i], values[i]);
+        if (is_default(&kind->parameters[i], values[i], value_text))
             continue; /* A real configuration file would omit defaults. */
         text_add(text_table_cell(table), kind->parameters[i].name);
-        text_add(text_table_cell(table), words);
+        text_add(text_table_cell(table), value_text);
         text_table_end_row(table);
     }
 }
@@ -190,27 +192,28 @@ static void append_config_file(struct text_table *table, const struct world *wor
 /* A route shows its code, and a process names the routes that it runs. */
 static void append_code(struct oncall *oncall, struct text *text, uint32_t id)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     unsigned kind = component_at(world, id)->kind;
     uint32_t routes[ROUTES_MAX];
     uint32_t count =
         kind == KIND_SERVER || kind == KIND_WORKER ? routes_served(world, id, routes) : 0;
     if (kind == KIND_ROUTE)
         route_listing_add(text, world, id, oncall->options.language);
-    text_add(text, count ? CALL_TR(oncall, " routes\n", " 라우트\n") : "");
+    text_add(text, count ? ONCALL_TR(oncall, " routes\n", " 라우트\n") : "");
     for (uint32_t i = 0; i < count; i++)
         text_printf(text, "  show %s\n", component_at(world, routes[i])->name);
 }
 
-static void show_answer(struct oncall *oncall, const struct command *command, struct text *text)
+static void append_show_output(struct oncall *oncall, const struct command *command,
+                               struct text *text)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     uint32_t id = component_find(world, command_word(command, 1));
     struct error error;
     if (!id) {
         if (need_count(command, 2, 3, "show NAME [log]", &error))
-            need_component(call_world(oncall), command, 1, &error);
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+            need_component(oncall_world(oncall), command, 1, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return;
     }
     if (text_same_key(command_word(command, 2), "log")) {
@@ -218,40 +221,41 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
         text_add(text, text->used ? "" : "-- No entries --\n");
         return;
     }
-    const struct component *part = component_at(world, id);
+    const struct component *component = component_at(world, id);
     struct text_table table = text_table_begin(text, oncall->options.language);
     TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 29}, {.gap = 1});
-    text_printf(text, "%s  %s", part->name, component_kind(world, id)->name);
-    if (part->machine && part->machine != id)
-        text_printf(text, "  on %s", component_at(world, part->machine)->name);
+    text_printf(text, "%s  %s", component->name, component_kind(world, id)->name);
+    if (component->machine && component->machine != id)
+        text_printf(text, "  on %s", component_at(world, component->machine)->name);
     text_add_char(text, '\n');
-    if (world_reach(world, id).end == REACHABILITY_REFUSED)
-        text_add(text, CALL_TR(oncall, " The process is not running.\n",
-                               " 프로세스가 실행 중이 아닙니다.\n"));
-    size_t before = text->used;
-    text_printf(text, "%s\n", CALL_TR(oncall, " configuration file", " 설정 파일"));
-    size_t file = text->used;
+    if (reachability_check(world, id).status == REACHABILITY_REFUSED)
+        text_add(text, ONCALL_TR(oncall, " The process is not running.\n",
+                                 " 프로세스가 실행 중이 아닙니다.\n"));
+    size_t heading_start = text->used;
+    text_printf(text, "%s\n", ONCALL_TR(oncall, " configuration file", " 설정 파일"));
+    size_t file_start = text->used;
     append_config_file(&table, world, id);
-    if (text->used == file)
-        text->at[text->used = before] = 0;
+    if (text->used == file_start)
+        text->at[text->used = heading_start] = 0;
     append_code(oncall, text, id);
-    before = text->used;
-    text_printf(text, "%s\n", CALL_TR(oncall, " log", " 로그"));
-    size_t log = text->used;
+    heading_start = text->used;
+    text_printf(text, "%s\n", ONCALL_TR(oncall, " log", " 로그"));
+    size_t log_start = text->used;
     component_log_add(world, id, text, LOG_LINES);
-    if (text->used == log)
-        text->at[text->used = before] = 0;
+    if (text->used == log_start)
+        text->at[text->used = heading_start] = 0;
     text_table_end(&table);
 }
 
 /* --- tell ------------------------------------------------------------------------------------- */
 
-static void tell_answer(struct oncall *oncall, const struct command *command, struct text *text)
+static void append_tell_output(struct oncall *oncall, const struct command *command,
+                               struct text *text)
 {
     struct error error;
     oncall->capture = text;
     if (!session_command(oncall->session, command, &error))
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
     oncall->capture = NULL;
 }
 
@@ -260,102 +264,107 @@ static void tell_answer(struct oncall *oncall, const struct command *command, st
 /* Returns the component that the command must reach, or 0 if there is none. This is the target
  * itself for `tell`, the monitor for a query, and otherwise the target's host, to log in to. */
 static uint32_t command_target_to_reach(const struct oncall *oncall, const struct command *command,
-                                        enum act act)
+                                        enum command_kind kind)
 {
-    static const char *const outside[] = {"isolate", "heal", "power-on",
-                                          "machine", "add",  "silence"};
-    const struct world *world = call_world(oncall);
+    static const char *const hostless_verbs[] = {"isolate", "heal", "power-on",
+                                                 "machine", "add",  "silence"};
+    const struct world *world = oncall_world(oncall);
     struct query_words query;
-    uint32_t id = rules_part(world, command);
-    if (act == ACT_PRINT && monitor_query_read(world, command, &query))
+    uint32_t id = rules_find_target(world, command);
+    if (kind == COMMAND_KIND_PRINT && monitor_query_read(world, command, &query))
         return component_next(world, 0, KIND_MONITOR);
-    if (!id || act == ACT_PRINT)
+    if (!id || kind == COMMAND_KIND_PRINT)
         return 0;
-    for (size_t i = 0; i < sizeof outside / sizeof *outside; i++)
-        if (strcmp(command_word(command, 0), outside[i]) == 0)
+    for (size_t i = 0; i < sizeof hostless_verbs / sizeof *hostless_verbs; i++)
+        if (strcmp(command_word(command, 0), hostless_verbs[i]) == 0)
             return 0; /* These commands need no login to the host. */
-    return act == ACT_TELL ? id : component_at(world, id)->machine;
+    return kind == COMMAND_KIND_TELL ? id : component_at(world, id)->machine;
 }
 
-bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
-                       struct reachability *reach)
+bool diagnostic_is_unreachable(const struct oncall *oncall, const struct command *command,
+                               enum command_kind kind, struct reachability *reach)
 {
-    uint32_t id = command_target_to_reach(oncall, command, act);
+    uint32_t id = command_target_to_reach(oncall, command, kind);
     if (!id)
         return false;
-    *reach = world_reach(call_world(oncall), id);
-    return reach->end != REACHABILITY_ANSWERS;
+    *reach = reachability_check(oncall_world(oncall), id);
+    return reach->status != REACHABILITY_OK;
 }
 
-void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act)
+void diagnostic_begin(struct oncall *oncall, const struct command *command, enum command_kind kind)
 {
     struct reachability reach;
-    uint64_t takes_ns = act == ACT_TELL ? TELL_NS : act == ACT_PRINT ? PRINT_NS : SHOW_NS;
-    if (act == ACT_PRINT && !may_print_all(oncall, command))
+    uint64_t duration_ns = kind == COMMAND_KIND_TELL    ? TELL_NS
+                           : kind == COMMAND_KIND_PRINT ? PRINT_NS
+                                                        : SHOW_NS;
+    if (kind == COMMAND_KIND_PRINT && !may_print_all(oncall, command))
         return;
-    if (inquiry_unreached(oncall, command, act, &reach))
-        takes_ns =
-            reach.waits_ns == TIME_NEVER ? NO_RESPONSE_TIMEOUT_NS : reach.waits_ns + SECOND_NS;
-    oncall->hand =
-        (struct hand){.busy = true, .act = act, .until_ns = oncall_now(oncall) + takes_ns};
-    oncall->hand.command = *command;
+    if (diagnostic_is_unreachable(oncall, command, kind, &reach))
+        duration_ns =
+            reach.delay_ns == TIME_NEVER ? NO_RESPONSE_TIMEOUT_NS : reach.delay_ns + SECOND_NS;
+    oncall->diagnostic = (struct diagnostic){
+        .busy = true, .kind = kind, .until_ns = oncall_now(oncall) + duration_ns};
+    oncall->diagnostic.command = *command;
 }
 
-void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
+void diagnostic_wait(struct oncall *oncall, uint64_t wait_ns)
 {
-    oncall->hand = (struct hand){
-        .busy = true, .act = ACT_CLOSED, .until_ns = oncall_now(oncall) + waits_ns + SECOND_NS};
+    oncall->diagnostic = (struct diagnostic){.busy = true,
+                                             .kind = COMMAND_KIND_UNAVAILABLE,
+                                             .until_ns = oncall_now(oncall) + wait_ns + SECOND_NS};
 }
 
 /* If the target is unreachable, appends the error that the client program would print, or a note
  * that there was no response, and returns true. */
-static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct text *text)
+static bool append_unreachable_error(struct oncall *oncall, const struct diagnostic *diagnostic,
+                                     struct text *text)
 {
     struct reachability reach;
-    if (!inquiry_unreached(oncall, &hand->command, hand->act, &reach))
+    if (!diagnostic_is_unreachable(oncall, &diagnostic->command, diagnostic->kind, &reach))
         return false;
-    if (reach.end == REACHABILITY_SILENT)
-        text_add(text, CALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
-                               "(응답이 없어 Ctrl-C로 중단했습니다)"));
-    reachability_append_error(text, call_world(oncall),
-                              command_target_to_reach(oncall, &hand->command, hand->act),
-                              reach.end);
+    if (reach.status == REACHABILITY_NO_RESPONSE)
+        text_add(text, ONCALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
+                                 "(응답이 없어 Ctrl-C로 중단했습니다)"));
+    reachability_append_error(
+        text, oncall_world(oncall),
+        command_target_to_reach(oncall, &diagnostic->command, diagnostic->kind), reach.status);
     return true;
 }
 
-void inquiry_end(struct oncall *oncall)
+void diagnostic_end(struct oncall *oncall)
 {
-    const struct hand hand = oncall->hand;
+    const struct diagnostic diagnostic = oncall->diagnostic;
     struct text text = {xmalloc(MAX_OUTPUT_BYTES), MAX_OUTPUT_BYTES, 0, false};
     text_clear(&text);
-    oncall->hand.busy = false;
+    oncall->diagnostic.busy = false;
     struct shell *shell = session_shell(oncall->session);
-    bool unanswered = hand.act == ACT_CLOSED || is_unanswered(oncall, &hand, &text);
-    if (hand.act == ACT_CLOSED)
-        text_add(&text, shell->said);
+    bool unanswered = diagnostic.kind == COMMAND_KIND_UNAVAILABLE ||
+                      append_unreachable_error(oncall, &diagnostic, &text);
+    if (diagnostic.kind == COMMAND_KIND_UNAVAILABLE)
+        text_add(&text, shell->output);
     else if (unanswered)
-        bet_void(oncall); /* A command that was never delivered changed nothing. */
-    else if (hand.act == ACT_TELL)
-        tell_answer(oncall, &hand.command, &text);
-    else if (hand.act == ACT_PRINT)
-        print_answer(oncall, &hand.command, &text);
-    else if (hand.act == ACT_SHOW)
-        show_answer(oncall, &hand.command, &text);
+        prediction_discard(oncall); /* A command that was never delivered changed nothing. */
+    else if (diagnostic.kind == COMMAND_KIND_TELL)
+        append_tell_output(oncall, &diagnostic.command, &text);
+    else if (diagnostic.kind == COMMAND_KIND_PRINT)
+        append_print_output(oncall, &diagnostic.command, &text);
+    else if (diagnostic.kind == COMMAND_KIND_SHOW)
+        append_show_output(oncall, &diagnostic.command, &text);
     else
-        change_now(oncall, &hand.command);
+        change_apply(oncall, &diagnostic.command);
     if (!unanswered) {
         shell_filter(shell, &text);
         shell->failed = shell_has_failed(shell, &text);
-        shell_enter(shell, &text, oncall->options.language);
+        shell_complete_login(shell, &text, oncall->options.language);
     }
-    shell->failed = shell->failed || (unanswered && hand.act != ACT_CLOSED);
-    said_typed(oncall)->acts = said_typed(oncall)->changes;
+    shell->failed = shell->failed || (unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE);
+    transcript_last_command(oncall)->took_effect = transcript_last_command(oncall)->is_change;
     if (text.used) {
-        call_log(oncall, ONCALL_ANSWER, text.at);
-        struct said *answer = &oncall->said[oncall->said_count - 1];
-        answer->subject = rules_part(call_world(oncall), &hand.command);
-        answer->unanswered = unanswered && hand.act != ACT_CLOSED;
+        transcript_add(oncall, ONCALL_OUTPUT, text.at);
+        struct transcript_entry *entry = &oncall->transcript[oncall->transcript_count - 1];
+        entry->subject = rules_find_target(oncall_world(oncall), &diagnostic.command);
+        entry->unreachable = unanswered && diagnostic.kind != COMMAND_KIND_UNAVAILABLE;
     }
     free(text.at);
-    typing_continue_chain(oncall);
+    prompt_continue_chain(oncall);
 }

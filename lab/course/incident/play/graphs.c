@@ -41,7 +41,7 @@ static struct heading heading_of(const char *metric)
     return (struct heading){.title = {{metric, metric}}};
 }
 
-static void take_seconds(void *seconds, const struct promql_row *row)
+static void store_seconds(void *seconds, const struct promql_row *row)
 {
     *(double *)seconds = row->value;
 }
@@ -49,7 +49,8 @@ static void take_seconds(void *seconds, const struct promql_row *row)
 /* The p99 gauge covers only the second before a scrape, but the rates beside it cover the whole
  * interval. The histogram of that interval therefore decides the bucket. Buckets are wide, so the
  * gauge, if it has a value, gives the position within the bucket. */
-static void p99_cover_interval(struct world *world, const char *metric, struct scraped *point)
+static void widen_p99_to_interval(struct world *world, const char *metric,
+                                  struct graph_point *point)
 {
     uint32_t monitor = component_next(world, 0, KIND_MONITOR);
     int interval = parameter_find(&monitor_kind, "scrape_interval");
@@ -59,43 +60,43 @@ static void p99_cover_interval(struct world *world, const char *metric, struct s
     text_printf(&TEXT(query),
                 "histogram_quantile(0.99, rate(%.*s.latency_bucket[%" PRIu64 "ms])) > 0",
                 (int)strcspn(metric, "."), metric, two_scrapes_ms);
-    if (!promql_evaluate(world, monitor_samples(world), query, point->at_ns, take_seconds,
+    if (!promql_evaluate(world, monitor_samples(world), query, point->at_ns, store_seconds,
                          &seconds))
         return;
     uint64_t p99_ns = (uint64_t)(seconds * (double)SECOND_NS), lower_ns = 0;
     unsigned bucket = 1;
     while (bucket_bound_ns(bucket) <= p99_ns)
         lower_ns = bucket_bound_ns(bucket++);
-    if (point->known)
+    if (point->has_value)
         p99_ns = min_u64(max_u64((uint64_t)point->number, lower_ns), bucket_bound_ns(bucket));
-    *point = (struct scraped){point->at_ns, true, (int64_t)p99_ns};
+    *point = (struct graph_point){point->at_ns, true, (int64_t)p99_ns};
 }
 
-static uint32_t graph_read(struct world *world, const char *metric, uint64_t from_ns,
-                           uint64_t to_ns, struct scraped *points, uint32_t max)
+static uint32_t read_graph_points(struct world *world, const char *metric, uint64_t from_ns,
+                                  uint64_t to_ns, struct graph_point *points, uint32_t max)
 {
     uint32_t count = monitor_graph(world, metric, from_ns, to_ns, points, max);
     if (strcmp(metric + strcspn(metric, "."), ".last_latency_p99") == 0)
         for (uint32_t i = 0; i < count; i++)
-            p99_cover_interval(world, metric, &points[i]);
+            widen_p99_to_interval(world, metric, &points[i]);
     return count;
 }
 
 /* Gets the last scraped value of a metric. Returns false if there was no recent scrape, or if it
  * had no value. */
-static bool scraped_last(struct world *world, const char *metric, int64_t *number)
+static bool read_last_scrape(struct world *world, const char *metric, int64_t *number)
 {
-    struct scraped points[LAST_POINTS];
+    struct graph_point points[LAST_POINTS];
     uint64_t now_ns = world->now_ns,
              from_ns = now_ns > RECENT_SCRAPE_NS ? now_ns - RECENT_SCRAPE_NS : 0;
-    uint32_t count = graph_read(world, metric, from_ns, now_ns, points, LAST_POINTS);
-    if (count == 0 || !points[count - 1].known)
+    uint32_t count = read_graph_points(world, metric, from_ns, now_ns, points, LAST_POINTS);
+    if (count == 0 || !points[count - 1].has_value)
         return false;
     *number = points[count - 1].number;
     return true;
 }
 
-static bool is_of_machine(const struct oncall_graph *graph)
+static bool is_cpu_graph(const struct oncall_graph *graph)
 {
     const char *dot = strchr(graph->metric, '.');
     return dot && strcmp(dot, ".cpu") == 0;
@@ -107,25 +108,25 @@ static void qualify_graph_titles(struct oncall *oncall, struct oncall_graph *gra
 {
     bool needs_prefix[ONCALL_GRAPHS] = {false};
     for (uint32_t i = 0; i < count; i++)
-        needs_prefix[i] = is_of_machine(&graphs[i]);
+        needs_prefix[i] = is_cpu_graph(&graphs[i]);
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = 0; k < count; k++)
             needs_prefix[i] =
-                needs_prefix[i] || (k != i && strcmp(graphs[i].words, graphs[k].words) == 0);
+                needs_prefix[i] || (k != i && strcmp(graphs[i].title, graphs[k].title) == 0);
     for (uint32_t i = 0; i < count; i++) {
         struct text heading = TEXT(oncall->headings[i]);
         if (!needs_prefix[i])
             continue;
         text_clear(&heading);
         text_add_bytes(&heading, graphs[i].metric, strcspn(graphs[i].metric, "."));
-        text_printf(&heading, " %s", graphs[i].words);
-        graphs[i].words = oncall->headings[i];
+        text_printf(&heading, " %s", graphs[i].title);
+        graphs[i].title = oncall->headings[i];
     }
 }
 
 uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_GRAPHS])
 {
-    struct world *world = call_world(oncall);
+    struct world *world = oncall_world(oncall);
     uint32_t count = 0;
     const char *name;
     for (uint32_t i = 0;
@@ -138,10 +139,10 @@ uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_
         struct oncall_graph *graph = &graphs[count];
         *graph = (struct oncall_graph){.metric = name,
                                        .measure = heading_of(name).measure,
-                                       .words = heading_of(name).title.in[oncall->options.language],
+                                       .title = heading_of(name).title.in[oncall->options.language],
                                        .unit = row->unit,
-                                       .rate = row->type == METRIC_COUNTER};
-        graph->known = scraped_last(world, name, &graph->number);
+                                       .is_rate = row->type == METRIC_COUNTER};
+        graph->known = read_last_scrape(world, name, &graph->number);
         count++;
     }
     qualify_graph_titles(oncall, graphs, count);
@@ -153,21 +154,22 @@ static void add_sample(int64_t *sum, int64_t number)
     *sum = (*sum < 0 ? 0 : *sum) + number;
 }
 
-static void add_rate(struct world *world, int64_t *sum, const char *of, const char *metric)
+static void add_rate(struct world *world, int64_t *sum, const char *graph_metric,
+                     const char *metric)
 {
     char name[2 * NAME_BYTES];
     int64_t rate;
-    text_printf(&TEXT(name), "%.*s.%s", (int)strcspn(of, "."), of, metric);
-    if (scraped_last(world, name, &rate))
+    text_printf(&TEXT(name), "%.*s.%s", (int)strcspn(graph_metric, "."), graph_metric, metric);
+    if (read_last_scrape(world, name, &rate))
         add_sample(sum, rate);
 }
 
 struct oncall_status oncall_status(struct oncall *oncall)
 {
-    struct world *world = call_world(oncall);
+    struct world *world = oncall_world(oncall);
     struct oncall_graph graphs[ONCALL_GRAPHS];
     struct oncall_status status = {.failed = -1, .latency_ns = -1, .succeeded = -1};
-    struct text clients = TEXT(status.failed_on);
+    struct text clients = TEXT(status.counted_clients);
     for (uint32_t i = 0, count = oncall_graphs(oncall, graphs); i < count; i++) {
         const struct oncall_graph *graph = &graphs[i];
         struct value total;
@@ -175,7 +177,7 @@ struct oncall_status oncall_status(struct oncall *oncall)
         if (graph->measure == ONCALL_LATENCY && graph->known && graph->number > status.latency_ns)
             status.latency_ns = graph->number;
         if (graph->measure == ONCALL_ERRORS &&
-            monitor_scraped(world, graph->metric, &total, &at_ns)) {
+            monitor_last_scraped(world, graph->metric, &total, &at_ns)) {
             text_printf(&clients, "%s%.*s", status.failed < 0 ? "" : ", ",
                         (int)strcspn(graph->metric, "."), graph->metric);
             add_sample(&status.failed, total.number);
@@ -190,15 +192,16 @@ struct oncall_status oncall_status(struct oncall *oncall)
 }
 
 uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, uint64_t to_ns,
-                       struct scraped *points, uint32_t max_count)
+                       struct graph_point *points, uint32_t max_count)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     if (graph >= oncall_graphs(oncall, graphs))
         return 0;
-    return graph_read(call_world(oncall), graphs[graph].metric, from_ns, to_ns, points, max_count);
+    return read_graph_points(oncall_world(oncall), graphs[graph].metric, from_ns, to_ns, points,
+                             max_count);
 }
 
-void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_t number)
+void oncall_graph_value_add(struct text *to, const struct oncall_graph *graph, int64_t number)
 {
     const struct value value = {.unit = (uint32_t)graph->unit, .number = number};
     if (graph->unit == UNIT_PERCENT) { /* The value is in thousandths of a percent. */
@@ -207,7 +210,7 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
         return;
     }
     value_add_screen(to, &value);
-    if (graph->rate)
+    if (graph->is_rate)
         text_add(to, "/s");
 }
 
@@ -218,21 +221,21 @@ void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_
 
 uint64_t graphs_fault_ns(const struct oncall *oncall)
 {
-    return oncall->happened_count ? oncall->happened[0].at_ns : 0;
+    return oncall->script_event_count ? oncall->script_events[0].at_ns : 0;
 }
 
 /* Returns whether the value is within the range of the scrapes before the fault, with a margin
  * for random variation. */
 static bool is_graph_normal(struct oncall *oncall, const struct oncall_graph *graph)
 {
-    struct scraped points[LAST_POINTS];
+    struct graph_point points[LAST_POINTS];
     uint64_t to_ns = graphs_fault_ns(oncall),
              from_ns = to_ns > BASELINE_WINDOW_NS ? to_ns - BASELINE_WINDOW_NS : 0;
     uint32_t count =
-        graph_read(call_world(oncall), graph->metric, from_ns, to_ns, points, LAST_POINTS);
+        read_graph_points(oncall_world(oncall), graph->metric, from_ns, to_ns, points, LAST_POINTS);
     int64_t low = INT64_MAX, high = INT64_MIN;
     for (uint32_t i = 0; i < count; i++) {
-        if (!points[i].known)
+        if (!points[i].has_value)
             continue;
         low = points[i].number < low ? points[i].number : low;
         high = points[i].number > high ? points[i].number : high;
@@ -242,7 +245,7 @@ static bool is_graph_normal(struct oncall *oncall, const struct oncall_graph *gr
     return graph->number >= low - low / 4 && graph->number <= high + high / 2;
 }
 
-unsigned graphs_unusual(struct oncall *oncall)
+unsigned graphs_find_abnormal(struct oncall *oncall)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     uint32_t count = oncall_graphs(oncall, graphs);
@@ -253,16 +256,16 @@ unsigned graphs_unusual(struct oncall *oncall)
 }
 
 /* An idle CPU that has doubled is unusual, but its graph, which goes up to 100%, looks flat. */
-unsigned graphs_to_bet_on(struct oncall *oncall)
+unsigned graphs_find_predictable(struct oncall *oncall)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
     uint32_t count = oncall_graphs(oncall, graphs);
-    unsigned unusual = graphs_unusual(oncall);
+    unsigned unusual = graphs_find_abnormal(oncall);
     for (uint32_t i = 0; i < count; i++)
-        if (is_of_machine(&graphs[i]) && graphs[i].known && graphs[i].number < IDLE_CPU)
+        if (is_cpu_graph(&graphs[i]) && graphs[i].known && graphs[i].number < IDLE_CPU)
             unusual &= ~(1u << i);
     for (uint32_t i = 0; i < count; i++)
-        if (unusual >> i & 1 && !is_of_machine(&graphs[i]))
+        if (unusual >> i & 1 && !is_cpu_graph(&graphs[i]))
             return unusual;
     return 0;
 }

@@ -13,10 +13,10 @@
 struct oncall_group {
     char names[ONCALL_GROUP_MAX][ONCALL_NAME_BYTES];
     uint32_t count;
-    uint32_t turn; /* The number of times that the roles have rotated. */
-    bool there;    /* If false, the names are only remembered, and one person is playing alone. */
+    uint32_t rotations; /* The number of times that the roles have rotated. */
+    bool is_active; /* If false, the names are only remembered, and one person is playing alone. */
 };
-struct oncall_group *oncall_group(struct oncall *oncall); /* Survives oncall_again. */
+struct oncall_group *oncall_group(struct oncall *oncall); /* Survives oncall_replay. */
 void oncall_group_join(struct oncall_group *group, const char *name);
 /* Returns the person who currently has this role, or "" if there is no group. In a group of two,
  * one person has two roles. */
@@ -24,13 +24,18 @@ const char *oncall_role_person(const struct oncall *oncall, enum oncall_role rol
 
 /* --- Chat lines (chat_commands.c) ------------------------------------------------------------- */
 
-enum oncall_line { ONCALL_LINE_TALK, ONCALL_LINE_NOTE, ONCALL_LINE_BET, ONCALL_LINE_COMMAND };
+enum oncall_line {
+    ONCALL_LINE_SMALL_TALK,
+    ONCALL_LINE_NOTE,
+    ONCALL_LINE_PREDICTION,
+    ONCALL_LINE_COMMAND
+};
 /* Classifies a chat line. A line without an author is a command, as if it were typed,
  * unless it starts with `#` or is a graph number. */
-enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *who,
+enum oncall_line oncall_classify_line(const struct oncall *oncall, const char *author,
                                       const char *text);
 /* Queues a chat line. Returns false if the queue is full. */
-bool oncall_chat_enqueue(struct oncall *oncall, const char *who, const char *text);
+bool oncall_chat_enqueue(struct oncall *oncall, const char *author, const char *text);
 /* Runs the queued lines that are ready. A diagnostic command runs at once, but a change waits
  * until an empty line is typed. */
 void oncall_chat_run_queued(struct oncall *oncall);
@@ -42,19 +47,20 @@ bool oncall_dismiss_question(struct oncall *oncall);
 
 /* --- Predictions (repair_predictions.c) ------------------------------------------------------- */
 
-enum oncall_outcome { ONCALL_OPEN, ONCALL_RIGHT, ONCALL_WRONG };
-struct oncall_bet {
-    char who[ONCALL_NAME_BYTES]; /* "" for the person at the keyboard. */
-    uint32_t graph;              /* 1 to 4, or 0 for "not sure". */
-    uint32_t said;               /* The transcript index of the command. */
+enum oncall_outcome { ONCALL_OPEN, ONCALL_CORRECT, ONCALL_INCORRECT };
+struct oncall_prediction {
+    char author[ONCALL_NAME_BYTES]; /* "" for the person at the keyboard. */
+    uint32_t graph;                 /* 1 to 4, or 0 for "not sure". */
+    uint32_t entry_index;           /* The transcript index of the command. */
     /* The prediction is right if the graph was normal one minute after the change took effect. */
     enum oncall_outcome outcome;
 };
 /* Gets the predictions on the pending change, and returns their number. */
-uint32_t oncall_bets_open(const struct oncall *oncall, const struct oncall_bet **bets);
+uint32_t oncall_open_predictions(const struct oncall *oncall,
+                                 const struct oncall_prediction **predictions);
 /* Returns a bit for each graph that can be chosen in a prediction now. The lowest bit is graph
  * 1. */
-unsigned oncall_bet_graphs(const struct oncall *oncall);
+unsigned oncall_predictable_graphs(const struct oncall *oncall);
 
 /* --- The retrospective (outcome_summary.c) ---------------------------------------------------- */
 
@@ -62,10 +68,10 @@ unsigned oncall_bet_graphs(const struct oncall *oncall);
 const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question);
 /* Returns the question that a line answers: the one with its number ("2. the log"), the one
  * assigned to its author, or the next unanswered one. Returns ONCALL_QUESTIONS if none is left. */
-uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *who,
-                                     const char **words);
-void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *who,
-                           const char *words);
+uint32_t oncall_retro_match_question(const struct oncall *oncall, const char *author,
+                                     const char **answer);
+void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *author,
+                           const char *answer);
 /* Appends one sentence on how the incident ended. The alternatives must have been simulated
  * first. */
 void oncall_verdict_add(struct oncall *oncall, struct text *to);

@@ -11,31 +11,31 @@
 
 static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
 {
-    uint32_t way = way_find(world, from, to);
-    return way && way_at(world, way)->cut;
+    uint32_t path = way_find(world, from, to);
+    return path && way_at(world, path)->cut;
 }
 
-static void cut_add(struct isolation *isolation, const struct world *world, uint32_t from,
-                    uint32_t to)
+static void record_existing_cut(struct isolation *isolation, const struct world *world,
+                                uint32_t from, uint32_t to)
 {
     if (isolation->count == CUTS_MAX || !is_cut(world, from, to))
         return;
-    isolation->ways[isolation->count][0] = from;
-    isolation->ways[isolation->count++][1] = to;
+    isolation->cut_links[isolation->count][0] = from;
+    isolation->cut_links[isolation->count++][1] = to;
 }
 
 void isolation_begin(struct oncall *oncall, const char *machine)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     uint32_t id = component_find(world, machine);
-    if (isolation_is(oncall, machine) || oncall->isolation_count == ORDERS_MAX)
+    if (isolation_is_active(oncall, machine) || oncall->isolation_count == PENDING_CHANGES_MAX)
         return;
     struct isolation *isolation = &oncall->isolations[oncall->isolation_count++];
     memset(isolation, 0, sizeof *isolation);
     snprintf(isolation->machine, sizeof isolation->machine, "%s", machine);
     for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
-        cut_add(isolation, world, id, other);
-        cut_add(isolation, world, other, id);
+        record_existing_cut(isolation, world, id, other);
+        record_existing_cut(isolation, world, other, id);
     }
 }
 
@@ -47,14 +47,14 @@ static int32_t isolation_find(const struct oncall *oncall, const char *machine)
     return -1;
 }
 
-bool isolation_is(const struct oncall *oncall, const char *machine)
+bool isolation_is_active(const struct oncall *oncall, const char *machine)
 {
     return isolation_find(oncall, machine) >= 0;
 }
 
 void isolation_end(struct oncall *oncall, const char *machine)
 {
-    struct world *world = call_world(oncall);
+    struct world *world = oncall_world(oncall);
     int32_t index = isolation_find(oncall, machine);
     if (index < 0)
         return;
@@ -63,8 +63,8 @@ void isolation_end(struct oncall *oncall, const char *machine)
     for (uint32_t i = 0; i < isolation.count; i++) {
         struct command cut;
         struct error error;
-        command_of(&cut, "cut", component_at(world, isolation.ways[i][0])->name, "->",
-                   component_at(world, isolation.ways[i][1])->name, (const char *)NULL);
+        command_of(&cut, "cut", component_at(world, isolation.cut_links[i][0])->name, "->",
+                   component_at(world, isolation.cut_links[i][1])->name, (const char *)NULL);
         session_command(oncall->session, &cut, &error);
     }
 }

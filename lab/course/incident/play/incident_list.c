@@ -9,42 +9,42 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/paths/content_paths.h"
 
-struct incident *oncall_find(const char *name, enum language language, struct text *why)
+struct incident *oncall_find(const char *name, enum language language, struct text *error_text)
 {
     struct error error;
     bool exists = file_type_of(name) != FILE_TYPE_MISSING;
-    char *path = exists && strchr(name, '/') ? NULL : content_paths_named(SHELF_ON_CALL, name);
-    text_clear(why);
+    char *path = exists && strchr(name, '/') ? NULL : content_paths_find(SHELF_ON_CALL, name);
+    text_clear(error_text);
     if (path || exists) {
-        struct incident *incident = incident_open(path ? path : name, language, why);
+        struct incident *incident = incident_open(path ? path : name, language, error_text);
         free(path);
         return incident;
     }
     error_set(&error, ERROR_NO_INCIDENT, 0, name);
-    error_add(why, &error, language);
+    error_add(error_text, &error, language);
     return NULL;
 }
 
-uint32_t oncall_list_incidents(struct oncall_offer *offers, uint32_t max_count)
+uint32_t oncall_list_incidents(struct oncall_listing *listings, uint32_t max_count)
 {
-    uint32_t count, read = 0;
+    uint32_t count, listed = 0;
     struct content *items = content_paths_list(SHELF_ON_CALL, &count);
-    for (uint32_t i = 0; i < count && read < max_count; i++) {
-        char why[512];
-        struct text text = TEXT(why);
+    for (uint32_t i = 0; i < count && listed < max_count; i++) {
+        char message[512];
+        struct text text = TEXT(message);
         struct incident *incident = incident_open(items[i].path, LANGUAGE_EN, &text);
         if (!incident)
             continue;
-        struct oncall_offer *offer = &offers[read++];
-        offer->number = items[i].number;
-        offer->own = items[i].own;
-        offer->seed = incident->seed;
-        snprintf(offer->id, sizeof offer->id, "%s", incident->id);
+        struct oncall_listing *listing = &listings[listed++];
+        listing->number = items[i].number;
+        listing->user_owned = items[i].own;
+        listing->seed = incident->seed;
+        snprintf(listing->id, sizeof listing->id, "%s", incident->id);
         for (unsigned language = 0; language < LANGUAGES; language++)
-            snprintf(offer->sentence[language], sizeof offer->sentence[0], "%s",
+            snprintf(listing->title[language], sizeof listing->title[0], "%s",
                      incident->text[language].title);
         incident_close(incident);
     }
     content_paths_free(items, count);
-    return read;
+    return listed;
 }

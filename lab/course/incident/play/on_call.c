@@ -6,24 +6,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_NS       SECOND_NS        /* The interval between alert checks. */
-#define QUIET_STEP_NS (60 * SECOND_NS) /* The time that each call advances before the page. */
-#define WAITING_SPEED 60 /* A speed factor that is slow enough to see the graphs move. */
-#define ASLEEP_SPEED  240
+#define STEP_NS SECOND_NS /* The interval between alert checks. */
+#define BEFORE_PAGE_STEP_NS                                                                        \
+    (60 * SECOND_NS)      /* The time that each call advances before the page.                     \
+                           */
+#define WAITING_SPEED  60 /* A speed factor that is slow enough to see the graphs move. */
+#define RESOLVED_SPEED 240
 
-struct world *call_world(const struct oncall *oncall)
+struct world *oncall_world(const struct oncall *oncall)
 {
     return session_variant(oncall->session, 0)->world;
 }
 
 /* --- Session callbacks ------------------------------------------------------------------------ */
 
-static void capture_session_text(void *user, int variant, const char *words)
+static void capture_session_text(void *user, int variant, const char *text)
 {
     struct oncall *oncall = user;
     (void)variant;
     if (oncall->capture)
-        text_add(oncall->capture, words);
+        text_add(oncall->capture, text);
 }
 
 /* Records the script's commands from the fault onward. Typed commands have line number 0, and
@@ -32,27 +34,27 @@ static void record_script_command(void *user, uint64_t time_ns, const struct com
 {
     static const char *const scheduling_verbs[] = {"run", "at", "after", "every", "watch", NULL};
     struct oncall *oncall = user;
-    const uint32_t room = sizeof oncall->happened / sizeof *oncall->happened;
+    const uint32_t capacity = sizeof oncall->script_events / sizeof *oncall->script_events;
     if (command->line == 0 || command->line < oncall->incident->fault_line ||
-        oncall->incident->fault_line == 0 || oncall->happened_count == room)
+        oncall->incident->fault_line == 0 || oncall->script_event_count == capacity)
         return;
     if (strcmp(command_word(command, 0), "set") == 0 && command->count == 2)
         return; /* This is a step of a ramp, whose own line is already recorded. */
-    for (const char *const *plan = scheduling_verbs; *plan; plan++)
-        if (strcmp(command_word(command, 0), *plan) == 0)
+    for (const char *const *verb = scheduling_verbs; *verb; verb++)
+        if (strcmp(command_word(command, 0), *verb) == 0)
             return;
     if (strcmp(command_word(command, 0), "heal") == 0)
         isolation_forget(oncall);
-    struct happened *happened = &oncall->happened[oncall->happened_count++];
-    struct text line = TEXT(happened->line);
-    happened->at_ns = time_ns;
+    struct script_event *event = &oncall->script_events[oncall->script_event_count++];
+    struct text line = TEXT(event->line);
+    event->at_ns = time_ns;
     text_clear(&line);
     language_join(&line, command);
 }
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
-static bool call_begin(struct oncall *oncall, struct error *error)
+static bool start_oncall_session(struct oncall *oncall, struct error *error)
 {
     const struct session_options options = {
         .language = oncall->options.language,
@@ -69,42 +71,42 @@ static bool call_begin(struct oncall *oncall, struct error *error)
     return false;
 }
 
-void call_clear(struct oncall *oncall)
+void oncall_free_run(struct oncall *oncall)
 {
-    ways_close(oncall);
+    comparison_close(oncall);
     session_close(oncall->session);
-    for (uint32_t i = 0; i < oncall->said_count; i++)
-        free(oncall->said[i].words);
-    free(oncall->said);
+    for (uint32_t i = 0; i < oncall->transcript_count; i++)
+        free(oncall->transcript[i].text);
+    free(oncall->transcript);
     for (uint32_t i = 0; i < oncall->history_count; i++)
         free(oncall->history[i]);
     free(oncall->history);
-    free(oncall->moments);
-    free(oncall->tallies);
-    free(oncall->heard);
+    free(oncall->timeline);
+    free(oncall->loss_samples);
+    free(oncall->chat_queue);
 }
 
 /* Resets all state for a new run, except the incident, the options, the group and the previous
  * run's data. */
-bool call_reset(struct oncall *oncall, struct error *error)
+bool oncall_reset(struct oncall *oncall, struct error *error)
 {
     struct incident *incident = oncall->incident;
     struct oncall_options options = oncall->options;
-    struct before before = oncall->before;
+    struct first_run first_run = oncall->first_run;
     struct oncall_group group = oncall->group;
     memset(oncall, 0, sizeof *oncall);
     *oncall = (struct oncall){.incident = incident,
                               .options = options,
-                              .before = before,
+                              .first_run = first_run,
                               .group = group,
                               .script_end_ns = TIME_NEVER,
                               .paged_ns = TIME_NEVER,
-                              .answered_ns = TIME_NEVER,
-                              .repaired_ns = TIME_NEVER,
+                              .acknowledged_ns = TIME_NEVER,
+                              .first_change_ns = TIME_NEVER,
                               .recovered_ns = TIME_NEVER,
                               .ended_ns = TIME_NEVER,
                               .hint_ns = TIME_NEVER};
-    return call_begin(oncall, error);
+    return start_oncall_session(oncall, error);
 }
 
 struct oncall *oncall_open(struct incident *incident, const struct oncall_options *options,
@@ -113,8 +115,8 @@ struct oncall *oncall_open(struct incident *incident, const struct oncall_option
     struct oncall *oncall = xcalloc(1, sizeof *oncall);
     oncall->incident = incident;
     oncall->options = *options;
-    oncall->before.bet = -1;
-    if (call_reset(oncall, error))
+    oncall->first_run.predicted_failures = -1;
+    if (oncall_reset(oncall, error))
         return oncall;
     oncall_close(oncall);
     return NULL;
@@ -124,14 +126,14 @@ void oncall_close(struct oncall *oncall)
 {
     if (!oncall)
         return;
-    call_clear(oncall);
+    oncall_free_run(oncall);
     for (uint32_t i = 0; i < ONCALL_GRAPHS; i++)
-        free(oncall->before.points[i]);
+        free(oncall->first_run.points[i]);
     incident_close(oncall->incident);
     free(oncall);
 }
 
-void oncall_language(struct oncall *oncall, enum language language)
+void oncall_set_language(struct oncall *oncall, enum language language)
 {
     oncall->options.language = language;
     session_language(oncall->session, language);
@@ -142,9 +144,9 @@ enum oncall_stage oncall_stage(const struct oncall *oncall)
     return oncall->stage;
 }
 
-const struct error *oncall_trouble(const struct oncall *oncall)
+const struct error *oncall_script_error(const struct oncall *oncall)
 {
-    return &oncall->trouble;
+    return &oncall->script_error;
 }
 
 const struct incident *oncall_incident(const struct oncall *oncall)
@@ -157,7 +159,7 @@ uint64_t oncall_now(const struct oncall *oncall)
     return session_now(oncall->session);
 }
 
-uint64_t oncall_paged(const struct oncall *oncall)
+uint64_t oncall_paged_ns(const struct oncall *oncall)
 {
     return oncall->paged_ns;
 }
@@ -169,55 +171,55 @@ static bool is_clock_running(const struct oncall *oncall)
     return oncall->stage < ONCALL_PAUSED;
 }
 
-void call_news(struct oncall *oncall)
+void oncall_end_wait(struct oncall *oncall)
 {
-    oncall->news = true;
+    oncall->should_end_wait = true;
 }
 
 static uint64_t next_stop(const struct oncall *oncall, uint64_t until_ns)
 {
     uint64_t stop_ns = min_u64(until_ns, oncall_now(oncall) + STEP_NS);
-    if (oncall->hand.busy)
-        stop_ns = min_u64(stop_ns, oncall->hand.until_ns);
+    if (oncall->diagnostic.busy)
+        stop_ns = min_u64(stop_ns, oncall->diagnostic.until_ns);
     if (oncall->stage == ONCALL_WAITING)
         stop_ns = min_u64(stop_ns, oncall->wait_until_ns);
-    if (oncall->stage == ONCALL_ASLEEP)
-        stop_ns = min_u64(stop_ns, oncall->night_ns);
-    return min_u64(stop_ns, min_u64(change_next(oncall), typing_next(oncall)));
+    if (oncall->stage == ONCALL_RESOLVED)
+        stop_ns = min_u64(stop_ns, oncall->resolved_until_ns);
+    return min_u64(stop_ns, min_u64(change_next_due_ns(oncall), prompt_next_hint_ns(oncall)));
 }
 
 static void check_wait_end(struct oncall *oncall)
 {
-    bool waits = oncall->stage == ONCALL_WAITING;
-    if (waits && (oncall->news || oncall_now(oncall) >= oncall->wait_until_ns)) {
+    bool is_waiting = oncall->stage == ONCALL_WAITING;
+    if (is_waiting && (oncall->should_end_wait || oncall_now(oncall) >= oncall->wait_until_ns)) {
         oncall->stage = ONCALL_WORKING;
-        if (!oncall->news)
-            call_log(oncall, ONCALL_TOLD,
-                     CALL_TR(oncall, "No alert changed while you waited.",
-                             "기다리는 동안 알림 상태에 변화가 없었습니다."));
+        if (!oncall->should_end_wait)
+            transcript_add(oncall, ONCALL_STATUS,
+                           ONCALL_TR(oncall, "No alert changed while you waited.",
+                                     "기다리는 동안 알림 상태에 변화가 없었습니다."));
     }
-    if (oncall->stage == ONCALL_ASLEEP && oncall_now(oncall) >= oncall->night_ns)
-        call_end(oncall);
+    if (oncall->stage == ONCALL_RESOLVED && oncall_now(oncall) >= oncall->resolved_until_ns)
+        oncall_begin_retro(oncall);
 }
 
 static void process_due_work(struct oncall *oncall)
 {
     uint64_t now_ns = oncall_now(oncall);
-    change_due(oncall);
-    if (oncall->hand.busy && now_ns >= oncall->hand.until_ns)
-        inquiry_end(oncall);
-    typing_due(oncall);
-    if (now_ns >= oncall->looked_ns + STEP_NS) {
-        oncall->looked_ns = now_ns;
+    change_apply_due(oncall);
+    if (oncall->diagnostic.busy && now_ns >= oncall->diagnostic.until_ns)
+        diagnostic_end(oncall);
+    prompt_deliver_due_hints(oncall);
+    if (now_ns >= oncall->polled_ns + STEP_NS) {
+        oncall->polled_ns = now_ns;
         alerts_poll(oncall);
-        ways_tally(oncall);
+        comparison_sample_losses(oncall);
     }
     check_wait_end(oncall);
 }
 
 /* Advances to this time, or until the stage changes. Returns false if the event budget runs out
  * or the script fails. */
-static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budget)
+static bool advance_until(struct oncall *oncall, uint64_t until_ns, uint64_t budget)
 {
     enum oncall_stage stage = oncall->stage;
     uint64_t events = session_events(oncall->session);
@@ -228,8 +230,8 @@ static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budg
         bool reached_stop = session_advance(oncall->session, next_stop(oncall, until_ns),
                                             budget ? budget - used : 0);
         if (session_state(oncall->session) == SESSION_FAILED) {
-            oncall->trouble = *session_error(oncall->session);
-            oncall->stage = ONCALL_BROKEN;
+            oncall->script_error = *session_error(oncall->session);
+            oncall->stage = ONCALL_SCRIPT_FAILED;
             return false;
         }
         if (reached_stop)
@@ -240,19 +242,21 @@ static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budg
 
 void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget)
 {
-    uint64_t speed = oncall->stage == ONCALL_WAITING  ? WAITING_SPEED
-                     : oncall->stage == ONCALL_ASLEEP ? ASLEEP_SPEED
-                                                      : 1;
-    uint64_t by_ns = oncall->stage == ONCALL_QUIET ? QUIET_STEP_NS : elapsed_ns * speed;
+    uint64_t speed = oncall->stage == ONCALL_WAITING    ? WAITING_SPEED
+                     : oncall->stage == ONCALL_RESOLVED ? RESOLVED_SPEED
+                                                        : 1;
+    uint64_t step_ns =
+        oncall->stage == ONCALL_BEFORE_PAGE ? BEFORE_PAGE_STEP_NS : elapsed_ns * speed;
     if (is_clock_running(oncall))
-        call_advance(oncall, oncall_now(oncall) + by_ns, budget);
+        advance_until(oncall, oncall_now(oncall) + step_ns, budget);
 }
 
-void oncall_settle(struct oncall *oncall)
+void oncall_advance_until_ready(struct oncall *oncall)
 {
-    while (oncall->stage == ONCALL_QUIET || oncall->stage == ONCALL_WAITING ||
-           oncall->stage == ONCALL_ASLEEP || (oncall->stage == ONCALL_WORKING && oncall->hand.busy))
-        call_advance(oncall, oncall_now(oncall) + STEP_NS, 0);
+    while (oncall->stage == ONCALL_BEFORE_PAGE || oncall->stage == ONCALL_WAITING ||
+           oncall->stage == ONCALL_RESOLVED ||
+           (oncall->stage == ONCALL_WORKING && oncall->diagnostic.busy))
+        advance_until(oncall, oncall_now(oncall) + STEP_NS, 0);
 }
 
 /* --- Pauses ----------------------------------------------------------------------------------- */
@@ -261,7 +265,7 @@ bool oncall_pause(struct oncall *oncall, uint64_t wall_ms)
 {
     if (oncall->stage != ONCALL_WORKING && oncall->stage != ONCALL_WAITING)
         return false;
-    oncall->paused = oncall->stage;
+    oncall->stage_before_pause = oncall->stage;
     oncall->stage = ONCALL_PAUSED;
     if (oncall->pause_count < PAUSES_MAX)
         oncall->pauses[oncall->pause_count] =
@@ -274,7 +278,7 @@ void oncall_resume(struct oncall *oncall, uint64_t wall_ms)
 {
     if (oncall->stage != ONCALL_PAUSED)
         return;
-    oncall->stage = oncall->paused;
+    oncall->stage = oncall->stage_before_pause;
     if (oncall->pause_count <= PAUSES_MAX)
         oncall->pauses[oncall->pause_count - 1].ended_ms = wall_ms;
 }

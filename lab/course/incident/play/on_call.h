@@ -15,7 +15,7 @@
 #include "sim/monitor/promql.h"
 
 #define ONCALL_GRAPHS 4
-#define ONCALL_PEOPLE 3 /* The observer, the operator and the scribe. */
+#define ONCALL_ROLES  3 /* The observer, the operator and the scribe. */
 
 struct oncall;
 
@@ -29,24 +29,24 @@ struct oncall_options {
 struct oncall *oncall_open(struct incident *incident, const struct oncall_options *options,
                            struct error *error);
 void oncall_close(struct oncall *oncall);
-void oncall_language(struct oncall *oncall,
-                     enum language language); /* Applies to future messages. */
+void oncall_set_language(struct oncall *oncall,
+                         enum language language); /* Applies to future messages. */
 
 enum oncall_stage {
-    ONCALL_QUIET,   /* Fast-forwarding through the normal period and the fault. */
-    ONCALL_RINGING, /* The page is waiting to be acknowledged, and the simulation continues. */
-    ONCALL_WORKING, /* The prompt is open. */
+    ONCALL_BEFORE_PAGE, /* Fast-forwarding through the normal period and the fault. */
+    ONCALL_RINGING,     /* The page is waiting to be acknowledged, and the simulation continues. */
+    ONCALL_WORKING,     /* The prompt is open. */
     /* After `wait`: time runs fast until an alert changes or a pending change takes effect. */
     ONCALL_WAITING,
     /* After `resolve`: time runs fast until the end of the incident or the next page. */
-    ONCALL_ASLEEP,
+    ONCALL_RESOLVED,
     /* The simulation is paused. Graphs and command output are hidden, but notes stay visible. */
     ONCALL_PAUSED,
-    ONCALL_OVER,  /* The retrospective. */
-    ONCALL_BROKEN /* The world's script failed. oncall_trouble returns the error. */
+    ONCALL_RETROSPECTIVE, /* The retrospective. */
+    ONCALL_SCRIPT_FAILED  /* The world's script failed. oncall_script_error returns the error. */
 };
 enum oncall_stage oncall_stage(const struct oncall *oncall);
-const struct error *oncall_trouble(const struct oncall *oncall);
+const struct error *oncall_script_error(const struct oncall *oncall);
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
@@ -55,11 +55,11 @@ const struct error *oncall_trouble(const struct oncall *oncall);
 void oncall_advance(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget);
 /* Advances the clock until the player can act: the page fires, a command returns, or a wait
  * ends. This is for line mode and tests, in which only commands consume time. */
-void oncall_settle(struct oncall *oncall);
+void oncall_advance_until_ready(struct oncall *oncall);
 
 uint64_t oncall_now(const struct oncall *oncall); /* The simulated time. */
 /* The time of the first page, or TIME_NEVER before it. */
-uint64_t oncall_paged(const struct oncall *oncall);
+uint64_t oncall_paged_ns(const struct oncall *oncall);
 
 /* Pauses the simulation. `wall_ms` is the caller's clock, used to measure the pause, or 0 if it
  * is not measured. Returns false if there is nothing to pause. */
@@ -74,7 +74,7 @@ struct oncall_alert {
     struct promql_rule rule;
     enum alert_state state;
     uint64_t since_ns; /* When it became pending or firing, or TIME_NEVER if it is inactive. */
-    bool pages_people; /* If false, it only creates a non-urgent ticket. */
+    bool is_paging;    /* If false, it only creates a non-urgent ticket. */
 };
 /* Appends a line for each active alert with its name, "firing" or "pending", its rule, and
  * "page" or "ticket". */
@@ -87,17 +87,18 @@ bool oncall_page(struct oncall *oncall, struct oncall_alert *alert);
 const struct incident *
 oncall_incident(const struct oncall *oncall); /* For its page and service texts. */
 /* A row in the table of available commands and their delays, such as "15 min" and "power-on". */
-struct oncall_price {
+struct oncall_delay {
     uint64_t time_ns; /* 0 means immediate. */
     const char *commands;
 };
-uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t max_count);
+uint32_t oncall_list_delays(struct oncall *oncall, struct oncall_delay *delays, uint32_t max_count);
 /* Appends the delay, such as "3 min" or "immediate". */
-void oncall_price_add(const struct oncall *oncall, struct text *to,
-                      const struct oncall_price *price);
+void oncall_delay_add(const struct oncall *oncall, struct text *to,
+                      const struct oncall_delay *delay);
 /* Appends a section of the incident's text in the session's language, without formatting marks
  * and with one line per paragraph. */
-void oncall_part_add(const struct oncall *oncall, struct text *to, enum incident_part part);
+void oncall_section_add(const struct oncall *oncall, struct text *to,
+                        enum incident_section section);
 
 /* Acknowledges the page. */
 void oncall_acknowledge(struct oncall *oncall);
@@ -108,9 +109,9 @@ enum oncall_measure { ONCALL_OTHER, ONCALL_ERRORS, ONCALL_LATENCY };
 struct oncall_graph {
     enum oncall_measure measure;
     const char *metric; /* For example, "users.failed". */
-    const char *words;  /* The title in the session's language, such as "Errors". */
+    const char *title;  /* The title in the session's language, such as "Errors". */
     enum unit unit;     /* A counter is shown in this unit per second. */
-    bool rate;
+    bool is_rate;
     bool known; /* The last scrape had a value. */
     int64_t number;
 };
@@ -119,23 +120,23 @@ uint32_t oncall_graphs(struct oncall *oncall, struct oncall_graph graphs[ONCALL_
 struct oncall_status {
     int64_t failed; /* The total so far. */
     int64_t latency_ns;
-    int64_t succeeded;  /* Per second. */
-    char failed_on[64]; /* The clients that `failed` counts. */
+    int64_t succeeded;        /* Per second. */
+    char counted_clients[64]; /* The clients that `failed` counts. */
 };
 struct oncall_status oncall_status(struct oncall *oncall);
 /* Appends a value of this graph as the screen shows it, such as "45/s" or "0.5 s". */
-void oncall_figure_add(struct text *to, const struct oncall_graph *graph, int64_t number);
+void oncall_graph_value_add(struct text *to, const struct oncall_graph *graph, int64_t number);
 /* Gets the points of graph 0..3, oldest first, with one for each scrape. A point whose `known`
  * is false is a gap. */
 uint32_t oncall_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns, uint64_t to_ns,
-                       struct scraped *points, uint32_t max_count);
+                       struct graph_point *points, uint32_t max_count);
 
 /* --- The prompt ------------------------------------------------------------------------------- */
 
 /* Handles one typed line: a lab or shell command, an on-call command (wait, hint, resolve, ...),
  * `# a note`, or the answer to the open question. All output goes to the transcript
- * (oncall_said). Returns false without accepting the line if the prompt is busy or closed. */
-bool oncall_type(struct oncall *oncall, const char *line);
+ * (oncall_entry). Returns false without accepting the line if the prompt is busy or closed. */
+bool oncall_submit_line(struct oncall *oncall, const char *line);
 const char *oncall_host(const struct oncall *oncall); /* The host after `ssh HOST`, or "". */
 /* Returns whether the previous command is still running. oncall_cancel interrupts it, like
  * Ctrl-C. */
@@ -143,20 +144,21 @@ bool oncall_busy(const struct oncall *oncall);
 void oncall_cancel(struct oncall *oncall);
 
 /* What the prompt currently expects. */
-enum oncall_asks {
-    ONCALL_ASKS_COMMAND,
+enum oncall_prompt_state {
+    ONCALL_PROMPT_COMMAND,
     /* Which graph will recover: 1 to 4, 0 for "not sure", or "" to just run the command. */
-    ONCALL_ASKS_BET,
-    ONCALL_ASKS_SAW, /* The first question of a structured note, which an empty `#` starts. */
-    ONCALL_ASKS_BELIEVES,
-    ONCALL_ASKS_DISPROVES
+    ONCALL_PROMPT_PREDICTION,
+    ONCALL_PROMPT_OBSERVATION, /* The first question of a structured note, which an empty `#`
+                                  starts. */
+    ONCALL_PROMPT_HYPOTHESIS,
+    ONCALL_PROMPT_DISPROOF
 };
-enum oncall_asks oncall_asks(const struct oncall *oncall);
+enum oncall_prompt_state oncall_prompt_state(const struct oncall *oncall);
 /* Returns the text of the open question, or "" if a command is expected. */
 const char *oncall_question(const struct oncall *oncall);
 
 /* Returns whether all paging alerts have cleared, so that `resolve` is accepted. */
-bool oncall_is_quiet(struct oncall *oncall);
+bool oncall_alerts_cleared(struct oncall *oncall);
 
 /* The commands that `help` and the console explain, by group. */
 enum oncall_purpose { ONCALL_INSPECT, ONCALL_CHANGE, ONCALL_MANAGE, ONCALL_PURPOSES };
@@ -175,39 +177,39 @@ void oncall_complete(struct oncall *oncall, const char *line, language_candidate
 /* --- The transcript --------------------------------------------------------------------------- */
 
 enum oncall_kind {
-    ONCALL_PAGED,    /* The page fired. */
-    ONCALL_ANSWERED, /* The page was acknowledged. */
-    ONCALL_TYPED,    /* A command. */
-    ONCALL_ANSWER,   /* A command's output, which may have many lines. */
-    ONCALL_REFUSED,  /* The reason that a line was rejected. */
+    ONCALL_PAGED,        /* The page fired. */
+    ONCALL_ACKNOWLEDGED, /* The page was acknowledged. */
+    ONCALL_TYPED,        /* A command. */
+    ONCALL_OUTPUT,       /* A command's output, which may have many lines. */
+    ONCALL_REJECTED,     /* The reason that a line was rejected. */
     ONCALL_NOTE,
-    ONCALL_ALERT,   /* An alert fired or cleared. */
-    ONCALL_ARRIVED, /* A pending change took effect or failed. */
-    ONCALL_TURN,    /* How a graph changed after a prediction. */
-    ONCALL_HINT,    /* A colleague's hint. */
-    ONCALL_TOLD     /* A short status message, for example about a pause, a wait or `resolve`. */
+    ONCALL_ALERT,        /* An alert fired or cleared. */
+    ONCALL_COMPLETED,    /* A pending change took effect or failed. */
+    ONCALL_GRAPH_CHANGE, /* How a graph changed after a prediction. */
+    ONCALL_HINT,         /* A colleague's hint. */
+    ONCALL_STATUS /* A short status message, for example about a pause, a wait or `resolve`. */
 };
-struct oncall_said {
+struct oncall_entry {
     enum oncall_kind kind;
-    uint64_t at_ns;    /* The simulated time. */
-    bool changes;      /* The command changes something, so it is marked in the graphs. */
-    const char *words; /* Valid until the session is closed. */
+    uint64_t at_ns;   /* The simulated time. */
+    bool is_change;   /* The command changes something, so it is marked in the graphs. */
+    const char *text; /* Valid until the session is closed. */
     /* The author of a command or note from the chat, or "". Valid until the transcript grows. */
-    const char *who;
+    const char *author;
     const char *subject; /* The component that the output is about, or "". */
-    bool unanswered;     /* That component could not be reached. */
+    bool unreachable;    /* That component could not be reached. */
 };
 /* Returns whether a component other than an alert has this name. The console uses it to make
  * names clickable. */
 bool oncall_has_component(const struct oncall *oncall, const char *name);
-uint32_t oncall_said_count(const struct oncall *oncall);
-struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i);
+uint32_t oncall_entry_count(const struct oncall *oncall);
+struct oncall_entry oncall_entry(const struct oncall *oncall, uint32_t i);
 
 /* --- Group roles ------------------------------------------------------------------------------ */
 
-enum oncall_role { ONCALL_READS, ONCALL_HANDS, ONCALL_NOTES };
+enum oncall_role { ONCALL_OBSERVER, ONCALL_OPERATOR, ONCALL_SCRIBE };
 const char *oncall_role_name(const struct oncall *oncall, enum oncall_role role);
 /* Returns the role's current task, which depends on the time since the page. */
-const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role);
+const char *oncall_role_task(const struct oncall *oncall, enum oncall_role role);
 
 #endif

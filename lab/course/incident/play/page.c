@@ -12,13 +12,13 @@ void oncall_acknowledge(struct oncall *oncall)
     if (oncall->stage != ONCALL_RINGING)
         return;
     oncall->stage = ONCALL_WORKING;
-    if (oncall->answered_ns == TIME_NEVER)
-        oncall->answered_ns = oncall_now(oncall);
-    call_log(oncall, ONCALL_ANSWERED,
-             CALL_TR(oncall, "Page acknowledged.", "호출을 확인했습니다."));
-    call_log(
-        oncall, ONCALL_TOLD,
-        CALL_TR(
+    if (oncall->acknowledged_ns == TIME_NEVER)
+        oncall->acknowledged_ns = oncall_now(oncall);
+    transcript_add(oncall, ONCALL_ACKNOWLEDGED,
+                   ONCALL_TR(oncall, "Page acknowledged.", "호출을 확인했습니다."));
+    transcript_add(
+        oncall, ONCALL_STATUS,
+        ONCALL_TR(
             oncall,
             "Start with `show NAME` to see a component's settings and log. Tab completes names.",
             "먼저 `show NAME`으로 구성 요소의 설정과 로그를 확인하세요. 이름은 Tab으로 자동 "
@@ -33,46 +33,46 @@ static const char *const database_commands[] = {"promote", "dump", "restore"};
 
 /* Computes the delay of `line`, and adds `label` to the row with that delay or to a new row.
  * Returns the new number of rows. */
-static uint32_t add_command_delay(struct oncall *oncall, struct oncall_price *prices,
+static uint32_t add_command_delay(struct oncall *oncall, struct oncall_delay *delays,
                                   uint32_t count, uint32_t max_count, const char *line,
-                                  const char *words)
+                                  const char *label)
 {
     struct command command;
     struct error error;
     uint32_t i = 0;
     if (!language_split(&command, line, 0, &error))
         return count;
-    uint64_t time_ns = incident_command_delay(oncall->incident, call_world(oncall), &command);
-    while (i < count && prices[i].time_ns != time_ns)
+    uint64_t time_ns = incident_command_delay(oncall->incident, oncall_world(oncall), &command);
+    while (i < count && delays[i].time_ns != time_ns)
         i++;
-    if (i == max_count || i == PRICES_MAX)
+    if (i == max_count || i == DELAYS_MAX)
         return count;
     if (i == count) {
-        oncall->prices[i][0] = 0;
-        prices[count++] = (struct oncall_price){time_ns, oncall->prices[i]};
+        oncall->delay_commands[i][0] = 0;
+        delays[count++] = (struct oncall_delay){time_ns, oncall->delay_commands[i]};
     }
-    size_t used = strlen(oncall->prices[i]);
-    snprintf(oncall->prices[i] + used, sizeof oncall->prices[i] - used, "%s%s", used ? ", " : "",
-             words);
+    size_t used = strlen(oncall->delay_commands[i]);
+    snprintf(oncall->delay_commands[i] + used, sizeof oncall->delay_commands[i] - used, "%s%s",
+             used ? ", " : "", label);
     return count;
 }
 
-static void prices_sort(struct oncall_price *prices, uint32_t count)
+static void sort_delays(struct oncall_delay *delays, uint32_t count)
 {
     for (uint32_t i = 1; i < count; i++)
-        for (uint32_t k = i; k > 0 && prices[k - 1].time_ns > prices[k].time_ns; k--) {
-            struct oncall_price price = prices[k];
-            prices[k] = prices[k - 1];
-            prices[k - 1] = price;
+        for (uint32_t k = i; k > 0 && delays[k - 1].time_ns > delays[k].time_ns; k--) {
+            struct oncall_delay delay = delays[k];
+            delays[k] = delays[k - 1];
+            delays[k - 1] = delay;
         }
 }
 
 /* Adds the delay for resizing a host. It names no host, because the player has to find out which
  * one is undersized. */
-static uint32_t add_resize_delay(struct oncall *oncall, struct oncall_price *prices, uint32_t count,
+static uint32_t add_resize_delay(struct oncall *oncall, struct oncall_delay *delays, uint32_t count,
                                  uint32_t max_count)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     char line[NAME_BYTES + 16];
     uint32_t id = component_next_in(world, 0, ROLE_GROUND);
     while (id && strcmp(component_kind(world, id)->name, "machine") != 0)
@@ -80,52 +80,52 @@ static uint32_t add_resize_delay(struct oncall *oncall, struct oncall_price *pri
     if (!id)
         return count;
     snprintf(line, sizeof line, "set %s ram=", component_at(world, id)->name);
-    return add_command_delay(oncall, prices, count, max_count, line,
+    return add_command_delay(oncall, delays, count, max_count, line,
                              rules_has_database(oncall)
-                                 ? CALL_TR(oncall, "set HOST (cores/ram/bandwidth/fsync)",
-                                           "set HOST (cores/ram/bandwidth/fsync 변경)")
-                                 : CALL_TR(oncall, "set HOST (cores/ram/bandwidth)",
-                                           "set HOST (cores/ram/bandwidth 변경)"));
+                                 ? ONCALL_TR(oncall, "set HOST (cores/ram/bandwidth/fsync)",
+                                             "set HOST (cores/ram/bandwidth/fsync 변경)")
+                                 : ONCALL_TR(oncall, "set HOST (cores/ram/bandwidth)",
+                                             "set HOST (cores/ram/bandwidth 변경)"));
 }
 
-uint32_t oncall_prices(struct oncall *oncall, struct oncall_price *prices, uint32_t max_count)
+uint32_t oncall_list_delays(struct oncall *oncall, struct oncall_delay *delays, uint32_t max_count)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     const struct incident *incident = oncall->incident;
     uint32_t count = 0;
     for (size_t i = 0; i < sizeof common_commands / sizeof *common_commands; i++)
-        count = add_command_delay(oncall, prices, count, max_count, common_commands[i],
+        count = add_command_delay(oncall, delays, count, max_count, common_commands[i],
                                   common_commands[i]);
     count = add_command_delay(
-        oncall, prices, count, max_count, "set",
-        CALL_TR(oncall, "set (unless listed separately)", "set (따로 표시한 항목 제외)"));
-    count = add_command_delay(oncall, prices, count, max_count, "machine",
-                              CALL_TR(oncall, "machine (new host)", "machine (호스트 추가)"));
+        oncall, delays, count, max_count, "set",
+        ONCALL_TR(oncall, "set (unless listed separately)", "set (따로 표시한 항목 제외)"));
+    count = add_command_delay(oncall, delays, count, max_count, "machine",
+                              ONCALL_TR(oncall, "machine (new host)", "machine (호스트 추가)"));
     for (size_t i = 0;
          i < sizeof database_commands / sizeof *database_commands && rules_has_database(oncall);
          i++)
-        count = add_command_delay(oncall, prices, count, max_count, database_commands[i],
+        count = add_command_delay(oncall, delays, count, max_count, database_commands[i],
                                   database_commands[i]);
     if (rules_has_routes(oncall))
-        count = add_command_delay(oncall, prices, count, max_count, "edit",
-                                  CALL_TR(oncall, "edit (deploys code)", "edit (코드 배포)"));
-    count = add_resize_delay(oncall, prices, count, max_count);
+        count = add_command_delay(oncall, delays, count, max_count, "edit",
+                                  ONCALL_TR(oncall, "edit (deploys code)", "edit (코드 배포)"));
+    count = add_resize_delay(oncall, delays, count, max_count);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_USER)) != 0;) {
-        char words[NAME_BYTES + 8];
-        snprintf(words, sizeof words, "set %s", component_at(world, id)->name);
-        count = add_command_delay(oncall, prices, count, max_count, words, words);
+        char line[NAME_BYTES + 8];
+        snprintf(line, sizeof line, "set %s", component_at(world, id)->name);
+        count = add_command_delay(oncall, delays, count, max_count, line, line);
     }
-    for (uint32_t i = 0; i < incident->price_count; i++) {
+    for (uint32_t i = 0; i < incident->delay_count; i++) {
         char words[COMMAND_BYTES * 2];
         struct text text = TEXT_CLEARED(words);
-        language_join(&text, &incident->prices[i].words);
-        uint32_t part = rules_part(world, &incident->prices[i].words);
-        bool listed = part && strcmp(command_word(&incident->prices[i].words, 0), "set") == 0 &&
-                      component_kind(world, part)->role == ROLE_USER;
-        if (incident->prices[i].words.count > 1 && !listed)
-            count = add_command_delay(oncall, prices, count, max_count, words, words);
+        language_join(&text, &incident->delays[i].prefix);
+        uint32_t target = rules_find_target(world, &incident->delays[i].prefix);
+        bool listed = target && strcmp(command_word(&incident->delays[i].prefix, 0), "set") == 0 &&
+                      component_kind(world, target)->role == ROLE_USER;
+        if (incident->delays[i].prefix.count > 1 && !listed)
+            count = add_command_delay(oncall, delays, count, max_count, words, words);
     }
-    prices_sort(prices, count);
+    sort_delays(delays, count);
     return count;
 }
 
@@ -135,20 +135,20 @@ static void append_delay_note(struct oncall *oncall, struct text *to, const char
     struct error error;
     if (!language_split(&command, verb, 0, &error) || command.count != 1)
         return;
-    const struct oncall_price price = {
-        incident_command_delay(oncall->incident, call_world(oncall), &command), verb};
-    if (!price.time_ns)
+    const struct oncall_delay delay = {
+        incident_command_delay(oncall->incident, oncall_world(oncall), &command), verb};
+    if (!delay.time_ns)
         return;
-    text_add(to, CALL_TR(oncall, "On call, this command takes effect after ",
-                         "온콜에서 적용까지 걸리는 시간: "));
-    oncall_price_add(oncall, to, &price);
+    text_add(to, ONCALL_TR(oncall, "On call, this command takes effect after ",
+                           "온콜에서 적용까지 걸리는 시간: "));
+    oncall_delay_add(oncall, to, &delay);
     text_add_char(to, '\n');
 }
 
 void page_show_command_help(struct oncall *oncall, struct text *help, const char *topic)
 {
     append_delay_note(oncall, help, topic);
-    call_log(oncall, ONCALL_ANSWER, help->at);
+    transcript_add(oncall, ONCALL_OUTPUT, help->at);
 }
 
 /* --- Group roles ------------------------------------------------------------------------------ */
@@ -160,48 +160,49 @@ struct oncall_group *oncall_group(struct oncall *oncall)
 
 void oncall_group_join(struct oncall_group *group, const char *name)
 {
-    uint32_t at = 0;
+    uint32_t index = 0;
     if (!name[0])
         return;
-    group->there = true;
-    while (at < group->count && strcmp(group->names[at], name) != 0)
-        at++;
-    if (at == group->count && at < ONCALL_GROUP_MAX)
+    group->is_active = true;
+    while (index < group->count && strcmp(group->names[index], name) != 0)
+        index++;
+    if (index == group->count && index < ONCALL_GROUP_MAX)
         snprintf(group->names[group->count++], ONCALL_NAME_BYTES, "%s", name);
 }
 
 const char *oncall_role_person(const struct oncall *oncall, enum oncall_role role)
 {
     const struct oncall_group *group = &oncall->group;
-    return group->there && group->count > 1 ? group->names[(role + group->turn) % group->count]
-                                            : "";
+    return group->is_active && group->count > 1
+               ? group->names[(role + group->rotations) % group->count]
+               : "";
 }
 
 const char *oncall_role_name(const struct oncall *oncall, enum oncall_role role)
 {
-    static const struct words names[ONCALL_PEOPLE] = {
+    static const struct words names[ONCALL_ROLES] = {
         {{"Observer", "모니터링"}}, {{"Operator", "조치"}}, {{"Scribe", "기록"}}};
     return names[role].in[oncall->options.language];
 }
 
-const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role)
+const char *oncall_role_task(const struct oncall *oncall, enum oncall_role role)
 {
     enum { FIRST_MINUTE, WORKING, STUCK, CLOSING, PHASES };
-    static const struct words tasks[ONCALL_PEOPLE][PHASES] = {
-        [ONCALL_READS] =
+    static const struct words tasks[ONCALL_ROLES][PHASES] = {
+        [ONCALL_OBSERVER] =
             {{{"reads the alert aloud and describes each graph",
                "알림을 읽어 주고 각 그래프의 상태를 설명합니다"}},
              {{"calls out changes in the graphs", "그래프의 변화를 수치와 함께 알립니다"}},
              {{"calls out changes in the graphs", "그래프의 변화를 수치와 함께 알립니다"}},
              {{"reports whether the alert has cleared", "알림이 해제됐는지 알립니다"}}},
-        [ONCALL_HANDS] = {{{"acknowledges the page", "호출을 확인합니다"}},
-                          {{"pastes the group chat and runs its commands",
-                            "단체 채팅을 붙여 넣고 명령을 실행합니다"}},
-                          {{"stops typing so that the group can agree on a plan",
-                            "입력을 멈추고 함께 대응 방향을 정합니다"}},
-                          {{"resolves or escalates the incident",
-                            "장애를 해결 처리하거나 에스컬레이션합니다"}}},
-        [ONCALL_NOTES] = {
+        [ONCALL_OPERATOR] = {{{"acknowledges the page", "호출을 확인합니다"}},
+                             {{"pastes the group chat and runs its commands",
+                               "단체 채팅을 붙여 넣고 명령을 실행합니다"}},
+                             {{"stops typing so that the group can agree on a plan",
+                               "입력을 멈추고 함께 대응 방향을 정합니다"}},
+                             {{"resolves or escalates the incident",
+                               "장애를 해결 처리하거나 에스컬레이션합니다"}}},
+        [ONCALL_SCRIBE] = {
             {{"records what is failing and what still works",
               "실패하는 기능과 정상인 기능을 기록합니다"}},
             {{"records observations and hypotheses", "관찰한 내용과 가설을 기록합니다"}},
@@ -211,50 +212,51 @@ const char *oncall_role_words(const struct oncall *oncall, enum oncall_role role
     uint64_t minutes = oncall->paged_ns == TIME_NEVER
                            ? 0
                            : (oncall_now(oncall) - oncall->paged_ns) / (60 * SECOND_NS);
-    int phase = minutes >= 10                      ? CLOSING
-                : minutes >= 4 && !oncall->changes ? STUCK
-                : minutes >= 1                     ? WORKING
-                                                   : FIRST_MINUTE;
-    if (role == ONCALL_HANDS && phase == FIRST_MINUTE && oncall->answered_ns != TIME_NEVER)
+    int phase = minutes >= 10                           ? CLOSING
+                : minutes >= 4 && !oncall->change_count ? STUCK
+                : minutes >= 1                          ? WORKING
+                                                        : FIRST_MINUTE;
+    if (role == ONCALL_OPERATOR && phase == FIRST_MINUTE && oncall->acknowledged_ns != TIME_NEVER)
         phase = WORKING;
     return tasks[role][phase].in[oncall->options.language];
 }
 
 /* --- Formatting ------------------------------------------------------------------------------- */
 
-void oncall_part_add(const struct oncall *oncall, struct text *to, enum incident_part part)
+void oncall_section_add(const struct oncall *oncall, struct text *to, enum incident_section section)
 {
     const struct lesson_text *text = &oncall->incident->text[oncall->options.language];
-    for (uint32_t i = 0; i < text->block_count[part]; i++) {
-        const struct block *block = &text->blocks[part][i];
+    for (uint32_t i = 0; i < text->block_count[section]; i++) {
+        const struct block *block = &text->blocks[section][i];
         text_add(to, block->kind == BLOCK_ITEM ? "- " : "");
         lesson_plain(to, block->words, block->words + strlen(block->words));
         text_add_char(to, '\n');
     }
 }
 
-void oncall_price_add(const struct oncall *oncall, struct text *to,
-                      const struct oncall_price *price)
+void oncall_delay_add(const struct oncall *oncall, struct text *to,
+                      const struct oncall_delay *delay)
 {
     const uint64_t minute_ns = 60 * SECOND_NS;
-    if (price->time_ns % minute_ns)
-        value_add_exact(to, price->time_ns, UNIT_DURATION, NULL);
-    else if (price->time_ns)
-        text_printf(to, CALL_TR(oncall, "%u min", "%u분"), (unsigned)(price->time_ns / minute_ns));
+    if (delay->time_ns % minute_ns)
+        value_add_exact(to, delay->time_ns, UNIT_DURATION, NULL);
+    else if (delay->time_ns)
+        text_printf(to, ONCALL_TR(oncall, "%u min", "%u분"),
+                    (unsigned)(delay->time_ns / minute_ns));
     else
-        text_add(to, CALL_TR(oncall, "immediate", "즉시"));
+        text_add(to, ONCALL_TR(oncall, "immediate", "즉시"));
 }
 
-void page_add(struct oncall *oncall, struct text *text)
+void page_append_text(struct oncall *oncall, struct text *text)
 {
-    struct oncall_price prices[PRICES_MAX];
+    struct oncall_delay delays[DELAYS_MAX];
     text_printf(text, "%s\n", oncall->incident->text[oncall->options.language].title);
     oncall_alerts_add(oncall, text);
-    oncall_part_add(oncall, text, INCIDENT_PAGE);
-    oncall_part_add(oncall, text, INCIDENT_SERVICE);
-    uint32_t count = oncall_prices(oncall, prices, PRICES_MAX);
+    oncall_section_add(oncall, text, INCIDENT_PAGE);
+    oncall_section_add(oncall, text, INCIDENT_SERVICE);
+    uint32_t count = oncall_list_delays(oncall, delays, DELAYS_MAX);
     for (uint32_t i = 0; i < count; i++) {
-        oncall_price_add(oncall, text, &prices[i]);
-        text_printf(text, ": %s\n", prices[i].commands);
+        oncall_delay_add(oncall, text, &delays[i]);
+        text_printf(text, ": %s\n", delays[i].commands);
     }
 }

@@ -23,79 +23,80 @@
 static const char *next_hint(const struct oncall *oncall)
 {
     const enum language language = oncall->options.language;
-    if (oncall->hints >= INCIDENT_HINT_COUNT)
+    if (oncall->hint_count >= INCIDENT_HINT_COUNT)
         return NULL;
-    const char *hint = oncall->incident->hints[language][oncall->hints];
-    return hint ? hint : oncall->incident->hints[!language][oncall->hints];
+    const char *hint = oncall->incident->hints[language][oncall->hint_count];
+    return hint ? hint : oncall->incident->hints[!language][oncall->hint_count];
 }
 
-static void hint_ask(struct oncall *oncall, const char *rest)
+static void request_hint(struct oncall *oncall, const char *rest)
 {
     (void)rest;
     if (oncall->hint_ns != TIME_NEVER) {
-        call_log(oncall, ONCALL_TOLD,
-                 CALL_TR(oncall, "Your colleague has not replied yet.",
-                         "동료가 아직 확인하고 있습니다."));
+        transcript_add(oncall, ONCALL_STATUS,
+                       ONCALL_TR(oncall, "Your colleague has not replied yet.",
+                                 "동료가 아직 확인하고 있습니다."));
         return;
     }
     if (!next_hint(oncall)) {
-        call_log(oncall, ONCALL_TOLD,
-                 CALL_TR(oncall, "There are no more hints.", "힌트가 더 없습니다."));
+        transcript_add(oncall, ONCALL_STATUS,
+                       ONCALL_TR(oncall, "There are no more hints.", "힌트가 더 없습니다."));
         return;
     }
-    oncall->hint_ns = oncall_now(oncall) + COLLEAGUE_NS;
-    call_log(
-        oncall, ONCALL_TOLD,
-        CALL_TR(
+    oncall->hint_ns = oncall_now(oncall) + HINT_DELAY_NS;
+    transcript_add(
+        oncall, ONCALL_STATUS,
+        ONCALL_TR(
             oncall, "You messaged a colleague, who will reply in a minute. `wait` skips ahead.",
             "동료에게 문의했습니다. 1분 뒤에 답이 옵니다. `wait`로 시간을 건너뛸 수 있습니다."));
 }
 
 static bool is_stuck(const struct oncall *oncall)
 {
-    return oncall->stage == ONCALL_WORKING && !oncall->offered && oncall->changes == 0 &&
-           oncall->answered_ns != TIME_NEVER;
+    return oncall->stage == ONCALL_WORKING && !oncall->hint_offered && oncall->change_count == 0 &&
+           oncall->acknowledged_ns != TIME_NEVER;
 }
 
-uint64_t typing_next(const struct oncall *oncall)
+uint64_t prompt_next_hint_ns(const struct oncall *oncall)
 {
-    uint64_t offer_ns = is_stuck(oncall) ? oncall->answered_ns + STUCK_NS : TIME_NEVER;
+    uint64_t offer_ns = is_stuck(oncall) ? oncall->acknowledged_ns + STUCK_NS : TIME_NEVER;
     return oncall->hint_ns < offer_ns ? oncall->hint_ns : offer_ns;
 }
 
 static void deliver_hint(struct oncall *oncall)
 {
-    call_printf(oncall, ONCALL_HINT, CALL_TR(oncall, "Colleague: %s", "동료: %s"),
-                next_hint(oncall));
-    oncall->hints++;
-    call_news(oncall);
+    transcript_printf(oncall, ONCALL_HINT, ONCALL_TR(oncall, "Colleague: %s", "동료: %s"),
+                      next_hint(oncall));
+    oncall->hint_count++;
+    oncall_end_wait(oncall);
 }
 
-void typing_due(struct oncall *oncall)
+void prompt_deliver_due_hints(struct oncall *oncall)
 {
     uint64_t now_ns = oncall_now(oncall);
     if (now_ns >= oncall->hint_ns) {
         oncall->hint_ns = TIME_NEVER;
-        if (!oncall_is_quiet(oncall)) /* Otherwise, the problem was solved without the hint. */
+        if (!oncall_alerts_cleared(
+                oncall)) /* Otherwise, the problem was solved without the hint. */
             deliver_hint(oncall);
     }
-    if (is_stuck(oncall) && now_ns >= oncall->answered_ns + STUCK_NS) {
-        oncall->offered = true;
-        if (oncall->hints == 0)
-            call_log(
-                oncall, ONCALL_TOLD,
-                CALL_TR(oncall,
-                        "You have not changed anything in four minutes. Type `hint` to ask a "
-                        "colleague.",
-                        "4분 동안 변경한 것이 없습니다. 막혔다면 `hint`로 동료에게 물어보세요."));
+    if (is_stuck(oncall) && now_ns >= oncall->acknowledged_ns + STUCK_NS) {
+        oncall->hint_offered = true;
+        if (oncall->hint_count == 0)
+            transcript_add(
+                oncall, ONCALL_STATUS,
+                ONCALL_TR(oncall,
+                          "You have not changed anything in four minutes. Type `hint` to ask a "
+                          "colleague.",
+                          "4분 동안 변경한 것이 없습니다. 막혔다면 `hint`로 동료에게 물어보세요."));
     }
 }
 
 /* --- On-call commands ------------------------------------------------------------------------- */
 
-static void wait_begin(struct oncall *oncall, const char *rest)
+static void start_wait(struct oncall *oncall, const char *rest)
 {
-    uint64_t for_ns = DEFAULT_WAIT_NS;
+    uint64_t duration_ns = DEFAULT_WAIT_NS;
     struct error error;
     char minutes[32]; /* Accept "2m", which is how Prometheus and Go write minutes. */
     size_t bytes = strlen(rest);
@@ -103,12 +104,12 @@ static void wait_begin(struct oncall *oncall, const char *rest)
         snprintf(minutes, sizeof minutes, "%sin", rest);
         rest = minutes;
     }
-    if (*rest && !value_parse(rest, UNIT_DURATION, NULL, &for_ns, &error)) {
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+    if (*rest && !value_parse(rest, UNIT_DURATION, NULL, &duration_ns, &error)) {
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return;
     }
-    oncall->news = false;
-    oncall->wait_until_ns = oncall_now(oncall) + for_ns;
+    oncall->should_end_wait = false;
+    oncall->wait_until_ns = oncall_now(oncall) + duration_ns;
     oncall->stage = ONCALL_WAITING;
 }
 
@@ -116,37 +117,39 @@ static void resolve_incident(struct oncall *oncall, const char *rest)
 {
     const struct incident *incident = oncall->incident;
     (void)rest;
-    if (!oncall_is_quiet(oncall)) {
-        call_log(oncall, ONCALL_REFUSED,
-                 CALL_TR(oncall,
-                         "An alert is still active. Use `wait` to wait for it to clear, or "
-                         "`escalate` to hand the incident over.",
-                         "알림이 아직 해제되지 않았습니다. `wait`로 기다리거나 `escalate`로 장애 "
-                         "대응을 인계하세요."));
+    if (!oncall_alerts_cleared(oncall)) {
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(oncall,
+                      "An alert is still active. Use `wait` to wait for it to clear, or "
+                      "`escalate` to hand the incident over.",
+                      "알림이 아직 해제되지 않았습니다. `wait`로 기다리거나 `escalate`로 장애 "
+                      "대응을 인계하세요."));
         return;
     }
-    uint64_t end_ns = oncall->paged_ns + incident->look_ns + incident->length_ns;
-    oncall->night_ns = oncall_now(oncall) + NIGHT_NS;
-    if (end_ns > oncall->night_ns)
-        oncall->night_ns = end_ns;
+    uint64_t end_ns = oncall->paged_ns + incident->investigation_ns + incident->length_ns;
+    oncall->resolved_until_ns = oncall_now(oncall) + AFTER_RESOLVE_NS;
+    if (end_ns > oncall->resolved_until_ns)
+        oncall->resolved_until_ns = end_ns;
     oncall->ended_ns = oncall_now(oncall);
-    oncall->stage = ONCALL_ASLEEP;
-    call_log(oncall, ONCALL_TOLD,
-             CALL_TR(oncall, "Marked as resolved. You will be paged again if an alert fires.",
-                     "해결로 처리했습니다. 알림이 다시 발생하면 온콜 호출을 받습니다."));
+    oncall->stage = ONCALL_RESOLVED;
+    transcript_add(oncall, ONCALL_STATUS,
+                   ONCALL_TR(oncall,
+                             "Marked as resolved. You will be paged again if an alert fires.",
+                             "해결로 처리했습니다. 알림이 다시 발생하면 온콜 호출을 받습니다."));
 }
 
 static void escalate_incident(struct oncall *oncall, const char *rest)
 {
     (void)rest;
-    call_log(oncall, ONCALL_TOLD,
-             CALL_TR(oncall, "Escalated to the next on-call engineer.",
-                     "다음 온콜 담당자에게 에스컬레이션했습니다."));
+    transcript_add(oncall, ONCALL_STATUS,
+                   ONCALL_TR(oncall, "Escalated to the next on-call engineer.",
+                             "다음 온콜 담당자에게 에스컬레이션했습니다."));
     oncall->escalated = true;
-    call_end(oncall);
+    oncall_begin_retro(oncall);
 }
 
-static bool word_help(struct oncall *oncall, const char *word);
+static bool show_builtin_help(struct oncall *oncall, const char *word);
 
 static void show_oncall_help(struct oncall *oncall, const char *rest)
 {
@@ -155,44 +158,44 @@ static void show_oncall_help(struct oncall *oncall, const char *rest)
     for (size_t end = strlen(topic); end && topic[end - 1] == ' ';)
         topic[--end] = 0;
     rest = topic;
-    if (*rest && word_help(oncall, rest))
+    if (*rest && show_builtin_help(oncall, rest))
         return;
     struct text text = {xmalloc(HELP_BYTES), HELP_BYTES, 0, false};
     struct error error;
     text_clear(&text);
     if (!*rest)
-        commands_say(oncall);
+        commands_show_help(oncall);
     else if (help_add(&text, rest, oncall->options.language, &error))
         page_show_command_help(oncall, &text, rest);
     else
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
     free(text.at);
 }
 
-static void page_show(struct oncall *oncall, const char *rest)
+static void show_page(struct oncall *oncall, const char *rest)
 {
-    char words[8192];
+    char buffer[8192];
     (void)rest;
-    page_add(oncall, &TEXT_CLEARED(words));
-    call_log(oncall, ONCALL_ANSWER, words);
+    page_append_text(oncall, &TEXT_CLEARED(buffer));
+    transcript_add(oncall, ONCALL_OUTPUT, buffer);
 }
 
 static const struct {
     const char *en, *ko;
-    void (*act)(struct oncall *oncall, const char *rest);
-    const char *same_as; /* Set for a name that earlier versions used. */
-} call_rows[] = {{"page", "호출", page_show, NULL},
-                 {"wait", "기다리기", wait_begin, NULL},
-                 {"hint", "힌트", hint_ask, NULL},
-                 {"resolve", "해결", resolve_incident, NULL},
-                 {"escalate", "에스컬레이션", escalate_incident, NULL},
-                 {"bed", "자러 가기", resolve_incident, "resolve"},
-                 {"over", "넘기기", escalate_incident, "escalate"},
-                 {"help", "도움말", show_oncall_help, NULL}};
+    void (*run)(struct oncall *oncall, const char *rest);
+    const char *alias_of; /* Set for a name that earlier versions used. */
+} builtins[] = {{"page", "호출", show_page, NULL},
+                {"wait", "기다리기", start_wait, NULL},
+                {"hint", "힌트", request_hint, NULL},
+                {"resolve", "해결", resolve_incident, NULL},
+                {"escalate", "에스컬레이션", escalate_incident, NULL},
+                {"bed", "자러 가기", resolve_incident, "resolve"},
+                {"over", "넘기기", escalate_incident, "escalate"},
+                {"help", "도움말", show_oncall_help, NULL}};
 
-static const char *row_summary(const struct oncall *oncall, size_t i)
+static const char *builtin_summary(const struct oncall *oncall, size_t i)
 {
-    return command_summary(oncall, call_rows[i].same_as ? call_rows[i].same_as : call_rows[i].en);
+    return command_summary(oncall, builtins[i].alias_of ? builtins[i].alias_of : builtins[i].en);
 }
 
 /* If the line starts with this word, returns the text after it. Otherwise returns NULL. */
@@ -204,34 +207,34 @@ static const char *after_word(const char *line, const char *word)
     return line + bytes + strspn(line + bytes, " ");
 }
 
-static bool word_help(struct oncall *oncall, const char *word)
+static bool show_builtin_help(struct oncall *oncall, const char *word)
 {
-    for (size_t i = 0; i < sizeof call_rows / sizeof *call_rows; i++) {
-        if (strcmp(call_rows[i].en, word) != 0 && strcmp(call_rows[i].ko, word) != 0)
+    for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++) {
+        if (strcmp(builtins[i].en, word) != 0 && strcmp(builtins[i].ko, word) != 0)
             continue;
-        call_printf(oncall, ONCALL_TOLD, "`%s`: %s", word, row_summary(oncall, i));
+        transcript_printf(oncall, ONCALL_STATUS, "`%s`: %s", word, builtin_summary(oncall, i));
         return true;
     }
     return false;
 }
 
-bool typing_is_word(const char *line)
+bool prompt_is_builtin(const char *line)
 {
-    for (size_t i = 0; i < sizeof call_rows / sizeof *call_rows; i++)
-        if (after_word(line, call_rows[i].en) || after_word(line, call_rows[i].ko))
+    for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++)
+        if (after_word(line, builtins[i].en) || after_word(line, builtins[i].ko))
             return true;
     return false;
 }
 
-bool typing_word_act(struct oncall *oncall, const char *line)
+bool prompt_run_builtin(struct oncall *oncall, const char *line)
 {
-    for (size_t i = 0; i < sizeof call_rows / sizeof *call_rows; i++) {
-        const char *rest = after_word(line, call_rows[i].en);
+    for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++) {
+        const char *rest = after_word(line, builtins[i].en);
         if (!rest)
-            rest = after_word(line, call_rows[i].ko);
+            rest = after_word(line, builtins[i].ko);
         if (!rest)
             continue;
-        call_rows[i].act(oncall, rest);
+        builtins[i].run(oncall, rest);
         return true;
     }
     return false;
@@ -240,42 +243,44 @@ bool typing_word_act(struct oncall *oncall, const char *line)
 /* --- Notes ------------------------------------------------------------------------------------ */
 
 static const struct words note_questions[] = {
-    [ONCALL_ASKS_SAW] = {{"Observation", "관찰한 내용"}},
-    [ONCALL_ASKS_BELIEVES] = {{"Hypothesis", "가설"}},
-    [ONCALL_ASKS_DISPROVES] = {
+    [ONCALL_PROMPT_OBSERVATION] = {{"Observation", "관찰한 내용"}},
+    [ONCALL_PROMPT_HYPOTHESIS] = {{"Hypothesis", "가설"}},
+    [ONCALL_PROMPT_DISPROOF] = {
         {"What would disprove the hypothesis", "가설이 틀렸다면 나타날 현상"}}};
 
 /* Records `# text` as a note. An empty `#` starts a sequence of three questions. */
-static void start_note(struct oncall *oncall, const char *words)
+static void start_note(struct oncall *oncall, const char *note)
 {
-    words += strspn(words, " ");
-    if (*words)
-        call_log(oncall, ONCALL_NOTE, words);
+    note += strspn(note, " ");
+    if (*note)
+        transcript_add(oncall, ONCALL_NOTE, note);
     else
-        oncall->asks = ONCALL_ASKS_SAW;
+        oncall->prompt_state = ONCALL_PROMPT_OBSERVATION;
 }
 
-static void note_answer(struct oncall *oncall, const char *line)
+static void answer_note_question(struct oncall *oncall, const char *line)
 {
     char note[LINE_MAX_BYTES + 100];
-    snprintf(note, sizeof note, "%s: %s", note_questions[oncall->asks].in[oncall->options.language],
-             line);
+    snprintf(note, sizeof note, "%s: %s",
+             note_questions[oncall->prompt_state].in[oncall->options.language], line);
     if (*line)
-        call_log(oncall, ONCALL_NOTE, note);
-    oncall->asks = oncall->asks == ONCALL_ASKS_DISPROVES ? ONCALL_ASKS_COMMAND : oncall->asks + 1;
+        transcript_add(oncall, ONCALL_NOTE, note);
+    oncall->prompt_state = oncall->prompt_state == ONCALL_PROMPT_DISPROOF
+                               ? ONCALL_PROMPT_COMMAND
+                               : oncall->prompt_state + 1;
 }
 
-enum oncall_asks oncall_asks(const struct oncall *oncall)
+enum oncall_prompt_state oncall_prompt_state(const struct oncall *oncall)
 {
-    return oncall->asks;
+    return oncall->prompt_state;
 }
 
 const char *oncall_question(const struct oncall *oncall)
 {
-    return oncall->asks == ONCALL_ASKS_COMMAND ? ""
-           : oncall->asks == ONCALL_ASKS_BET
+    return oncall->prompt_state == ONCALL_PROMPT_COMMAND ? ""
+           : oncall->prompt_state == ONCALL_PROMPT_PREDICTION
                ? oncall->question
-               : note_questions[oncall->asks].in[oncall->options.language];
+               : note_questions[oncall->prompt_state].in[oncall->options.language];
 }
 
 /* --- Handling a line -------------------------------------------------------------------------- */
@@ -292,62 +297,64 @@ static void convert_single_quotes(char *line)
 /* Lists the component's admin commands, for `tell NAME` without arguments. */
 static void show_admin_commands(struct oncall *oncall, uint32_t id)
 {
-    char words[2048];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[2048];
+    struct text text = TEXT_CLEARED(buffer);
     if (id)
-        help_tells_add(&text, component_kind(call_world(oncall), id));
-    call_log(
-        oncall, ONCALL_ANSWER,
+        help_tells_add(&text, component_kind(oncall_world(oncall), id));
+    transcript_add(
+        oncall, ONCALL_OUTPUT,
         text.used
-            ? words
-            : CALL_TR(oncall,
-                      "This component has no admin tool. `show NAME` prints its settings and log.",
-                      "이 구성 요소에는 관리 도구가 없습니다. 설정과 로그는 `show NAME`으로 "
-                      "확인하세요."));
+            ? buffer
+            : ONCALL_TR(
+                  oncall,
+                  "This component has no admin tool. `show NAME` prints its settings and log.",
+                  "이 구성 요소에는 관리 도구가 없습니다. 설정과 로그는 `show NAME`으로 "
+                  "확인하세요."));
 }
 
-static bool has_tool(const struct world *world, uint32_t part)
+static bool has_admin_tool(const struct world *world, uint32_t component)
 {
-    return component_kind(world, part)->tell || component_kind(world, part)->tells;
+    return component_kind(world, component)->tell || component_kind(world, component)->tells;
 }
 
-static void command_type(struct oncall *oncall, const char *line)
+static void submit_lab_command(struct oncall *oncall, const char *line)
 {
     struct command command;
     struct error error;
-    enum act act;
-    char words[LINE_MAX_BYTES];
-    snprintf(words, sizeof words, "%s", line);
-    if (!language_split(&command, words, 0, &error) || !rules_is_sql(call_world(oncall), &command))
-        convert_single_quotes(words); /* In SQL, single quotes have their own meaning. */
-    if (!language_split(&command, words, 0, &error) ||
-        !rules_read(oncall, &command, &act, &error)) {
-        diagnose_paste_error_in_line(&error, &command, words, PASTED_WORLD);
-        call_log_error(oncall, ONCALL_REFUSED, &error);
+    enum command_kind kind;
+    char buffer[LINE_MAX_BYTES];
+    snprintf(buffer, sizeof buffer, "%s", line);
+    if (!language_split(&command, buffer, 0, &error) ||
+        !rules_is_sql(oncall_world(oncall), &command))
+        convert_single_quotes(buffer); /* In SQL, single quotes have their own meaning. */
+    if (!language_split(&command, buffer, 0, &error) ||
+        !rules_classify(oncall, &command, &kind, &error)) {
+        diagnose_paste_error_in_line(&error, &command, buffer, PASTED_WORLD);
+        transcript_add_error(oncall, ONCALL_REJECTED, &error);
         return;
     }
-    uint32_t part = rules_part(call_world(oncall), &command);
-    if (strcmp(command_word(&command, 0), "tell") == 0 && part &&
-        (command.count == 2 || !has_tool(call_world(oncall), part)))
-        show_admin_commands(oncall, part);
-    else if (act == ACT_CLOSED)
-        call_log_not_allowed(oncall, command_word(&command, 0));
-    else if (act == ACT_CHANGE ||
-             (act == ACT_TELL && rules_tell_changes(call_world(oncall), &command)))
-        change_type(oncall, &command);
+    uint32_t component = rules_find_target(oncall_world(oncall), &command);
+    if (strcmp(command_word(&command, 0), "tell") == 0 && component &&
+        (command.count == 2 || !has_admin_tool(oncall_world(oncall), component)))
+        show_admin_commands(oncall, component);
+    else if (kind == COMMAND_KIND_UNAVAILABLE)
+        transcript_add_not_allowed(oncall, command_word(&command, 0));
+    else if (kind == COMMAND_KIND_CHANGE ||
+             (kind == COMMAND_KIND_TELL && rules_tell_changes(oncall_world(oncall), &command)))
+        change_submit(oncall, &command);
     else
-        inquiry_begin(oncall, &command, act);
+        diagnostic_begin(oncall, &command, kind);
 }
 
 /* Removes the rest of a command chain from the transcript entry. Those commands get their own
  * entries, and would otherwise appear twice in the timeline. */
 static void trim_chain_from_transcript(struct oncall *oncall, const char *rest)
 {
-    char *typed = oncall->said[oncall->said_count - 1].words;
-    size_t bytes = strlen(typed), later = strlen(rest);
-    if (later == 0 || later >= bytes || strcmp(typed + bytes - later, rest) != 0)
+    char *typed = oncall->transcript[oncall->transcript_count - 1].text;
+    size_t bytes = strlen(typed), rest_bytes = strlen(rest);
+    if (rest_bytes == 0 || rest_bytes >= bytes || strcmp(typed + bytes - rest_bytes, rest) != 0)
         return;
-    for (bytes -= later; bytes && typed[bytes - 1] == ' ';)
+    for (bytes -= rest_bytes; bytes && typed[bytes - 1] == ' ';)
         bytes--;
     typed[bytes] = 0;
 }
@@ -360,68 +367,68 @@ static const char *next_history_line(const void *owner, uint32_t *position)
 
 static void append_to_history(struct oncall *oncall, const char *line)
 {
-    oncall->history = array_grow(oncall->history, oncall->history_count, &oncall->history_limit,
+    oncall->history = array_grow(oncall->history, oncall->history_count, &oncall->history_capacity,
                                  sizeof *oncall->history);
     oncall->history[oncall->history_count++] = xstrdup(line);
 }
 
 /* Passes the line to the shell, which translates it into a lab command or answers it directly. */
-static void shell_type(struct oncall *oncall, const char *line)
+static void submit_to_shell(struct oncall *oncall, const char *line)
 {
     struct shell *shell = session_shell(oncall->session);
-    shell->chains = shell->waits = true;
-    shell->typed = next_history_line;
+    shell->allows_lists = shell->allows_sleep = true;
+    shell->next_history_line = next_history_line;
     shell->owner = oncall;
-    shell_read(shell, call_world(oncall), line, oncall->options.language);
-    shell->typed = NULL; /* The simulation session may outlive the on-call session. */
+    shell_translate(shell, oncall_world(oncall), line, oncall->options.language);
+    shell->next_history_line = NULL; /* The simulation session may outlive the on-call session. */
     trim_chain_from_transcript(oncall, shell->rest);
-    if (shell->end == SHELL_REFUSES)
-        call_log(oncall, ONCALL_REFUSED, shell->said);
-    else if (shell->end == SHELL_PRINTS)
-        inquiry_wait(oncall, shell->waits_ns);
-    if (shell->end == SHELL_REFUSES)
+    if (shell->action == SHELL_REJECT)
+        transcript_add(oncall, ONCALL_REJECTED, shell->output);
+    else if (shell->action == SHELL_PRINT)
+        diagnostic_wait(oncall, shell->delay_ns);
+    if (shell->action == SHELL_REJECT)
         shell->rest[0] = 0;
-    if (shell->end != SHELL_RUNS)
+    if (shell->action != SHELL_EXECUTE)
         return;
-    uint32_t typed = oncall->said_count - 1;
-    command_type(oncall, shell->line);
-    shell->failed = !oncall->hand.busy && !oncall->said[typed].changes;
-    if (shell->said[0] && (oncall->hand.busy || oncall->said[typed].changes))
-        call_log(oncall, ONCALL_TOLD, shell->said);
+    uint32_t typed = oncall->transcript_count - 1;
+    submit_lab_command(oncall, shell->line);
+    shell->failed = !oncall->diagnostic.busy && !oncall->transcript[typed].is_change;
+    if (shell->output[0] && (oncall->diagnostic.busy || oncall->transcript[typed].is_change))
+        transcript_add(oncall, ONCALL_STATUS, shell->output);
 }
 
-static void line_type(struct oncall *oncall, const char *line)
+static void submit_command_line(struct oncall *oncall, const char *line)
 {
-    call_log(oncall, ONCALL_TYPED, line);
-    if (typing_word_act(oncall, line))
+    transcript_add(oncall, ONCALL_TYPED, line);
+    if (prompt_run_builtin(oncall, line))
         return;
     unsigned char first = (unsigned char)line[0];
     if (first == 0xe3 || (first >= 0xea && first <= 0xed)) /* The lead bytes of Hangul in UTF-8. */
-        call_log(
-            oncall, ONCALL_REFUSED,
-            CALL_TR(oncall,
-                    "Korean input is on. Switch to English for commands, or start a note with #.",
-                    "한글 입력 상태입니다. 명령은 영문으로 입력하고, 메모는 #으로 시작하세요."));
+        transcript_add(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(oncall,
+                      "Korean input is on. Switch to English for commands, or start a note with #.",
+                      "한글 입력 상태입니다. 명령은 영문으로 입력하고, 메모는 #으로 시작하세요."));
     else
-        shell_type(oncall, line);
+        submit_to_shell(oncall, line);
 }
 
 /* Each command of a chain is handled as a separate line, so each change is counted, and each
  * pasted change waits for confirmation. */
-void typing_continue_chain(struct oncall *oncall)
+void prompt_continue_chain(struct oncall *oncall)
 {
     char line[LINE_MAX_BYTES], speaker[sizeof oncall->speaker];
     const bool pasted = oncall->pasted;
     memcpy(speaker, oncall->speaker, sizeof speaker);
-    while (oncall->stage == ONCALL_WORKING && !oncall->hand.busy &&
-           oncall->asks != ONCALL_ASKS_BET &&
+    while (oncall->stage == ONCALL_WORKING && !oncall->diagnostic.busy &&
+           oncall->prompt_state != ONCALL_PROMPT_PREDICTION &&
            shell_next(session_shell(oncall->session), &TEXT(line))) {
         oncall->pasted = oncall->chain.text[0] != 0;
-        snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.who);
-        if (oncall->pasted && typing_is_word(line))
-            oncall_chat_enqueue(oncall, oncall->chain.who, line);
+        snprintf(oncall->speaker, sizeof oncall->speaker, "%s", oncall->chain.author);
+        if (oncall->pasted && prompt_is_builtin(line))
+            oncall_chat_enqueue(oncall, oncall->chain.author, line);
         else
-            line_type(oncall, line);
+            submit_command_line(oncall, line);
     }
     oncall->pasted = pasted;
     memcpy(oncall->speaker, speaker, sizeof speaker);
@@ -432,7 +439,8 @@ static bool append_to_pending_chain(struct oncall *oncall, const char *line)
 {
     char *rest = session_shell(oncall->session)->rest;
     size_t used = strlen(rest);
-    if (!used || oncall->holds || strlen(line) < 2 || used + strlen(line) + 2 >= LINE_MAX_BYTES)
+    if (!used || oncall->needs_confirmation || strlen(line) < 2 ||
+        used + strlen(line) + 2 >= LINE_MAX_BYTES)
         return false;
     struct text text = {rest, LINE_MAX_BYTES, used, false};
     text_printf(&text, "; %s", line);
@@ -447,26 +455,27 @@ const char *oncall_host(const struct oncall *oncall)
 
 bool oncall_busy(const struct oncall *oncall)
 {
-    return oncall->hand.busy;
+    return oncall->diagnostic.busy;
 }
 
-bool oncall_type(struct oncall *oncall, const char *line)
+bool oncall_submit_line(struct oncall *oncall, const char *line)
 {
-    bool open = oncall->stage == ONCALL_WORKING, notes = open || oncall->stage == ONCALL_PAUSED;
+    bool is_open = oncall->stage == ONCALL_WORKING,
+         accepts_notes = is_open || oncall->stage == ONCALL_PAUSED;
     line += strspn(line, " ");
-    if (notes && oncall->asks > ONCALL_ASKS_BET) {
-        note_answer(oncall, line);
+    if (accepts_notes && oncall->prompt_state > ONCALL_PROMPT_PREDICTION) {
+        answer_note_question(oncall, line);
         return true;
     }
-    if (notes && line[0] == '#' && oncall->asks == ONCALL_ASKS_COMMAND) {
+    if (accepts_notes && line[0] == '#' && oncall->prompt_state == ONCALL_PROMPT_COMMAND) {
         start_note(oncall, line + 1);
         return true;
     }
-    if (!open || oncall->hand.busy)
+    if (!is_open || oncall->diagnostic.busy)
         return false;
-    if (oncall->asks == ONCALL_ASKS_BET) {
-        bet_take(oncall, append_to_pending_chain(oncall, line) ? "" : line);
-        typing_continue_chain(oncall);
+    if (oncall->prompt_state == ONCALL_PROMPT_PREDICTION) {
+        prediction_read_line(oncall, append_to_pending_chain(oncall, line) ? "" : line);
+        prompt_continue_chain(oncall);
         return true;
     }
     /* Ignore a prediction that was not requested. */
@@ -475,27 +484,27 @@ bool oncall_type(struct oncall *oncall, const char *line)
     session_shell(oncall->session)->rest[0] = 0;
     if (!oncall_host(oncall)[0]) /* A `cd` in an ssh command lasts only for that line. */
         session_shell(oncall->session)->directory[0] = 0;
-    snprintf(oncall->chain.who, sizeof oncall->chain.who, "%s", oncall->speaker);
+    snprintf(oncall->chain.author, sizeof oncall->chain.author, "%s", oncall->speaker);
     snprintf(oncall->chain.text, sizeof oncall->chain.text, "%s", oncall->pasted ? line : "");
     append_to_history(oncall, line);
-    line_type(oncall, line);
-    typing_continue_chain(oncall);
+    submit_command_line(oncall, line);
+    prompt_continue_chain(oncall);
     return true;
 }
 
 void oncall_cancel(struct oncall *oncall)
 {
-    if (oncall->hand.busy)
-        call_log(oncall, ONCALL_ANSWER, "^C");
+    if (oncall->diagnostic.busy)
+        transcript_add(oncall, ONCALL_OUTPUT, "^C");
     session_shell(oncall->session)->rest[0] = 0;
-    oncall->hand.busy = false;
+    oncall->diagnostic.busy = false;
 }
 
-void typing_complete(const struct oncall *oncall, const char *line, language_candidate *candidate,
-                     void *user)
+void prompt_complete_builtin(const struct oncall *oncall, const char *line,
+                             language_candidate *candidate, void *user)
 {
     line += strspn(line, " ");
-    for (size_t i = 0; i < sizeof call_rows / sizeof *call_rows; i++)
-        if (strncmp(call_rows[i].en, line, strlen(line)) == 0 && (*line || !call_rows[i].same_as))
-            candidate(user, call_rows[i].en, row_summary(oncall, i));
+    for (size_t i = 0; i < sizeof builtins / sizeof *builtins; i++)
+        if (strncmp(builtins[i].en, line, strlen(line)) == 0 && (*line || !builtins[i].alias_of))
+            candidate(user, builtins[i].en, builtin_summary(oncall, i));
 }

@@ -14,50 +14,51 @@ static struct session *copy_oncall_session(const struct oncall *oncall)
     return session_copy(oncall->session, 0, &options, &error);
 }
 
-void ways_from_page(struct oncall *oncall)
+void comparison_start_at_page(struct oncall *oncall)
 {
-    oncall->from = copy_oncall_session(oncall);
-    incident_count_from(oncall->incident, oncall->session, &oncall->page_losses);
-    oncall->from_losses = oncall->page_losses;
-    credit_tickets_find(oncall);
+    oncall->start_session = copy_oncall_session(oncall);
+    incident_measure_baseline(oncall->incident, oncall->session, &oncall->page_losses);
+    oncall->start_losses = oncall->page_losses;
+    record_unrelated_tickets(oncall);
 }
 
-void ways_from_repair(struct oncall *oncall)
+void comparison_start_at_change(struct oncall *oncall)
 {
-    if (oncall->repaired_ns != TIME_NEVER)
+    if (oncall->first_change_ns != TIME_NEVER)
         return;
-    session_close(oncall->from);
-    oncall->from = copy_oncall_session(oncall);
-    oncall->repaired_ns = oncall_now(oncall);
-    incident_count_from(oncall->incident, oncall->session, &oncall->from_losses);
+    session_close(oncall->start_session);
+    oncall->start_session = copy_oncall_session(oncall);
+    oncall->first_change_ns = oncall_now(oncall);
+    incident_measure_baseline(oncall->incident, oncall->session, &oncall->start_losses);
 }
 
-void ways_tally(struct oncall *oncall)
+void comparison_sample_losses(struct oncall *oncall)
 {
     uint64_t now_ns = oncall_now(oncall);
-    if (oncall->paged_ns == TIME_NEVER || oncall->tally_count == TALLIES_MAX ||
-        (oncall->tally_count && now_ns < oncall->tallies[oncall->tally_count - 1].at_ns + TALLY_NS))
+    if (oncall->paged_ns == TIME_NEVER || oncall->loss_sample_count == LOSS_SAMPLES_MAX ||
+        (oncall->loss_sample_count &&
+         now_ns < oncall->loss_samples[oncall->loss_sample_count - 1].at_ns + LOSS_SAMPLE_NS))
         return;
-    if (!oncall->tallies)
-        oncall->tallies = xcalloc(TALLIES_MAX, sizeof *oncall->tallies);
-    struct tally *tally = &oncall->tallies[oncall->tally_count++];
-    tally->at_ns = now_ns;
-    incident_count(oncall->incident, oncall->session, &tally->losses);
+    if (!oncall->loss_samples)
+        oncall->loss_samples = xcalloc(LOSS_SAMPLES_MAX, sizeof *oncall->loss_samples);
+    struct loss_sample *sample = &oncall->loss_samples[oncall->loss_sample_count++];
+    sample->at_ns = now_ns;
+    incident_measure_losses(oncall->incident, oncall->session, &sample->losses);
 }
 
-void ways_close(struct oncall *oncall)
+void comparison_close(struct oncall *oncall)
 {
     incident_trial_close(oncall->trial);
-    session_close(oncall->from);
+    session_close(oncall->start_session);
     oncall->trial = NULL;
-    oncall->from = NULL;
+    oncall->start_session = NULL;
 }
 
 /* --- Measuring losses ------------------------------------------------------------------------- */
 
-static uint64_t begin_ns(const struct oncall *oncall)
+static uint64_t comparison_start_ns(const struct oncall *oncall)
 {
-    return oncall->repaired_ns != TIME_NEVER ? oncall->repaired_ns : oncall->paged_ns;
+    return oncall->first_change_ns != TIME_NEVER ? oncall->first_change_ns : oncall->paged_ns;
 }
 
 /* Returns the end of the comparison: the last change plus the author's whole period from the
@@ -65,18 +66,19 @@ static uint64_t begin_ns(const struct oncall *oncall)
  * simulation of the alternatives. */
 static uint64_t comparison_end_ns(const struct oncall *oncall)
 {
-    uint64_t last_ns =
-        oncall->changed_ns > begin_ns(oncall) ? oncall->changed_ns : begin_ns(oncall);
-    return last_ns + oncall->incident->look_ns + oncall->incident->length_ns;
+    uint64_t last_ns = oncall->changed_ns > comparison_start_ns(oncall)
+                           ? oncall->changed_ns
+                           : comparison_start_ns(oncall);
+    return last_ns + oncall->incident->investigation_ns + oncall->incident->length_ns;
 }
 
-static bool load_own_losses_from_tally(struct oncall *oncall)
+static bool load_sampled_player_losses(struct oncall *oncall)
 {
-    for (uint32_t i = 0; i < oncall->tally_count; i++)
-        if (oncall->tallies[i].at_ns >= comparison_end_ns(oncall)) {
-            oncall->count_ns = oncall->tallies[i].at_ns;
-            oncall->own = oncall->tallies[i].losses;
-            incident_losses_subtract(&oncall->own, &oncall->from_losses);
+    for (uint32_t i = 0; i < oncall->loss_sample_count; i++)
+        if (oncall->loss_samples[i].at_ns >= comparison_end_ns(oncall)) {
+            oncall->compared_until_ns = oncall->loss_samples[i].at_ns;
+            oncall->player_losses = oncall->loss_samples[i].losses;
+            incident_losses_subtract(&oncall->player_losses, &oncall->start_losses);
             return true;
         }
     return false;
@@ -84,68 +86,72 @@ static bool load_own_losses_from_tally(struct oncall *oncall)
 
 /* Runs the player's session to the end of the comparison, and applies pending changes as they
  * become due. Returns false if the event budget runs out. */
-static bool advance_own_run(struct oncall *oncall, uint64_t budget)
+static bool advance_player_run(struct oncall *oncall, uint64_t budget)
 {
-    if (!oncall->count_ns && load_own_losses_from_tally(oncall))
+    if (!oncall->compared_until_ns && load_sampled_player_losses(oncall))
         return true;
-    if (!oncall->count_ns)
-        oncall->count_ns = comparison_end_ns(oncall);
-    while (oncall_now(oncall) < oncall->count_ns) {
-        uint64_t stop_ns = change_next(oncall);
-        if (stop_ns > oncall->count_ns)
-            stop_ns = oncall->count_ns;
+    if (!oncall->compared_until_ns)
+        oncall->compared_until_ns = comparison_end_ns(oncall);
+    while (oncall_now(oncall) < oncall->compared_until_ns) {
+        uint64_t stop_ns = change_next_due_ns(oncall);
+        if (stop_ns > oncall->compared_until_ns)
+            stop_ns = oncall->compared_until_ns;
         bool reached_stop = session_advance(oncall->session, stop_ns, budget);
         if (session_state(oncall->session) == SESSION_FAILED)
             break; /* Keep the losses so far. */
         if (!reached_stop)
             return false;
-        change_due(oncall);
+        change_apply_due(oncall);
     }
-    incident_count(oncall->incident, oncall->session, &oncall->own);
-    incident_losses_subtract(&oncall->own, &oncall->from_losses);
+    incident_measure_losses(oncall->incident, oncall->session, &oncall->player_losses);
+    incident_losses_subtract(&oncall->player_losses, &oncall->start_losses);
     return true;
 }
 
-static bool trial_begin(struct oncall *oncall)
+static bool start_trial(struct oncall *oncall)
 {
     struct error error;
-    if (oncall->from)
-        oncall->trial =
-            incident_trial_open(oncall->incident, oncall->from, oncall->count_ns - begin_ns(oncall),
-                                oncall->options.language, &error);
-    session_close(oncall->from);
-    oncall->from = NULL;
+    if (oncall->start_session)
+        oncall->trial = incident_trial_open(oncall->incident, oncall->start_session,
+                                            oncall->compared_until_ns - comparison_start_ns(oncall),
+                                            oncall->options.language, &error);
+    session_close(oncall->start_session);
+    oncall->start_session = NULL;
     return oncall->trial != NULL;
 }
 
 struct world *oncall_retro_world(struct oncall *oncall)
 {
-    bool open = oncall->stage == ONCALL_OVER && oncall_retro_asked(oncall) == ONCALL_QUESTIONS;
-    return open && oncall->from ? session_variant(oncall->from, 0)->world : NULL;
+    bool is_available = oncall->stage == ONCALL_RETROSPECTIVE &&
+                        oncall_retro_current_question(oncall) == ONCALL_QUESTIONS;
+    return is_available && oncall->start_session ? session_variant(oncall->start_session, 0)->world
+                                                 : NULL;
 }
 
-bool oncall_retro_work(struct oncall *oncall, uint64_t budget)
+bool oncall_retro_step(struct oncall *oncall, uint64_t budget)
 {
-    if (oncall->stage != ONCALL_OVER || oncall->counted)
+    if (oncall->stage != ONCALL_RETROSPECTIVE || oncall->comparison_done)
         return false;
     if (!oncall->trial) {
-        if (!advance_own_run(oncall, budget))
+        if (!advance_player_run(oncall, budget))
             return true;
-        oncall->counted = !trial_begin(oncall);
-        return !oncall->counted;
+        oncall->comparison_done = !start_trial(oncall);
+        return !oncall->comparison_done;
     }
-    oncall->counted = !incident_trial_advance(oncall->trial, budget);
-    return !oncall->counted;
+    oncall->comparison_done = !incident_trial_advance(oncall->trial, budget);
+    return !oncall->comparison_done;
 }
 
 unsigned oncall_retro_percent(const struct oncall *oncall)
 {
-    return oncall->counted ? 100 : oncall->trial ? incident_trial_percent(oncall->trial) : 0;
+    return oncall->comparison_done ? 100
+           : oncall->trial         ? incident_trial_percent(oncall->trial)
+                                   : 0;
 }
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-static bool all_met(const struct incident *incident, const struct incident_losses *losses)
+static bool all_goals_met(const struct incident *incident, const struct incident_losses *losses)
 {
     for (uint32_t i = 0; i < incident->goal_count; i++)
         if (!incident_goal_met(&incident->goals[i], losses))
@@ -155,122 +161,129 @@ static bool all_met(const struct incident *incident, const struct incident_losse
 
 /* Responses that meet every goal rank first, and those that leave something broken rank last. Ties
  * are decided by lost writes, then failed requests, then downtime. */
-static bool is_better(const struct oncall_way *a, const struct oncall_way *b)
+static bool is_better(const struct oncall_response *a, const struct oncall_response *b)
 {
-    if (a->met != b->met)
-        return a->met;
-    if (!a->losses.unmet != !b->losses.unmet)
-        return !a->losses.unmet;
+    if (a->goals_met != b->goals_met)
+        return a->goals_met;
+    if (!a->losses.unmet_goals != !b->losses.unmet_goals)
+        return !a->losses.unmet_goals;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        if (a->losses.of[loss] != b->losses.of[loss])
-            return a->losses.of[loss] < b->losses.of[loss];
+        if (a->losses.totals[loss] != b->losses.totals[loss])
+            return a->losses.totals[loss] < b->losses.totals[loss];
     return false;
 }
 
-static void ways_sort(struct oncall_way *ways, uint32_t count)
+static void sort_responses(struct oncall_response *responses, uint32_t count)
 {
     for (uint32_t i = 1; i < count; i++)
-        for (uint32_t k = i; k > 0 && is_better(&ways[k], &ways[k - 1]); k--) {
-            struct oncall_way way = ways[k];
-            ways[k] = ways[k - 1];
-            ways[k - 1] = way;
+        for (uint32_t k = i; k > 0 && is_better(&responses[k], &responses[k - 1]); k--) {
+            struct oncall_response response = responses[k];
+            responses[k] = responses[k - 1];
+            responses[k - 1] = response;
         }
 }
 
-static const char *way_words(const struct oncall *oncall, const struct incident_way *way)
+static const char *mitigation_description(const struct oncall *oncall,
+                                          const struct incident_mitigation *mitigation)
 {
-    const char *words = way->words[oncall->options.language];
-    return !retro_is_open(oncall) ? "" : words ? words : way->name;
+    const char *description = mitigation->description[oncall->options.language];
+    return !retro_is_revealed(oncall) ? "" : description ? description : mitigation->name;
 }
 
-uint32_t oncall_ways(struct oncall *oncall, struct oncall_way *ways, uint32_t max_count)
+uint32_t oncall_list_responses(struct oncall *oncall, struct oncall_response *responses,
+                               uint32_t max_count)
 {
     const struct incident *incident = oncall->incident;
     uint32_t count = 0;
-    if (max_count == 0 || oncall->stage != ONCALL_OVER)
+    if (max_count == 0 || oncall->stage != ONCALL_RETROSPECTIVE)
         return 0;
-    ways[count++] = (struct oncall_way){.words = CALL_TR(oncall, "Your response", "나의 대응"),
-                                        .yours = true,
-                                        .known = oncall->trial || oncall->counted,
-                                        .met = all_met(incident, &oncall->own),
-                                        .losses = oncall->own};
-    for (uint32_t i = 0; oncall->trial && i < incident->way_count && count < max_count; i++) {
-        const struct incident_row *row = incident_trial_row(oncall->trial, i);
-        ways[count++] = (struct oncall_way){.words = way_words(oncall, row->way),
-                                            .known = row->done,
-                                            .met = row->met,
-                                            .refused = row->refused_line != 0,
-                                            .losses = row->losses};
+    responses[count++] =
+        (struct oncall_response){.description = ONCALL_TR(oncall, "Your response", "나의 대응"),
+                                 .is_player = true,
+                                 .known = oncall->trial || oncall->comparison_done,
+                                 .goals_met = all_goals_met(incident, &oncall->player_losses),
+                                 .losses = oncall->player_losses};
+    for (uint32_t i = 0; oncall->trial && i < incident->mitigation_count && count < max_count;
+         i++) {
+        const struct incident_trial_result *result = incident_trial_get_result(oncall->trial, i);
+        responses[count++] = (struct oncall_response){
+            .description = mitigation_description(oncall, result->mitigation),
+            .known = result->done,
+            .goals_met = result->goals_met,
+            .command_failed = result->error_line != 0,
+            .losses = result->losses};
     }
-    if (oncall->counted)
-        ways_sort(ways, count);
+    if (oncall->comparison_done)
+        sort_responses(responses, count);
     return count;
 }
 
 void oncall_missed_goals_add(const struct oncall *oncall, struct text *to,
-                             const struct oncall_way *way)
+                             const struct oncall_response *response)
 {
-    const char *separator = CALL_TR(oncall, "Missed: ", "미달성 목표: ");
+    const char *separator = ONCALL_TR(oncall, "Missed: ", "미달성 목표: ");
     for (uint32_t i = 0; i < oncall->incident->goal_count; i++) {
-        if (incident_goal_met(&oncall->incident->goals[i], &way->losses))
+        if (incident_goal_met(&oncall->incident->goals[i], &response->losses))
             continue;
         text_add(to, separator);
         incident_goal_add(to, &oncall->incident->goals[i], oncall->options.language);
-        separator = CALL_TR(oncall, "; ", ", ");
+        separator = ONCALL_TR(oncall, "; ", ", ");
     }
 }
 
 static bool has_impact(const struct incident_losses *losses)
 {
-    return losses->of[INCIDENT_LOST] || losses->of[INCIDENT_FAILED] ||
-           losses->of[INCIDENT_DOWNTIME];
+    return losses->totals[INCIDENT_LOST] || losses->totals[INCIDENT_FAILED] ||
+           losses->totals[INCIDENT_DOWNTIME];
 }
 
 uint32_t oncall_earlier_periods(struct oncall *oncall, struct oncall_period periods[ONCALL_PERIODS])
 {
-    struct incident_losses investigating = oncall->from_losses;
+    struct incident_losses investigating = oncall->start_losses;
     uint32_t count = 0;
     incident_losses_subtract(&investigating, &oncall->page_losses);
     if (has_impact(&oncall->page_losses))
         periods[count++] = (struct oncall_period){
-            CALL_TR(oncall, "Before you were paged", "온콜 호출 이전"), oncall->page_losses};
+            ONCALL_TR(oncall, "Before you were paged", "온콜 호출 이전"), oncall->page_losses};
     if (has_impact(&investigating))
         periods[count++] = (struct oncall_period){
-            CALL_TR(oncall, "While you investigated", "원인을 찾는 동안"), investigating};
+            ONCALL_TR(oncall, "While you investigated", "원인을 찾는 동안"), investigating};
     return count;
 }
 
 void oncall_compared_period_add(struct oncall *oncall, struct text *to)
 {
-    uint64_t length_ns =
-        oncall->count_ns > begin_ns(oncall) ? oncall->count_ns - begin_ns(oncall) : 0;
+    uint64_t length_ns = oncall->compared_until_ns > comparison_start_ns(oncall)
+                             ? oncall->compared_until_ns - comparison_start_ns(oncall)
+                             : 0;
     text_printf(to,
-                oncall->repaired_ns != TIME_NEVER
-                    ? CALL_TR(oncall, "The %s s after your first change", "첫 변경 이후 %s초")
-                    : CALL_TR(oncall, "The %s s after the page", "호출 이후 %s초"),
+                oncall->first_change_ns != TIME_NEVER
+                    ? ONCALL_TR(oncall, "The %s s after your first change", "첫 변경 이후 %s초")
+                    : ONCALL_TR(oncall, "The %s s after the page", "호출 이후 %s초"),
                 GROUPED((length_ns + SECOND_NS / 2) / SECOND_NS));
 }
 
 void oncall_result(struct oncall *oncall, struct oncall_result *result)
 {
-    bool repaired = oncall->repaired_ns != TIME_NEVER;
+    bool repaired = oncall->first_change_ns != TIME_NEVER;
     uint64_t paged_ns = oncall->paged_ns;
-    *result = (struct oncall_result){.counted = oncall->trial || oncall->counted,
-                                     .repaired_ns = TIME_NEVER,
+    *result = (struct oncall_result){.computed = oncall->trial || oncall->comparison_done,
+                                     .first_change_ns = TIME_NEVER,
                                      .recovered_ns = TIME_NEVER,
-                                     .changes = oncall->changes,
-                                     .hints = oncall->hints,
+                                     .changes = oncall->change_count,
+                                     .hints = oncall->hint_count,
                                      .pauses = oncall->pause_count};
-    result->looking = repaired ? oncall->from_losses : oncall->own;
+    result->investigation = repaired ? oncall->start_losses : oncall->player_losses;
     if (repaired)
-        incident_losses_subtract(&result->looking, &oncall->page_losses);
+        incident_losses_subtract(&result->investigation, &oncall->page_losses);
     if (repaired)
-        result->choosing = oncall->own;
+        result->mitigation = oncall->player_losses;
     for (unsigned loss = 0; loss < INCIDENT_LOSSES; loss++)
-        result->all.of[loss] = result->looking.of[loss] + result->choosing.of[loss];
-    result->all.unmet = oncall->own.unmet;
+        result->total.totals[loss] =
+            result->investigation.totals[loss] + result->mitigation.totals[loss];
+    result->total.unmet_goals = oncall->player_losses.unmet_goals;
     if (repaired)
-        result->repaired_ns = oncall->repaired_ns - paged_ns;
+        result->first_change_ns = oncall->first_change_ns - paged_ns;
     if (oncall->recovered_ns != TIME_NEVER)
         result->recovered_ns = oncall->recovered_ns - paged_ns;
     for (uint32_t i = 0; i < oncall->pause_count && i < PAUSES_MAX; i++)

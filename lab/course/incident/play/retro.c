@@ -9,15 +9,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MOMENTS_MAX 256
-#define POINTS_MAX  4096
+#define TIMELINE_ENTRIES_MAX 256
+#define POINTS_MAX           4096
 
-void call_end(struct oncall *oncall)
+void oncall_begin_retro(struct oncall *oncall)
 {
-    oncall->stage = ONCALL_OVER;
-    oncall->hand.busy = false;
-    oncall->asks = ONCALL_ASKS_COMMAND;
-    oncall->heard_count = 0;
+    oncall->stage = ONCALL_RETROSPECTIVE;
+    oncall->diagnostic.busy = false;
+    oncall->prompt_state = ONCALL_PROMPT_COMMAND;
+    oncall->chat_queue_count = 0;
     if (oncall->ended_ns == TIME_NEVER)
         oncall->ended_ns = oncall_now(oncall);
 }
@@ -40,249 +40,257 @@ const char *oncall_retro_answer(const struct oncall *oncall, uint32_t i)
     return i < ONCALL_QUESTIONS ? oncall->answers[i] : "";
 }
 
-uint32_t oncall_retro_asked(const struct oncall *oncall)
+uint32_t oncall_retro_current_question(const struct oncall *oncall)
 {
-    return oncall->answered;
+    return oncall->answered_count;
 }
 
-void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *who,
-                           const char *words)
+void oncall_retro_write_as(struct oncall *oncall, uint32_t question, const char *author,
+                           const char *answer)
 {
-    if (oncall->stage != ONCALL_OVER || question < oncall->answered || question >= ONCALL_QUESTIONS)
+    if (oncall->stage != ONCALL_RETROSPECTIVE || question < oncall->answered_count ||
+        question >= ONCALL_QUESTIONS)
         return;
-    snprintf(oncall->answers[question], sizeof oncall->answers[0], "%s", words);
-    snprintf(oncall->writers[question], sizeof oncall->writers[0], "%s", *words ? who : "");
-    oncall->answered += question == oncall->answered;
-    while (oncall->answered < ONCALL_QUESTIONS && oncall->answers[oncall->answered][0])
-        oncall->answered++;
+    snprintf(oncall->answers[question], sizeof oncall->answers[0], "%s", answer);
+    snprintf(oncall->writers[question], sizeof oncall->writers[0], "%s", *answer ? author : "");
+    oncall->answered_count += question == oncall->answered_count;
+    while (oncall->answered_count < ONCALL_QUESTIONS && oncall->answers[oncall->answered_count][0])
+        oncall->answered_count++;
 }
 
-void oncall_retro_write(struct oncall *oncall, const char *words)
+void oncall_retro_write(struct oncall *oncall, const char *answer)
 {
-    oncall_retro_write_as(oncall, oncall->answered, oncall_retro_writer(oncall, oncall->answered),
-                          words);
+    oncall_retro_write_as(oncall, oncall->answered_count,
+                          oncall_retro_writer(oncall, oncall->answered_count), answer);
 }
 
-bool retro_is_open(const struct oncall *oncall)
+bool retro_is_revealed(const struct oncall *oncall)
 {
-    return oncall->answered == ONCALL_QUESTIONS;
+    return oncall->answered_count == ONCALL_QUESTIONS;
 }
 
 /* --- The timeline ----------------------------------------------------------------------------- */
 
 /* Appends a graph's value at the last scrape before an instant. */
-static void figure_at(struct oncall *oncall, struct text *text, uint32_t graph, uint64_t at_ns)
+static void append_graph_value_at(struct oncall *oncall, struct text *text, uint32_t graph,
+                                  uint64_t at_ns)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    struct scraped points[8];
+    struct graph_point points[8];
     uint64_t from_ns = at_ns > 30 * SECOND_NS ? at_ns - 30 * SECOND_NS : 0;
     uint32_t count = oncall_points(oncall, graph, from_ns, at_ns, points, 8);
-    if (graph >= oncall_graphs(oncall, graphs) || count == 0 || !points[count - 1].known)
+    if (graph >= oncall_graphs(oncall, graphs) || count == 0 || !points[count - 1].has_value)
         text_add(text, "-");
     else
-        oncall_figure_add(text, &graphs[graph], points[count - 1].number);
+        oncall_graph_value_add(text, &graphs[graph], points[count - 1].number);
 }
 
 /* Returns when to measure a change's effect: one minute later, or at the next change, because
  * later values belong to that one. */
-static uint64_t change_effect_end_ns(const struct oncall *oncall, const struct said *said)
+static uint64_t change_effect_end_ns(const struct oncall *oncall,
+                                     const struct transcript_entry *entry)
 {
-    uint64_t end_ns = said->at_ns + BET_NS;
+    uint64_t end_ns = entry->at_ns + PREDICTION_DELAY_NS;
     if (end_ns > oncall_now(oncall))
         end_ns = oncall_now(oncall);
-    for (const struct said *next = said + 1; next < oncall->said + oncall->said_count; next++)
-        if (next->acts && next->at_ns < end_ns)
+    for (const struct transcript_entry *next = entry + 1;
+         next < oncall->transcript + oncall->transcript_count; next++)
+        if (next->took_effect && next->at_ns < end_ns)
             end_ns = next->at_ns;
     return end_ns;
 }
 
 /* Describes a graph before and after a change. For a diagnostic command, it gives only the value
  * at that time. */
-static void describe_graph_change(struct oncall *oncall, const struct said *said,
-                                  struct moment *moment)
+static void describe_graph_change(struct oncall *oncall, const struct transcript_entry *entry,
+                                  struct timeline_entry *row)
 {
     struct oncall_graph graphs[ONCALL_GRAPHS];
-    struct text text = TEXT_CLEARED(moment->found);
-    uint32_t graph = said->bet ? said->bet - 1 : 0;
+    struct text text = TEXT_CLEARED(row->graph_change);
+    uint32_t graph = entry->predicted_graph ? entry->predicted_graph - 1 : 0;
     if (graph >= oncall_graphs(oncall, graphs))
         return;
-    text_printf(&text, "%s ", graphs[graph].words);
-    figure_at(oncall, &text, graph, said->at_ns);
-    if (!said->acts)
+    text_printf(&text, "%s ", graphs[graph].title);
+    append_graph_value_at(oncall, &text, graph, entry->at_ns);
+    if (!entry->took_effect)
         return;
-    struct scraped point;
-    uint64_t end_ns = change_effect_end_ns(oncall, said);
-    if (!oncall_points(oncall, graph, said->at_ns + 1, end_ns, &point, 1)) {
+    struct graph_point point;
+    uint64_t end_ns = change_effect_end_ns(oncall, entry);
+    if (!oncall_points(oncall, graph, entry->at_ns + 1, end_ns, &point, 1)) {
         /* Showing the same scrape twice would suggest that the change had no effect. */
         text_clear(&text);
         return;
     }
     text_add(&text, " -> ");
-    figure_at(oncall, &text, graph, end_ns);
-    text_printf(&text, CALL_TR(oncall, " (measured %u s later)", " (%u초 뒤 측정)"),
-                (unsigned)((end_ns - said->at_ns + SECOND_NS - 1) / SECOND_NS));
+    append_graph_value_at(oncall, &text, graph, end_ns);
+    text_printf(&text, ONCALL_TR(oncall, " (measured %u s later)", " (%u초 뒤 측정)"),
+                (unsigned)((end_ns - entry->at_ns + SECOND_NS - 1) / SECOND_NS));
 }
 
-static bool is_moment(const struct said *said)
+static bool belongs_in_timeline(const struct transcript_entry *entry)
 {
-    return said->kind == ONCALL_PAGED || said->kind == ONCALL_ANSWERED ||
-           (said->kind == ONCALL_TYPED && !typing_is_word(said->words)) ||
-           said->kind == ONCALL_NOTE || said->kind == ONCALL_ALERT ||
-           said->kind == ONCALL_ARRIVED || said->kind == ONCALL_HINT;
+    return entry->kind == ONCALL_PAGED || entry->kind == ONCALL_ACKNOWLEDGED ||
+           (entry->kind == ONCALL_TYPED && !prompt_is_builtin(entry->text)) ||
+           entry->kind == ONCALL_NOTE || entry->kind == ONCALL_ALERT ||
+           entry->kind == ONCALL_COMPLETED || entry->kind == ONCALL_HINT;
 }
 
-static int by_time(const void *a, const void *b)
+static int compare_by_time(const void *a, const void *b)
 {
-    const struct moment *one = a, *two = b;
-    if (one->at_ns != two->at_ns)
-        return one->at_ns < two->at_ns ? -1 : 1;
-    return one->order < two->order ? -1 : one->order > two->order;
+    const struct timeline_entry *left = a, *right = b;
+    if (left->at_ns != right->at_ns)
+        return left->at_ns < right->at_ns ? -1 : 1;
+    return left->order < right->order ? -1 : left->order > right->order;
 }
 
 /* Records a change in the number of lost writes. A decrease is subtracted from the newest
  * losses, which reappeared when their data store recovered. */
-static void lost_add(struct oncall *oncall, uint64_t at_ns, int64_t delta)
+static void record_loss_change(struct oncall *oncall, uint64_t at_ns, int64_t delta)
 {
-    struct lost_then *lost = oncall->lost;
-    while (delta < 0 && oncall->lost_count) {
-        struct lost_then *last = &lost[oncall->lost_count - 1];
-        int64_t back = -delta < last->count ? -delta : last->count;
-        last->count -= back;
-        delta += back;
-        oncall->lost_count -= last->count == 0;
+    struct loss_event *lost = oncall->loss_events;
+    while (delta < 0 && oncall->loss_event_count) {
+        struct loss_event *last = &lost[oncall->loss_event_count - 1];
+        int64_t recovered = -delta < last->count ? -delta : last->count;
+        last->count -= recovered;
+        delta += recovered;
+        oncall->loss_event_count -= last->count == 0;
     }
     if (delta <= 0)
         return;
-    uint32_t count = oncall->lost_count;
-    if (!count || (at_ns > lost[count - 1].at_ns + BET_NS && count < LOSSES_SEEN))
-        lost[oncall->lost_count++] = (struct lost_then){.at_ns = at_ns};
-    lost[oncall->lost_count - 1].count += delta;
+    uint32_t count = oncall->loss_event_count;
+    if (!count || (at_ns > lost[count - 1].at_ns + PREDICTION_DELAY_NS && count < LOSS_EVENTS_MAX))
+        lost[oncall->loss_event_count++] = (struct loss_event){.at_ns = at_ns};
+    lost[oncall->loss_event_count - 1].count += delta;
 }
 
 /* Builds the timeline rows for lost writes, for which no alert fires. They use the same samples
  * and end time as the player's row in the table, so they add up to its number. */
-static void losses_find(struct oncall *oncall)
+static void collect_loss_events(struct oncall *oncall)
 {
-    int64_t before = oncall->page_losses.of[INCIDENT_LOST], now;
-    bool ended = oncall->trial || oncall->counted;
-    oncall->lost_count = 0;
-    for (uint32_t i = 0; i < oncall->tally_count; i++) {
-        const struct tally *tally = &oncall->tallies[i];
-        if (ended && tally->at_ns >= oncall->count_ns)
+    int64_t before = oncall->page_losses.totals[INCIDENT_LOST], now;
+    bool ended = oncall->trial || oncall->comparison_done;
+    oncall->loss_event_count = 0;
+    for (uint32_t i = 0; i < oncall->loss_sample_count; i++) {
+        const struct loss_sample *sample = &oncall->loss_samples[i];
+        if (ended && sample->at_ns >= oncall->compared_until_ns)
             break;
-        now = tally->losses.of[INCIDENT_LOST];
-        lost_add(oncall, tally->at_ns, now - before);
+        now = sample->losses.totals[INCIDENT_LOST];
+        record_loss_change(oncall, sample->at_ns, now - before);
         before = now;
     }
-    now = oncall->own.of[INCIDENT_LOST] + oncall->from_losses.of[INCIDENT_LOST];
+    now = oncall->player_losses.totals[INCIDENT_LOST] + oncall->start_losses.totals[INCIDENT_LOST];
     if (ended)
-        lost_add(oncall, oncall->count_ns, now - before);
-    for (uint32_t i = 0; i < oncall->lost_count; i++) {
+        record_loss_change(oncall, oncall->compared_until_ns, now - before);
+    for (uint32_t i = 0; i < oncall->loss_event_count; i++) {
         char number[40];
-        text_add_grouped(&TEXT(number), (uint64_t)oncall->lost[i].count);
-        snprintf(oncall->lost[i].words, sizeof oncall->lost[i].words,
-                 CALL_TR(oncall, "Acknowledged writes lost: %s", "성공 응답을 받은 쓰기 %s건 유실"),
-                 number);
+        text_add_grouped(&TEXT(number), (uint64_t)oncall->loss_events[i].count);
+        snprintf(
+            oncall->loss_events[i].description, sizeof oncall->loss_events[i].description,
+            ONCALL_TR(oncall, "Acknowledged writes lost: %s", "성공 응답을 받은 쓰기 %s건 유실"),
+            number);
     }
 }
 
-static uint32_t moments_make(struct oncall *oncall)
+static uint32_t build_timeline(struct oncall *oncall)
 {
-    struct moment *moments = oncall->moments;
+    struct timeline_entry *rows = oncall->timeline;
     uint32_t count = 0;
-    memset(moments, 0, MOMENTS_MAX * sizeof *moments);
-    losses_find(oncall);
-    uint32_t faults = retro_is_open(oncall) ? oncall->happened_count : oncall->happened_count > 0;
+    memset(rows, 0, TIMELINE_ENTRIES_MAX * sizeof *rows);
+    collect_loss_events(oncall);
+    uint32_t faults =
+        retro_is_revealed(oncall) ? oncall->script_event_count : oncall->script_event_count > 0;
     for (uint32_t i = 0; i < faults; i++)
-        moments[count++] = (struct moment){
-            .at_ns = oncall->happened[i].at_ns, .words = oncall->happened[i].line, .secret = true};
+        rows[count++] = (struct timeline_entry){.at_ns = oncall->script_events[i].at_ns,
+                                                .text = oncall->script_events[i].line,
+                                                .is_fault = true};
     for (uint32_t i = 0; i < oncall->pause_count && i < PAUSES_MAX; i++)
-        moments[count++] = (struct moment){.at_ns = oncall->pauses[i].at_ns,
-                                           .words = CALL_TR(oncall, "Paused", "일시 정지")};
-    for (uint32_t i = 0; i < oncall->lost_count; i++)
-        moments[count++] =
-            (struct moment){.at_ns = oncall->lost[i].at_ns, .words = oncall->lost[i].words};
-    for (uint32_t i = 0; i < oncall->said_count && count < MOMENTS_MAX; i++) {
-        const struct said *said = &oncall->said[i];
-        if (!is_moment(said))
+        rows[count++] = (struct timeline_entry){.at_ns = oncall->pauses[i].at_ns,
+                                                .text = ONCALL_TR(oncall, "Paused", "일시 정지")};
+    for (uint32_t i = 0; i < oncall->loss_event_count; i++)
+        rows[count++] = (struct timeline_entry){.at_ns = oncall->loss_events[i].at_ns,
+                                                .text = oncall->loss_events[i].description};
+    for (uint32_t i = 0; i < oncall->transcript_count && count < TIMELINE_ENTRIES_MAX; i++) {
+        const struct transcript_entry *entry = &oncall->transcript[i];
+        if (!belongs_in_timeline(entry))
             continue;
-        moments[count] =
-            (struct moment){.at_ns = said->at_ns, .words = said->words, .who = said->who};
-        if (said->left_out)
-            snprintf(moments[count].found, sizeof moments[count].found, "%s",
-                     CALL_TR(oncall, "(canceled)", "(취소함)"));
-        else if (said->kind == ONCALL_TYPED || said->kind == ONCALL_PAGED ||
-                 said->kind == ONCALL_ARRIVED)
-            describe_graph_change(oncall, said, &moments[count]);
+        rows[count] = (struct timeline_entry){
+            .at_ns = entry->at_ns, .text = entry->text, .author = entry->author};
+        if (entry->canceled)
+            snprintf(rows[count].graph_change, sizeof rows[count].graph_change, "%s",
+                     ONCALL_TR(oncall, "(canceled)", "(취소함)"));
+        else if (entry->kind == ONCALL_TYPED || entry->kind == ONCALL_PAGED ||
+                 entry->kind == ONCALL_COMPLETED)
+            describe_graph_change(oncall, entry, &rows[count]);
         count++;
     }
-    if (count < MOMENTS_MAX)
-        moments[count++] = (struct moment){
+    if (count < TIMELINE_ENTRIES_MAX)
+        rows[count++] = (struct timeline_entry){
             .at_ns = oncall->ended_ns,
-            .words = oncall->escalated ? CALL_TR(oncall, "Escalated", "에스컬레이션")
-                                       : CALL_TR(oncall, "Marked as resolved", "해결로 처리")};
+            .text = oncall->escalated ? ONCALL_TR(oncall, "Escalated", "에스컬레이션")
+                                      : ONCALL_TR(oncall, "Marked as resolved", "해결로 처리")};
     for (uint32_t i = 0; i < count; i++)
-        moments[i].order = i; /* qsort is not guaranteed to be stable. */
-    qsort(moments, count, sizeof *moments, by_time);
+        rows[i].order = i; /* qsort is not guaranteed to be stable. */
+    qsort(rows, count, sizeof *rows, compare_by_time);
     return count;
 }
 
-uint32_t oncall_moments(struct oncall *oncall, struct oncall_moment *moments, uint32_t max_count)
+uint32_t oncall_list_timeline(struct oncall *oncall, struct oncall_timeline_entry *entries,
+                              uint32_t max_count)
 {
-    if (oncall->stage != ONCALL_OVER)
+    if (oncall->stage != ONCALL_RETROSPECTIVE)
         return 0;
-    if (!oncall->moments)
-        oncall->moments = xcalloc(MOMENTS_MAX, sizeof *oncall->moments);
-    uint32_t count = moments_make(oncall);
+    if (!oncall->timeline)
+        oncall->timeline = xcalloc(TIMELINE_ENTRIES_MAX, sizeof *oncall->timeline);
+    uint32_t count = build_timeline(oncall);
     if (count > max_count)
         count = max_count;
     for (uint32_t i = 0; i < count; i++) {
-        const struct moment *moment = &oncall->moments[i];
-        moments[i] = (struct oncall_moment){
-            .from_page_ns = (int64_t)moment->at_ns - (int64_t)oncall->paged_ns,
-            .fault = moment->secret,
-            .words = moment->secret && !retro_is_open(oncall) ? "" : moment->words,
-            .found = moment->found,
-            .who = moment->who ? moment->who : ""};
+        const struct timeline_entry *row = &oncall->timeline[i];
+        entries[i] = (struct oncall_timeline_entry){
+            .from_page_ns = (int64_t)row->at_ns - (int64_t)oncall->paged_ns,
+            .is_fault = row->is_fault,
+            .text = row->is_fault && !retro_is_revealed(oncall) ? "" : row->text,
+            .graph_change = row->graph_change,
+            .author = row->author ? row->author : ""};
     }
     return count;
 }
 
 /* --- Replaying the incident ------------------------------------------------------------------- */
 
-bool oncall_again(struct oncall *oncall, int64_t failed, struct error *error)
+bool oncall_replay(struct oncall *oncall, int64_t predicted_failures, struct error *error)
 {
-    if (oncall->stage != ONCALL_OVER)
+    if (oncall->stage != ONCALL_RETROSPECTIVE)
         return false;
-    for (uint32_t i = 0; !oncall->before.known && i < ONCALL_GRAPHS; i++) {
-        struct scraped *points = xmalloc(POINTS_MAX * sizeof *points);
-        oncall->before.points[i] = points;
-        oncall->before.counts[i] =
+    for (uint32_t i = 0; !oncall->first_run.known && i < ONCALL_GRAPHS; i++) {
+        struct graph_point *points = xmalloc(POINTS_MAX * sizeof *points);
+        oncall->first_run.points[i] = points;
+        oncall->first_run.counts[i] =
             oncall_points(oncall, i, 0, oncall_now(oncall), points, POINTS_MAX);
     }
-    oncall->before.known = true;
-    oncall->before.bet = failed;
-    oncall->group.turn++;
-    call_clear(oncall);
-    return call_reset(oncall, error);
+    oncall->first_run.known = true;
+    oncall->first_run.predicted_failures = predicted_failures;
+    oncall->group.rotations++;
+    oncall_free_run(oncall);
+    return oncall_reset(oncall, error);
 }
 
 bool oncall_is_replay(const struct oncall *oncall)
 {
-    return oncall->before.known;
+    return oncall->first_run.known;
 }
 
-int64_t oncall_again_bet(const struct oncall *oncall)
+int64_t oncall_replay_prediction(const struct oncall *oncall)
 {
-    return oncall->before.bet;
+    return oncall->first_run.predicted_failures;
 }
 
-uint32_t oncall_points_before(struct oncall *oncall, uint32_t graph, uint64_t from_ns,
-                              uint64_t to_ns, struct scraped *points, uint32_t max_count)
+uint32_t oncall_first_run_points(struct oncall *oncall, uint32_t graph, uint64_t from_ns,
+                                 uint64_t to_ns, struct graph_point *points, uint32_t max_count)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; graph < ONCALL_GRAPHS && i < oncall->before.counts[graph]; i++) {
-        const struct scraped *point = &oncall->before.points[graph][i];
+    for (uint32_t i = 0; graph < ONCALL_GRAPHS && i < oncall->first_run.counts[graph]; i++) {
+        const struct graph_point *point = &oncall->first_run.points[graph][i];
         if (point->at_ns >= from_ns && point->at_ns <= to_ns && count < max_count)
             points[count++] = *point;
     }

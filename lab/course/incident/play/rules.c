@@ -19,19 +19,22 @@
 
 static const struct {
     const char *name;
-    enum act act;
-} commands[] = {{"tell", ACT_TELL},      {"print", ACT_PRINT},    {"show", ACT_SHOW},
-                {"set", ACT_CHANGE},     {"start", ACT_CHANGE},   {"stop", ACT_CHANGE},
-                {"restart", ACT_CHANGE}, {"kill", ACT_CHANGE},    {"isolate", ACT_CHANGE},
-                {"heal", ACT_CHANGE},    {"machine", ACT_CHANGE}, {"add", ACT_CHANGE},
-                {"remove", ACT_CHANGE},  {"cluster", ACT_CHANGE}, {"power-on", ACT_CHANGE},
-                {"silence", ACT_CHANGE}, {"after", ACT_CHANGE},   {"resume", ACT_CHANGE}};
+    enum command_kind kind;
+} commands[] = {{"tell", COMMAND_KIND_TELL},       {"print", COMMAND_KIND_PRINT},
+                {"show", COMMAND_KIND_SHOW},       {"set", COMMAND_KIND_CHANGE},
+                {"start", COMMAND_KIND_CHANGE},    {"stop", COMMAND_KIND_CHANGE},
+                {"restart", COMMAND_KIND_CHANGE},  {"kill", COMMAND_KIND_CHANGE},
+                {"isolate", COMMAND_KIND_CHANGE},  {"heal", COMMAND_KIND_CHANGE},
+                {"machine", COMMAND_KIND_CHANGE},  {"add", COMMAND_KIND_CHANGE},
+                {"remove", COMMAND_KIND_CHANGE},   {"cluster", COMMAND_KIND_CHANGE},
+                {"power-on", COMMAND_KIND_CHANGE}, {"silence", COMMAND_KIND_CHANGE},
+                {"after", COMMAND_KIND_CHANGE},    {"resume", COMMAND_KIND_CHANGE}};
 
 static const size_t command_count = sizeof commands / sizeof *commands;
 
 bool rules_has_database(const struct oncall *oncall)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     for (uint32_t id = 0; (id = component_next_in(world, id, ROLE_SERVICE)) != 0;)
         if (sql_is_database(component_at(world, id)->kind))
             return true;
@@ -40,29 +43,29 @@ bool rules_has_database(const struct oncall *oncall)
 
 bool rules_has_routes(const struct oncall *oncall)
 {
-    return component_next(call_world(oncall), 0, KIND_ROUTE) != 0;
+    return component_next(oncall_world(oncall), 0, KIND_ROUTE) != 0;
 }
 
-static bool is_of_database(const char *verb)
+static bool is_database_verb(const char *verb)
 {
     return word_listed(verb, "promote restore dump base-backup");
 }
 
-bool rules_read(const struct oncall *oncall, const struct command *command, enum act *act,
-                struct error *error)
+bool rules_classify(const struct oncall *oncall, const struct command *command,
+                    enum command_kind *kind, struct error *error)
 {
     const char *name = command_word(command, 0), *best = NULL;
     unsigned distance = 99;
     for (size_t i = 0; i < command_count; i++) {
         nearest_try(name, commands[i].name, &best, &distance);
         if (strcmp(name, commands[i].name) == 0) {
-            *act = commands[i].act;
+            *kind = commands[i].kind;
             return true;
         }
     }
-    bool is_open = (is_of_database(name) && rules_has_database(oncall)) ||
-                   (word_listed(name, "edit route") && rules_has_routes(oncall));
-    *act = is_open ? ACT_CHANGE : ACT_CLOSED;
+    bool is_available = (is_database_verb(name) && rules_has_database(oncall)) ||
+                        (word_listed(name, "edit route") && rules_has_routes(oncall));
+    *kind = is_available ? COMMAND_KIND_CHANGE : COMMAND_KIND_UNAVAILABLE;
     if (lab_command_find(name) || verb_find(name))
         return true;
     return error_set(error, best ? ERROR_UNKNOWN_COMMAND : ERROR_NO_COMMAND, 0, name, best);
@@ -96,7 +99,7 @@ static bool is_among(const char *word, size_t bytes, const char *list)
 
 /* Returns whether the SQL has a statement that changes something, or calls a function with side
  * effects. Quoted text is ignored. */
-static bool sql_changes(const struct command *command)
+static bool sql_has_side_effects(const struct command *command)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
     static const char statements[] =
@@ -131,7 +134,7 @@ bool rules_is_sql(const struct world *world, const struct command *command)
 bool rules_tell_changes(const struct world *world, const struct command *command)
 {
     if (rules_is_sql(world, command))
-        return sql_changes(command);
+        return sql_has_side_effects(command);
     unsigned at = strcmp(command_word(command, 2), "rabbitmqctl") == 0 ? 3 : 2;
     if (strcmp(command_word(command, 2), "-n") == 0) /* Skip the Redis database number. */
         at = 4;
@@ -146,7 +149,7 @@ bool rules_tell_changes(const struct world *world, const struct command *command
            (redis->flags & (COMMAND_WRITES | COMMAND_SCRIPT)) && !(redis->flags & COMMAND_READS);
 }
 
-void rules_kind(const struct command *command, struct text *to)
+void rules_append_change_kind(const struct command *command, struct text *to)
 {
     text_clear(to);
     text_add(to, command_word(command, 0));
@@ -155,11 +158,11 @@ void rules_kind(const struct command *command, struct text *to)
                     command_word(command, strcmp(command_word(command, 2), "-n") == 0 ? 4 : 2));
 }
 
-uint32_t rules_part(const struct world *world, const struct command *command)
+uint32_t rules_find_target(const struct world *world, const struct command *command)
 {
     char name[NAME_BYTES];
-    const char *words = command_word(command, 1);
-    text_add_bytes(&TEXT(name), words, strcspn(words, ".="));
+    const char *target = command_word(command, 1);
+    text_add_bytes(&TEXT(name), target, strcspn(target, ".="));
     return component_find(world, name);
 }
 
@@ -167,13 +170,13 @@ uint32_t rules_part(const struct world *world, const struct command *command)
 
 /* Returns whether one of the author's mitigations changes this client. If so, it is a job or an
  * app rather than customers. */
-static bool is_changed_by_mitigation(const struct incident *incident, const char *part)
+static bool is_changed_by_mitigation(const struct incident *incident, const char *client)
 {
-    for (uint32_t i = 0; i < incident->way_count; i++)
-        for (uint32_t k = 0; k < incident->ways[i].act_count; k++) {
-            const struct command *command = &incident->ways[i].acts[k].command;
+    for (uint32_t i = 0; i < incident->mitigation_count; i++)
+        for (uint32_t k = 0; k < incident->mitigations[i].step_count; k++) {
+            const struct command *command = &incident->mitigations[i].steps[k].command;
             if (strcmp(command_word(command, 0), "set") == 0 &&
-                strcmp(command_word(command, 1), part) == 0)
+                strcmp(command_word(command, 1), client) == 0)
                 return true;
         }
     return false;
@@ -205,9 +208,9 @@ bool rules_preserves_user_traffic(const struct oncall *oncall, const struct comm
 {
     static const char *const process_verbs[] = {"stop",  "kill",   "restart",
                                                 "start", "remove", "resume"};
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     const char *verb = command_word(command, 0);
-    uint32_t id = rules_part(world, command);
+    uint32_t id = rules_find_target(world, command);
     if (!id || component_kind(world, id)->role != ROLE_USER)
         return true;
     const char *name = component_at(world, id)->name;
@@ -221,7 +224,7 @@ bool rules_preserves_user_traffic(const struct oncall *oncall, const struct comm
 
 /* --- Metrics ---------------------------------------------------------------------------------- */
 
-bool rules_secret_metric(const char *metric)
+bool rules_is_secret_metric(const char *metric)
 {
     /* No real process can measure these, such as writes that are lost or at risk. */
     static const char *const secrets[] = {

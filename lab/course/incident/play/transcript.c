@@ -10,92 +10,94 @@
 #include <stdio.h>
 #include <string.h>
 
-void call_log(struct oncall *oncall, enum oncall_kind kind, const char *words)
+void transcript_add(struct oncall *oncall, enum oncall_kind kind, const char *text)
 {
-    oncall->said =
-        array_grow(oncall->said, oncall->said_count, &oncall->said_limit, sizeof *oncall->said);
-    struct said *said = &oncall->said[oncall->said_count++];
-    *said = (struct said){.kind = kind, .at_ns = oncall_now(oncall), .words = xstrdup(words)};
+    oncall->transcript = array_grow(oncall->transcript, oncall->transcript_count,
+                                    &oncall->transcript_capacity, sizeof *oncall->transcript);
+    struct transcript_entry *entry = &oncall->transcript[oncall->transcript_count++];
+    *entry =
+        (struct transcript_entry){.kind = kind, .at_ns = oncall_now(oncall), .text = xstrdup(text)};
     if (kind == ONCALL_TYPED || kind == ONCALL_NOTE)
-        memcpy(said->who, oncall->speaker, sizeof said->who);
-    size_t bytes = strlen(said->words);
-    while (bytes > 0 && said->words[bytes - 1] == '\n')
-        said->words[--bytes] = 0;
+        memcpy(entry->author, oncall->speaker, sizeof entry->author);
+    size_t bytes = strlen(entry->text);
+    while (bytes > 0 && entry->text[bytes - 1] == '\n')
+        entry->text[--bytes] = 0;
 }
 
-void call_printf(struct oncall *oncall, enum oncall_kind kind, const char *format, ...)
+void transcript_printf(struct oncall *oncall, enum oncall_kind kind, const char *format, ...)
 {
-    char words[2 * LINE_MAX_BYTES] = "";
+    char message[2 * LINE_MAX_BYTES] = "";
     va_list arguments;
     va_start(arguments, format);
-    text_vprintf(&TEXT(words), format, arguments);
+    text_vprintf(&TEXT(message), format, arguments);
     va_end(arguments);
-    call_log(oncall, kind, words);
+    transcript_add(oncall, kind, message);
 }
 
-void call_log_unavailable(struct oncall *oncall, const char *what)
+void transcript_add_unavailable(struct oncall *oncall, const char *name)
 {
-    call_printf(
-        oncall, ONCALL_REFUSED,
-        CALL_TR(oncall,
-                "`%s` is not available until the retrospective. Type `help` to list the commands.",
-                "`%s`: 회고 전에는 쓸 수 없습니다. 쓸 수 있는 명령은 `help`로 확인하세요."),
-        what);
+    transcript_printf(
+        oncall, ONCALL_REJECTED,
+        ONCALL_TR(
+            oncall,
+            "`%s` is not available until the retrospective. Type `help` to list the commands.",
+            "`%s`: 회고 전에는 쓸 수 없습니다. 쓸 수 있는 명령은 `help`로 확인하세요."),
+        name);
 }
 
-void call_log_not_allowed(struct oncall *oncall, const char *verb)
+void transcript_add_not_allowed(struct oncall *oncall, const char *verb)
 {
     if (strcmp(verb, "share") == 0)
-        call_log_unavailable(oncall, verb);
+        transcript_add_unavailable(oncall, verb);
     else
-        call_printf(
-            oncall, ONCALL_REFUSED,
-            CALL_TR(
+        transcript_printf(
+            oncall, ONCALL_REJECTED,
+            ONCALL_TR(
                 oncall,
                 "`%s` is not available during an incident. Type `help` to list the commands.",
                 "온콜에서는 `%s` 명령을 쓸 수 없습니다. 쓸 수 있는 명령은 `help`로 확인하세요."),
             verb);
 }
 
-void call_log_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
+void transcript_add_error(struct oncall *oncall, enum oncall_kind kind, const struct error *error)
 {
-    char words[LINE_MAX_BYTES];
-    error_add(&TEXT_CLEARED(words), error, oncall->options.language);
-    call_log(oncall, kind, words);
+    char message[LINE_MAX_BYTES];
+    error_add(&TEXT_CLEARED(message), error, oncall->options.language);
+    transcript_add(oncall, kind, message);
 }
 
-uint32_t oncall_said_count(const struct oncall *oncall)
+uint32_t oncall_entry_count(const struct oncall *oncall)
 {
-    return oncall->said_count;
+    return oncall->transcript_count;
 }
 
-struct oncall_said oncall_said(const struct oncall *oncall, uint32_t i)
+struct oncall_entry oncall_entry(const struct oncall *oncall, uint32_t i)
 {
-    if (i >= oncall->said_count)
-        return (struct oncall_said){.words = "", .who = "", .subject = ""};
-    const struct said *said = &oncall->said[i];
-    bool held = oncall->asks == ONCALL_ASKS_BET && i == oncall->held_said;
-    return (struct oncall_said){
-        .kind = said->kind,
-        .at_ns = said->at_ns,
-        .changes = said->changes && !held,
-        .words = said->words,
-        .who = said->who,
-        .subject = said->subject ? component_at(call_world(oncall), said->subject)->name : "",
-        .unanswered = said->unanswered};
+    if (i >= oncall->transcript_count)
+        return (struct oncall_entry){.text = "", .author = "", .subject = ""};
+    const struct transcript_entry *entry = &oncall->transcript[i];
+    bool held = oncall->prompt_state == ONCALL_PROMPT_PREDICTION && i == oncall->held_entry;
+    return (struct oncall_entry){
+        .kind = entry->kind,
+        .at_ns = entry->at_ns,
+        .is_change = entry->is_change && !held,
+        .text = entry->text,
+        .author = entry->author,
+        .subject = entry->subject ? component_at(oncall_world(oncall), entry->subject)->name : "",
+        .unreachable = entry->unreachable};
 }
 
-struct said *said_typed(struct oncall *oncall)
+struct transcript_entry *transcript_last_command(struct oncall *oncall)
 {
-    for (uint32_t i = oncall->said_count; i > 0; i--)
-        if (oncall->said[i - 1].kind == ONCALL_TYPED)
-            return &oncall->said[i - 1];
+    for (uint32_t i = oncall->transcript_count; i > 0; i--)
+        if (oncall->transcript[i - 1].kind == ONCALL_TYPED)
+            return &oncall->transcript[i - 1];
     return NULL;
 }
 
 bool oncall_has_component(const struct oncall *oncall, const char *name)
 {
-    const struct world *world = call_world(oncall);
+    const struct world *world = oncall_world(oncall);
     uint32_t id = component_find(world, name);
     return id && component_at(world, id)->kind != KIND_ALERT;
 }

@@ -9,7 +9,7 @@
 
 #define MAX_STANDBYS 8u
 
-static const char host_letters[] =
+static const char host_characters[] =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
 
 void database_host_read(const char *text, char host[128])
@@ -22,20 +22,20 @@ void database_host_read(const char *text, char host[128])
             first = at + strlen(keys[i]);
     }
     first = first ? first + strspn(first, " '\"\\") : "";
-    snprintf(host, 128, "%.*s", (int)strspn(first, host_letters), first);
+    snprintf(host, 128, "%.*s", (int)strspn(first, host_characters), first);
 }
 
-const char *database_standbys(char *words, char count[32])
+const char *database_standbys(char *text, char count[32])
 {
-    char *open = strchr(words, '(');
-    unsigned long number = open ? strtoul(words + strcspn(words, "0123456789"), NULL, 10) : 0;
+    char *open = strchr(text, '(');
+    unsigned long number = open ? strtoul(text + strcspn(text, "0123456789"), NULL, 10) : 0;
     count[0] = 0;
     if (open) {
         *open = 0;
-        snprintf(count, 32, "%s %lu ", import_has_word(words, "any") ? "ANY" : "FIRST",
+        snprintf(count, 32, "%s %lu ", import_has_word(text, "any") ? "ANY" : "FIRST",
                  number > 0 && number <= MAX_STANDBYS ? number : 1);
     }
-    char *names = open ? open + 1 : words;
+    char *names = open ? open + 1 : text;
     for (char *at = names; *at; at++)
         if (*at == ')' || *at == '"')
             *at = ' ';
@@ -44,70 +44,71 @@ const char *database_standbys(char *words, char count[32])
 
 /* An option without a value turns a switch on, and a skip- prefix turns it off. The value of
  * log-bin may be a file name. */
-static void import_mysql_setting(struct given *given, uint32_t line, const char *name,
-                                 const char *value)
+static void import_mysql_setting(struct component_settings *settings, uint32_t line,
+                                 const char *name, const char *value)
 {
     name += strncmp(name, "loose", 5) == 0 && name[5] ? 6 : 0;
     bool skips = strncmp(name, "skip", 4) == 0 && name[4],
          disables = strncmp(name, "disable", 7) == 0 && name[7];
-    if ((skips || disables) && given_try(given, name + (skips ? 5 : 8), "off"))
+    if ((skips || disables) && component_settings_try(settings, name + (skips ? 5 : 8), "off"))
         return;
-    given_import_setting(given, line, name,
-                         !value[0] || text_same_key(name, "log_bin") ? "on" : value);
+    component_settings_import(settings, line, name,
+                              !value[0] || text_same_key(name, "log_bin") ? "on" : value);
 }
 
-void database_import_setting(struct given *given, uint32_t line, const char *written,
-                             const char *value)
+void database_import_setting(struct component_settings *settings, uint32_t line,
+                             const char *raw_name, const char *value)
 {
     char name[256]; /* A quoted option may contain its value after a space. */
-    text_add_bytes(&TEXT_CLEARED(name), written, strcspn(written, " \t"));
-    if (text_same_key(name, given->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
-        text_add(&TEXT_CLEARED(given->data_directory), value);
+    text_add_bytes(&TEXT_CLEARED(name), raw_name, strcspn(raw_name, " \t"));
+    if (text_same_key(name, settings->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
+        text_add(&TEXT_CLEARED(settings->data_directory), value);
     if (name[0] == '!' || strncmp(name, "include", 7) == 0)
-        plan_skip_line_tr(given->plan, line, name,
+        plan_skip_line_tr(settings->plan, line, name,
                           "includes are not followed; import that file separately",
                           "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");
-    else if (given->kind != KIND_POSTGRES)
-        import_mysql_setting(given, line, name, value);
+    else if (settings->kind != KIND_POSTGRES)
+        import_mysql_setting(settings, line, name, value);
     else if (text_same_key(name, "primary_conninfo"))
-        database_host_read(value, given->primary);
+        database_host_read(value, settings->primary);
     else if (text_same_key(name, "synchronous_standby_names"))
-        snprintf(given->standbys, sizeof given->standbys, "%s", value);
+        snprintf(settings->standbys, sizeof settings->standbys, "%s", value);
     else if (text_same_key(name, "archive_mode") && !import_has_word(value, "off"))
         plan_skip_line_tr(
-            given->plan, line, name,
+            settings->plan, line, name,
             "archiving needs a target host: archive_mode=on archive_to=MACHINE",
             "아카이브를 저장할 호스트가 필요합니다: archive_mode=on archive_to=MACHINE");
     else
-        given_import_setting(given, line, name, value);
+        component_settings_import(settings, line, name, value);
 }
 
-void database_import_text(struct given *given, const char *text)
+void database_import_text(struct component_settings *settings, const char *text)
 {
-    const char *sections = given->kind == KIND_POSTGRES ? NULL
-                           : given->kind == KIND_MYSQL  ? "mysqld|server"
-                                                        : "mysqld|server|mariadb|mariadbd";
-    given_lines(given, text, sections, database_import_setting);
+    const char *sections = settings->kind == KIND_POSTGRES ? NULL
+                           : settings->kind == KIND_MYSQL  ? "mysqld|server"
+                                                           : "mysqld|server|mariadb|mariadbd";
+    component_settings_parse(settings, text, sections, database_import_setting);
 }
 
-static void import_bouncer_setting(struct given *given, uint32_t line, const char *name,
-                                   const char *value)
+static void import_bouncer_setting(struct component_settings *settings, uint32_t line,
+                                   const char *name, const char *value)
 {
-    if (strstr(value, "host=") && !given->primary[0])
-        database_host_read(value, given->primary);
+    if (strstr(value, "host=") && !settings->primary[0])
+        database_host_read(value, settings->primary);
     else
-        given_import_setting(given, line, name, value);
+        component_settings_import(settings, line, name, value);
 }
 
-void bouncer_import_text(struct given *given, const char *text)
+void bouncer_import_text(struct component_settings *settings, const char *text)
 {
-    given_lines(given, text, "pgbouncer|databases", import_bouncer_setting);
+    component_settings_parse(settings, text, "pgbouncer|databases", import_bouncer_setting);
 }
 
 /* --- Importing a file alone ------------------------------------------------------------------- */
 
 /* Returns whether some line starts with one of the words, followed by one of the `separators`. */
-static bool line_begins(const struct import *import, const char *words, const char *signs)
+static bool has_line_starting_with(const struct import *import, const char *words,
+                                   const char *separators)
 {
     const char *at = import->text, *line;
     size_t bytes;
@@ -115,9 +116,10 @@ static bool line_begins(const struct import *import, const char *words, const ch
         char word[48];
         line += strspn(line, " \t");
         size_t length = strcspn(line, " \t\r\n=]");
-        const char *sign = line + length + strspn(line + length, " \t");
+        const char *separator = line + length + strspn(line + length, " \t");
         snprintf(word, sizeof word, "%.*s", (int)length, line);
-        if (*sign && strchr(signs, *sign) && word[0] != '#' && import_has_word(word, words))
+        if (*separator && strchr(separators, *separator) && word[0] != '#' &&
+            import_has_word(word, words))
             return true;
     }
     return false;
@@ -125,12 +127,12 @@ static bool line_begins(const struct import *import, const char *words, const ch
 
 bool my_cnf_is(const struct import *import)
 {
-    return line_begins(import, "[mysqld|[mariadb|[mariadbd|[server|[client-server", "]");
+    return has_line_starting_with(import, "[mysqld|[mariadb|[mariadbd|[server|[client-server", "]");
 }
 
 bool postgresql_conf_is(const struct import *import)
 {
-    return line_begins(
+    return has_line_starting_with(
         import,
         "max_connections|shared_buffers|listen_addresses|wal|fsync|synchronous|primary_conninfo|"
         "standby|checkpoint|work_mem|statement_timeout|lock_timeout|deadlock_timeout|session_"
@@ -139,64 +141,67 @@ bool postgresql_conf_is(const struct import *import)
 }
 
 /* Writes the component's host and the start of its `add` line. */
-static void write_database_component(const struct given *given, char name[PLAN_NAME],
-                                     const char *like, const char *on)
+static void write_database_component(const struct component_settings *settings,
+                                     char name[PLAN_NAME_BYTES], const char *base_name,
+                                     const char *host_name)
 {
-    char host[PLAN_NAME + 8], machine[PLAN_NAME];
-    plan_name(given->plan, name, like, "db");
+    char host[PLAN_NAME_BYTES + 8], machine[PLAN_NAME_BYTES];
+    plan_name(settings->plan, name, base_name, "db");
     snprintf(host, sizeof host, "%.26s-host", name);
-    plan_name(given->plan, machine, on ? on : host, "host");
-    fprintf(given->import->world, "machine %s\nadd %s %s on %s", machine,
-            catalog[given->kind]->name, name, machine);
+    plan_name(settings->plan, machine, host_name ? host_name : host, "host");
+    fprintf(settings->import->world, "machine %s\nadd %s %s on %s", machine,
+            catalog[settings->kind]->name, name, machine);
 }
 
 /* Adds the synchronous standbys, because commits would otherwise wait for them. */
-static void add_synchronous_standbys(struct given *given, const char *primary)
+static void add_synchronous_standbys(struct component_settings *settings, const char *primary)
 {
-    char count[32], word[64], name[PLAN_NAME], names[MAX_STANDBYS * (PLAN_NAME + 2)];
+    char count[32], word[64], name[PLAN_NAME_BYTES], names[MAX_STANDBYS * (PLAN_NAME_BYTES + 2)];
     struct text text = TEXT_CLEARED(names);
-    const char *list = database_standbys(given->standbys, count);
+    const char *list = database_standbys(settings->standbys, count);
     unsigned long wanted = count[0] ? strtoul(strchr(count, ' '), NULL, 10) : 0;
     for (unsigned i = 0; i < MAX_STANDBYS; i++) {
         bool named = text_list_next(&list, word, sizeof word);
         if (!named && i >= wanted)
             break;
-        write_database_component(given, name, named && word[0] != '*' ? word : "standby", NULL);
-        fprintf(given->import->world, " replicaof=%s\n", primary);
+        write_database_component(settings, name, named && word[0] != '*' ? word : "standby", NULL);
+        fprintf(settings->import->world, " replicaof=%s\n", primary);
         text_printf(&text, "%s%s", i > 0 ? ", " : "", name);
     }
     if (names[0])
-        fprintf(given->import->world, "set %s synchronous_standby_names=\"%s%s%s%s\"\n", primary,
+        fprintf(settings->import->world, "set %s synchronous_standby_names=\"%s%s%s%s\"\n", primary,
                 count, count[0] ? "(" : "", names, count[0] ? ")" : "");
 }
 
 static void import_standalone_database(struct import *import, enum kind_id kind)
 {
-    struct given given = {.import = import, .plan = plan_open(import), .kind = kind};
-    char name[PLAN_NAME], primary[PLAN_NAME] = "", client[PLAN_NAME], machine[PLAN_NAME],
-                          words[128];
-    database_import_text(&given, import->text);
-    if (given.primary[0]) {
-        write_database_component(&given, primary, "primary", NULL);
+    struct component_settings settings = {
+        .import = import, .plan = plan_open(import), .kind = kind};
+    char name[PLAN_NAME_BYTES], primary[PLAN_NAME_BYTES] = "", client[PLAN_NAME_BYTES],
+                                machine[PLAN_NAME_BYTES], parameters[128];
+    database_import_text(&settings, import->text);
+    if (settings.primary[0]) {
+        write_database_component(&settings, primary, "primary", NULL);
         fputc('\n', import->world);
     }
-    write_database_component(&given, name, import->name ? import->name : "db", import->machine);
-    given_write_settings(&given);
+    write_database_component(&settings, name, import->name ? import->name : "db", import->machine);
+    component_settings_write(&settings);
     fprintf(import->world, "%s%s\n", primary[0] ? " replicaof=" : "", primary);
-    add_synchronous_standbys(&given, primary[0] ? primary : name);
-    plan_name(given.plan, client, "orders", "client");
-    plan_name(given.plan, machine, "app-1", "client-host");
-    snprintf(words, sizeof words, "to=%s op=insert rate=200/s maximumPoolSize=10",
+    add_synchronous_standbys(&settings, primary[0] ? primary : name);
+    plan_name(settings.plan, client, "orders", "client");
+    plan_name(settings.plan, machine, "app-1", "client-host");
+    snprintf(parameters, sizeof parameters, "to=%s op=insert rate=200/s maximumPoolSize=10",
              primary[0] ? primary : name);
-    import_client_as(import, client, machine, words);
-    plan_close(given.plan);
-    variables_free(&given.values);
+    import_client_as(import, client, machine, parameters);
+    plan_close(settings.plan);
+    variables_free(&settings.values);
 }
 
 void my_cnf_import(struct import *import)
 {
-    import_standalone_database(import, line_begins(import, "[mariadb|[mariadbd", "]") ? KIND_MARIADB
-                                                                                      : KIND_MYSQL);
+    import_standalone_database(import, has_line_starting_with(import, "[mariadb|[mariadbd", "]")
+                                           ? KIND_MARIADB
+                                           : KIND_MYSQL);
 }
 
 void postgresql_conf_import(struct import *import)
@@ -206,26 +211,29 @@ void postgresql_conf_import(struct import *import)
 
 bool pgbouncer_ini_is(const struct import *import)
 {
-    return line_begins(import, "[pgbouncer", "]");
+    return has_line_starting_with(import, "[pgbouncer", "]");
 }
 
 void pgbouncer_ini_import(struct import *import)
 {
-    struct given given = {.import = import, .plan = plan_open(import), .kind = KIND_PGBOUNCER};
-    struct given database = {.import = import, .plan = given.plan, .kind = KIND_POSTGRES};
-    char name[PLAN_NAME], target[PLAN_NAME], client[PLAN_NAME], machine[PLAN_NAME], words[128];
-    bouncer_import_text(&given, import->text);
+    struct component_settings settings = {
+        .import = import, .plan = plan_open(import), .kind = KIND_PGBOUNCER};
+    struct component_settings database = {
+        .import = import, .plan = settings.plan, .kind = KIND_POSTGRES};
+    char name[PLAN_NAME_BYTES], target[PLAN_NAME_BYTES], client[PLAN_NAME_BYTES],
+        machine[PLAN_NAME_BYTES], parameters[128];
+    bouncer_import_text(&settings, import->text);
     write_database_component(&database, target, "db", NULL);
     fputc('\n', import->world);
-    write_database_component(&given, name, import->name ? import->name : "pgbouncer",
+    write_database_component(&settings, name, import->name ? import->name : "pgbouncer",
                              import->machine);
     fprintf(import->world, " to=%s", target);
-    given_write_settings(&given);
+    component_settings_write(&settings);
     fputc('\n', import->world);
-    plan_name(given.plan, client, "orders", "client");
-    plan_name(given.plan, machine, "app-1", "client-host");
-    snprintf(words, sizeof words, "to=%s op=insert rate=200/s maximumPoolSize=10", name);
-    import_client_as(import, client, machine, words);
-    plan_close(given.plan);
-    variables_free(&given.values);
+    plan_name(settings.plan, client, "orders", "client");
+    plan_name(settings.plan, machine, "app-1", "client-host");
+    snprintf(parameters, sizeof parameters, "to=%s op=insert rate=200/s maximumPoolSize=10", name);
+    import_client_as(import, client, machine, parameters);
+    plan_close(settings.plan);
+    variables_free(&settings.values);
 }

@@ -33,14 +33,14 @@ static const struct {
 
 void haproxy_report_error(struct haproxy_reader *reader, unsigned word, const struct error *error)
 {
-    import_report_error(reader->import, reader->words->line, reader->words->words[word].column,
+    import_report_error(reader->import, reader->command->line, reader->command->words[word].column,
                         error);
 }
 
 void haproxy_skip_line(struct haproxy_reader *reader, const char *name, const char *en,
                        const char *ko)
 {
-    plan_skip_line(reader->plan, reader->words->line, name,
+    plan_skip_line(reader->plan, reader->command->line, name,
                    reader->import->language == LANGUAGE_KO ? ko : en);
 }
 
@@ -62,24 +62,24 @@ static bool is_supported_balancer_value(struct haproxy_reader *reader, const cha
     return false;
 }
 
-void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
-                    uint64_t *number)
+void haproxy_parse_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                          uint64_t *number)
 {
     struct error error;
     uint64_t value;
-    if (!value_parse(command_word(reader->words, word), UNIT_COUNT, NULL, &value, &error))
-        haproxy_report_error(reader, word < reader->words->count ? word : word - 1, &error);
+    if (!value_parse(command_word(reader->command, word), UNIT_COUNT, NULL, &value, &error))
+        haproxy_report_error(reader, word < reader->command->count ? word : word - 1, &error);
     else if (is_supported_balancer_value(reader, parameter, value))
         *number = value;
 }
 
-void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *parameter,
-                  uint64_t *time_ns)
+void haproxy_parse_duration(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                            uint64_t *time_ns)
 {
     struct error error;
     uint64_t value;
-    if (!haproxy_time(command_word(reader->words, word), &value, &error))
-        haproxy_report_error(reader, word < reader->words->count ? word : word - 1, &error);
+    if (!haproxy_parse_time(command_word(reader->command, word), &value, &error))
+        haproxy_report_error(reader, word < reader->command->count ? word : word - 1, &error);
     else if (is_supported_balancer_value(reader, parameter, value))
         *time_ns = value;
 }
@@ -95,7 +95,7 @@ static void copy_haproxy_name(char to[HAPROXY_NAME], const char *from)
 
 static void parse_haproxy_mode(struct haproxy_reader *reader)
 {
-    reader->proxy->tcp = strcmp(command_word(reader->words, 1), "tcp") == 0;
+    reader->proxy->tcp = strcmp(command_word(reader->command, 1), "tcp") == 0;
 }
 
 /* An unsupported algorithm is replaced by the most similar supported policy. */
@@ -103,42 +103,42 @@ static void parse_haproxy_balance(struct haproxy_reader *reader)
 {
     static const struct {
         const char *name, *policy;
-    } near[] = {{"static-rr", "roundrobin"}, {"random", "roundrobin"}, {"first", "roundrobin"},
-                {"uri", "source"},           {"url_param", "source"},  {"hdr", "source"},
-                {"hash", "source"},          {"rdp-cookie", "source"}};
-    const char *word = command_word(reader->words, 1);
+    } similar[] = {{"static-rr", "roundrobin"}, {"random", "roundrobin"}, {"first", "roundrobin"},
+                   {"uri", "source"},           {"url_param", "source"},  {"hdr", "source"},
+                   {"hash", "source"},          {"rdp-cookie", "source"}};
+    const char *word = command_word(reader->command, 1);
     char en[160] = "not simulated; using policy=",
          ko[160] = "시뮬레이션하지 않음. 대체 설정: policy=";
     if (word_listed(word, "roundrobin leastconn source")) {
         copy_haproxy_name(reader->proxy->policy, word);
         return;
     }
-    for (size_t i = 0; i < sizeof near / sizeof near[0]; i++) {
-        if (strncmp(word, near[i].name, strlen(near[i].name)) != 0)
+    for (size_t i = 0; i < sizeof similar / sizeof similar[0]; i++) {
+        if (strncmp(word, similar[i].name, strlen(similar[i].name)) != 0)
             continue;
-        copy_haproxy_name(reader->proxy->policy, near[i].policy);
-        strcat(en, near[i].policy);
-        strcat(ko, near[i].policy);
+        copy_haproxy_name(reader->proxy->policy, similar[i].policy);
+        strcat(en, similar[i].policy);
+        strcat(ko, similar[i].policy);
         haproxy_skip_line(reader, "balance", en, ko);
         return;
     }
     struct error error;
     error_set(&error, ERROR_NOT_A_CHOICE, 0, word, "roundrobin|leastconn|source|first|uri|random");
-    haproxy_report_error(reader, reader->words->count > 1, &error);
+    haproxy_report_error(reader, reader->command->count > 1, &error);
 }
 
 static void parse_haproxy_bind(struct haproxy_reader *reader)
 {
-    for (unsigned i = 2; i < reader->words->count; i++)
-        reader->proxy->tls |= strcmp(command_word(reader->words, i), "ssl") == 0;
+    for (unsigned i = 2; i < reader->command->count; i++)
+        reader->proxy->tls |= strcmp(command_word(reader->command, i), "ssl") == 0;
 }
 
 static void parse_haproxy_route(struct haproxy_reader *reader)
 {
     struct haproxy_proxy *proxy = reader->proxy;
-    const char *name = command_word(reader->words, 1);
+    const char *name = command_word(reader->command, 1);
     if (strchr(name, '%') || proxy->section == SECTION_DEFAULTS) {
-        reader->file->chooses = true;
+        reader->file->has_dynamic_backend = true;
         haproxy_skip_line(
             reader, "use_backend",
             "the backend name depends on the request, so each backend gets its own load balancer",
@@ -148,8 +148,8 @@ static void parse_haproxy_route(struct haproxy_reader *reader)
     proxy->routes = plan_grow_array(proxy->routes, proxy->route_count, sizeof *proxy->routes);
     struct haproxy_route *route = &proxy->routes[proxy->route_count++];
     copy_haproxy_name(route->backend, name);
-    route->line = reader->words->line;
-    route->usual = strcmp(command_word(reader->words, 0), "default_backend") == 0;
+    route->line = reader->command->line;
+    route->is_default = strcmp(command_word(reader->command, 0), "default_backend") == 0;
 }
 
 static void parse_haproxy_cookie(struct haproxy_reader *reader)
@@ -159,36 +159,36 @@ static void parse_haproxy_cookie(struct haproxy_reader *reader)
 
 static void parse_haproxy_maxconn(struct haproxy_reader *reader)
 {
-    haproxy_number(reader, 1, "maxconn", &reader->proxy->maxconn);
+    haproxy_parse_number(reader, 1, "maxconn", &reader->proxy->maxconn);
 }
 
 static void parse_haproxy_retries(struct haproxy_reader *reader)
 {
-    haproxy_number(reader, 1, "retries", &reader->proxy->retries);
+    haproxy_parse_number(reader, 1, "retries", &reader->proxy->retries);
 }
 
 static void parse_haproxy_disabled(struct haproxy_reader *reader)
 {
-    reader->proxy->disabled = strcmp(command_word(reader->words, 0), "disabled") == 0;
+    reader->proxy->disabled = strcmp(command_word(reader->command, 0), "disabled") == 0;
 }
 
 /* Parses `option httpchk` with METHOD URI or only a URI, and `http-check send uri /health`,
  * which exists since 2.2. */
 static void parse_haproxy_http_check(struct haproxy_reader *reader)
 {
-    const struct command *words = reader->words;
+    const struct command *words = reader->command;
     struct haproxy_proxy *proxy = reader->proxy;
-    bool option = strcmp(command_word(words, 0), "option") == 0;
-    if (option) {
-        proxy->asks = ASKS_PAGE;
-        copy_haproxy_name(proxy->page, words->count > 3   ? command_word(words, 3)
-                                       : words->count > 2 ? command_word(words, 2)
-                                                          : "/");
+    bool is_option = strcmp(command_word(words, 0), "option") == 0;
+    if (is_option) {
+        proxy->check_type = HAPROXY_CHECK_HTTP;
+        copy_haproxy_name(proxy->check_uri, words->count > 3   ? command_word(words, 3)
+                                            : words->count > 2 ? command_word(words, 2)
+                                                               : "/");
     }
-    for (unsigned i = 2; !option && i + 1 < words->count; i++)
+    for (unsigned i = 2; !is_option && i + 1 < words->count; i++)
         if (strcmp(command_word(words, i), "uri") == 0)
-            copy_haproxy_name(proxy->page, command_word(words, i + 1));
-    if (!option && strcmp(command_word(words, 1), "send") != 0)
+            copy_haproxy_name(proxy->check_uri, command_word(words, i + 1));
+    if (!is_option && strcmp(command_word(words, 1), "send") != 0)
         haproxy_skip_line(reader, "http-check", reasons[REASON_CHECK].words[0],
                           reasons[REASON_CHECK].words[1]);
 }
@@ -196,7 +196,7 @@ static void parse_haproxy_http_check(struct haproxy_reader *reader)
 static void parse_haproxy_redispatch(struct haproxy_reader *reader)
 {
     reader->proxy->redispatch = true;
-    if (reader->words->count > 2 && strcmp(command_word(reader->words, 2), "-1") != 0)
+    if (reader->command->count > 2 && strcmp(command_word(reader->command, 2), "-1") != 0)
         haproxy_skip_line(
             reader, "option redispatch",
             "the interval is not simulated; with a cookie, the last retry goes to another server",
@@ -206,46 +206,46 @@ static void parse_haproxy_redispatch(struct haproxy_reader *reader)
 
 static void parse_haproxy_redis_check(struct haproxy_reader *reader)
 {
-    reader->proxy->asks = ASKS_PING;
+    reader->proxy->check_type = HAPROXY_CHECK_PING;
 }
 
 /* Recognizes the Redis checks `tcp-check send PING` and `tcp-check expect string role:master`. */
 static void parse_haproxy_tcp_check(struct haproxy_reader *reader)
 {
     struct haproxy_proxy *proxy = reader->proxy;
-    for (unsigned i = 2; i < reader->words->count; i++) {
-        const char *word = command_word(reader->words, i);
+    for (unsigned i = 2; i < reader->command->count; i++) {
+        const char *word = command_word(reader->command, i);
         if (strstr(word, "role:master"))
-            proxy->asks = ASKS_MASTER;
-        else if (strncmp(word, "PING", 4) == 0 && proxy->asks != ASKS_MASTER)
-            proxy->asks = ASKS_PING;
+            proxy->check_type = HAPROXY_CHECK_MASTER;
+        else if (strncmp(word, "PING", 4) == 0 && proxy->check_type != HAPROXY_CHECK_MASTER)
+            proxy->check_type = HAPROXY_CHECK_PING;
     }
 }
 
 static void parse_haproxy_connect_timeout(struct haproxy_reader *reader)
 {
-    unsigned word = reader->words->count > 2 ? 2 : 1; /* The legacy form is `contimeout 5000`. */
-    if (strcmp(command_word(reader->words, word), "0") == 0)
-        reader->proxy->connect_ns = HAPROXY_UNSET;
+    unsigned word = reader->command->count > 2 ? 2 : 1; /* The legacy form is `contimeout 5000`. */
+    if (strcmp(command_word(reader->command, word), "0") == 0)
+        reader->proxy->connect_timeout_ns = HAPROXY_UNSET;
     else
-        haproxy_span(reader, word, "timeout_connect", &reader->proxy->connect_ns);
+        haproxy_parse_duration(reader, word, "timeout_connect", &reader->proxy->connect_timeout_ns);
 }
 
 static void parse_haproxy_server_timeout(struct haproxy_reader *reader)
 {
-    haproxy_span(reader, reader->words->count > 2 ? 2 : 1, "timeout_server",
-                 &reader->proxy->answer_ns);
+    haproxy_parse_duration(reader, reader->command->count > 2 ? 2 : 1, "timeout_server",
+                           &reader->proxy->server_timeout_ns);
 }
 
 static void parse_haproxy_tunnel_timeout(struct haproxy_reader *reader)
 {
-    haproxy_span(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_ns);
+    haproxy_parse_duration(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_timeout_ns);
 }
 
 static void parse_haproxy_hash_type(struct haproxy_reader *reader)
 {
-    reader->proxy->consistent = strcmp(command_word(reader->words, 1), "consistent") == 0;
-    if (reader->words->count > 2)
+    reader->proxy->consistent = strcmp(command_word(reader->command, 1), "consistent") == 0;
+    if (reader->command->count > 2)
         haproxy_skip_line(reader, "hash-type", "the default hash function is used",
                           "기본 해시 함수를 사용합니다");
 }
@@ -257,41 +257,44 @@ static void parse_haproxy_allbackups(struct haproxy_reader *reader)
 
 static const struct {
     const char *name;
-    void (*take)(struct haproxy_reader *reader);
-} known[] = {{"mode", parse_haproxy_mode},
-             {"balance", parse_haproxy_balance},
-             {"hash-type", parse_haproxy_hash_type},
-             {"bind", parse_haproxy_bind},
-             {"default_backend", parse_haproxy_route},
-             {"use_backend", parse_haproxy_route},
-             {"cookie", parse_haproxy_cookie},
-             {"maxconn", parse_haproxy_maxconn},
-             {"retries", parse_haproxy_retries},
-             {"disabled", parse_haproxy_disabled},
-             {"enabled", parse_haproxy_disabled},
-             {"option httpchk", parse_haproxy_http_check},
-             {"http-check", parse_haproxy_http_check},
-             {"option redispatch", parse_haproxy_redispatch},
-             {"redispatch", parse_haproxy_redispatch},
-             {"option redis-check", parse_haproxy_redis_check},
-             {"option tcp-check", NULL}, /* The tcp-check lines define the check. */
-             {"tcp-check", parse_haproxy_tcp_check},
-             {"timeout connect", parse_haproxy_connect_timeout},
-             {"contimeout", parse_haproxy_connect_timeout},
-             {"timeout server", parse_haproxy_server_timeout},
-             {"srvtimeout", parse_haproxy_server_timeout},
-             {"timeout tunnel", parse_haproxy_tunnel_timeout},
-             {"option allbackups", parse_haproxy_allbackups},
-             {"server", haproxy_parse_server},
-             {"server-template", haproxy_parse_server},
-             {"default-server", haproxy_parse_server}};
-enum { KNOWN = sizeof known / sizeof known[0], KEYWORDS = sizeof keywords / sizeof keywords[0] };
+    void (*parse)(struct haproxy_reader *reader);
+} supported_keywords[] = {{"mode", parse_haproxy_mode},
+                          {"balance", parse_haproxy_balance},
+                          {"hash-type", parse_haproxy_hash_type},
+                          {"bind", parse_haproxy_bind},
+                          {"default_backend", parse_haproxy_route},
+                          {"use_backend", parse_haproxy_route},
+                          {"cookie", parse_haproxy_cookie},
+                          {"maxconn", parse_haproxy_maxconn},
+                          {"retries", parse_haproxy_retries},
+                          {"disabled", parse_haproxy_disabled},
+                          {"enabled", parse_haproxy_disabled},
+                          {"option httpchk", parse_haproxy_http_check},
+                          {"http-check", parse_haproxy_http_check},
+                          {"option redispatch", parse_haproxy_redispatch},
+                          {"redispatch", parse_haproxy_redispatch},
+                          {"option redis-check", parse_haproxy_redis_check},
+                          {"option tcp-check", NULL}, /* The tcp-check lines define the check. */
+                          {"tcp-check", parse_haproxy_tcp_check},
+                          {"timeout connect", parse_haproxy_connect_timeout},
+                          {"contimeout", parse_haproxy_connect_timeout},
+                          {"timeout server", parse_haproxy_server_timeout},
+                          {"srvtimeout", parse_haproxy_server_timeout},
+                          {"timeout tunnel", parse_haproxy_tunnel_timeout},
+                          {"option allbackups", parse_haproxy_allbackups},
+                          {"server", haproxy_parse_server},
+                          {"server-template", haproxy_parse_server},
+                          {"default-server", haproxy_parse_server}};
+enum {
+    SUPPORTED_KEYWORDS = sizeof supported_keywords / sizeof supported_keywords[0],
+    KEYWORDS = sizeof keywords / sizeof keywords[0]
+};
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
 
-static void skip_unsupported_keyword(struct haproxy_reader *reader, const char *written)
+static void skip_unsupported_keyword(struct haproxy_reader *reader, const char *keyword)
 {
-    const char *name = written;
+    const char *name = keyword;
     const char *nearest = NULL;
     unsigned distance = 99;
     char en[128] = "unknown to HAProxy 2.6", ko[128] = "HAProxy 2.6에 없는 설정";
@@ -300,13 +303,13 @@ static void skip_unsupported_keyword(struct haproxy_reader *reader, const char *
     for (size_t i = 0; i < KEYWORDS; i++) {
         if (strcmp(keywords[i].name, name) == 0) {
             const char *const *words = reasons[keywords[i].reason].words;
-            haproxy_skip_line(reader, written, words[0], words[1]);
+            haproxy_skip_line(reader, keyword, words[0], words[1]);
             return;
         }
         nearest_try(name, keywords[i].name, &nearest, &distance);
     }
-    for (size_t i = 0; i < KNOWN; i++)
-        nearest_try(name, known[i].name, &nearest, &distance);
+    for (size_t i = 0; i < SUPPORTED_KEYWORDS; i++)
+        nearest_try(name, supported_keywords[i].name, &nearest, &distance);
     if (nearest) {
         snprintf(en, sizeof en, "unknown to HAProxy 2.6; did you mean `%s`?", nearest);
         snprintf(ko, sizeof ko, "HAProxy 2.6에 없는 설정. 혹시 `%s`인가요?", nearest);
@@ -321,25 +324,25 @@ static void parse_haproxy_keyword(struct haproxy_reader *reader)
     struct command rest;
     char name[2 * HAPROXY_NAME];
     struct text text = TEXT(name);
-    const char *first = command_word(reader->words, 0);
-    bool off = strcmp(first, "no") == 0;
-    if (off) {
-        command_tail(&rest, reader->words, 1);
-        reader->words = &rest;
-        first = command_word(reader->words, 0);
+    const char *first = command_word(reader->command, 0);
+    bool is_negated = strcmp(first, "no") == 0;
+    if (is_negated) {
+        command_tail(&rest, reader->command, 1);
+        reader->command = &rest;
+        first = command_word(reader->command, 0);
     }
     text_add(&text, first);
     if (strcmp(first, "option") == 0 || strcmp(first, "timeout") == 0)
-        text_printf(&text, " %s", command_word(reader->words, 1));
-    for (size_t i = 0; i < KNOWN; i++) {
-        if (strcmp(known[i].name, name) != 0)
+        text_printf(&text, " %s", command_word(reader->command, 1));
+    for (size_t i = 0; i < SUPPORTED_KEYWORDS; i++) {
+        if (strcmp(supported_keywords[i].name, name) != 0)
             continue;
-        if (off && strcmp(name, "option redispatch") == 0)
+        if (is_negated && strcmp(name, "option redispatch") == 0)
             reader->proxy->redispatch = false;
-        else if (off && strcmp(name, "option allbackups") == 0)
+        else if (is_negated && strcmp(name, "option allbackups") == 0)
             reader->proxy->all_backups = false;
-        else if (!off && known[i].take)
-            known[i].take(reader);
+        else if (!is_negated && supported_keywords[i].parse)
+            supported_keywords[i].parse(reader);
         return;
     }
     skip_unsupported_keyword(reader, name);
@@ -374,7 +377,7 @@ static enum haproxy_section section_of(const char *word, bool *is_section)
  * one before it. */
 static const struct haproxy_proxy *defaults_of(const struct haproxy_reader *reader)
 {
-    const struct command *words = reader->words;
+    const struct command *words = reader->command;
     const char *from = "";
     for (unsigned i = 1; i + 1 < words->count; i++)
         if (strcmp(command_word(words, i), "from") == 0)
@@ -387,7 +390,7 @@ static const struct haproxy_proxy *defaults_of(const struct haproxy_reader *read
     return NULL;
 }
 
-static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section section)
+static void begin_proxy(struct haproxy_reader *reader, enum haproxy_section section)
 {
     static const struct haproxy_server server = {.inter_ns = HAPROXY_UNSET,
                                                  .fall = HAPROXY_UNSET,
@@ -395,24 +398,24 @@ static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section sect
                                                  .weight = HAPROXY_UNSET,
                                                  .maxconn = HAPROXY_UNSET};
     struct haproxy_file *file = reader->file;
-    const char *name = command_word(reader->words, 1);
-    bool again =
-        section == SECTION_DEFAULTS && strcmp(name, "from") != 0 && reader->words->count < 4;
+    const char *name = command_word(reader->command, 1);
+    bool resets_defaults =
+        section == SECTION_DEFAULTS && strcmp(name, "from") != 0 && reader->command->count < 4;
     const struct haproxy_proxy *defaults =
-        again || section == SECTION_GLOBAL ? NULL : defaults_of(reader);
-    struct haproxy_proxy proxy = {.connect_ns = HAPROXY_UNSET,
-                                  .answer_ns = HAPROXY_UNSET,
-                                  .tunnel_ns = HAPROXY_UNSET,
+        resets_defaults || section == SECTION_GLOBAL ? NULL : defaults_of(reader);
+    struct haproxy_proxy proxy = {.connect_timeout_ns = HAPROXY_UNSET,
+                                  .server_timeout_ns = HAPROXY_UNSET,
+                                  .tunnel_timeout_ns = HAPROXY_UNSET,
                                   .retries = HAPROXY_UNSET,
                                   .maxconn = HAPROXY_UNSET,
-                                  .usual = server};
+                                  .default_server = server};
     if (defaults)
         proxy = *defaults;
     proxy.section = section;
     proxy.servers = NULL;
     proxy.routes = NULL;
     proxy.server_count = proxy.route_count = 0;
-    proxy.line = reader->words->line;
+    proxy.line = reader->command->line;
     copy_haproxy_name(proxy.name, strcmp(name, "from") == 0 ? "" : name);
     file->proxies = plan_grow_array(file->proxies, file->proxy_count, sizeof *file->proxies);
     file->proxies[file->proxy_count] = proxy;
@@ -422,10 +425,10 @@ static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section sect
 static void parse_haproxy_line(struct haproxy_reader *reader)
 {
     bool is_section;
-    const char *first = command_word(reader->words, 0);
+    const char *first = command_word(reader->command, 0);
     enum haproxy_section section = section_of(first, &is_section);
     if (is_section && section != SECTION_NONE) {
-        proxy_begin(reader, section);
+        begin_proxy(reader, section);
     } else if (is_section) {
         reader->proxy = NULL;
         haproxy_skip_line(reader, first, "this section does not affect simulated requests",
@@ -436,11 +439,11 @@ static void parse_haproxy_line(struct haproxy_reader *reader)
                           "조건은 평가하지 않고 이어지는 줄을 모두 적용합니다");
     } else if (reader->proxy) {
         parse_haproxy_keyword(reader);
-    } else if (!reader->inside) {
+    } else if (!reader->in_section) {
         haproxy_skip_line(reader, first, "this line is outside any section",
                           "섹션 밖에 있는 줄입니다");
     }
-    reader->inside |= is_section;
+    reader->in_section |= is_section;
 }
 
 void haproxy_read(struct haproxy_file *file, struct import *import, struct plan *plan)
@@ -452,7 +455,7 @@ void haproxy_read(struct haproxy_file *file, struct import *import, struct plan 
     for (uint32_t number = 1; (line = import_line(&at, &bytes)) != NULL; number++) {
         struct command words;
         struct error error;
-        reader.words = &words;
+        reader.command = &words;
         if (!haproxy_split(&words, line, bytes, number, &error) && error.id != ERROR_LINE_TOO_LONG)
             import_report_error(import, number, error.column, &error);
         else if (words.count > 0)

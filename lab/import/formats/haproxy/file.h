@@ -17,14 +17,19 @@ enum haproxy_section {
     SECTION_LISTEN
 };
 
-enum haproxy_asks { ASKS_CONNECTION, ASKS_PAGE, ASKS_PING, ASKS_MASTER };
+enum haproxy_check {
+    HAPROXY_CHECK_CONNECT,
+    HAPROXY_CHECK_HTTP,
+    HAPROXY_CHECK_PING,
+    HAPROXY_CHECK_MASTER
+};
 
 struct haproxy_server {
     char name[HAPROXY_NAME], address[HAPROXY_NAME]; /* The address is HOST:PORT. */
     uint32_t line;
     uint32_t port; /* 0 if not specified. */
     uint32_t id;   /* If 0, HAProxy numbers the server by its position. */
-    bool check, backup, disabled, shuts_sessions;
+    bool check, backup, disabled, shutdown_sessions;
     uint64_t inter_ns, fall, rise, weight, maxconn; /* Each may be HAPROXY_UNSET. */
 };
 
@@ -32,7 +37,7 @@ struct haproxy_server {
 struct haproxy_route {
     char backend[HAPROXY_NAME];
     uint32_t line;
-    bool usual; /* The route is the default_backend. */
+    bool is_default; /* The route is the default_backend. */
 };
 
 struct haproxy_proxy {
@@ -42,10 +47,11 @@ struct haproxy_proxy {
     bool tcp, tls, cookie, redispatch, disabled, all_backups, consistent;
     /* A policy that the simulated balancer supports, or "" if not specified. */
     char policy[HAPROXY_NAME];
-    enum haproxy_asks asks;
-    char page[HAPROXY_NAME]; /* The health check URI for ASKS_PAGE. */
-    uint64_t connect_ns, answer_ns, tunnel_ns, retries, maxconn; /* Each may be HAPROXY_UNSET. */
-    struct haproxy_server usual;                                 /* The default-server settings. */
+    enum haproxy_check check_type;
+    char check_uri[HAPROXY_NAME]; /* The health check URI for HAPROXY_CHECK_HTTP. */
+    uint64_t connect_timeout_ns, server_timeout_ns, tunnel_timeout_ns, retries,
+        maxconn;                          /* Each may be HAPROXY_UNSET. */
+    struct haproxy_server default_server; /* The default-server settings. */
     struct haproxy_server *servers;
     struct haproxy_route *routes;
     uint32_t server_count, route_count;
@@ -54,8 +60,8 @@ struct haproxy_proxy {
 struct haproxy_file {
     struct haproxy_proxy *proxies;
     uint32_t proxy_count;
-    uint64_t maxconn; /* The global limit, or HAPROXY_UNSET. */
-    bool chooses;     /* A backend's name is computed from the request. */
+    uint64_t maxconn;         /* The global limit, or HAPROXY_UNSET. */
+    bool has_dynamic_backend; /* A backend's name is computed from the request. */
 };
 
 /* Parses the file. Records unsupported lines with plan_skip_line, and reports errors for lines
@@ -66,10 +72,10 @@ void haproxy_free(struct haproxy_file *file);
 /* --- haproxy.c: adding balancers in front of existing servers --------------------------------- */
 
 /* The component at an address. */
-struct haproxy_part {
-    char name[PLAN_NAME], address[HAPROXY_NAME];
-    bool store;
-    bool foreign; /* The component cannot be a backend of a simulated balancer. */
+struct haproxy_component {
+    char name[PLAN_NAME_BYTES], address[HAPROXY_NAME];
+    bool is_redis;
+    bool is_unsupported; /* The component cannot be a backend of a simulated balancer. */
 };
 
 #define HAPROXY_MAX_ENTRY_POINTS 8u /* The maximum number of balancers that clients connect to. */
@@ -77,16 +83,16 @@ struct haproxy_part {
 struct haproxy_site {
     const char *name, *machine; /* The name of the first balancer, and the host of all balancers. */
     /* Grown with plan_grow_array. Servers that are not listed here are created. */
-    struct haproxy_part *parts;
-    uint32_t part_count;
+    struct haproxy_component *components;
+    uint32_t component_count;
     struct {
-        char name[PLAN_NAME];
-        const char *words; /* The parameters for a client of this balancer. */
-    } ways[HAPROXY_MAX_ENTRY_POINTS];
-    uint32_t way_count; /* 0 if the file routes no traffic. */
+        char name[PLAN_NAME_BYTES];
+        const char *client_parameters; /* The parameters for a client of this balancer. */
+    } entry_points[HAPROXY_MAX_ENTRY_POINTS];
+    uint32_t entry_point_count; /* 0 if the file routes no traffic. */
 };
-void haproxy_site_make(struct haproxy_site *site, struct import *import, struct plan *plan,
-                       const struct haproxy_file *file);
+void haproxy_site_build(struct haproxy_site *site, struct import *import, struct plan *plan,
+                        const struct haproxy_file *file);
 
 /* --- Internal: parsing one line --------------------------------------------------------------- */
 
@@ -96,8 +102,8 @@ struct haproxy_reader {
     struct haproxy_file *file;
     /* The current section, or NULL if it does not affect the simulation. */
     struct haproxy_proxy *proxy;
-    bool inside; /* A section has begun. */
-    const struct command *words;
+    bool in_section; /* A section has begun. */
+    const struct command *command;
 };
 
 /* Reports an error at a word, counted from 0. */
@@ -106,10 +112,10 @@ void haproxy_report_error(struct haproxy_reader *reader, unsigned word, const st
 void haproxy_skip_line(struct haproxy_reader *reader, const char *name, const char *en,
                        const char *ko);
 /* These parse the value of a balancer parameter. A value outside the supported range is skipped. */
-void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
-                    uint64_t *number);
-void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *parameter,
-                  uint64_t *time_ns);
+void haproxy_parse_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                          uint64_t *number);
+void haproxy_parse_duration(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                            uint64_t *time_ns);
 
 /* Parses server, server-template and default-server. */
 void haproxy_parse_server(struct haproxy_reader *reader);

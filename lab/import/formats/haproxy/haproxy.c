@@ -17,9 +17,9 @@ struct maker {
     const struct haproxy_file *file;
     struct haproxy_site *site;
     /* The number of the site's components that existed before this file was read. */
-    uint32_t given;
+    uint32_t existing_count;
     FILE *balancers;      /* The balancers' lines, which are written after those of all servers. */
-    bool named;           /* The first balancer has received the name from --name. */
+    bool first_is_named;  /* The first balancer has received the name from --name. */
     bool has_tcp_comment; /* The comment that servers in mode tcp use HTTP has been written. */
 };
 
@@ -37,77 +37,85 @@ bool haproxy_cfg_is(const struct import *import)
     return false;
 }
 
-static void skip_haproxy_item(struct maker *maker, uint32_t line, const char *name, const char *en,
-                              const char *ko)
+static void skip_haproxy_item(struct maker *builder, uint32_t line, const char *name,
+                              const char *en, const char *is_korean)
 {
-    plan_skip_line(maker->plan, line, name, maker->import->language == LANGUAGE_KO ? ko : en);
+    plan_skip_line(builder->plan, line, name,
+                   builder->import->language == LANGUAGE_KO ? is_korean : en);
 }
 
 /* --- Servers ---------------------------------------------------------------------------------- */
 
-static bool is_redis(const struct haproxy_proxy *back, const struct haproxy_server *server)
+static bool is_redis(const struct haproxy_proxy *backend, const struct haproxy_server *server)
 {
-    return back->tcp &&
-           (back->asks == ASKS_PING || back->asks == ASKS_MASTER || server->port == REDIS_PORT);
+    return backend->tcp &&
+           (backend->check_type == HAPROXY_CHECK_PING ||
+            backend->check_type == HAPROXY_CHECK_MASTER || server->port == REDIS_PORT);
 }
 
-static bool is_one_of(const uint32_t *parts, uint32_t count, uint32_t part)
+static bool contains_index(const uint32_t *indexes, uint32_t count, uint32_t index)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (parts[i] == part)
+        if (indexes[i] == index)
             return true;
     return false;
 }
 
-static uint32_t part_new(struct maker *maker, const struct haproxy_server *server, bool store,
-                         const char *master)
+static uint32_t create_component(struct maker *builder, const struct haproxy_server *server,
+                                 bool serves_redis, const char *master)
 {
-    maker->site->parts =
-        plan_grow_array(maker->site->parts, maker->site->part_count, sizeof *maker->site->parts);
-    struct haproxy_part *part = &maker->site->parts[maker->site->part_count];
-    char machine[PLAN_NAME], host[PLAN_NAME + 8];
-    part->store = store;
-    memcpy(part->address, server->address, sizeof part->address);
-    plan_name(maker->plan, part->name, server->name, store ? "redis" : "server");
-    snprintf(host, sizeof host, "%.26s-host", part->name);
-    plan_name(maker->plan, machine, host, "host");
-    fprintf(maker->import->world, "machine %s\nadd %s %s on %s", machine,
-            store ? "store" : "server", part->name, machine);
-    if (store && master)
-        fprintf(maker->import->world, " replicaof=%s", master);
-    fputc('\n', maker->import->world);
-    return maker->site->part_count++;
+    builder->site->components =
+        plan_grow_array(builder->site->components, builder->site->component_count,
+                        sizeof *builder->site->components);
+    struct haproxy_component *component =
+        &builder->site->components[builder->site->component_count];
+    char machine[PLAN_NAME_BYTES], host[PLAN_NAME_BYTES + 8];
+    component->is_redis = serves_redis;
+    memcpy(component->address, server->address, sizeof component->address);
+    plan_name(builder->plan, component->name, server->name, serves_redis ? "redis" : "server");
+    snprintf(host, sizeof host, "%.26s-host", component->name);
+    plan_name(builder->plan, machine, host, "host");
+    fprintf(builder->import->world, "machine %s\nadd %s %s on %s", machine,
+            serves_redis ? "store" : "server", component->name, machine);
+    if (serves_redis && master)
+        fprintf(builder->import->world, " replicaof=%s", master);
+    fputc('\n', builder->import->world);
+    return builder->site->component_count++;
 }
 
 /* Returns the component at this address that existed before the file was read, or NULL. */
-static const struct haproxy_part *given_part(const struct maker *maker, const char *address)
+static const struct haproxy_component *find_existing_component(const struct maker *builder,
+                                                               const char *address)
 {
-    for (uint32_t i = 0; i < maker->given; i++)
-        if (strcmp(maker->site->parts[i].address, address) == 0)
-            return &maker->site->parts[i];
+    for (uint32_t i = 0; i < builder->existing_count; i++)
+        if (strcmp(builder->site->components[i].address, address) == 0)
+            return &builder->site->components[i];
     return NULL;
 }
 
-static bool is_redis_backend(const struct maker *maker, const struct haproxy_proxy *back)
+static bool is_redis_backend(const struct maker *builder, const struct haproxy_proxy *backend)
 {
-    const struct haproxy_part *given =
-        back->server_count > 0 ? given_part(maker, back->servers[0].address) : NULL;
-    return given ? given->store : back->server_count > 0 && is_redis(back, &back->servers[0]);
+    const struct haproxy_component *existing =
+        backend->server_count > 0 ? find_existing_component(builder, backend->servers[0].address)
+                                  : NULL;
+    return existing ? existing->is_redis
+                    : backend->server_count > 0 && is_redis(backend, &backend->servers[0]);
 }
 
 /* Finds or creates the server's component. The same address in another backend is the same
  * process. `chosen` lists the components that this backend already has. */
-static uint32_t part_of(struct maker *maker, const struct haproxy_server *server, bool store,
-                        const uint32_t *chosen, uint32_t count)
+static uint32_t find_or_create_component(struct maker *builder, const struct haproxy_server *server,
+                                         bool serves_redis, const uint32_t *chosen, uint32_t count)
 {
-    for (uint32_t i = 0; i < maker->site->part_count && server->address[0] != ':'; i++)
-        if (strcmp(maker->site->parts[i].address, server->address) == 0 &&
-            maker->site->parts[i].store == store && !is_one_of(chosen, count, i))
+    for (uint32_t i = 0; i < builder->site->component_count && server->address[0] != ':'; i++)
+        if (strcmp(builder->site->components[i].address, server->address) == 0 &&
+            builder->site->components[i].is_redis == serves_redis &&
+            !contains_index(chosen, count, i))
             return i;
-    char master[PLAN_NAME] = "";
+    char master[PLAN_NAME_BYTES] = "";
     if (count > 0)
-        memcpy(master, maker->site->parts[chosen[0]].name, sizeof master);
-    return part_new(maker, server, store, count > 0 ? master : NULL);
+        memcpy(master, builder->site->components[chosen[0]].name, sizeof master);
+    return create_component(builder, server, serves_redis, count > 0 ? master : NULL);
 }
 
 /* --- Balancers -------------------------------------------------------------------------------- */
@@ -120,37 +128,38 @@ static void add_count(FILE *to, const char *name, uint64_t number)
 
 static void add_time(FILE *to, const char *name, uint64_t time_ns)
 {
-    char words[32] = "";
-    value_add_exact(&TEXT(words), time_ns, UNIT_DURATION, NULL);
+    char duration[32] = "";
+    value_add_exact(&TEXT(duration), time_ns, UNIT_DURATION, NULL);
     if (time_ns != HAPROXY_UNSET)
-        fprintf(to, " %s=%s", name, words);
+        fprintf(to, " %s=%s", name, duration);
 }
 
 /* Returns the first server that has a health check, or NULL. A simulated balancer uses its check
  * settings for all servers. */
-static const struct haproxy_server *first_checked_server(struct maker *maker,
-                                                         const struct haproxy_proxy *back)
+static const struct haproxy_server *first_checked_server(struct maker *builder,
+                                                         const struct haproxy_proxy *backend)
 {
     const struct haproxy_server *first = NULL;
-    for (uint32_t i = 0; i < back->server_count; i++)
-        if (!first && back->servers[i].check)
-            first = &back->servers[i];
-    for (uint32_t i = 0; first && i < back->server_count; i++) {
-        const struct haproxy_server *server = &back->servers[i];
+    for (uint32_t i = 0; i < backend->server_count; i++)
+        if (!first && backend->servers[i].check)
+            first = &backend->servers[i];
+    for (uint32_t i = 0; first && i < backend->server_count; i++) {
+        const struct haproxy_server *server = &backend->servers[i];
         if (server->check != first->check || server->inter_ns != first->inter_ns ||
             server->fall != first->fall || server->rise != first->rise)
-            skip_haproxy_item(maker, server->line, "server: check",
+            skip_haproxy_item(builder, server->line, "server: check",
                               "all servers use the first server's health check settings",
                               "모든 서버에 첫 번째 서버의 헬스 체크 설정을 적용합니다");
     }
     return first;
 }
 
-static void checks_add(struct maker *maker, const struct haproxy_proxy *back, bool store)
+static void write_check_settings(struct maker *builder, const struct haproxy_proxy *backend,
+                                 bool serves_redis)
 {
-    static const char *const asks[] = {"connect", "connect", "ping", "role:master"};
-    FILE *to = maker->balancers;
-    const struct haproxy_server *first = first_checked_server(maker, back);
+    static const char *const check_names[] = {"connect", "connect", "ping", "role:master"};
+    FILE *to = builder->balancers;
+    const struct haproxy_server *first = first_checked_server(builder, backend);
     if (!first) {
         fputs(" check=no", to);
         return;
@@ -158,208 +167,221 @@ static void checks_add(struct maker *maker, const struct haproxy_proxy *back, bo
     add_time(to, "inter", first->inter_ns);
     add_count(to, "fall", first->fall);
     add_count(to, "rise", first->rise);
-    if (first->shuts_sessions)
+    if (first->shutdown_sessions)
         fputs(" on_marked_down=shutdown-sessions", to);
-    if (store)
-        fprintf(to, " tcp_check=%s", asks[back->asks]);
-    else if (back->asks == ASKS_PAGE && back->page[0] == '/' && !strpbrk(back->page, "\"\\ "))
-        fprintf(to, " httpchk=\"%s\"", back->page);
+    if (serves_redis)
+        fprintf(to, " tcp_check=%s", check_names[backend->check_type]);
+    else if (backend->check_type == HAPROXY_CHECK_HTTP && backend->check_uri[0] == '/' &&
+             !strpbrk(backend->check_uri, "\"\\ "))
+        fprintf(to, " httpchk=\"%s\"", backend->check_uri);
     else
-        fputs(back->asks == ASKS_PAGE ? " httpchk=/" : " httpchk=no", to);
+        fputs(backend->check_type == HAPROXY_CHECK_HTTP ? " httpchk=/" : " httpchk=no", to);
 }
 
-static void ring_settings_add(struct maker *maker, const struct haproxy_proxy *back)
+static void write_ring_settings(struct maker *builder, const struct haproxy_proxy *backend)
 {
     bool has_all_ids = true;
-    for (uint32_t i = 0; i < back->server_count; i++) {
-        uint32_t id = back->servers[i].id;
+    for (uint32_t i = 0; i < backend->server_count; i++) {
+        uint32_t id = backend->servers[i].id;
         has_all_ids = has_all_ids && id != 0;
         if (id != 0 && id != i + 1)
-            skip_haproxy_item(maker, back->servers[i].line, "server: id",
+            skip_haproxy_item(builder, backend->servers[i].line, "server: id",
                               "the simulated ring numbers the servers from 1",
                               "시뮬레이션하는 링은 서버 번호를 1부터 매깁니다");
     }
-    fprintf(maker->balancers, " policy=consistent server_ids=%s",
+    fprintf(builder->balancers, " policy=consistent server_ids=%s",
             has_all_ids ? "fixed" : "position");
 }
 
-static void settings_add(struct maker *maker, const struct haproxy_proxy *front,
-                         const struct haproxy_proxy *back, bool store)
+static void write_balancer_settings(struct maker *builder, const struct haproxy_proxy *frontend,
+                                    const struct haproxy_proxy *backend, bool serves_redis)
 {
-    FILE *to = maker->balancers;
+    FILE *to = builder->balancers;
     uint64_t maxconn =
-        front->maxconn < maker->file->maxconn ? front->maxconn : maker->file->maxconn;
-    if (back->tcp || store)
+        frontend->maxconn < builder->file->maxconn ? frontend->maxconn : builder->file->maxconn;
+    if (backend->tcp || serves_redis)
         fputs(" mode=tcp", to);
-    if (back->cookie && !back->tcp)
+    if (backend->cookie && !backend->tcp)
         fputs(" policy=cookie", to);
-    else if (back->consistent && strcmp(back->policy, "source") == 0)
-        ring_settings_add(maker, back);
-    else if (back->policy[0])
-        fprintf(to, " policy=%s", back->policy);
-    checks_add(maker, back, store);
-    add_count(to, "retries", back->retries);
-    fprintf(to, " redispatch=%s", back->redispatch ? "yes" : "no");
+    else if (backend->consistent && strcmp(backend->policy, "source") == 0)
+        write_ring_settings(builder, backend);
+    else if (backend->policy[0])
+        fprintf(to, " policy=%s", backend->policy);
+    write_check_settings(builder, backend, serves_redis);
+    add_count(to, "retries", backend->retries);
+    fprintf(to, " redispatch=%s", backend->redispatch ? "yes" : "no");
     /* Without `timeout connect`, the kernel gives up after a little over two minutes. */
     add_time(to, "timeout_connect",
-             back->connect_ns == HAPROXY_UNSET ? 180 * SECOND_NS : back->connect_ns);
-    add_time(to, "timeout_server", back->answer_ns);
-    add_time(to, "timeout_tunnel", back->tunnel_ns);
+             backend->connect_timeout_ns == HAPROXY_UNSET ? 180 * SECOND_NS
+                                                          : backend->connect_timeout_ns);
+    add_time(to, "timeout_server", backend->server_timeout_ns);
+    add_time(to, "timeout_tunnel", backend->tunnel_timeout_ns);
     add_count(to, "maxconn", maxconn);
-    if (!back->tcp && !store)
+    if (!backend->tcp && !serves_redis)
         /* This corresponds to pool-purge-delay. */
-        fprintf(to, " keepalive_timeout=5s%s", front->tls ? "" : " tls=no");
+        fprintf(to, " keepalive_timeout=5s%s", frontend->tls ? "" : " tls=no");
 }
 
 /* Writes the per-server settings, which are applied through the balancer's admin socket. */
-static void write_server_admin_commands(struct maker *maker, const char *balancer,
+static void write_server_admin_commands(struct maker *builder, const char *balancer,
                                         const struct haproxy_server *server, const char *name)
 {
     if (server->maxconn != HAPROXY_UNSET)
-        fprintf(maker->balancers, "tell %s set maxconn server %s %llu\n", balancer, name,
+        fprintf(builder->balancers, "tell %s set maxconn server %s %llu\n", balancer, name,
                 (unsigned long long)server->maxconn);
     if (server->disabled)
-        fprintf(maker->balancers, "tell %s disable server %s\n", balancer, name);
+        fprintf(builder->balancers, "tell %s disable server %s\n", balancer, name);
 }
 
 /* If the address belongs to existing components, returns whether one of them can be added to the
  * balancer. A service's address is used once for each of its replicas. */
-static bool can_use_existing_component(struct maker *maker, const struct haproxy_server *server,
-                                       bool store, const uint32_t *chosen, uint32_t count)
+static bool can_use_existing_component(struct maker *builder, const struct haproxy_server *server,
+                                       bool serves_redis, const uint32_t *chosen, uint32_t count)
 {
-    const struct haproxy_part *given = given_part(maker, server->address);
-    if (!given)
+    const struct haproxy_component *existing = find_existing_component(builder, server->address);
+    if (!existing)
         return true;
-    if (given->foreign || given->store != store) {
-        skip_haproxy_item(maker, server->line, server->name,
+    if (existing->is_unsupported || existing->is_redis != serves_redis) {
+        skip_haproxy_item(builder, server->line, server->name,
                           "a simulated load balancer cannot mix web servers and Redis",
                           "로드 밸런서 하나에 웹 서버와 Redis를 함께 연결할 수 없습니다");
         return false;
     }
-    for (uint32_t i = 0; i < maker->given; i++)
-        if (strcmp(maker->site->parts[i].address, server->address) == 0 &&
-            !is_one_of(chosen, count, i))
+    for (uint32_t i = 0; i < builder->existing_count; i++)
+        if (strcmp(builder->site->components[i].address, server->address) == 0 &&
+            !contains_index(chosen, count, i))
             return true;
-    skip_haproxy_item(maker, server->line, server->name, "already a backend of this load balancer",
+    skip_haproxy_item(builder, server->line, server->name,
+                      "already a backend of this load balancer",
                       "이미 이 로드 밸런서에 연결된 서버입니다");
     return false;
 }
 
-static bool can_add_backend_server(struct maker *maker, const struct haproxy_server *server,
-                                   bool store, const uint32_t *chosen, uint32_t count)
+static bool can_add_backend_server(struct maker *builder, const struct haproxy_server *server,
+                                   bool serves_redis, const uint32_t *chosen, uint32_t count)
 {
-    if (!can_use_existing_component(maker, server, store, chosen, count))
+    if (!can_use_existing_component(builder, server, serves_redis, chosen, count))
         return false;
     if (count >= HAPROXY_MAX_BACKENDS)
-        skip_haproxy_item(maker, server->line, server->name,
+        skip_haproxy_item(builder, server->line, server->name,
                           "a simulated load balancer supports at most 16 servers",
                           "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
     return count < HAPROXY_MAX_BACKENDS;
 }
 
-static void backups_add(struct maker *maker, const struct haproxy_proxy *back,
-                        const struct haproxy_server *const *servers, const uint32_t *chosen,
-                        uint32_t count)
+static void write_backups(struct maker *builder, const struct haproxy_proxy *backend,
+                          const struct haproxy_server *const *servers, const uint32_t *chosen,
+                          uint32_t count)
 {
     unsigned backups = 0;
     for (uint32_t i = 0; i < count; i++)
         if (servers[i]->backup)
-            fprintf(maker->balancers, "%s%s",
-                    backups++ ? "," : " backup=", maker->site->parts[chosen[i]].name);
-    if (backups > 1 && back->all_backups)
-        fputs(" allbackups=yes", maker->balancers);
+            fprintf(builder->balancers, "%s%s",
+                    backups++ ? "," : " backup=", builder->site->components[chosen[i]].name);
+    if (backups > 1 && backend->all_backups)
+        fputs(" allbackups=yes", builder->balancers);
 }
 
-static void balancer_comment(struct maker *maker, const struct haproxy_proxy *back, bool store)
+static void write_balancer_comment(struct maker *builder, const struct haproxy_proxy *backend,
+                                   bool serves_redis)
 {
-    bool ko = maker->import->language == LANGUAGE_KO;
-    if (store && back->server_count > 1 && maker->given == 0)
-        fputs(ko ? "# haproxy.cfg에는 복제 구성이 없으므로 첫 번째 서버를 마스터로 가정합니다.\n"
-                 : "# haproxy.cfg does not describe replication, so the first server is assumed to "
-                   "be the master\n",
-              maker->balancers);
-    else if (!store && back->tcp && !maker->has_tcp_comment)
-        fputs(ko ? "# mode tcp: 실제 프로토콜과 관계없이 시뮬레이션 서버는 HTTP로 응답합니다.\n"
-                 : "# mode tcp: the simulated servers use HTTP regardless of the real protocol\n",
-              maker->balancers);
-    maker->has_tcp_comment = maker->has_tcp_comment || (!store && back->tcp);
+    bool is_korean = builder->import->language == LANGUAGE_KO;
+    if (serves_redis && backend->server_count > 1 && builder->existing_count == 0)
+        fputs(
+            is_korean
+                ? "# haproxy.cfg에는 복제 구성이 없으므로 첫 번째 서버를 마스터로 가정합니다.\n"
+                : "# haproxy.cfg does not describe replication, so the first server is assumed to "
+                  "be the master\n",
+            builder->balancers);
+    else if (!serves_redis && backend->tcp && !builder->has_tcp_comment)
+        fputs(is_korean
+                  ? "# mode tcp: 실제 프로토콜과 관계없이 시뮬레이션 서버는 HTTP로 응답합니다.\n"
+                  : "# mode tcp: the simulated servers use HTTP regardless of the real protocol\n",
+              builder->balancers);
+    builder->has_tcp_comment = builder->has_tcp_comment || (!serves_redis && backend->tcp);
 }
 
 /* Chooses the balancer's name. If a server has the same name, which is common, the server keeps
  * it and the balancer becomes NAME-lb. */
-static void balancer_name(struct maker *maker, char name[PLAN_NAME], const char *wanted)
+static void choose_balancer_name(struct maker *builder, char name[PLAN_NAME_BYTES],
+                                 const char *wanted)
 {
-    char own[PLAN_NAME], other[PLAN_NAME], longer[PLAN_NAME + 4];
+    char base[PLAN_NAME_BYTES], server_name[PLAN_NAME_BYTES], candidate[PLAN_NAME_BYTES + 4];
     bool taken = false;
-    if (maker->site->name && !maker->named) {
-        snprintf(name, PLAN_NAME, "%s", maker->site->name);
-        maker->named = true;
+    if (builder->site->name && !builder->first_is_named) {
+        snprintf(name, PLAN_NAME_BYTES, "%s", builder->site->name);
+        builder->first_is_named = true;
         return;
     }
-    if (maker->import->name && !maker->named)
-        wanted = maker->import->name;
-    maker->named = true;
-    import_name(own, wanted, "lb", 1);
-    for (uint32_t i = 0; i < maker->file->proxy_count; i++)
-        for (uint32_t j = 0; j < maker->file->proxies[i].server_count && !taken; j++) {
-            import_name(other, maker->file->proxies[i].servers[j].name, "server", 1);
-            taken = strcmp(own, other) == 0;
+    if (builder->import->name && !builder->first_is_named)
+        wanted = builder->import->name;
+    builder->first_is_named = true;
+    import_name(base, wanted, "lb", 1);
+    for (uint32_t i = 0; i < builder->file->proxy_count; i++)
+        for (uint32_t j = 0; j < builder->file->proxies[i].server_count && !taken; j++) {
+            import_name(server_name, builder->file->proxies[i].servers[j].name, "server", 1);
+            taken = strcmp(base, server_name) == 0;
         }
-    snprintf(longer, sizeof longer, "%.28s%s", own, taken ? "-lb" : "");
-    plan_name(maker->plan, name, longer, "lb");
+    snprintf(candidate, sizeof candidate, "%.28s%s", base, taken ? "-lb" : "");
+    plan_name(builder->plan, name, candidate, "lb");
 }
 
 /* Returns the client's parameters. Replicas reject writes, and if health checks find the master,
  * the client waits for them before it starts. */
-static const char *haproxy_client_parameters(const struct haproxy_proxy *back, bool store,
+static const char *haproxy_client_parameters(const struct haproxy_proxy *backend, bool serves_redis,
                                              uint32_t count)
 {
-    if (!store)
+    if (!serves_redis)
         return "op=http rate=200/s";
-    if (back->asks == ASKS_MASTER && count > 1)
+    if (backend->check_type == HAPROXY_CHECK_MASTER && count > 1)
         return "op=set rate=200/s start=5s";
     return count > 1 ? "op=get rate=200/s" : "op=set rate=200/s";
 }
 
-static void balancer_make(struct maker *maker, const char *wanted,
-                          const struct haproxy_proxy *front, const struct haproxy_proxy *back)
+static void create_balancer(struct maker *builder, const char *wanted,
+                            const struct haproxy_proxy *frontend,
+                            const struct haproxy_proxy *backend)
 {
     uint32_t chosen[HAPROXY_MAX_BACKENDS];
     const struct haproxy_server *servers[HAPROXY_MAX_BACKENDS];
-    char name[PLAN_NAME];
+    char name[PLAN_NAME_BYTES];
     uint32_t count = 0;
-    bool store = is_redis_backend(maker, back);
+    bool serves_redis = is_redis_backend(builder, backend);
     bool weighted = false;
-    balancer_name(maker, name, wanted);
-    for (uint32_t i = 0; i < back->server_count; i++) {
-        if (!can_add_backend_server(maker, &back->servers[i], store, chosen, count))
+    choose_balancer_name(builder, name, wanted);
+    for (uint32_t i = 0; i < backend->server_count; i++) {
+        if (!can_add_backend_server(builder, &backend->servers[i], serves_redis, chosen, count))
             continue;
-        servers[count] = &back->servers[i];
-        weighted = weighted || back->servers[i].weight != HAPROXY_UNSET;
-        chosen[count] = part_of(maker, servers[count], store, chosen, count);
+        servers[count] = &backend->servers[i];
+        weighted = weighted || backend->servers[i].weight != HAPROXY_UNSET;
+        chosen[count] =
+            find_or_create_component(builder, servers[count], serves_redis, chosen, count);
         count++;
     }
     if (count == 0) { /* This happens only if the servers already existed. */
-        maker->named = false;
+        builder->first_is_named = false;
         return;
     }
-    balancer_comment(maker, back, store);
-    fprintf(maker->balancers, "add balancer %s on %s to=", name, maker->site->machine);
+    write_balancer_comment(builder, backend, serves_redis);
+    fprintf(builder->balancers, "add balancer %s on %s to=", name, builder->site->machine);
     for (uint32_t i = 0; i < count; i++)
-        fprintf(maker->balancers, "%s%s", i > 0 ? "," : "", maker->site->parts[chosen[i]].name);
+        fprintf(builder->balancers, "%s%s", i > 0 ? "," : "",
+                builder->site->components[chosen[i]].name);
     for (uint32_t i = 0; weighted && i < count; i++)
-        fprintf(maker->balancers, "%s%llu", i > 0 ? "," : " weights=",
+        fprintf(builder->balancers, "%s%llu", i > 0 ? "," : " weights=",
                 servers[i]->weight == HAPROXY_UNSET ? 1ull
                                                     : (unsigned long long)servers[i]->weight);
-    backups_add(maker, back, servers, chosen, count);
-    settings_add(maker, front, back, store);
-    fputc('\n', maker->balancers);
+    write_backups(builder, backend, servers, chosen, count);
+    write_balancer_settings(builder, frontend, backend, serves_redis);
+    fputc('\n', builder->balancers);
     for (uint32_t i = 0; i < count; i++)
-        write_server_admin_commands(maker, name, servers[i], maker->site->parts[chosen[i]].name);
-    if (maker->site->way_count < HAPROXY_MAX_ENTRY_POINTS) {
-        memcpy(maker->site->ways[maker->site->way_count].name, name, sizeof name);
-        maker->site->ways[maker->site->way_count++].words =
-            haproxy_client_parameters(back, store, count);
+        write_server_admin_commands(builder, name, servers[i],
+                                    builder->site->components[chosen[i]].name);
+    if (builder->site->entry_point_count < HAPROXY_MAX_ENTRY_POINTS) {
+        memcpy(builder->site->entry_points[builder->site->entry_point_count].name, name,
+               sizeof name);
+        builder->site->entry_points[builder->site->entry_point_count++].client_parameters =
+            haproxy_client_parameters(backend, serves_redis, count);
     }
 }
 
@@ -383,48 +405,49 @@ static bool is_frontend(const struct haproxy_proxy *proxy)
 
 /* Returns whether another route of the frontend has already created this backend's balancer. The
  * default backend comes before all others. */
-static bool has_earlier_route_to_backend(const struct haproxy_proxy *front, uint32_t route)
+static bool has_earlier_route_to_backend(const struct haproxy_proxy *frontend, uint32_t route)
 {
-    for (uint32_t i = 0; i < front->route_count; i++)
-        if (strcmp(front->routes[i].backend, front->routes[route].backend) == 0 &&
-            front->routes[i].usual >= front->routes[route].usual &&
-            (i < route || front->routes[i].usual > front->routes[route].usual))
+    for (uint32_t i = 0; i < frontend->route_count; i++)
+        if (strcmp(frontend->routes[i].backend, frontend->routes[route].backend) == 0 &&
+            frontend->routes[i].is_default >= frontend->routes[route].is_default &&
+            (i < route || frontend->routes[i].is_default > frontend->routes[route].is_default))
             return true;
     return false;
 }
 
-static void route_make(struct maker *maker, const struct haproxy_proxy *front, uint32_t route_index)
+static void import_route(struct maker *builder, const struct haproxy_proxy *frontend,
+                         uint32_t route_index)
 {
-    const struct haproxy_route *route = &front->routes[route_index];
-    const struct haproxy_proxy *back = backend_find(maker->file, route->backend);
-    bool usual = route->usual || front->route_count == 1;
-    if (!back || back->server_count == 0)
-        skip_haproxy_item(maker, route->line, route->backend, "this backend has no servers",
+    const struct haproxy_route *route = &frontend->routes[route_index];
+    const struct haproxy_proxy *backend = backend_find(builder->file, route->backend);
+    bool is_default = route->is_default || frontend->route_count == 1;
+    if (!backend || backend->server_count == 0)
+        skip_haproxy_item(builder, route->line, route->backend, "this backend has no servers",
                           "서버가 없는 백엔드입니다");
-    else if (!has_earlier_route_to_backend(front, route_index))
-        balancer_make(maker, usual ? front->name : back->name, front, back);
+    else if (!has_earlier_route_to_backend(frontend, route_index))
+        create_balancer(builder, is_default ? frontend->name : backend->name, frontend, backend);
 }
 
 /* Creates a balancer for each backend that the frontend uses. The default backend comes first,
  * and gets the frontend's name. */
-static void frontend_make(struct maker *maker, const struct haproxy_proxy *front)
+static void import_frontend(struct maker *builder, const struct haproxy_proxy *frontend)
 {
-    if (front->disabled) {
-        skip_haproxy_item(maker, front->line, front->name, "it is disabled",
+    if (frontend->disabled) {
+        skip_haproxy_item(builder, frontend->line, frontend->name, "it is disabled",
                           "비활성화(disabled)되어 있습니다");
         return;
     }
-    if (front->server_count > 0)
-        balancer_make(maker, front->name, front, front);
-    for (uint32_t i = 0; i < front->route_count; i++)
-        if (front->routes[i].usual)
-            route_make(maker, front, i);
-    for (uint32_t i = 0; i < front->route_count; i++)
-        if (!front->routes[i].usual)
-            route_make(maker, front, i);
-    if (front->server_count == 0 && front->route_count == 0)
-        skip_haproxy_item(maker, front->line, front->name, "this frontend has no backend servers",
-                          "요청을 전달할 서버가 없습니다");
+    if (frontend->server_count > 0)
+        create_balancer(builder, frontend->name, frontend, frontend);
+    for (uint32_t i = 0; i < frontend->route_count; i++)
+        if (frontend->routes[i].is_default)
+            import_route(builder, frontend, i);
+    for (uint32_t i = 0; i < frontend->route_count; i++)
+        if (!frontend->routes[i].is_default)
+            import_route(builder, frontend, i);
+    if (frontend->server_count == 0 && frontend->route_count == 0)
+        skip_haproxy_item(builder, frontend->line, frontend->name,
+                          "this frontend has no backend servers", "요청을 전달할 서버가 없습니다");
 }
 
 static bool is_backend_referenced(const struct haproxy_file *file, const char *backend)
@@ -438,49 +461,55 @@ static bool is_backend_referenced(const struct haproxy_file *file, const char *b
 
 /* Handles the backends that no frontend names. They are either chosen dynamically, or the file
  * is only a fragment. */
-static void backends_make(struct maker *maker)
+static void import_unreferenced_backends(struct maker *builder)
 {
-    const struct haproxy_file *file = maker->file;
-    bool alone = maker->site->way_count == 0;
+    const struct haproxy_file *file = builder->file;
+    bool is_fragment = builder->site->entry_point_count == 0;
     for (uint32_t i = 0; i < file->proxy_count; i++) {
-        const struct haproxy_proxy *back = &file->proxies[i];
-        if (back->section != SECTION_BACKEND || is_backend_referenced(file, back->name))
+        const struct haproxy_proxy *backend = &file->proxies[i];
+        if (backend->section != SECTION_BACKEND || is_backend_referenced(file, backend->name))
             continue;
-        if (back->server_count > 0 && (alone || file->chooses))
-            balancer_make(maker, back->name, back, back);
+        if (backend->server_count > 0 && (is_fragment || file->has_dynamic_backend))
+            create_balancer(builder, backend->name, backend, backend);
         else
-            skip_haproxy_item(maker, back->line, back->name, "no frontend uses this backend",
+            skip_haproxy_item(builder, backend->line, backend->name,
+                              "no frontend uses this backend",
                               "이 백엔드를 사용하는 frontend가 없습니다");
     }
 }
 
-static void clients_make(struct import *import, struct plan *plan, const struct haproxy_site *site)
+static void create_clients(struct import *import, struct plan *plan,
+                           const struct haproxy_site *site)
 {
-    for (uint32_t i = 0; i < site->way_count; i++) {
-        char name[PLAN_NAME], machine[PLAN_NAME], words[128];
-        bool store = strncmp(site->ways[i].words, "op=http", 7) != 0;
-        plan_name(plan, name, store ? "orders" : "visitors", "client");
-        plan_name(plan, machine, store ? "app" : "users", "client-host");
-        snprintf(words, sizeof words, "to=%s %s", site->ways[i].name, site->ways[i].words);
-        import_client_as(import, name, machine, words);
+    for (uint32_t i = 0; i < site->entry_point_count; i++) {
+        char name[PLAN_NAME_BYTES], machine[PLAN_NAME_BYTES], parameters[128];
+        bool serves_redis = strncmp(site->entry_points[i].client_parameters, "op=http", 7) != 0;
+        plan_name(plan, name, serves_redis ? "orders" : "visitors", "client");
+        plan_name(plan, machine, serves_redis ? "app" : "users", "client-host");
+        snprintf(parameters, sizeof parameters, "to=%s %s", site->entry_points[i].name,
+                 site->entry_points[i].client_parameters);
+        import_client_as(import, name, machine, parameters);
     }
 }
 
-void haproxy_site_make(struct haproxy_site *site, struct import *import, struct plan *plan,
-                       const struct haproxy_file *file)
+void haproxy_site_build(struct haproxy_site *site, struct import *import, struct plan *plan,
+                        const struct haproxy_file *file)
 {
-    struct maker maker = {
-        .import = import, .plan = plan, .file = file, .site = site, .given = site->part_count};
+    struct maker builder = {.import = import,
+                            .plan = plan,
+                            .file = file,
+                            .site = site,
+                            .existing_count = site->component_count};
     char *balancers = NULL;
     size_t bytes;
-    maker.balancers = or_abort(open_memstream(&balancers, &bytes));
+    builder.balancers = or_abort(open_memstream(&balancers, &bytes));
     for (uint32_t i = 0; i < file->proxy_count; i++)
         if (is_frontend(&file->proxies[i]))
-            frontend_make(&maker, &file->proxies[i]);
-    backends_make(&maker);
-    if (fclose(maker.balancers) != 0)
+            import_frontend(&builder, &file->proxies[i]);
+    import_unreferenced_backends(&builder);
+    if (fclose(builder.balancers) != 0)
         abort();
-    if (!site->name && site->way_count > 0)
+    if (!site->name && site->entry_point_count > 0)
         fprintf(import->world, "machine %s\n", site->machine);
     fputs(balancers, import->world);
     free(balancers);
@@ -490,15 +519,15 @@ void haproxy_cfg_import(struct import *import)
 {
     struct haproxy_file file;
     struct plan *plan = plan_open(import);
-    char machine[PLAN_NAME];
+    char machine[PLAN_NAME_BYTES];
     struct haproxy_site site = {.machine = machine};
     haproxy_read(&file, import, plan);
     plan_name(plan, machine, import->machine ? import->machine : "haproxy-1", "haproxy-1");
-    haproxy_site_make(&site, import, plan, &file);
-    if (site.way_count == 0 && import->wrong == 0)
-        import_empty(import, "server NAME ADDRESS:PORT");
-    clients_make(import, plan, &site);
+    haproxy_site_build(&site, import, plan, &file);
+    if (site.entry_point_count == 0 && import->error_count == 0)
+        import_report_empty(import, "server NAME ADDRESS:PORT");
+    create_clients(import, plan, &site);
     plan_close(plan);
     haproxy_free(&file);
-    free(site.parts);
+    free(site.components);
 }

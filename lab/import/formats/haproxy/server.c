@@ -10,9 +10,9 @@
 /* Returns whether a server option takes no value. */
 static bool is_valueless_server_option(const char *word)
 {
-    static const char *const begins[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
-    for (size_t i = 0; i < sizeof begins / sizeof begins[0]; i++)
-        if (strncmp(word, begins[i], strlen(begins[i])) == 0)
+    static const char *const prefixes[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp(word, prefixes[i], strlen(prefixes[i])) == 0)
             return true;
     return word_listed(word, "allow-0rtt agent-check check-ssl non-stick ssl ssl-reuse stick tfo "
                              "enabled tls-tickets check-via-socks4");
@@ -46,21 +46,22 @@ static bool parse_server_flag(struct haproxy_server *server, const char *word)
 static bool parse_server_value(struct haproxy_reader *reader, struct haproxy_server *server,
                                unsigned i)
 {
-    const char *word = command_word(reader->words, i), *value = command_word(reader->words, i + 1);
+    const char *word = command_word(reader->command, i),
+               *value = command_word(reader->command, i + 1);
     if (strcmp(word, "inter") == 0)
-        haproxy_span(reader, i + 1, "inter", &server->inter_ns);
+        haproxy_parse_duration(reader, i + 1, "inter", &server->inter_ns);
     else if (strcmp(word, "fall") == 0)
-        haproxy_number(reader, i + 1, "fall", &server->fall);
+        haproxy_parse_number(reader, i + 1, "fall", &server->fall);
     else if (strcmp(word, "rise") == 0)
-        haproxy_number(reader, i + 1, "rise", &server->rise);
+        haproxy_parse_number(reader, i + 1, "rise", &server->rise);
     else if (strcmp(word, "weight") == 0)
-        haproxy_number(reader, i + 1, "weights", &server->weight);
+        haproxy_parse_number(reader, i + 1, "weights", &server->weight);
     else if (strcmp(word, "maxconn") == 0)
-        haproxy_number(reader, i + 1, "maxconn", &server->maxconn);
+        haproxy_parse_number(reader, i + 1, "maxconn", &server->maxconn);
     else if (strcmp(word, "id") == 0)
         server->id = (uint32_t)strtoul(value, NULL, 10);
     else if (strcmp(word, "on-marked-down") == 0 && strcmp(value, "shutdown-sessions") == 0)
-        server->shuts_sessions = true;
+        server->shutdown_sessions = true;
     else
         return false;
     return true;
@@ -73,11 +74,11 @@ static void parse_server_options(struct haproxy_reader *reader, struct haproxy_s
 {
     char names[512];
     struct text skipped = TEXT(names);
-    text_printf(&skipped, "%s%s%s", command_word(reader->words, 0), first > 2 ? " " : "",
-                first > 2 ? command_word(reader->words, 1) : "");
+    text_printf(&skipped, "%s%s%s", command_word(reader->command, 0), first > 2 ? " " : "",
+                first > 2 ? command_word(reader->command, 1) : "");
     size_t begin = skipped.used;
-    for (unsigned i = first; i < reader->words->count; i++) {
-        const char *word = command_word(reader->words, i);
+    for (unsigned i = first; i < reader->command->count; i++) {
+        const char *word = command_word(reader->command, i);
         if (parse_server_flag(server, word))
             continue;
         if (!parse_server_value(reader, server, i) && !is_irrelevant_server_option(word))
@@ -99,24 +100,24 @@ static void parse_server_address(struct haproxy_server *server, const char *addr
         server->port = server->port < 100000 ? server->port * 10 + (uint32_t)(*at - '0') : 0;
 }
 
-static struct haproxy_server *server_new(struct haproxy_reader *reader, const char *name,
+static struct haproxy_server *add_server(struct haproxy_reader *reader, const char *name,
                                          unsigned number, const char *address)
 {
     struct haproxy_proxy *proxy = reader->proxy;
     proxy->servers = plan_grow_array(proxy->servers, proxy->server_count, sizeof *proxy->servers);
     struct haproxy_server *server = &proxy->servers[proxy->server_count++];
     struct text text = TEXT(server->name);
-    *server = proxy->usual;
+    *server = proxy->default_server;
     text_add(&text, name);
     if (number > 0)
         text_add_u64(&text, number);
     parse_server_address(server, address);
-    server->line = reader->words->line;
+    server->line = reader->command->line;
     return server;
 }
 
 /* Parses a range: "5" means 1 to 5, and "3-7" means 3 to 7. Returns false for anything else. */
-static bool range_read(const char *word, unsigned *first, unsigned *last)
+static bool parse_range(const char *word, unsigned *first, unsigned *last)
 {
     char *end;
     unsigned long a = strtoul(word, &end, 10), b = a;
@@ -130,30 +131,30 @@ static bool range_read(const char *word, unsigned *first, unsigned *last)
 
 void haproxy_parse_server(struct haproxy_reader *reader)
 {
-    const struct command *words = reader->words;
-    bool template = strcmp(command_word(words, 0), "server-template") == 0;
+    const struct command *words = reader->command;
+    bool is_template = strcmp(command_word(words, 0), "server-template") == 0;
     const char *usage =
-        template ? "server-template PREFIX COUNT ADDRESS:PORT" : "server NAME ADDRESS:PORT";
-    unsigned first = 0, last = 0, named = template ? 4 : 3;
+        is_template ? "server-template PREFIX COUNT ADDRESS:PORT" : "server NAME ADDRESS:PORT";
+    unsigned first = 0, last = 0, first_option = is_template ? 4 : 3;
     struct error error;
     if (strcmp(command_word(words, 0), "default-server") == 0) {
-        parse_server_options(reader, &reader->proxy->usual, 1);
+        parse_server_options(reader, &reader->proxy->default_server, 1);
         return;
     }
-    if (words->count < named) {
+    if (words->count < first_option) {
         error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, words->count - 1u), usage);
         haproxy_report_error(reader, words->count - 1u, &error);
         return;
     }
-    if (template && !range_read(command_word(words, 2), &first, &last)) {
+    if (is_template && !parse_range(command_word(words, 2), &first, &last)) {
         error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, 1), usage);
         haproxy_report_error(reader, 2, &error);
         return;
     }
     do
-        parse_server_options(
-            reader,
-            server_new(reader, command_word(words, 1), first, command_word(words, named - 1)),
-            named);
+        parse_server_options(reader,
+                             add_server(reader, command_word(words, 1), first,
+                                        command_word(words, first_option - 1)),
+                             first_option);
     while (first++ < last);
 }

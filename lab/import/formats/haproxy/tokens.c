@@ -40,7 +40,7 @@ static bool is_variable_name_char(char c, bool first)
  * empty. */
 static void read_haproxy_variable(struct line_reader *reader)
 {
-    char name[VARIABLE_BYTES], otherwise[VARIABLE_BYTES] = "";
+    char name[VARIABLE_BYTES], default_value[VARIABLE_BYTES] = "";
     size_t used = 0;
     bool braces = line_peek(reader, 1) == '{';
     line_step(reader, braces ? 2 : 1);
@@ -51,11 +51,11 @@ static void read_haproxy_variable(struct line_reader *reader)
     used = 0;
     bool has_default = braces && line_peek(reader, 0) == '-';
     for (; braces && reader->at < reader->end && line_peek(reader, 0) != '}'; line_step(reader, 1))
-        if (has_default && used + 1 < sizeof otherwise)
-            otherwise[used++] = line_peek(reader, 0);
+        if (has_default && used + 1 < sizeof default_value)
+            default_value[used++] = line_peek(reader, 0);
     line_step(reader, braces ? 1 : 0);
     const char *value = getenv(name);
-    for (const char *c = value ? value : has_default ? otherwise + 1 : ""; *c; c++)
+    for (const char *c = value ? value : has_default ? default_value + 1 : ""; *c; c++)
         line_put(reader, *c);
 }
 
@@ -107,7 +107,7 @@ bool haproxy_split(struct command *command, const char *line, size_t bytes, uint
     return line_split(command, line, bytes, line_number, &grammar, error);
 }
 
-bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error)
+bool haproxy_parse_time(const char *word, uint64_t *time_ns, struct error *error)
 {
     static const struct {
         const char *name;

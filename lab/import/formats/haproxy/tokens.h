@@ -16,6 +16,6 @@ bool haproxy_split(struct command *command, const char *line, size_t bytes, uint
                    struct error *error);
 
 /* Parses a time such as 5000, 5000ms, 5s, 1m, 2h or 1d. The default unit is milliseconds. */
-bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error);
+bool haproxy_parse_time(const char *word, uint64_t *time_ns, struct error *error);
 
 #endif

@@ -24,10 +24,10 @@ static void parse_nginx_text(struct nginx_file *file, const char *path, const ch
                              uint32_t depth);
 
 static bool report_nginx_error(const struct reader *reader, const struct error_code *id,
-                               const char *what)
+                               const char *argument)
 {
-    if (reader->file->import->wrong == 0)
-        import_refuse(reader->file->import, reader->line, id, what);
+    if (reader->file->import->error_count == 0)
+        import_reject(reader->file->import, reader->line, id, argument);
     return false;
 }
 
@@ -84,7 +84,7 @@ static void parse_nginx_includes(struct nginx_file *file, const char *pattern, u
             file->plan, line, pattern,
             "the file was not found in the same folder, so its settings were not imported",
             "같은 폴더에 파일이 없어 해당 설정을 가져오지 못했습니다");
-    for (uint32_t i = 0; i < files.count && import->wrong == 0; i++) {
+    for (uint32_t i = 0; i < files.count && import->error_count == 0; i++) {
         struct error error;
         size_t bytes;
         char *text = text_file_read(files.rows[i].value, &bytes, &error);
@@ -95,11 +95,11 @@ static void parse_nginx_includes(struct nginx_file *file, const char *pattern, u
         if (!text)
             import_report_error(import, 1, 1, &error);
         if (++file->includes > MAX_NGINX_INCLUDES)
-            import_refuse(import, 1, ERROR_IMPORT_MANY, "5000");
+            import_reject(import, 1, ERROR_IMPORT_MANY, "5000");
         if (text && import_validate_text(import, text, bytes)) {
-            char *filled = is_template ? variables_expand(file->environment, text) : NULL;
-            parse_nginx_text(file, files.rows[i].value, filled ? filled : text, depth);
-            free(filled);
+            char *expanded = is_template ? variables_expand(file->environment, text) : NULL;
+            parse_nginx_text(file, files.rows[i].value, expanded ? expanded : text, depth);
+            free(expanded);
         }
         import->file = outer;
         free(text);
@@ -107,9 +107,9 @@ static void parse_nginx_includes(struct nginx_file *file, const char *pattern, u
     variables_free(&files);
 }
 
-static bool block_read(struct reader *reader, uint32_t depth, bool inner);
+static bool block_read(struct reader *reader, uint32_t depth, bool is_nested);
 
-static bool directive_read(struct reader *reader, uint32_t depth)
+static bool read_directive(struct reader *reader, uint32_t depth)
 {
     struct nginx_file *file = reader->file;
     if (file->count == MAX_NGINX_DIRECTIVES)
@@ -138,20 +138,21 @@ static bool directive_read(struct reader *reader, uint32_t depth)
         skip_lua_block(reader);
     else if (directive->is_block && block_read(reader, depth + 1, true))
         file->directives[directive_index].end = file->count;
-    return file->import->wrong == 0;
+    return file->import->error_count == 0;
 }
 
-static bool block_read(struct reader *reader, uint32_t depth, bool inner)
+static bool block_read(struct reader *reader, uint32_t depth, bool is_nested)
 {
     if (depth > MAX_NGINX_DEPTH)
         return report_nginx_error(reader, ERROR_NGINX_DEEP, "32");
-    for (blanks_skip(reader); *reader->at && (*reader->at != '}' || !inner); blanks_skip(reader))
-        if (!directive_read(reader, depth))
+    for (blanks_skip(reader); *reader->at && (*reader->at != '}' || !is_nested);
+         blanks_skip(reader))
+        if (!read_directive(reader, depth))
             return false;
-    if (inner && !*reader->at)
+    if (is_nested && !*reader->at)
         return report_nginx_error(reader, ERROR_NGINX_UNEXPECTED,
                                   tr(reader->file->import->language, "end of the file", "파일 끝"));
-    reader->at += inner;
+    reader->at += is_nested;
     return true;
 }
 

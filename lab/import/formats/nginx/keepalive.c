@@ -45,16 +45,17 @@ static const char *last_argument(const struct nginx_directive *directive)
 /* Resolves a variable such as $connection_upgrade for a request that has no Upgrade header. */
 static const char *resolve_mapped_value(const struct nginx_file *file, const char *value)
 {
-    const struct nginx_directive *all = file->directives;
+    const struct nginx_directive *directives = file->directives;
     for (uint32_t i = 0; i < file->count; i++) {
-        if (strcmp(all[i].words[0], "map") != 0 || strcmp(last_argument(&all[i]), value) != 0)
+        if (strcmp(directives[i].words[0], "map") != 0 ||
+            strcmp(last_argument(&directives[i]), value) != 0)
             continue;
         const char *fallback = "";
-        for (uint32_t j = i + 1; j < all[i].end; j++) {
-            if (all[j].words[0][0] == 0)
-                return last_argument(&all[j]);
-            if (strcmp(all[j].words[0], "default") == 0)
-                fallback = last_argument(&all[j]);
+        for (uint32_t j = i + 1; j < directives[i].end; j++) {
+            if (directives[j].words[0][0] == 0)
+                return last_argument(&directives[j]);
+            if (strcmp(directives[j].words[0], "default") == 0)
+                fallback = last_argument(&directives[j]);
         }
         return fallback;
     }
@@ -67,7 +68,7 @@ static bool requests_are_persistent(const struct nginx_site *site, const struct 
                                     bool has_default_keepalive)
 {
     const struct nginx_reuse *reuse = &route->reuse;
-    const char *pass = route->said->words[0];
+    const char *pass = route->directive->words[0];
     if (strcmp(pass, "fastcgi_pass") == 0)
         return reuse->fastcgi_keep_conn &&
                strcmp(last_argument(reuse->fastcgi_keep_conn), "on") == 0;
@@ -119,7 +120,7 @@ static const char *reason_for_no_reuse(const struct nginx_site *site,
     if (!has_connection_cache(route, site->has_default_keepalive))
         return tr(language, "the upstream block does not enable keepalive",
                   "upstream 블록에 keepalive가 켜져 있지 않아");
-    if (strcmp(route->said->words[0], "proxy_pass") == 0)
+    if (strcmp(route->directive->words[0], "proxy_pass") == 0)
         return tr(language, "nginx sends HTTP/1.0 or Connection: close",
                   "nginx가 HTTP/1.0이나 Connection: close로 요청하므로");
     return tr(language, "the backend closes it after the response",

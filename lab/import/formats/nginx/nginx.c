@@ -12,26 +12,26 @@
 
 /* The backends of one balancer. */
 struct backends {
-    char names[NGINX_MAX_BACKENDS][PLAN_NAME];
+    char names[NGINX_MAX_BACKENDS][PLAN_NAME_BYTES];
     const struct nginx_server *servers[NGINX_MAX_BACKENDS];
     uint32_t count;
 };
 
-static void add_nginx_backend(const struct nginx_maker *maker, const struct nginx_route *route,
+static void add_nginx_backend(const struct nginx_builder *builder, const struct nginx_route *route,
                               const struct nginx_server *server, struct backends *backends)
 {
-    char names[NGINX_MAX_BACKENDS][PLAN_NAME];
-    const struct nginx_site *site = maker->site;
+    char names[NGINX_MAX_BACKENDS][PLAN_NAME_BYTES];
+    const struct nginx_site *site = builder->site;
     if (backends->count == NGINX_MAX_BACKENDS) {
-        nginx_skip_directive(site, server->said, server->address,
+        nginx_skip_directive(site, server->directive, server->address,
                              "a simulated load balancer supports at most 16 servers",
                              "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
         return;
     }
-    uint32_t count =
-        maker->parts(maker->user, route, server, names, NGINX_MAX_BACKENDS - backends->count);
+    uint32_t count = builder->list_components(builder->user, route, server, names,
+                                              NGINX_MAX_BACKENDS - backends->count);
     if (count == 0)
-        nginx_skip_directive(site, server->said, server->address,
+        nginx_skip_directive(site, server->directive, server->address,
                              "no imported server has this address",
                              "이 주소를 사용하는 서버가 없습니다");
     for (uint32_t i = 0; i < count; i++) {
@@ -39,12 +39,12 @@ static void add_nginx_backend(const struct nginx_maker *maker, const struct ngin
         for (uint32_t j = 0; j < backends->count; j++)
             is_duplicate = is_duplicate || strcmp(backends->names[j], names[i]) == 0;
         if (is_duplicate) {
-            nginx_skip_directive(site, server->said, server->address,
+            nginx_skip_directive(site, server->directive, server->address,
                                  "already a backend of this load balancer",
                                  "이미 이 로드 밸런서에 연결된 서버입니다");
             continue;
         }
-        memcpy(backends->names[backends->count], names[i], PLAN_NAME);
+        memcpy(backends->names[backends->count], names[i], PLAN_NAME_BYTES);
         backends->servers[backends->count++] = server;
     }
 }
@@ -74,7 +74,7 @@ static void write_failure_settings(FILE *to, const struct nginx_site *site,
     for (uint32_t i = 1; i < backends->count; i++)
         if (backends->servers[i]->max_fails != first->max_fails ||
             backends->servers[i]->fail_timeout_ns != first->fail_timeout_ns)
-            nginx_skip_directive(site, backends->servers[i]->said, "max_fails fail_timeout",
+            nginx_skip_directive(site, backends->servers[i]->directive, "max_fails fail_timeout",
                                  "all servers of a load balancer use the first server's values",
                                  "로드 밸런서의 모든 서버에 첫 번째 서버의 값을 적용합니다");
     plan_write_setting(to, "max_fails", first->max_fails, UNIT_COUNT);
@@ -115,7 +115,7 @@ static void write_nginx_admin_commands(FILE *to, const struct nginx_site *site, 
         fprintf(to, "tell %s set maxconn server %s %u\n", name, backends->names[i],
                 (unsigned)server->max_conns);
         nginx_skip_directive(
-            site, server->said, "max_conns",
+            site, server->directive, "max_conns",
             "when every server is at max_conns, simulated requests queue, whereas nginx "
             "returns 502",
             "모든 서버가 max_conns에 도달하면 nginx는 502를 반환하지만 시뮬레이션에서는 "
@@ -124,15 +124,15 @@ static void write_nginx_admin_commands(FILE *to, const struct nginx_site *site, 
 }
 
 /* `first` records the backends of the first balancer. */
-static void balancer_make(struct nginx_maker *maker, const struct nginx_route *route,
+static void balancer_make(struct nginx_builder *builder, const struct nginx_route *route,
                           struct backends *first)
 {
-    const struct nginx_site *site = maker->site;
+    const struct nginx_site *site = builder->site;
     FILE *to = site->file.import->world;
     struct backends backends = {0};
-    char name[PLAN_NAME], longer[2 * PLAN_NAME];
+    char name[PLAN_NAME_BYTES], qualified_name[2 * PLAN_NAME_BYTES];
     for (uint32_t i = 0; i < route->count; i++)
-        add_nginx_backend(maker, route, &site->servers[route->first + i], &backends);
+        add_nginx_backend(builder, route, &site->servers[route->first + i], &backends);
     if (backends.count == 0)
         return;
     bool is_same = site->file.import->project && backends.count == first->count;
@@ -140,40 +140,40 @@ static void balancer_make(struct nginx_maker *maker, const struct nginx_route *r
         is_same = strcmp(backends.names[i], first->names[i]) == 0;
     if (is_same) {
         nginx_skip_directive(
-            site, route->said, route->name,
+            site, route->directive, route->name,
             "the model merges this location with the first, whose settings it uses",
             "모델에서는 첫 location과 합치고 그 설정을 적용했습니다");
         return;
     }
-    if (maker->way_count == 0)
+    if (builder->entry_point_count == 0)
         *first = backends;
-    snprintf(name, sizeof name, "%s", maker->name);
-    snprintf(longer, sizeof longer, "%.15s-%.*s", maker->name,
-             (int)strcspn(route->name, ":") % PLAN_NAME, route->name);
-    if (maker->way_count == 0)
-        maker->machine(maker->user, maker->host);
+    snprintf(name, sizeof name, "%s", builder->name);
+    snprintf(qualified_name, sizeof qualified_name, "%.15s-%.*s", builder->name,
+             (int)strcspn(route->name, ":") % PLAN_NAME_BYTES, route->name);
+    if (builder->entry_point_count == 0)
+        builder->write_host(builder->user, builder->host);
     else
-        plan_name(site->file.plan, name, longer, "lb");
+        plan_name(site->file.plan, name, qualified_name, "lb");
     nginx_keepalive_explain(to, site, route, name);
-    fprintf(to, "add balancer %s on %s", name, maker->host);
+    fprintf(to, "add balancer %s on %s", name, builder->host);
     write_nginx_backends(to, &backends);
     write_nginx_settings(to, site, route, &backends);
     fputc('\n', to);
     write_nginx_admin_commands(to, site, name, &backends);
-    if (maker->way_count < NGINX_MAX_ENTRY_POINTS) {
-        maker->tcp[maker->way_count] = route->tcp;
-        memcpy(maker->ways[maker->way_count++], name, sizeof name);
+    if (builder->entry_point_count < NGINX_MAX_ENTRY_POINTS) {
+        builder->tcp[builder->entry_point_count] = route->tcp;
+        memcpy(builder->entry_points[builder->entry_point_count++], name, sizeof name);
     }
 }
 
-void nginx_make(struct nginx_maker *maker)
+void nginx_build(struct nginx_builder *builder)
 {
     struct backends first = {0};
     /* The route for / comes first, so that it gets nginx's own name. */
     for (int root = 1; root >= 0; root--)
-        for (uint32_t i = 0; i < maker->site->route_count; i++)
-            if (maker->site->routes[i].is_root == root)
-                balancer_make(maker, &maker->site->routes[i], &first);
+        for (uint32_t i = 0; i < builder->site->route_count; i++)
+            if (builder->site->routes[i].is_root == root)
+                balancer_make(builder, &builder->site->routes[i], &first);
 }
 
 /* --- Importing a file alone ------------------------------------------------------------------- */
@@ -182,8 +182,8 @@ struct standalone {
     struct import *import;
     struct plan *plan;
     const char *path;
-    struct variables parts; /* The components' names, keyed by address. */
-    char host[PLAN_NAME];   /* nginx's host, once its line is written. */
+    struct variables components; /* The components' names, keyed by address. */
+    char host[PLAN_NAME_BYTES];  /* nginx's host, once its line is written. */
 };
 
 bool nginx_conf_is(const struct import *import)
@@ -208,21 +208,21 @@ bool nginx_conf_is(const struct import *import)
 }
 
 /* Treats the file's folder as /etc/nginx, and reads nothing outside it. */
-static bool files_find(void *user, const char *pattern, struct variables *files)
+static bool find_included_files(void *user, const char *pattern, struct variables *files)
 {
     const struct standalone *standalone = user;
     const char *slash = strrchr(standalone->path, '/');
-    char whole[4096];
+    char full_pattern[4096];
     glob_t found;
     pattern += strncmp(pattern, "/etc/nginx/", 11) == 0 ? 11 : 0;
     if (pattern[0] == '/' || strstr(pattern, "..") || strcmp(standalone->path, "-") == 0)
         return false;
-    snprintf(whole, sizeof whole, "%.*s%s", slash ? (int)(slash + 1 - standalone->path) : 0,
-             standalone->path, pattern);
+    snprintf(full_pattern, sizeof full_pattern, "%.*s%s",
+             slash ? (int)(slash + 1 - standalone->path) : 0, standalone->path, pattern);
     /* A site's file may itself be in conf.d, beside the files that it includes from there. */
-    if (glob(whole, 0, NULL, &found) != 0)
+    if (glob(full_pattern, 0, NULL, &found) != 0)
         return strncmp(pattern, "conf.d/", 7) == 0 && !strchr(pattern, '*') &&
-               files_find(user, pattern + 7, files);
+               find_included_files(user, pattern + 7, files);
     for (size_t i = 0; i < found.gl_pathc; i++)
         if (import_is_file(standalone->import, found.gl_pathv[i]) &&
             !strstr(found.gl_pathv[i] + (slash ? slash - standalone->path : 0), "../"))
@@ -232,7 +232,7 @@ static bool files_find(void *user, const char *pattern, struct variables *files)
 }
 
 /* Servers at a loopback address share this host with nginx. */
-static void machine_make(void *user, char name[PLAN_NAME])
+static void create_host(void *user, char name[PLAN_NAME_BYTES])
 {
     struct standalone *standalone = user;
     if (!standalone->host[0]) {
@@ -240,35 +240,37 @@ static void machine_make(void *user, char name[PLAN_NAME])
                   standalone->import->machine ? standalone->import->machine : "nginx-1", "nginx-1");
         fprintf(standalone->import->world, "machine %s\n", standalone->host);
     }
-    memcpy(name, standalone->host, PLAN_NAME);
+    memcpy(name, standalone->host, PLAN_NAME_BYTES);
 }
 
-static uint32_t server_make(void *user, const struct nginx_route *route,
-                            const struct nginx_server *server, char (*names)[PLAN_NAME],
-                            uint32_t room)
+static uint32_t create_server(void *user, const struct nginx_route *route,
+                              const struct nginx_server *server, char (*names)[PLAN_NAME_BYTES],
+                              uint32_t capacity)
 {
     struct standalone *standalone = user;
-    const char *known = variables_find(&standalone->parts, server->address),
+    const char *known = variables_find(&standalone->components, server->address),
                *address = server->address;
-    char host[NGINX_NAME], machine[PLAN_NAME];
-    (void)room;
+    char host[NGINX_NAME], machine[PLAN_NAME_BYTES];
+    (void)capacity;
     if (known) {
-        snprintf(names[0], PLAN_NAME, "%s", known);
+        snprintf(names[0], PLAN_NAME_BYTES, "%s", known);
         return 1;
     }
     bool nameless = (address[0] | 32) < 'a' || import_has_word(address, "localhost|unix");
-    const char *like = !nameless ? address : strpbrk(route->name, ":.") ? "server" : route->name;
-    snprintf(host, sizeof host, "%.*s", (int)strcspn(like, ":."), like);
+    const char *base_name = !nameless                    ? address
+                            : strpbrk(route->name, ":.") ? "server"
+                                                         : route->name;
+    snprintf(host, sizeof host, "%.*s", (int)strcspn(base_name, ":."), base_name);
     plan_name(standalone->plan, names[0], host, "server");
     snprintf(host, sizeof host, "%.26s-host", names[0]);
     if (strncmp(address, "127.", 4) == 0 || import_has_word(address, "localhost|unix")) {
-        machine_make(standalone, machine);
+        create_host(standalone, machine);
     } else {
         plan_name(standalone->plan, machine, host, "host");
         fprintf(standalone->import->world, "machine %s\n", machine);
     }
     fprintf(standalone->import->world, "add server %s on %s\n", names[0], machine);
-    variables_add(&standalone->parts, address, names[0]);
+    variables_add(&standalone->components, address, names[0]);
     return 1;
 }
 
@@ -276,27 +278,28 @@ void nginx_conf_import(struct import *import)
 {
     struct standalone standalone = {import, plan_open(import), import->file, {0}, ""};
     struct nginx_site *site = nginx_site_open(import, standalone.plan);
-    char name[PLAN_NAME], client[PLAN_NAME], machine[PLAN_NAME], words[128];
-    struct nginx_maker maker = {.site = site,
-                                .name = name,
-                                .parts = server_make,
-                                .machine = machine_make,
-                                .user = &standalone};
-    site->file.find = files_find;
+    char name[PLAN_NAME_BYTES], client[PLAN_NAME_BYTES], machine[PLAN_NAME_BYTES], parameters[128];
+    struct nginx_builder builder = {.site = site,
+                                    .name = name,
+                                    .list_components = create_server,
+                                    .write_host = create_host,
+                                    .user = &standalone};
+    site->file.find = find_included_files;
     site->file.user = &standalone;
     nginx_file_parse(&site->file, import->file, import->text);
     nginx_site_read(site);
     plan_name(standalone.plan, name, import->name ? import->name : "nginx", "nginx");
-    nginx_make(&maker);
-    if (maker.way_count == 0 && import->wrong == 0)
-        import_empty(import, "proxy_pass http://app:8080;");
-    for (uint32_t i = 0; i < maker.way_count; i++) {
+    nginx_build(&builder);
+    if (builder.entry_point_count == 0 && import->error_count == 0)
+        import_report_empty(import, "proxy_pass http://app:8080;");
+    for (uint32_t i = 0; i < builder.entry_point_count; i++) {
         plan_name(standalone.plan, client, "visitors", "client");
         plan_name(standalone.plan, machine, "users", "client-host");
-        snprintf(words, sizeof words, "to=%s op=http rate=200/s", maker.ways[i]);
-        import_client_as(import, client, machine, words);
+        snprintf(parameters, sizeof parameters, "to=%s op=http rate=200/s",
+                 builder.entry_points[i]);
+        import_client_as(import, client, machine, parameters);
     }
     plan_close(standalone.plan);
     nginx_site_close(site);
-    variables_free(&standalone.parts);
+    variables_free(&standalone.components);
 }

@@ -44,13 +44,13 @@ void nginx_file_free(struct nginx_file *file);
 
 struct nginx_server {
     char address[NGINX_NAME]; /* HOST or HOST:PORT. */
-    const struct nginx_directive *said;
+    const struct nginx_directive *directive;
     uint64_t weight, max_fails, fail_timeout_ns, max_conns;
     bool backup, down;
 };
 
 /* The limit and retry directives that apply to a `proxy_pass`. Each is NULL if it is not set. */
-struct nginx_cures {
+struct nginx_limits {
     const struct nginx_directive *next_upstream, *limit_req, *limit_conn;
     uint64_t tries, req_status, conn_status; /* 0 if not set. */
 };
@@ -63,14 +63,14 @@ struct nginx_reuse {
 /* An upstream, with the settings of a `proxy_pass` that uses it. */
 struct nginx_route {
     char name[NGINX_NAME];
-    const struct nginx_directive *said;
+    const struct nginx_directive *directive;
     uint32_t first, count;                             /* A range of the site's servers. */
     const char *policy;                                /* NULL means round robin. */
     uint64_t connect_ns, read_ns, tries, keepalive_ns; /* The last two are 0 if not set. */
     uint64_t tunnel_ns;          /* The read timeout of its WebSocket location, or 0. */
     uint64_t keepalive_requests; /* From the upstream block. */
-    bool is_websocket;           /* `directive` is in a location that passes the Upgrade header on. */
-    struct nginx_cures cures;
+    bool is_websocket; /* `directive` is in a location that passes the Upgrade header on. */
+    struct nginx_limits limits;
     struct nginx_reuse reuse;
     const struct nginx_directive *keepalive; /* NULL unless the upstream block sets it. */
     bool has_upstream_block, has_websocket_location;
@@ -114,22 +114,23 @@ void nginx_write_keepalive(FILE *to, const struct nginx_site *site,
 
 /* --- nginx.c: balancers ----------------------------------------------------------------------- */
 
-struct nginx_maker {
+struct nginx_builder {
     const struct nginx_site *site;
     const char *name; /* The name of the first balancer. */
     /* Lists at most `capacity` components for a server's address, and may write their lines to
      * the world. Returns 0 if none can be a backend. */
-    uint32_t (*parts)(void *user, const struct nginx_route *route,
-                      const struct nginx_server *server, char (*names)[PLAN_NAME], uint32_t room);
+    uint32_t (*list_components)(void *user, const struct nginx_route *route,
+                                const struct nginx_server *server, char (*names)[PLAN_NAME_BYTES],
+                                uint32_t capacity);
     /* Writes the line for nginx's host. It is called at most once. */
-    void (*machine)(void *user, char name[PLAN_NAME]);
+    void (*write_host)(void *user, char name[PLAN_NAME_BYTES]);
     void *user;
-    char host[PLAN_NAME];
-    char ways[NGINX_MAX_ENTRY_POINTS][PLAN_NAME];
+    char host[PLAN_NAME_BYTES];
+    char entry_points[NGINX_MAX_ENTRY_POINTS][PLAN_NAME_BYTES];
     bool tcp[NGINX_MAX_ENTRY_POINTS];
-    uint32_t way_count; /* 0 if the files route no traffic. */
+    uint32_t entry_point_count; /* 0 if the files route no traffic. */
 };
 
-void nginx_make(struct nginx_maker *maker);
+void nginx_build(struct nginx_builder *builder);
 
 #endif

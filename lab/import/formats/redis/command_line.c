@@ -65,9 +65,9 @@ struct scan {
 
 static void step(struct scan *scan)
 {
-    bool ends = *scan->at++ == '\n';
-    scan->line += ends;
-    if (ends)
+    bool is_newline = *scan->at++ == '\n';
+    scan->line += is_newline;
+    if (is_newline)
         scan->column = 1;
     else if (((unsigned char)*scan->at & 0xC0) != 0x80)
         scan->column++;
@@ -102,9 +102,9 @@ static size_t blank_bytes(const char *at)
 static void blanks_skip(struct scan *scan)
 {
     for (;;) {
-        size_t ends = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
-        bool is_continuation = ends > 0 && scan->at[ends] == '\n';
-        size_t blank = is_continuation ? ends + 1 : blank_bytes(scan->at);
+        size_t continuation_bytes = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
+        bool is_continuation = continuation_bytes > 0 && scan->at[continuation_bytes] == '\n';
+        size_t blank = is_continuation ? continuation_bytes + 1 : blank_bytes(scan->at);
         if (blank == 0)
             return;
         for (size_t i = 0; i < blank; i++)
@@ -132,10 +132,10 @@ struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint3
     struct scan scan = {.at = text, .line = line, .column = column};
     *count = 0;
     for (blanks_skip(&scan); *scan.at && !strchr("\n;&|<>#", *scan.at); blanks_skip(&scan)) {
-        char *words = xmalloc(strlen(scan.at) + 1);
+        char *word = xmalloc(strlen(scan.at) + 1);
         flags = xrealloc(flags, (*count + 1) * sizeof *flags);
-        flags[(*count)++] = (struct flag){words, scan.line, scan.column};
-        scan.to = words;
+        flags[(*count)++] = (struct flag){word, scan.line, scan.column};
+        scan.to = word;
         read_shell_word(&scan);
     }
     return flags;
@@ -144,13 +144,13 @@ struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint3
 void flags_free(struct flag *flags, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        free(flags[i].words);
+        free(flags[i].text);
     free(flags);
 }
 
 /* --- redis-server's options ------------------------------------------------------------------- */
 
-static void word_add(struct command *line, const char *word, const struct flag *flag)
+static void append_word(struct command *line, const char *word, const struct flag *flag)
 {
     size_t bytes = strlen(word) + 1;
     if (line->count == COMMAND_WORDS || line->used + bytes > COMMAND_BYTES)
@@ -167,22 +167,22 @@ static void word_add(struct command *line, const char *word, const struct flag *
 
 /* Starts a configuration line from a word such as "--port" or "--port 7000". Returns true if the
  * word includes the value. */
-static bool option_begin(struct command *line, const struct flag *flag)
+static bool begin_option(struct command *line, const struct flag *flag)
 {
     struct command words;
     struct error error;
     memset(line, 0, sizeof *line);
     line->line = flag->line;
-    if (!conf_split(&words, flag->words + 2, strlen(flag->words + 2), flag->line, &error))
+    if (!conf_split(&words, flag->text + 2, strlen(flag->text + 2), flag->line, &error))
         return false;
     for (unsigned i = 0; i < words.count; i++)
-        word_add(line, command_word(&words, i), flag);
+        append_word(line, command_word(&words, i), flag);
     return words.count > 1;
 }
 
 static bool is_option(const struct flag *flags, uint32_t count, uint32_t i)
 {
-    return i < count && strncmp(flags[i].words, "--", 2) == 0;
+    return i < count && strncmp(flags[i].text, "--", 2) == 0;
 }
 
 void settings_parse_flags(struct settings *settings, const struct flag *flags, uint32_t count)
@@ -190,22 +190,22 @@ void settings_parse_flags(struct settings *settings, const struct flag *flags, u
     struct command line = {0};
     bool has_value = true; /* The previous option has its value. */
     uint32_t i = 0;
-    if (count > 0 && flags[0].words[0] != '-')
+    if (count > 0 && flags[0].text[0] != '-')
         settings_parse_file(settings, &flags[i++]);
     for (; i < count; i++) {
         if (!has_value || !is_option(flags, count, i)) {
             if (line.count == 0)
                 line.line = flags[i].line;
-            word_add(&line, flags[i].words, &flags[i]);
+            append_word(&line, flags[i].text, &flags[i]);
             has_value = true;
             continue;
         }
         settings_parse_words(settings, &line);
-        has_value = option_begin(&line, &flags[i]);
-        bool saves = !has_value && text_same_key(command_word(&line, 0), "save");
-        if (!saves || (i + 1 < count && !is_option(flags, count, i + 1)))
+        has_value = begin_option(&line, &flags[i]);
+        bool is_bare_save = !has_value && text_same_key(command_word(&line, 0), "save");
+        if (!is_bare_save || (i + 1 < count && !is_option(flags, count, i + 1)))
             continue;
-        word_add(&line, "", &flags[i]); /* In `--save --port 7000`, --save means --save "". */
+        append_word(&line, "", &flags[i]); /* In `--save --port 7000`, --save means --save "". */
         has_value = true;
     }
     settings_parse_words(settings, &line);
@@ -214,7 +214,7 @@ void settings_parse_flags(struct settings *settings, const struct flag *flags, u
 /* --- Detecting and importing the format ------------------------------------------------------- */
 
 /* Skips what may precede the program in a shell, a script or a systemd unit. */
-static const char *prefix_skip(const char *line)
+static const char *skip_command_prefix(const char *line)
 {
     static const char *const prefixes[] = {" ",     "\t",     "$",         "exec ",
                                            "sudo ", "nohup ", "ExecStart="};
@@ -228,13 +228,13 @@ static const char *prefix_skip(const char *line)
 
 /* Finds the first line that starts redis-server, and returns the position of the program's name,
  * or NULL. */
-static const char *program_find(const struct import *import, uint32_t *number)
+static const char *find_program(const struct import *import, uint32_t *number)
 {
     const char *at = import->text, *line;
     size_t bytes;
     for (*number = 1; (line = import_line(&at, &bytes)) != NULL; ++*number) {
         char word[256];
-        const char *program = prefix_skip(line);
+        const char *program = skip_command_prefix(line);
         size_t used = 0;
         while (program[used] && program[used] != '\n' && blank_bytes(program + used) == 0)
             used++;
@@ -248,7 +248,7 @@ static const char *program_find(const struct import *import, uint32_t *number)
 bool flags_is(const struct import *import)
 {
     uint32_t number;
-    return program_find(import, &number) != NULL;
+    return find_program(import, &number) != NULL;
 }
 
 /* Handles `redis-sentinel FILE` and `redis-server FILE --sentinel` by importing the file.
@@ -258,20 +258,20 @@ static bool import_sentinel_command(struct import *import, const struct flag *fl
     bool starts_sentinel = false;
     struct error error;
     for (uint32_t i = 0; i < count; i++)
-        starts_sentinel = starts_sentinel || is_sentinel(flags[i].words);
-    if (!starts_sentinel || count < 2 || flags[1].words[0] == '-')
+        starts_sentinel = starts_sentinel || is_sentinel(flags[i].text);
+    if (!starts_sentinel || count < 2 || flags[1].text[0] == '-')
         return false;
     const struct flag *path = &flags[1];
-    if (import_skips_link(import, path->words)) {
-        import_refuse(import, path->line, ERROR_IMPORT_LINK, path->words);
+    if (import_skips_link(import, path->text)) {
+        import_reject(import, path->line, ERROR_IMPORT_LINK, path->text);
         return true;
     }
-    char *text = text_file_read(path->words, &import->bytes, &error);
+    char *text = text_file_read(path->text, &import->bytes, &error);
     if (!text) {
         import_report_error(import, path->line, path->column, &error);
         return true;
     }
-    import->file = path->words;
+    import->file = path->text;
     import->text = text;
     if (import_validate_text(import, text, import->bytes))
         sentinel_conf_import(import);
@@ -282,18 +282,18 @@ static bool import_sentinel_command(struct import *import, const struct flag *fl
 void flags_import(struct import *import)
 {
     uint32_t number = 1, count;
-    const char *program = program_find(import, &number);
+    const char *program = find_program(import, &number);
     const char *text = program ? program : import->text, *line = text, *file = import->file;
     while (line > import->text && line[-1] != '\n')
         line--;
     struct flag *flags =
         flags_split(text, program ? number : 1, (uint32_t)(text - line) + 1, &count);
-    uint32_t first = count > 0 && command_line_is(flags[0].words);
+    uint32_t first = count > 0 && command_line_is(flags[0].text);
     struct settings *settings =
         import_sentinel_command(import, flags, count) ? NULL : settings_open(import, NULL, NULL);
     if (settings) {
         settings_parse_flags(settings, flags + first, count - first);
-        settings_world(settings);
+        settings_write_world(settings);
         settings_close(settings);
     }
     import->file = file;

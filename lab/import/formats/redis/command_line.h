@@ -9,7 +9,7 @@
 
 /* A word after shell parsing, and its position. */
 struct flag {
-    char *words;
+    char *text;
     uint32_t line, column;
 };
 

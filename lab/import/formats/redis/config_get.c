@@ -13,9 +13,9 @@
 
 struct reader {
     const char *at, *line; /* `line` is the start of the current line. */
-    uint32_t number;       /* The current line number. */
+    uint32_t line_number;  /* The current line number. */
     bool quoted;
-    struct command words; /* The most recently read pair. */
+    struct command pair; /* The most recently read pair. */
 };
 
 static void line_skip(struct reader *reader)
@@ -23,16 +23,16 @@ static void line_skip(struct reader *reader)
     const char *end = strchr(reader->at, '\n');
     reader->at = end ? end + 1 : reader->at + strlen(reader->at);
     reader->line = reader->at;
-    reader->number++;
+    reader->line_number++;
 }
 
 static void word_add(struct reader *reader, const char *at, size_t bytes, const char *from)
 {
-    struct command *words = &reader->words;
+    struct command *words = &reader->pair;
     size_t column = (size_t)(from - reader->line) + 1;
     if (words->count == COMMAND_WORDS || words->used + bytes + 1 > COMMAND_BYTES)
         return;
-    words->line = reader->number;
+    words->line = reader->line_number;
     words->words[words->count++] =
         (struct command_word){.start = words->used,
                               .quoted = 1,
@@ -42,7 +42,7 @@ static void word_add(struct reader *reader, const char *at, size_t bytes, const 
 }
 
 /* Reads the next quoted string, with the escapes of redis-cli. */
-static bool quoted_next(struct reader *reader)
+static bool read_quoted_string(struct reader *reader)
 {
     struct command string;
     struct error error;
@@ -52,25 +52,22 @@ static bool quoted_next(struct reader *reader)
             return false; /* Words between the strings indicate a redis.conf with quotes. */
         if (c == '\n') {
             reader->line = reader->at;
-            reader->number++;
+            reader->line_number++;
         }
     }
-    const char *begin_config_get_reader = reader->at,
-               *end = begin_config_get_reader + (*begin_config_get_reader != 0);
+    const char *start = reader->at, *end = start + (*start != 0);
     while (*end && *end != '"' && *end != '\n')
         end += *end == '\\' && end[1] && end[1] != '\n' ? 2 : 1;
     if (*end != '"')
         return false;
     reader->at = end + 1;
-    if (!conf_words(&string, begin_config_get_reader, (size_t)(end + 1 - begin_config_get_reader),
-                    1, &error))
+    if (!conf_words(&string, start, (size_t)(end + 1 - start), 1, &error))
         return false;
-    word_add(reader, command_word(&string, 0), strlen(command_word(&string, 0)),
-             begin_config_get_reader);
+    word_add(reader, command_word(&string, 0), strlen(command_word(&string, 0)), start);
     return true;
 }
 
-static bool plain_next(struct reader *reader)
+static bool read_plain_line(struct reader *reader)
 {
     size_t bytes = strcspn(reader->at, "\r\n");
     if (!*reader->at)
@@ -82,10 +79,10 @@ static bool plain_next(struct reader *reader)
     return true;
 }
 
-static bool pair_next(struct reader *reader)
+static bool read_pair(struct reader *reader)
 {
-    bool (*next)(struct reader *) = reader->quoted ? quoted_next : plain_next;
-    memset(&reader->words, 0, sizeof reader->words);
+    bool (*next)(struct reader *) = reader->quoted ? read_quoted_string : read_plain_line;
+    memset(&reader->pair, 0, sizeof reader->pair);
     /* Every setting has a name, so an empty line here was added by an editor or a chat program. */
     while (!reader->quoted && reader->at[strspn(reader->at, " \t\r")] == '\n')
         line_skip(reader);
@@ -95,13 +92,14 @@ static bool pair_next(struct reader *reader)
 /* Skips the empty lines and the prompt line that may precede the first pair. */
 static void begin_config_get_reader(struct reader *reader, const struct import *import)
 {
-    *reader = (struct reader){.at = import->text, .line = import->text, .number = 1};
+    *reader = (struct reader){.at = import->text, .line = import->text, .line_number = 1};
     for (;;) {
         size_t bytes = strcspn(reader->at, "\n"), name = strcspn(reader->at, " \"\r\n");
-        bool typed = name > 0 && strchr(">$#", reader->at[name - 1]) && reader->at[name] == ' ' &&
-                     !(reader->at[name - 1] == '#' && reader->at[name + 1] == '"');
+        bool is_prompt = name > 0 && strchr(">$#", reader->at[name - 1]) &&
+                         reader->at[name] == ' ' &&
+                         !(reader->at[name - 1] == '#' && reader->at[name + 1] == '"');
         reader->quoted = memchr(reader->at, '"', bytes) != NULL;
-        if (!*reader->at || (!typed && strspn(reader->at, " \r") < bytes))
+        if (!*reader->at || (!is_prompt && strspn(reader->at, " \r") < bytes))
             return;
         line_skip(reader);
     }
@@ -112,8 +110,8 @@ bool config_get_is(const struct import *import)
     struct reader reader;
     uint32_t pairs = 0;
     begin_config_get_reader(&reader, import);
-    while (pairs < DETECTION_PAIRS && pair_next(&reader)) {
-        if (!redis_has_setting(command_word(&reader.words, 0)))
+    while (pairs < DETECTION_PAIRS && read_pair(&reader)) {
+        if (!redis_has_setting(command_word(&reader.pair, 0)))
             return false;
         pairs++;
     }
@@ -128,8 +126,8 @@ void config_get_import(struct import *import)
         return;
     settings_mark_complete_dump(settings);
     begin_config_get_reader(&reader, import);
-    while (pair_next(&reader))
-        settings_parse_words(settings, &reader.words);
-    settings_world(settings);
+    while (read_pair(&reader))
+        settings_parse_words(settings, &reader.pair);
+    settings_write_world(settings);
     settings_close(settings);
 }

@@ -7,7 +7,7 @@
 
 /* Finds the first line that is neither empty nor a comment, and returns its number, or 0 if
  * there is none. */
-static uint32_t line_first(const struct import *import, const char **first)
+static uint32_t find_first_line(const struct import *import, const char **first)
 {
     const char *at = import->text, *line;
     size_t bytes;
@@ -36,7 +36,7 @@ bool redis_conf_is(const struct import *import)
     size_t bytes;
     uint32_t lines = 0, known = 0;
     if (import_has(path_base(import->file), "redis|valkey") ||
-        (line_first(import, &line) && is_info(line)))
+        (find_first_line(import, &line) && is_info(line)))
         return true;
     while ((line = import_line(&at, &bytes)) != NULL) {
         char name[64];
@@ -47,7 +47,7 @@ bool redis_conf_is(const struct import *import)
         lines++;
         known += end[strspn(end, " \t")] != '=' &&
                  (parameter_find(catalog[KIND_STORE], name) >= 0 ||
-                  setting_reason(name, import->language) || strcmp(name, "include") == 0);
+                  setting_omission_reason(name, import->language) || strcmp(name, "include") == 0);
     }
     return 2 * known >= lines;
 }
@@ -56,7 +56,7 @@ static void report_no_known_settings(struct import *import)
 {
     struct error error;
     const char *first = "";
-    uint32_t line = line_first(import, &first);
+    uint32_t line = find_first_line(import, &first);
     if (line == 0)
         return; /* A file with only comments is Redis with its defaults. */
     error_set(&error, is_info(first) ? ERROR_CONF_INFO : ERROR_CONF_NONE, 0, NULL);
@@ -69,8 +69,8 @@ void redis_conf_import(struct import *import)
     if (!settings)
         return;
     settings_parse_text(settings, import->text);
-    if (settings_known(settings) == 0 && import->wrong == 0)
+    if (settings_known_count(settings) == 0 && import->error_count == 0)
         report_no_known_settings(import);
-    settings_world(settings);
+    settings_write_world(settings);
     settings_close(settings);
 }

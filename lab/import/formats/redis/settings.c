@@ -18,7 +18,7 @@
 
 static const struct {
     const char *name;
-    enum about about;
+    enum omission omission;
 } directives[] = {
 #define DIRECTIVE(name, about) {name, ABOUT_##about},
 #include "lab/import/formats/redis/directives.def"
@@ -54,7 +54,7 @@ bool setting_report_error(struct settings *settings, const struct command *comma
 /* --- Names ------------------------------------------------------------------------------------ */
 
 /* Looks up a simulated setting by its current or its former name. */
-static bool row_find(struct entry *entry, const char *name)
+static bool find_simulated_setting(struct entry *entry, const char *name)
 {
     for (int i = 0; i < STORE_PARAMETERS; i++)
         if (store_is_redis_setting((unsigned)i) && strcmp(store_parameters[i].name, name) == 0) {
@@ -71,7 +71,7 @@ static bool row_find(struct entry *entry, const char *name)
     return false;
 }
 
-static int directive_find(const char *name)
+static int find_directive(const char *name)
 {
     for (int i = 0; i < DIRECTIVES; i++)
         if (strcmp(directives[i].name, name) == 0)
@@ -79,15 +79,15 @@ static int directive_find(const char *name)
     return -1;
 }
 
-static void nearest_find(struct settings *settings, struct entry *entry, const char *name)
+static void find_nearest_name(struct settings *settings, struct entry *entry, const char *name)
 {
     unsigned distance = 99;
-    if (settings->guesses++ >= MAX_NAME_SUGGESTIONS)
+    if (settings->suggestion_count++ >= MAX_NAME_SUGGESTIONS)
         return;
     for (int i = 0; i < DIRECTIVES; i++)
-        nearest_try(name, directives[i].name, &entry->other, &distance);
+        nearest_try(name, directives[i].name, &entry->detail, &distance);
     for (unsigned i = 0; i < STORE_PARAMETERS; i++)
-        nearest_try(name, store_parameters[i].name, &entry->other, &distance);
+        nearest_try(name, store_parameters[i].name, &entry->detail, &distance);
 }
 
 /* Returns whether the line makes this server a replica. The file cannot identify which simulated
@@ -98,63 +98,68 @@ static bool is_replica_directive(const struct command *command, const struct ent
                                               text_same_key(command_word(command, 2), "one"));
 }
 
-char *setting_keep(const char *words)
+char *setting_copy_text(const char *text)
 {
-    size_t bytes = strlen(words);
+    size_t bytes = strlen(text);
     if (bytes > MAX_COPIED_WORD_BYTES)
-        for (bytes = MAX_COPIED_WORD_BYTES; ((unsigned char)words[bytes] & 0xC0) == 0x80;)
+        for (bytes = MAX_COPIED_WORD_BYTES; ((unsigned char)text[bytes] & 0xC0) == 0x80;)
             bytes--; /* Do not split a UTF-8 character. */
-    char *copy = xstrndup(words, bytes);
+    char *copy = xstrndup(text, bytes);
     for (char *at = copy; *at; at++)
         if ((unsigned char)*at < ' ' || *at == 0x7F)
             *at = '?';
     return copy;
 }
 
-static void name_find(struct settings *settings, struct entry *entry, const struct command *command)
+static void classify_setting_name(struct settings *settings, struct entry *entry,
+                                  const struct command *command)
 {
     const char *name = command_word(command, 0);
-    bool has = row_find(entry, name);
-    int directive_index = has ? -1 : directive_find(name);
-    entry->fate = FATE_TAKEN;
-    if (has && entry->row == STORE_REPLICAOF) {
-        entry->fate = is_replica_directive(command, entry) ? FATE_ABOUT : FATE_DEFAULT;
-        entry->about = ABOUT_HOST;
+    bool is_simulated = find_simulated_setting(entry, name);
+    int directive_index = is_simulated ? -1 : find_directive(name);
+    entry->outcome = LINE_IMPORTED;
+    if (is_simulated && entry->row == STORE_REPLICAOF) {
+        entry->outcome =
+            is_replica_directive(command, entry) ? LINE_NOT_SIMULATED : LINE_IS_DEFAULT;
+        entry->omission = ABOUT_HOST;
         entry->row = -1;
-    } else if (has && entry->row == STORE_PORT && strcmp(command_word(command, 1), "0") == 0) {
-        entry->fate = FATE_ABOUT; /* With port 0, clients connect through TLS or a Unix socket. */
-        entry->about = ABOUT_CONNECTIONS;
+    } else if (is_simulated && entry->row == STORE_PORT &&
+               strcmp(command_word(command, 1), "0") == 0) {
+        entry->outcome =
+            LINE_NOT_SIMULATED; /* With port 0, clients connect through TLS or a Unix socket. */
+        entry->omission = ABOUT_CONNECTIONS;
         entry->row = -1;
     } else if (directive_index >= 0) {
-        entry->fate = FATE_ABOUT;
-        entry->about = (uint8_t)directives[directive_index].about;
+        entry->outcome = LINE_NOT_SIMULATED;
+        entry->omission = (uint8_t)directives[directive_index].omission;
         entry->name = directives[directive_index].name;
-    } else if (!has) {
-        entry->fate = FATE_UNKNOWN;
+    } else if (!is_simulated) {
+        entry->outcome = LINE_UNKNOWN_NAME;
         /* An included file could be any file, so none of its text may appear in the world. */
-        entry->name = entry->own = setting_keep(settings->depth > 0 ? "?" : name);
-        nearest_find(settings, entry, name);
+        entry->name = entry->owned_text = setting_copy_text(settings->depth > 0 ? "?" : name);
+        find_nearest_name(settings, entry, name);
     }
-    settings->known += entry->fate != FATE_UNKNOWN;
+    settings->known_count += entry->outcome != LINE_UNKNOWN_NAME;
 }
 
-const char *setting_reason(const char *name, enum language language)
+const char *setting_omission_reason(const char *name, enum language language)
 {
     static const char *const reasons[][LANGUAGES] = {
 #define ABOUT(id, en, ko) {en, ko},
 #include "lab/import/formats/redis/directives.def"
     };
-    int directive_index = directive_find(name);
-    return directive_index < 0 ? NULL : reasons[directives[directive_index].about][language];
+    int directive_index = find_directive(name);
+    return directive_index < 0 ? NULL : reasons[directives[directive_index].omission][language];
 }
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
 
-struct entry *setting_entry(struct settings *settings)
+struct entry *setting_reserve_entry(struct settings *settings)
 {
-    if (settings->count == settings->room) {
-        settings->room = settings->room ? settings->room * 2 : 64;
-        settings->entries = xrealloc(settings->entries, settings->room * sizeof *settings->entries);
+    if (settings->count == settings->capacity) {
+        settings->capacity = settings->capacity ? settings->capacity * 2 : 64;
+        settings->entries =
+            xrealloc(settings->entries, settings->capacity * sizeof *settings->entries);
     }
     return &settings->entries[settings->count];
 }
@@ -196,17 +201,17 @@ static bool validate_setting_words(struct settings *settings, const struct comma
 
 /* Copies the line with each placeholder such as ${NAME:-1gb} replaced by its default. Returns
  * false if one has no default. */
-static bool placeholders_fill(struct command *filled, const struct command *command)
+static bool fill_placeholders(struct command *filled, const struct command *command)
 {
     *filled = *command;
     filled->used = 0;
     for (unsigned i = 0; i < command->count; i++) {
-        char initial[64];
+        char default_value[64];
         const char *word = command_word(command, i);
-        if (i > 0 && import_placeholder(word, initial)) {
-            if (!initial[0])
+        if (i > 0 && import_placeholder(word, default_value)) {
+            if (!default_value[0])
                 return false;
-            word = initial; /* The default is shorter, so it fits. */
+            word = default_value; /* The default is shorter, so it fits. */
         }
         filled->words[i].start = filled->used;
         memmove(filled->bytes + filled->used, word, strlen(word) + 1);
@@ -217,30 +222,31 @@ static bool placeholders_fill(struct command *filled, const struct command *comm
 
 /* `is_complete` is false if the line had too many words to store. That is an error only if the
  * setting is simulated. */
-static void add_setting_entry(struct settings *settings, const struct command *command, bool whole)
+static void add_setting_entry(struct settings *settings, const struct command *command,
+                              bool is_complete)
 {
-    struct entry *entry = setting_entry(settings);
+    struct entry *entry = setting_reserve_entry(settings);
     struct command filled;
     struct directive directive = {&filled, entry, settings->count};
     struct error error;
     *entry = (struct entry){.line = command->line, .row = -1, .file = (uint16_t)settings->file};
-    name_find(settings, entry, command);
+    classify_setting_name(settings, entry, command);
     settings->count++;
-    if (entry->fate == FATE_UNKNOWN)
+    if (entry->outcome == LINE_UNKNOWN_NAME)
         return;
-    bool is_set = whole && placeholders_fill(&filled, command);
+    bool is_set = is_complete && fill_placeholders(&filled, command);
     if (command->count > 1 && strcmp(entry->name, "dir") == 0)
         text_add(&TEXT_CLEARED(settings->directory), command_word(is_set ? &filled : command, 1));
-    if (!whole && entry->row >= 0) {
+    if (!is_complete && entry->row >= 0) {
         line_too_long(&error);
         setting_report_error(settings, command, &error);
     } else if (!is_set && entry->row >= 0) {
-        entry->fate = FATE_PLACEHOLDER;
+        entry->outcome = LINE_PLACEHOLDER;
         entry->row = -1;
     } else if (is_set && validate_setting_words(settings, command)) {
         if (entry->row >= 0)
-            setting_take(settings, &directive);
-        else if (entry->about == ABOUT_INCLUDE && entry->fate == FATE_ABOUT)
+            setting_apply(settings, &directive);
+        else if (entry->omission == ABOUT_INCLUDE && entry->outcome == LINE_NOT_SIMULATED)
             settings_parse_include(settings, &directive);
     }
 }
@@ -251,15 +257,15 @@ void settings_parse_words(struct settings *settings, const struct command *words
         add_setting_entry(settings, words, true);
 }
 
-void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number)
+void settings_parse_line(struct settings *settings, const char *line, size_t bytes, uint32_t number)
 {
     struct command command;
     struct error error;
-    bool whole = conf_split(&command, line, bytes, number, &error);
-    if (!whole && error.id != ERROR_LINE_TOO_LONG)
+    bool is_complete = conf_split(&command, line, bytes, number, &error);
+    if (!is_complete && error.id != ERROR_LINE_TOO_LONG)
         import_report_error(settings->import, number, error.column, &error);
     else if (command.count > 0)
-        add_setting_entry(settings, &command, whole);
+        add_setting_entry(settings, &command, is_complete);
 }
 
 /* --- Finishing, opening and closing ----------------------------------------------------------- */
@@ -267,14 +273,14 @@ void settings_take(struct settings *settings, const char *line, size_t bytes, ui
 void settings_end(struct settings *settings)
 {
     for (int row = 0; row < STORE_PARAMETERS; row++)
-        setting_judge_default(settings, row);
-    if (settings->import->wrong == 0)
+        setting_detect_default(settings, row);
+    if (settings->import->error_count == 0)
         settings_report_skipped(settings);
 }
 
 void settings_mark_complete_dump(struct settings *settings)
 {
-    settings->are_all = true;
+    settings->is_complete_dump = true;
 }
 
 const char *settings_directory(const struct settings *settings)
@@ -282,31 +288,31 @@ const char *settings_directory(const struct settings *settings)
     return settings->directory;
 }
 
-uint32_t settings_known(const struct settings *settings)
+uint32_t settings_known_count(const struct settings *settings)
 {
-    return settings->known;
+    return settings->known_count;
 }
 
-static bool world_line(struct settings *settings, const char *option, const char *words)
+static bool run_world_line(struct settings *settings, const char *option, const char *line)
 {
     struct error error;
-    if (session_line(settings->session, words, &error))
+    if (session_line(settings->session, line, &error))
         return true;
     error.column = 1; /* The error is in the option's value. */
     batch_error(option, NULL, &error, settings->import->language);
-    settings->import->wrong++;
+    settings->import->error_count++;
     return false;
 }
 
 /* Creates the host and a stopped Redis server with the configured names. */
-static bool world_begin(struct settings *settings)
+static bool create_validation_world(struct settings *settings)
 {
     char on[256], add[256], kill[256];
     snprintf(on, sizeof on, "machine %s", settings->machine);
     snprintf(add, sizeof add, "add store %s on %s", settings->name, settings->machine);
     snprintf(kill, sizeof kill, "kill %s", settings->name);
-    return world_line(settings, "--on", on) && world_line(settings, "--name", add) &&
-           world_line(settings, "--name", kill);
+    return run_world_line(settings, "--on", on) && run_world_line(settings, "--name", add) &&
+           run_world_line(settings, "--name", kill);
 }
 
 struct settings *settings_open(struct import *import, const char *name, const char *machine)
@@ -319,7 +325,7 @@ struct settings *settings_open(struct import *import, const char *name, const ch
     settings->machine = machine ? machine : import->machine ? import->machine : "redis-1";
     settings_file_add(settings, import->file);
     settings->session = session_open("", 0, &options, &error);
-    if (settings->session && world_begin(settings))
+    if (settings->session && create_validation_world(settings))
         return settings;
     if (!settings->session)
         import_report_error(import, 1, 1, &error);
@@ -331,7 +337,7 @@ void settings_close(struct settings *settings)
 {
     session_close(settings->session);
     for (uint32_t i = 0; i < settings->count; i++)
-        free(settings->entries[i].own);
+        free(settings->entries[i].owned_text);
     for (uint32_t i = 0; i < settings->file_count; i++)
         free(settings->files[i]);
     free(settings->files);

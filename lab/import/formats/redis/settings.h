@@ -23,9 +23,10 @@ void settings_mark_complete_dump(struct settings *settings);
 void settings_parse_text(struct settings *settings, const char *text);
 /* Like settings_parse_text, but for a text that starts at this line of another file, such as a
  * ConfigMap. */
-void settings_parse_inline(struct settings *settings, const char *text, struct source_line place);
+void settings_parse_inline(struct settings *settings, const char *text, struct source_line start);
 /* Parses one line. `bytes` excludes the line ending. */
-void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number);
+void settings_parse_line(struct settings *settings, const char *line, size_t bytes,
+                         uint32_t number);
 /* settings_parse_file parses the file that redis-server is started with. */
 struct flag;
 void settings_parse_file(struct settings *settings, const struct flag *path);
@@ -36,7 +37,7 @@ void settings_parse_words(struct settings *settings, const struct command *words
  * were not imported. */
 void settings_end(struct settings *settings);
 /* Returns the number of lines whose name Redis knows. */
-uint32_t settings_known(const struct settings *settings);
+uint32_t settings_known_count(const struct settings *settings);
 
 /* Writes the settings that differ from a new server's, as in " appendonly=yes maxmemory=1gb".
  * Call after settings_end. */
@@ -47,14 +48,14 @@ bool settings_has(const struct settings *settings, const char *name);
 const char *settings_directory(const struct settings *settings);
 /* Returns the line of a configuration file that sets it, or `fallback` if no such file does. */
 struct source_line settings_source(const struct settings *settings, const char *name,
-                                   struct source_line otherwise);
+                                   struct source_line fallback);
 
 /* Calls settings_end, and then writes the whole world: the host, the server or the nodes of a
  * cluster, and the client. */
-void settings_world(struct settings *settings);
+void settings_write_world(struct settings *settings);
 
 /* Returns why the simulated server lacks a setting that Redis has. Returns NULL if Redis has no
  * such setting, or if it is simulated. */
-const char *setting_reason(const char *name, enum language language);
+const char *setting_omission_reason(const char *name, enum language language);
 
 #endif

@@ -28,25 +28,25 @@ static void parse_redis_conf_lines(struct settings *settings, const char *text)
     const char *at = text, *line;
     size_t bytes;
     for (uint32_t number = 1; (line = import_line(&at, &bytes)) != NULL; number++)
-        settings_take(settings, line, bytes, number);
+        settings_parse_line(settings, line, bytes, number);
 }
 
 void settings_parse_text(struct settings *settings, const char *text)
 {
-    settings->save_is_over = false;
+    settings->save_replaces = false;
     parse_redis_conf_lines(settings, text);
 }
 
-void settings_parse_inline(struct settings *settings, const char *text, struct source_line place)
+void settings_parse_inline(struct settings *settings, const char *text, struct source_line start)
 {
     const char *outer = settings->import->file, *line;
     uint32_t file = settings->file;
     size_t bytes;
-    settings->file = settings_file_add(settings, place.file);
-    settings->import->file = place.file;
-    settings->save_is_over = false;
+    settings->file = settings_file_add(settings, start.file);
+    settings->import->file = start.file;
+    settings->save_replaces = false;
     while ((line = import_line(&text, &bytes)) != NULL)
-        settings_take(settings, line, bytes, place.line++);
+        settings_parse_line(settings, line, bytes, start.line++);
     settings->file = file;
     settings->import->file = outer;
 }
@@ -55,14 +55,14 @@ void settings_parse_inline(struct settings *settings, const char *text, struct s
 
 static bool exceeds_include_limits(struct settings *settings, const struct command *command)
 {
-    char words[12];
+    char limit[12];
     struct error error;
-    bool deep = settings->depth >= MAX_REDIS_INCLUDE_DEPTH;
-    if (!deep && settings->file_count < MAX_REDIS_FILES)
+    bool too_deep = settings->depth >= MAX_REDIS_INCLUDE_DEPTH;
+    if (!too_deep && settings->file_count < MAX_REDIS_FILES)
         return false;
-    text_add_u64(&TEXT(words), deep ? MAX_REDIS_INCLUDE_DEPTH : MAX_REDIS_FILES);
-    error_set(&error, deep ? ERROR_CONF_DEEP : ERROR_CONF_FILES, 1, command_word(command, 1),
-              words);
+    text_add_u64(&TEXT(limit), too_deep ? MAX_REDIS_INCLUDE_DEPTH : MAX_REDIS_FILES);
+    error_set(&error, too_deep ? ERROR_CONF_DEEP : ERROR_CONF_FILES, 1, command_word(command, 1),
+              limit);
     return !setting_report_error(settings, command, &error);
 }
 
@@ -104,7 +104,7 @@ static bool parse_matching_files(struct settings *settings, const char *path,
     }
     if (glob(path, 0, NULL, &found) != 0)
         return false;
-    for (size_t i = 0; i < found.gl_pathc && settings->import->wrong == 0; i++) {
+    for (size_t i = 0; i < found.gl_pathc && settings->import->error_count == 0; i++) {
         if (!import_is_file(settings->import, found.gl_pathv[i]))
             continue;
         any = true;
@@ -121,11 +121,11 @@ static bool parse_sibling_files(struct settings *settings, const char *path,
                                 const struct command *command)
 {
     const char *file = settings->files[settings->file], *slash = strrchr(file, '/');
-    char beside[4096];
+    char sibling_path[4096];
     if (path[0] == '/' || !slash)
         return false;
-    snprintf(beside, sizeof beside, "%.*s/%s", (int)(slash - file), file, path);
-    return parse_matching_files(settings, beside, command);
+    snprintf(sibling_path, sizeof sibling_path, "%.*s/%s", (int)(slash - file), file, path);
+    return parse_matching_files(settings, sibling_path, command);
 }
 
 void settings_parse_include(struct settings *settings, const struct directive *directive)
@@ -133,39 +133,39 @@ void settings_parse_include(struct settings *settings, const struct directive *d
     const char *path = command_word(directive->command, 1);
     uint32_t index = directive->index;
     unsigned skipped_links = settings->import->skipped_links;
-    settings->save_is_over = false;
+    settings->save_replaces = false;
     bool found = parse_matching_files(settings, path, directive->command) ||
                  parse_sibling_files(settings, path, directive->command);
-    settings->save_is_over = true;
+    settings->save_replaces = true;
     /* A skipped symbolic link gets its own note. */
     found = found || settings->import->skipped_links != skipped_links;
     struct entry *entry = &settings->entries[index]; /* The array may have been reallocated. */
-    entry->fate = found ? FATE_READ : FATE_MISSING;
+    entry->outcome = found ? LINE_INCLUDED : LINE_FILE_MISSING;
     if (!found)
-        entry->other = entry->own = setting_keep(path);
+        entry->detail = entry->owned_text = setting_copy_text(path);
 }
 
 void settings_parse_file(struct settings *settings, const struct flag *path)
 {
     struct command command;
     struct error error;
-    command_of(&command, path->words, (const char *)NULL);
+    command_of(&command, path->text, (const char *)NULL);
     command.line = path->line;
     command.words[0].column = (uint16_t)(path->column < UINT16_MAX ? path->column : UINT16_MAX);
-    settings->save_is_over = false;
+    settings->save_replaces = false;
     unsigned skipped_links = settings->import->skipped_links;
-    if (parse_matching_files(settings, path->words, &command) ||
-        parse_sibling_files(settings, path->words, &command) ||
+    if (parse_matching_files(settings, path->text, &command) ||
+        parse_sibling_files(settings, path->text, &command) ||
         settings->import->skipped_links != skipped_links)
         return;
     if (settings->import->is_typed) {
-        error_set(&error, ERROR_NO_FILE, 0, path->words, strerror(ENOENT));
+        error_set(&error, ERROR_NO_FILE, 0, path->text, strerror(ENOENT));
         setting_report_error(settings, &command, &error);
         return;
     }
-    struct entry *entry = setting_entry(settings);
-    *entry = (struct entry){.line = path->line, .row = -1, .fate = FATE_MISSING};
+    struct entry *entry = setting_reserve_entry(settings);
+    *entry = (struct entry){.line = path->line, .row = -1, .outcome = LINE_FILE_MISSING};
     entry->name = "redis-server";
-    entry->other = entry->own = setting_keep(path->words);
+    entry->detail = entry->owned_text = setting_copy_text(path->text);
     settings->count++;
 }

@@ -12,7 +12,7 @@
 #define SETTING_BYTES 64
 #define RULES_BYTES   800
 
-enum about {
+enum omission {
 #define ABOUT(id, en, ko) ABOUT_##id,
 #include "lab/import/formats/redis/directives.def"
     ABOUT_COUNT
@@ -21,28 +21,29 @@ enum about {
 /* The outcome of a line. LINE_IMPORTED means that it was imported, and LINE_CLAMPED that it was
  * imported with the nearest supported value. The others give the reason why it is not in the
  * world. */
-enum fate {
-    FATE_TAKEN,
-    FATE_NEAREST,
-    FATE_READ, /* It includes a file, whose lines were read. */
-    FATE_DEFAULT,
-    FATE_REPLACED,
-    FATE_ABOUT,
-    FATE_UNKNOWN,
-    FATE_PLACEHOLDER,
-    FATE_MISSING /* The file that it includes was not found. */
+enum line_outcome {
+    LINE_IMPORTED,
+    LINE_CLAMPED,
+    LINE_INCLUDED, /* It includes a file, whose lines were read. */
+    LINE_IS_DEFAULT,
+    LINE_REPLACED,
+    LINE_NOT_SIMULATED,
+    LINE_UNKNOWN_NAME,
+    LINE_PLACEHOLDER,
+    LINE_FILE_MISSING /* The file that it includes was not found. */
 };
 
 /* One line. A file may have a million of them. */
 struct entry {
-    uint32_t line, by; /* `replaced_by` is the index of the entry that replaced this one. */
-    uint16_t file;     /* An index into settings->files. */
-    uint8_t fate, about;
+    uint32_t line,
+        replaced_by; /* `replaced_by` is the index of the entry that replaced this one. */
+    uint16_t file;   /* An index into settings->files. */
+    uint8_t outcome, omission;
     int16_t row;      /* An index into the Redis parameter table, or -1. */
-    char *own;        /* An owned copy of text from the file, or NULL. */
+    char *owned_text; /* An owned copy of text from the file, or NULL. */
     const char *name; /* As written, in lower case. */
     /* For LINE_UNKNOWN_NAME, the most similar name or NULL. For LINE_FILE_MISSING, the path. */
-    const char *other;
+    const char *detail;
 };
 
 /* The combined result of all lines for one setting. */
@@ -50,8 +51,8 @@ struct setting {
     uint32_t lines;       /* The number of entries that contribute to it. */
     uint32_t first, last; /* The first and the last of those entries. */
     bool is_default;
-    char typed[SETTING_BYTES]; /* The text of a value that is not simulated. */
-    char words[RULES_BYTES];   /* The value as it is set. */
+    char original[SETTING_BYTES]; /* The text of a value that is not simulated. */
+    char value[RULES_BYTES];      /* The value as it is set. */
 };
 
 struct settings {
@@ -59,15 +60,15 @@ struct settings {
     const char *name, *machine; /* The Redis server's name and host. */
     struct session *session;
     struct entry *entries;
-    uint32_t count, room;
+    uint32_t count, capacity;
     char **files; /* The files that were read, starting with the import's own. */
     uint32_t file_count, file, depth;
-    uint32_t guesses;    /* The number of searches for a similar name. */
-    uint32_t known;      /* The number of lines whose name Redis knows. */
-    char directory[256]; /* The value of the last `dir`, or "". */
-    bool are_all;
-    bool save_is_read; /* A file has had a `save` line. */
-    bool save_is_over; /* Each `save` line replaces the earlier rules instead of adding to them. */
+    uint32_t suggestion_count; /* The number of searches for a similar name. */
+    uint32_t known_count;      /* The number of lines whose name Redis knows. */
+    char directory[256];       /* The value of the last `dir`, or "". */
+    bool is_complete_dump;
+    bool has_save_line; /* A file has had a `save` line. */
+    bool save_replaces; /* Each `save` line replaces the earlier rules instead of adding to them. */
     struct setting rows[STORE_PARAMETERS];
     uint32_t limit_lines[OUTPUT_CLASSES]; /* The index + 1 of the entry that set each class. */
     char limits[OUTPUT_CLASSES][SETTING_BYTES];
@@ -82,8 +83,8 @@ struct directive {
 
 /* --- settings_value.c: applying values -------------------------------------------------------- */
 /* Returns false after reporting an error if Redis would reject the value. */
-bool setting_take(struct settings *settings, const struct directive *directive);
-void setting_judge_default(struct settings *settings, int row);
+bool setting_apply(struct settings *settings, const struct directive *directive);
+void setting_detect_default(struct settings *settings, int row);
 
 /* --- settings_file.c -------------------------------------------------------------------------- */
 /* Returns the file's index. */
@@ -92,16 +93,16 @@ void settings_parse_include(struct settings *settings, const struct directive *d
 
 /* --- settings.c ------------------------------------------------------------------------------- */
 /* Returns a copy of text from the file that is safe to put in a comment, for entry->owned_text. */
-char *setting_keep(const char *words);
+char *setting_copy_text(const char *text);
 /* Makes room for one more entry, and returns it. */
-struct entry *setting_entry(struct settings *settings);
+struct entry *setting_reserve_entry(struct settings *settings);
 bool setting_report_error(struct settings *settings, const struct command *command,
                           struct error *error);
 
 /* --- settings_output.c --------------------------------------------------------------------------
  */
 /* Reports each line that was not imported as written, through import_skip_line or
- * import_changed. */
+ * import_note_changed_line. */
 void settings_report_skipped(const struct settings *settings);
 
 #endif

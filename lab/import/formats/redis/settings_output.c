@@ -26,13 +26,13 @@ bool settings_has(const struct settings *settings, const char *name)
 }
 
 struct source_line settings_source(const struct settings *settings, const char *name,
-                                   struct source_line otherwise)
+                                   struct source_line fallback)
 {
     const struct setting *setting = &settings->rows[parameter_find(&store_kind, name)];
     const struct entry *entry = setting->lines > 0 ? &settings->entries[setting->last] : NULL;
     return entry && entry->file > 0
                ? (struct source_line){settings->files[entry->file], entry->line}
-               : otherwise;
+               : fallback;
 }
 
 void settings_print(const struct settings *settings)
@@ -42,7 +42,7 @@ void settings_print(const struct settings *settings)
         const struct parameter *parameter = &store_parameters[row];
         if (setting)
             fprintf(settings->import->world, parameter->unit == UNIT_TEXT ? " %s=\"%s\"" : " %s=%s",
-                    parameter->name, setting->words);
+                    parameter->name, setting->value);
     }
 }
 
@@ -52,39 +52,42 @@ static void append_omission_reason(struct text *text, const struct settings *set
                                    const struct entry *entry)
 {
     enum language language = settings->import->language;
-    if (entry->fate == FATE_DEFAULT) {
+    if (entry->outcome == LINE_IS_DEFAULT) {
         text_add(text, tr(language, "same as the default", "기본값과 같음"));
-    } else if (entry->fate == FATE_REPLACED) {
-        const struct entry *by = &settings->entries[entry->by];
-        if (by->file == entry->file)
+    } else if (entry->outcome == LINE_REPLACED) {
+        const struct entry *replacement = &settings->entries[entry->replaced_by];
+        if (replacement->file == entry->file)
             text_printf(text, tr(language, "line %u replaces it", "%u번째 줄의 값을 사용함"),
-                        by->line);
+                        replacement->line);
         else if (language == LANGUAGE_KO)
-            text_printf(text, "%s %u번째 줄의 값을 사용함", settings->files[by->file], by->line);
+            text_printf(text, "%s %u번째 줄의 값을 사용함", settings->files[replacement->file],
+                        replacement->line);
         else
-            text_printf(text, "line %u of %s replaces it", by->line, settings->files[by->file]);
-    } else if (entry->fate == FATE_ABOUT) {
-        text_add(text, tr(language, omission_reasons[entry->about].en,
-                          omission_reasons[entry->about].ko));
-    } else if (entry->fate == FATE_PLACEHOLDER) {
+            text_printf(text, "line %u of %s replaces it", replacement->line,
+                        settings->files[replacement->file]);
+    } else if (entry->outcome == LINE_NOT_SIMULATED) {
+        text_add(text, tr(language, omission_reasons[entry->omission].en,
+                          omission_reasons[entry->omission].ko));
+    } else if (entry->outcome == LINE_PLACEHOLDER) {
         text_add(text, tr(language, "a template variable, so the default is used",
                           "템플릿 변수이므로 기본값을 사용함"));
-    } else if (entry->fate == FATE_MISSING && strcmp(settings->files[entry->file], "-") == 0) {
+    } else if (entry->outcome == LINE_FILE_MISSING &&
+               strcmp(settings->files[entry->file], "-") == 0) {
         text_printf(text,
                     tr(language, "`%s` is not in the current folder, so its settings are missing",
                        "`%s` 파일이 현재 폴더에 없어 해당 설정을 가져오지 못했습니다"),
-                    entry->other);
-    } else if (entry->fate == FATE_MISSING) {
+                    entry->detail);
+    } else if (entry->outcome == LINE_FILE_MISSING) {
         text_printf(text,
                     tr(language,
                        "`%s` was not found next to this file, so its settings are missing",
                        "`%s` 파일이 같은 폴더에 없어 해당 설정을 가져오지 못했습니다"),
-                    entry->other);
+                    entry->detail);
     } else {
         text_add(text, tr(language, "unknown to Redis 7.0", "Redis 7.0에 없는 설정"));
-        if (entry->other)
+        if (entry->detail)
             text_printf(text, tr(language, "; did you mean `%s`?", ". 혹시 `%s`인가요?"),
-                        entry->other);
+                        entry->detail);
     }
 }
 
@@ -92,34 +95,35 @@ void settings_report_skipped(const struct settings *settings)
 {
     struct import *import = settings->import;
     const char *file = import->file;
-    uint32_t others = 0;
+    uint32_t omitted = 0;
     for (uint32_t i = 0; i < settings->count; i++) {
-        char words[400];
+        char reason[400];
         const struct entry *entry = &settings->entries[i];
-        if (entry->fate == FATE_TAKEN || entry->fate == FATE_READ)
+        if (entry->outcome == LINE_IMPORTED || entry->outcome == LINE_INCLUDED)
             continue;
-        if (settings->are_all && entry->fate != FATE_NEAREST && entry->fate != FATE_UNKNOWN) {
-            others++;
+        if (settings->is_complete_dump && entry->outcome != LINE_CLAMPED &&
+            entry->outcome != LINE_UNKNOWN_NAME) {
+            omitted++;
             continue;
         }
         import->file = settings->files[entry->file];
-        if (entry->fate == FATE_NEAREST) {
-            text_printf(&TEXT(words),
+        if (entry->outcome == LINE_CLAMPED) {
+            text_printf(&TEXT(reason),
                         tr(import->language,
                            "%s is not supported; %s is the nearest supported value",
                            "%s: 지원하지 않는 값이므로 가장 가까운 %s 값을 사용함"),
-                        settings->rows[entry->row].typed, settings->rows[entry->row].words);
-            import_changed(import, entry->line, entry->name, words);
+                        settings->rows[entry->row].original, settings->rows[entry->row].value);
+            import_note_changed_line(import, entry->line, entry->name, reason);
             continue;
         }
-        append_omission_reason(&TEXT(words), settings, entry);
-        import_skip_line(import, entry->line, entry->name, words);
+        append_omission_reason(&TEXT(reason), settings, entry);
+        import_skip_line(import, entry->line, entry->name, reason);
     }
     import->file = file;
-    if (others > 0)
+    if (omitted > 0)
         fprintf(import->world,
                 tr(import->language,
                    "# Other settings that are at their default or not simulated: %u\n",
                    "# 그 밖의 설정 %u개는 기본값이거나 시뮬레이션하지 않습니다.\n"),
-                others);
+                omitted);
 }

@@ -16,31 +16,32 @@ static struct world *world_of(const struct settings *settings)
     return session_variant(settings->session, 0)->world;
 }
 
-static uint32_t store_component_index(const struct settings *settings)
+static uint32_t redis_component_id(const struct settings *settings)
 {
     return component_find(world_of(settings), settings->name);
 }
 
 /* Sets a value in the simulated server's configuration file, as a `set` line in a world would. */
-static bool store_set(struct settings *settings, int row, const char *value, struct error *error)
+static bool set_redis_parameter(struct settings *settings, int row, const char *value,
+                                struct error *error)
 {
-    char words[COMMAND_BYTES], answer[16] = "";
+    char assignment[COMMAND_BYTES], output[16] = "";
     struct command command;
-    text_printf(&TEXT(words), "%s=%s", store_parameters[row].name, value);
-    command_of(&command, "set", settings->name, words, (const char *)NULL);
-    return world_command(world_of(settings), &command, &TEXT(answer), error);
+    text_printf(&TEXT(assignment), "%s=%s", store_parameters[row].name, value);
+    command_of(&command, "set", settings->name, assignment, (const char *)NULL);
+    return world_command(world_of(settings), &command, &TEXT(output), error);
 }
 
-static bool redis_accepts_value(struct settings *settings, int row, const char *words,
-                                uint64_t *value, struct text *why)
+static bool redis_accepts_value(struct settings *settings, int row, const char *text,
+                                uint64_t *value, struct text *error_text)
 {
     struct world *world = world_of(settings);
-    text_clear(why);
-    bool takes =
-        config_value(world, store_component_index(settings), (unsigned)row, words, value, why);
-    if (takes && store_parameters[row].unit == UNIT_TEXT)
+    text_clear(error_text);
+    bool accepted =
+        config_value(world, redis_component_id(settings), (unsigned)row, text, value, error_text);
+    if (accepted && store_parameters[row].unit == UNIT_TEXT)
         string_give(world, (ref)*value);
-    return takes;
+    return accepted;
 }
 
 /* --- Earlier lines for the same setting ------------------------------------------------------- */
@@ -51,10 +52,10 @@ static void replace_earlier(struct settings *settings, const struct directive *d
     struct setting *setting = &settings->rows[directive->entry->row];
     for (uint32_t i = setting->first; setting->lines && i <= setting->last; i++) {
         struct entry *earlier = &settings->entries[i];
-        if (earlier->row != directive->entry->row || earlier->fate > FATE_NEAREST)
+        if (earlier->row != directive->entry->row || earlier->outcome > LINE_CLAMPED)
             continue;
-        earlier->fate = FATE_REPLACED;
-        earlier->by = directive->index;
+        earlier->outcome = LINE_REPLACED;
+        earlier->replaced_by = directive->index;
     }
     setting->lines = 0;
 }
@@ -70,20 +71,20 @@ static void record_setting_line(struct settings *settings, const struct directiv
 /* --- Settings with a single value ------------------------------------------------------------- */
 
 static bool reject_setting_value(struct settings *settings, const struct directive *directive,
-                                 const char *value, const char *why)
+                                 const char *value, const char *error_text)
 {
     struct error error;
     int row = directive->entry->row;
     char limits[2][24];
     int64_t min;
     uint64_t max;
-    if (strstr(why, "between")) {
+    if (strstr(error_text, "between")) {
         config_limits((unsigned)row, &min, &max);
         text_add_i64(&TEXT(limits[0]), min);
         text_add_u64(&TEXT(limits[1]), max);
         error_set(&error, ERROR_OUT_OF_RANGE, 1, value, limits[0], limits[1]);
-    } else if (store_set(settings, row, value, &error)) {
-        error_set(&error, ERROR_CONF_REFUSED, 1, value, why);
+    } else if (set_redis_parameter(settings, row, value, &error)) {
+        error_set(&error, ERROR_CONF_REFUSED, 1, value, error_text);
     }
     error.word = 1;
     error.byte = 0;
@@ -98,7 +99,7 @@ static bool is_exact(int row, const char *words, uint64_t value)
     uint64_t bytes;
     if (string_number(string_of(words), &number))
         return (uint64_t)number == value;
-    return config_memory(words, &bytes) && bytes == value && row >= 0;
+    return config_parse_memory(words, &bytes) && bytes == value && row >= 0;
 }
 
 static bool apply_single_value(struct settings *settings, const struct directive *directive)
@@ -107,26 +108,27 @@ static bool apply_single_value(struct settings *settings, const struct directive
     const struct parameter *parameter = &store_parameters[row];
     struct setting *setting = &settings->rows[row];
     char typed[SETTING_BYTES], reason[160];
-    struct text why = TEXT(reason), words = TEXT(setting->words), value = TEXT_CLEARED(typed);
+    struct text error_text = TEXT(reason), stored = TEXT(setting->value),
+                value = TEXT_CLEARED(typed);
     struct error error;
     uint64_t number;
     (parameter->unit == UNIT_TEXT ? text_add : text_add_lower)(&value,
                                                                command_word(directive->command, 1));
-    if (!redis_accepts_value(settings, row, typed, &number, &why))
+    if (!redis_accepts_value(settings, row, typed, &number, &error_text))
         return reject_setting_value(settings, directive, typed, reason);
     replace_earlier(settings, directive);
     record_setting_line(settings, directive);
-    text_clear(&words);
-    if (store_set(settings, row, typed, &error) &&
+    text_clear(&stored);
+    if (set_redis_parameter(settings, row, typed, &error) &&
         (parameter->unit != UNIT_REDIS || strpbrk(typed, "kmgb")))
-        text_add(&words, typed);
+        text_add(&stored, typed);
     else if (parameter->unit == UNIT_REDIS)
-        config_memory_add(&words, number);
+        config_append_memory(&stored, number);
     else
-        parameter_add(&words, world_of(settings), parameter, number);
-    if (strcmp(typed, setting->words) != 0 && !is_exact(row, typed, number))
-        directive->entry->fate = FATE_NEAREST;
-    memcpy(setting->typed, typed, sizeof typed);
+        parameter_add(&stored, world_of(settings), parameter, number);
+    if (strcmp(typed, setting->value) != 0 && !is_exact(row, typed, number))
+        directive->entry->outcome = LINE_CLAMPED;
+    memcpy(setting->original, typed, sizeof typed);
     return true;
 }
 
@@ -134,7 +136,7 @@ static bool apply_single_value(struct settings *settings, const struct directive
 
 /* Joins the arguments into one line, because an argument that contains spaces counts as several
  * (loadServerConfigFromString). */
-static void arguments_join(struct text *text, const struct command *command)
+static void join_arguments(struct text *text, const struct command *command)
 {
     text_clear(text);
     for (unsigned i = 1; i < command->count; i++)
@@ -176,7 +178,7 @@ static bool parse_save_rules(struct settings *settings, const struct command *co
     char line[COMMAND_BYTES], word[SETTING_BYTES];
     const char *list = line;
     unsigned count = 0;
-    arguments_join(&TEXT(line), command);
+    join_arguments(&TEXT(line), command);
     while (word_next(&list, word)) {
         char *end;
         errno = 0;
@@ -198,21 +200,22 @@ static bool apply_save_directive(struct settings *settings, const struct directi
     const struct command *command = directive->command;
     struct setting *setting = &settings->rows[STORE_SAVE];
     char line[RULES_BYTES];
-    struct text more = TEXT_CLEARED(line), rules = TEXT(setting->words);
+    struct text added = TEXT_CLEARED(line), rules = TEXT(setting->value);
     struct error error;
     bool clears_rules = command->count == 2 && !command_word(command, 1)[0];
-    if (!parse_save_rules(settings, command, &more))
+    if (!parse_save_rules(settings, command, &added))
         return false;
-    if (clears_rules || settings->save_is_over || !settings->save_is_read || !setting->words[0]) {
+    if (clears_rules || settings->save_replaces || !settings->has_save_line || !setting->value[0]) {
         replace_earlier(settings, directive);
         text_clear(&rules);
     }
-    settings->save_is_read = settings->save_is_read || !settings->save_is_over;
+    settings->has_save_line = settings->has_save_line || !settings->save_replaces;
     record_setting_line(settings, directive);
-    rules.used = strlen(setting->words);
-    text_add(&rules, rules.used && more.used ? " " : "");
+    rules.used = strlen(setting->value);
+    text_add(&rules, rules.used && added.used ? " " : "");
     text_add(&rules, line);
-    if (!more.cut && !rules.cut && store_set(settings, STORE_SAVE, setting->words, &error))
+    if (!added.cut && !rules.cut &&
+        set_redis_parameter(settings, STORE_SAVE, setting->value, &error))
         return true;
     error_set(&error, ERROR_CONF_RULES, 0, NULL);
     return setting_report_error(settings, command, &error);
@@ -240,7 +243,7 @@ static bool is_valid_limit_word(unsigned position, const char *word)
     if (position == 0)
         return class_of(word) >= 0;
     if (position < 3)
-        return config_memory(word, &bytes);
+        return config_parse_memory(word, &bytes);
     return strtoll(word, &end, 10) >= 0 && *end == 0 && end != word;
 }
 
@@ -255,8 +258,8 @@ static void record_class_limit(struct settings *settings, const struct directive
     for (int i = 0; i < OUTPUT_CLASSES; i++)
         if (before == 0 || settings->limit_lines[i] == before)
             return; /* The earlier line, if any, still sets another class. */
-    settings->entries[before - 1].fate = FATE_REPLACED;
-    settings->entries[before - 1].by = directive->index;
+    settings->entries[before - 1].outcome = LINE_REPLACED;
+    settings->entries[before - 1].replaced_by = directive->index;
 }
 
 static bool apply_output_limits(struct settings *settings, const struct directive *directive)
@@ -268,37 +271,37 @@ static bool apply_output_limits(struct settings *settings, const struct directiv
     unsigned count = 0;
     int class = -1;
     struct error error;
-    arguments_join(&text, command);
-    bool good = true;
-    for (; good && word_next(&list, word); count += good) {
-        good = is_valid_limit_word(count % 4, word);
+    join_arguments(&text, command);
+    bool ok = true;
+    for (; ok && word_next(&list, word); count += ok) {
+        ok = is_valid_limit_word(count % 4, word);
         if (count % 4 == 0) {
             class = class_of(word);
             text_clear(&words);
         }
-        text_add(&words, count % 4 == 0 ? (good ? classes[class] : "") : " ");
+        text_add(&words, count % 4 == 0 ? (ok ? classes[class] : "") : " ");
         text_add(&words, count % 4 == 0 ? "" : word);
-        if (good && count % 4 == 3)
+        if (ok && count % 4 == 3)
             record_class_limit(settings, directive, class, limit);
     }
-    if (good && count > 0 && count % 4 == 0) {
+    if (ok && count > 0 && count % 4 == 0) {
         record_setting_line(settings, directive);
         return true;
     }
-    error_set(&error, ERROR_CONF_LIMIT, word_of(command, good && count ? count - 1 : count),
+    error_set(&error, ERROR_CONF_LIMIT, word_of(command, ok && count ? count - 1 : count),
               count ? word : "client-output-buffer-limit");
     return setting_report_error(settings, command, &error);
 }
 
 /* Builds the setting's value from the classes whose limits differ from the Redis defaults. */
-static void limits_join(struct settings *settings)
+static void join_limits(struct settings *settings)
 {
-    struct output_limit initial[OUTPUT_CLASSES], limits[OUTPUT_CLASSES];
-    struct text words = TEXT_CLEARED(settings->rows[STORE_OUTPUT_BUFFER_LIMIT].words);
-    output_limits_read("", initial);
+    struct output_limit defaults[OUTPUT_CLASSES], limits[OUTPUT_CLASSES];
+    struct text words = TEXT_CLEARED(settings->rows[STORE_OUTPUT_BUFFER_LIMIT].value);
+    output_limits_read("", defaults);
     for (int i = 0; i < OUTPUT_CLASSES; i++) {
         output_limits_read(settings->limits[i], limits);
-        if (memcmp(&limits[i], &initial[i], sizeof limits[i]) == 0)
+        if (memcmp(&limits[i], &defaults[i], sizeof limits[i]) == 0)
             continue;
         text_add(&words, words.used ? " " : "");
         text_add(&words, settings->limits[i]);
@@ -307,7 +310,7 @@ static void limits_join(struct settings *settings)
 
 /* --- Entry points ----------------------------------------------------------------------------- */
 
-bool setting_take(struct settings *settings, const struct directive *directive)
+bool setting_apply(struct settings *settings, const struct directive *directive)
 {
     switch (directive->entry->row) {
     case STORE_SAVE:
@@ -322,26 +325,26 @@ bool setting_take(struct settings *settings, const struct directive *directive)
 static bool is_default(struct settings *settings, int row)
 {
     const struct parameter *parameter = &store_parameters[row];
-    const char *words = settings->rows[row].words;
-    uint64_t initial = 0, value = 0;
+    const char *words = settings->rows[row].value;
+    uint64_t defaults = 0, value = 0;
     struct error error;
     if (row == STORE_OUTPUT_BUFFER_LIMIT)
         return words[0] == 0;
     if (parameter->unit == UNIT_TEXT)
         return strcmp(words, parameter->initial) == 0;
-    return value_parse(parameter->initial, parameter->unit, parameter->named, &initial, &error) &&
+    return value_parse(parameter->initial, parameter->unit, parameter->named, &defaults, &error) &&
            value_parse(words, parameter->unit, parameter->named, &value, &error) &&
-           value == initial;
+           value == defaults;
 }
 
-void setting_judge_default(struct settings *settings, int row)
+void setting_detect_default(struct settings *settings, int row)
 {
     struct setting *setting = &settings->rows[row];
     if (row == STORE_OUTPUT_BUFFER_LIMIT)
-        limits_join(settings);
+        join_limits(settings);
     setting->is_default = setting->lines == 0 || is_default(settings, row);
     for (uint32_t i = setting->first; setting->lines && i <= setting->last; i++)
-        if (settings->entries[i].row == row && settings->entries[i].fate == FATE_TAKEN &&
+        if (settings->entries[i].row == row && settings->entries[i].outcome == LINE_IMPORTED &&
             setting->is_default)
-            settings->entries[i].fate = FATE_DEFAULT;
+            settings->entries[i].outcome = LINE_IS_DEFAULT;
 }

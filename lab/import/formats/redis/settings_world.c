@@ -62,7 +62,7 @@ static void print_standalone_redis(const struct settings *settings)
     import_client(import, target);
 }
 
-void settings_world(struct settings *settings)
+void settings_write_world(struct settings *settings)
 {
     settings_end(settings);
     if (settings_has(settings, "cluster-enabled"))

@@ -20,7 +20,7 @@ static const char *option_of(const struct compose_service *service, const char *
     const char *at = strstr(service->command, option);
     for (uint32_t i = service->environment.count; i > 0 && !at; i--)
         if ((at = strstr(service->environment.rows[i - 1].value, option)) != NULL)
-            service->environment.rows[i - 1].read = true;
+            service->environment.rows[i - 1].is_consumed = true;
     at = at ? at : strstr(service->image_command, option);
     return at ? at + strlen(option) : NULL;
 }
@@ -28,7 +28,7 @@ static const char *option_of(const struct compose_service *service, const char *
 /* Returns the number after one of the options or, if none is present, the value of the variable.
  * Returns `fallback` if the number is missing or out of range. */
 static unsigned long count_of(const struct compose_service *service, const char *options,
-                              const char *variable, unsigned long otherwise)
+                              const char *variable, unsigned long fallback)
 {
     char option[32] = " ";
     const char *at = NULL;
@@ -36,7 +36,7 @@ static unsigned long count_of(const struct compose_service *service, const char 
         at = option_of(service, option);
     at = at || !variable ? at : compose_variable(service, variable);
     unsigned long count = at ? strtoul(at + strspn(at, " ="), NULL, 10) : 0;
-    return count > 0 && count <= COUNT_MAX ? count : otherwise;
+    return count > 0 && count <= COUNT_MAX ? count : fallback;
 }
 
 /* A count of 0 means that it is unknown. */
@@ -47,30 +47,32 @@ struct concurrency {
 };
 
 /* Reads a file of the image, whose working directory is taken to be the build context. */
-static char *config_read(const struct compose *compose, const struct compose_service *service,
-                         const char *words, struct concurrency *found)
+static char *read_server_config(const struct compose *compose,
+                                const struct compose_service *service, const char *argument,
+                                struct concurrency *concurrency)
 {
     char name[256] = "";
-    sscanf(words + strspn(words, " ="), ASCII_SCAN_WORD(255), name);
-    found->path = name[0] == '/'                            ? compose_mounted(service, name)
-                  : service->context && !strstr(name, "..") ? path_join(service->context, name)
-                                                            : NULL;
-    return found->path ? document_text(compose, 0, "", found->path, true) : NULL;
+    sscanf(argument + strspn(argument, " ="), ASCII_SCAN_WORD(255), name);
+    concurrency->path = name[0] == '/' ? compose_mounted(service, name)
+                        : service->context && !strstr(name, "..")
+                            ? path_join(service->context, name)
+                            : NULL;
+    return concurrency->path ? document_text(compose, 0, "", concurrency->path, true) : NULL;
 }
 
 /* Returns what follows `name` on the last line that starts with it, or NULL. */
-static const char *setting_find(const char *text, const char *name, uint32_t *number)
+static const char *find_setting(const char *text, const char *name, uint32_t *number)
 {
-    const char *found = NULL, *line;
+    const char *concurrency = NULL, *line;
     size_t bytes, length = strlen(name);
     for (uint32_t i = 1; text && (line = import_line(&text, &bytes)) != NULL; i++) {
         line += strspn(line, " \t");
         if (strncmp(line, name, length) == 0 && line[length] && strchr(" \t=(", line[length])) {
-            found = line + length + strspn(line + length, " \t=(");
+            concurrency = line + length + strspn(line + length, " \t=(");
             *number = i;
         }
     }
-    return found;
+    return concurrency;
 }
 
 static unsigned long count_parse(const char *text)
@@ -81,30 +83,33 @@ static unsigned long count_parse(const char *text)
     return count <= COUNT_MAX && *end != '*' && *end != '+' ? count : 0;
 }
 
-static void uwsgi_read(const struct compose *compose, const struct compose_service *service,
-                       const char *command, struct concurrency *found)
+static void read_uwsgi_settings(const struct compose *compose,
+                                const struct compose_service *service, const char *command,
+                                struct concurrency *concurrency)
 {
     const char *ini = strstr(command, ".ini"), *value;
     while (ini && ini > command && !strchr(" =", ini[-1]))
         ini--;
     ini = ini ? ini : compose_variable(service, "UWSGI_INI");
-    char *text = ini ? config_read(compose, service, ini, found) : NULL;
+    char *text = ini ? read_server_config(compose, service, ini, concurrency) : NULL;
     uint32_t line = 0;
     /* uWSGI starts one process with one thread, unless a file that was not read says otherwise. */
-    found->workers = found->threads =
+    concurrency->workers = concurrency->threads =
         text || !(ini || import_has(command, ".y|.xml|.json|.sh|emperor|$"));
     /* uWSGI reads the environment first, and the last value wins. */
-    found->workers = count_of(service, "", "UWSGI_PROCESSES",
-                              count_of(service, "", "UWSGI_WORKERS", found->workers));
-    found->threads = count_of(service, "", "UWSGI_THREADS", found->threads);
-    if ((value = setting_find(text, "processes", &line)) != NULL ||
-        (value = setting_find(text, "workers", &line)) != NULL)
-        found->workers = count_parse(value);
-    if ((value = setting_find(text, "threads", &line)) != NULL)
-        found->threads = count_parse(value);
-    found->source = line ? (struct source_line){found->path, line} : found->source;
-    found->workers = count_of(service, "--processes --workers -p", NULL, found->workers);
-    found->threads = count_of(service, "--threads", NULL, found->threads);
+    concurrency->workers = count_of(service, "", "UWSGI_PROCESSES",
+                                    count_of(service, "", "UWSGI_WORKERS", concurrency->workers));
+    concurrency->threads = count_of(service, "", "UWSGI_THREADS", concurrency->threads);
+    if ((value = find_setting(text, "processes", &line)) != NULL ||
+        (value = find_setting(text, "workers", &line)) != NULL)
+        concurrency->workers = count_parse(value);
+    if ((value = find_setting(text, "threads", &line)) != NULL)
+        concurrency->threads = count_parse(value);
+    concurrency->source =
+        line ? (struct source_line){concurrency->path, line} : concurrency->source;
+    concurrency->workers =
+        count_of(service, "--processes --workers -p", NULL, concurrency->workers);
+    concurrency->threads = count_of(service, "--threads", NULL, concurrency->threads);
     free(text);
 }
 
@@ -121,74 +126,76 @@ static unsigned long ruby_count(const struct compose_service *service, const cha
         return count_parse(set ? set : rest + strspn(rest, "\"'),]{| "));
     }
     if (follows_variables && sscanf(line, "%63[a-z_]", name) == 1 &&
-        (value = setting_find(text, name, &(uint32_t){0})) != NULL)
+        (value = find_setting(text, name, &(uint32_t){0})) != NULL)
         return ruby_count(service, text, value, false);
     return count_parse(line);
 }
 
-static void puma_read(const struct compose *compose, const struct compose_service *service,
-                      struct concurrency *found)
+static void read_puma_settings(const struct compose *compose, const struct compose_service *service,
+                               struct concurrency *concurrency)
 {
-    const char *named = option_of(service, " -C "), *value;
-    named = named ? named : option_of(service, " --config");
-    char *text = config_read(compose, service, named ? named : "config/puma.rb", found);
+    const char *config_path = option_of(service, " -C "), *value;
+    config_path = config_path ? config_path : option_of(service, " --config");
+    char *text = read_server_config(compose, service, config_path ? config_path : "config/puma.rb",
+                                    concurrency);
     uint32_t line = 0;
-    found->workers = count_of(service, "", "WEB_CONCURRENCY", 1);
-    found->threads = count_of(service, "", "PUMA_MAX_THREADS",
-                              count_of(service, "", "MAX_THREADS", text ? PUMA_THREADS : 0));
-    if ((value = setting_find(text, "workers", &line)) != NULL)
-        found->workers = value[0] == '0' ? 1 : ruby_count(service, text, value, true);
-    if ((value = setting_find(text, "threads", &line)) != NULL) {
+    concurrency->workers = count_of(service, "", "WEB_CONCURRENCY", 1);
+    concurrency->threads = count_of(service, "", "PUMA_MAX_THREADS",
+                                    count_of(service, "", "MAX_THREADS", text ? PUMA_THREADS : 0));
+    if ((value = find_setting(text, "workers", &line)) != NULL)
+        concurrency->workers = value[0] == '0' ? 1 : ruby_count(service, text, value, true);
+    if ((value = find_setting(text, "threads", &line)) != NULL) {
         /* The maximum follows the first comma outside parentheses. */
         const char *max = value;
         for (int depth = 0; *max && *max != '\n' && (*max != ',' || depth > 0); max++)
             depth += (*max == '(') - (*max == ')');
-        found->threads = ruby_count(service, text, *max == ',' ? max + 1 : value, true);
+        concurrency->threads = ruby_count(service, text, *max == ',' ? max + 1 : value, true);
     }
-    found->source = line ? (struct source_line){found->path, line} : found->source;
-    found->workers = count_of(service, "--workers -w", NULL, found->workers);
+    concurrency->source =
+        line ? (struct source_line){concurrency->path, line} : concurrency->source;
+    concurrency->workers = count_of(service, "--workers -w", NULL, concurrency->workers);
     value = option_of(service, " -t ");
     value = value ? value : option_of(service, " --threads ");
     if (value)
-        found->threads =
+        concurrency->threads =
             count_parse(value[strcspn(value, ": ")] == ':' ? strchr(value, ':') + 1 : value);
     free(text);
 }
 
-static void apply_thread_count(struct compose *compose, struct given *given, const char *runtime,
-                               const struct concurrency *found)
+static void apply_thread_count(struct compose *compose, struct component_settings *settings,
+                               const char *runtime, const struct concurrency *concurrency)
 {
-    char words[24];
-    unsigned long total = found->workers * found->threads;
+    char number[24];
+    unsigned long total = concurrency->workers * concurrency->threads;
     if (total == 0) {
         import_assume_setting(compose->import, "maxThreads",
                               TR("maxThreads=200 and a pool of 10 connections are assumed "
                                  "for a server whose configuration was not read.",
                                  "maxThreads=200: 설정을 읽지 못한 서버는 스레드 "
                                  "200개와 커넥션 10개를 사용합니다."));
-        import_unknown_fact(compose->import, "maxThreads", NULL, found->source,
+        import_unknown_fact(compose->import, "maxThreads", NULL, concurrency->source,
                             TR("the number of threads was not found", "스레드 수를 찾지 못함"));
         return;
     }
-    snprintf(words, sizeof words, "%lu", total);
-    given_try(given, "maxThreads", words);
+    snprintf(number, sizeof number, "%lu", total);
+    component_settings_try(settings, "maxThreads", number);
     if (total > 10) /* Each thread has its own connection. */
-        given_try(given, "maximumPoolSize", words);
-    import_fact(compose->import, FACT_RUNTIME, NULL, found->source, "%s", runtime);
+        component_settings_try(settings, "maximumPoolSize", number);
+    import_fact(compose->import, FACT_RUNTIME, NULL, concurrency->source, "%s", runtime);
     import_fact(
-        compose->import, "maxThreads", NULL, found->source,
+        compose->import, "maxThreads", NULL, concurrency->source,
         TR("%s: workers %lu, threads per worker %lu", "%s: 워커 %lu개, 워커당 스레드 %lu개"),
-        runtime, found->workers, found->threads);
+        runtime, concurrency->workers, concurrency->threads);
 }
 
-void app_server_take(struct compose *compose, const struct compose_service *service,
-                     struct given *given)
+void app_server_import_settings(struct compose *compose, const struct compose_service *service,
+                                struct component_settings *settings)
 {
     const char *command = service->command[0] ? service->command : service->image_command;
     const struct source_line source = service->command[0]
                                           ? compose_source(compose, service, "command")
                                           : service->image_command_source;
-    char words[24];
+    char number[24];
     bool is_async = import_has(command, "uvicorn|gevent|eventlet|daphne|hypercorn|tornado");
     /* Without -c, gunicorn still loads the configuration file in its working directory. */
     char *config = path_join(service->context ? service->context : "/", "gunicorn.conf.py");
@@ -200,21 +207,22 @@ void app_server_take(struct compose *compose, const struct compose_service *serv
     bool is_other = import_has_word(command, "go|python|gunicorn|uwsgi|ruby|bundle|puma|java|php");
     if (is_async || (!is_other && (import_has_word(service->base, "node") ||
                                    import_has_word(command, "node|npm|yarn|pnpm")))) {
-        snprintf(words, sizeof words, "%lu", is_async ? workers : 1);
-        given_try(given, is_async ? "model" : "stack", is_async ? "eventloop" : "node");
-        given_try(given, "loops", words);
+        snprintf(number, sizeof number, "%lu", is_async ? workers : 1);
+        component_settings_try(settings, is_async ? "model" : "stack",
+                               is_async ? "eventloop" : "node");
+        component_settings_try(settings, "loops", number);
         import_fact(compose->import, FACT_RUNTIME, NULL, source, is_async ? "asgi" : "node");
         return;
     }
     const char *runtime = is_gunicorn ? "gunicorn" : strstr(command, "uwsgi") ? "uwsgi" : "puma";
-    struct concurrency found = {.workers = workers,
-                                .source = source.file ? source : service->source};
+    struct concurrency concurrency = {.workers = workers,
+                                      .source = source.file ? source : service->source};
     if (is_gunicorn)
-        found.threads = count_of(service, "--threads", NULL, 1);
+        concurrency.threads = count_of(service, "--threads", NULL, 1);
     else if (strstr(command, "uwsgi"))
-        uwsgi_read(compose, service, command, &found);
+        read_uwsgi_settings(compose, service, command, &concurrency);
     else if (import_has_word(command, "puma|rails"))
-        puma_read(compose, service, &found);
-    apply_thread_count(compose, given, runtime, &found);
-    free(found.path);
+        read_puma_settings(compose, service, &concurrency);
+    apply_thread_count(compose, settings, runtime, &concurrency);
+    free(concurrency.path);
 }

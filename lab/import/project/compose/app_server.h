@@ -7,7 +7,7 @@
 
 #include "lab/import/project/compose/world.h"
 
-void app_server_take(struct compose *compose, const struct compose_service *service,
-                     struct given *given);
+void app_server_import_settings(struct compose *compose, const struct compose_service *service,
+                                struct component_settings *settings);
 
 #endif

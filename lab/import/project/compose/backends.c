@@ -11,7 +11,7 @@
 struct backend {
     const char *schemes; /* A URL starts with one of these words, after `jdbc:` or `r2dbc:`. */
     const char *name;
-    enum compose_part part;
+    enum compose_service_type type;
     const char *driver; /* Words that identify it in a build file, a driver class or a dialect. */
 };
 
@@ -63,12 +63,12 @@ bool host_is_local(const char *host)
 
 static bool is_of_kind(const struct compose_service *service, const struct backend *backend)
 {
-    if (backend->part == PART_STAND_IN)
-        return service->part == PART_STAND_IN &&
+    if (backend->type == PART_STAND_IN)
+        return service->type == PART_STAND_IN &&
                import_has(service->program,
                           backend == &backends[MONGO] ? "mongo" : "mssql|oracle|database");
-    return service->part == backend->part ||
-           (backend->part == PART_MYSQL && service->part == PART_MARIADB);
+    return service->type == backend->type ||
+           (backend->type == PART_MYSQL && service->type == PART_MARIADB);
 }
 
 /* Returns the index of the likeliest service of this kind, or -1. A service is preferred if it
@@ -81,7 +81,7 @@ static int candidate_of(const struct compose *compose, const struct compose_serv
         const struct compose_service *other = &compose->services[i];
         bool is_replica = import_has_word(other->name, "replica|slave|standby");
         if (!is_of_kind(other, backend) || other->replicas == 0 ||
-            (other->is_outside && (other->host_count > 0 || is_replica != wants_replica)))
+            (other->is_external && (other->host_count > 0 || is_replica != wants_replica)))
             continue;
         int score = 8 + (port != 0 && compose_publishes(compose, other, port) ? 8 : 0) +
                     (compose_uses(caller, i) ? 4 : 0) -
@@ -92,21 +92,21 @@ static int candidate_of(const struct compose *compose, const struct compose_serv
     return best;
 }
 
-int compose_outside_add(struct compose *compose, const char *name, enum compose_part part,
-                        struct source_line source)
+int compose_add_external(struct compose *compose, const char *name, enum compose_service_type type,
+                         struct source_line source)
 {
-    struct compose_service *added = compose_service_add(compose, name, part, source);
+    struct compose_service *added = compose_service_add(compose, name, type, source);
     if (added)
         snprintf(added->program, sizeof added->program, "%s", name);
     return added ? (int)(added - compose->services) : -1;
 }
 
-static int outside_add(struct compose *compose, const struct backend *backend, const char *host,
-                       bool is_replica, struct source_line source)
+static int add_external_backend(struct compose *compose, const struct backend *backend,
+                                const char *host, bool is_replica, struct source_line source)
 {
     char name[64];
     snprintf(name, sizeof name, "%s%s", backend->name, is_replica ? "-replica" : "");
-    int index = compose_outside_add(compose, name, backend->part, source);
+    int index = compose_add_external(compose, name, backend->type, source);
     if (index < 0)
         return -1;
     struct compose_service *added = &compose->services[index];
@@ -118,18 +118,18 @@ static int outside_add(struct compose *compose, const struct backend *backend, c
 /* Connects the caller to the backend at an address. A host name without a dot can only be
  * resolved inside the deployment, so it is matched to a local service, as is an unresolved
  * placeholder. */
-static void backend_use(struct compose *compose, struct compose_service *caller,
-                        const struct backend *backend, const char *text, bool is_replica,
-                        struct source_line source)
+static void connect_backend(struct compose *compose, struct compose_service *caller,
+                            const struct backend *backend, const char *text, bool is_replica,
+                            struct source_line source)
 {
     const struct address address = address_parse(text);
     bool is_remote = strchr(address.host, '.') && !host_is_local(address.host);
     int found = compose_find(compose, address.host, strlen(address.host));
-    uint32_t how = USE_NAMES;
+    uint32_t flags = USE_NAMES;
     /* A JDBC URL reveals that a service with a custom image name is really a database. */
-    if (found >= 0 && backend->driver && compose->services[found].part == PART_SERVER &&
+    if (found >= 0 && backend->driver && compose->services[found].type == PART_SERVER &&
         !compose->services[found].spring && !compose->services[found].jvm)
-        compose->services[found].part = backend->part;
+        compose->services[found].type = backend->type;
     if (found < 0 && !is_remote) {
         found = candidate_of(compose, caller, backend, address.port, is_replica);
         bool fits = host_is_local(address.host)
@@ -137,8 +137,8 @@ static void backend_use(struct compose *compose, struct compose_service *caller,
                               (found >= 0 &&
                                compose_publishes(compose, &compose->services[found], address.port))
                         : found >= 0 && compose_uses(caller, (uint32_t)found);
-        if (found >= 0 && !compose->services[found].is_outside && !fits) {
-            how |= USE_LIKELY;
+        if (found >= 0 && !compose->services[found].is_external && !fits) {
+            flags |= USE_LIKELY;
             import_assume(
                 compose->import,
                 TR("%s connects to the service %s in the model, although no address in these files "
@@ -148,12 +148,13 @@ static void backend_use(struct compose *compose, struct compose_service *caller,
         }
     }
     if (found < 0)
-        found = outside_add(compose, backend, is_remote ? address.host : NULL, is_replica, source);
+        found = add_external_backend(compose, backend, is_remote ? address.host : NULL, is_replica,
+                                     source);
     if (found >= 0 && is_replica)
         compose->services[found].in_replica_url = true;
     else if (found >= 0)
         compose->services[found].in_primary_url = true;
-    compose_use_add(compose, caller, found, how, source);
+    compose_use_add(compose, caller, found, flags, source);
 }
 
 static bool uses_kind(const struct compose *compose, const struct compose_service *service,
@@ -161,9 +162,9 @@ static bool uses_kind(const struct compose *compose, const struct compose_servic
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
         const struct compose_service *used = &compose->services[service->uses[i].service];
-        if ((service->uses[i].how & USE_NAMES) &&
+        if ((service->uses[i].flags & USE_NAMES) &&
             (is_of_kind(used, backend) ||
-             (backend->part == PART_STORE && used->part == PART_SENTINEL) ||
+             (backend->type == PART_STORE && used->type == PART_SENTINEL) ||
              (backend->driver && compose_is_sql(used))))
             return true;
     }
@@ -211,7 +212,7 @@ static const struct backend *backend_of_driver(const struct compose_service *ser
     return NULL;
 }
 
-static void property_follow(struct compose *compose, struct compose_service *service,
+static void follow_property(struct compose *compose, struct compose_service *service,
                             const struct property *property)
 {
     char value[PROPERTY_VALUE_BYTES];
@@ -223,7 +224,7 @@ static void property_follow(struct compose *compose, struct compose_service *ser
     /* The gateway for Spring Boot 4 reads its routes only below spring.cloud.gateway.server. */
     const bool is_route =
         strstr(key, "routes") && (service->spring->version < 400 || !strstr(key, "gatewayroutes"));
-    const uint32_t how = USE_NAMES | (is_route ? USE_ROUTE : 0);
+    const uint32_t flags = USE_NAMES | (is_route ? USE_ROUTE : 0);
     const struct backend *backend = backend_of_url(value);
     /* A variable such as REDIS_HOST means something only through the property that refers to it. */
     bool is_bound = property->rank != RANK_ENVIRONMENT || strncmp(key, "spring", 6) == 0;
@@ -234,17 +235,17 @@ static void property_follow(struct compose *compose, struct compose_service *ser
         !import_has(value, ":h2:|:hsqldb:"))
         backend = backend_of_driver(service);
     if (backend && (!uses_kind(compose, service, backend) || strstr(key, "datasource"))) {
-        backend_use(compose, service, backend, value,
-                    import_has(key, "read|slave|replica|secondary"), property->source);
+        connect_backend(compose, service, backend, value,
+                        import_has(key, "read|slave|replica|secondary"), property->source);
         if (import_has(key, "sentinel|cluster") && service->use_count > 0)
             compose->services[service->uses[service->use_count - 1].service].has_failover = true;
-    } else if (!compose_hosts_take(compose, service, value, ends_with(key, "host serviceid"), how,
-                                   property->source) &&
+    } else if (!compose_use_named_hosts(compose, service, value, ends_with(key, "host serviceid"),
+                                        flags, property->source) &&
                (!spring_has_sources(service) || compose_is_gateway(service) ||
                 spring_feature(service, FEATURE_HTTP_CLIENT).file) &&
                strncmp(value, "http", 4) == 0 && host_is_local(address_parse(value).host)) {
         compose_use_add(compose, service,
-                        compose_app_at_port(compose, service, address_parse(value).port), how,
+                        compose_app_at_port(compose, service, address_parse(value).port), flags,
                         property->source);
     }
     if (backend)
@@ -252,14 +253,14 @@ static void property_follow(struct compose *compose, struct compose_service *ser
 }
 
 /* Without an address, Spring Boot connects to localhost. */
-static void default_use(struct compose *compose, struct compose_service *service,
-                        const struct backend *backend, struct source_line evidence)
+static void connect_default_backend(struct compose *compose, struct compose_service *service,
+                                    const struct backend *backend, struct source_line evidence)
 {
     if (backend && evidence.file && !uses_kind(compose, service, backend))
-        backend_use(compose, service, backend, "localhost", false, evidence);
+        connect_backend(compose, service, backend, "localhost", false, evidence);
 }
 
-static void unsimulated_note(struct compose *compose, const struct compose_service *service)
+static void note_unsimulated_calls(struct compose *compose, const struct compose_service *service)
 {
     static const char *const names[] = {"spring.mail.host",
                                         "spring.security.oauth2.resourceserver.jwt.issuer-uri",
@@ -285,11 +286,11 @@ static bool has_embedded_database(const struct compose_service *service)
 {
     char url[PROPERTY_VALUE_BYTES];
     spring_value(service, "spring.datasource.url", url);
-    return !service->is_outside &&
+    return !service->is_external &&
            (url[0] ? import_has(url, ":h2:|:hsqldb:") : spring_depends_on(service, "hsqldb"));
 }
 
-static void spring_follow(struct compose *compose, struct compose_service *service)
+static void find_spring_backends(struct compose *compose, struct compose_service *service)
 {
     static const struct {
         enum spring_feature feature;
@@ -307,20 +308,20 @@ static void spring_follow(struct compose *compose, struct compose_service *servi
         for (uint32_t i = 0; i < properties->active_count; i++) {
             const char *key = properties->active[i]->key;
             if (pass == (strncmp(key, "spring", 6) != 0 ? 2 : strstr(key, "datasource") ? 0U : 1U))
-                property_follow(compose, service, properties->active[i]);
+                follow_property(compose, service, properties->active[i]);
         }
     if (spring_depends_on(service, "data-jpa|data.jpa|jdbc|mybatis|jooq|r2dbc") &&
         !has_embedded_database(service))
-        default_use(compose, service, backend_of_driver(service), service->source);
+        connect_default_backend(compose, service, backend_of_driver(service), service->source);
     for (size_t i = 0; i < sizeof clients / sizeof *clients; i++)
         if (clients[i].backend != REDIS ||
             !compose_is_unused_library(compose, service, clients[i].feature))
-            default_use(compose, service, &backends[clients[i].backend],
-                        spring_feature(service, clients[i].feature));
+            connect_default_backend(compose, service, &backends[clients[i].backend],
+                                    spring_feature(service, clients[i].feature));
     if (spring_keeps_sessions_in_redis(service))
-        default_use(compose, service, &backends[REDIS], service->source);
+        connect_default_backend(compose, service, &backends[REDIS], service->source);
     compose_sources_follow(compose, service);
-    unsimulated_note(compose, service);
+    note_unsimulated_calls(compose, service);
     if (spring_feature(service, FEATURE_HTTP_CLIENT).file ||
         spring_feature(service, FEATURE_REDIS_TEMPLATE).file)
         import_assume(compose->import, "%s",
@@ -335,7 +336,7 @@ static void spring_follow(struct compose *compose, struct compose_service *servi
 void compose_backends_find(struct compose *compose, struct compose_service *service)
 {
     if (service->spring) {
-        spring_follow(compose, service);
+        find_spring_backends(compose, service);
         return;
     }
     for (uint32_t i = 0; i < service->environment.count; i++) {
@@ -345,9 +346,9 @@ void compose_backends_find(struct compose *compose, struct compose_service *serv
         if (!backend || !strchr(address.host, '.') || host_is_local(address.host) ||
             import_has_word(row->name, "TEST"))
             continue;
-        backend_use(compose, service, backend, row->value, false,
-                    compose_variable_source(service, row));
-        row->read = true;
+        connect_backend(compose, service, backend, row->value, false,
+                        compose_variable_source(service, row));
+        row->is_consumed = true;
     }
 }
 
@@ -357,16 +358,16 @@ void compose_upstreams_find(struct compose *compose, struct compose_service *ngi
     const struct nginx_site *site = nginx->nginx;
     uint32_t declared = compose->service_count;
     for (uint32_t i = 0; i < nginx->use_count; i++)
-        if (nginx->uses[i].how & USE_NAMES)
+        if (nginx->uses[i].flags & USE_NAMES)
             return;
     for (uint32_t i = 0; i < site->server_count; i++) {
-        const struct source_line source = {site->servers[i].said->file,
-                                           site->servers[i].said->line};
+        const struct source_line source = {site->servers[i].directive->file,
+                                           site->servers[i].directive->line};
         const struct address address = address_parse(site->servers[i].address);
         int found = compose_find(compose, address.host, strlen(address.host));
         for (uint32_t j = 0; found < 0 && j < declared; j++)
             if (compose->services[j].spring &&
-                (compose->services[j].is_outside || compose_uses(nginx, j)))
+                (compose->services[j].is_external || compose_uses(nginx, j)))
                 found = (int)j;
         if (found < 0 && nginx->use_count > 0 && declared == compose->service_count)
             return; /* depends_on names its backends. */

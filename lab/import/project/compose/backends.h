@@ -15,8 +15,8 @@ struct address {
 struct address address_parse(const char *text);
 bool host_is_local(const char *host);
 /* Adds a service that runs outside the deployment. Returns its index, or -1 if there is no room. */
-int compose_outside_add(struct compose *compose, const char *name, enum compose_part part,
-                        struct source_line source);
+int compose_add_external(struct compose *compose, const char *name, enum compose_service_type type,
+                         struct source_line source);
 
 /* --- source_dependencies.c --- */
 

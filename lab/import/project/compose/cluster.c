@@ -17,7 +17,7 @@ static const char *listed_cluster_nodes(const struct compose *compose,
 {
     const char *create = strstr(service->command, "--cluster create"),
                *option = strstr(service->command, "--cluster-replicas");
-    const char *nodes = compose_store_variable(service, "NODES");
+    const char *nodes = compose_redis_variable(service, "NODES");
     if (create) {
         *replicas = option ? strtol(option + 18 + (option[18] == '='), NULL, 10) : 0;
         return create;
@@ -25,28 +25,28 @@ static const char *listed_cluster_nodes(const struct compose *compose,
     *replicas = 1;
     for (uint32_t i = 0; nodes[0] && i < compose->service_count; i++) {
         const struct compose_service *node = &compose->services[i];
-        if (strcmp(compose_store_variable(node, "NODES"), nodes) != 0)
+        if (strcmp(compose_redis_variable(node, "NODES"), nodes) != 0)
             continue;
-        compose_store_variable(node, "CLUSTER_CREATOR");
-        if (compose_store_variable(node, "CLUSTER_REPLICAS")[0])
-            *replicas = strtol(compose_store_variable(node, "CLUSTER_REPLICAS"), NULL, 10);
+        compose_redis_variable(node, "CLUSTER_CREATOR");
+        if (compose_redis_variable(node, "CLUSTER_REPLICAS")[0])
+            *replicas = strtol(compose_redis_variable(node, "CLUSTER_REPLICAS"), NULL, 10);
     }
     return service->cluster && nodes[0] ? nodes : NULL;
 }
 
 /* Creates a cluster from the unassigned nodes in `node_list`, or from all of them if it is NULL.
  * If `replicas` is negative, half of the nodes become replicas when there are six or more. */
-static void cluster_make(struct compose *compose, const char *named, long replicas)
+static void create_cluster(struct compose *compose, const char *node_list, long replicas)
 {
     uint32_t indexes[MAX_CLUSTER_NODES], count = 0, nodes = 0, written = 0;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *node = &compose->services[i];
-        if (!node->cluster || node->group || node->made == 0 ||
-            nodes + node->made > MAX_CLUSTER_NODES ||
-            (named && !compose_is_named(compose, named, i)))
+        if (!node->cluster || node->group || node->component_count == 0 ||
+            nodes + node->component_count > MAX_CLUSTER_NODES ||
+            (node_list && !compose_is_named(compose, node_list, i)))
             continue;
         indexes[count++] = i;
-        nodes += node->made;
+        nodes += node->component_count;
     }
     if (nodes < 3)
         return;
@@ -57,8 +57,8 @@ static void cluster_make(struct compose *compose, const char *named, long replic
     for (uint32_t i = 0; i < count; i++) {
         struct compose_service *node = &compose->services[indexes[i]];
         node->group = indexes[0] + 1;
-        node->user = i == 0 ? node->user : NULL;
-        for (uint32_t j = 0; j < node->made; j++, written++)
+        node->workload = i == 0 ? node->workload : NULL;
+        for (uint32_t j = 0; j < node->component_count; j++, written++)
             fprintf(compose->import->world, "%s%s",
                     written == 0         ? ""
                     : written == masters ? " replicas="
@@ -72,11 +72,12 @@ void compose_clusters_make(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++) {
         long replicas;
-        const char *named = compose->services[i].group
-                                ? NULL
-                                : listed_cluster_nodes(compose, &compose->services[i], &replicas);
-        if (named)
-            cluster_make(compose, named, replicas);
+        const char *node_list =
+            compose->services[i].group
+                ? NULL
+                : listed_cluster_nodes(compose, &compose->services[i], &replicas);
+        if (node_list)
+            create_cluster(compose, node_list, replicas);
     }
-    cluster_make(compose, NULL, -1);
+    create_cluster(compose, NULL, -1);
 }

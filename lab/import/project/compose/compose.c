@@ -61,25 +61,25 @@ bool spring_config_is(const struct import *import)
 
 /* Collects names from one service so that a single comment in the world can list them. */
 struct names {
-    char words[200];
+    char buffer[200];
     struct text text;
     size_t begin;
-    unsigned more; /* The number of names that did not fit. */
+    unsigned omitted; /* The number of names that did not fit. */
 };
 
-static void names_begin(struct names *names, const struct compose_service *service)
+static void begin_name_list(struct names *names, const struct compose_service *service)
 {
-    names->text = TEXT(names->words);
-    names->more = 0;
+    names->text = TEXT(names->buffer);
+    names->omitted = 0;
     text_clear(&names->text);
     text_add_bytes(&names->text, service->name, strnlen(service->name, 40));
     names->begin = names->text.used;
 }
 
-static void names_add(struct names *names, const char *name)
+static void add_to_name_list(struct names *names, const char *name)
 {
-    if (names->text.used + strlen(name) + 16 > sizeof names->words) {
-        names->more++;
+    if (names->text.used + strlen(name) + 16 > sizeof names->buffer) {
+        names->omitted++;
         return;
     }
     text_add(&names->text, names->text.used == names->begin ? ": " : " ");
@@ -90,11 +90,11 @@ static void report_skipped_names(struct names *names, const struct compose *comp
                                  const struct compose_service *service, const char *en,
                                  const char *ko)
 {
-    if (names->more > 0)
-        text_printf(&names->text, " +%u", names->more);
+    if (names->omitted > 0)
+        text_printf(&names->text, " +%u", names->omitted);
     if (names->text.used > names->begin)
-        compose_report_skipped(compose, service->line, names->words, en, ko);
-    names_begin(names, service);
+        compose_report_skipped(compose, service->line, names->buffer, en, ko);
+    begin_name_list(names, service);
 }
 
 static bool is_read(const struct compose_service *service, const char *key)
@@ -108,23 +108,24 @@ static bool is_read(const struct compose_service *service, const char *key)
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (strcmp(keys[i], key) == 0)
             return true;
-    bool takes_flags = service->part == PART_STORE || service->part == PART_SENTINEL ||
-                       (compose_is_sql(service) && service->part != PART_BOUNCER);
+    bool takes_flags = service->type == PART_STORE || service->type == PART_SENTINEL ||
+                       (compose_is_sql(service) && service->type != PART_BOUNCER);
     return takes_flags && (strcmp(key, "command") == 0 || strcmp(key, "entrypoint") == 0);
 }
 
 /* Adds the map's unread keys to `names`, including those of merged maps and those below
  * `deploy`. */
-static void keys_add(const struct compose *compose, const struct compose_service *service,
-                     yaml_value map, unsigned depth, struct names *names)
+static void collect_unread_keys(const struct compose *compose,
+                                const struct compose_service *service, yaml_value map,
+                                unsigned depth, struct names *names)
 {
     const struct yaml *yaml = compose->yaml;
     for (yaml_value i = yaml_first(yaml, map); i && depth < 8; i = yaml_next(yaml, i)) {
         const char *key = yaml_key(yaml, i);
         if (!key || import_has_word(key, "<<|deploy|resources|limits|restart_policy"))
-            keys_add(compose, service, i, depth + 1, names);
-        else if (!is_read(service, key) && !import_has_word(names->words + names->begin, key))
-            names_add(names, key);
+            collect_unread_keys(compose, service, i, depth + 1, names);
+        else if (!is_read(service, key) && !import_has_word(names->buffer + names->begin, key))
+            add_to_name_list(names, key);
     }
 }
 
@@ -134,26 +135,26 @@ static void report_unused_service_keys(const struct compose *compose,
                                        const struct compose_service *service)
 {
     struct names names;
-    const char *before = service_enter(compose, service);
-    names_begin(&names, service);
+    const char *previous_file = service_enter(compose, service);
+    begin_name_list(&names, service);
     for (uint32_t i = 0; i < service->level_count; i++)
-        keys_add(compose, service, service->levels[i], 0, &names);
+        collect_unread_keys(compose, service, service->levels[i], 0, &names);
     report_skipped_names(&names, compose, service, "these keys are not simulated",
                          "시뮬레이션하지 않는 키입니다");
     for (uint32_t i = 0; i < service->environment.count; i++) {
         const struct variable *row = &service->environment.rows[i];
-        if (!row->read && row->value[0] &&
+        if (!row->is_consumed && row->value[0] &&
             variables_find(&service->environment, row->name) == row->value)
-            names_add(&names, row->name);
+            add_to_name_list(&names, row->name);
     }
     report_skipped_names(&names, compose, service, "these environment variables are not simulated",
                          "시뮬레이션하지 않는 환경 변수입니다");
     for (uint32_t i = 0; i < service->mount_count; i++)
-        if (!service->mounts[i].read && !service->mounts[i].copied)
-            names_add(&names, service->mounts[i].target);
+        if (!service->mounts[i].is_consumed && !service->mounts[i].copied)
+            add_to_name_list(&names, service->mounts[i].target);
     report_skipped_names(&names, compose, service, "no settings were read from these mounts",
                          "이 마운트에서는 설정을 읽지 않았습니다");
-    document_leave(compose, before);
+    document_leave(compose, previous_file);
 }
 
 /* `docker compose up` merges NAME.override.yml automatically, so report an override file that
@@ -189,15 +190,15 @@ static void report_top_level_keys(const struct compose *compose)
 
 static bool is_web(const struct compose_service *service)
 {
-    return service->made > 0 && service->user &&
-           (service->part == PART_SERVER || service->part == PART_BALANCER);
+    return service->component_count > 0 && service->workload &&
+           (service->type == PART_SERVER || service->type == PART_BALANCER);
 }
 
 /* A prebuilt image without dependencies is probably a tool, even if it publishes ports. */
 static bool is_isolated(const struct compose_service *service)
 {
     return service->value && !service->context && !service->spring && service->use_count == 0 &&
-           service->part == PART_SERVER;
+           service->type == PART_SERVER;
 }
 
 /* Returns true if users enter the system here. They connect to published ports, but they do not
@@ -209,8 +210,8 @@ static bool is_public_endpoint(const struct compose *compose, const struct compo
         has_better =
             has_better || (is_web(&compose->services[i]) && compose->services[i].published &&
                            !is_isolated(&compose->services[i]));
-    return is_web(service) && service->published && !service->behind && !has_better &&
-           (service->called || !service->at_start) &&
+    return is_web(service) && service->published && !service->behind_balancer && !has_better &&
+           (service->is_called || !service->called_at_startup) &&
            !(service->spring && (service->background || compose_is_registry(service)));
 }
 
@@ -220,15 +221,15 @@ static bool is_public_endpoint(const struct compose *compose, const struct compo
 static bool is_entry(const struct compose *compose, const struct compose_service *service,
                      bool has_public_endpoint, bool has_web)
 {
-    if (service->made == 0 || !service->user)
+    if (service->component_count == 0 || !service->workload)
         return false;
-    if (service->part == PART_QUEUE || service->part == PART_LOG)
-        return !service->called && (!has_web || service->has_consumer);
+    if (service->type == PART_QUEUE || service->type == PART_LOG)
+        return !service->is_called && (!has_web || service->has_consumer);
     if (has_public_endpoint)
         return is_public_endpoint(compose, service);
     if (is_web(service))
-        return !service->called && !service->at_start && !service->background;
-    return !has_web && !service->called;
+        return !service->is_called && !service->called_at_startup && !service->background;
+    return !has_web && !service->is_called;
 }
 
 /* Writes a client. The first web client carries most of the traffic (200/s against 20/s for
@@ -236,13 +237,13 @@ static bool is_entry(const struct compose *compose, const struct compose_service
 static void write_compose_client(struct compose *compose, const char *client_target,
                                  const char *workload)
 {
-    char words[1200], name[PLAN_NAME], machine[PLAN_NAME];
+    char parameters[1200], name[PLAN_NAME_BYTES], machine[PLAN_NAME_BYTES];
     bool web = strcmp(workload, "op=http") == 0;
-    const char *rate = compose->has_visitors ? "20/s" : "200/s";
+    const char *rate = compose->has_http_client ? "20/s" : "200/s";
     const char *assumed =
         import_has(workload, "op=publish|op=produce") ? "publisher" : "assumed-client";
-    snprintf(words, sizeof words, "%s %s rate=%s", client_target, workload, rate);
-    compose->has_visitors = compose->has_visitors || web;
+    snprintf(parameters, sizeof parameters, "%s %s rate=%s", client_target, workload, rate);
+    compose->has_http_client = compose->has_http_client || web;
     plan_name(compose->plan, name,
               web                        ? "visitors"
               : compose->import->project ? assumed
@@ -256,42 +257,42 @@ static void write_compose_client(struct compose *compose, const char *client_tar
                "%s 클라이언트는 파일에 없습니다. %s 부하를 가정하며, 기본 요청량은 %s입니다."),
             name, workload, rate);
     plan_name(compose->plan, machine, web ? "users" : "app-host", "client-host");
-    import_client_as(compose->import, name, machine, words);
+    import_client_as(compose->import, name, machine, parameters);
 }
 
 /* Returns the gateway routes that a client of this service should request, looking through a
  * balancer to the service behind it. */
 static const char *mix_of(const struct compose *compose, const struct compose_service *service)
 {
-    for (uint32_t i = 0; service->balances && i < service->use_count; i++)
-        if (compose->services[service->uses[i].service].behind)
+    for (uint32_t i = 0; service->is_balancer && i < service->use_count; i++)
+        if (compose->services[service->uses[i].service].behind_balancer)
             return compose->services[service->uses[i].service].mix;
     return service->mix;
 }
 
 /* Adds a client for the service, and one for each of its additional balancers. */
-static void client_make(struct compose *compose, uint32_t index)
+static void create_client(struct compose *compose, uint32_t index)
 {
     struct compose_service *service = &compose->services[index];
-    char words[1024];
+    char target[1024];
     service->has_client = true;
-    if (compose->import->clients >= MAX_IMPORTED_CLIENTS) {
+    if (compose->import->client_count >= MAX_IMPORTED_CLIENTS) {
         compose_report_skipped(compose, service->line, service->name,
                                "no client was added, because the limit is 8 clients",
                                "한도(8개)에 도달해 클라이언트를 추가하지 않았습니다");
         return;
     }
-    struct text client_target = TEXT_CLEARED(words);
+    struct text client_target = TEXT_CLEARED(target);
     compose_append_target(compose, index, "to", &client_target);
     if (mix_of(compose, service)[0])
         text_printf(&client_target, " route=%s", mix_of(compose, service));
-    write_compose_client(compose, words + 1, service->user);
+    write_compose_client(compose, target + 1, service->workload);
     for (uint32_t i = 0;
-         i < compose->service_count && (service->part == PART_LOG || service->part == PART_QUEUE);
+         i < compose->service_count && (service->type == PART_LOG || service->type == PART_QUEUE);
          i++) {
         const struct compose_service *app = &compose->services[i];
         const struct source_line template = spring_feature(
-            app, service->part == PART_LOG ? FEATURE_KAFKA_TEMPLATE : FEATURE_RABBIT_TEMPLATE);
+            app, service->type == PART_LOG ? FEATURE_KAFKA_TEMPLATE : FEATURE_RABBIT_TEMPLATE);
         if (app->background && template.file)
             import_assume(compose->import,
                           TR("A simulated client publishes to %s in place of the background jobs "
@@ -301,10 +302,11 @@ static void client_make(struct compose *compose, uint32_t index)
                           service->name, app->name,
                           import_short_path(compose->import, template.file), template.line);
     }
-    for (uint32_t i = 0; i < service->way_count && compose->import->clients < MAX_IMPORTED_CLIENTS;
+    for (uint32_t i = 0;
+         i < service->extra_balancer_count && compose->import->client_count < MAX_IMPORTED_CLIENTS;
          i++) {
-        snprintf(words, sizeof words, "to=%s", service->ways[i].name);
-        write_compose_client(compose, words, service->ways[i].user);
+        snprintf(target, sizeof target, "to=%s", service->extra_balancers[i].name);
+        write_compose_client(compose, target, service->extra_balancers[i].workload);
     }
 }
 
@@ -316,8 +318,8 @@ static unsigned rank_of(const struct compose_service *service)
         return 3;
     if (service->import->project && import_has_word(service->name, "admin|backoffice"))
         return 2;
-    return service->balances ||
-                   (!service->called && import_has_word(service->name, "gateway|frontend|front"))
+    return service->is_balancer ||
+                   (!service->is_called && import_has_word(service->name, "gateway|frontend|front"))
                ? 0
                : 1;
 }
@@ -327,9 +329,9 @@ static unsigned rank_of(const struct compose_service *service)
 static void report_uncalled_service(const struct compose *compose,
                                     const struct compose_service *service)
 {
-    const char *before = service_enter(compose, service);
-    bool is_idle = service->made > 0 && service->user && !service->called && !service->at_start &&
-                   !service->background && !service->has_client;
+    const char *previous_file = service_enter(compose, service);
+    bool is_idle = service->component_count > 0 && service->workload && !service->is_called &&
+                   !service->called_at_startup && !service->background && !service->has_client;
     bool has_caller = is_web(service) || service->has_consumer;
     for (uint32_t i = 0; i < compose->service_count; i++)
         has_caller = has_caller ||
@@ -344,7 +346,7 @@ static void report_uncalled_service(const struct compose *compose,
                        "Java와 Kotlin 이외의 코드에 있는 주소는 읽지 않습니다. 서버 X가 사용한다면 "
                        "outage.lab에 추가하세요: set X %s=%s"),
                     service->address,
-                    service->part == PART_LOG || service->part == PART_QUEUE ? "publish" : "calls",
+                    service->type == PART_LOG || service->type == PART_QUEUE ? "publish" : "calls",
                     service->address);
     else if (is_idle)
         compose_report_skipped(
@@ -354,7 +356,7 @@ static void report_uncalled_service(const struct compose *compose,
             "시뮬레이션에서 이 서비스로 오는 요청이 없습니다. 호출하는 서버가 있다면 그 서버의 "
             "calls=에 "
             "추가하세요");
-    document_leave(compose, before);
+    document_leave(compose, previous_file);
 }
 
 /* Adds clients at the entry points. If every service is used by another, the first service that
@@ -371,10 +373,10 @@ static void clients_make(struct compose *compose)
         for (uint32_t i = 0; i < compose->service_count; i++)
             if (rank_of(&compose->services[i]) == rank &&
                 is_entry(compose, &compose->services[i], has_public_endpoint, has_web))
-                client_make(compose, i);
-    for (uint32_t i = 0; i < compose->service_count && compose->import->clients == 0; i++)
-        if (compose->services[i].made > 0 && compose->services[i].user)
-            client_make(compose, i);
+                create_client(compose, i);
+    for (uint32_t i = 0; i < compose->service_count && compose->import->client_count == 0; i++)
+        if (compose->services[i].component_count > 0 && compose->services[i].workload)
+            create_client(compose, i);
     for (uint32_t i = 0; i < compose->service_count; i++)
         report_uncalled_service(compose, &compose->services[i]);
 }
@@ -386,7 +388,7 @@ static void clients_make(struct compose *compose)
 static void generate_components(struct compose *compose)
 {
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].part == PART_STORE || compose->services[i].part == PART_SENTINEL)
+        if (compose->services[i].type == PART_STORE || compose->services[i].type == PART_SENTINEL)
             compose_make(compose, i);
     compose_clusters_make(compose);
     for (uint32_t i = 0; i < compose->service_count; i++)
@@ -399,12 +401,12 @@ static void generate_components(struct compose *compose)
         compose_alerts_make(compose, compose->monitor);
 }
 
-static void host_make(struct compose *compose)
+static void create_docker_host(struct compose *compose)
 {
     struct import *import = compose->import;
     uint32_t containers = 0;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        containers += compose->services[i].value && compose->services[i].part != PART_BESIDE
+        containers += compose->services[i].value && compose->services[i].type != PART_BESIDE
                           ? compose->services[i].replicas
                           : 0;
     if (!import->one_host || containers == 0)
@@ -429,33 +431,33 @@ static void report_empty_world(struct compose *compose)
         const char *profile = yaml_text(
             compose->yaml, yaml_first(compose->yaml, compose_at(compose, service, "profiles")));
         if (profile) {
-            import_refuse(compose->import, service->line, ERROR_COMPOSE_PROFILES, profile);
+            import_reject(compose->import, service->line, ERROR_COMPOSE_PROFILES, profile);
             return;
         }
     }
-    import_empty(compose->import, "services: {cache: {image: redis}}");
+    import_report_empty(compose->import, "services: {cache: {image: redis}}");
 }
 
 void compose_import_from(struct import *import, void (*read)(struct compose *compose))
 {
     struct compose compose;
     struct plan *plan = plan_open(import);
-    bool made = false;
+    bool has_components = false;
     if (import->name || import->machine) {
         batch_usage(import->name ? "--name" : "--on", "import", import->language);
-        import->wrong++;
+        import->error_count++;
     }
     if (compose_read(&compose, import, plan, read)) {
-        host_make(&compose);
+        create_docker_host(&compose);
         generate_components(&compose);
         for (uint32_t i = 0; i < compose.service_count; i++) {
-            if (compose.services[i].made > 0)
+            if (compose.services[i].component_count > 0)
                 report_unused_service_keys(&compose, &compose.services[i]);
-            made = made || compose.services[i].made > 0;
+            has_components = has_components || compose.services[i].component_count > 0;
         }
         report_top_level_keys(&compose);
         clients_make(&compose);
-        if (!made && import->wrong == 0)
+        if (!has_components && import->error_count == 0)
             report_empty_world(&compose);
     }
     compose_free(&compose);
@@ -468,7 +470,7 @@ void compose_import(struct import *import)
 }
 
 /* Without a deployment file, the world contains only the apps and their backends. */
-static void apps_only(struct compose *compose)
+static void read_apps_only(struct compose *compose)
 {
     const struct import *import = compose->import;
     bool is_yaml = strstr(import->text, "spring:") || import_has(import->file, ".yml|.yaml");
@@ -479,5 +481,5 @@ static void apps_only(struct compose *compose)
 
 void spring_config_import(struct import *import)
 {
-    compose_import_from(import, apps_only);
+    compose_import_from(import, read_apps_only);
 }

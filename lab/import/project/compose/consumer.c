@@ -8,19 +8,19 @@
 static void write_consumer(struct compose *compose, uint32_t broker,
                            const struct compose_service *owner)
 {
-    struct given given = compose_given(compose, KIND_WORKER);
-    char name[PLAN_NAME], longer[PLAN_NAME + 12];
+    struct component_settings settings = compose_settings_init(compose, KIND_WORKER);
+    char name[PLAN_NAME_BYTES], candidate[PLAN_NAME_BYTES + 12];
     const char *outer = compose->import->component;
-    snprintf(longer, sizeof longer, "%.22s-consumer", owner->names[0]);
-    plan_name(compose->plan, name, longer, "consumer");
+    snprintf(candidate, sizeof candidate, "%.22s-consumer", owner->names[0]);
+    plan_name(compose->plan, name, candidate, "consumer");
     FILE *world = compose->import->world;
     compose->import->world = compose->world;
     fprintf(compose->world, "add worker %s on %s", name, owner->machine);
     compose_write_target(compose, broker, "from");
     compose->import->component = name;
-    spring_broker_take(compose, owner, &given, (int)broker, false);
-    given_write_settings(&given);
-    variables_free(&given.values);
+    spring_broker_import(compose, owner, &settings, (int)broker, false);
+    component_settings_write(&settings);
+    variables_free(&settings.values);
     fputs(" work=0ms restart=always\n", compose->world);
     compose->import->world = world;
     import_flag(compose->import, FACT_PLUMBING);
@@ -28,20 +28,22 @@ static void write_consumer(struct compose *compose, uint32_t broker,
     compose->services[broker].has_consumer = true;
 }
 
-bool compose_listens(const struct compose_service *service, const struct compose_service *broker)
+bool compose_is_listener(const struct compose_service *service,
+                         const struct compose_service *broker)
 {
-    return spring_feature(service, broker->part == PART_LOG ? FEATURE_KAFKA_LISTENER
+    return spring_feature(service, broker->type == PART_LOG ? FEATURE_KAFKA_LISTENER
                                                             : FEATURE_RABBIT_LISTENER)
                .file != NULL;
 }
 
-void compose_companions_make(struct compose *compose, struct compose_service *service)
+void compose_embedded_consumer_make(struct compose *compose, struct compose_service *service)
 {
-    for (uint32_t i = 0; i < service->use_count && service->made > 0 && !service->works; i++) {
+    for (uint32_t i = 0;
+         i < service->use_count && service->component_count > 0 && !service->is_worker; i++) {
         uint32_t index = service->uses[i].service;
         const struct compose_service *used = &compose->services[index];
-        if ((used->part == PART_LOG || used->part == PART_QUEUE) && used->made > 0 &&
-            compose_listens(service, used) && (used->group == 0 || used->group == index + 1))
+        if ((used->type == PART_LOG || used->type == PART_QUEUE) && used->component_count > 0 &&
+            compose_is_listener(service, used) && (used->group == 0 || used->group == index + 1))
             write_consumer(compose, index, service);
     }
 }
@@ -50,7 +52,8 @@ void compose_companions_make(struct compose *compose, struct compose_service *se
 void compose_consumer_assume(struct compose *compose, uint32_t index)
 {
     const struct compose_service *queue = &compose->services[index];
-    if (queue->part != PART_QUEUE || queue->made == 0 || !queue->called || queue->has_consumer)
+    if (queue->type != PART_QUEUE || queue->component_count == 0 || !queue->is_called ||
+        queue->has_consumer)
         return;
     write_consumer(compose, index, queue);
     import_assume(compose->import,

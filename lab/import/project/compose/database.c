@@ -10,7 +10,8 @@
 /* --- Settings --------------------------------------------------------------------------------- */
 
 static void apply_database_config_files(const struct compose *compose,
-                                        const struct compose_service *service, struct given *given)
+                                        const struct compose_service *service,
+                                        struct component_settings *settings)
 {
     static const char *const postgres[] = {
         "/var/lib/postgresql/data/postgresql.conf",     "/bitnami/postgresql/conf/postgresql.conf",
@@ -27,63 +28,67 @@ static void apply_database_config_files(const struct compose *compose,
                                         NULL};
     static const char *const options[] = {
         "config_file=", "config-file=", "defaults-file=", "defaults-extra-file="};
-    for (const char *const *at = service->part == PART_POSTGRES ? postgres : mysql; *at; at++)
-        compose_files_take(compose, service, *at, given, database_import_text);
+    for (const char *const *at = service->type == PART_POSTGRES ? postgres : mysql; *at; at++)
+        compose_apply_files(compose, service, *at, settings, database_import_text);
     for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
         const char *at = strstr(service->command, options[i]);
         char path[512];
         if (at &&
             sscanf(at + strlen(options[i]) + strspn(at + strlen(options[i]), "'\""),
                    "%511[^ '\"\n]", path) == 1 &&
-            !compose_files_take(compose, service, path, given, database_import_text))
+            !compose_apply_files(compose, service, path, settings, database_import_text))
             free(compose_config_read(compose, service, NULL));
     }
 }
 
 /* Applies command-line options: -c NAME=VALUE and -N COUNT for postgres, and --NAME=VALUE,
  * --NAME VALUE and --NAME for every server. */
-static void apply_database_flags(struct given *given, const struct flag *flags, uint32_t count)
+static void apply_database_flags(struct component_settings *settings, const struct flag *flags,
+                                 uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        const char *word = flags[i].words, *next = i + 1 < count ? flags[i + 1].words : "";
+        const char *word = flags[i].text, *next = i + 1 < count ? flags[i + 1].text : "";
         char name[128];
         if (strcmp(word, "-N") == 0)
-            database_import_setting(given, flags[i].line, "max_connections", next);
-        if (strcmp(word, "-D") == 0 && given->kind == KIND_POSTGRES && !given->data_directory[0])
-            text_add(&TEXT(given->data_directory), next);
+            database_import_setting(settings, flags[i].line, "max_connections", next);
+        if (strcmp(word, "-D") == 0 && settings->kind == KIND_POSTGRES &&
+            !settings->data_directory[0])
+            text_add(&TEXT(settings->data_directory), next);
         if (strcmp(word, "-F") == 0)
-            database_import_setting(given, flags[i].line, "fsync", "off");
+            database_import_setting(settings, flags[i].line, "fsync", "off");
         if (strncmp(word, "-c", 2) != 0 && strncmp(word, "--", 2) != 0)
             continue;
         word = word[2] || word[1] == '-' ? word + 2 + strspn(word + 2, " ") : next;
-        const char *sign = strchr(word, '=');
+        const char *equals = strchr(word, '=');
         snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
         if (name[0] && !import_has(name, "config_file|config-file|defaults-"))
-            database_import_setting(given, flags[i].line, name,
-                                    sign             ? sign + 1
+            database_import_setting(settings, flags[i].line, name,
+                                    equals           ? equals + 1
                                     : next[0] == '-' ? ""
                                                      : next);
     }
 }
 
-static void apply_database_flag_string(struct given *given, const char *words, uint32_t line)
+static void apply_database_flag_string(struct component_settings *settings, const char *text,
+                                       uint32_t line)
 {
     uint32_t count;
-    struct flag *flags = flags_split(words, line, 1, &count);
-    apply_database_flags(given, flags, count);
+    struct flag *flags = flags_split(text, line, 1, &count);
+    apply_database_flags(settings, flags, count);
     flags_free(flags, count);
 }
 
 /* In a shell script, only the words after the last invocation of the server are its options. */
 static void apply_database_command(const struct compose *compose,
-                                   const struct compose_service *service, struct given *given)
+                                   const struct compose_service *service,
+                                   struct component_settings *settings)
 {
     static const char *const starts[] = {"postgres -", "mysqld -", "mariadbd -"};
     const char *last = NULL;
     uint32_t count;
     if (!strstr(service->command, "sh -")) {
         struct flag *flags = compose_split_command(compose, service, &count);
-        apply_database_flags(given, flags, count);
+        apply_database_flags(settings, flags, count);
         flags_free(flags, count);
         return;
     }
@@ -92,7 +97,7 @@ static void apply_database_command(const struct compose *compose,
             if (at - service->command < 3 || !strchr("Uud", at[-2]) || at[-3] != '-')
                 last = at;
     if (last)
-        apply_database_flag_string(given, last, service->line);
+        apply_database_flag_string(settings, last, service->line);
     compose_report_skipped(compose, service->line, service->name,
                            "only the server options were imported from the script",
                            "스크립트에서 서버 옵션만 가져왔습니다");
@@ -100,14 +105,14 @@ static void apply_database_command(const struct compose *compose,
 
 /* Returns the variable with the first prefix that is set, such as POSTGRESQL_NAME or MYSQL_NAME,
  * or "" if there is none. */
-static const char *variable(const struct compose_service *service, const char *name)
+static const char *database_variable(const struct compose_service *service, const char *name)
 {
     static const char *const prefixes[] = {"POSTGRESQL_", "POSTGRES_", "MYSQL_", "MARIADB_",
                                            "REPMGR_"};
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
-        char whole[96];
-        snprintf(whole, sizeof whole, "%s%s", prefixes[i], name);
-        const char *value = compose_variable(service, whole);
+        char full_name[96];
+        snprintf(full_name, sizeof full_name, "%s%s", prefixes[i], name);
+        const char *value = compose_variable(service, full_name);
         if (value)
             return value;
     }
@@ -115,31 +120,33 @@ static const char *variable(const struct compose_service *service, const char *n
 }
 
 /* The images of Bitnami and Red Hat take settings from variables; the official ones do not. */
-static void apply_database_variables(const struct compose_service *service, struct given *given)
+static void apply_database_variables(const struct compose_service *service,
+                                     struct component_settings *settings)
 {
     if (!import_has(service->image, "bitnami|sclorg|centos|rhel"))
         return;
-    compose_variables_take(service,
-                           service->part == PART_POSTGRES ? "POSTGRESQL_"
-                           : service->part == PART_MYSQL  ? "MYSQL_"
-                                                          : "MARIADB_",
-                           given);
-    const char *mode = variable(service, "SYNCHRONOUS_COMMIT_MODE");
-    unsigned long standbys = strtoul(variable(service, "NUM_SYNCHRONOUS_REPLICAS"), NULL, 10);
+    compose_apply_variables(service,
+                            service->type == PART_POSTGRES ? "POSTGRESQL_"
+                            : service->type == PART_MYSQL  ? "MYSQL_"
+                                                           : "MARIADB_",
+                            settings);
+    const char *mode = database_variable(service, "SYNCHRONOUS_COMMIT_MODE");
+    unsigned long standbys =
+        strtoul(database_variable(service, "NUM_SYNCHRONOUS_REPLICAS"), NULL, 10);
     if (mode[0])
-        given_import_setting(given, service->line, "synchronous_commit", mode);
+        component_settings_import(settings, service->line, "synchronous_commit", mode);
     if (standbys > 0)
-        snprintf(given->standbys, sizeof given->standbys, "%lu (*)", standbys);
-    apply_database_flag_string(given, variable(service, "EXTRA_FLAGS"), service->line);
+        snprintf(settings->standbys, sizeof settings->standbys, "%lu (*)", standbys);
+    apply_database_flag_string(settings, database_variable(service, "EXTRA_FLAGS"), service->line);
 }
 
 /* --- Replication topology --------------------------------------------------------------------- */
 
-static int peer_find(const struct compose *compose, const struct compose_service *service,
+static int find_peer(const struct compose *compose, const struct compose_service *service,
                      const char *host)
 {
     int found = compose_find(compose, host, strlen(host));
-    return found >= 0 && compose->services[found].part == service->part &&
+    return found >= 0 && compose->services[found].type == service->type &&
                    &compose->services[found] != service
                ? found
                : -1;
@@ -150,18 +157,18 @@ static int peer_find(const struct compose *compose, const struct compose_service
 static int primary_of_script(const struct compose *compose, const struct compose_service *service,
                              const char *script)
 {
-    static const char *const words[] = {"pg_basebackup", "primary_conninfo", "MASTER_HOST",
-                                        "SOURCE_HOST",   "master_host",      "source_host"};
+    static const char *const markers[] = {"pg_basebackup", "primary_conninfo", "MASTER_HOST",
+                                          "SOURCE_HOST",   "master_host",      "source_host"};
     struct variables environment = service->environment;
     environment.keep_unknown = true;
-    char *filled = variables_expand(&environment, script), host[128];
+    char *expanded = variables_expand(&environment, script), host[128];
     int found = -1;
-    for (size_t i = 0; i < sizeof words / sizeof *words && found < 0; i++) {
-        const char *at = strstr(filled ? filled : script, words[i]);
+    for (size_t i = 0; i < sizeof markers / sizeof *markers && found < 0; i++) {
+        const char *at = strstr(expanded ? expanded : script, markers[i]);
         database_host_read(at ? at : "", host);
-        found = peer_find(compose, service, host);
+        found = find_peer(compose, service, host);
     }
-    free(filled);
+    free(expanded);
     return found;
 }
 
@@ -178,7 +185,7 @@ static int primary_by_name(const struct compose *compose, const struct compose_s
     int found = -1;
     unsigned count = 0;
     for (uint32_t i = 0; i < compose->service_count && has_replica_name(service); i++) {
-        if (compose->services[i].part != service->part || has_replica_name(&compose->services[i]))
+        if (compose->services[i].type != service->type || has_replica_name(&compose->services[i]))
             continue;
         if (compose_uses(service, i))
             return (int)i;
@@ -191,10 +198,11 @@ static int primary_by_name(const struct compose *compose, const struct compose_s
 /* Reports a primary address that matches no service, because such a replica must not be attached
  * to a guessed primary. */
 static bool report_unknown_primary(const struct compose *compose,
-                                   const struct compose_service *service, const struct given *given)
+                                   const struct compose_service *service,
+                                   const struct component_settings *settings)
 {
-    const char *const hosts[] = {given->primary, variable(service, "MASTER_HOST"),
-                                 variable(service, "PRIMARY_HOST")};
+    const char *const hosts[] = {settings->primary, database_variable(service, "MASTER_HOST"),
+                                 database_variable(service, "PRIMARY_HOST")};
     for (size_t i = 0; i < sizeof hosts / sizeof *hosts; i++) {
         char label[300];
         if (!hosts[i][0] || strchr(hosts[i], '$'))
@@ -211,28 +219,28 @@ static bool report_unknown_primary(const struct compose *compose,
 }
 
 static int primary_of(const struct compose *compose, const struct compose_service *service,
-                      const struct given *given)
+                      const struct component_settings *settings)
 {
-    bool is_primary = import_has(variable(service, "REPLICATION_MODE"), "master|primary");
-    int found = peer_find(compose, service, given->primary);
+    bool is_primary = import_has(database_variable(service, "REPLICATION_MODE"), "master|primary");
+    int found = find_peer(compose, service, settings->primary);
     found = found >= 0 || is_primary
                 ? found
-                : peer_find(compose, service, variable(service, "MASTER_HOST"));
+                : find_peer(compose, service, database_variable(service, "MASTER_HOST"));
     found = found >= 0 || is_primary
                 ? found
-                : peer_find(compose, service, variable(service, "PRIMARY_HOST"));
+                : find_peer(compose, service, database_variable(service, "PRIMARY_HOST"));
     found = found >= 0 ? found : primary_of_script(compose, service, service->command);
     for (uint32_t i = 0; i < service->mount_count && found < 0; i++) {
         char pattern[1024];
-        bool read = service->mounts[i].read;
+        bool was_read = service->mounts[i].is_consumed;
         snprintf(pattern, sizeof pattern, "%s%s", service->mounts[i].target,
                  strcmp(service->mounts[i].target, "/docker-entrypoint-initdb.d") == 0 ? "/*" : "");
         char *script = compose_mounted_text(service, pattern);
         found = primary_of_script(compose, service, script);
-        service->mounts[i].read = read || found >= 0;
+        service->mounts[i].is_consumed = was_read || found >= 0;
         free(script);
     }
-    if (found < 0 && (is_primary || report_unknown_primary(compose, service, given)))
+    if (found < 0 && (is_primary || report_unknown_primary(compose, service, settings)))
         return -1;
     if (found < 0 && (found = primary_by_name(compose, service)) >= 0)
         fprintf(compose->import->world,
@@ -240,7 +248,7 @@ static int primary_of(const struct compose *compose, const struct compose_servic
                    "# %s: assumed to be a replica because of its name; the file does not configure "
                    "replication\n",
                    "# %s: 파일에 복제 설정은 없지만 이름을 보고 레플리카로 가정했습니다.\n"),
-                service->names[service->made]);
+                service->names[service->component_count]);
     return found;
 }
 
@@ -249,13 +257,14 @@ static int primary_of(const struct compose *compose, const struct compose_servic
 void compose_database_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
-    struct given given = compose_given(compose, service->part == PART_POSTGRES ? KIND_POSTGRES
-                                                : service->part == PART_MYSQL  ? KIND_MYSQL
-                                                                               : KIND_MARIADB);
-    apply_database_config_files(compose, service, &given);
-    apply_database_variables(service, &given);
-    apply_database_command(compose, service, &given);
-    int found = primary_of(compose, service, &given);
+    struct component_settings settings =
+        compose_settings_init(compose, service->type == PART_POSTGRES ? KIND_POSTGRES
+                                       : service->type == PART_MYSQL  ? KIND_MYSQL
+                                                                      : KIND_MARIADB);
+    apply_database_config_files(compose, service, &settings);
+    apply_database_variables(service, &settings);
+    apply_database_command(compose, service, &settings);
+    int found = primary_of(compose, service, &settings);
     if (found >= 0)
         compose_make(compose, (uint32_t)found);
     if (import_has(service->program, "galera|xtradb|patroni|spilo|repmgr|citus"))
@@ -265,17 +274,17 @@ void compose_database_make(struct compose *compose, struct compose_service *serv
             "to fail over",
             "자체 클러스터링과 자동 페일오버는 시뮬레이션하지 않습니다. `promote`로 직접 "
             "승격하세요");
-    compose_part_begin(compose, service, catalog[given.kind]->name, name);
-    given_write_settings(&given);
-    if (found >= 0 && compose->services[found].made > 0) {
-        service->copies = (uint32_t)found + 1;
+    compose_component_begin(compose, service, catalog[settings.kind]->name, name);
+    component_settings_write(&settings);
+    if (found >= 0 && compose->services[found].component_count > 0) {
+        service->primary = (uint32_t)found + 1;
         fprintf(compose->import->world, " replicaof=%s", compose->services[found].address);
     }
     fputc('\n', compose->import->world);
-    service->user = service->copies ? NULL : "op=insert maximumPoolSize=10";
-    text_add(&TEXT_CLEARED(service->data_directory), given.data_directory);
-    memcpy(service->standbys, given.standbys, sizeof service->standbys);
-    variables_free(&given.values);
+    service->workload = service->primary ? NULL : "op=insert maximumPoolSize=10";
+    text_add(&TEXT_CLEARED(service->data_directory), settings.data_directory);
+    memcpy(service->standbys, settings.standbys, sizeof service->standbys);
+    variables_free(&settings.values);
 }
 
 /* Writes synchronous_standby_names. The original setting lists names that the standbys choose
@@ -285,16 +294,17 @@ void compose_write_standbys(const struct compose *compose, uint32_t index)
     struct compose_service *primary = &compose->services[index];
     char count[32], names[512];
     struct text text = TEXT_CLEARED(names);
-    if (!primary->standbys[0] || primary->copies)
+    if (!primary->standbys[0] || primary->primary)
         return;
     const char *list = database_standbys(primary->standbys, count);
     for (int all = 0; all < 2 && !names[0]; all++)
         for (uint32_t i = 0; i < compose->service_count; i++) {
             const struct compose_service *replica = &compose->services[i];
-            bool counts =
-                replica->copies == index + 1 && (all || compose_is_named(compose, list, i));
-            for (uint32_t j = 0;
-                 counts && j < replica->made && text.used + PLAN_NAME + 2 < sizeof names; j++)
+            bool is_standby =
+                replica->primary == index + 1 && (all || compose_is_named(compose, list, i));
+            for (uint32_t j = 0; is_standby && j < replica->component_count &&
+                                 text.used + PLAN_NAME_BYTES + 2 < sizeof names;
+                 j++)
                 text_printf(&text, "%s%s", names[0] ? ", " : "", replica->names[j]);
         }
     if (names[0])
@@ -306,42 +316,42 @@ void compose_write_standbys(const struct compose *compose, uint32_t index)
                                "이 DB를 복제하는 서비스가 파일에 없습니다");
 }
 
-void compose_bouncer_make(struct compose *compose, struct compose_service *service,
-                          const char *name)
+void compose_pgbouncer_make(struct compose *compose, struct compose_service *service,
+                            const char *name)
 {
-    struct given given = compose_given(compose, KIND_PGBOUNCER);
-    compose_variables_take(service, "", &given);
-    compose_variables_take(service, "PGBOUNCER_", &given);
-    compose_files_take(compose, service, "/etc/pgbouncer/pgbouncer.ini", &given,
-                       bouncer_import_text);
-    compose_files_take(compose, service, "/bitnami/pgbouncer/conf/pgbouncer.ini", &given,
-                       bouncer_import_text);
-    int found = compose_find(compose, given.primary, strlen(given.primary));
-    for (uint32_t how = USE_NAMES; how > 0; how = how == USE_NAMES ? USE_DEPENDS_ON : 0)
+    struct component_settings settings = compose_settings_init(compose, KIND_PGBOUNCER);
+    compose_apply_variables(service, "", &settings);
+    compose_apply_variables(service, "PGBOUNCER_", &settings);
+    compose_apply_files(compose, service, "/etc/pgbouncer/pgbouncer.ini", &settings,
+                        bouncer_import_text);
+    compose_apply_files(compose, service, "/bitnami/pgbouncer/conf/pgbouncer.ini", &settings,
+                        bouncer_import_text);
+    int found = compose_find(compose, settings.primary, strlen(settings.primary));
+    for (uint32_t flag = USE_NAMES; flag > 0; flag = flag == USE_NAMES ? USE_DEPENDS_ON : 0)
         for (uint32_t i = 0; i < service->use_count && found < 0; i++)
-            if ((service->uses[i].how & how) &&
-                compose->services[service->uses[i].service].part == PART_POSTGRES)
+            if ((service->uses[i].flags & flag) &&
+                compose->services[service->uses[i].service].type == PART_POSTGRES)
                 found = (int)service->uses[i].service;
     if (found < 0) /* This is the default host of Bitnami's image. */
         found = compose_find(compose, "postgresql", 10);
     if (found >= 0)
         compose_make(compose, (uint32_t)found);
-    service->none = found < 0 || compose->services[found].made == 0 ||
-                    compose->services[found].part != PART_POSTGRES;
-    if (service->none) {
+    service->is_omitted = found < 0 || compose->services[found].component_count == 0 ||
+                          compose->services[found].type != PART_POSTGRES;
+    if (service->is_omitted) {
         compose_report_skipped(
             compose, service->line, service->name,
             "this service does not connect to any PostgreSQL server in this file",
             "연결 대상인 PostgreSQL이 이 파일에 없습니다");
     } else {
-        compose_part_begin(compose, service, "pgbouncer", name);
+        compose_component_begin(compose, service, "pgbouncer", name);
         fprintf(compose->import->world, " to=%s", compose->services[found].address);
-        given_write_settings(&given);
+        component_settings_write(&settings);
         fputc('\n', compose->import->world);
-        compose->services[found].called = true;
-        service->pools = (uint32_t)found + 1;
-        service->user = compose->services[found].copies ? "op=select maximumPoolSize=10"
-                                                        : "op=insert maximumPoolSize=10";
+        compose->services[found].is_called = true;
+        service->pooled_database = (uint32_t)found + 1;
+        service->workload = compose->services[found].primary ? "op=select maximumPoolSize=10"
+                                                             : "op=insert maximumPoolSize=10";
     }
-    variables_free(&given.values);
+    variables_free(&settings.values);
 }

@@ -13,8 +13,8 @@ static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvw
 
 bool compose_is_sql(const struct compose_service *service)
 {
-    return service->part == PART_POSTGRES || service->part == PART_MYSQL ||
-           service->part == PART_MARIADB || service->part == PART_BOUNCER;
+    return service->type == PART_POSTGRES || service->type == PART_MYSQL ||
+           service->type == PART_MARIADB || service->type == PART_BOUNCER;
 }
 
 static const char *build_of(const struct compose *compose, const struct compose_service *service)
@@ -25,22 +25,22 @@ static const char *build_of(const struct compose *compose, const struct compose_
     return text ? text : "";
 }
 
-bool compose_are_alike(const struct compose *compose, const struct compose_service *one,
+bool compose_are_alike(const struct compose *compose, const struct compose_service *first,
                        const struct compose_service *other)
 {
     static const char digits[] = "0123456789-_";
-    size_t a = strlen(one->name), b = strlen(other->name);
-    while (a > 1 && strchr(digits, one->name[a - 1]))
+    size_t a = strlen(first->name), b = strlen(other->name);
+    while (a > 1 && strchr(digits, first->name[a - 1]))
         a--;
     while (b > 1 && strchr(digits, other->name[b - 1]))
         b--;
-    bool named = a == b && strncmp(one->name, other->name, a) == 0;
-    bool image = one->program[0] && strcmp(one->program, other->program) == 0 &&
-                 strcmp(one->command, other->command) == 0;
-    bool folder = !one->program[0] && !other->program[0] && build_of(compose, one)[0] &&
-                  strcmp(build_of(compose, one), ".") != 0 &&
-                  strcmp(build_of(compose, one), build_of(compose, other)) == 0;
-    return named || image || folder;
+    bool same_name = a == b && strncmp(first->name, other->name, a) == 0;
+    bool image = first->program[0] && strcmp(first->program, other->program) == 0 &&
+                 strcmp(first->command, other->command) == 0;
+    bool folder = !first->program[0] && !other->program[0] && build_of(compose, first)[0] &&
+                  strcmp(build_of(compose, first), ".") != 0 &&
+                  strcmp(build_of(compose, first), build_of(compose, other)) == 0;
+    return same_name || image || folder;
 }
 
 /* --- Declared dependencies -------------------------------------------------------------------- */
@@ -49,24 +49,24 @@ uint32_t compose_uses(const struct compose_service *service, uint32_t other)
 {
     for (uint32_t i = 0; i < service->use_count; i++)
         if (service->uses[i].service == other)
-            return service->uses[i].how;
+            return service->uses[i].flags;
     return 0;
 }
 
 void compose_use_add(struct compose *compose, struct compose_service *service, int other,
-                     uint32_t how, struct source_line source)
+                     uint32_t flags, struct source_line source)
 {
     if (other < 0 || &compose->services[other] == service)
         return;
     for (uint32_t i = 0; i < service->use_count; i++)
         if (service->uses[i].service == (uint32_t)other) {
-            if (!(service->uses[i].how & USE_NAMES) && (how & USE_NAMES))
+            if (!(service->uses[i].flags & USE_NAMES) && (flags & USE_NAMES))
                 service->uses[i].source = source;
-            service->uses[i].how |= how;
+            service->uses[i].flags |= flags;
             return;
         }
     service->uses = plan_grow_array(service->uses, service->use_count, sizeof *service->uses);
-    service->uses[service->use_count++] = (struct compose_use){(uint32_t)other, how, source};
+    service->uses[service->use_count++] = (struct compose_use){(uint32_t)other, flags, source};
 }
 
 bool compose_is_named(const struct compose *compose, const char *text, uint32_t index)
@@ -80,8 +80,9 @@ bool compose_is_named(const struct compose *compose, const char *text, uint32_t 
     return false;
 }
 
-bool compose_hosts_take(struct compose *compose, struct compose_service *service, const char *text,
-                        bool alone, uint32_t how, struct source_line source)
+bool compose_use_named_hosts(struct compose *compose, struct compose_service *service,
+                             const char *text, bool accepts_bare_word, uint32_t flags,
+                             struct source_line source)
 {
     bool any = false;
     for (const char *at = text; *at;) {
@@ -89,14 +90,15 @@ bool compose_hosts_take(struct compose *compose, struct compose_service *service
         const char *end = at + bytes;
         bool url = at - text > 1 && at[-1] == '/' && at[-2] == '/';
         bool user = url && end[strcspn(end, "@/ ,\n")] == '@';
-        bool before = url || (at > text && at[-1] == '@') ||
-                      (at - text > 4 && strncmp(at - 4, "ost=", 4) == 0) ||
-                      (at - text > 5 && strncmp(at - 5, "ost: ", 5) == 0);
+        bool has_prefix = url || (at > text && at[-1] == '@') ||
+                          (at - text > 4 && strncmp(at - 4, "ost=", 4) == 0) ||
+                          (at - text > 5 && strncmp(at - 5, "ost: ", 5) == 0);
         bool port = end[0] == ':' && end[1] >= '0' && end[1] <= '9';
-        bool word = alone && !strstr(text, "://");
-        int found =
-            bytes > 0 && !user && (before || port || word) ? compose_find(compose, at, bytes) : -1;
-        compose_use_add(compose, service, found, how, source);
+        bool word = accepts_bare_word && !strstr(text, "://");
+        int found = bytes > 0 && !user && (has_prefix || port || word)
+                        ? compose_find(compose, at, bytes)
+                        : -1;
+        compose_use_add(compose, service, found, flags, source);
         any = any || found >= 0;
         at += bytes > 0 ? bytes : 1;
     }
@@ -121,11 +123,11 @@ static bool is_unused_address(const struct compose *compose, const struct compos
         names_itself = names_itself || found == service - compose->services;
         uses_other = uses_other || (found >= 0 && strstr(code, other->name));
     }
-    return target >= 0 && compose->services[target].part == PART_SERVER && names_itself &&
+    return target >= 0 && compose->services[target].type == PART_SERVER && names_itself &&
            uses_other && !strstr(code, row->name);
 }
 
-static void environment_take(struct compose *compose, struct compose_service *service)
+static void follow_environment(struct compose *compose, struct compose_service *service)
 {
     const struct variables *variables = &service->environment;
     for (uint32_t i = 0; i < variables->count; i++) {
@@ -137,16 +139,16 @@ static void environment_take(struct compose *compose, struct compose_service *se
             compose_is_idle_address(compose, service, &variables->rows[i]) ||
             is_unused_address(compose, service, &variables->rows[i]))
             continue;
-        if (compose_hosts_take(compose, service, value, alone,
-                               USE_NAMES | (import_has(name, "CACHE") ? USE_CACHES : 0),
-                               compose_variable_source(service, &variables->rows[i])))
+        if (compose_use_named_hosts(compose, service, value, alone,
+                                    USE_NAMES | (import_has(name, "CACHE") ? USE_CACHES : 0),
+                                    compose_variable_source(service, &variables->rows[i])))
             compose_variable(service, name);
     }
 }
 
 /* Reads `depends_on` (a list, or a map with conditions) or `links` (SERVICE or SERVICE:ALIAS). */
 static void read_dependency_list(struct compose *compose, struct compose_service *service,
-                                 const char *key, uint32_t how)
+                                 const char *key, uint32_t flags)
 {
     const struct yaml *yaml = compose->yaml;
     for (uint32_t level = compose_levels(compose, service, key); level-- > 0;)
@@ -154,13 +156,13 @@ static void read_dependency_list(struct compose *compose, struct compose_service
              i = yaml_next(yaml, i)) {
             const char *name = yaml_key(yaml, i) ? yaml_key(yaml, i) : yaml_text(yaml, i);
             const char *condition = yaml_text(yaml, yaml_at(yaml, i, "condition"));
-            uint32_t when = !condition                       ? 0
-                            : strstr(condition, "healthy")   ? USE_HEALTHY
-                            : strstr(condition, "completed") ? USE_FINISHED
-                                                             : 0;
+            uint32_t condition_flag = !condition                       ? 0
+                                      : strstr(condition, "healthy")   ? USE_HEALTHY
+                                      : strstr(condition, "completed") ? USE_FINISHED
+                                                                       : 0;
             if (name)
                 compose_use_add(compose, service, compose_find(compose, name, strcspn(name, ":")),
-                                how | when, compose_source(compose, service, key));
+                                flags | condition_flag, compose_source(compose, service, key));
         }
 }
 
@@ -171,7 +173,7 @@ bool compose_is_gateway(const struct compose_service *service)
     for (uint32_t i = 0; service->spring && i < service->spring->properties.active_count; i++)
         if (strncmp(service->spring->properties.active[i]->key, "springcloudgateway", 18) == 0)
             return true;
-    return service->part == PART_SERVER &&
+    return service->type == PART_SERVER &&
            (service->forwards || import_has_word(service->name, "gateway|apigateway|kong|zuul"));
 }
 
@@ -206,12 +208,12 @@ static void read_proxy_backends(struct compose *compose, struct compose_service 
     char *path = compose_haproxy_path(compose, service);
     char *text = path ? document_text(compose, service->value, service->name, path, true) : NULL;
     if (text)
-        compose_hosts_take(compose, service, text, false, USE_NAMES, service->source);
+        compose_use_named_hosts(compose, service, text, false, USE_NAMES, service->source);
     free(text);
     free(path);
     for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
         text = compose_mounted_text(service, patterns[i]);
-        compose_hosts_take(compose, service, text, false, USE_NAMES, service->source);
+        compose_use_named_hosts(compose, service, text, false, USE_NAMES, service->source);
         free(text);
     }
     compose_nginx_read(compose, service);
@@ -219,13 +221,13 @@ static void read_proxy_backends(struct compose *compose, struct compose_service 
         const char *address = service->nginx->servers[i].address;
         compose_use_add(compose, service, compose_find(compose, address, strcspn(address, ":")),
                         USE_NAMES,
-                        (struct source_line){service->nginx->servers[i].said->file,
-                                             service->nginx->servers[i].said->line});
+                        (struct source_line){service->nginx->servers[i].directive->file,
+                                             service->nginx->servers[i].directive->line});
     }
     compose_host_network_use(compose, service);
-    bool finds =
+    bool discovers_backends =
         strcmp(service->program, "traefik") == 0 || strcmp(service->program, "nginx-proxy") == 0;
-    for (uint32_t i = 0; finds && i < compose->service_count; i++)
+    for (uint32_t i = 0; discovers_backends && i < compose->service_count; i++)
         if (registers_with_proxy(compose, &compose->services[i], service))
             compose_use_add(compose, service, (int)i, USE_NAMES, service->source);
 }
@@ -241,14 +243,14 @@ static void read_forwarding_rules(struct compose *compose, struct compose_servic
         char *text = fnmatch(pattern, path, 0) == 0 || fnmatch(pattern + 2, path, 0) == 0
                          ? project_read(path)
                          : NULL,
-             words[256];
+             text_line[256];
         struct source_line source = {path, 1};
         size_t bytes;
         for (const char *at = text; text && (line = import_line(&at, &bytes)) != NULL;
              source.line++) {
-            text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-            if (!import_has(words, "ProxyPass |proxy_pass ") || strchr(words, '#') ||
-                !compose_hosts_take(compose, service, words, false, USE_NAMES, source))
+            text_add_bytes(&TEXT_CLEARED(text_line), line, bytes);
+            if (!import_has(text_line, "ProxyPass |proxy_pass ") || strchr(text_line, '#') ||
+                !compose_use_named_hosts(compose, service, text_line, false, USE_NAMES, source))
                 continue;
             service->forwards = true;
             import_file_read(compose->import, path);
@@ -267,10 +269,10 @@ static bool runs_once(const struct compose *compose, const struct compose_servic
 {
     const char *restart = yaml_text(compose->yaml, compose_at(compose, service, "restart"));
     const char *command = service->command;
-    if (service->published || service->part == PART_BESIDE || service->pod || service->is_outside)
+    if (service->published || service->type == PART_BESIDE || service->pod || service->is_external)
         return false;
     /* A database or broker image may be used only for its client program. */
-    if (service->part != PART_SERVER)
+    if (service->type != PART_SERVER)
         return import_has_word(service->name, "init|setup|clustering|creator") ||
                (import_has(command, "redis-cli|valkey-cli|psql |pg_dump|pg_restore|mysql -|mariadb "
                                     "-|mysqldump|mysqlsh|"
@@ -287,24 +289,24 @@ static bool runs_once(const struct compose *compose, const struct compose_servic
 
 static void mark_one_off_job(struct compose_service *service)
 {
-    static const char *const once[LANGUAGES] = {"a one-off job",
-                                                "한 번 실행하고 종료되는 컨테이너입니다"};
-    service->part = PART_BESIDE;
+    static const char *const reason[LANGUAGES] = {"a one-off job",
+                                                  "한 번 실행하고 종료되는 컨테이너입니다"};
+    service->type = PART_BESIDE;
     service->background = false;
-    service->beside = once;
+    service->skip_reason = reason;
 }
 
 /* A service that waits for a migration depends on the database being migrated. */
 static void inherit_job_dependencies(struct compose *compose, struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
-        struct compose_service *once = &compose->services[service->uses[i].service];
-        if (!(service->uses[i].how & USE_FINISHED))
+        struct compose_service *job = &compose->services[service->uses[i].service];
+        if (!(service->uses[i].flags & USE_FINISHED))
             continue;
-        mark_one_off_job(once);
-        for (uint32_t j = 0; service->part == PART_SERVER && j < once->use_count; j++)
-            if (compose->services[once->uses[j].service].part != PART_SERVER)
-                compose_use_add(compose, service, (int)once->uses[j].service, USE_DEPENDS_ON,
+        mark_one_off_job(job);
+        for (uint32_t j = 0; service->type == PART_SERVER && j < job->use_count; j++)
+            if (compose->services[job->uses[j].service].type != PART_SERVER)
+                compose_use_add(compose, service, (int)job->uses[j].service, USE_DEPENDS_ON,
                                 service->source);
     }
 }
@@ -320,13 +322,13 @@ static void drop_reverse_dependencies(const struct compose *compose, uint32_t in
     for (uint32_t i = 0; i < service->use_count; i++) {
         struct compose_use use = service->uses[i];
         const struct compose_service *other = &compose->services[use.service];
-        uint32_t back = compose_uses(other, index);
-        bool backwards =
-            other->part == PART_BALANCER
-                ? (back & USE_NAMES) || ((back & USE_DEPENDS_ON) && !(use.how & USE_DEPENDS_ON))
-                : other->part == PART_SERVER && (back & USE_DEPENDS_ON) &&
-                      !(use.how & USE_DEPENDS_ON);
-        if (service->part != PART_SERVER || !backwards)
+        uint32_t reverse_flags = compose_uses(other, index);
+        bool backwards = other->type == PART_BALANCER
+                             ? (reverse_flags & USE_NAMES) || ((reverse_flags & USE_DEPENDS_ON) &&
+                                                               !(use.flags & USE_DEPENDS_ON))
+                             : other->type == PART_SERVER && (reverse_flags & USE_DEPENDS_ON) &&
+                                   !(use.flags & USE_DEPENDS_ON);
+        if (service->type != PART_SERVER || !backwards)
             service->uses[kept++] = use;
     }
     service->use_count = kept;
@@ -346,7 +348,7 @@ static bool hints_at_database(const struct compose *compose, const struct compos
     return false;
 }
 
-static void database_guess(struct compose *compose)
+static void guess_database(struct compose *compose)
 {
     int database = -1;
     for (uint32_t i = 0; i < compose->service_count; i++) {
@@ -357,18 +359,18 @@ static void database_guess(struct compose *compose)
         database = (int)i;
     }
     for (uint32_t i = 0; database >= 0 && i < compose->service_count; i++)
-        if (compose->services[i].part == PART_SERVER &&
+        if (compose->services[i].type == PART_SERVER &&
             hints_at_database(compose, &compose->services[i]))
             compose_use_add(compose, &compose->services[i], database, USE_GUESSED,
                             compose->services[i].source);
 }
 
 /* With service discovery or routes in code, a gateway's files name none of its services. */
-static void gateway_guess(struct compose *compose, struct compose_service *gateway)
+static void guess_gateway_targets(struct compose *compose, struct compose_service *gateway)
 {
     for (uint32_t i = 0; i < gateway->use_count; i++) {
         const struct compose_service *used = &compose->services[gateway->uses[i].service];
-        if (used->part == PART_SERVER && !compose_is_registry(used))
+        if (used->type == PART_SERVER && !compose_is_registry(used))
             return;
     }
     for (uint32_t i = 0; i < compose->service_count; i++)
@@ -378,26 +380,26 @@ static void gateway_guess(struct compose *compose, struct compose_service *gatew
 }
 
 /* A blue-green deployment serves from one color at a time, unless a proxy names both. */
-static void idle_color_drop(struct compose *compose, uint32_t green)
+static void drop_idle_color(struct compose *compose, uint32_t green)
 {
     static const char *const idle[LANGUAGES] = {"the idle half of a blue-green deployment",
                                                 "블루-그린 배포에서 대기 중인 쪽입니다"};
     struct compose_service *service = &compose->services[green];
     const struct compose_service *blue = NULL;
-    if (service->part != PART_SERVER || !import_has_word(service->name, "green"))
+    if (service->type != PART_SERVER || !import_has_word(service->name, "green"))
         return;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *other = &compose->services[i];
         if (compose_uses(other, green) & USE_NAMES)
             return;
-        if (other->part == PART_SERVER && import_has_word(other->name, "blue") &&
+        if (other->type == PART_SERVER && import_has_word(other->name, "blue") &&
             strcmp(other->program, service->program) == 0)
             blue = other;
     }
     if (!blue)
         return;
-    service->part = PART_BESIDE;
-    service->beside = idle;
+    service->type = PART_BESIDE;
+    service->skip_reason = idle;
     import_assume(compose->import,
                   tr(compose->import->language,
                      "Only one of %s and %s serves at a time, and the model uses the first.",
@@ -406,16 +408,16 @@ static void idle_color_drop(struct compose *compose, uint32_t green)
 }
 
 /* A proxy whose configuration is not in the repository is most likely in front of the app. */
-static void proxy_guess(struct compose *compose, struct compose_service *proxy)
+static void guess_proxy_target(struct compose *compose, struct compose_service *proxy)
 {
     const struct compose_service *app = NULL;
-    if (proxy->part != PART_BALANCER || proxy->use_count > 0 || proxy->nginx ||
+    if (proxy->type != PART_BALANCER || proxy->use_count > 0 || proxy->nginx ||
         !compose->import->project || !import_has(proxy->program, "nginx|caddy|haproxy|traefik") ||
         import_has_word(proxy->name, "frontend|front|ui|static"))
         return;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *other = &compose->services[i];
-        if (other->part != PART_SERVER || !other->spring || other->background ||
+        if (other->type != PART_SERVER || !other->spring || other->background ||
             (app && !compose_are_alike(compose, app, other)))
             continue;
         app = other;
@@ -431,11 +433,11 @@ static void proxy_guess(struct compose *compose, struct compose_service *proxy)
 
 /* If a project has only one app service and it runs a prebuilt image, that image is assumed to
  * be built from the project's Dockerfile. */
-static void dockerfile_guess(struct compose *compose)
+static void guess_dockerfile(struct compose *compose)
 {
     struct compose_service *only = NULL;
     for (uint32_t i = 0; i < compose->service_count; i++) {
-        if (compose->services[i].part != PART_SERVER)
+        if (compose->services[i].type != PART_SERVER)
             continue;
         if (only)
             return;
@@ -449,12 +451,12 @@ static void read_declared_dependencies(struct compose *compose, struct compose_s
 {
     read_dependency_list(compose, service, "depends_on", USE_DEPENDS_ON);
     read_dependency_list(compose, service, "links", USE_DEPENDS_ON | USE_NAMES | USE_LIKELY);
-    environment_take(compose, service);
-    compose_hosts_take(compose, service, service->command, false, USE_NAMES,
-                       compose_source(compose, service, "command"));
-    if (service->part == PART_BALANCER)
+    follow_environment(compose, service);
+    compose_use_named_hosts(compose, service, service->command, false, USE_NAMES,
+                            compose_source(compose, service, "command"));
+    if (service->type == PART_BALANCER)
         read_proxy_backends(compose, service);
-    if (service->part == PART_SERVER && !service->spring && service->use_count == 0)
+    if (service->type == PART_SERVER && !service->spring && service->use_count == 0)
         read_forwarding_rules(compose, service);
     if (runs_once(compose, service))
         mark_one_off_job(service);
@@ -463,40 +465,40 @@ static void read_declared_dependencies(struct compose *compose, struct compose_s
 void uses_read(struct compose *compose)
 {
     uint32_t declared = compose->service_count;
-    dockerfile_guess(compose);
+    guess_dockerfile(compose);
     compose_jobs_find(compose);
     for (unsigned pass = 0; pass < 3; pass++)
         for (uint32_t i = 0; i < declared; i++) {
             struct compose_service *service = &compose->services[i];
-            const char *before = service_enter(compose, service);
+            const char *previous_file = service_enter(compose, service);
             if (pass == 0)
                 read_declared_dependencies(compose, service);
-            else if (pass == 1 && service->part == PART_SERVER)
+            else if (pass == 1 && service->type == PART_SERVER)
                 compose_backends_find(compose, service);
             else if (pass == 2 && service->nginx)
                 compose_upstreams_find(compose, service);
             else if (pass == 2 && compose_is_gateway(service))
-                gateway_guess(compose, service);
-            document_leave(compose, before);
+                guess_gateway_targets(compose, service);
+            document_leave(compose, previous_file);
         }
     for (uint32_t i = 0; i < declared; i++) {
         compose_start_order_drop(compose, &compose->services[i]);
-        idle_color_drop(compose, i);
+        drop_idle_color(compose, i);
     }
     for (uint32_t i = 0; i < compose->service_count; i++) {
-        proxy_guess(compose, &compose->services[i]);
+        guess_proxy_target(compose, &compose->services[i]);
         inherit_job_dependencies(compose, &compose->services[i]);
         drop_reverse_dependencies(compose, i);
     }
-    database_guess(compose);
+    guess_database(compose);
     for (uint32_t i = 0; i < compose->service_count; i++)
         for (uint32_t j = 0; j < compose->services[i].use_count; j++)
-            compose->services[compose->services[i].uses[j].service].used +=
-                compose->services[i].part != PART_BESIDE &&
-                compose->services[i].part != PART_MONITOR;
+            compose->services[compose->services[i].uses[j].service].user_count +=
+                compose->services[i].type != PART_BESIDE &&
+                compose->services[i].type != PART_MONITOR;
     /* An app that no file deploys has a port, and users connect to it unless another app calls
      * it. */
     for (struct compose_service *app = compose->services; app < compose->services + declared; app++)
-        app->published = app->published || (app->is_outside && app->used == 0 && !app->background &&
-                                            !compose_is_registry(app));
+        app->published = app->published || (app->is_external && app->user_count == 0 &&
+                                            !app->background && !compose_is_registry(app));
 }

@@ -30,22 +30,22 @@ const struct compose_document *document_of(const struct compose *compose, yaml_v
 
 const char *document_enter(const struct compose *compose, yaml_value value)
 {
-    const char *before = compose->import->file;
+    const char *previous_file = compose->import->file;
     compose->import->file = document_of(compose, value)->path;
-    return before;
+    return previous_file;
 }
 
-void document_leave(const struct compose *compose, const char *before)
+void document_leave(const struct compose *compose, const char *previous_file)
 {
-    compose->import->file = before;
+    compose->import->file = previous_file;
 }
 
-static char *joined(const char *folder, const char *path)
+static char *concatenate(const char *folder, const char *path)
 {
     size_t bytes = strlen(folder) + strlen(path) + 1;
-    char *both = xmalloc(bytes);
-    snprintf(both, bytes, "%s%s", folder, path);
-    return both;
+    char *result = xmalloc(bytes);
+    snprintf(result, bytes, "%s%s", folder, path);
+    return result;
 }
 
 /* Returns true if the path has a ".." component. */
@@ -57,49 +57,51 @@ static bool has_parent_component(const char *path)
     return false;
 }
 
-char *document_path(const struct compose *compose, yaml_value value, const char *named)
+char *document_path(const struct compose *compose, yaml_value value, const char *relative_path)
 {
     const struct import *import = compose->import;
     /* `docker compose config` prints absolute paths, which may be read below the current folder. */
-    char *here = named[0] == '/' && strcmp(compose->documents[0]->path, "-") == 0
-                     ? realpath(".", NULL)
-                     : NULL;
-    bool is_below =
-        here && here[1] && strncmp(named, here, strlen(here)) == 0 && path_is_below(here, named);
-    named += is_below ? strlen(here) + (named[strlen(here)] == '/') : 0;
-    free(here);
-    if (is_below && !named[0])
-        named = ".";
+    char *current_folder = relative_path[0] == '/' && strcmp(compose->documents[0]->path, "-") == 0
+                               ? realpath(".", NULL)
+                               : NULL;
+    bool is_below = current_folder && current_folder[1] &&
+                    strncmp(relative_path, current_folder, strlen(current_folder)) == 0 &&
+                    path_is_below(current_folder, relative_path);
+    relative_path +=
+        is_below ? strlen(current_folder) + (relative_path[strlen(current_folder)] == '/') : 0;
+    free(current_folder);
+    if (is_below && !relative_path[0])
+        relative_path = ".";
     /* An untrusted compose file must not be able to read arbitrary files on this computer. */
-    if (named[0] == 0 || named[0] == '/' || named[0] == '~' ||
-        (has_parent_component(named) && !import->project))
+    if (relative_path[0] == 0 || relative_path[0] == '/' || relative_path[0] == '~' ||
+        (has_parent_component(relative_path) && !import->project))
         return NULL;
     if (import->project) /* import_is_file keeps it inside the project. */
-        return path_join(document_of(compose, value)->folder, named);
-    while (strncmp(named, "./", 2) == 0)
-        named += 1 + strspn(named + 1, "/");
-    return joined(document_of(compose, value)->folder, named);
+        return path_join(document_of(compose, value)->folder, relative_path);
+    while (strncmp(relative_path, "./", 2) == 0)
+        relative_path += 1 + strspn(relative_path + 1, "/");
+    return concatenate(document_of(compose, value)->folder, relative_path);
 }
 
-void document_missing(const struct compose *compose, yaml_value value, const char *name,
-                      const char *path)
+void document_report_missing(const struct compose *compose, yaml_value value, const char *name,
+                             const char *path)
 {
-    char en[400], ko[400];
+    char en[400], korean[400];
     snprintf(en, sizeof en, "`%.200s` was not found next to this file, so its settings are missing",
              path);
-    snprintf(ko, sizeof ko, "같은 폴더에 `%.200s` 파일이 없어 해당 설정을 가져오지 못했습니다",
-             path);
-    compose_report_skipped(compose, yaml_line(compose->yaml, value), name, en, ko);
+    snprintf(korean, sizeof korean,
+             "같은 폴더에 `%.200s` 파일이 없어 해당 설정을 가져오지 못했습니다", path);
+    compose_report_skipped(compose, yaml_line(compose->yaml, value), name, en, korean);
 }
 
 static bool validate_document_text(const struct compose *compose, const char *path, char *text,
                                    size_t bytes)
 {
-    const char *before = compose->import->file;
+    const char *previous_file = compose->import->file;
     compose->import->file = path;
-    bool good = import_validate_text(compose->import, text, bytes);
-    compose->import->file = before;
-    return good;
+    bool ok = import_validate_text(compose->import, text, bytes);
+    compose->import->file = previous_file;
+    return ok;
 }
 
 char *document_text(const struct compose *compose, yaml_value value, const char *name,
@@ -110,7 +112,7 @@ char *document_text(const struct compose *compose, yaml_value value, const char 
     size_t bytes;
     if (!import_is_file(import, path)) {
         if (!silent && !import_skips_link(import, path))
-            document_missing(compose, value, name, path);
+            document_report_missing(compose, value, name, path);
         return NULL;
     }
     char *text = text_file_read(path, &bytes, &error);
@@ -128,7 +130,7 @@ char *document_text(const struct compose *compose, yaml_value value, const char 
 
 /* The context for expanding ${NAME} in a document's values. The first use of each variable from
  * the user's shell is noted in a comment. */
-struct change {
+struct expansion_context {
     struct compose *compose;
     struct variables *variables;
     uint32_t line;
@@ -136,72 +138,72 @@ struct change {
 
 static void note_shell_variable(void *user, const char *name, const char *value)
 {
-    struct change *expansion = user;
+    struct expansion_context *expansion = user;
     struct compose *compose = expansion->compose;
-    bool ko = compose->import->language == LANGUAGE_KO;
-    char shown[140];
+    bool is_korean = compose->import->language == LANGUAGE_KO;
+    char reference[140];
     /* A path has no effect on the model. */
-    if (value[0] == '/' || variables_find(&compose->told, name))
+    if (value[0] == '/' || variables_find(&compose->noted_variables, name))
         return;
-    variables_add(&compose->told, name, "");
-    snprintf(shown, sizeof shown, "${%s}", name);
-    import_changed(compose->import, expansion->line, shown,
-                   ko ? "현재 셸의 환경 변수 값을 사용했습니다"
-                      : "the value comes from your shell's environment");
+    variables_add(&compose->noted_variables, name, "");
+    snprintf(reference, sizeof reference, "${%s}", name);
+    import_note_changed_line(compose->import, expansion->line, reference,
+                             is_korean ? "현재 셸의 환경 변수 값을 사용했습니다"
+                                       : "the value comes from your shell's environment");
 }
 
 /* A review continues without the value, because a repository rarely contains its secrets. */
 static void reject_missing_variable(void *user, const char *name)
 {
-    const struct change *expansion = user;
+    const struct expansion_context *expansion = user;
     if (!expansion->compose->import->project)
-        import_refuse(expansion->compose->import, expansion->line, ERROR_COMPOSE_REQUIRED, name);
+        import_reject(expansion->compose->import, expansion->line, ERROR_COMPOSE_REQUIRED, name);
 }
 
 static char *expand_document_value(void *user, const char *text, uint32_t line)
 {
-    struct change *expansion = user;
+    struct expansion_context *expansion = user;
     expansion->line = line;
     return variables_expand(expansion->variables, text);
 }
 
 /* Parses the text and appends it to the documents. Returns false after reporting an error with
  * import_report_error. */
-static bool document_add(struct compose *compose, const struct compose_document *wanted,
+static bool add_document(struct compose *compose, const struct compose_document *prototype,
                          const char *text)
 {
     struct compose_document *document = xmalloc(sizeof *document);
     compose->documents = plan_grow_array(compose->documents, compose->document_count,
                                          sizeof(struct compose_document *));
-    *document = *wanted;
+    *document = *prototype;
     compose->documents[compose->document_count++] = document;
-    const char *before = compose->import->file;
+    const char *previous_file = compose->import->file;
     compose->import->file = document->path;
-    bool good = true;
+    bool ok = true;
     if (compose->yaml)
-        good = yaml_add(compose->yaml, text, &document->root);
+        ok = yaml_add(compose->yaml, text, &document->root);
     else
-        good = (compose->yaml = yaml_open(compose->import, text)) != NULL;
-    if (compose->document_count == 1 && good)
+        ok = (compose->yaml = yaml_open(compose->import, text)) != NULL;
+    if (compose->document_count == 1 && ok)
         document->root = yaml_root(compose->yaml);
-    if (good) {
-        struct change expansion = {.compose = compose, .variables = document->variables};
-        document->variables->from_shell = note_shell_variable;
-        document->variables->missing = reject_missing_variable;
+    if (ok) {
+        struct expansion_context expansion = {.compose = compose, .variables = document->variables};
+        document->variables->on_shell_value = note_shell_variable;
+        document->variables->on_missing = reject_missing_variable;
         document->variables->user = &expansion;
-        yaml_change(compose->yaml, document->root, expand_document_value, &expansion);
-        document->variables->from_shell = NULL;
-        document->variables->missing = NULL;
+        yaml_transform_scalars(compose->yaml, document->root, expand_document_value, &expansion);
+        document->variables->on_shell_value = NULL;
+        document->variables->on_missing = NULL;
     }
-    compose->import->file = before;
-    return good;
+    compose->import->file = previous_file;
+    return ok;
 }
 
 static struct variables *variables_new(const struct variables *outer)
 {
     struct variables *variables = xcalloc(1, sizeof *variables);
     variables->outer = outer;
-    variables->shell = true;
+    variables->uses_shell = true;
     return variables;
 }
 
@@ -227,8 +229,8 @@ static void env_read(const struct compose *compose, yaml_value value, struct var
 static void read_adjacent_env_file(const struct compose *compose,
                                    const struct compose_document *document)
 {
-    char *path = joined(document->folder, ".env");
-    char *example = joined(path, ".example");
+    char *path = concatenate(document->folder, ".env");
+    char *example = concatenate(path, ".example");
     bool uses_example = compose->import->project && !import_is_file(compose->import, path) &&
                         import_is_file(compose->import, example);
     env_read(compose, 0, document->variables, uses_example ? example : path, true);
@@ -241,7 +243,7 @@ static void read_adjacent_env_file(const struct compose *compose,
     free(path);
 }
 
-static const struct compose_document *document_find(const struct compose *compose, const char *path)
+static const struct compose_document *find_document(const struct compose *compose, const char *path)
 {
     for (uint32_t i = 0; i < compose->document_count; i++)
         if (strcmp(compose->documents[i]->path, path) == 0)
@@ -264,8 +266,8 @@ static bool is_too_deep(const struct compose *compose, yaml_value value, const c
 
 /* Loads the file that `value` names. `include` is its entry in the include list, or 0 for
  * `extends`. Returns NULL, after reporting it, if the file cannot be read. */
-static const struct compose_document *document_load(struct compose *compose, yaml_value value,
-                                                    const char *named, yaml_value include);
+static const struct compose_document *load_document(struct compose *compose, yaml_value value,
+                                                    const char *relative_path, yaml_value include);
 
 /* --- include ---------------------------------------------------------------------------------- */
 
@@ -282,15 +284,15 @@ static const char *text_at(const struct yaml *yaml, yaml_value value, uint32_t i
     return item ? yaml_text(yaml, item) : NULL;
 }
 
-static void includes_read(struct compose *compose, yaml_value root)
+static void read_includes(struct compose *compose, yaml_value root)
 {
     struct yaml *yaml = compose->yaml;
     yaml_value list = root ? yaml_at(yaml, root, "include") : 0;
     for (yaml_value i = list ? yaml_first(yaml, list) : 0; i; i = yaml_next(yaml, i)) {
         yaml_value paths = yaml_is_map(yaml, i) ? yaml_at(yaml, i, "path") : i;
-        const char *named;
-        for (uint32_t j = 0; (named = text_at(yaml, paths, j)) != NULL; j++)
-            document_load(compose, i, named, i);
+        const char *relative_path;
+        for (uint32_t j = 0; (relative_path = text_at(yaml, paths, j)) != NULL; j++)
+            load_document(compose, i, relative_path, i);
     }
 }
 
@@ -300,42 +302,43 @@ static void apply_include_options(const struct compose *compose, struct compose_
                                   yaml_value include)
 {
     const struct yaml *yaml = compose->yaml;
-    bool map = yaml_is_map(yaml, include);
-    const char *folder = map ? yaml_text(yaml, yaml_at(yaml, include, "project_directory")) : NULL;
-    yaml_value files = map ? yaml_at(yaml, include, "env_file") : 0;
+    bool is_map = yaml_is_map(yaml, include);
+    const char *folder =
+        is_map ? yaml_text(yaml, yaml_at(yaml, include, "project_directory")) : NULL;
+    yaml_value files = is_map ? yaml_at(yaml, include, "env_file") : 0;
     char *path = folder ? document_path(compose, include, folder) : NULL;
     if (path) {
         free(document->folder);
-        document->folder = joined(path, path[0] && path[strlen(path) - 1] != '/' ? "/" : "");
+        document->folder = concatenate(path, path[0] && path[strlen(path) - 1] != '/' ? "/" : "");
         free(path);
     }
-    const char *named;
-    for (uint32_t i = 0; (named = text_at(yaml, files, i)) != NULL; i++) {
-        char *file = document_path(compose, include, named);
+    const char *relative_path;
+    for (uint32_t i = 0; (relative_path = text_at(yaml, files, i)) != NULL; i++) {
+        char *file = document_path(compose, include, relative_path);
         if (file)
             env_read(compose, include, document->variables, file, false);
         else
-            document_missing(compose, include, "env_file", named);
+            document_report_missing(compose, include, "env_file", relative_path);
         free(file);
     }
     if (!files)
         read_adjacent_env_file(compose, document);
 }
 
-static const struct compose_document *document_load(struct compose *compose, yaml_value value,
-                                                    const char *named, yaml_value include)
+static const struct compose_document *load_document(struct compose *compose, yaml_value value,
+                                                    const char *relative_path, yaml_value include)
 {
     const struct compose_document *from = document_of(compose, value), *found = NULL;
     const char *key = include ? "include" : "extends";
-    char *path = document_path(compose, value, named);
-    const char *before = document_enter(compose, value);
+    char *path = document_path(compose, value, relative_path);
+    const char *previous_file = document_enter(compose, value);
     if (!path)
-        document_missing(compose, value, key, named);
+        document_report_missing(compose, value, key, relative_path);
     else
-        found = document_find(compose, path);
+        found = find_document(compose, path);
     bool is_new = path && !found && !is_too_deep(compose, value, path, from->depth + 1);
     char *text = is_new ? document_text(compose, value, key, path, false) : NULL;
-    document_leave(compose, before);
+    document_leave(compose, previous_file);
     if (text) {
         struct compose_document document = {.path = path,
                                             .folder = folder_of(path),
@@ -345,10 +348,10 @@ static const struct compose_document *document_load(struct compose *compose, yam
         path = NULL;
         if (include)
             apply_include_options(compose, &document, include);
-        if (document_add(compose, &document, text)) {
+        if (add_document(compose, &document, text)) {
             found = compose->documents[compose->document_count - 1];
             if (include)
-                includes_read(compose, found->root);
+                read_includes(compose, found->root);
         }
     }
     free(text);
@@ -374,14 +377,14 @@ yaml_value document_base(struct compose *compose, yaml_value service, const char
 {
     const struct yaml *yaml = compose->yaml;
     yaml_value extends = yaml_at(yaml, service, "extends");
-    bool map = yaml_is_map(yaml, extends);
+    bool is_map = yaml_is_map(yaml, extends);
     const char *base =
-        extends ? yaml_text(yaml, map ? yaml_at(yaml, extends, "service") : extends) : NULL;
-    const char *file = map ? yaml_text(yaml, yaml_at(yaml, extends, "file")) : NULL;
+        extends ? yaml_text(yaml, is_map ? yaml_at(yaml, extends, "service") : extends) : NULL;
+    const char *file = is_map ? yaml_text(yaml, yaml_at(yaml, extends, "file")) : NULL;
     if (!base)
         return 0;
     const struct compose_document *document =
-        file ? document_load(compose, extends, file, 0) : document_of(compose, service);
+        file ? load_document(compose, extends, file, 0) : document_of(compose, service);
     yaml_value services = document ? document_services(compose, document->root) : 0;
     yaml_value found = services ? yaml_at(yaml, services, base) : 0;
     if (document && !found)
@@ -440,28 +443,28 @@ static void add_top_level_document(struct compose *compose, const char *path, co
     uint32_t index = compose->document_count;
     if (reads_env)
         read_adjacent_env_file(compose, &document);
-    if (document_add(compose, &document, text))
-        includes_read(compose, compose->documents[index]->root);
+    if (add_document(compose, &document, text))
+        read_includes(compose, compose->documents[index]->root);
 }
 
 bool documents_open(struct compose *compose, const char *text)
 {
     const struct import *import = compose->import;
     add_top_level_document(compose, import->file, text ? text : "", text != NULL);
-    for (uint32_t i = 0; text && i < import->more_files.count && import->wrong == 0; i++) {
+    for (uint32_t i = 0; text && i < import->more_files.count && import->error_count == 0; i++) {
         const char *path = import->more_files.rows[i].name;
         struct error error;
         size_t bytes;
-        char *more = text_file_read(path, &bytes, &error);
-        if (!more)
+        char *extra_text = text_file_read(path, &bytes, &error);
+        if (!extra_text)
             import_report_error(compose->import, 1, 1, &error);
         import_file_read(compose->import, path);
-        if (more && !is_too_deep(compose, 0, path, 0) &&
-            validate_document_text(compose, path, more, bytes))
-            add_top_level_document(compose, path, more, true);
-        free(more);
+        if (extra_text && !is_too_deep(compose, 0, path, 0) &&
+            validate_document_text(compose, path, extra_text, bytes))
+            add_top_level_document(compose, path, extra_text, true);
+        free(extra_text);
     }
-    return import->wrong == 0;
+    return import->error_count == 0;
 }
 
 void documents_close(struct compose *compose)
@@ -475,7 +478,7 @@ void documents_close(struct compose *compose)
         free(document);
     }
     free(compose->documents);
-    variables_free(&compose->told);
+    variables_free(&compose->noted_variables);
     variables_free(&compose->env_files);
     if (compose->yaml)
         yaml_close(compose->yaml);

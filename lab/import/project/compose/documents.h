@@ -38,7 +38,7 @@ const struct compose_document *document_of(const struct compose *compose, yaml_v
 /* Makes later comments and errors refer to the file that contains this value. Returns the
  * previous file name, to be passed to document_leave. */
 const char *document_enter(const struct compose *compose, yaml_value value);
-void document_leave(const struct compose *compose, const char *before);
+void document_leave(const struct compose *compose, const char *previous_file);
 
 /* Returns the service that this one extends, which may be in another file, or 0 if there is
  * none. If a base is named but cannot be used, a comment in the world explains why. */
@@ -46,11 +46,11 @@ yaml_value document_base(struct compose *compose, yaml_value service, const char
 
 /* Resolves a path named in the file that contains `value`. The caller frees the result. Returns
  * NULL if the path leads out of that file's folder, or out of the project if there is one. */
-char *document_path(const struct compose *compose, yaml_value value, const char *named);
+char *document_path(const struct compose *compose, yaml_value value, const char *relative_path);
 
 /* Writes a comment that the file which `value` refers to is missing. */
-void document_missing(const struct compose *compose, yaml_value value, const char *name,
-                      const char *path);
+void document_report_missing(const struct compose *compose, yaml_value value, const char *name,
+                             const char *path);
 
 /* Reads a file that `value` names, and the caller frees the text. Returns NULL if the file is
  * missing, which is noted in a comment unless `silent` is set, or if import_report_error reported

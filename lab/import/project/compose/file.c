@@ -22,19 +22,19 @@ static const struct {
 #include "lab/import/project/compose/images.def"
 };
 
-static const char *const profile[LANGUAGES] = {
+static const char *const inactive_profile_reason[LANGUAGES] = {
     "its profile is not active; select it with --profile",
     "활성화되지 않은 profile의 서비스입니다. --profile로 선택하세요"};
 
-enum beside {
+enum skip_reason {
 #define BESIDE(id, en, ko) BESIDE_##id,
 #include "lab/import/project/compose/images.def"
 };
 
 static const struct {
     const char *name;
-    enum compose_part part;
-    enum beside beside;
+    enum compose_service_type type;
+    enum skip_reason skip_reason;
 } images[] = {
 #define IMAGE(name, part, beside) {name, PART_##part, BESIDE_##beside},
 #include "lab/import/project/compose/images.def"
@@ -61,9 +61,9 @@ struct source_line compose_source(const struct compose *compose,
 
 const char *service_enter(const struct compose *compose, const struct compose_service *service)
 {
-    const char *before = compose->import->file;
+    const char *previous_file = compose->import->file;
     compose->import->file = service->source.file;
-    return before;
+    return previous_file;
 }
 
 bool compose_publishes(const struct compose *compose, const struct compose_service *service,
@@ -82,8 +82,8 @@ bool compose_publishes(const struct compose *compose, const struct compose_servi
     return false;
 }
 
-static const char *word_at(const struct compose *compose, const struct compose_service *service,
-                           const char *key)
+static const char *text_at_key(const struct compose *compose, const struct compose_service *service,
+                               const char *key)
 {
     const char *text = yaml_text(compose->yaml, compose_at(compose, service, key));
     return text ? text : "";
@@ -122,11 +122,11 @@ void compose_host_add(struct compose_service *service, const char *host)
     service->hosts[service->host_count++] = xstrdup(host);
 }
 
-static void hosts_read(const struct compose *compose, struct compose_service *service)
+static void read_host_names(const struct compose *compose, struct compose_service *service)
 {
     const struct yaml *yaml = compose->yaml;
-    compose_host_add(service, word_at(compose, service, "container_name"));
-    compose_host_add(service, word_at(compose, service, "hostname"));
+    compose_host_add(service, text_at_key(compose, service, "container_name"));
+    compose_host_add(service, text_at_key(compose, service, "hostname"));
     for (yaml_value i = yaml_first(yaml, compose_at(compose, service, "networks")); i;
          i = yaml_next(yaml, i)) {
         compose_host_add(service, yaml_text(yaml, yaml_at(yaml, i, "ipv4_address")));
@@ -140,7 +140,7 @@ static void hosts_read(const struct compose *compose, struct compose_service *se
 
 /* Returns the row with exactly this name, or else the first wildcard row with a word that occurs
  * in the name. Returns -1 if there is none. */
-static int image_find(const char *program)
+static int find_image(const char *program)
 {
     for (int i = 0; i < IMAGES; i++)
         if (strcmp(images[i].name, program) == 0)
@@ -165,52 +165,52 @@ static void set_program_from_image(struct compose_service *service, const char *
  * it. */
 static int image_by_name(const struct compose_service *service)
 {
-    char own[64];
-    snprintf(own, sizeof own, "%s", service->name);
-    for (size_t bytes = strlen(own); bytes > 1 && strchr("0123456789-_", own[bytes - 1]); bytes--)
-        own[bytes - 1] = 0;
-    int row = image_find(own);
-    if (row >= 0 && images[row].part == PART_BESIDE && service->base[0])
+    char stem[64];
+    snprintf(stem, sizeof stem, "%s", service->name);
+    for (size_t bytes = strlen(stem); bytes > 1 && strchr("0123456789-_", stem[bytes - 1]); bytes--)
+        stem[bytes - 1] = 0;
+    int row = find_image(stem);
+    if (row >= 0 && images[row].type == PART_BESIDE && service->base[0])
         return -1;
-    return row >= 0 && (images[row].name[0] != '*' || images[row].part == PART_SENTINEL) ? row : -1;
+    return row >= 0 && (images[row].name[0] != '*' || images[row].type == PART_SENTINEL) ? row : -1;
 }
 
 bool compose_is_stock_image(const char *image)
 {
     struct compose_service service = {0};
     set_program_from_image(&service, image);
-    return image_find(service.program) >= 0;
+    return find_image(service.program) >= 0;
 }
 
 void compose_identify(struct compose_service *service)
 {
     const char *image = service->image;
     set_program_from_image(service, service->base);
-    int row = image_find(service->program);
-    if (row >= 0 && images[row].part == PART_STORE && import_has_word(service->name, "sentinel"))
-        row = image_find("redis-sentinel");
+    int row = find_image(service->program);
+    if (row >= 0 && images[row].type == PART_STORE && import_has_word(service->name, "sentinel"))
+        row = find_image("redis-sentinel");
     if (row < 0) {
         set_program_from_image(service, image);
-        row = image[0] ? image_find(service->program) : image_by_name(service);
+        row = image[0] ? find_image(service->program) : image_by_name(service);
     }
     /* A database image under the project's own name still takes the official image's variables. */
     if (row < 0 && image[0] && import_has_word(service->name, "db|database") &&
         !import_has_word(service->name, "api|service|app|admin|ui|init|migrate|migration"))
-        row = variables_find(&service->environment, "POSTGRES_PASSWORD") ? image_find("postgres")
-              : variables_find(&service->environment, "MYSQL_ROOT_PASSWORD") ? image_find("mysql")
+        row = variables_find(&service->environment, "POSTGRES_PASSWORD") ? find_image("postgres")
+              : variables_find(&service->environment, "MYSQL_ROOT_PASSWORD") ? find_image("mysql")
                                                                              : -1;
     if (row >= 0 && !service->program[0] && images[row].name[0] != '*')
         set_program_from_image(service, images[row].name);
-    service->part = row >= 0 ? images[row].part : PART_SERVER;
-    service->beside = skip_reasons[row >= 0 ? images[row].beside : BESIDE_NOTHING].words;
+    service->type = row >= 0 ? images[row].type : PART_SERVER;
+    service->skip_reason = skip_reasons[row >= 0 ? images[row].skip_reason : BESIDE_NOTHING].words;
     for (uint32_t i = 0; i < service->mount_count && row < 0; i++)
         if (import_has(service->mounts[i].target, "/haproxy.cfg")) {
-            service->part = PART_BALANCER;
+            service->type = PART_BALANCER;
             set_program_from_image(service, "haproxy");
         }
-    if (service->part == PART_STORE &&
+    if (service->type == PART_STORE &&
         import_has(service->command, "redis-sentinel|valkey-sentinel|--sentinel"))
-        service->part = PART_SENTINEL;
+        service->type = PART_SENTINEL;
 }
 
 /* Reads deploy.replicas, or `scale` in older files. */
@@ -221,10 +221,10 @@ static void replicas_read(const struct compose *compose, struct compose_service 
     replicas = replicas ? replicas : compose_at(compose, service, "scale");
     const char *text = yaml_text(yaml, replicas);
     unsigned long count = text ? strtoul(text, NULL, 10) : 1;
-    service->replicas = count < REPLICAS_MOST ? (uint32_t)count : REPLICAS_MOST;
+    service->replicas = count < REPLICAS_MAX ? (uint32_t)count : REPLICAS_MAX;
     if (yaml_merge_of(yaml, service->levels[0]) == YAML_RESETS)
         service->replicas = 0;
-    if (count > REPLICAS_MOST)
+    if (count > REPLICAS_MAX)
         compose_report_skipped(compose, yaml_line(yaml, replicas), service->name,
                                "only 16 replicas were imported, which is the load balancer's limit",
                                "로드 밸런서의 한도에 맞춰 레플리카를 16개만 가져왔습니다");
@@ -233,23 +233,24 @@ static void replicas_read(const struct compose *compose, struct compose_service 
 void compose_reserve(struct compose *compose, uint32_t count)
 {
     enum { IMPLIED_MAX = 64 };
-    compose->service_room = compose->service_count + count + IMPLIED_MAX;
+    compose->service_capacity = compose->service_count + count + IMPLIED_MAX;
     compose->services =
-        xrealloc(compose->services, compose->service_room * sizeof *compose->services);
+        xrealloc(compose->services, compose->service_capacity * sizeof *compose->services);
 }
 
 struct compose_service *compose_service_add(struct compose *compose, const char *name,
-                                            enum compose_part part, struct source_line source)
+                                            enum compose_service_type type,
+                                            struct source_line source)
 {
-    if (compose->service_count == compose->service_room)
+    if (compose->service_count == compose->service_capacity)
         return NULL;
     struct compose_service *service = &compose->services[compose->service_count++];
     *service = (struct compose_service){.import = compose->import,
                                         .name = xstrdup(name),
-                                        .part = part,
+                                        .type = type,
                                         .source = source,
                                         .line = source.line,
-                                        .is_outside = true,
+                                        .is_external = true,
                                         .image = "",
                                         .working_directory = "",
                                         .command = xstrdup(""),
@@ -281,9 +282,9 @@ static bool is_started(const struct compose *compose, const struct compose_servi
     return first == 0;
 }
 
-static void service_read(struct compose *compose, struct compose_service *service)
+static void read_service(struct compose *compose, struct compose_service *service)
 {
-    const char *before = service_enter(compose, service);
+    const char *previous_file = service_enter(compose, service);
     /* The list grows during the loop, so a base that extends another is followed too. */
     for (uint32_t i = 0; i < service->level_count && service->level_count < COMPOSE_MAX_DEFINITIONS;
          i++) {
@@ -293,9 +294,9 @@ static void service_read(struct compose *compose, struct compose_service *servic
         else if (yaml_at(compose->yaml, service->levels[i], "extends"))
             service->unread_definition = compose_source(compose, service, "extends");
     }
-    service->image = word_at(compose, service, "image");
+    service->image = text_at_key(compose, service, "image");
     container_read(compose, service);
-    hosts_read(compose, service);
+    read_host_names(compose, service);
     compose_command_read(compose, service);
     mounts_read(compose, service);
     compose_identify(service);
@@ -303,10 +304,10 @@ static void service_read(struct compose *compose, struct compose_service *servic
     compose_volumes_read(compose, service);
     service->published = yaml_first(compose->yaml, compose_at(compose, service, "ports")) != 0;
     if (!is_started(compose, service)) {
-        service->part = PART_BESIDE;
-        service->beside = profile;
+        service->type = PART_BESIDE;
+        service->skip_reason = inactive_profile_reason;
     }
-    document_leave(compose, before);
+    document_leave(compose, previous_file);
 }
 
 /* A definition in a top file overrides the earlier ones, while one in an included file is a base.
@@ -334,11 +335,11 @@ static void definition_add(struct compose *compose, const struct compose_documen
     memmove(service->levels + at + 1, service->levels + at,
             (service->level_count++ - at) * sizeof value);
     service->levels[at] = value;
-    service->is_outside = false;
+    service->is_external = false;
 }
 
 /* Returns the number of definitions, and adds them if `adds` is set. */
-static uint32_t definitions_walk(struct compose *compose, bool adds)
+static uint32_t visit_definitions(struct compose *compose, bool adds)
 {
     const struct yaml *yaml = compose->yaml;
     uint32_t count = 0;
@@ -355,20 +356,20 @@ static uint32_t definitions_walk(struct compose *compose, bool adds)
     return count;
 }
 
-static void services_read(struct compose *compose)
+static void read_services(struct compose *compose)
 {
     bool has_image = false;
-    compose_reserve(compose, definitions_walk(compose, false));
-    definitions_walk(compose, true);
+    compose_reserve(compose, visit_definitions(compose, false));
+    visit_definitions(compose, true);
     for (struct compose_service *service = compose->services;
          service < compose->services + compose->service_count; service++) {
-        service_read(compose, service);
+        read_service(compose, service);
         has_image = has_image || compose_at(compose, service, "image") ||
                     compose_at(compose, service, "build") ||
                     compose_at(compose, service, "extends");
     }
-    if (!has_image && compose->service_count > 0 && compose->import->wrong == 0)
-        import_refuse(compose->import, compose->services[0].line, ERROR_COMPOSE_OVERLAY, NULL);
+    if (!has_image && compose->service_count > 0 && compose->import->error_count == 0)
+        import_reject(compose->import, compose->services[0].line, ERROR_COMPOSE_OVERLAY, NULL);
 }
 
 bool compose_read(struct compose *compose, struct import *import, struct plan *plan,
@@ -377,11 +378,11 @@ bool compose_read(struct compose *compose, struct import *import, struct plan *p
     *compose = (struct compose){.import = import, .plan = plan, .world = import->world};
     if (!documents_open(compose, read ? NULL : import->text))
         return false;
-    (read ? read : services_read)(compose);
+    (read ? read : read_services)(compose);
     for (uint32_t i = 0; import->project && i < compose->service_count; i++)
-        if (compose->services[i].context && import->wrong == 0)
+        if (compose->services[i].context && import->error_count == 0)
             project_unignore(import->project, import, compose->services[i].context);
-    if (import->wrong > 0)
+    if (import->error_count > 0)
         return false;
     compose_spring_attach(compose);
     uses_read(compose);

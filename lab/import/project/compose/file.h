@@ -10,13 +10,13 @@
 #include "lab/import/project/compose/volumes.h"
 #include "lab/import/common/plan.h"
 
-#define REPLICAS_MOST 16u /* The maximum number of servers that one balancer supports. */
-#define WAYS_MAX      8u
+#define REPLICAS_MAX        16u /* The maximum number of servers that one balancer supports. */
+#define EXTRA_BALANCERS_MAX 8u
 #define COMPOSE_MAX_DEFINITIONS                                                                    \
     16u /* Limits the definitions of one service, counting overrides and bases.                    \
          */
 
-enum compose_part {
+enum compose_service_type {
     PART_SERVER, /* Built from a Dockerfile, or an unknown image. */
     /* A data store, such as MongoDB or Elasticsearch, that is modeled as a server. */
     PART_STAND_IN,
@@ -45,7 +45,7 @@ enum compose_part {
 #define USE_LIKELY     64u  /* The address is not in the files, but this service fits it. */
 
 struct compose_use {
-    uint32_t service, how;
+    uint32_t service, flags;
     struct source_line source;
 };
 
@@ -68,10 +68,10 @@ struct compose_mount {
     char *source; /* NULL if it is outside the project's folder. */
     char *target;
     yaml_value value;
-    const char *text;         /* The content, if a ConfigMap or `configs` has it inline. */
-    struct source_line place; /* Where that text begins, or else where the mount is declared. */
-    bool copied;              /* Its Dockerfile copies it. */
-    bool read;                /* Its content was imported or is mentioned in a comment. */
+    const char *text;            /* The content, if a ConfigMap or `configs` has it inline. */
+    struct source_line location; /* Where that text begins, or else where the mount is declared. */
+    bool copied;                 /* Its Dockerfile copies it. */
+    bool is_consumed;            /* Its content was imported or is mentioned in a comment. */
 };
 
 struct compose_service {
@@ -85,8 +85,8 @@ struct compose_service {
     bool is_unmatched; /* It may run one of the project's apps, but nothing says which. */
     struct pod *pod;
     struct spring *spring;
-    bool is_outside; /* No deployment file declares it, but another service's settings imply it. */
-    bool forwards;   /* Its web server's configuration passes each request to another service. */
+    bool is_external; /* No deployment file declares it, but another service's settings imply it. */
+    bool forwards;    /* Its web server's configuration passes each request to another service. */
     bool has_failover; /* It is replicated in a way that the files do not describe. */
     const char *image;
     char base[128];             /* The image that its Dockerfile starts from, or "". */
@@ -98,9 +98,9 @@ struct compose_service {
     yaml_value levels[COMPOSE_MAX_DEFINITIONS];
     uint32_t level_count;
     struct variables environment; /* The container's environment. */
-    enum compose_part part;
-    const char *const *beside; /* Why it is not simulated, in each language. */
-    char program[64];          /* The last component of the image name, or "" for a built image. */
+    enum compose_service_type type;
+    const char *const *skip_reason; /* Why it is not simulated, in each language. */
+    char program[64]; /* The last component of the image name, or "" for a built image. */
     uint32_t replicas;
     bool published;  /* It publishes ports to the outside. */
     bool background; /* It runs background jobs and serves no requests. */
@@ -118,41 +118,42 @@ struct compose_service {
     struct nginx_site *nginx;                  /* Its parsed nginx configuration, or NULL. */
     struct compose_use *uses; /* The services that it uses, in order and without duplicates. */
     uint32_t use_count;
-    uint32_t used;                       /* The number of services that use it. */
+    uint32_t user_count;                 /* The number of services that use it. */
     bool in_primary_url, in_replica_url; /* Which DataSources of the apps point to it. */
 
     /* The remaining members are set while the world is generated. */
-    char address[PLAN_NAME];              /* The component name that callers use. */
-    char names[REPLICAS_MOST][PLAN_NAME]; /* The component names of its replicas. */
-    char machine[PLAN_NAME];              /* The machine of its last replica. */
-    char mix[640];                        /* For a gateway, the route= of its clients. */
-    uint32_t made; /* The number of components generated so far; 0 if it is not simulated. */
+    char address[PLAN_NAME_BYTES];             /* The component name that callers use. */
+    char names[REPLICAS_MAX][PLAN_NAME_BYTES]; /* The component names of its replicas. */
+    char machine[PLAN_NAME_BYTES];             /* The machine of its last replica. */
+    char mix[640];                             /* For a gateway, the route= of its clients. */
+    uint32_t
+        component_count; /* The number of components generated so far; 0 if it is not simulated. */
     /* `generation_started` prevents generating it twice. `is_omitted` means that it produced no
      * component, and a comment explains why. */
-    bool begun, none;
-    bool balances; /* It is also simulated as a balancer. */
-    bool called;   /* A server, worker or balancer in the world calls it. */
-    bool behind;   /* It is behind a balancer. */
-    bool at_start; /* A server calls it during startup. */
+    bool generation_started, is_omitted;
+    bool is_balancer;       /* It is also simulated as a balancer. */
+    bool is_called;         /* A server, worker or balancer in the world calls it. */
+    bool behind_balancer;   /* It is behind a balancer. */
+    bool called_at_startup; /* A server calls it during startup. */
 
     bool cluster; /* It is a Redis Cluster node. */
     bool has_client;
-    bool has_consumer;   /* It is a queue that a worker consumes from. */
-    bool works;          /* It is a worker that consumes from a queue. */
-    char standbys[256];  /* synchronous_standby_names, as written. */
-    uint32_t pools;      /* For PgBouncer, its database's index plus 1. */
-    uint32_t copies;     /* For a replica, its primary's index plus 1. */
-    uint32_t group;      /* For a cluster member, the first node's index plus 1. */
-    uint32_t stands_for; /* For an omitted proxy, the index plus 1 of the service behind it. */
-    uint32_t watches;    /* For a Sentinel, its Redis server's index plus 1. */
+    bool has_consumer;        /* It is a queue that a worker consumes from. */
+    bool is_worker;           /* It is a worker that consumes from a queue. */
+    char standbys[256];       /* synchronous_standby_names, as written. */
+    uint32_t pooled_database; /* For PgBouncer, its database's index plus 1. */
+    uint32_t primary;         /* For a replica, its primary's index plus 1. */
+    uint32_t group;           /* For a cluster member, the first node's index plus 1. */
+    uint32_t proxied_service; /* For an omitted proxy, the index plus 1 of the service behind it. */
+    uint32_t watched_redis;   /* For a Sentinel, its Redis server's index plus 1. */
     struct {
-        char name[PLAN_NAME];
-        const char *user;
+        char name[PLAN_NAME_BYTES];
+        const char *workload;
         /* The additional balancers of a proxy, for backends that are not interchangeable. */
-    } ways[WAYS_MAX];
-    uint32_t way_count;
+    } extra_balancers[EXTRA_BALANCERS_MAX];
+    uint32_t extra_balancer_count;
     /* The workload of a client of this service, such as "op=http", or NULL if it gets no client. */
-    const char *user;
+    const char *workload;
 };
 
 struct compose {
@@ -165,18 +166,19 @@ struct compose {
     struct compose_document **documents; /* The main compose file comes first. */
     uint32_t document_count;
     struct variables env_files; /* Keeps the paths to which variables point. */
-    struct variables told;      /* The shell variables that a comment has already mentioned. */
+    struct variables
+        noted_variables; /* The shell variables that a comment has already mentioned. */
     struct compose_service *services;
     /* The array does not move once its capacity is reserved. */
-    uint32_t service_count, service_room;
+    uint32_t service_count, service_capacity;
     struct yaml **manifests; /* Services point into them. */
     uint32_t manifest_count;
     struct spring_modules *modules;
     struct project *contexts; /* The sources of the build contexts, if there is no project. */
     /* The file name under which the import's text is read as Spring properties, or NULL. */
     const char *lone_properties;
-    char host[PLAN_NAME];                  /* The machine that all containers share, or "". */
-    bool has_visitors;                     /* An HTTP client has been generated. */
+    char host[PLAN_NAME_BYTES];            /* The machine that all containers share, or "". */
+    bool has_http_client;                  /* An HTTP client has been generated. */
     const struct compose_service *monitor; /* The generated monitor's service, or NULL. */
 };
 
@@ -188,7 +190,8 @@ bool compose_read(struct compose *compose, struct import *import, struct plan *p
 void compose_reserve(struct compose *compose, uint32_t count);
 /* Adds a service that runs outside the deployment.  Returns NULL if there is no room. */
 struct compose_service *compose_service_add(struct compose *compose, const char *name,
-                                            enum compose_part part, struct source_line source);
+                                            enum compose_service_type type,
+                                            struct source_line source);
 void compose_identify(
     struct compose_service *service);           /* Sets `type` and `program` from the image. */
 bool compose_is_stock_image(const char *image); /* A database, a proxy or a known tool. */
@@ -239,7 +242,7 @@ void compose_dockerfile_guess(struct compose *compose, struct compose_service *s
                               const char *folder);
 /* Adds a file or folder that is not in the project's folder.  `text` may be NULL. */
 struct compose_mount *compose_mount_inline(struct compose_service *service, const char *target,
-                                           const char *text, struct source_line place);
+                                           const char *text, struct source_line location);
 /* Returns the next mount after `after` (or the first) whose inline text fits the pattern, or NULL.
  */
 const struct compose_mount *compose_inline_next(const struct compose_service *service,
@@ -283,7 +286,7 @@ void compose_file_facts_add(const struct compose *compose, struct compose_servic
 void compose_jobs_find(struct compose *compose);
 /* Returns true if the source scan found endpoints in other apps but none in this one. */
 bool compose_lacks_endpoints(const struct compose *compose, const struct compose_service *service);
-bool compose_is_http_target(const struct compose_service *used);
+bool compose_is_http_target(const struct compose_service *user_count);
 /* Drops the dependencies between the user's own servers for which depends_on is the only
  * evidence. */
 void compose_start_order_drop(const struct compose *compose, struct compose_service *service);
@@ -299,11 +302,12 @@ void compose_host_network_use(struct compose *compose, struct compose_service *p
 void uses_read(struct compose *compose);
 /* Does nothing if `other` is negative or the service itself. */
 void compose_use_add(struct compose *compose, struct compose_service *service, int other,
-                     uint32_t how, struct source_line source);
+                     uint32_t flags, struct source_line source);
 /* Adds the services that a text names as hosts: redis:6379, //db/shop, user@db, --host=db. With
  * `accepts_bare_word`, a bare word counts too. Returns false if it names none. */
-bool compose_hosts_take(struct compose *compose, struct compose_service *service, const char *text,
-                        bool alone, uint32_t how, struct source_line source);
+bool compose_use_named_hosts(struct compose *compose, struct compose_service *service,
+                             const char *text, bool accepts_bare_word, uint32_t flags,
+                             struct source_line source);
 bool compose_is_gateway(const struct compose_service *service);
 bool compose_is_registry(const struct compose_service *service); /* A config or discovery server. */
 /* Returns the USE_ flags that describe how the service uses `other`, or 0 if it does not. */
@@ -313,12 +317,12 @@ bool compose_is_named(const struct compose *compose, const char *text, uint32_t 
 bool compose_is_sql(const struct compose_service *service); /* Includes PgBouncer. */
 /* Returns true if two services are interchangeable, such as web-1 and web-2 or two that run the
  * same image and command. */
-bool compose_are_alike(const struct compose *compose, const struct compose_service *one,
+bool compose_are_alike(const struct compose *compose, const struct compose_service *first,
                        const struct compose_service *other);
 
 /* Records an additional balancer of the service, together with the workload of its client. */
 void compose_add_extra_balancer(struct compose_service *service, const char *name,
-                                const char *user);
+                                const char *workload);
 
 /* Reports that something was left out of the world, with the reason in English and Korean. */
 void compose_report_skipped(const struct compose *compose, uint32_t line, const char *name,

@@ -5,36 +5,36 @@
 #include "lab/import/project/compose/world.h"
 #include "lab/import/formats/haproxy/file.h"
 
-bool compose_haproxy_is(const struct compose_service *service)
+bool compose_is_haproxy(const struct compose_service *service)
 {
-    return service->part == PART_BALANCER && import_has(service->program, "haproxy");
+    return service->type == PART_BALANCER && import_has(service->program, "haproxy");
 }
 
 /* Tries the path after -f, and then the default paths of the haproxy, haproxytech and Bitnami
  * images. */
 char *compose_haproxy_path(const struct compose *compose, const struct compose_service *service)
 {
-    static const char *const usual[] = {"/usr/local/etc/haproxy/haproxy.cfg",
-                                        "/bitnami/haproxy/conf/haproxy.cfg",
-                                        "/etc/haproxy/haproxy.cfg"};
+    static const char *const default_paths[] = {"/usr/local/etc/haproxy/haproxy.cfg",
+                                                "/bitnami/haproxy/conf/haproxy.cfg",
+                                                "/etc/haproxy/haproxy.cfg"};
     char *found = NULL;
     uint32_t count;
-    if (!compose_haproxy_is(service))
+    if (!compose_is_haproxy(service))
         return NULL;
     struct flag *flags = compose_split_command(compose, service, &count);
     for (uint32_t i = 0; i + 1 < count && !found; i++)
-        if (strcmp(flags[i].words, "-f") == 0)
-            found = compose_mounted(service, flags[i + 1].words);
+        if (strcmp(flags[i].text, "-f") == 0)
+            found = compose_mounted(service, flags[i + 1].text);
     flags_free(flags, count);
-    for (size_t i = 0; i < sizeof usual / sizeof usual[0] && !found; i++)
-        found = compose_mounted(service, usual[i]);
+    for (size_t i = 0; i < sizeof default_paths / sizeof default_paths[0] && !found; i++)
+        found = compose_mounted(service, default_paths[i]);
     return found;
 }
 
 static bool is_known(const struct haproxy_site *site, const char *address)
 {
-    for (uint32_t i = 0; i < site->part_count; i++)
-        if (strcmp(site->parts[i].address, address) == 0)
+    for (uint32_t i = 0; i < site->component_count; i++)
+        if (strcmp(site->components[i].address, address) == 0)
             return true;
     return false;
 }
@@ -47,28 +47,30 @@ static void add_haproxy_backends(struct compose *compose, const struct compose_s
     if (found < 0 || &compose->services[found] == balancer || is_known(site, address))
         return;
     struct compose_service *service = &compose->services[found];
-    bool web = service->part == PART_SERVER || service->part == PART_STAND_IN ||
-               (service->part == PART_BALANCER && !service->balances);
-    service->called = service->behind = true;
-    for (uint32_t i = 0; i < (service->made > 0 ? service->made : 1); i++) {
-        site->parts = plan_grow_array(site->parts, site->part_count, sizeof *site->parts);
-        struct haproxy_part *part = &site->parts[site->part_count++];
-        part->store = service->part == PART_STORE;
-        part->foreign = service->made == 0 || !(part->store || (web && service->user));
-        snprintf(part->name, sizeof part->name, "%s", service->names[i]);
-        snprintf(part->address, sizeof part->address, "%s", address);
+    bool web = service->type == PART_SERVER || service->type == PART_STAND_IN ||
+               (service->type == PART_BALANCER && !service->is_balancer);
+    service->is_called = service->behind_balancer = true;
+    for (uint32_t i = 0; i < (service->component_count > 0 ? service->component_count : 1); i++) {
+        site->components =
+            plan_grow_array(site->components, site->component_count, sizeof *site->components);
+        struct haproxy_component *component = &site->components[site->component_count++];
+        component->is_redis = service->type == PART_STORE;
+        component->is_unsupported =
+            service->component_count == 0 || !(component->is_redis || (web && service->workload));
+        snprintf(component->name, sizeof component->name, "%s", service->names[i]);
+        snprintf(component->address, sizeof component->address, "%s", address);
     }
 }
 
 /* Returns the workload of a balancer's client without the rate, which is added later for every
  * client. */
-static const char *client_workload_of(const char *words)
+static const char *client_workload_of(const char *parameters)
 {
-    if (strncmp(words, "op=http", 7) == 0)
+    if (strncmp(parameters, "op=http", 7) == 0)
         return "op=http";
-    if (strncmp(words, "op=get", 6) == 0)
+    if (strncmp(parameters, "op=get", 6) == 0)
         return "op=get";
-    return strstr(words, "start=") ? "op=set start=5s" : "op=set";
+    return strstr(parameters, "start=") ? "op=set start=5s" : "op=set";
 }
 
 bool compose_haproxy_make(struct compose *compose, struct compose_service *service,
@@ -80,25 +82,25 @@ bool compose_haproxy_make(struct compose *compose, struct compose_service *servi
     struct haproxy_site site = {.name = name, .machine = machine};
     struct haproxy_file file;
     if (text) {
-        const char *whole = import->text, *outer = import->file;
+        const char *outer_text = import->text, *outer = import->file;
         import->text = text;
         import->file = path;
         haproxy_read(&file, import, compose->plan);
         for (uint32_t i = 0; i < file.proxy_count; i++)
             for (uint32_t j = 0; j < file.proxies[i].server_count; j++)
                 add_haproxy_backends(compose, service, &site, file.proxies[i].servers[j].address);
-        haproxy_site_make(&site, import, compose->plan, &file);
+        haproxy_site_build(&site, import, compose->plan, &file);
         haproxy_free(&file);
-        import->text = whole;
+        import->text = outer_text;
         import->file = outer;
     }
-    for (uint32_t i = 1; i < site.way_count; i++)
-        compose_add_extra_balancer(service, site.ways[i].name,
-                                   client_workload_of(site.ways[i].words));
-    if (site.way_count > 0)
-        service->user = client_workload_of(site.ways[0].words);
-    free(site.parts);
+    for (uint32_t i = 1; i < site.entry_point_count; i++)
+        compose_add_extra_balancer(service, site.entry_points[i].name,
+                                   client_workload_of(site.entry_points[i].client_parameters));
+    if (site.entry_point_count > 0)
+        service->workload = client_workload_of(site.entry_points[0].client_parameters);
+    free(site.components);
     free(text);
     free(path);
-    return site.way_count > 0;
+    return site.entry_point_count > 0;
 }

@@ -22,33 +22,33 @@ struct config {
     const char *outer; /* The import's previous file name, which config_close restores. */
 };
 
-static void path_try(struct config *config, const struct compose_service *service,
-                     const char *inside)
+static void try_config_path(struct config *config, const struct compose_service *service,
+                            const char *container_path)
 {
-    const char *slash = strrchr(inside, '/');
-    config->path = compose_mounted(service, inside);
-    snprintf(config->folder, sizeof config->folder, "%.*s", slash ? (int)(slash + 1 - inside) : 0,
-             inside);
+    const char *slash = strrchr(container_path, '/');
+    config->path = compose_mounted(service, container_path);
+    snprintf(config->folder, sizeof config->folder, "%.*s",
+             slash ? (int)(slash + 1 - container_path) : 0, container_path);
 }
 
 /* Tries the path after --config.file, and then the image's default paths. */
-static void path_find(struct config *config, const struct compose_service *service,
-                      const char *const *usual)
+static void find_config_path(struct config *config, const struct compose_service *service,
+                             const char *const *default_paths)
 {
     const char *option = strstr(service->command, "-config.file");
-    char inside[512];
-    if (option && sscanf(option + 12, "%*[= ]" ASCII_SCAN_WORD(511), inside) == 1)
-        path_try(config, service, inside);
-    for (; *usual && !config->path; usual++)
-        path_try(config, service, *usual);
+    char container_path[512];
+    if (option && sscanf(option + 12, "%*[= ]" ASCII_SCAN_WORD(511), container_path) == 1)
+        try_config_path(config, service, container_path);
+    for (; *default_paths && !config->path; default_paths++)
+        try_config_path(config, service, *default_paths);
 }
 
 /* Comments and errors name this file until config_close. */
 static void config_open(struct config *config, struct compose *compose,
-                        const struct compose_service *service, const char *const *usual)
+                        const struct compose_service *service, const char *const *default_paths)
 {
     *config = (struct config){.compose = compose, .outer = compose->import->file};
-    path_find(config, service, usual);
+    find_config_path(config, service, default_paths);
     char *text = config->path ? compose_config_read(compose, service, config->path) : NULL;
     if (text) {
         compose->import->file = config->path;
@@ -68,8 +68,8 @@ static void config_close(struct config *config)
 /* Returns 0 if the key is missing. */
 static uint64_t duration_at(const struct config *config, yaml_value map, const char *key)
 {
-    const char *words = yaml_text(config->yaml, yaml_at(config->yaml, map, key));
-    return words ? promql_duration_read(words, strlen(words)) : 0;
+    const char *text = yaml_text(config->yaml, yaml_at(config->yaml, map, key));
+    return text ? promql_parse_duration(text, strlen(text)) : 0;
 }
 
 static void write_duration_parameter(const struct config *config, const char *parameter,
@@ -79,12 +79,13 @@ static void write_duration_parameter(const struct config *config, const char *pa
         plan_write_setting(config->compose->import->world, parameter, ns, UNIT_DURATION);
 }
 
-/* Reports each key of the map that is not in `known_keys`, a list of the form "a|b". */
-static void report_unsimulated_keys(const struct config *config, yaml_value map, const char *read)
+/* Reports each key of the map that is not in `collect_known_keys`, a list of the form "a|b". */
+static void report_unsimulated_keys(const struct config *config, yaml_value map,
+                                    const char *known_keys)
 {
     for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {
         const char *key = yaml_key(config->yaml, i);
-        if (key && !import_has_word(key, read))
+        if (key && !import_has_word(key, known_keys))
             compose_report_skipped(config->compose, yaml_line(config->yaml, i), key,
                                    "not simulated", "시뮬레이션하지 않음");
     }
@@ -137,36 +138,38 @@ static void write_prometheus_settings(struct compose *compose,
 
 /* Appends the components that a scrape target refers to. An exporter represents the service that
  * it monitors. */
-static void target_add(const struct compose *compose, const char *target, struct text *parts)
+static void append_target_components(const struct compose *compose, const char *target,
+                                     struct text *components)
 {
     int found = compose_find(compose, target, strcspn(target, ":"));
     const struct compose_service *service = found >= 0 ? &compose->services[found] : NULL;
-    if (service && service->part == PART_BESIDE && service->use_count == 1 &&
+    if (service && service->type == PART_BESIDE && service->use_count == 1 &&
         import_has(service->program, "exporter"))
         service = &compose->services[service->uses[0].service];
-    for (uint32_t i = 0; service && i < service->made; i++) {
-        text_add(parts, parts->used > 0 ? "," : "");
-        text_add(parts, service->names[i]);
+    for (uint32_t i = 0; service && i < service->component_count; i++) {
+        text_add(components, components->used > 0 ? "," : "");
+        text_add(components, service->names[i]);
     }
 }
 
-static void jobs_read(const struct config *config, struct variables *jobs)
+static void read_jobs(const struct config *config, struct variables *jobs)
 {
     const struct yaml *yaml = config->yaml;
     for (yaml_value job = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "scrape_configs")); job;
          job = yaml_next(yaml, job)) {
         const char *name = yaml_text(yaml, yaml_at(yaml, job, "job_name"));
-        char words[1024];
-        struct text parts = TEXT_CLEARED(words);
+        char targets[1024];
+        struct text components = TEXT_CLEARED(targets);
         report_unsimulated_keys(
             config, job, "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
         for (yaml_value i = yaml_first(yaml, yaml_at(yaml, job, "static_configs")); i;
              i = yaml_next(yaml, i))
             for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "targets")); j;
                  j = yaml_next(yaml, j))
-                target_add(config->compose, yaml_text(yaml, j) ? yaml_text(yaml, j) : "", &parts);
+                append_target_components(config->compose,
+                                         yaml_text(yaml, j) ? yaml_text(yaml, j) : "", &components);
         if (name)
-            variables_add(jobs, name, words);
+            variables_add(jobs, name, targets);
     }
 }
 
@@ -174,16 +177,16 @@ static void import_rule_files(const struct config *config, const struct compose_
                               yaml_value value, const struct variables *jobs)
 {
     struct compose *compose = config->compose;
-    const char *named = yaml_text(config->yaml, value);
+    const char *file_pattern = yaml_text(config->yaml, value);
     struct variables files = {0};
     char pattern[1024];
-    if (!named)
+    if (!file_pattern)
         return;
-    snprintf(pattern, sizeof pattern, "%s%s", named[0] == '/' ? "" : config->folder,
-             named + (strncmp(named, "./", 2) == 0 ? 2 : 0));
+    snprintf(pattern, sizeof pattern, "%s%s", file_pattern[0] == '/' ? "" : config->folder,
+             file_pattern + (strncmp(file_pattern, "./", 2) == 0 ? 2 : 0));
     compose_mounted_all(service, pattern, &files);
     if (files.count == 0)
-        compose_report_skipped(compose, yaml_line(config->yaml, value), named,
+        compose_report_skipped(compose, yaml_line(config->yaml, value), file_pattern,
                                "the file is not mounted, so its alerts were not imported",
                                "파일이 마운트되지 않아 해당 알림을 가져오지 못했습니다");
     for (uint32_t i = 0; i < files.count; i++) {
@@ -201,11 +204,11 @@ void compose_alerts_make(struct compose *compose, const struct compose_service *
 {
     struct config config;
     struct variables jobs = {0};
-    if (compose->import->wrong > 0)
+    if (compose->import->error_count > 0)
         return;
     config_open(&config, compose, service, prometheus_paths);
     if (config.yaml) {
-        jobs_read(&config, &jobs);
+        read_jobs(&config, &jobs);
         for (yaml_value i = yaml_first(config.yaml,
                                        yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
              i; i = yaml_next(config.yaml, i))
@@ -232,7 +235,7 @@ bool prometheus_yml_is(const struct import *import)
 
 void prometheus_yml_import(struct import *import)
 {
-    import_refuse(import, 1, ERROR_IMPORT_MONITOR,
+    import_reject(import, 1, ERROR_IMPORT_MONITOR,
                   strstr(import->text, "receivers:") ? "Alertmanager" : "Prometheus");
 }
 
@@ -253,14 +256,14 @@ static void write_group_by(const struct config *config, yaml_value route)
 {
     const struct yaml *yaml = config->yaml;
     yaml_value labels = yaml_at(yaml, route, "group_by");
-    const char *before = "";
+    const char *separator = "";
     fputs(" group_by=\"", config->compose->import->world);
     for (yaml_value i = labels ? yaml_first(yaml, labels) : 0; i; i = yaml_next(yaml, i)) {
         const char *label = yaml_text(yaml, i),
                    *simulated = label ? simulated_label_name(label) : NULL;
         if (simulated) {
-            fprintf(config->compose->import->world, "%s%s", before, simulated);
-            before = ",";
+            fprintf(config->compose->import->world, "%s%s", separator, simulated);
+            separator = ",";
         } else if (label) {
             compose_report_skipped(config->compose, yaml_line(yaml, i), label,
                                    "simulated alerts do not have this label",
@@ -273,11 +276,11 @@ static void write_group_by(const struct config *config, yaml_value route)
 static void write_alertmanager_settings(struct compose *compose,
                                         const struct compose_service *service)
 {
-    static const char *const usual[] = {"/etc/alertmanager/alertmanager.yml",
-                                        "/etc/alertmanager/config.yml",
-                                        "/opt/bitnami/alertmanager/conf/config.yml", NULL};
+    static const char *const default_paths[] = {"/etc/alertmanager/alertmanager.yml",
+                                                "/etc/alertmanager/config.yml",
+                                                "/opt/bitnami/alertmanager/conf/config.yml", NULL};
     struct config config;
-    config_open(&config, compose, service, usual);
+    config_open(&config, compose, service, default_paths);
     if (config.yaml) {
         yaml_value route = yaml_at(config.yaml, yaml_root(config.yaml), "route");
         yaml_value routes = yaml_at(config.yaml, route, "routes");

@@ -17,7 +17,7 @@
 
 #define PATH_BYTES 2048
 
-static struct compose_mount *mount_add(const struct compose *compose,
+static struct compose_mount *add_mount(const struct compose *compose,
                                        struct compose_service *service, yaml_value value,
                                        const char *source, const char *target)
 {
@@ -27,7 +27,7 @@ static struct compose_mount *mount_add(const struct compose *compose,
     mount->source = document_path(compose, value, source);
     mount->target = xstrdup(target);
     mount->value = value;
-    mount->place =
+    mount->location =
         (struct source_line){document_of(compose, value)->path, yaml_line(compose->yaml, value)};
     for (size_t bytes = strlen(target); bytes > 0 && target[bytes - 1] == '/'; bytes--)
         mount->target[bytes - 1] = 0;
@@ -40,12 +40,12 @@ static struct compose_mount *mount_add(const struct compose *compose,
 }
 
 struct compose_mount *compose_mount_inline(struct compose_service *service, const char *target,
-                                           const char *text, struct source_line place)
+                                           const char *text, struct source_line location)
 {
     service->mounts =
         plan_grow_array(service->mounts, service->mount_count, sizeof *service->mounts);
     struct compose_mount *mount = &service->mounts[service->mount_count++];
-    *mount = (struct compose_mount){.target = xstrdup(target), .text = text, .place = place};
+    *mount = (struct compose_mount){.target = xstrdup(target), .text = text, .location = location};
     return mount;
 }
 
@@ -57,7 +57,7 @@ const struct compose_mount *compose_inline_next(const struct compose_service *se
          i++) {
         struct compose_mount *mount = &service->mounts[i];
         if (mount->text && fnmatch(pattern, mount->target, FNM_PATHNAME) == 0) {
-            mount->read = true;
+            mount->is_consumed = true;
             return mount;
         }
     }
@@ -66,7 +66,7 @@ const struct compose_mount *compose_inline_next(const struct compose_service *se
 
 /* Reads SOURCE:TARGET[:ro] or its map form. Named volumes, which have no leading dot and no
  * slash, are skipped. */
-static void volume_read(const struct compose *compose, struct compose_service *service,
+static void read_volume(const struct compose *compose, struct compose_service *service,
                         yaml_value value)
 {
     const struct yaml *yaml = compose->yaml;
@@ -81,28 +81,28 @@ static void volume_read(const struct compose *compose, struct compose_service *s
         target = to;
     }
     if (source && target && target[0] && (source[0] == '.' || strchr(source, '/')))
-        mount_add(compose, service, value, source, target);
+        add_mount(compose, service, value, source, target);
 }
 
-static void config_read(const struct compose *compose, struct compose_service *service,
-                        yaml_value value)
+static void read_config_mount(const struct compose *compose, struct compose_service *service,
+                              yaml_value value)
 {
     const struct yaml *yaml = compose->yaml;
     const char *name =
         yaml_text(yaml, yaml_is_map(yaml, value) ? yaml_at(yaml, value, "source") : value);
     const char *target = yaml_text(yaml, yaml_at(yaml, value, "target"));
     yaml_value configs = yaml_at(yaml, document_of(compose, value)->root, "configs");
-    char usual[PATH_BYTES];
+    char default_target[PATH_BYTES];
     if (!name)
         return;
     const char *file = yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, configs, name), "file"));
-    snprintf(usual, sizeof usual, "/%s", name);
+    snprintf(default_target, sizeof default_target, "/%s", name);
     struct compose_mount *mount =
-        mount_add(compose, service, value, file ? file : "", target ? target : usual);
+        add_mount(compose, service, value, file ? file : "", target ? target : default_target);
     yaml_value content = yaml_at(yaml, yaml_at(yaml, configs, name), "content");
     if (content) {
         mount->text = yaml_text(yaml, content);
-        mount->place.line = yaml_line(yaml, content) + 1;
+        mount->location.line = yaml_line(yaml, content) + 1;
     }
 }
 
@@ -110,32 +110,33 @@ static void config_read(const struct compose *compose, struct compose_service *s
 
 /* Reads COPY SOURCE TARGET, where the target may be the folder that the file is copied into. */
 static void read_copy_instruction(const struct compose *compose, struct compose_service *service,
-                                  yaml_value build, const char *context, const char *words)
+                                  yaml_value build, const char *context, const char *instruction)
 {
     char source[512], target[512], from[PATH_BYTES], to[PATH_BYTES];
-    if (strstr(words, "--from="))
+    if (strstr(instruction, "--from="))
         return;
-    while (*(words += strspn(words, " \t")) == '-')
-        words += strcspn(words, " \t");
-    if (sscanf(words, ASCII_SCAN_WORD(511) ASCII_SCAN_WORD(511), source, target) != 2 ||
+    while (*(instruction += strspn(instruction, " \t")) == '-')
+        instruction += strcspn(instruction, " \t");
+    if (sscanf(instruction, ASCII_SCAN_WORD(511) ASCII_SCAN_WORD(511), source, target) != 2 ||
         target[0] != '/')
         return;
     snprintf(from, sizeof from, "%.1000s/%s", context, source);
     char *path = document_path(compose, build, from);
     const char *last = path_base(target), *dot = strrchr(last, '.');
-    bool into = path && import_is_file(service->import, path) &&
-                strcmp(last, path_base(source)) != 0 && (!dot || strcmp(dot, ".d") == 0);
-    snprintf(to, sizeof to, "%s%s%s", target, into && last[0] ? "/" : "",
-             into ? path_base(source) : "");
+    bool is_folder_target = path && import_is_file(service->import, path) &&
+                            strcmp(last, path_base(source)) != 0 &&
+                            (!dot || strcmp(dot, ".d") == 0);
+    snprintf(to, sizeof to, "%s%s%s", target, is_folder_target && last[0] ? "/" : "",
+             is_folder_target ? path_base(source) : "");
     if (path)
-        mount_add(compose, service, build, from, to)->copied = true;
+        add_mount(compose, service, build, from, to)->copied = true;
     free(path);
 }
 
 /* Reads one instruction, with the lines that continue it, and turns the JSON form into words. */
-static bool instruction_read(const char **at, uint32_t *line, char words[PATH_BYTES])
+static bool read_instruction(const char **at, uint32_t *line, char instruction[PATH_BYTES])
 {
-    struct text text = {words, PATH_BYTES, 0, false};
+    struct text text = {instruction, PATH_BYTES, 0, false};
     const char *from;
     size_t bytes;
     text_clear(&text);
@@ -154,19 +155,21 @@ static bool instruction_read(const char **at, uint32_t *line, char words[PATH_BY
 
 /* Reads ENV A=1 B=2, or the older ENV A 1. A value that contains spaces extends to the next
  * NAME=. */
-static void defaults_read(struct variables *defaults, const char *words, struct source_line source)
+static void read_env_defaults(struct variables *defaults, const char *instruction,
+                              struct source_line source)
 {
     static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
-    while (*(words += strspn(words, " ")) != 0) {
-        size_t named = strcspn(words, "= ");
-        const char *value = words + named + strspn(words + named, "= "), *end = value;
+    while (*(instruction += strspn(instruction, " ")) != 0) {
+        size_t name_length = strcspn(instruction, "= ");
+        const char *value = instruction + name_length + strspn(instruction + name_length, "= "),
+                   *end = value;
         while (*end && !(end[0] == ' ' && strspn(end + 1, letters) > 0 &&
                          end[1 + strspn(end + 1, letters)] == '='))
             end++;
         size_t bytes = (size_t)(end - value);
         while (bytes > 0 && value[bytes - 1] == ' ')
             bytes--;
-        char *name = xstrndup(words, named), *text = xstrndup(value, bytes),
+        char *name = xstrndup(instruction, name_length), *text = xstrndup(value, bytes),
              *expanded = variables_expand(defaults, text);
         variables_add(defaults, name, expanded ? expanded : text);
         defaults->rows[defaults->count - 1].file = source.file;
@@ -174,14 +177,14 @@ static void defaults_read(struct variables *defaults, const char *words, struct 
         free(expanded);
         free(text);
         free(name);
-        words = end;
+        instruction = end;
     }
 }
 
 /* Merges the image's variables into the container's, which take precedence, and then expands
  * them in the image's command. */
-static void image_finish(struct compose_service *service, struct variables *defaults,
-                         const char *command)
+static void apply_image_defaults(struct compose_service *service, struct variables *defaults,
+                                 const char *command)
 {
     struct variables *environment = &service->environment;
     for (uint32_t i = defaults->count; i-- > 0;) {
@@ -189,7 +192,7 @@ static void image_finish(struct compose_service *service, struct variables *defa
             continue;
         variables_add(environment, defaults->rows[i].name, defaults->rows[i].value);
         struct variable *row = &environment->rows[environment->count - 1];
-        row->read = true;
+        row->is_consumed = true;
         row->file = defaults->rows[i].file;
         row->line = defaults->rows[i].line;
     }
@@ -199,19 +202,21 @@ static void image_finish(struct compose_service *service, struct variables *defa
         service->image_command = xstrdup(command);
     variables_free(defaults);
     /* A Node.js image often only supplies build tools to a program in another language. */
-    const char *runs = service->command[0] ? service->command : service->image_command;
-    if (runs[0] && import_has_word(service->base, "node") &&
-        !import_has_word(runs, "node|nodemon|npm|npx|yarn|pnpm|pm2|next|nest|tsx|js|mjs"))
+    const char *effective_command = service->command[0] ? service->command : service->image_command;
+    if (effective_command[0] && import_has_word(service->base, "node") &&
+        !import_has_word(effective_command,
+                         "node|nodemon|npm|npx|yarn|pnpm|pm2|next|nest|tsx|js|mjs"))
         snprintf(service->base, sizeof service->base, "unknown");
 }
 
 /* Reads the stage that `build.target` names, or else the last one. Takes ownership of `path`. */
-static void dockerfile_read(const struct compose *compose, struct compose_service *service,
+static void read_dockerfile(const struct compose *compose, struct compose_service *service,
                             char *path, const char *context)
 {
     yaml_value build = compose_at(compose, service, "build");
-    const char *wanted = yaml_text(compose->yaml, compose_at(compose, service, "build.target"));
-    char words[PATH_BYTES], stage[128] = "", command[2 * PATH_BYTES];
+    const char *target_stage =
+        yaml_text(compose->yaml, compose_at(compose, service, "build.target"));
+    char instruction[PATH_BYTES], stage[128] = "", command[2 * PATH_BYTES];
     struct text command_text = TEXT_CLEARED(command);
     struct variables defaults = {0};
     char *text = path ? document_text(compose, build, service->name, path, true) : NULL;
@@ -221,19 +226,21 @@ static void dockerfile_read(const struct compose *compose, struct compose_servic
         return;
     }
     service->dockerfile = path;
-    for (uint32_t next = 1, line = 1; instruction_read(&at, &next, words); line = next) {
-        const char *rest = words + strcspn(words, " ");
-        if (build && (strncasecmp(words, "COPY ", 5) == 0 || strncasecmp(words, "ADD ", 4) == 0))
+    for (uint32_t next = 1, line = 1; read_instruction(&at, &next, instruction); line = next) {
+        const char *rest = instruction + strcspn(instruction, " ");
+        if (build &&
+            (strncasecmp(instruction, "COPY ", 5) == 0 || strncasecmp(instruction, "ADD ", 4) == 0))
             read_copy_instruction(compose, service, build, context, rest);
-        if (strncasecmp(words, "ENV ", 4) == 0 || strncasecmp(words, "ARG ", 4) == 0)
-            defaults_read(&defaults, rest, (struct source_line){path, line});
-        if (strncasecmp(words, "CMD ", 4) == 0 || strncasecmp(words, "ENTRYPOINT ", 11) == 0) {
+        if (strncasecmp(instruction, "ENV ", 4) == 0 || strncasecmp(instruction, "ARG ", 4) == 0)
+            read_env_defaults(&defaults, rest, (struct source_line){path, line});
+        if (strncasecmp(instruction, "CMD ", 4) == 0 ||
+            strncasecmp(instruction, "ENTRYPOINT ", 11) == 0) {
             text_add(&command_text, rest);
             service->image_command_source = (struct source_line){path, line};
         }
-        if (strncasecmp(words, "FROM ", 5) != 0)
+        if (strncasecmp(instruction, "FROM ", 5) != 0)
             continue;
-        if (wanted && strcmp(stage, wanted) == 0)
+        if (target_stage && strcmp(stage, target_stage) == 0)
             break;
         const char *image = rest + strspn(rest, " ");
         stage[0] = 0;
@@ -246,7 +253,7 @@ static void dockerfile_read(const struct compose *compose, struct compose_servic
     }
     /* A general base image gets its JDK from a package, so only the command shows the JVM. */
     service->jvm = service->jvm || import_has_word(command, "java");
-    image_finish(service, &defaults, command);
+    apply_image_defaults(service, &defaults, command);
     free(text);
 }
 
@@ -255,7 +262,7 @@ void compose_dockerfile_guess(struct compose *compose, struct compose_service *s
 {
     const struct project *project = compose->import->project;
     for (unsigned i = 0; i < 2 && project && !service->dockerfile; i++)
-        dockerfile_read(compose, service,
+        read_dockerfile(compose, service,
                         path_join(i == 0 ? folder : project->prefix, "Dockerfile"), ".");
 }
 
@@ -274,17 +281,17 @@ void mounts_read(struct compose *compose, struct compose_service *service)
         snprintf(path, sizeof path, "%s/", folder[0] ? folder : ".");
         service->context = path_join(folder[0] == '/' ? "/" : "", path);
         snprintf(path, sizeof path, "%.1000s/%.1000s", context, name ? name : "Dockerfile");
-        dockerfile_read(compose, service, document_path(compose, build, path), context);
+        read_dockerfile(compose, service, document_path(compose, build, path), context);
     }
     free(folder);
     for (uint32_t level = service->level_count; level > 0; level--) {
-        yaml_value own = service->levels[level - 1];
-        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "volumes"));
+        yaml_value definition = service->levels[level - 1];
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, definition, "volumes"));
              i && level <= compose_levels(compose, service, "volumes"); i = yaml_next(yaml, i))
-            volume_read(compose, service, i);
-        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "configs"));
+            read_volume(compose, service, i);
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, definition, "configs"));
              i && level <= compose_levels(compose, service, "configs"); i = yaml_next(yaml, i))
-            config_read(compose, service, i);
+            read_config_mount(compose, service, i);
     }
 }
 
@@ -325,9 +332,9 @@ static char *host_path_of(const struct compose_mount *mount, const char *path)
         return NULL;
     const char *rest = path + strlen(mount->target);
     size_t bytes = strlen(mount->source);
-    bool here = strcmp(mount->source, ".") == 0 && rest[0];
-    snprintf(joined, sizeof joined, "%s%s", here ? "" : mount->source,
-             rest + (rest[0] && (here || mount->source[bytes - 1] == '/')));
+    bool is_current_folder = strcmp(mount->source, ".") == 0 && rest[0];
+    snprintf(joined, sizeof joined, "%s%s", is_current_folder ? "" : mount->source,
+             rest + (rest[0] && (is_current_folder || mount->source[bytes - 1] == '/')));
     return xstrdup(joined);
 }
 
@@ -336,19 +343,19 @@ char *compose_mounted(const struct compose_service *service, const char *path)
     struct compose_mount *mount = covering_mount(service, path);
     char *host_path = host_path_of(mount, path);
     if (host_path)
-        mount->read = true;
+        mount->is_consumed = true;
     return host_path;
 }
 
-static void file_add(const struct compose_service *service, const char *pattern, const char *path,
-                     struct variables *files)
+static void add_matching_file(const struct compose_service *service, const char *pattern,
+                              const char *path, struct variables *files)
 {
     struct compose_mount *mount = covering_mount(service, path);
     char *host_path =
         fnmatch(pattern, path, FNM_PATHNAME | FNM_PERIOD) == 0 ? host_path_of(mount, path) : NULL;
     if (host_path && import_is_file(service->import, host_path) && !variables_find(files, path)) {
         variables_add(files, path, host_path);
-        mount->read = true;
+        mount->is_consumed = true;
     }
     free(host_path);
 }
@@ -364,13 +371,13 @@ void compose_mounted_all(const struct compose_service *service, const char *patt
     char folder[PATH_BYTES], path[2 * PATH_BYTES];
     uint32_t before = files->count;
     for (uint32_t i = 0; i < service->mount_count; i++)
-        file_add(service, pattern, service->mounts[i].target, files);
+        add_matching_file(service, pattern, service->mounts[i].target, files);
     snprintf(folder, sizeof folder, "%.*s", (int)(path_base(pattern) - pattern), pattern);
     char *host_path = host_path_of(covering_mount(service, folder), folder);
     DIR *list = host_path ? opendir(host_path[0] ? host_path : ".") : NULL;
     for (const struct dirent *entry; list && (entry = readdir(list)) != NULL;) {
         snprintf(path, sizeof path, "%s%s", folder, entry->d_name);
-        file_add(service, pattern, path, files);
+        add_matching_file(service, pattern, path, files);
     }
     if (list)
         closedir(list);
@@ -382,9 +389,9 @@ void compose_mounted_all(const struct compose_service *service, const char *patt
 char *compose_mounted_text(const struct compose_service *service, const char *pattern)
 {
     struct variables files = {0};
-    char *all;
+    char *combined;
     size_t bytes;
-    FILE *to = or_abort(open_memstream(&all, &bytes));
+    FILE *to = or_abort(open_memstream(&combined, &bytes));
     compose_mounted_all(service, pattern, &files);
     for (uint32_t i = 0; i < files.count; i++) {
         struct error error; /* A dump may be too large or binary, in which case it is ignored. */
@@ -395,14 +402,14 @@ char *compose_mounted_text(const struct compose_service *service, const char *pa
     variables_free(&files);
     if (fclose(to) != 0)
         abort();
-    return all;
+    return combined;
 }
 
 yaml_value compose_conf_mount(const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->mount_count; i++)
         if (!service->mounts[i].copied && fnmatch("*?.conf", service->mounts[i].target, 0) == 0) {
-            service->mounts[i].read = true;
+            service->mounts[i].is_consumed = true;
             return service->mounts[i].value;
         }
     return 0;

@@ -9,39 +9,40 @@
 struct container {
     struct compose *compose;
     struct compose_service *service;
-    const char *user; /* The workload of a client of the first balancer. */
+    const char *workload; /* The workload of a client of the first balancer. */
 };
 
 /* The official image fills in templates/NAME.template and writes it to conf.d/NAME. */
 static bool files_find(void *user, const char *pattern, struct variables *files)
 {
     const struct container *container = user;
-    char whole[1024], template[1100];
-    snprintf(whole, sizeof whole, "%s%s", pattern[0] == '/' ? "" : "/etc/nginx/", pattern);
-    if (strncmp(whole, "/etc/nginx/conf.d/", 18) == 0) {
-        snprintf(template, sizeof template, "/etc/nginx/templates/%s.template", whole + 18);
+    char full_pattern[1024], template[1100];
+    snprintf(full_pattern, sizeof full_pattern, "%s%s", pattern[0] == '/' ? "" : "/etc/nginx/",
+             pattern);
+    if (strncmp(full_pattern, "/etc/nginx/conf.d/", 18) == 0) {
+        snprintf(template, sizeof template, "/etc/nginx/templates/%s.template", full_pattern + 18);
         compose_mounted_all(container->service, template, files);
     }
-    compose_mounted_all(container->service, whole, files);
+    compose_mounted_all(container->service, full_pattern, files);
     return files->count > 0 || strchr(pattern, '*');
 }
 
 static void include_nginx_config_files(struct nginx_file *file,
                                        const struct compose_service *service)
 {
-    static const char *const mains[] = {"/etc/nginx/nginx.conf",
-                                        "/opt/bitnami/nginx/conf/nginx.conf",
-                                        "/usr/local/openresty/nginx/conf/nginx.conf"};
-    static const char *const parts[] = {"/etc/nginx/conf.d/*.conf",
-                                        "/opt/bitnami/nginx/conf/server_blocks/*.conf"};
+    static const char *const main_files[] = {"/etc/nginx/nginx.conf",
+                                             "/opt/bitnami/nginx/conf/nginx.conf",
+                                             "/usr/local/openresty/nginx/conf/nginx.conf"};
+    static const char *const site_files[] = {"/etc/nginx/conf.d/*.conf",
+                                             "/opt/bitnami/nginx/conf/server_blocks/*.conf"};
     const char *option = strstr(service->command, "nginx -c /");
-    char named[256];
-    if (option && sscanf(option + 9, ASCII_SCAN_WORD(255), named) == 1)
-        nginx_file_include(file, named);
-    for (size_t i = 0; i < sizeof mains / sizeof *mains && file->count == 0; i++)
-        nginx_file_include(file, mains[i]);
-    for (size_t i = 0; i < sizeof parts / sizeof *parts && file->count == 0; i++)
-        nginx_file_include(file, parts[i]);
+    char config_path[256];
+    if (option && sscanf(option + 9, ASCII_SCAN_WORD(255), config_path) == 1)
+        nginx_file_include(file, config_path);
+    for (size_t i = 0; i < sizeof main_files / sizeof *main_files && file->count == 0; i++)
+        nginx_file_include(file, main_files[i]);
+    for (size_t i = 0; i < sizeof site_files / sizeof *site_files && file->count == 0; i++)
+        nginx_file_include(file, site_files[i]);
     for (uint32_t i = 0; i < service->mount_count && file->count == 0;
          i++) /* The service may run envsubst on its own template. */
         if (import_has(service->mounts[i].target, ".template|.tmpl|.tpl"))
@@ -69,61 +70,61 @@ void compose_nginx_read(struct compose *compose, struct compose_service *service
     else
         nginx_site_close(site);
     for (uint32_t i = 0; service->nginx && i < environment.count; i++)
-        environment.rows[i].read = true; /* Any variable may be used by the templates. */
+        environment.rows[i].is_consumed = true; /* Any variable may be used by the templates. */
 }
 
 static uint32_t find_nginx_backends(void *user, const struct nginx_route *route,
-                                    const struct nginx_server *server, char (*names)[PLAN_NAME],
-                                    uint32_t room)
+                                    const struct nginx_server *server,
+                                    char (*names)[PLAN_NAME_BYTES], uint32_t capacity)
 {
     struct container *container = user;
     int found = compose_find(container->compose, server->address, strcspn(server->address, ":"));
     if (found < 0)
         return 0;
     struct compose_service *service = &container->compose->services[found];
-    bool store = service->part == PART_STORE && route->tcp;
-    bool web = service->part == PART_SERVER || service->part == PART_STAND_IN ||
-               (service->part == PART_BALANCER && !service->balances);
-    if (!store && !(web && service->user))
+    bool is_redis = service->type == PART_STORE && route->tcp;
+    bool web = service->type == PART_SERVER || service->type == PART_STAND_IN ||
+               (service->type == PART_BALANCER && !service->is_balancer);
+    if (!is_redis && !(web && service->workload))
         return 0;
-    uint32_t count = service->made < room ? service->made : room;
-    memcpy(names, service->names, (size_t)count * PLAN_NAME);
-    service->called = service->behind = true;
-    if (!container->user && count > 0)
-        container->user = store ? "op=get" : "op=http";
+    uint32_t count = service->component_count < capacity ? service->component_count : capacity;
+    memcpy(names, service->names, (size_t)count * PLAN_NAME_BYTES);
+    service->is_called = service->behind_balancer = true;
+    if (!container->workload && count > 0)
+        container->workload = is_redis ? "op=get" : "op=http";
     return count;
 }
 
-static void machine_make(void *user, char name[PLAN_NAME])
+static void machine_make(void *user, char name[PLAN_NAME_BYTES])
 {
     struct container *container = user;
-    compose_machine(container->compose, container->service,
-                    container->service->names[container->service->made], name);
+    compose_assign_machine(container->compose, container->service,
+                           container->service->names[container->service->component_count], name);
 }
 
 bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name)
 {
     struct container container = {compose, service, NULL};
-    struct nginx_maker maker = {.site = service->nginx,
-                                .name = name,
-                                .parts = find_nginx_backends,
-                                .machine = machine_make,
-                                .user = &container};
+    struct nginx_builder builder = {.site = service->nginx,
+                                    .name = name,
+                                    .list_components = find_nginx_backends,
+                                    .write_host = machine_make,
+                                    .user = &container};
     if (!service->nginx)
         return false;
-    nginx_make(&maker);
-    for (uint32_t i = 1; i < maker.way_count; i++)
-        if (maker.tcp[i] == maker.tcp[0])
-            compose_add_extra_balancer(service, maker.ways[i], container.user);
-    service->user = container.user;
+    nginx_build(&builder);
+    for (uint32_t i = 1; i < builder.entry_point_count; i++)
+        if (builder.tcp[i] == builder.tcp[0])
+            compose_add_extra_balancer(service, builder.entry_points[i], container.workload);
+    service->workload = container.workload;
     for (uint32_t i = service->nginx->route_count; i-- > 0;) {
         const struct nginx_route *route = &service->nginx->routes[i];
         import_fact(compose->import, "timeout_server", NULL,
-                    (struct source_line){route->said->file, route->said->line},
+                    (struct source_line){route->directive->file, route->directive->line},
                     tr(compose->import->language, "this route's proxy_read_timeout is %u s",
                        "이 라우트의 proxy_read_timeout은 %u초"),
                     (unsigned)(route->read_ns / SECOND_NS))
             ->number = (uint32_t)(route->read_ns / SECOND_NS);
     }
-    return maker.way_count > 0;
+    return builder.entry_point_count > 0;
 }

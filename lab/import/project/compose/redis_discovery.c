@@ -17,8 +17,8 @@ static uint32_t sentinel_use_flags(const struct compose *compose,
 {
     uint32_t flags = 0;
     for (uint32_t i = 0; i < caller->use_count; i++)
-        if (compose->services[caller->uses[i].service].watches == index + 1)
-            flags |= caller->uses[i].how;
+        if (compose->services[caller->uses[i].service].watched_redis == index + 1)
+            flags |= caller->uses[i].flags;
     return flags;
 }
 
@@ -57,7 +57,7 @@ static bool settings_name_sentinels(const struct compose *compose,
 bool compose_uses_discovery(const struct compose *compose, const struct compose_service *caller,
                             uint32_t index)
 {
-    if (!compose_has_via(compose, index))
+    if (!compose_supports_discovery(compose, index))
         return false;
     if (compose->services[index].cluster || settings_name_sentinels(compose, caller, index) ||
         spring_feature(caller, FEATURE_SENTINEL).file)
@@ -70,9 +70,9 @@ bool compose_uses_discovery(const struct compose *compose, const struct compose_
 void compose_discovery_assume(const struct compose *compose, const struct compose_service *caller,
                               uint32_t index)
 {
-    const struct compose_service *store = &compose->services[index];
+    const struct compose_service *redis = &compose->services[index];
     struct import *import = compose->import;
-    if (caller->works || store->cluster || !compose_has_via(compose, index) ||
+    if (caller->is_worker || redis->cluster || !compose_supports_discovery(compose, index) ||
         settings_name_sentinels(compose, caller, index))
         return;
     if (compose_uses_discovery(compose, caller, index))
@@ -82,7 +82,7 @@ void compose_discovery_assume(const struct compose *compose, const struct compos
                "%s finds %s through Sentinel, although its active configuration names no Sentinel.",
                "%s의 활성 설정에는 Sentinel 주소가 없지만 Sentinel을 통해 %s에 접속한다고 "
                "가정합니다."),
-            caller->name, store->name);
+            caller->name, redis->name);
     else
         import_assume(import,
                       tr(import->language,
@@ -90,7 +90,7 @@ void compose_discovery_assume(const struct compose *compose, const struct compos
                          "active configuration names no Sentinel.",
                          "%s의 활성 설정에 Sentinel 주소가 없으므로 %s에 직접 접속하며 페일오버를 "
                          "따라가지 않습니다."),
-                      caller->name, store->name);
+                      caller->name, redis->name);
 }
 
 /* --- Addresses on the Docker host --- */
@@ -102,12 +102,12 @@ static bool shares_host_network(const struct compose *compose,
     return mode && strcmp(mode, "host") == 0;
 }
 
-static bool listens_on_host_port(const struct compose *compose, const struct compose_service *store,
+static bool listens_on_host_port(const struct compose *compose, const struct compose_service *redis,
                                  unsigned long port)
 {
-    if (!shares_host_network(compose, store))
-        return compose_publishes(compose, store, port);
-    const char *option = strstr(store->command, "--port ");
+    if (!shares_host_network(compose, redis))
+        return compose_publishes(compose, redis, port);
+    const char *option = strstr(redis->command, "--port ");
     return port == (option ? strtoul(option + strlen("--port "), NULL, 10) : REDIS_DEFAULT_PORT);
 }
 
@@ -116,19 +116,19 @@ int compose_find_redis(const struct compose *compose, const struct compose_servi
 {
     char host[64];
     const size_t bytes = strcspn(address, " \t");
-    const int named = compose_find(compose, address, bytes);
+    const int found = compose_find(compose, address, bytes);
     snprintf(host, sizeof host, "%.*s", (int)bytes, address);
-    if (named >= 0 || !host_is_local(host))
-        return named;
+    if (found >= 0 || !host_is_local(host))
+        return found;
     /* In a container with its own network, a loopback address is the container itself. */
     const bool is_loopback = strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0;
     if (is_loopback && !shares_host_network(compose, caller))
         return -1;
     const unsigned long port = strtoul(address + bytes, NULL, 10);
     for (uint32_t i = 0; i < compose->service_count; i++) {
-        const struct compose_service *store = &compose->services[i];
-        if (store != caller && store->part == PART_STORE &&
-            listens_on_host_port(compose, store, port != 0 ? port : REDIS_DEFAULT_PORT))
+        const struct compose_service *redis = &compose->services[i];
+        if (redis != caller && redis->type == PART_STORE &&
+            listens_on_host_port(compose, redis, port != 0 ? port : REDIS_DEFAULT_PORT))
             return (int)i;
     }
     return -1;

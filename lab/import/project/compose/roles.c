@@ -70,11 +70,11 @@ void compose_jobs_find(struct compose *compose)
     struct compose_service *end = compose->services + compose->service_count;
     bool has_web = false;
     for (const struct compose_service *service = compose->services; service < end; service++)
-        has_web = has_web || ((service->part == PART_SERVER || service->part == PART_BALANCER) &&
+        has_web = has_web || ((service->type == PART_SERVER || service->type == PART_BALANCER) &&
                               service->published && !runs_jobs(service) &&
                               !publishes_only_metrics(compose, service));
     for (struct compose_service *service = compose->services; service < end; service++) {
-        if (service->part != PART_SERVER)
+        if (service->type != PART_SERVER)
             continue;
         /* If there is a separate web server, a job's port is for metrics or health checks. */
         if (has_web && !runs_web_server(service) &&
@@ -83,28 +83,28 @@ void compose_jobs_find(struct compose *compose)
             service->published = false;
         service->background =
             ((!service->published || spring_has_sources(service)) && runs_jobs(service)) ||
-            (service->is_outside && compose_lacks_endpoints(compose, service)) ||
+            (service->is_external && compose_lacks_endpoints(compose, service)) ||
             (compose->import->one_host && has_no_web_server(service));
     }
 }
 
-bool compose_is_http_target(const struct compose_service *used)
+bool compose_is_http_target(const struct compose_service *user_count)
 {
-    return (used->part == PART_SERVER && !compose_is_registry(used)) ||
-           strcmp(used->name, EXTERNAL_API) == 0;
+    return (user_count->type == PART_SERVER && !compose_is_registry(user_count)) ||
+           strcmp(user_count->name, EXTERNAL_API) == 0;
 }
 
 void compose_start_order_drop(const struct compose *compose, struct compose_service *service)
 {
     uint32_t kept = 0;
     /* A gateway or a frontend exists to call something, so its depends_on is a fair assumption. */
-    if (!compose->import->project || service->part != PART_SERVER || compose_is_gateway(service) ||
+    if (!compose->import->project || service->type != PART_SERVER || compose_is_gateway(service) ||
         import_has_word(service->name, "frontend|front|ui|proxy|nginx"))
         return;
     for (uint32_t i = 0; i < service->use_count; i++) {
         const struct compose_service *used = &compose->services[service->uses[i].service];
-        if (used->part != PART_SERVER || compose_is_registry(used) ||
-            (service->uses[i].how & ~(USE_DEPENDS_ON | USE_HEALTHY)))
+        if (used->type != PART_SERVER || compose_is_registry(used) ||
+            (service->uses[i].flags & ~(USE_DEPENDS_ON | USE_HEALTHY)))
             service->uses[kept++] = service->uses[i];
     }
     service->use_count = kept;
@@ -136,8 +136,9 @@ static bool is_shared(const struct compose *compose, const struct compose_servic
             other->spring->app.modules[0] == service->spring->app.modules[0])
             continue;
         for (uint32_t i = 0; i < other->environment.count; i++) {
-            const struct variable *same = &other->environment.rows[i];
-            if (same->line == row->line && same->file && strcmp(same->file, row->file) == 0)
+            const struct variable *candidate = &other->environment.rows[i];
+            if (candidate->line == row->line && candidate->file &&
+                strcmp(candidate->file, row->file) == 0)
                 return true;
         }
     }
@@ -147,11 +148,11 @@ static bool is_shared(const struct compose *compose, const struct compose_servic
 /* Returns true if Spring binds the variable, or the app's settings or HTTP clients refer to it. */
 static bool is_referenced(const struct spring *spring, const char *name)
 {
-    const struct property *own = properties_find(&spring->properties, name);
+    const struct property *bound = properties_find(&spring->properties, name);
     for (uint32_t i = 0; i < spring->properties.count; i++) {
         const struct property *property = &spring->properties.rows[i];
         if (strstr(property->value, name) ||
-            (own && property != own && strcmp(property->key, own->key) == 0))
+            (bound && property != bound && strcmp(property->key, bound->key) == 0))
             return true;
     }
     return import_has(name, "spring|eureka") || strstr(spring->app.modules[0]->http_lines, name);
@@ -161,7 +162,7 @@ bool compose_is_idle_address(const struct compose *compose, const struct compose
                              const struct variable *row)
 {
     const char *name = row->name;
-    if (service->part != PART_SERVER)
+    if (service->type != PART_SERVER)
         return false;
     if (spring_has_sources(service) && row->file && !is_referenced(service->spring, name) &&
         is_shared(compose, service, row))

@@ -22,16 +22,16 @@ static const struct {
 static bool is_up_metric_of(const char *name, const struct compose_service *service)
 {
     if (strcmp(name, "redis_up") == 0)
-        return service->part == PART_STORE;
+        return service->type == PART_STORE;
     if (strcmp(name, "mysql_up") == 0)
-        return service->part == PART_MYSQL || service->part == PART_MARIADB;
-    return strcmp(name, "pg_up") == 0 && service->part == PART_POSTGRES;
+        return service->type == PART_MYSQL || service->type == PART_MARIADB;
+    return strcmp(name, "pg_up") == 0 && service->type == PART_POSTGRES;
 }
 
 /* Resolves {job="shop"} or {instance="shop:8080"} to component names. Returns false for any
  * other selector or if no component matches. */
-static bool labels_read(const struct compose *compose, const char *labels,
-                        const struct variables *jobs, struct text *parts)
+static bool resolve_labels(const struct compose *compose, const char *labels,
+                           const struct variables *jobs, struct text *components)
 {
     char label[32], value[128], end = 0;
     if (sscanf(labels, "{ %31[a-z_] = %*[\"']%127[^\"']%*[\"'] %c", label, value, &end) != 3 ||
@@ -40,25 +40,25 @@ static bool labels_read(const struct compose *compose, const char *labels,
     int found =
         strcmp(label, "instance") == 0 ? compose_find(compose, value, strcspn(value, ":")) : -1;
     const char *job = strcmp(label, "job") == 0 ? variables_find(jobs, value) : NULL;
-    text_add(parts, job ? job
-                    : found >= 0 && compose->services[found].made > 0
-                        ? compose->services[found].names[0]
-                        : "");
-    return parts->used > 0;
+    text_add(components, job ? job
+                         : found >= 0 && compose->services[found].component_count > 0
+                             ? compose->services[found].names[0]
+                             : "");
+    return components->used > 0;
 }
 
 /* Appends a selector: `a.up` for one component, `(a.up or b.up)` for several, and the metric of
  * all components if `components` is empty. */
-static void selector_add(struct text *to, const char *metric, const char *parts)
+static void append_selector(struct text *to, const char *metric, const char *components)
 {
-    char part[PLAN_NAME];
-    bool several = strchr(parts, ',') != NULL, up = strcmp(metric, "up") == 0;
-    if (!parts[0])
+    char component[PLAN_NAME_BYTES];
+    bool several = strchr(components, ',') != NULL, up = strcmp(metric, "up") == 0;
+    if (!components[0])
         text_printf(to, "%s%s", up ? "" : "*.", metric);
     text_add(to, several ? "(" : "");
-    for (unsigned i = 0; text_list_next(&parts, part, sizeof part); i++) {
+    for (unsigned i = 0; text_list_next(&components, component, sizeof component); i++) {
         text_add(to, i > 0 ? " or " : "");
-        TEXT_TEMPLATE(to, "{0}.{1}", part, metric);
+        TEXT_TEMPLATE(to, "{0}.{1}", component, metric);
     }
     text_add(to, several ? ")" : "");
 }
@@ -68,31 +68,32 @@ static void selector_add(struct text *to, const char *metric, const char *parts)
 static const char *append_translated_word(const struct compose *compose, const char *at,
                                           const struct variables *jobs, struct text *to)
 {
-    char name[128], words[1024];
-    struct text parts = TEXT_CLEARED(words);
+    char name[128], buffer[1024];
+    struct text components = TEXT_CLEARED(buffer);
     const char *end = at + strspn(at, letters), *metric = NULL;
     snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
-    if (*end == '{' && !labels_read(compose, end, jobs, &parts))
+    if (*end == '{' && !resolve_labels(compose, end, jobs, &components))
         return NULL;
     for (uint32_t i = 0; i < compose->service_count; i++)
-        for (uint32_t j = 0;
-             j < compose->services[i].made && is_up_metric_of(name, &compose->services[i]); j++) {
+        for (uint32_t j = 0; j < compose->services[i].component_count &&
+                             is_up_metric_of(name, &compose->services[i]);
+             j++) {
             metric = "up";
             if (*end != '{')
-                TEXT_TEMPLATE(&parts, "{0}{1}", parts.used > 0 ? "," : "",
+                TEXT_TEMPLATE(&components, "{0}{1}", components.used > 0 ? "," : "",
                               compose->services[i].names[j]);
         }
     for (size_t i = 0; i < sizeof exported / sizeof *exported && !metric; i++)
         metric = strcmp(exported[i].name, name) == 0 ? exported[i].metric : NULL;
     if (metric || strcmp(name, "up") == 0)
-        selector_add(to, metric ? metric : name, words);
+        append_selector(to, metric ? metric : name, buffer);
     else
         text_add(to, strcmp(name, "instance") == 0 ? "name" : name);
     return *end == '{' ? strchr(end, '}') + 1 : end;
 }
 
-static bool expression_add(const struct compose *compose, const char *at,
-                           const struct variables *jobs, struct text *to)
+static bool append_expression(const struct compose *compose, const char *at,
+                              const struct variables *jobs, struct text *to)
 {
     while (at && *at) {
         if (strchr(letters, *at)) {
@@ -109,32 +110,32 @@ static bool expression_add(const struct compose *compose, const char *at,
 }
 
 /* Converts an alert name such as ShopDown to shop-down. */
-static void name_make(struct plan *plan, char name[PLAN_NAME], const char *from)
+static void make_alert_name(struct plan *plan, char name[PLAN_NAME_BYTES], const char *from)
 {
-    char words[2 * PLAN_NAME];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[2 * PLAN_NAME_BYTES];
+    struct text text = TEXT_CLEARED(buffer);
     for (const char *at = from; *at; at++) {
         if (at > from && *at >= 'A' && *at <= 'Z' && at[-1] >= 'a')
             text_add_char(&text, '-');
         text_add_char(&text, *at);
     }
-    plan_name(plan, name, words, "alert");
+    plan_name(plan, name, buffer, "alert");
 }
 
-static bool alert_make(struct compose *compose, const struct yaml *yaml, yaml_value rule,
-                       const struct variables *jobs, struct session *trial)
+static bool create_alert(struct compose *compose, const struct yaml *yaml, yaml_value rule,
+                         const struct variables *jobs, struct session *trial)
 {
     const char *expr = yaml_text(yaml, yaml_at(yaml, rule, "expr")),
                *wait = yaml_text(yaml, yaml_at(yaml, rule, "for"));
     const char *severity =
         yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, rule, "labels"), "severity"));
-    uint64_t wait_ns = wait ? promql_duration_read(wait, strlen(wait)) : 0;
-    char name[PLAN_NAME], line[PROMQL_BYTES];
+    uint64_t wait_ns = wait ? promql_parse_duration(wait, strlen(wait)) : 0;
+    char name[PLAN_NAME_BYTES], line[PROMQL_BYTES];
     struct text text = TEXT_CLEARED(line);
     struct error error;
-    name_make(compose->plan, name, yaml_text(yaml, yaml_at(yaml, rule, "alert")));
+    make_alert_name(compose->plan, name, yaml_text(yaml, yaml_at(yaml, rule, "alert")));
     TEXT_TEMPLATE(&text, "alert {0} \"", name);
-    if (!expr || !expression_add(compose, expr, jobs, &text))
+    if (!expr || !append_expression(compose, expr, jobs, &text))
         return false;
     text_add(&text, wait_ns > 0 ? "\" for=" : "\"");
     if (wait_ns > 0)
@@ -149,7 +150,7 @@ static bool alert_make(struct compose *compose, const struct yaml *yaml, yaml_va
 }
 
 /* Builds the world as written so far. Returns NULL if it cannot be built. */
-static struct session *trial_open(const struct compose *compose)
+static struct session *open_trial_session(const struct compose *compose)
 {
     struct error error;
     const struct session_options options = {.language = compose->import->language};
@@ -168,7 +169,7 @@ void compose_rules_make(struct compose *compose, const char *text, const struct 
     struct yaml *yaml = yaml_open(compose->import, text);
     if (!yaml)
         return;
-    struct session *trial = trial_open(compose);
+    struct session *trial = open_trial_session(compose);
     for (yaml_value group = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "groups")); group;
          group = yaml_next(yaml, group)) {
         if (yaml_at(yaml, group, "interval"))
@@ -182,7 +183,7 @@ void compose_rules_make(struct compose *compose, const char *text, const struct 
                 compose_report_skipped(compose, yaml_line(yaml, rule), "record",
                                        "recording rules are not simulated",
                                        "recording rule은 시뮬레이션하지 않습니다");
-            else if (!alert_make(compose, yaml, rule, jobs, trial))
+            else if (!create_alert(compose, yaml, rule, jobs, trial))
                 compose_report_skipped(
                     compose, yaml_line(yaml, rule), name,
                     "this rule uses a metric, label or function that is not simulated",

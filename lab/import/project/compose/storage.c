@@ -10,20 +10,20 @@
 
 bool compose_has_data_files(const struct compose_service *service)
 {
-    return service->part == PART_STORE || service->part == PART_QUEUE ||
-           service->part == PART_LOG || (compose_is_sql(service) && service->part != PART_BOUNCER);
+    return service->type == PART_STORE || service->type == PART_QUEUE ||
+           service->type == PART_LOG || (compose_is_sql(service) && service->type != PART_BOUNCER);
 }
 
 /* Excludes containers that are probably disposable: a database image is also used to run client
  * programs and to hold test data. */
-static bool keeps_data(const struct compose *compose, const struct compose_service *service)
+static bool has_valuable_data(const struct compose *compose, const struct compose_service *service)
 {
     return !import_has(service->name, "test|backup|dump|job|migrat|init|seed|setup|client") &&
            !compose_at(compose, service, "entrypoint");
 }
 
-static void keys_unknown(const struct compose_service *service, const char *keys,
-                         struct source_line source, const char *name)
+static void mark_keys_unknown(const struct compose_service *service, const char *keys,
+                              struct source_line source, const char *name)
 {
     char key[NAME_BYTES], reason[300];
     snprintf(reason, sizeof reason, TR("%.200s was not read", "읽지 못함: %.200s"), name);
@@ -35,37 +35,37 @@ void compose_settings_unknown(const struct compose_service *service, struct sour
                               const char *name)
 {
     const char *keys =
-        service->part == PART_STORE      ? "appendonly appendfsync save maxmemory"
-        : service->part == PART_BALANCER ? "timeout_server"
+        service->type == PART_STORE      ? "appendonly appendfsync save maxmemory"
+        : service->type == PART_BALANCER ? "timeout_server"
         : compose_is_sql(service)
             ? "max_connections fsync synchronous_commit innodb_flush_log_at_trx_commit"
         : service->spring ? FACT_ANY_PROPERTY
                           : "maxThreads";
-    keys_unknown(service, keys, source, name);
+    mark_keys_unknown(service, keys, source, name);
 }
 
 static bool may_hold_settings(const struct compose_service *service, const char *target)
 {
-    if (service->part == PART_STORE) /* Redis reads only the file that its command names. */
+    if (service->type == PART_STORE) /* Redis reads only the file that its command names. */
         return import_has(target, "mounted-etc|redis-stack.conf");
     if (service->spring)
         return import_has_word(target, "config|configs|conf|application|properties|env") &&
                !import_has(target, ".log|.json|.xml|.jar|static");
-    return service->part != PART_SERVER && import_has_word(target, "conf|cnf|cfg|ini|templates");
+    return service->type != PART_SERVER && import_has_word(target, "conf|cnf|cfg|ini|templates");
 }
 
 /* Records that a job queue uses this Redis server. Sidekiq and RQ have no other broker, and
  * Celery uses Redis if no other broker is configured. */
-static void job_queue_add(const struct compose *compose, const struct compose_service *service)
+static void job_queue_fact_add(const struct compose *compose, const struct compose_service *service)
 {
     for (const struct compose_service *worker = compose->services;
          worker < compose->services + compose->service_count; worker++) {
-        unsigned brokers = 0;
+        unsigned broker_count = 0;
         for (uint32_t i = 0; i < worker->use_count; i++) {
-            enum compose_part part = compose->services[worker->uses[i].service].part;
-            brokers += part == PART_STORE || part == PART_QUEUE;
+            enum compose_service_type component = compose->services[worker->uses[i].service].type;
+            broker_count += component == PART_STORE || component == PART_QUEUE;
         }
-        if (brokers == 1 && compose_uses(worker, (uint32_t)(service - compose->services)) &&
+        if (broker_count == 1 && compose_uses(worker, (uint32_t)(service - compose->services)) &&
             import_has_word(worker->command, "sidekiq|rqworker|celery"))
             import_fact(
                 service->import, FACT_JOB_QUEUE, NULL, compose_source(compose, worker, "command"),
@@ -97,7 +97,7 @@ static struct fact *volume_fact_add(const struct compose_service *service, const
     const char *directory =
         volume->target[0] ? volume->target : TR("the data directory", "데이터 디렉터리");
     TEXT_TEMPLATE(&TEXT_CLEARED(text), template, service->name, directory);
-    struct fact *fact = import_fact(service->import, key, NULL, volume->place, "%s", text);
+    struct fact *fact = import_fact(service->import, key, NULL, volume->source, "%s", text);
     fact_explain(service->import, fact, (struct source_line){0}, directory);
     return fact;
 }
@@ -106,13 +106,13 @@ static struct fact *volume_fact_add(const struct compose_service *service, const
 static void storage_facts_add(const struct compose *compose, struct compose_service *service)
 {
     const struct import *import = service->import;
-    const bool is_redis = service->part == PART_STORE,
-               is_database = (compose_is_sql(service) && service->part != PART_BOUNCER) ||
+    const bool is_redis = service->type == PART_STORE,
+               is_database = (compose_is_sql(service) && service->type != PART_BOUNCER) ||
                              strcmp(service->program, "mongo") == 0;
     const struct volume_mount volume = data_volume_find(
         service, facts_find_unknown(&import->facts, import->component,
                                     is_redis ? "appendonly" : "fsync", NULL) != NULL);
-    if (volume.type == VOLUME_PERSISTENT || service->is_outside)
+    if (volume.type == VOLUME_PERSISTENT || service->is_external)
         return;
     /* Kubernetes restarts a process in a new container, whereas Docker reuses the old one. */
     service->is_ephemeral =
@@ -127,7 +127,7 @@ static void storage_facts_add(const struct compose *compose, struct compose_serv
         is_database || (service->pod ? compose_has_data_files(service)
                                      : is_redis && import_has(service->command, "appendonly yes"));
     if (needs_volume && !service->is_ephemeral && !service->unread_definition.file &&
-        !service->copies && service->made == 0 && keeps_data(compose, service))
+        !service->primary && service->component_count == 0 && has_valuable_data(compose, service))
         volume_fact_add(service, service->pod ? FACT_EMPTY_DIR : FACT_NO_VOLUME, &volume);
 }
 
@@ -136,26 +136,27 @@ void compose_file_facts_add(const struct compose *compose, struct compose_servic
     if (service->unread_definition.file) {
         const char *name = service->pod ? TR("this patch", "이 패치") : "extends";
         compose_settings_unknown(service, service->unread_definition, name);
-        keys_unknown(service, service->pod ? FACT_REPLICAS " storage livenessProbe" : "restart",
-                     service->unread_definition, name);
+        mark_keys_unknown(service,
+                          service->pod ? FACT_REPLICAS " storage livenessProbe" : "restart",
+                          service->unread_definition, name);
     }
     if (strstr(service->program, "redis-stack"))
         import_flag(service->import, FACT_REDIS_ARGS);
-    if (service->part == PART_STORE)
-        job_queue_add(compose, service);
+    if (service->type == PART_STORE)
+        job_queue_fact_add(compose, service);
     if (service->is_unmatched)
         import_unknown_fact(service->import, FACT_UNMATCHED, NULL, service->source,
                             TR("its sources were not found", "소스를 찾지 못함"));
     /* The official images of databases and proxies do not read any simulated setting from an
      * environment variable. */
     if (service->unread_variables.file &&
-        (service->part == PART_SERVER || import_has(service->image, "bitnami|redis-stack")))
+        (service->type == PART_SERVER || import_has(service->image, "bitnami|redis-stack")))
         compose_settings_unknown(service, service->unread_variables,
                                  service->pod ? "envFrom" : "env_file");
     for (uint32_t i = 0; i < service->mount_count; i++) {
         const struct compose_mount *mount = &service->mounts[i];
-        if (!mount->read && !mount->copied && may_hold_settings(service, mount->target))
-            compose_settings_unknown(service, mount->place, mount->target);
+        if (!mount->is_consumed && !mount->copied && may_hold_settings(service, mount->target))
+            compose_settings_unknown(service, mount->location, mount->target);
     }
     storage_facts_add(compose, service);
 }

@@ -16,35 +16,35 @@
 static void extract_replicaof_flag(struct flag *flags, uint32_t *count, struct text *master)
 {
     for (uint32_t i = 0; i + 1 < *count; i++) {
-        const char *word = flags[i].words;
-        if (strcmp(word, "--replicaof") != 0 && strcmp(word, "--slaveof") != 0)
+        const char *argument = flags[i].text;
+        if (strcmp(argument, "--replicaof") != 0 && strcmp(argument, "--slaveof") != 0)
             continue;
-        const char *host = flags[i + 1].words; /* "HOST PORT" may be a single word. */
-        uint32_t taken = strchr(host, ' ') || i + 2 >= *count ? 2 : 3;
-        text_printf(master, "%s %s", host, taken == 3 ? flags[i + 2].words : "");
-        for (uint32_t j = i; j < i + taken; j++)
-            free(flags[j].words);
-        memmove(flags + i, flags + i + taken, (*count - i - taken) * sizeof *flags);
-        *count -= taken;
+        const char *host = flags[i + 1].text; /* "HOST PORT" may be a single word. */
+        uint32_t removed_count = strchr(host, ' ') || i + 2 >= *count ? 2 : 3;
+        text_printf(master, "%s %s", host, removed_count == 3 ? flags[i + 2].text : "");
+        for (uint32_t j = i; j < i + removed_count; j++)
+            free(flags[j].text);
+        memmove(flags + i, flags + i + removed_count, (*count - i - removed_count) * sizeof *flags);
+        *count -= removed_count;
         return;
     }
 }
 
-static void master_of_text(const char *text, struct text *master)
+static void read_master_from_config(const char *text, struct text *master)
 {
     const char *at = text, *line;
     size_t bytes;
     while (master->used == 0 && (line = import_line(&at, &bytes)) != NULL) {
-        size_t word = strcspn(line, " \t\r\n");
-        bool copies = word == 9 && strncmp(line, "replicaof", 9) == 0;
-        if (!copies && (word != 7 || strncmp(line, "slaveof", 7) != 0))
+        size_t directive_bytes = strcspn(line, " \t\r\n");
+        bool is_replicaof = directive_bytes == 9 && strncmp(line, "replicaof", 9) == 0;
+        if (!is_replicaof && (directive_bytes != 7 || strncmp(line, "slaveof", 7) != 0))
             continue;
-        const char *host = line + word + strspn(line + word, " \t");
+        const char *host = line + directive_bytes + strspn(line + directive_bytes, " \t");
         text_printf(master, "%.*s", (int)strcspn(host, "\r\n"), host);
     }
 }
 
-const char *compose_store_variable(const struct compose_service *service, const char *name)
+const char *compose_redis_variable(const struct compose_service *service, const char *name)
 {
     char redis[64], valkey[64];
     snprintf(redis, sizeof redis, "REDIS_%s", name);
@@ -56,17 +56,17 @@ const char *compose_store_variable(const struct compose_service *service, const 
 
 /* Reads the master from the variables of Bitnami's image: REDIS_REPLICATION_MODE=replica and
  * REDIS_MASTER_HOST. */
-static void master_of_variables(const struct compose_service *service, struct text *master)
+static void read_master_from_variables(const struct compose_service *service, struct text *master)
 {
-    const char *mode = compose_store_variable(service, "REPLICATION_MODE");
-    const char *host = compose_store_variable(service, "MASTER_HOST");
-    host = host[0] ? host : compose_store_variable(service, "PRIMARY_HOST");
-    bool copies = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
-    if (!copies || master->used != 0)
+    const char *mode = compose_redis_variable(service, "REPLICATION_MODE");
+    const char *host = compose_redis_variable(service, "MASTER_HOST");
+    host = host[0] ? host : compose_redis_variable(service, "PRIMARY_HOST");
+    bool is_replica = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
+    if (!is_replica || master->used != 0)
         return;
-    const char *port = compose_store_variable(service, "MASTER_PORT_NUMBER");
+    const char *port = compose_redis_variable(service, "MASTER_PORT_NUMBER");
     text_printf(master, "%s %s", host,
-                port[0] ? port : compose_store_variable(service, "PRIMARY_PORT_NUMBER"));
+                port[0] ? port : compose_redis_variable(service, "PRIMARY_PORT_NUMBER"));
 }
 
 /* --- Settings --------------------------------------------------------------------------------- */
@@ -76,7 +76,7 @@ static void apply_redis_setting(struct settings *settings, const struct compose_
 {
     char line[512];
     snprintf(line, sizeof line, "%s %s", name, value);
-    settings_take(settings, line, strlen(line), service->line);
+    settings_parse_line(settings, line, strlen(line), service->line);
 }
 
 /* Applies a configuration file from the folder where Bitnami's image looks for it. Returns false
@@ -85,10 +85,11 @@ static bool apply_bitnami_config_file(const struct compose *compose,
                                       const struct compose_service *service,
                                       struct settings *settings, const char *name)
 {
-    char inside[128];
+    char container_path[128];
     const char *program = strstr(service->program, "valkey") ? "valkey" : "redis";
-    snprintf(inside, sizeof inside, "/opt/bitnami/%s/mounted-etc/%s", program, name);
-    char *path = compose_mounted(service, inside);
+    snprintf(container_path, sizeof container_path, "/opt/bitnami/%s/mounted-etc/%s", program,
+             name);
+    char *path = compose_mounted(service, container_path);
     char *text = path ? compose_config_read(compose, service, path) : NULL;
     if (text)
         settings_parse_flags(settings, &(struct flag){path, service->line, 1}, 1);
@@ -104,16 +105,16 @@ static void apply_bitnami_redis_variables(const struct compose *compose,
                                           struct settings *settings)
 {
     const char *image = service->image;
-    const char *aof_enabled = compose_store_variable(service, "AOF_ENABLED");
-    const char *rules = compose_store_variable(service, "RDB_POLICY");
-    bool valkey = strstr(service->program, "valkey") != NULL;
+    const char *aof_enabled = compose_redis_variable(service, "AOF_ENABLED");
+    const char *rules = compose_redis_variable(service, "RDB_POLICY");
+    bool is_valkey = strstr(service->program, "valkey") != NULL;
     if (!strstr(image, "bitnami") ||
         apply_bitnami_config_file(compose, service, settings,
-                                  valkey ? "valkey.conf" : "redis.conf"))
+                                  is_valkey ? "valkey.conf" : "redis.conf"))
         return;
     apply_redis_setting(settings, service, "appendonly",
                         strcmp(aof_enabled, "no") == 0 ? "no" : "yes");
-    if (strcmp(compose_store_variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
+    if (strcmp(compose_redis_variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
         apply_redis_setting(settings, service, "save", "\"\"");
     char *save = xstrdup(rules);
     for (char *c = save; *c; c++)
@@ -131,14 +132,14 @@ static void report_unread_redis_config(const struct compose *compose,
                                        const struct compose_service *service,
                                        const struct flag *flags, uint32_t count, uint32_t first)
 {
-    bool official =
+    bool is_official_image =
         strcmp(service->program, "redis") == 0 || strcmp(service->program, "valkey") == 0;
     const char *image = service->image;
-    bool named = first < count && flags[first].words[0] != '-';
-    bool plain = count == 0 || flags[0].words[0] == '-' || command_line_is(flags[0].words);
+    bool names_config_file = first < count && flags[first].text[0] != '-';
+    bool is_plain_command = count == 0 || flags[0].text[0] == '-' || command_line_is(flags[0].text);
     yaml_value mount = compose_conf_mount(service);
-    if (official && image[0] && !strstr(image, "bitnami") && !named && plain && mount &&
-        !compose_at(compose, service, "entrypoint"))
+    if (is_official_image && image[0] && !strstr(image, "bitnami") && !names_config_file &&
+        is_plain_command && mount && !compose_at(compose, service, "entrypoint"))
         compose_report_skipped(
             compose, yaml_line(compose->yaml, mount), service->name,
             "this file is mounted, but Redis does not read it because `command` does not "
@@ -151,7 +152,7 @@ static void apply_flags_from_variable(const struct compose_service *service,
 {
     uint32_t count;
     struct flag *flags =
-        flags_split(compose_store_variable(service, name), service->line, 1, &count);
+        flags_split(compose_redis_variable(service, name), service->line, 1, &count);
     if (count > 0)
         settings_parse_flags(settings, flags, count);
     flags_free(flags, count);
@@ -159,13 +160,13 @@ static void apply_flags_from_variable(const struct compose_service *service,
 
 /* Returns the index of the first argument of redis-server. The image inserts the program name
  * itself if the command starts with an option or a configuration file. */
-static uint32_t first_flag(const struct flag *flags, uint32_t count)
+static uint32_t first_argument_index(const struct flag *flags, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (command_line_is(flags[i].words) || strstr(flags[i].words, "valkey-server"))
+        if (command_line_is(flags[i].text) || strstr(flags[i].text, "valkey-server"))
             return i + 1;
-    bool bare = count > 0 && (flags[0].words[0] == '-' || strstr(flags[0].words, ".conf"));
-    return bare ? 0 : count;
+    bool omits_program = count > 0 && (flags[0].text[0] == '-' || strstr(flags[0].text, ".conf"));
+    return omits_program ? 0 : count;
 }
 
 /* An absolute path names a file in the container, which the import does not follow. */
@@ -181,22 +182,22 @@ static void includes_check(const struct compose_service *service, const char *te
 static void empty_options_drop(const struct compose_service *service, struct flag *flags,
                                uint32_t first, uint32_t *count)
 {
-    uint32_t kept = first;
+    uint32_t kept_count = first;
     for (uint32_t i = first; i < *count; i++) {
-        const char *word = flags[i].words;
-        bool has_value = i + 1 < *count && strncmp(flags[i + 1].words, "--", 2) != 0;
-        if (has_value || strncmp(word, "--", 2) != 0 ||
-            !word_listed(word + 2, "requirepass masterauth port maxmemory maxmemory-policy")) {
-            flags[kept++] = flags[i];
+        const char *argument = flags[i].text;
+        bool has_value = i + 1 < *count && strncmp(flags[i + 1].text, "--", 2) != 0;
+        if (has_value || strncmp(argument, "--", 2) != 0 ||
+            !word_listed(argument + 2, "requirepass masterauth port maxmemory maxmemory-policy")) {
+            flags[kept_count++] = flags[i];
             continue;
         }
         import_note(service->import,
                     tr(service->import->language, "The option %s of %s has no value.",
                        "%s 옵션(%s)에 값이 없습니다."),
-                    word, service->name);
-        free(flags[i].words);
+                    argument, service->name);
+        free(flags[i].text);
     }
-    *count = kept;
+    *count = kept_count;
 }
 
 /* For a replica, adds the "HOST PORT" of its master to `master`. */
@@ -210,41 +211,41 @@ static void settings_read(struct compose *compose, const struct compose_service 
         flags = flags_split(service->image_command, service->line, 1, &count);
     }
     extract_replicaof_flag(flags, &count, master);
-    uint32_t first = first_flag(flags, count);
+    uint32_t first = first_argument_index(flags, count);
     /* A script with conditions can start Redis in several ways, so none of its options is certain.
      */
     const bool has_branches =
         import_has_word(service->command, "then") && import_has_word(service->command, "fi");
     first = has_branches ? count : first;
     if (has_branches ||
-        (count > 0 && first == count && !import_has(flags[count - 1].words, "-server")))
+        (count > 0 && first == count && !import_has(flags[count - 1].text, "-server")))
         compose_settings_unknown(
             service, compose_source(compose, service, "command"),
             tr(compose->import->language, "its start script", "시작 스크립트"));
     empty_options_drop(service, flags, first, &count);
     apply_bitnami_redis_variables(compose, service, settings);
-    if (strstr(service->program, "-cluster") && compose_store_variable(service, "NODES")[0])
+    if (strstr(service->program, "-cluster") && compose_redis_variable(service, "NODES")[0])
         apply_redis_setting(settings, service, "cluster-enabled", "yes");
     report_unread_redis_config(compose, service, flags, count, first);
     const struct compose_mount *mount =
-        first < count ? compose_inline_next(service, flags[first].words, NULL) : NULL;
+        first < count ? compose_inline_next(service, flags[first].text, NULL) : NULL;
     if (mount) {
-        settings_parse_inline(settings, mount->text, mount->place);
+        settings_parse_inline(settings, mount->text, mount->location);
         includes_check(service, mount->text);
-        master_of_text(mount->text, master);
+        read_master_from_config(mount->text, master);
         first++;
-    } else if (first < count && flags[first].words[0] != '-') {
-        char *path = compose_mounted(service, flags[first].words);
+    } else if (first < count && flags[first].text[0] != '-') {
+        char *path = compose_mounted(service, flags[first].text);
         char *text = compose_config_read(compose, service, path);
         if (text) {
             includes_check(service, text);
-            master_of_text(text, master);
-            free(flags[first].words);
-            flags[first].words = path;
+            read_master_from_config(text, master);
+            free(flags[first].text);
+            flags[first].text = path;
         } else {
             free(path);
             /* Redis takes one file, so a further word may be the value of a mistyped option. */
-            while (first < count && flags[first].words[0] != '-')
+            while (first < count && flags[first].text[0] != '-')
                 first++;
         }
         free(text);
@@ -254,12 +255,12 @@ static void settings_read(struct compose *compose, const struct compose_service 
     apply_flags_from_variable(service, settings, "EXTRA_FLAGS");
     apply_flags_from_variable(service, settings, "ARGS");
     flags_free(flags, count);
-    master_of_variables(service, master);
+    read_master_from_variables(service, master);
 }
 
 void compose_redis_make(struct compose *compose, struct compose_service *service, const char *name)
 {
-    char machine[PLAN_NAME];
+    char machine[PLAN_NAME_BYTES];
     struct settings *settings = settings_open(compose->import, name, "host");
     if (!settings)
         return;
@@ -268,15 +269,15 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
     const bool is_replica = address[0] && !import_has_word(address, "no one");
     int found = is_replica ? compose_find_redis(compose, service, address) : -1;
     const struct compose_service *master = found >= 0 ? &compose->services[found] : NULL;
-    if (master && master != service && master->part == PART_STORE)
+    if (master && master != service && master->type == PART_STORE)
         compose_make(compose, (uint32_t)found);
     settings_end(settings);
-    compose_machine(compose, service, name, machine);
+    compose_assign_machine(compose, service, name, machine);
     fprintf(compose->import->world, "add store %s on %s", name, machine);
     settings_print(settings);
-    if (master && master->made > 0 && master != service && master->part == PART_STORE) {
+    if (master && master->component_count > 0 && master != service && master->type == PART_STORE) {
         fprintf(compose->import->world, " replicaof=%s", master->address);
-        service->copies = (uint32_t)found + 1;
+        service->primary = (uint32_t)found + 1;
     } else if (is_replica) {
         char label[128];
         snprintf(label, sizeof label, "%s: replicaof", service->name);
@@ -288,7 +289,7 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
     }
     fputc('\n', compose->import->world);
     const char *operation = is_replica ? "op=get" : "op=set";
-    service->user = service->copies ? NULL : operation;
+    service->workload = service->primary ? NULL : operation;
     text_add(&TEXT_CLEARED(service->data_directory), settings_directory(settings));
     service->cluster = settings_has(settings, "cluster-enabled");
     const struct source_line source =
@@ -307,54 +308,57 @@ void compose_redis_make(struct compose *compose, struct compose_service *service
 void compose_memcached_make(struct compose *compose, struct compose_service *service,
                             const char *name)
 {
-    const char *option = strstr(service->command, "-m "),
-               *longer = strstr(service->command, "--memory-limit=");
-    const char *size = option   ? option + 3
-                       : longer ? longer + 15
-                                : compose_variable(service, "MEMCACHED_CACHE_SIZE");
+    const char *short_option = strstr(service->command, "-m "),
+               *long_option = strstr(service->command, "--memory-limit=");
+    const char *size = short_option  ? short_option + 3
+                       : long_option ? long_option + 15
+                                     : compose_variable(service, "MEMCACHED_CACHE_SIZE");
     unsigned long megabytes = size ? strtoul(size, NULL, 10) : 0;
     fprintf(compose->import->world,
             tr(compose->import->language,
                "# %s: memcached is simulated as Redis without persistence\n",
                "# %s: memcached 대신 영속화를 끈 Redis를 사용합니다.\n"),
             name);
-    compose_part_begin(compose, service, "store", name);
+    compose_component_begin(compose, service, "store", name);
     fprintf(compose->import->world, " save=\"\" maxmemory=%lumb maxmemory-policy=allkeys-lru\n",
             megabytes > 0 && megabytes < 1000000 ? megabytes : 64);
-    service->user = "op=set";
+    service->workload = "op=set";
 }
 
 /* --- Sentinels
  * -------------------------------------------------------------------------------------- */
 
-struct watch {
+struct sentinel_config {
     const struct compose_service *sentinel;
     bool has_monitor_line;
-    char host[64]; /* The master's address as the file gives it, or "". */
-    int store;     /* The master's service index, or -1 if it is unknown. */
+    char host[64];    /* The master's address as the file gives it, or "". */
+    int master_index; /* The master's service index, or -1 if it is unknown. */
     unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0 if not set. */
 };
 
 /* Reads `sentinel NAME MASTER VALUE` directives anywhere in a text, which may be a file or an
  * echo command that writes one. */
-static void watch_read(const struct compose *compose, const char *text, struct watch *watch)
+static void sentinel_config_parse(const struct compose *compose, const char *text,
+                                  struct sentinel_config *sentinel_config)
 {
     static const char *const names[] = {"sentinel down-after-milliseconds",
                                         "sentinel failover-timeout", "sentinel parallel-syncs"};
-    unsigned long *const numbers[] = {&watch->down_after, &watch->failover_timeout,
-                                      &watch->parallel_syncs};
+    unsigned long *const numbers[] = {&sentinel_config->down_after,
+                                      &sentinel_config->failover_timeout,
+                                      &sentinel_config->parallel_syncs};
     char master[64], host[64];
     const char *monitor = strstr(text, "sentinel monitor ");
     unsigned long port, quorum;
-    watch->has_monitor_line |= monitor != NULL;
+    sentinel_config->has_monitor_line |= monitor != NULL;
     if (monitor &&
         sscanf(monitor, "sentinel monitor" ASCII_SCAN_WORD(63) ASCII_SCAN_WORD(63) " %lu %lu",
                master, host, &port, &quorum) == 4) {
         char address[96];
         snprintf(address, sizeof address, "%s %lu", host, port);
-        watch->store = compose_find_redis(compose, watch->sentinel, address);
-        watch->quorum = quorum;
-        text_add(&TEXT_CLEARED(watch->host), host);
+        sentinel_config->master_index =
+            compose_find_redis(compose, sentinel_config->sentinel, address);
+        sentinel_config->quorum = quorum;
+        text_add(&TEXT_CLEARED(sentinel_config->host), host);
     }
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const char *at = strstr(text, names[i]);
@@ -363,53 +367,57 @@ static void watch_read(const struct compose *compose, const char *text, struct w
     }
 }
 
-static void watch_variables(const struct compose *compose, const struct compose_service *service,
-                            struct watch *watch)
+static void sentinel_config_read_variables(const struct compose *compose,
+                                           const struct compose_service *service,
+                                           struct sentinel_config *sentinel_config)
 {
-    static const char *const quorums[] = {"REDIS_SENTINEL_QUORUM", "SENTINEL_QUORUM", "QUORUM"};
+    static const char *const quorum_names[] = {"REDIS_SENTINEL_QUORUM", "SENTINEL_QUORUM",
+                                               "QUORUM"};
     static const char *const down_after_names[] = {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS",
                                                    "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
-    static const char *const timeouts[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT", "SENTINEL_FAILOVER",
-                                           "FAILOVER_TIMEOUT"};
-    const char *host = compose_store_variable(service, "MASTER_HOST");
+    static const char *const timeout_names[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT",
+                                                "SENTINEL_FAILOVER", "FAILOVER_TIMEOUT"};
+    const char *host = compose_redis_variable(service, "MASTER_HOST");
     char address[300];
     snprintf(address, sizeof address, "%s %s", host,
-             compose_store_variable(service, "MASTER_PORT_NUMBER"));
+             compose_redis_variable(service, "MASTER_PORT_NUMBER"));
     if (host[0]) {
-        watch->store = compose_find_redis(compose, service, address);
-        text_add(&TEXT_CLEARED(watch->host), host);
+        sentinel_config->master_index = compose_find_redis(compose, service, address);
+        text_add(&TEXT_CLEARED(sentinel_config->host), host);
     }
     for (size_t i = 0; i < 3; i++) {
-        const char *quorum = compose_variable(service, quorums[i]);
+        const char *quorum = compose_variable(service, quorum_names[i]);
         const char *down_after_text = compose_variable(service, down_after_names[i]);
-        const char *timeout = compose_variable(service, timeouts[i]);
-        watch->quorum = quorum ? strtoul(quorum, NULL, 10) : watch->quorum;
-        watch->down_after =
-            down_after_text ? strtoul(down_after_text, NULL, 10) : watch->down_after;
-        watch->failover_timeout = timeout ? strtoul(timeout, NULL, 10) : watch->failover_timeout;
+        const char *timeout = compose_variable(service, timeout_names[i]);
+        sentinel_config->quorum = quorum ? strtoul(quorum, NULL, 10) : sentinel_config->quorum;
+        sentinel_config->down_after =
+            down_after_text ? strtoul(down_after_text, NULL, 10) : sentinel_config->down_after;
+        sentinel_config->failover_timeout =
+            timeout ? strtoul(timeout, NULL, 10) : sentinel_config->failover_timeout;
     }
 }
 
 /* Sentinel rewrites its file, so the command often generates it or copies a mounted template. */
-static void watch_read_command(const struct compose *compose, struct watch *watch)
+static void sentinel_config_read_command(const struct compose *compose,
+                                         struct sentinel_config *sentinel_config)
 {
     static const char separators[] = " \t\r\n;&|<>\"'";
-    for (const char *at = watch->sentinel->command; *at; at += strspn(at, separators)) {
+    for (const char *at = sentinel_config->sentinel->command; *at; at += strspn(at, separators)) {
         char *word = xstrndup(at, strcspn(at, separators));
         struct variables files = {0};
         if (import_has(word, ".conf|.template|.tmpl|.tpl"))
-            compose_mounted_all(watch->sentinel, word, &files);
-        char *text = files.count > 0
-                         ? compose_config_read(compose, watch->sentinel, files.rows[0].value)
-                         : NULL;
+            compose_mounted_all(sentinel_config->sentinel, word, &files);
+        char *text = files.count > 0 ? compose_config_read(compose, sentinel_config->sentinel,
+                                                           files.rows[0].value)
+                                     : NULL;
         if (text)
-            watch_read(compose, text, watch);
+            sentinel_config_parse(compose, text, sentinel_config);
         at += strlen(word);
         variables_free(&files);
         free(text);
         free(word);
     }
-    watch_read(compose, watch->sentinel->command, watch);
+    sentinel_config_parse(compose, sentinel_config->sentinel->command, sentinel_config);
 }
 
 /* Guesses the master when the files do not name it. Returns a non-replica Redis that the
@@ -418,38 +426,39 @@ static int guess_monitored_master(const struct compose *compose,
                                   const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->use_count; i++) {
-        const struct compose_service *used = &compose->services[service->uses[i].service];
-        if (used->part == PART_STORE && !used->copies)
+        const struct compose_service *dependency = &compose->services[service->uses[i].service];
+        if (dependency->type == PART_STORE && !dependency->primary)
             return (int)service->uses[i].service;
     }
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].part == PART_STORE && !compose->services[i].copies)
+        if (compose->services[i].type == PART_STORE && !compose->services[i].primary)
             return (int)i;
     return -1;
 }
 
 /* Returns false, after a report, if the Sentinel monitors an address that no Redis has.  An address
  * that a script fills in at startup is unknown rather than wrong. */
-static bool watch_resolve(struct compose *compose, struct watch *watch)
+static bool sentinel_resolve_master(struct compose *compose,
+                                    struct sentinel_config *sentinel_config)
 {
-    const struct compose_service *sentinel = watch->sentinel;
+    const struct compose_service *sentinel = sentinel_config->sentinel;
     const enum language language = compose->import->language;
     char label[200];
-    if (watch->store >= 0)
+    if (sentinel_config->master_index >= 0)
         return true;
-    if (!watch->host[0] || strpbrk(watch->host, "$`{%<")) {
-        watch->store = guess_monitored_master(compose, sentinel);
-        if (watch->store >= 0)
+    if (!sentinel_config->host[0] || strpbrk(sentinel_config->host, "$`{%<")) {
+        sentinel_config->master_index = guess_monitored_master(compose, sentinel);
+        if (sentinel_config->master_index >= 0)
             import_assume(compose->import,
                           tr(language,
                              "%s monitors %s. The files do not give its master's address.",
                              "%s의 감시 대상은 %s입니다. 파일에 마스터 주소가 없습니다."),
-                          sentinel->name, compose->services[watch->store].name);
+                          sentinel->name, compose->services[sentinel_config->master_index].name);
         return true;
     }
-    const bool is_loopback =
-        strcmp(watch->host, "localhost") == 0 || strncmp(watch->host, "127.", 4) == 0;
-    snprintf(label, sizeof label, "%s: %s", sentinel->name, watch->host);
+    const bool is_loopback = strcmp(sentinel_config->host, "localhost") == 0 ||
+                             strncmp(sentinel_config->host, "127.", 4) == 0;
+    snprintf(label, sizeof label, "%s: %s", sentinel->name, sentinel_config->host);
     compose_report_skipped(
         compose, sentinel->line, label,
         is_loopback ? "this Sentinel monitors its own container, so it can never fail "
@@ -465,96 +474,99 @@ static bool watch_resolve(struct compose *compose, struct watch *watch)
                      "listens. Give it the master's service name.",
                      "%s의 감시 주소 %s에는 이 파일의 Redis가 없어 페일오버할 수 없습니다. "
                      "마스터의 서비스 이름을 지정하세요."),
-                  sentinel->name, watch->host);
+                  sentinel->name, sentinel_config->host);
     return false;
 }
 
-static void write_sentinel_parameter(FILE *to, const char *name, unsigned long number,
+static void write_sentinel_parameter(FILE *out, const char *name, unsigned long number,
                                      unsigned long max)
 {
     if (number > 0 && number <= max)
-        fprintf(to, " %s=%lu", name, number);
+        fprintf(out, " %s=%lu", name, number);
 }
 
 void compose_sentinel_make(struct compose *compose, struct compose_service *service,
                            const char *name)
 {
-    struct watch watch = {.sentinel = service, .store = -1};
-    char machine[PLAN_NAME];
+    struct sentinel_config sentinel_config = {.sentinel = service, .master_index = -1};
+    char machine[PLAN_NAME_BYTES];
     uint32_t count;
     struct flag *flags = compose_split_command(compose, service, &count);
     /* The Redis servers are generated first, because that reveals which of them are replicas. */
     for (uint32_t i = 0; i < compose->service_count; i++)
-        if (compose->services[i].part == PART_STORE)
+        if (compose->services[i].type == PART_STORE)
             compose_make(compose, i);
-    watch_variables(compose, service, &watch);
-    watch_read_command(compose, &watch);
+    sentinel_config_read_variables(compose, service, &sentinel_config);
+    sentinel_config_read_command(compose, &sentinel_config);
     for (uint32_t i = 0; i < count; i++) {
-        watch_read(compose, flags[i].words, &watch);
-        bool conf = !watch.has_monitor_line && strstr(flags[i].words, ".conf") &&
-                    !strchr(flags[i].words, ' ');
-        char *path = conf ? compose_mounted(service, flags[i].words) : NULL;
-        char *text = conf ? compose_config_read(compose, service, path) : NULL;
+        sentinel_config_parse(compose, flags[i].text, &sentinel_config);
+        bool is_config_file = !sentinel_config.has_monitor_line && strstr(flags[i].text, ".conf") &&
+                              !strchr(flags[i].text, ' ');
+        char *path = is_config_file ? compose_mounted(service, flags[i].text) : NULL;
+        char *text = is_config_file ? compose_config_read(compose, service, path) : NULL;
         if (text)
-            watch_read(compose, text, &watch);
+            sentinel_config_parse(compose, text, &sentinel_config);
         free(text);
         free(path);
     }
     flags_free(flags, count);
-    if (!watch_resolve(compose, &watch)) {
-        service->none = true;
+    if (!sentinel_resolve_master(compose, &sentinel_config)) {
+        service->is_omitted = true;
         return;
     }
-    if (watch.store < 0 || compose->services[watch.store].part != PART_STORE ||
-        compose->services[watch.store].made == 0) {
+    if (sentinel_config.master_index < 0 ||
+        compose->services[sentinel_config.master_index].type != PART_STORE ||
+        compose->services[sentinel_config.master_index].component_count == 0) {
         compose_report_skipped(compose, service->line, service->name,
                                "this Sentinel does not monitor any Redis server in this file",
                                "감시 대상인 Redis가 이 파일에 없습니다");
-        service->none = true;
+        service->is_omitted = true;
         return;
     }
-    service->watches = (uint32_t)watch.store + 1;
-    compose_machine(compose, service, name, machine);
-    FILE *to = compose->import->world;
-    fprintf(to, "add sentinel %s on %s watch=%s", name, machine,
-            compose->services[watch.store].address);
-    write_sentinel_parameter(to, "quorum", watch.quorum, 1000);
-    write_sentinel_parameter(to, "down-after-milliseconds", watch.down_after, 1000000000);
-    write_sentinel_parameter(to, "failover-timeout", watch.failover_timeout, 1000000000);
-    write_sentinel_parameter(to, "parallel-syncs", watch.parallel_syncs, 1000);
-    fputc('\n', to);
+    service->watched_redis = (uint32_t)sentinel_config.master_index + 1;
+    compose_assign_machine(compose, service, name, machine);
+    FILE *out = compose->import->world;
+    fprintf(out, "add sentinel %s on %s watch=%s", name, machine,
+            compose->services[sentinel_config.master_index].address);
+    write_sentinel_parameter(out, "quorum", sentinel_config.quorum, 1000);
+    write_sentinel_parameter(out, "down-after-milliseconds", sentinel_config.down_after,
+                             1000000000);
+    write_sentinel_parameter(out, "failover-timeout", sentinel_config.failover_timeout, 1000000000);
+    write_sentinel_parameter(out, "parallel-syncs", sentinel_config.parallel_syncs, 1000);
+    fputc('\n', out);
 }
 
 /* Returns true if `service` belongs in the address list for `target`, as one of its Sentinels, a
  * node of its Redis Cluster or a broker of its Kafka cluster. */
-static bool is_in_address_list(const struct compose_service *target, uint32_t place,
+static bool is_in_address_list(const struct compose_service *target, uint32_t target_index,
                                const struct compose_service *service)
 {
-    if (target->part == PART_LOG || target->cluster)
+    if (target->type == PART_LOG || target->cluster)
         return target->group && service->group == target->group;
-    return target->part == PART_STORE && service->watches == place + 1;
+    return target->type == PART_STORE && service->watched_redis == target_index + 1;
 }
 
-bool compose_has_via(const struct compose *compose, uint32_t place)
+bool compose_supports_discovery(const struct compose *compose, uint32_t index)
 {
-    const struct compose_service *target = &compose->services[place];
-    for (uint32_t i = 0; i < compose->service_count && target->part == PART_STORE; i++)
-        if (is_in_address_list(target, place, &compose->services[i]))
+    const struct compose_service *target = &compose->services[index];
+    for (uint32_t i = 0; i < compose->service_count && target->type == PART_STORE; i++)
+        if (is_in_address_list(target, index, &compose->services[i]))
             return true;
     return false;
 }
 
-void compose_append_target(const struct compose *compose, uint32_t place, const char *key,
+void compose_append_target(const struct compose *compose, uint32_t index, const char *key,
                            struct text *out)
 {
-    const struct compose_service *target = &compose->services[place];
+    const struct compose_service *target = &compose->services[index];
     unsigned count = 0;
     text_add_char(out, ' ');
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const struct compose_service *service = &compose->services[i];
-        for (uint32_t j = 0; is_in_address_list(target, place, service) && j < service->made; j++) {
-            const char *first = target->part == PART_LOG ? key : "via";
-            text_add(out, count == 0 ? first : "");
+        for (uint32_t j = 0;
+             is_in_address_list(target, index, service) && j < service->component_count; j++) {
+            const char *parameter_name = target->type == PART_LOG ? key : "via";
+            text_add(out, count == 0 ? parameter_name : "");
             text_add(out, count++ == 0 ? "=" : ",");
             text_add(out, service->names[j]);
         }
@@ -563,9 +575,9 @@ void compose_append_target(const struct compose *compose, uint32_t place, const 
         text_printf(out, "%s=%s", key, target->address);
 }
 
-void compose_write_target(const struct compose *compose, uint32_t place, const char *key)
+void compose_write_target(const struct compose *compose, uint32_t index, const char *key)
 {
-    char words[1024];
-    compose_append_target(compose, place, key, &TEXT_CLEARED(words));
-    fputs(words, compose->import->world);
+    char parameter[1024];
+    compose_append_target(compose, index, key, &TEXT_CLEARED(parameter));
+    fputs(parameter, compose->import->world);
 }

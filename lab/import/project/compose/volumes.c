@@ -12,8 +12,8 @@
  * directory. */
 static const struct image_layout {
     const char *repositories, *directory, *variables;
-    const char *volume; /* The image's VOLUME, if a mount above it would be hidden. */
-    bool is_workdir;    /* The server writes to the directory in which it starts. */
+    const char *volume;     /* The image's VOLUME, if a mount above it would be hidden. */
+    bool writes_to_workdir; /* The server writes to the directory in which it starts. */
 } image_layouts[] = {
     {"redis valkey/valkey valkey/valkey-bundle", "/data", "", "", true},
     {"redis/redis-stack redis/redis-stack-server", "/data", "REDIS_DATA_DIR", "", false},
@@ -36,22 +36,22 @@ struct data_directory {
 /* --- mounts --- */
 
 /* Resolves a path against a folder, and removes the slash at its end. */
-static void path_normalize(char to[DATA_DIRECTORY_BYTES], const char *folder, const char *path)
+static void path_normalize(char out[DATA_DIRECTORY_BYTES], const char *folder, const char *path)
 {
-    char whole[2 * DATA_DIRECTORY_BYTES];
-    snprintf(whole, sizeof whole, "%s/%s/", path[0] == '/' ? "" : folder, path);
-    char *joined = path_join("/", whole);
-    snprintf(to, DATA_DIRECTORY_BYTES, "%.*s", (int)strlen(joined) - 1, joined);
+    char full_path[2 * DATA_DIRECTORY_BYTES];
+    snprintf(full_path, sizeof full_path, "%s/%s/", path[0] == '/' ? "" : folder, path);
+    char *joined = path_join("/", full_path);
+    snprintf(out, DATA_DIRECTORY_BYTES, "%.*s", (int)strlen(joined) - 1, joined);
     free(joined);
 }
 
 void volume_mount_add(struct compose_service *service, const char *target, enum volume_type type,
-                      struct source_line place)
+                      struct source_line source)
 {
     service->volumes =
         plan_grow_array(service->volumes, service->volume_count, sizeof *service->volumes);
     struct volume_mount *mount = &service->volumes[service->volume_count++];
-    *mount = (struct volume_mount){.type = type, .place = place};
+    *mount = (struct volume_mount){.type = type, .source = source};
     path_normalize(mount->target, "", target);
 }
 
@@ -83,9 +83,9 @@ static void volume_entry_read(const struct compose *compose, struct compose_serv
         text_add_bytes(&TEXT_CLEARED(source), text, colon ? (size_t)(colon - text) : 0);
         text_add_bytes(&TEXT_CLEARED(target), start, strcspn(start, ":"));
     }
-    yaml_value named =
+    yaml_value named_volume =
         yaml_at(yaml, yaml_at(yaml, document_of(compose, entry)->root, "volumes"), source);
-    const char *file_system = yaml_text(yaml, yaml_path(yaml, named, "driver_opts.type"));
+    const char *file_system = yaml_text(yaml, yaml_path(yaml, named_volume, "driver_opts.type"));
     const bool is_tmpfs =
         (type && strcmp(type, "tmpfs") == 0) || (file_system && strcmp(file_system, "tmpfs") == 0);
     volume_mount_add(service, target,
@@ -154,15 +154,15 @@ static bool has_mount_at(const struct compose_service *service, const char *targ
 static struct data_directory postgres_data_directory_find(const struct compose_service *service,
                                                           const char *image)
 {
-    enum { FIRST_VERSIONED = 18 };
+    enum { FIRST_VERSIONED_DIR_MAJOR = 18 };
     struct data_directory directory = {"/var/lib/postgresql/data", "/var/lib/postgresql/data"};
     const char *name = path_base(image), *tag = name + strcspn(name, ":@"),
                *suffix = strstr(tag, "pg");
     unsigned long version = *tag != ':' ? 0 : strtoul(suffix ? suffix + 2 : tag + 1, NULL, 10);
-    if (version == 0 ? has_mount_at(service, directory.path) : version < FIRST_VERSIONED)
+    if (version == 0 ? has_mount_at(service, directory.path) : version < FIRST_VERSIONED_DIR_MAJOR)
         return directory;
     snprintf(directory.path, sizeof directory.path, "/var/lib/postgresql/%lu/docker",
-             version ? version : FIRST_VERSIONED);
+             version ? version : FIRST_VERSIONED_DIR_MAJOR);
     directory.image_volume = "/var/lib/postgresql";
     return directory;
 }
@@ -177,22 +177,23 @@ static struct data_directory data_directory_find(const struct compose_service *s
         text_add(&TEXT(directory.path), layout->directory);
     else if (layout)
         directory = postgres_data_directory_find(service, image);
-    const char *chosen = service->data_directory[0] ? service->data_directory : NULL,
+    const char *configured_path = service->data_directory[0] ? service->data_directory : NULL,
                *option = strstr(service->command, "--dbpath");
     if (option && sscanf(option, "--dbpath%*[= ]" ASCII_SCAN_WORD(255), dbpath) == 1)
-        chosen = dbpath;
+        configured_path = dbpath;
     for (const char *names = layout ? layout->variables : "";
-         !chosen && text_list_next(&names, name, sizeof name);)
-        chosen = variables_find(&service->environment, name);
-    if (layout && layout->is_workdir) {
+         !configured_path && text_list_next(&names, name, sizeof name);)
+        configured_path = variables_find(&service->environment, name);
+    if (layout && layout->writes_to_workdir) {
         path_normalize(workdir, directory.path, service->working_directory);
-        chosen = chosen ? chosen : ".";
+        configured_path = configured_path ? configured_path : ".";
     }
     /* A value from a Secret is empty, and one that a shell fills in still has its `$`. */
-    if (chosen && ((chosen[0] != '/' && !workdir[0]) || !chosen[0] || strchr(chosen, '$')))
+    if (configured_path && ((configured_path[0] != '/' && !workdir[0]) || !configured_path[0] ||
+                            strchr(configured_path, '$')))
         directory.path[0] = 0;
-    else if (chosen)
-        path_normalize(directory.path, workdir, chosen);
+    else if (configured_path)
+        path_normalize(directory.path, workdir, configured_path);
     return directory;
 }
 
@@ -208,7 +209,7 @@ static bool folder_contains_path(const char *folder, const char *path)
  * to hold the data. */
 static struct volume_mount data_volume_guess(const struct compose_service *service)
 {
-    struct volume_mount found = {.place = service->source};
+    struct volume_mount found = {.source = service->source};
     for (uint32_t i = 0; i < service->volume_count; i++) {
         const struct volume_mount *mount = &service->volumes[i];
         if (import_has(mount->target, "initdb|/etc/|.conf|.cnf|.sql|.sh|/var/log|/backup|/scripts|"
@@ -229,7 +230,7 @@ struct volume_mount data_volume_find(const struct compose_service *service,
     if (!directory.path[0])
         return data_volume_guess(service);
     /* The deepest mount hides those above it. */
-    struct volume_mount found = {.place = service->source};
+    struct volume_mount found = {.source = service->source};
     for (uint32_t i = 0; i < service->volume_count; i++)
         if (folder_contains_path(service->volumes[i].target, directory.path) &&
             strlen(service->volumes[i].target) >= strlen(found.target))

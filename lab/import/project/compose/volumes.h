@@ -18,7 +18,7 @@ enum volume_type {
 struct volume_mount {
     char target[DATA_DIRECTORY_BYTES]; /* Has no trailing slash, and is "" if unknown. */
     enum volume_type type;
-    struct source_line place;
+    struct source_line source;
 };
 
 struct compose;
@@ -26,7 +26,7 @@ struct compose_service;
 
 /* A later mount replaces an earlier one with the same target. */
 void volume_mount_add(struct compose_service *service, const char *target, enum volume_type type,
-                      struct source_line place);
+                      struct source_line source);
 /* Adds the mounts of `volumes`, `volumes_from` and `tmpfs`. */
 void compose_volumes_read(const struct compose *compose, struct compose_service *service);
 /* Returns the mount that holds the data, once the service's settings have been read.  Its target is

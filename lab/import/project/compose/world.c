@@ -15,7 +15,7 @@
 /* --- Machines --------------------------------------------------------------------------------- */
 
 /* Every unit is a power of 1024, as in Docker's units.RAMInBytes. */
-uint64_t compose_bytes(const char *text)
+uint64_t compose_parse_size(const char *text)
 {
     static const char units[] = "bkmgt";
     char *end;
@@ -32,18 +32,20 @@ uint64_t compose_bytes(const char *text)
 /* Returns deploy.resources.limits.NAME, or else `legacy_key`, which version 2 of the format
  * used. */
 static const char *limit_of(const struct compose *compose, const struct compose_service *service,
-                            const char *name, const char *older)
+                            const char *name, const char *legacy_key)
 {
     char path[48];
     snprintf(path, sizeof path, "deploy.resources.limits.%s", name);
     const char *text = yaml_text(compose->yaml, compose_at(compose, service, path));
-    return text ? text : yaml_text(compose->yaml, compose_at(compose, service, older));
+    return text ? text : yaml_text(compose->yaml, compose_at(compose, service, legacy_key));
 }
 
-uint64_t compose_memory(const struct compose *compose, const struct compose_service *service)
+uint64_t compose_memory_limit(const struct compose *compose, const struct compose_service *service)
 {
     const char *memory = limit_of(compose, service, "memory", "mem_limit");
-    uint64_t bytes = service->pod ? service->pod->memory_bytes : memory ? compose_bytes(memory) : 0;
+    uint64_t bytes = service->pod ? service->pod->memory_bytes
+                     : memory     ? compose_parse_size(memory)
+                                  : 0;
     return bytes >= 1 << 20 && bytes <= (uint64_t)64 << 40 ? bytes : 0;
 }
 
@@ -60,87 +62,88 @@ static bool shares_host(const struct compose *compose, const struct compose_serv
     return compose->host[0] && service->value;
 }
 
-void compose_machine(struct compose *compose, struct compose_service *service, const char *part,
-                     char machine[PLAN_NAME])
+void compose_assign_machine(struct compose *compose, struct compose_service *service,
+                            const char *component, char machine[PLAN_NAME_BYTES])
 {
-    char host[PLAN_NAME + 8];
-    FILE *to = compose->import->world;
-    uint64_t bytes = compose_memory(compose, service);
+    char host[PLAN_NAME_BYTES + 8];
+    FILE *out = compose->import->world;
+    uint64_t bytes = compose_memory_limit(compose, service);
     unsigned limit = cpu_limit_of(compose, service), cores = (limit + 99) / 100;
-    snprintf(host, sizeof host, "%.26s-host", part);
+    snprintf(host, sizeof host, "%.26s-host", component);
     if (shares_host(compose, service)) {
-        memcpy(service->machine, compose->host, PLAN_NAME);
+        memcpy(service->machine, compose->host, PLAN_NAME_BYTES);
     } else {
         plan_name(compose->plan, service->machine, host, "host");
-        fprintf(to, "machine %s", service->machine);
+        fprintf(out, "machine %s", service->machine);
         if (bytes > 0)
-            plan_write_setting(to, "ram", bytes, UNIT_SIZE);
+            plan_write_setting(out, "ram", bytes, UNIT_SIZE);
         if (cores > 0)
-            fprintf(to, " cores=%u", cores);
+            fprintf(out, " cores=%u", cores);
         if (limit % 100 != 0)
-            fprintf(to, " cpu-speed=%u%%", limit / cores);
-        fputc('\n', to);
+            fprintf(out, " cpu-speed=%u%%", limit / cores);
+        fputc('\n', out);
     }
-    memcpy(machine, service->machine, PLAN_NAME);
+    memcpy(machine, service->machine, PLAN_NAME_BYTES);
 }
 
-void compose_part_begin(struct compose *compose, struct compose_service *service, const char *kind,
-                        const char *name)
+void compose_component_begin(struct compose *compose, struct compose_service *service,
+                             const char *kind, const char *name)
 {
-    char machine[PLAN_NAME];
-    compose_machine(compose, service, name, machine);
+    char machine[PLAN_NAME_BYTES];
+    compose_assign_machine(compose, service, name, machine);
     fprintf(compose->import->world, "add %s %s on %s", kind, name, machine);
 }
 
 /* --- Settings --------------------------------------------------------------------------------- */
 
-struct given compose_given(const struct compose *compose, enum kind_id kind)
+struct component_settings compose_settings_init(const struct compose *compose, enum kind_id kind)
 {
-    return (struct given){.import = compose->import, .plan = compose->plan, .kind = kind};
+    return (struct component_settings){
+        .import = compose->import, .plan = compose->plan, .kind = kind};
 }
 
-void compose_variables_take(const struct compose_service *service, const char *prefix,
-                            struct given *given)
+void compose_apply_variables(const struct compose_service *service, const char *prefix,
+                             struct component_settings *settings)
 {
     for (uint32_t i = 0; i < service->environment.count; i++) {
         struct variable *row = &service->environment.rows[i];
         if (strncmp(row->name, prefix, strlen(prefix)) == 0 &&
-            given_try(given, row->name + strlen(prefix), row->value))
-            row->read = true;
+            component_settings_try(settings, row->name + strlen(prefix), row->value))
+            row->is_consumed = true;
     }
 }
 
-bool compose_files_take(const struct compose *compose, const struct compose_service *service,
-                        const char *pattern, struct given *given,
-                        void (*take)(struct given *given, const char *text))
+bool compose_apply_files(const struct compose *compose, const struct compose_service *service,
+                         const char *pattern, struct component_settings *settings,
+                         void (*apply)(struct component_settings *settings, const char *text))
 {
     struct variables files = {0};
-    const char *outer = compose->import->file;
+    const char *saved_file = compose->import->file;
     compose_mounted_all(service, pattern, &files);
     for (uint32_t i = 0; i < files.count; i++) {
         char *text = compose_config_read(compose, service, files.rows[i].value);
         compose->import->file = files.rows[i].value;
         if (text)
-            take(given, text);
-        compose->import->file = outer;
+            apply(settings, text);
+        compose->import->file = saved_file;
         free(text);
     }
-    bool any = files.count > 0;
+    bool has_files = files.count > 0;
     for (const struct compose_mount *mount = NULL;
          (mount = compose_inline_next(service, pattern, mount)) != NULL;) {
         /* Empty lines in front give each setting the line number that it has in the YAML file. */
-        size_t blank = mount->place.line - 1, bytes = strlen(mount->text) + 1;
-        char *text = xmalloc(blank + bytes);
-        memset(text, '\n', blank);
-        memcpy(text + blank, mount->text, bytes);
-        compose->import->file = mount->place.file;
-        take(given, text);
-        compose->import->file = outer;
+        size_t blank_lines = mount->location.line - 1, bytes = strlen(mount->text) + 1;
+        char *text = xmalloc(blank_lines + bytes);
+        memset(text, '\n', blank_lines);
+        memcpy(text + blank_lines, mount->text, bytes);
+        compose->import->file = mount->location.file;
+        apply(settings, text);
+        compose->import->file = saved_file;
         free(text);
-        any = true;
+        has_files = true;
     }
     variables_free(&files);
-    return any;
+    return has_files;
 }
 
 /* deploy.restart_policy takes precedence over `restart`. */
@@ -154,17 +157,18 @@ static yaml_value restart_value(const struct compose *compose,
 }
 
 /* Returns the restart policy, or NULL if a stopped container is not restarted. */
-static const char *restart_of(const struct compose *compose, const struct compose_service *service)
+static const char *restart_policy_of(const struct compose *compose,
+                                     const struct compose_service *service)
 {
     bool has_policy;
-    const char *words = yaml_text(compose->yaml, restart_value(compose, service, &has_policy));
-    if (!words)
+    const char *policy = yaml_text(compose->yaml, restart_value(compose, service, &has_policy));
+    if (!policy)
         return has_policy ? "always" : NULL;
-    if (strcmp(words, "always") == 0 || strcmp(words, "any") == 0)
+    if (strcmp(policy, "always") == 0 || strcmp(policy, "any") == 0)
         return "always";
-    if (strncmp(words, "on-failure", 10) == 0 && (!words[10] || words[10] == ':'))
+    if (strncmp(policy, "on-failure", 10) == 0 && (!policy[10] || policy[10] == ':'))
         return "on-failure";
-    return strcmp(words, "unless-stopped") == 0 ? words : NULL;
+    return strcmp(policy, "unless-stopped") == 0 ? policy : NULL;
 }
 
 /* Records why a stopped container is not restarted. */
@@ -173,8 +177,8 @@ static void no_restart_record(const struct compose *compose, const struct compos
     struct import *import = compose->import;
     bool has_policy;
     yaml_value value = restart_value(compose, service, &has_policy);
-    const char *words = yaml_text(compose->yaml, value);
-    if (!words || !words[0] || strcmp(words, "no") == 0 || strcmp(words, "none") == 0) {
+    const char *policy = yaml_text(compose->yaml, value);
+    if (!policy || !policy[0] || strcmp(policy, "no") == 0 || strcmp(policy, "none") == 0) {
         import_fact(import, "restart", NULL, service->source,
                     tr(import->language, "%s has no restart policy", "%s: restart 정책 없음"),
                     service->name);
@@ -185,23 +189,23 @@ static void no_restart_record(const struct compose *compose, const struct compos
     import_fact(
         import, "restart", NULL, source,
         tr(import->language, "invalid restart policy `%.60s`", "잘못된 restart 정책 `%.60s`"),
-        words);
+        policy);
     import_note(import,
                 tr(import->language, "%s:%u: `%.60s` is not a restart policy; write one of: %s",
                    "%s:%u: `%.60s` 값은 restart 정책이 아닙니다. 다음 중 하나를 쓰세요: %s"),
-                import_short_path(import, source.file), source.line, words,
+                import_short_path(import, source.file), source.line, policy,
                 has_policy ? "none, on-failure, any" : "no, always, on-failure, unless-stopped");
 }
 
 /* Returns the restart limit from on-failure:5 or max_attempts, or 0 if there is no limit. */
-static unsigned long attempts_of(const struct compose *compose,
-                                 const struct compose_service *service)
+static unsigned long max_attempts_of(const struct compose *compose,
+                                     const struct compose_service *service)
 {
     const struct yaml *yaml = compose->yaml;
     yaml_value policy = yaml_at(yaml, compose_at(compose, service, "deploy"), "restart_policy");
-    const char *words = yaml_text(yaml, policy ? yaml_at(yaml, policy, "max_attempts")
-                                               : compose_at(compose, service, "restart"));
-    unsigned long attempts = words ? strtoul(words + strcspn(words, "0123456789"), NULL, 10) : 0;
+    const char *text = yaml_text(yaml, policy ? yaml_at(yaml, policy, "max_attempts")
+                                              : compose_at(compose, service, "restart"));
+    unsigned long attempts = text ? strtoul(text + strcspn(text, "0123456789"), NULL, 10) : 0;
     return attempts <= 1000 ? attempts : 0;
 }
 
@@ -212,11 +216,11 @@ static void monitor_make(struct compose *compose, struct compose_service *servic
     if (compose->monitor) {
         compose_report_skipped(compose, service->line, service->name,
                                "only one monitor is supported", "monitor는 하나만 둘 수 있습니다");
-        service->none = true;
+        service->is_omitted = true;
         return;
     }
     compose->monitor = service;
-    compose_part_begin(compose, service, "monitor", name);
+    compose_component_begin(compose, service, "monitor", name);
     compose_write_monitor_settings(compose, service);
     fputc('\n', compose->import->world);
 }
@@ -227,11 +231,11 @@ static bool is_database_proxy(const struct compose *compose, struct compose_serv
 {
     uint32_t primary = 0;
     for (uint32_t i = 0; i < service->use_count; i++) {
-        const struct compose_service *used = &compose->services[service->uses[i].service];
-        if (used->made > 0 && !compose_is_sql(used))
+        const struct compose_service *dependency = &compose->services[service->uses[i].service];
+        if (dependency->component_count > 0 && !compose_is_sql(dependency))
             return false;
-        if (used->made > 0 && !primary)
-            primary = used->copies ? used->copies : service->uses[i].service + 1;
+        if (dependency->component_count > 0 && !primary)
+            primary = dependency->primary ? dependency->primary : service->uses[i].service + 1;
     }
     if (primary)
         compose_report_skipped(
@@ -240,89 +244,89 @@ static bool is_database_proxy(const struct compose *compose, struct compose_serv
             "the primary",
             "DB 앞단의 로드 밸런서는 시뮬레이션하지 않습니다. 호출하는 쪽에서 프라이머리에 직접 "
             "연결합니다");
-    service->stands_for = primary;
-    return service->none = primary != 0;
+    service->proxied_service = primary;
+    return service->is_omitted = primary != 0;
 }
 
 static void generate_component(struct compose *compose, struct compose_service *service,
                                const char *name)
 {
-    static void (*const makers[])(struct compose *, struct compose_service *,
-                                  const char *) = {[PART_SERVER] = compose_server_make,
-                                                   [PART_STAND_IN] = compose_server_make,
-                                                   [PART_POSTGRES] = compose_database_make,
-                                                   [PART_MYSQL] = compose_database_make,
-                                                   [PART_MARIADB] = compose_database_make,
-                                                   [PART_BOUNCER] = compose_bouncer_make,
-                                                   [PART_MEMCACHED] = compose_memcached_make,
-                                                   [PART_STORE] = compose_redis_make,
-                                                   [PART_SENTINEL] = compose_sentinel_make,
-                                                   [PART_QUEUE] = compose_rabbitmq_make,
-                                                   [PART_LOG] = compose_kafka_make,
-                                                   [PART_BALANCER] = compose_server_make,
-                                                   [PART_MONITOR] = monitor_make};
-    if (service->part != PART_BALANCER ||
+    static void (*const generators[])(struct compose *, struct compose_service *,
+                                      const char *) = {[PART_SERVER] = compose_server_make,
+                                                       [PART_STAND_IN] = compose_server_make,
+                                                       [PART_POSTGRES] = compose_database_make,
+                                                       [PART_MYSQL] = compose_database_make,
+                                                       [PART_MARIADB] = compose_database_make,
+                                                       [PART_BOUNCER] = compose_pgbouncer_make,
+                                                       [PART_MEMCACHED] = compose_memcached_make,
+                                                       [PART_STORE] = compose_redis_make,
+                                                       [PART_SENTINEL] = compose_sentinel_make,
+                                                       [PART_QUEUE] = compose_rabbitmq_make,
+                                                       [PART_LOG] = compose_kafka_make,
+                                                       [PART_BALANCER] = compose_server_make,
+                                                       [PART_MONITOR] = monitor_make};
+    if (service->type != PART_BALANCER ||
         !(is_database_proxy(compose, service) || compose_balancer_make(compose, service, name)))
-        makers[service->part](compose, service, name);
+        generators[service->type](compose, service, name);
 }
 
 /* Writes the settings that Docker or Kubernetes adds to the process. */
 static void write_container_settings(const struct compose *compose,
                                      const struct compose_service *service)
 {
-    FILE *to = compose->world;
-    const char *restart = restart_of(compose, service);
+    FILE *out = compose->world;
+    const char *restart = restart_policy_of(compose, service);
     const char *grace = yaml_text(compose->yaml, compose_at(compose, service, "stop_grace_period"));
-    uint64_t grace_ns = grace ? promql_duration_read(grace, strlen(grace)) : 0,
-             memory = compose_memory(compose, service);
+    uint64_t grace_ns = grace ? promql_parse_duration(grace, strlen(grace)) : 0,
+             memory = compose_memory_limit(compose, service);
     unsigned cpu = cpu_limit_of(compose, service);
     if (service->is_ephemeral && compose_has_data_files(service))
-        fputs(" storage=ephemeral", to);
+        fputs(" storage=ephemeral", out);
     if (service->pod) {
-        fprintf(to, " restart=always restart_by=kubernetes%s", service->pod->probes);
+        fprintf(out, " restart=always restart_by=kubernetes%s", service->pod->probes);
         if (service->pod->grace_s > 0)
-            fprintf(to, " terminationGracePeriodSeconds=%lu", service->pod->grace_s);
+            fprintf(out, " terminationGracePeriodSeconds=%lu", service->pod->grace_s);
     }
     if (!service->value)
         return;
     if (restart)
-        fprintf(to, " restart=%s", restart);
-    fputs(" restart_by=docker", to);
+        fprintf(out, " restart=%s", restart);
+    fputs(" restart_by=docker", out);
     if (grace_ns != 0 && grace_ns <= 86400 * SECOND_NS)
-        plan_write_setting(to, "TimeoutStopSec", grace_ns, UNIT_DURATION);
-    if (restart && attempts_of(compose, service) > 0)
-        plan_write_setting(to, "MaximumRetryCount", attempts_of(compose, service), UNIT_COUNT);
+        plan_write_setting(out, "TimeoutStopSec", grace_ns, UNIT_DURATION);
+    if (restart && max_attempts_of(compose, service) > 0)
+        plan_write_setting(out, "MaximumRetryCount", max_attempts_of(compose, service), UNIT_COUNT);
     if (shares_host(compose, service) && cpu > 0)
-        fprintf(to, " cpu_limit=%u.%02u", cpu / 100, cpu % 100);
+        fprintf(out, " cpu_limit=%u.%02u", cpu / 100, cpu % 100);
     if (shares_host(compose, service) && memory >= 6 << 20)
-        plan_write_setting(to, "memory_limit", memory, UNIT_SIZE);
+        plan_write_setting(out, "memory_limit", memory, UNIT_SIZE);
 }
 
 static void facts_add(const struct compose *compose, struct compose_service *service)
 {
     struct import *import = compose->import;
     enum language language = import->language;
-    bool is_app = service->part == PART_SERVER && (service->spring || !service->is_outside);
+    bool is_app = service->type == PART_SERVER && (service->spring || !service->is_external);
     import_fact(import, FACT_COMPONENT, NULL, service->source, "%s",
                 service->spring ? "Spring Boot"
                 : is_app        ? ""
                                 : service->program);
     if (is_app)
         import_fact(import, FACT_APP, NULL, service->source, "%s", "");
-    if (strlen(service->name) + 1 >= PLAN_NAME && service->replicas <= 1)
+    if (strlen(service->name) + 1 >= PLAN_NAME_BYTES && service->replicas <= 1)
         import_fact(import, FACT_FULL_NAME, NULL, service->source, "%.100s", service->name);
     if (service->background)
         import_flag(import, FACT_JOBS);
     compose_file_facts_add(compose, service);
-    if (service->is_outside || service->part == PART_STAND_IN)
+    if (service->is_external || service->type == PART_STAND_IN)
         import_flag(import, FACT_OUTSIDE);
-    if (service->is_outside)
+    if (service->is_external)
         import_flag(import, FACT_UNDECLARED);
-    if (service->made > 0)
+    if (service->component_count > 0)
         import_flag(import, FACT_EXTRA_INSTANCE);
-    if (service->copies || (service->in_replica_url && !service->in_primary_url))
+    if (service->primary || (service->in_replica_url && !service->in_primary_url))
         import_flag(import, FACT_READ_REPLICA);
-    if (service->value && !restart_of(compose, service))
+    if (service->value && !restart_policy_of(compose, service))
         no_restart_record(compose, service);
     if (service->pod) {
         struct fact *fact = import_fact(import, FACT_REPLICAS, NULL, service->pod->replicas_source,
@@ -341,7 +345,7 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
                          "%s 구성 요소는 노드 하나로 간주합니다. 페일오버 구성이 파일에 없어 "
                          "검토에서는 장애를 주입하지 않습니다."),
                       import->component);
-    } else if (service->is_outside) {
+    } else if (service->is_external) {
         import_assume(
             import,
             is_app ? tr(language,
@@ -361,23 +365,23 @@ static void facts_add(const struct compose *compose, struct compose_service *ser
 static void generate_replica_lines(struct compose *compose, struct compose_service *service,
                                    const char *name)
 {
-    FILE *outer = compose->import->world;
-    const char *outer_component = compose->import->component, *at, *line;
+    FILE *saved_world = compose->import->world;
+    const char *saved_component = compose->import->component, *at, *line;
     char *lines;
     size_t bytes;
     compose->import->world = or_abort(open_memstream(&lines, &bytes));
     compose->import->component = name;
     generate_component(compose, service, name);
-    if (!service->none)
+    if (!service->is_omitted)
         facts_add(compose, service);
     if (fclose(compose->import->world) != 0)
         abort();
-    compose->import->world = outer;
-    compose->import->component = outer_component;
+    compose->import->world = saved_world;
+    compose->import->component = saved_component;
     for (at = lines; (line = import_line(&at, &bytes)) != NULL;) {
-        const char *own = service->balances ? "add balancer " : "add ";
+        const char *prefix = service->is_balancer ? "add balancer " : "add ";
         fwrite(line, 1, bytes, compose->world);
-        if (strncmp(line, own, strlen(own)) == 0)
+        if (strncmp(line, prefix, strlen(prefix)) == 0)
             write_container_settings(compose, service);
         fputc('\n', compose->world);
     }
@@ -386,78 +390,81 @@ static void generate_replica_lines(struct compose *compose, struct compose_servi
 
 /* The replicas of a web server need a shared address if anything other than a balancer calls
  * them. */
-static bool needs_address(const struct compose *compose, uint32_t place)
+static bool needs_shared_address(const struct compose *compose, uint32_t index)
 {
-    const struct compose_service *service = &compose->services[place];
-    bool all = service->used > 0;
-    if (service->made < 2 || service->part != PART_SERVER || !service->user || service->background)
+    const struct compose_service *service = &compose->services[index];
+    bool has_only_indirect_users = service->user_count > 0;
+    if (service->component_count < 2 || service->type != PART_SERVER || !service->workload ||
+        service->background)
         return false;
     for (uint32_t i = 0; i < compose->service_count; i++) {
-        enum compose_part part = compose->services[i].part;
-        all = all && (!compose_uses(&compose->services[i], place) || part == PART_BALANCER ||
-                      part == PART_BESIDE || part == PART_MONITOR);
+        enum compose_service_type component = compose->services[i].type;
+        has_only_indirect_users =
+            has_only_indirect_users &&
+            (!compose_uses(&compose->services[i], index) || component == PART_BALANCER ||
+             component == PART_BESIDE || component == PART_MONITOR);
     }
-    return !all;
+    return !has_only_indirect_users;
 }
 
-static void service_make(struct compose *compose, uint32_t place)
+static void service_make(struct compose *compose, uint32_t index)
 {
-    struct compose_service *service = &compose->services[place];
-    char address[PLAN_NAME], longer[PLAN_NAME + 12];
-    if (service->part == PART_BESIDE) {
-        compose_report_skipped(compose, service->line, service->name, service->beside[0],
-                               service->beside[1]);
+    struct compose_service *service = &compose->services[index];
+    char address[PLAN_NAME_BYTES], full_name[PLAN_NAME_BYTES + 12];
+    if (service->type == PART_BESIDE) {
+        compose_report_skipped(compose, service->line, service->name, service->skip_reason[0],
+                               service->skip_reason[1]);
         return;
     }
     plan_name(compose->plan, address, service->name, "service");
     for (uint32_t i = 0;
-         i < (service->part == PART_MONITOR && service->replicas > 1 ? 1 : service->replicas);
+         i < (service->type == PART_MONITOR && service->replicas > 1 ? 1 : service->replicas);
          i++) {
-        char name[PLAN_NAME];
+        char name[PLAN_NAME_BYTES];
         memcpy(name, address, sizeof name);
-        snprintf(longer, sizeof longer, "%.28s-%u", address, i + 1);
+        snprintf(full_name, sizeof full_name, "%.28s-%u", address, i + 1);
         if (service->replicas > 1)
-            plan_name(compose->plan, name, longer, "service");
+            plan_name(compose->plan, name, full_name, "service");
         memcpy(service->names[i], name, sizeof name);
         if (i == 0)
             memcpy(service->address, name, sizeof name);
         generate_replica_lines(compose, service, name);
-        service->made = service->none ? 0 : i + 1;
+        service->component_count = service->is_omitted ? 0 : i + 1;
     }
     if (service->replicas == 0)
         compose_report_skipped(compose, service->line, service->name, "replicas is set to 0",
                                "레플리카가 0개입니다");
-    compose_companions_make(compose, service);
-    if (service->pod && service->made > 0 && service->part != PART_STAND_IN && service->user &&
-        strcmp(service->user, "op=http") == 0 && !service->balances)
+    compose_embedded_consumer_make(compose, service);
+    if (service->pod && service->component_count > 0 && service->type != PART_STAND_IN &&
+        service->workload && strcmp(service->workload, "op=http") == 0 && !service->is_balancer)
         compose_pods_make(compose, service);
-    if (!needs_address(compose, place))
+    if (!needs_shared_address(compose, index))
         return;
     memcpy(service->address, address, sizeof address);
-    compose_address_make(compose, service);
+    compose_replica_balancer_make(compose, service);
 }
 
 /* Returns true if `dependency` must be generated before `service`. Servers and balancers need
  * all their dependencies first, whereas a broker needs only other brokers of its own kind. */
 static bool must_generate_first(const struct compose_service *service,
-                                const struct compose_service *used)
+                                const struct compose_service *dependency)
 {
-    if (service->part == PART_SERVER || service->part == PART_BALANCER)
+    if (service->type == PART_SERVER || service->type == PART_BALANCER)
         return true;
-    return used->part == service->part &&
-           (service->part == PART_QUEUE || service->part == PART_LOG);
+    return dependency->type == service->type &&
+           (service->type == PART_QUEUE || service->type == PART_LOG);
 }
 
-void compose_make(struct compose *compose, uint32_t place)
+void compose_make(struct compose *compose, uint32_t index)
 {
-    struct compose_service *service = &compose->services[place];
-    if (service->begun)
+    struct compose_service *service = &compose->services[index];
+    if (service->generation_started)
         return;
-    service->begun = true;
+    service->generation_started = true;
     for (uint32_t i = 0; i < service->use_count; i++)
         if (must_generate_first(service, &compose->services[service->uses[i].service]))
             compose_make(compose, service->uses[i].service);
-    const char *before = service_enter(compose, service);
-    service_make(compose, place);
-    document_leave(compose, before);
+    const char *saved_file = service_enter(compose, service);
+    service_make(compose, index);
+    document_leave(compose, saved_file);
 }

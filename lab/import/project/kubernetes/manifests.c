@@ -70,10 +70,10 @@ static void object_add(struct manifests *manifests, struct object object)
 static void file_read(struct manifests *manifests, const char *path, const char *text)
 {
     struct import *import = manifests->compose->import;
-    const char *outer = import->file;
+    const char *saved_file = import->file;
     import->file = path;
     struct yaml *yaml = yaml_open(import, text);
-    import->file = outer;
+    import->file = saved_file;
     if (!yaml)
         return;
     compose_keep_yaml(manifests->compose, yaml);
@@ -98,10 +98,10 @@ static void variable_add(struct compose_service *service, const char *name, cons
 /* Replaces each $(NAME) with an earlier variable, and $$ with $.  The caller frees the result. */
 static char *references_expand(const struct compose_service *service, const char *text)
 {
-    size_t room = strlen(text) + 4096;
-    char *expanded = xmalloc(room), name[128];
-    struct text to = {expanded, room, 0, false};
-    text_clear(&to);
+    size_t capacity = strlen(text) + 4096;
+    char *expanded = xmalloc(capacity), name[128];
+    struct text out = {expanded, capacity, 0, false};
+    text_clear(&out);
     while (*text) {
         int end = 0;
         const char *value =
@@ -109,11 +109,11 @@ static char *references_expand(const struct compose_service *service, const char
                 ? variables_find(&service->environment, name)
                 : NULL;
         if (value && value[0]) {
-            text_add(&to, value);
+            text_add(&out, value);
             text += end;
         } else {
             text += text[0] == '$' && text[1] == '$';
-            text_add_bytes(&to, text++, 1);
+            text_add_bytes(&out, text++, 1);
         }
     }
     return expanded;
@@ -155,23 +155,23 @@ static void environment_read(const struct manifests *manifests, const struct obj
         yaml_value value = map ? yaml_at(map->yaml, at(map, 0, "data"),
                                          text_at(workload, entry, "valueFrom.configMapKeyRef.key"))
                                : 0;
-        char *own = references_expand(service, text_at(workload, entry, "value"));
+        char *expanded = references_expand(service, text_at(workload, entry, "value"));
         if (value && yaml_text(map->yaml, value))
             variable_add(service, text_at(workload, entry, "name"), yaml_text(map->yaml, value),
                          source_of(map, value));
         else
-            variable_add(service, text_at(workload, entry, "name"), own,
+            variable_add(service, text_at(workload, entry, "name"), expanded,
                          source_of(workload, entry));
-        free(own);
+        free(expanded);
     }
 }
 
 /* Adds the files that one volumeMount takes from a ConfigMap, which is NULL if it was not found. */
-static void config_mount(const struct object *workload, yaml_value volume, yaml_value mount,
-                         const struct object *map, struct compose_service *service)
+static void config_map_mount_add(const struct object *workload, yaml_value volume, yaml_value mount,
+                                 const struct object *map, struct compose_service *service)
 {
     const char *folder = text_at(workload, mount, "mountPath"),
-               *only = text_at(workload, mount, "subPath");
+               *sub_path = text_at(workload, mount, "subPath");
     if (!map) {
         compose_mount_inline(service, folder, NULL, source_of(workload, mount));
         return;
@@ -184,15 +184,15 @@ static void config_mount(const struct object *workload, yaml_value volume, yaml_
         EACH(item, workload, volume, "configMap.items")
         if (key && strcmp(text_at(workload, item, "key"), key) == 0)
             name = text_at(workload, item, "path");
-        if (!name || (only[0] && strcmp(only, name) != 0))
+        if (!name || (sub_path[0] && strcmp(sub_path, name) != 0))
             continue;
         snprintf(target, sizeof target, "%s%s%s", folder,
-                 only[0] || (folder[0] && folder[strlen(folder) - 1] == '/') ? "" : "/",
-                 only[0] ? "" : name);
+                 sub_path[0] || (folder[0] && folder[strlen(folder) - 1] == '/') ? "" : "/",
+                 sub_path[0] ? "" : name);
         const char *text = yaml_text(map->yaml, entry);
         compose_mount_inline(service, target, text,
                              (struct source_line){map->file, yaml_line(map->yaml, entry) + 1})
-            ->read = text == service->pod->config_text;
+            ->is_consumed = text == service->pod->config_text;
     }
 }
 
@@ -216,7 +216,7 @@ static void config_maps_read(const struct manifests *manifests, const struct obj
         EACH(mount, workload, container, "volumeMounts")
         if (strcmp(text_at(workload, mount, "name"), text_at(workload, volume, "name")) == 0 &&
             !at(workload, volume, "persistentVolumeClaim"))
-            config_mount(workload, volume, mount, map, service);
+            config_map_mount_add(workload, volume, mount, map, service);
     }
 }
 
@@ -242,9 +242,9 @@ static unsigned long number_at(const struct object *object, yaml_value from, con
 /* Returns the path of an httpGet probe or the URL in an exec probe's command, or "". */
 static const char *probe_path(const struct object *workload, yaml_value probe)
 {
-    EACH(word, workload, probe, "exec.command")
+    EACH(argument, workload, probe, "exec.command")
     {
-        const char *text = yaml_text(workload->yaml, word);
+        const char *text = yaml_text(workload->yaml, argument);
         if (text && import_has(text, "http://|https://|/health|/actuator/"))
             return text;
     }
@@ -261,19 +261,19 @@ static void probe_read(const struct object *workload, yaml_value container, cons
     char key[32];
     snprintf(key, sizeof key, "%sProbe", name);
     yaml_value probe = at(workload, container, key);
-    struct text to = {pod->probes, sizeof pod->probes, strlen(pod->probes), false};
+    struct text out = {pod->probes, sizeof pod->probes, strlen(pod->probes), false};
     if (!probe)
         return;
     const char *path = probe_path(workload, probe), *health = strstr(path, "/actuator/health");
-    text_printf(&to, " %s=%s", key,
+    text_printf(&out, " %s=%s", key,
                 !path[0]                                    ? "tcp"
                 : health && strchr(" \n\"'|;?", health[16]) ? "/actuator/health"
                                                             : "/health");
     for (size_t i = 0; i < sizeof timings / sizeof *timings; i++)
         if (number_at(workload, probe, timings[i], 3600) > 0)
-            text_printf(&to, " %s_%s=%lu", name, timings[i],
+            text_printf(&out, " %s_%s=%lu", name, timings[i],
                         number_at(workload, probe, timings[i], 3600));
-    if (!path[0] && service->part == PART_SERVER && !at(workload, probe, "tcpSocket"))
+    if (!path[0] && service->type == PART_SERVER && !at(workload, probe, "tcpSocket"))
         import_assume(service->import,
                       tr(service->import->language, "The %s of %s is simulated as a TCP check.",
                          "%s(%s)는 TCP 검사로 시뮬레이션합니다."),
@@ -287,34 +287,34 @@ static void command_read(const struct object *workload, yaml_value container,
 {
     size_t bytes;
     free(service->command);
-    FILE *to = or_abort(open_memstream(&service->command, &bytes));
+    FILE *out = or_abort(open_memstream(&service->command, &bytes));
     for (unsigned i = 0; i < 2; i++)
-        EACH(word, workload, container, i == 0 ? "command" : "args")
+        EACH(argument, workload, container, i == 0 ? "command" : "args")
         {
-            const char *text = yaml_text(workload->yaml, word);
+            const char *text = yaml_text(workload->yaml, argument);
             char *expanded = references_expand(service, text && text[0] ? text : "\"\"");
-            fprintf(to, "%s ", expanded);
+            fprintf(out, "%s ", expanded);
             free(expanded);
         }
-    if (fclose(to) != 0)
+    if (fclose(out) != 0)
         abort();
 }
 
-static bool selects(const struct object *selector, const struct object *workload)
+static bool selector_matches(const struct object *selector, const struct object *workload)
 {
     yaml_value labels = at(workload, 0, "spec.template.metadata.labels");
-    bool any = false;
+    bool has_labels = false;
     EACH(label, selector, 0, "spec.selector")
     {
         const char *key = yaml_key(selector->yaml, label),
-                   *wanted = yaml_text(selector->yaml, label);
+                   *expected = yaml_text(selector->yaml, label);
         const char *value =
             key ? yaml_text(workload->yaml, yaml_at(workload->yaml, labels, key)) : NULL;
-        if (!wanted || !value || strcmp(wanted, value) != 0)
+        if (!expected || !value || strcmp(expected, value) != 0)
             return false;
-        any = true;
+        has_labels = true;
     }
-    return any;
+    return has_labels;
 }
 
 static bool has_ingress(const struct manifests *manifests, const char *name)
@@ -342,9 +342,9 @@ static void autoscaler_read(const struct object *hpa, struct pod *pod)
     }
     /* Kubernetes measures against the request, which defaults to the limit.  The simulator measures
      * against the pod's host, which has the limit or else two cores. */
-    double host = pod->cpus > 0 ? pod->cpus : 2,
-           request = pod->requested_cpus > 0 ? pod->requested_cpus : host;
-    percent = (cpus > 0 ? 100 * cpus : (percent > 0 ? percent : 80) * request) / host;
+    double host_cpus = pod->cpus > 0 ? pod->cpus : 2,
+           request = pod->requested_cpus > 0 ? pod->requested_cpus : host_cpus;
+    percent = (cpus > 0 ? 100 * cpus : (percent > 0 ? percent : 80) * request) / host_cpus;
     percent = percent < 1 ? 1 : percent > 100 ? 100 : percent;
     min += min == 0;
     pod->replicas = pod->replicas > min ? pod->replicas : (uint32_t)min;
@@ -362,7 +362,7 @@ static void read_services_and_autoscaler(const struct manifests *manifests,
         if (strcmp(other->kind, "HorizontalPodAutoscaler") == 0 &&
             strcmp(text_at(other, 0, "spec.scaleTargetRef.name"), workload->name) == 0)
             autoscaler_read(other, service->pod);
-        if (strcmp(other->kind, "Service") != 0 || !selects(other, workload))
+        if (strcmp(other->kind, "Service") != 0 || !selector_matches(other, workload))
             continue;
         compose_host_add(service, other->name);
         service->pod->has_service = true;
@@ -393,9 +393,9 @@ static void workload_read(const struct manifests *manifests, const struct object
         compose_service_add(compose, workload->name, PART_SERVER,
                             source_of(workload, at(workload, 0, "metadata.name")));
     struct pod *pod = service->pod = xcalloc(1, sizeof *pod);
-    service->is_outside = false;
+    service->is_external = false;
     service->image = text_at(workload, container, "image");
-    pod->replicas = replicas ? (uint32_t)number_at(workload, 0, "spec.replicas", REPLICAS_MOST) : 1;
+    pod->replicas = replicas ? (uint32_t)number_at(workload, 0, "spec.replicas", REPLICAS_MAX) : 1;
     pod->replicas_source = replicas ? source_of(workload, replicas) : service->source;
     pod->cpus = quantity_of(text_at(workload, container, "resources.limits.cpu"));
     pod->memory_bytes =
@@ -413,9 +413,9 @@ static void workload_read(const struct manifests *manifests, const struct object
     probe_read(workload, container, "startup", service);
     read_services_and_autoscaler(manifests, workload, service);
     /* The simulator scales a server's pods itself, and Kafka's brokers find each other. */
-    service->replicas = service->part == PART_LOG || pod->replicas == 0 ? pod->replicas : 1;
-    service->has_failover = pod->replicas > service->replicas && service->part != PART_SERVER &&
-                            service->part != PART_BALANCER;
+    service->replicas = service->type == PART_LOG || pod->replicas == 0 ? pod->replicas : 1;
+    service->has_failover = pod->replicas > service->replicas && service->type != PART_SERVER &&
+                            service->type != PART_BALANCER;
 }
 
 static bool is_workload(const struct object *object)
@@ -451,22 +451,23 @@ static void manifests_read(struct compose *compose)
 {
     struct import *import = compose->import;
     struct manifests manifests = {.compose = compose};
-    uint32_t workloads = 0;
+    uint32_t workload_count = 0;
     file_read(&manifests, import->file, import->text);
-    for (uint32_t i = 0; i < import->more_files.count && import->wrong == 0; i++) {
+    for (uint32_t i = 0; i < import->more_files.count && import->error_count == 0; i++) {
         char *text = document_text(compose, 0, "", import->more_files.rows[i].name, false);
         if (text)
             file_read(&manifests, import->more_files.rows[i].name, text);
         free(text);
     }
     for (uint32_t i = 0; i < manifests.count; i++)
-        workloads += is_workload(&manifests.objects[i]);
-    if (import->wrong == 0 && (workloads > WORKLOADS_MAX || manifests.count == OBJECTS_MAX))
-        import_refuse(import, 1, ERROR_KUBERNETES_MANY, NULL);
-    else if (import->wrong == 0 && workloads == 0)
-        import_refuse(import, 1, ERROR_KUBERNETES_NO_WORKLOAD, NULL);
-    compose_reserve(compose, workloads);
-    for (uint32_t i = 0; i < manifests.count && import->wrong == 0; i++)
+        workload_count += is_workload(&manifests.objects[i]);
+    if (import->error_count == 0 &&
+        (workload_count > WORKLOADS_MAX || manifests.count == OBJECTS_MAX))
+        import_reject(import, 1, ERROR_KUBERNETES_MANY, NULL);
+    else if (import->error_count == 0 && workload_count == 0)
+        import_reject(import, 1, ERROR_KUBERNETES_NO_WORKLOAD, NULL);
+    compose_reserve(compose, workload_count);
+    for (uint32_t i = 0; i < manifests.count && import->error_count == 0; i++)
         if (is_workload(&manifests.objects[i]))
             workload_read(&manifests, &manifests.objects[i]);
     for (uint32_t i = 0; i < manifests.count; i++)

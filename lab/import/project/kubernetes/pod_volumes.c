@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-static yaml_value yaml_list_find_item_by_name(const struct yaml *yaml, yaml_value list,
-                                              const char *name_path, const char *name)
+static yaml_value find_item_by_name(const struct yaml *yaml, yaml_value list, const char *name_path,
+                                    const char *name)
 {
     for (yaml_value item = yaml_first(yaml, list); item; item = yaml_next(yaml, item)) {
-        const char *own = yaml_text(yaml, yaml_path(yaml, item, name_path));
-        if (own && strcmp(own, name) == 0)
+        const char *item_name = yaml_text(yaml, yaml_path(yaml, item, name_path));
+        if (item_name && strcmp(item_name, name) == 0)
             return item;
     }
     return 0;
@@ -29,9 +29,9 @@ void pod_volumes_read(const struct yaml *yaml, yaml_value workload, yaml_value c
             continue;
         /* A volumeClaimTemplate replaces a volume of the same name.  A name that neither defines
          * must come from a patch, so it counts as persistent too. */
-        const yaml_value volume = yaml_list_find_item_by_name(yaml, claims, "metadata.name", name)
+        const yaml_value volume = find_item_by_name(yaml, claims, "metadata.name", name)
                                       ? 0
-                                      : yaml_list_find_item_by_name(yaml, volumes, "name", name);
+                                      : find_item_by_name(yaml, volumes, "name", name);
         if (yaml_at(yaml, volume, "configMap") || yaml_at(yaml, volume, "secret") ||
             yaml_at(yaml, volume, "projected") || yaml_at(yaml, volume, "downwardAPI"))
             continue;

@@ -15,7 +15,7 @@ static int key_compare(const struct source_call *call, uint64_t name, uint64_t t
                               : (call->type > type) - (call->type < type);
 }
 
-static int by_name_and_type(const void *a, const void *b)
+static int compare_by_name_and_type(const void *a, const void *b)
 {
     const struct source_call *x = *(struct source_call *const *)a,
                              *y = *(struct source_call *const *)b;
@@ -66,8 +66,8 @@ static void calls_resolve(struct source_index *index, const struct source_method
         call->kind = is_remote ? CALL_HTTP : CALL_OTHER;
         if (!is_remote)
             continue;
-        free(call->title);
-        call->title = xstrdup(method->title);
+        free(call->qualified_name);
+        call->qualified_name = xstrdup(method->qualified_name);
         call->client = method->flags & METHOD_FEIGN ? HTTP_FEIGN : HTTP_OTHER;
         call->service = method->service;
         call->is_unsafe = method->flags & METHOD_UNSAFE;
@@ -80,7 +80,8 @@ void source_index_finish(struct source_index *index)
     index->calls_by_name = (struct source_call **)xcalloc(index->call_count, sizeof(void *));
     for (uint32_t i = 0; i < index->call_count; i++)
         index->calls_by_name[i] = &index->calls[i];
-    qsort((void *)index->calls_by_name, index->call_count, sizeof(void *), by_name_and_type);
+    qsort((void *)index->calls_by_name, index->call_count, sizeof(void *),
+          compare_by_name_and_type);
     /* Modules often have classes of the same name, so the caller's own module is applied last
      * and wins. */
     for (unsigned pass = 0; pass < 2; pass++)
@@ -127,12 +128,13 @@ static enum entry entry_of(struct source_index *index, const struct source_call 
             if (!may_call(index, *at, method) || (is_async && !(*at)->is_on_this) ||
                 (*at)->method == call->method)
                 continue;
-            enum entry other = entry_of(index, *at, depth + 1);
+            enum entry caller_entry = entry_of(index, *at, depth + 1);
             /* A receiver of unknown type may be anything, so it does not prove that a request
              * makes the call. */
-            other = other > ENTRY_UNTRACED && !(*at)->type && !(*at)->is_on_this ? ENTRY_UNTRACED
-                                                                                 : other;
-            entry = other > entry ? other : entry;
+            caller_entry = caller_entry > ENTRY_UNTRACED && !(*at)->type && !(*at)->is_on_this
+                               ? ENTRY_UNTRACED
+                               : caller_entry;
+            entry = caller_entry > entry ? caller_entry : entry;
         }
         /* If the caller list was truncated, a caller that was not followed may belong to a
          * request. */

@@ -18,7 +18,7 @@
 static const struct {
     const char *types, *methods;
     /* If set, the response is awaited only if one of these methods follows in the chain. */
-    const char *wait;
+    const char *blocking_methods;
     enum call_kind kind;
     enum http_client client;
 } clients[] = {{"RestTemplate RestOperations",
@@ -36,18 +36,18 @@ static const struct {
                 "convertAndSend",
                 NULL, CALL_REDIS, HTTP_OTHER}};
 
-char *source_title(const struct source_file *file, uint32_t type, uint32_t name)
+char *source_qualified_name(const struct source_file *file, uint32_t type, uint32_t name)
 {
     char title[160];
     snprintf(title, sizeof title, "%.*s%s%.*s", (int)token_at(file, type)->bytes,
-             token_at(file, type)->at, type ? "." : "", (int)token_at(file, name)->bytes,
-             token_at(file, name)->at);
+             token_at(file, type)->start, type ? "." : "", (int)token_at(file, name)->bytes,
+             token_at(file, name)->start);
     return xstrdup(title);
 }
 
 static bool is_type(const struct source_file *file, uint32_t at)
 {
-    return token_is_name(file, at) && ascii_is_upper(*token_at(file, at)->at);
+    return token_is_name(file, at) && ascii_is_upper(*token_at(file, at)->start);
 }
 
 /* Returns the name after `at` in a chain such as a.b(c)?.d<E>(), or 0. */
@@ -62,11 +62,11 @@ static uint32_t chain_next(const struct source_file *file, uint32_t at)
     return token_is(file, next, ". ::") && token_is_name(file, next + 1) ? next + 1 : 0;
 }
 
-static uint32_t chain_find(const struct source_file *file, uint32_t at, const char *words)
+static uint32_t chain_find(const struct source_file *file, uint32_t at, const char *names)
 {
     do
         at = chain_next(file, at);
-    while (at && !token_is(file, at, words));
+    while (at && !token_is(file, at, names));
     return at;
 }
 
@@ -109,7 +109,7 @@ void declarations_find(struct source_scan *scan)
         if (!token_is_name(file, at))
             continue;
         uint32_t type = declared_type(file, at), from = token_at(file, at)->parent,
-                 to = from ? token_at(file, from)->partner : file->end;
+                 to = from ? token_at(file, from)->match : file->end;
         if (!type && !token_is(file, at - 1, "val var"))
             continue;
         if (!type && token_is(file, at + 1, "="))
@@ -118,7 +118,7 @@ void declarations_find(struct source_scan *scan)
             for (to++;
                  to < file->end && to < at + MAX_SEARCH_TOKENS && !token_is(file, to, "{ } ; fun");)
                 to = token_next(file, to);
-            to = token_is(file, to, "{") ? token_at(file, to)->partner : to;
+            to = token_is(file, to, "{") ? token_at(file, to)->match : to;
         }
         scan->declarations = plan_grow_array(scan->declarations, scan->declaration_count,
                                              sizeof *scan->declarations);
@@ -136,10 +136,10 @@ static uint32_t type_of(const struct source_scan *scan, uint32_t at, uint32_t bo
     if (is_type(scan->file, at) && token_is(scan->file, at + 1, "("))
         return at;
     for (uint32_t i = 0; i < scan->declaration_count; i++) {
-        const struct declaration *row = &scan->declarations[i];
-        if (row->name == name && row->from < limit && at < row->to &&
-            (!best || row->from > best->from))
-            best = row;
+        const struct declaration *declaration = &scan->declarations[i];
+        if (declaration->name == name && declaration->from < limit && at < declaration->to &&
+            (!best || declaration->from > best->from))
+            best = declaration;
     }
     return best ? best->type : is_type(scan->file, at) ? at : 0;
 }
@@ -152,13 +152,13 @@ static bool follows_arrow(const struct source_file *file, uint32_t at)
          i > parent && at - i < MAX_SEARCH_TOKENS && !token_is(file, i, "; , }"); i--) {
         if (token_is(file, i, "->"))
             return true;
-        i = token_at(file, i)->partner;
+        i = token_at(file, i)->match;
     }
     return false;
 }
 
 /* A stage of a Java stream runs only if the chain ends in a terminal operation. */
-static bool runs_at_once(const struct source_file *file, uint32_t function)
+static bool runs_immediately(const struct source_file *file, uint32_t function)
 {
     if (!token_is(file, function, "map mapNotNull flatMap filter peek"))
         return token_is(file, function, INLINE_BLOCKS) ||
@@ -174,7 +174,7 @@ static enum call_timing timing_of(const struct source_file *file, uint32_t at, u
     for (unsigned depth = 0; at > open; at = token_at(file, at)->parent, depth++) {
         const uint32_t parent = token_at(file, at)->parent;
         uint32_t owner = parent - 1;
-        owner = token_is(file, owner, ")") ? token_at(file, owner)->partner - 1 : owner;
+        owner = token_is(file, owner, ")") ? token_at(file, owner)->match - 1 : owner;
         bool is_lambda = !file->is_kotlin && follows_arrow(file, at),
              is_block =
                  parent > open && token_is(file, parent, "{") && !token_is(file, owner, "->");
@@ -188,7 +188,7 @@ static enum call_timing timing_of(const struct source_file *file, uint32_t at, u
               token_is(file, owner - 2, "executor* taskExecutor"))) &&
             !token_find(file, open, close, "join get await"))
             return TIMING_BACKGROUND;
-        if (!runs_at_once(file, owner))
+        if (!runs_immediately(file, owner))
             timing = TIMING_UNKNOWN;
         else if (token_is(file, owner, "catch") && timing == TIMING_INLINE)
             timing = TIMING_IN_CATCH;
@@ -197,7 +197,7 @@ static enum call_timing timing_of(const struct source_file *file, uint32_t at, u
 }
 
 /* Reads a literal duration among the arguments of the call, or returns 0. */
-static uint32_t duration_ms(const struct source_file *file, uint32_t name)
+static uint32_t parse_duration_ms(const struct source_file *file, uint32_t name)
 {
     const uint32_t end = token_next(file, name + 1);
     uint32_t unit = token_find(file, name, end, "ofMillis ofSeconds ofMinutes"), number = unit + 2;
@@ -208,7 +208,7 @@ static uint32_t duration_ms(const struct source_file *file, uint32_t name)
     if (!unit || !token_is(file, number - 1, "( ,") || !token_is(file, number + 1, ") ,"))
         return 0;
     char *rest;
-    unsigned long count = strtoul(token_at(file, number)->at, &rest, 10);
+    unsigned long count = strtoul(token_at(file, number)->start, &rest, 10);
     return *rest == '_' || count > 60000                   ? 0
            : token_is(file, unit, "ofMillis MILLISECONDS") ? (uint32_t)count
            : token_is(file, unit, "ofSeconds SECONDS")     ? (uint32_t)count * 1000
@@ -223,19 +223,19 @@ static void blocking_read_classify(const struct source_file *file, uint32_t type
         uint32_t poll = token_find(file, 1, file->end, "pollTimeout");
         bool has_options = token_find(file, name, token_next(file, name + 1), ",") &&
                            !token_find(file, 1, file->end, "builder");
-        call->wait_ms = poll ? duration_ms(file, poll) : has_options ? 0 : STREAM_POLL_MS;
+        call->wait_ms = poll ? parse_duration_ms(file, poll) : has_options ? 0 : STREAM_POLL_MS;
     } else if ((token_is(file, name, "leftPop rightPop* popMin popMax") &&
                 token_find(file, name, token_next(file, name + 1), "Duration TimeUnit SECONDS")) ||
                token_is(file, name, "bLPop bRPop* blpop brpop*") ||
                (token_is(file, name, "block") && token_is(file, name + 1, "(") &&
                 token_find(file, name > 16 ? name - 16 : 1, name, "StreamReadOptions"))) {
-        call->wait_ms = duration_ms(file, name);
+        call->wait_ms = parse_duration_ms(file, name);
     } else {
         return;
     }
     call->kind = CALL_BLOCKING_READ;
-    call->title = token_is(file, name, "block") ? xstrdup("StreamReadOptions.block")
-                                                : source_title(file, type, name);
+    call->qualified_name = token_is(file, name, "block") ? xstrdup("StreamReadOptions.block")
+                                                         : source_qualified_name(file, type, name);
 }
 
 /* `head` is the variable or type at the start of the chain. */
@@ -245,17 +245,17 @@ static void client_classify(const struct source_file *file, uint32_t type, uint3
     for (size_t i = 0; i < sizeof clients / sizeof *clients; i++) {
         if (!token_is(file, type, clients[i].types))
             continue;
-        uint32_t name =
-            clients[i].wait ? chain_find(file, head, clients[i].methods) : chain_next(file, head);
+        uint32_t name = clients[i].blocking_methods ? chain_find(file, head, clients[i].methods)
+                                                    : chain_next(file, head);
         if (!token_is(file, name, clients[i].methods))
             return;
         call->kind = clients[i].kind;
         call->client = clients[i].client;
-        call->title = source_title(file, type, name);
+        call->qualified_name = source_qualified_name(file, type, name);
         call->is_unsafe =
             token_is(file, name, "post* put patch* delete") ||
             token_find(file, name, token_next(file, name + 1), "POST PUT PATCH DELETE");
-        if (clients[i].wait && !chain_find(file, name, clients[i].wait) &&
+        if (clients[i].blocking_methods && !chain_find(file, name, clients[i].blocking_methods) &&
             call->timing != TIMING_BACKGROUND)
             call->timing = TIMING_UNKNOWN;
     }
@@ -276,24 +276,25 @@ void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close)
         while (token_is(file, head, "? !"))
             head--;
         if (token_is(file, head, ")")) /* As in new RestTemplate().put() or client().get(). */
-            head = token_at(file, head)->partner - 1;
+            head = token_at(file, head)->match - 1;
         bool is_head = is_member && token_is_name(file, head) &&
                        (!token_is(file, head - 1, ".") || token_is(file, head - 2, "this"));
         uint32_t type = is_head ? type_of(scan, head, open) : 0;
-        struct source_call call = {.name = token_hash(file, at),
-                                   .type = type ? token_hash(file, type) : 0,
-                                   .place = {file->path, token_at(file, is_head ? head : at)->line},
-                                   .method = index->method_count - 1,
-                                   .is_on_this = !is_member || token_is(file, head, "this"),
-                                   .timing = timing_of(file, at, open, close)};
+        struct source_call call = {
+            .name = token_hash(file, at),
+            .type = type ? token_hash(file, type) : 0,
+            .source = {file->path, token_at(file, is_head ? head : at)->line},
+            .method = index->method_count - 1,
+            .is_on_this = !is_member || token_is(file, head, "this"),
+            .timing = timing_of(file, at, open, close)};
         if (is_reference && call.timing != TIMING_BACKGROUND &&
-            !runs_at_once(file, token_at(file, at)->parent - 1))
+            !runs_immediately(file, token_at(file, at)->parent - 1))
             call.timing = TIMING_UNKNOWN;
         client_classify(file, type, head, &call);
         /* Sending a message is most dangerous after a database write that a rollback can undo. */
         has_written |= token_is(file, at, "save* insert* update* delete* persist");
         call.is_unsafe |= has_written && (call.kind == CALL_KAFKA || call.kind == CALL_RABBIT);
-        if (!call.title)
+        if (!call.qualified_name)
             blocking_read_classify(file, type, at, &call);
         index->calls = plan_grow_array(index->calls, index->call_count, sizeof call);
         index->calls[index->call_count++] = call;

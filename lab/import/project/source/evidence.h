@@ -21,9 +21,9 @@ void source_call_cite(struct compose *compose, const char *key, const char *targ
 void source_request_check(struct compose *compose, const struct compose_service *service,
                           const char *target, const struct source_call *call);
 /* Records how the service uses this backend. The service need not be a Spring app. */
-void source_backend_facts(struct compose *compose, const struct compose_service *service,
-                          const struct compose_service *used);
+void source_backend_facts_add(struct compose *compose, const struct compose_service *service,
+                              const struct compose_service *backend);
 /* Records the HTTP calls and the sends that the app makes inside @Transactional. */
-void source_transaction_facts(struct compose *compose, const struct compose_service *service);
+void source_transaction_facts_add(struct compose *compose, const struct compose_service *service);
 
 #endif

@@ -11,7 +11,7 @@
     "suspend companion data enum init"
 
 static const struct {
-    const char *words;
+    const char *names;
     uint32_t flags;
 } annotations[] = {
     {"Async", METHOD_ASYNC},
@@ -33,18 +33,18 @@ static uint32_t annotation_read(const struct source_scan *scan, uint32_t at,
         at += 2;
     uint32_t end = token_is(file, at + 1, "(") ? token_next(file, at + 1) : at + 1;
     for (size_t i = 0; i < sizeof annotations / sizeof *annotations; i++)
-        member->flags |= token_is(file, at, annotations[i].words) ? annotations[i].flags : 0;
+        member->flags |= token_is(file, at, annotations[i].names) ? annotations[i].flags : 0;
     member->flags |= token_find(file, at, end, "POST PUT PATCH DELETE") ? METHOD_UNSAFE : 0;
     if (token_is(file, at, "MessageMapping Scheduled")) /* These have threads of their own. */
         member->flags &= ~(uint32_t)METHOD_ENDPOINT;
     if (token_is(file, at, "FeignClient"))
-        sscanf(file->text + (token_at(file, at)->at - file->code), "%*[^\")]\"%47[^\"]",
+        sscanf(file->text + (token_at(file, at)->start - file->code), "%*[^\")]\"%47[^\"]",
                member->service);
     if (!token_is(file, at, "Transactional"))
         return end;
-    const char *start = token_at(file, at)->at;
-    char *text =
-        xstrndup(file->text + (start - file->code), (size_t)(token_at(file, end - 1)->at - start));
+    const char *start = token_at(file, at)->start;
+    char *text = xstrndup(file->text + (start - file->code),
+                          (size_t)(token_at(file, end - 1)->start - start));
     uint32_t read_only = token_find(file, at, end, "readOnly");
     /* A method's annotation replaces that of its class as a whole. */
     member->flags &= ~(uint32_t)(METHOD_TRANSACTIONAL | METHOD_READ_ONLY);
@@ -75,15 +75,15 @@ static uint32_t method_read(struct source_scan *scan, struct source_method metho
     uint32_t open = name + 1;
     while (!is_member_end(file, open) && !token_is(file, open, "{ ="))
         open = token_next(file, open);
-    uint32_t close = token_at(file, open)->partner;
+    uint32_t close = token_at(file, open)->match;
     if (token_is(file, open, "="))
         while (!is_member_end(file, close))
             close = token_next(file, close);
     method.name = token_hash(file, name);
-    method.title = source_title(file, type, name);
-    method.profile = xstrdup(source_profile_at(file, token_at(file, name)->at));
+    method.qualified_name = source_qualified_name(file, type, name);
+    method.profile = xstrdup(source_profile_at(file, token_at(file, name)->start));
     method.flags |= type && !token_find(file, start, name, "static") ? METHOD_MEMBER : 0;
-    method.flags |= scan->has_timeout ? METHOD_TIMED : 0;
+    method.flags |= scan->has_timeout ? METHOD_MAY_HAVE_TIMEOUT : 0;
     if (token_is(file, name, "doFilter* preHandle resolveArgument"))
         method.flags |= METHOD_FILTER;
     else if (token_is(file, name, "loadUser* onAuthentication*"))
@@ -101,7 +101,8 @@ static uint32_t method_read(struct source_scan *scan, struct source_method metho
         method.flags |= METHOD_FUTURE;
     if (close > open) /* A default method of a Feign client sends no request by itself. */
         method.flags &= ~(uint32_t)METHOD_REMOTE;
-    if (import_has(method.title, "outbox") || (scan->has_outbox && (method.flags & METHOD_JOB)) ||
+    if (import_has(method.qualified_name, "outbox") ||
+        (scan->has_outbox && (method.flags & METHOD_JOB)) ||
         token_find(file, start, close, "outbox* Outbox*"))
         method.flags |= METHOD_OUTBOX;
     index->methods = plan_grow_array(index->methods, index->method_count, sizeof method);
@@ -128,24 +129,24 @@ static void members_read(struct source_scan *scan, uint32_t open, const struct s
                          uint32_t type, unsigned depth)
 {
     const struct source_file *file = scan->file;
-    const uint32_t close = open ? token_at(file, open)->partner : file->end;
+    const uint32_t close = open ? token_at(file, open)->match : file->end;
     /* `own_annotations` omits the annotations of the class, which a nested class does not
      * inherit. */
-    const struct source_method plain = {.module = scan->module};
-    struct source_method member = *owner, own = plain;
+    const struct source_method unannotated = {.module = scan->module};
+    struct source_method member = *owner, own_annotations = unannotated;
     bool has_fun = false;
     for (uint32_t at = open + 1, start = at; at < close;) {
         if (token_is(file, at, "@")) {
-            annotation_read(scan, at, &own);
+            annotation_read(scan, at, &own_annotations);
             at = annotation_read(scan, at, &member);
             continue;
         }
         if (token_is(file, at, TYPE_KEYWORDS) && !token_is(file, at - 1, ". ::") &&
             !token_is(file, at + 1, TYPE_KEYWORDS " ( = ;")) {
             uint32_t name = token_is_name(file, at + 1) ? at + 1 : type;
-            at = header_read(file, at + 1, &own);
+            at = header_read(file, at + 1, &own_annotations);
             if (token_is(file, at, "{") && depth < NESTING_MAX)
-                members_read(scan, at, &own, name, depth + 1);
+                members_read(scan, at, &own_annotations, name, depth + 1);
         } else if (token_is_name(file, at) && token_is(file, at + 1, "(") &&
                    (has_fun || !file->is_kotlin)) {
             at = method_read(scan, member, type, start, at);
@@ -162,7 +163,7 @@ static void members_read(struct source_scan *scan, uint32_t open, const struct s
             continue;
         }
         member = *owner;
-        own = plain;
+        own_annotations = unannotated;
         has_fun = false;
         start = at;
     }
@@ -182,11 +183,11 @@ void source_index_add(struct source_index *index, const struct source_file *file
 void source_index_free(struct source_index *index)
 {
     for (uint32_t i = 0; i < index->method_count; i++) {
-        free(index->methods[i].title);
+        free(index->methods[i].qualified_name);
         free(index->methods[i].profile);
     }
     for (uint32_t i = 0; i < index->call_count; i++)
-        free(index->calls[i].title);
+        free(index->calls[i].qualified_name);
     free(index->methods);
     free(index->calls);
     free((void *)index->calls_by_name);

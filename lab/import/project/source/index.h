@@ -20,7 +20,8 @@ enum method_flag {
     METHOD_FUTURE = 1 << 8, /* It returns a Future or a reactive type. */
     METHOD_OUTBOX = 1 << 9,
     METHOD_FILTER = 1 << 10, /* Spring runs it before the endpoint of most requests. */
-    METHOD_TIMED = 1 << 11,  /* Its file mentions a timeout, which may apply to its calls. */
+    METHOD_MAY_HAVE_TIMEOUT =
+        1 << 11, /* Its file mentions a timeout, which may apply to its calls. */
     METHOD_FEIGN = 1 << 12,
     /* It is an instance method, so it cannot be called through an import. */
     METHOD_MEMBER = 1 << 13
@@ -39,10 +40,10 @@ enum entry {
 
 struct source_method {
     uint64_t name, type, supertypes[SUPERTYPES_MAX]; /* Hashes of simple names. */
-    char *title;                                     /* For example, "OrderService.place". */
-    struct source_line transaction;                  /* The location of its @Transactional annotation. */
-    char *profile;                                   /* The condition of its @Profile, or "". */
-    char service[48]; /* The service that its @FeignClient names, or "". */
+    char *qualified_name;                            /* For example, "OrderService.place". */
+    struct source_line transaction; /* The location of its @Transactional annotation. */
+    char *profile;                  /* The condition of its @Profile, or "". */
+    char service[48];               /* The service that its @FeignClient names, or "". */
     uint32_t module, flags;
     /* `entry` and `is_shared` apply to the most recently selected app. */
     enum entry entry;
@@ -70,15 +71,15 @@ enum call_timing {
 
 struct source_call {
     uint64_t name, type; /* The type of the receiver is 0 if it is unknown. */
-    struct source_line place;
+    struct source_line source;
     uint32_t method;  /* The method that contains it. */
     uint32_t wait_ms; /* The timeout of a blocking read, or 0 if it is unknown. */
     enum call_kind kind;
     enum http_client client;
     enum call_timing timing;
     bool is_unsafe, is_on_this;
-    const char *service; /* The service of the Feign method that it calls, or NULL. */
-    char *title;         /* For example, "RestTemplate.postForObject". NULL for CALL_OTHER. */
+    const char *service;  /* The service of the Feign method that it calls, or NULL. */
+    char *qualified_name; /* For example, "RestTemplate.postForObject". NULL for CALL_OTHER. */
 };
 
 struct source_index {
@@ -86,8 +87,8 @@ struct source_index {
     struct source_call *calls;
     uint32_t method_count, call_count;
     struct source_call **calls_by_name;
-    const void *selected; /* The app for which the methods' `entry` values were computed. */
-    bool has_async;       /* Without @EnableAsync, an @Async method runs on its caller's thread. */
+    const void *selected_app; /* The app for which the methods' `entry` values were computed. */
+    bool has_async; /* Without @EnableAsync, an @Async method runs on its caller's thread. */
 };
 
 /* A variable, whose name is visible between the tokens `from` and `to`. */
@@ -127,6 +128,6 @@ void declarations_find(struct source_scan *scan);
 /* Adds the calls of the index's last method, whose body is between these two tokens. */
 void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close);
 /* Returns "Type.name", which the caller frees. */
-char *source_title(const struct source_file *file, uint32_t type, uint32_t name);
+char *source_qualified_name(const struct source_file *file, uint32_t type, uint32_t name);
 
 #endif

@@ -69,14 +69,14 @@ static const char *string_end(const char *at, bool is_kotlin, unsigned depth)
     return at;
 }
 
-static void blank(char *text, size_t bytes)
+static void blank_out(char *text, size_t bytes)
 {
     for (size_t i = 0; i < bytes; i++)
         text[i] = text[i] == '\n' ? '\n' : ' ';
 }
 
 /* Returns the length of the token at `offset`, or of the text that it has blanked there. */
-static size_t token_cut(struct source_file *file, size_t offset)
+static size_t token_scan(struct source_file *file, size_t offset)
 {
     const char *at = file->text + offset;
     size_t bytes = (size_t)(comment_end(at, file->is_kotlin) - at);
@@ -85,11 +85,11 @@ static size_t token_cut(struct source_file *file, size_t offset)
             bytes++;
     }
     if (bytes > 0) {
-        blank(file->text + offset, bytes);
-        blank(file->code + offset, bytes);
+        blank_out(file->text + offset, bytes);
+        blank_out(file->code + offset, bytes);
     } else if (strchr("\"'", *at)) {
         bytes = (size_t)(string_end(at, file->is_kotlin, 0) - at);
-        blank(file->code + offset, bytes);
+        blank_out(file->code + offset, bytes);
     } else if (*at == '`') {
         bytes = strcspn(at + 1, "`\n") + 1;
         bytes += at[bytes] == '`';
@@ -103,7 +103,7 @@ static size_t token_cut(struct source_file *file, size_t offset)
 static struct code_token *token_add(struct source_file *file, const char *at)
 {
     file->tokens = plan_grow_array(file->tokens, file->end, sizeof *file->tokens);
-    file->tokens[file->end] = (struct code_token){.at = at, .partner = file->end};
+    file->tokens[file->end] = (struct code_token){.start = at, .match = file->end};
     return &file->tokens[file->end++];
 }
 
@@ -113,8 +113,8 @@ static void profile_add(struct source_file *file, uint32_t open)
     struct text condition = TEXT_CLEARED(range->condition);
     uint32_t end = token_next(file, open);
     bool in_string = false;
-    range->from = token_at(file, open)->at;
-    for (const char *at = range->from; at < token_at(file, end - 1)->at; at++) {
+    range->from = token_at(file, open)->start;
+    for (const char *at = range->from; at < token_at(file, end - 1)->start; at++) {
         char byte = file->text[at - file->code];
         in_string ^= byte == '"';
         if (byte == ',' || (in_string && byte != '"'))
@@ -124,7 +124,7 @@ static void profile_add(struct source_file *file, uint32_t open)
     for (unsigned functions = 0; end < file->end && !token_is(file, end, "{ } ;") &&
                                  (functions += token_is(file, end, "fun")) < 2;)
         end = token_next(file, end);
-    range->to = token_at(file, token_is(file, end, "{") ? token_at(file, end)->partner : end)->at;
+    range->to = token_at(file, token_is(file, end, "{") ? token_at(file, end)->match : end)->start;
     /* The value of a constant is unknown, so a condition that consists only of constants is
      * assumed to be true. */
     file->profile_count += range->condition[strspn(range->condition, ",")] != 0;
@@ -150,13 +150,13 @@ bool source_open(struct source_file *file, const char *path)
     token_add(file, file->code);
     uint32_t line = 1, open = 0;
     for (size_t offset = 0; file->code[offset];) {
-        size_t bytes = token_cut(file, offset);
+        size_t bytes = token_scan(file, offset);
         const char *at = file->code + offset;
         if (!ascii_is_space(*at)) {
             struct code_token *token = token_add(file, at);
             if (open && strchr(")]}", *at)) {
-                token->partner = open;
-                file->tokens[open].partner = file->end - 1;
+                token->match = open;
+                file->tokens[open].match = file->end - 1;
                 open = file->tokens[open].parent;
             }
             token->bytes = (uint32_t)bytes;
@@ -170,9 +170,9 @@ bool source_open(struct source_file *file, const char *path)
     token_add(file, file->code + strlen(file->code));
     file->end--;
     for (; open; open = file->tokens[open].parent)
-        file->tokens[open].partner = file->end;
+        file->tokens[open].match = file->end;
     for (uint32_t i = 1, tries = 0; i < file->end && tries < SOURCE_PROFILES_MAX; i++)
-        if (*file->tokens[i].at == '@' && token_is(file, i + 1, "Profile") &&
+        if (*file->tokens[i].start == '@' && token_is(file, i + 1, "Profile") &&
             token_is(file, i + 2, "(")) {
             profile_add(file, i + 2);
             tries++;
@@ -204,9 +204,9 @@ bool token_is(const struct source_file *file, uint32_t index, const char *words)
 {
     const struct code_token *token = token_at(file, index);
     while (*words) {
-        size_t bytes = strcspn(words, " "), compared = bytes - (words[bytes - 1] == '*');
-        if ((compared < bytes ? token->bytes >= compared : token->bytes == bytes) &&
-            memcmp(token->at, words, compared) == 0)
+        size_t bytes = strcspn(words, " "), compared_bytes = bytes - (words[bytes - 1] == '*');
+        if ((compared_bytes < bytes ? token->bytes >= compared_bytes : token->bytes == bytes) &&
+            memcmp(token->start, words, compared_bytes) == 0)
             return true;
         words += bytes + (words[bytes] != 0);
     }
@@ -216,7 +216,7 @@ bool token_is(const struct source_file *file, uint32_t index, const char *words)
 bool token_is_name(const struct source_file *file, uint32_t index)
 {
     const struct code_token *token = token_at(file, index);
-    return token->bytes > 0 && (is_name_byte(*token->at) || *token->at == '`');
+    return token->bytes > 0 && (is_name_byte(*token->start) || *token->start == '`');
 }
 
 uint32_t token_find(const struct source_file *file, uint32_t from, uint32_t to, const char *words)
@@ -229,12 +229,12 @@ uint32_t token_find(const struct source_file *file, uint32_t from, uint32_t to, 
 
 uint32_t token_next(const struct source_file *file, uint32_t index)
 {
-    uint32_t partner = token_at(file, index)->partner;
-    return (partner > index ? partner : index) + 1;
+    uint32_t match = token_at(file, index)->match;
+    return (match > index ? match : index) + 1;
 }
 
 uint64_t token_hash(const struct source_file *file, uint32_t index)
 {
     const struct code_token *token = token_at(file, index);
-    return hash_add_bytes(HASH_START, token->at, token->bytes) | 1;
+    return hash_add_bytes(HASH_START, token->start, token->bytes) | 1;
 }

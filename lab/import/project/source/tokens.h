@@ -5,11 +5,11 @@
 #include "lab/import/common/project.h"
 
 struct code_token {
-    const char *at;
+    const char *start;
     uint32_t bytes, line;
-    uint32_t parent;  /* The bracket that encloses it, or 0. */
+    uint32_t parent; /* The bracket that encloses it, or 0. */
     /* For a bracket, the index of the matching bracket. For any other token, its own index. */
-    uint32_t partner;
+    uint32_t match;
 };
 
 #define SOURCE_PROFILES_MAX 32

@@ -18,19 +18,19 @@ const char *spring_value(const struct compose_service *service, const char *name
                             value);
 }
 
-struct source_line spring_key_place(const struct compose_service *service, const char *keys,
-                                    struct source_line otherwise)
+struct source_line spring_key_location(const struct compose_service *service, const char *keys,
+                                       struct source_line fallback)
 {
     const struct properties *properties = &service->spring->properties;
     const struct property *best = NULL;
     for (uint32_t i = 0; i < properties->count; i++) {
-        const struct property *row = &properties->rows[i];
-        const struct property_document *document = &properties->documents[row->document];
-        if (document->rank < RANK_MOUNTED && import_has_word(row->key, keys) &&
-            properties_is_active(properties, document) && (!best || row->rank >= best->rank))
-            best = row;
+        const struct property *property = &properties->rows[i];
+        const struct property_document *document = &properties->documents[property->document];
+        if (document->rank < RANK_MOUNTED && import_has_word(property->key, keys) &&
+            properties_is_active(properties, document) && (!best || property->rank >= best->rank))
+            best = property;
     }
-    return best ? best->source : otherwise;
+    return best ? best->source : fallback;
 }
 
 struct source_line spring_feature(const struct compose_service *service,
@@ -67,7 +67,7 @@ void spring_free(struct spring *spring)
     properties_free(&spring->properties);
     free((void *)spring->app.modules);
     free(spring->app.mentions.rows);
-    variables_free(&spring->imported);
+    variables_free(&spring->imported_paths);
     free(spring->version_file);
     free(spring->git_file);
     free(spring);
@@ -82,10 +82,12 @@ static void options_add(struct properties *properties, const struct variables *o
     char name[128], value[256];
     properties_begin(properties, "", rank);
     for (uint32_t i = 0; i < options->count; i++) {
-        const struct variable *row = &options->rows[i];
-        if (strncmp(row->name, prefix, 2) == 0 && (prefix[1] == '-' || row->value[0] == 'j') &&
-            sscanf(row->name + 2, "%127[^=]=" ASCII_SCAN_WORD(255), name, value) == 2)
-            properties_add(properties, name, value, (struct source_line){row->file, row->line});
+        const struct variable *option = &options->rows[i];
+        if (strncmp(option->name, prefix, 2) == 0 &&
+            (prefix[1] == '-' || option->value[0] == 'j') &&
+            sscanf(option->name + 2, "%127[^=]=" ASCII_SCAN_WORD(255), name, value) == 2)
+            properties_add(properties, name, value,
+                           (struct source_line){option->file, option->line});
     }
 }
 
@@ -109,12 +111,12 @@ static void container_load(struct compose *compose, struct compose_service *serv
     options_add(properties, &options, "--", RANK_ARGUMENT);
     variables_free(&options);
     for (uint32_t i = 0; i < environment->count; i++) {
-        struct variable *row = &environment->rows[i];
-        if (strcmp(row->name, "SPRING_APPLICATION_JSON") != 0 || row->value[0] != '{')
+        struct variable *variable = &environment->rows[i];
+        if (strcmp(variable->name, "SPRING_APPLICATION_JSON") != 0 || variable->value[0] != '{')
             continue;
-        row->read = true;
-        properties_load(properties, compose->import, "", compose_variable_source(service, row),
-                        row->value, RANK_JSON);
+        variable->is_consumed = true;
+        properties_load(properties, compose->import, "", compose_variable_source(service, variable),
+                        variable->value, RANK_JSON);
     }
 }
 
@@ -151,36 +153,36 @@ static bool production_variant_find(const struct properties *properties,
 static void profiles_choose(struct compose *compose, struct compose_service *service,
                             char profiles[PROPERTY_VALUE_BYTES])
 {
-    static const char *const usual[] = {"prod",   "production", "prd",  "live",
-                                        "docker", "dev",        "local"};
-    enum { PRODUCTION_NAMES = 4 };
+    static const char *const common_profiles[] = {"prod",   "production", "prd",  "live",
+                                                  "docker", "dev",        "local"};
+    enum { PRODUCTION_PROFILE_COUNT = 4 };
     struct properties *properties = &service->spring->properties;
     const struct property *active = properties_find(properties, "spring.profiles.active");
     active = active ? active : properties_find(properties, "spring.profiles.default");
     if (strchr(properties_value(properties, active, profiles), '$'))
         profiles[0] = 0;
-    bool is_deployed =
+    bool is_set_by_deployment =
         profiles[0] && active->rank >= RANK_MOUNTED && strcmp(profiles, "default") != 0;
     if (compose->import->profile &&
-        (!is_deployed || properties_have_profile(properties, compose->import->profile))) {
+        (!is_set_by_deployment || properties_have_profile(properties, compose->import->profile))) {
         snprintf(profiles, PROPERTY_VALUE_BYTES, "%s", compose->import->profile);
         return;
     }
-    if (is_deployed) {
+    if (is_set_by_deployment) {
         compose_variable(service, active->name);
         return;
     }
     properties_activate(properties, profiles);
-    bool is_complete = has_real_database(properties);
-    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
-        if (!properties_have_profile(properties, usual[i]) ||
-            (is_complete && (i >= PRODUCTION_NAMES || (!service->is_outside && !active))))
+    bool has_database = has_real_database(properties);
+    for (size_t i = 0; i < sizeof common_profiles / sizeof *common_profiles; i++) {
+        if (!properties_have_profile(properties, common_profiles[i]) ||
+            (has_database && (i >= PRODUCTION_PROFILE_COUNT || (!service->is_external && !active))))
             continue;
-        service->spring->is_profile_assumed = strcmp(profiles, usual[i]) != 0;
-        snprintf(profiles, PROPERTY_VALUE_BYTES, "%s", usual[i]);
+        service->spring->is_profile_assumed = strcmp(profiles, common_profiles[i]) != 0;
+        snprintf(profiles, PROPERTY_VALUE_BYTES, "%s", common_profiles[i]);
         break;
     }
-    if (!profiles[0] && !is_complete)
+    if (!profiles[0] && !has_database)
         service->spring->is_profile_assumed = production_variant_find(properties, profiles);
     if (profiles[0])
         import_assume(compose->import,
@@ -214,13 +216,13 @@ void spring_load(struct compose *compose, struct compose_service *service,
     properties_activate(&spring->properties, profiles);
     config_imports_load(compose, spring, true);
     spring_app_activate(&spring->app, &spring->properties);
-    if (!service->is_outside && profiles[0] && word_listed(profiles, "local dev"))
+    if (!service->is_external && profiles[0] && word_listed(profiles, "local dev"))
         compose->import->facts.is_development = true;
     if (strcmp(profiles, "default") != 0)
         snprintf(spring->profiles, sizeof spring->profiles, "%.63s", profiles);
     if (!strchr(spring_value(service, "spring.application.name", name), '$'))
         text_add(&TEXT(spring->name), name);
-    config_outside_find(compose, service);
+    config_external_find(compose, service);
     compose_host_add(service, spring->name);
 }
 

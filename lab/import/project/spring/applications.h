@@ -18,7 +18,8 @@ struct spring {
     uint32_t version; /* The Spring Boot version as 100 * major + minor, or 0 if it is unknown. */
     uint32_t version_line;
     char *version_file, *git_file;
-    struct variables imported; /* The names are the paths that spring.config.import has loaded. */
+    struct variables
+        imported_paths; /* The names are the paths that spring.config.import has loaded. */
     /* If its file is set, it points to configuration that was not read and can change any
      * property. */
     struct source_line unread_source;
@@ -36,8 +37,8 @@ const char *spring_value(const struct compose_service *service, const char *name
                          char value[PROPERTY_VALUE_BYTES]);
 /* Returns the line where the app's own files have one of these keys, even if a variable
  * overrides it. That is where a missing setting belongs. */
-struct source_line spring_key_place(const struct compose_service *service, const char *keys,
-                                    struct source_line otherwise);
+struct source_line spring_key_location(const struct compose_service *service, const char *keys,
+                                       struct source_line fallback);
 /* Returns the line where the app's sources use this feature. Its file is NULL if they do not, or
  * if the sources are unknown. */
 struct source_line spring_feature(const struct compose_service *service,

@@ -8,20 +8,20 @@
 
 #include "lab/base/files/alloc.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-#define ANY_LATER  9999U
-#define RETRY      "spring.rabbitmq.listener.simple.retry."
+#define TR(en, ko)        tr(compose->import->language, en, ko)
+#define ANY_LATER_VERSION 9999U
+#define RETRY             "spring.rabbitmq.listener.simple.retry."
 
 /* Returns the line of the first of the words "a|b" that the text has, or 0.  With a file, `text` is
  * one of its two texts, and only the code of the active profiles counts. */
-static uint32_t words_line(const char *text, const char *words, const struct source_file *file,
-                           const struct properties *properties)
+static uint32_t find_words_line(const char *text, const char *words, const struct source_file *file,
+                                const struct properties *properties)
 {
     for (const char *end = text ? text + strlen(text) : NULL; text && *words;) {
         size_t bytes = strcspn(words, "|");
         for (const char *at = text; (at = memmem(at, (size_t)(end - at), words, bytes)) != NULL;
              at++)
-            if (!file || properties_condition_holds(
+            if (!file || properties_condition_matches(
                              properties, source_profile_at(file, file->code + (at - text))))
                 return import_line_number(text, at);
         words += bytes + (words[bytes] != 0);
@@ -38,13 +38,13 @@ struct source_line spring_code_find(const struct compose *compose,
         for (uint32_t i = 0; i < app->modules[m]->count; i++) {
             const char *path = compose->modules->project->paths[app->modules[m]->first + i];
             char *text = import_has(path_base(path), ".java|.kt") ? project_read(path) : NULL;
-            uint32_t line = words_line(text, words, NULL, NULL);
+            uint32_t line = find_words_line(text, words, NULL, NULL);
             struct source_file file;
             free(text);
             if (line == 0 || !source_open(&file, path)) /* Most files need no tokenizing. */
                 continue;
-            line = words_line(with_strings ? file.text : file.code, words, &file,
-                              &service->spring->properties);
+            line = find_words_line(with_strings ? file.text : file.code, words, &file,
+                                   &service->spring->properties);
             source_close(&file);
             if (line != 0)
                 return (struct source_line){path, line};
@@ -69,28 +69,29 @@ static bool is_read_by_app(const struct compose *compose, const struct compose_s
 }
 
 /* Only a number or a duration is shown, because any other value could be a secret. */
-static void no_effect_add(struct compose *compose, const struct compose_service *service,
-                          const struct property *property, const char *target, struct bypass bypass)
+static void no_effect_fact_add(struct compose *compose, const struct compose_service *service,
+                               const struct property *property, const char *target,
+                               struct bypass bypass)
 {
     char value[PROPERTY_VALUE_BYTES];
-    bool is_shown = spring_duration(properties_value(&service->spring->properties, property, value),
-                                    &(uint64_t){0});
+    bool is_safe_to_show = spring_duration_parse(
+        properties_value(&service->spring->properties, property, value), &(uint64_t){0});
     compose_variable(service, property->name);
     struct fact *fact =
         import_fact(compose->import, FACT_NO_EFFECT, target, property->source, "%s%s%s",
-                    property->name, is_shown ? ": " : "", is_shown ? value : "");
+                    property->name, is_safe_to_show ? ": " : "", is_safe_to_show ? value : "");
     fact_explain(compose->import, fact, bypass.source, bypass.detail);
-    fact->remedy = xstrdup(bypass.remedy);
+    fact->remedy = xstrdup(bypass.fix);
 }
 
-bool boot_setting_bypass(struct compose *compose, const struct compose_service *service,
-                         const char *name, const char *target, struct bypass bypass)
+bool boot_setting_mark_bypassed(struct compose *compose, const struct compose_service *service,
+                                const char *name, const char *target, struct bypass bypass)
 {
     const struct property *property = properties_find(&service->spring->properties, name);
     if (property && is_read_by_app(compose, service, property, name))
         return false;
     if (property)
-        no_effect_add(compose, service, property, target, bypass);
+        no_effect_fact_add(compose, service, property, target, bypass);
     return true;
 }
 
@@ -101,27 +102,27 @@ static const struct key_range {
     uint32_t first, last;
 } key_ranges[] = {
     {"spring.redis.", "spring.data.redis.", 0, 299},
-    {"spring.data.redis.lettuce.read-from", NULL, 305, ANY_LATER},
+    {"spring.data.redis.lettuce.read-from", NULL, 305, ANY_LATER_VERSION},
     {"spring.data.redis.lettuce.cluster.refresh.adaptive", NULL, 0, 400},
-    {"spring.data.redis.", "spring.redis.", 300, ANY_LATER},
+    {"spring.data.redis.", "spring.redis.", 300, ANY_LATER_VERSION},
     {"server.tomcat.max-threads", "server.tomcat.threads.max", 0, 204},
     {"server.tomcat.min-spare-threads", "server.tomcat.threads.min-spare", 0, 204},
-    {"server.tomcat.threads.max", "server.tomcat.max-threads", 203, ANY_LATER},
+    {"server.tomcat.threads.max", "server.tomcat.max-threads", 203, ANY_LATER_VERSION},
     {"server.connection-timeout", "server.tomcat.connection-timeout", 0, 202},
     {"server.session.timeout", "server.servlet.session.timeout", 0, 199},
-    {"server.shutdown", NULL, 203, ANY_LATER},
+    {"server.shutdown", NULL, 203, ANY_LATER_VERSION},
     {"spring.datasource.maximum-pool-size", "spring.datasource.hikari.maximum-pool-size", 0, 199},
     {"spring.datasource.connection-timeout", "spring.datasource.hikari.connection-timeout", 0, 199},
     {"spring.rabbitmq.listener.prefetch", "spring.rabbitmq.listener.simple.prefetch", 0, 199},
     {"spring.rabbitmq.listener.concurrency", "spring.rabbitmq.listener.simple.concurrency", 0, 199},
     {RETRY "max-attempts", RETRY "max-retries", 0, 399},
-    {RETRY "max-retries", RETRY "max-attempts", 400, ANY_LATER},
-    {"spring.threads.virtual.enabled", NULL, 302, ANY_LATER},
+    {RETRY "max-retries", RETRY "max-attempts", 400, ANY_LATER_VERSION},
+    {"spring.threads.virtual.enabled", NULL, 302, ANY_LATER_VERSION},
     {"spring.http.client.", "spring.http.clients.", 304, 399},
     {"spring.http.reactiveclient.", "spring.http.clients.", 305, 399},
-    {"spring.http.clients.", "spring.http.client.", 400, ANY_LATER},
+    {"spring.http.clients.", "spring.http.client.", 400, ANY_LATER_VERSION},
     {"feign.client.", "spring.cloud.openfeign.client.", 0, 299},
-    {"spring.cloud.openfeign.client.", "feign.client.", 300, ANY_LATER}};
+    {"spring.cloud.openfeign.client.", "feign.client.", 300, ANY_LATER_VERSION}};
 
 /* Returns the first row that excludes the key for this version, or NULL. If the version is
  * unknown, only keys that Spring Boot 3 has dropped are excluded. */
@@ -136,43 +137,43 @@ static const struct key_range *excluding_range_find(const char *name, uint32_t v
     return NULL;
 }
 
-static void obsolete_add(struct compose *compose, const struct compose_service *service,
-                         const struct property *property, const char *target, const char *other,
-                         bool was_removed)
+static void obsolete_key_fact_add(struct compose *compose, const struct compose_service *service,
+                                  const struct property *property, const char *target,
+                                  const char *new_key, bool was_removed)
 {
     const struct spring *spring = service->spring;
-    char detail[100], remedy[300], value[PROPERTY_VALUE_BYTES], other_value[PROPERTY_VALUE_BYTES];
+    char detail[100], fix[300], value[PROPERTY_VALUE_BYTES], new_key_value[PROPERTY_VALUE_BYTES];
     /* If an app sets both the old and the new key, there is nothing to report unless their
      * numbers differ. */
     properties_value(&spring->properties, property, value);
     /* Attempts include the first one and retries do not, so the number changes with the key. */
-    const int difference = strcmp(other, RETRY "max-retries") == 0    ? -1
-                           : strcmp(other, RETRY "max-attempts") == 0 ? 1
-                                                                      : 0;
-    const bool is_recounted = difference != 0 && value[0] && strlen(value) < 9 &&
-                              value[strspn(value, "0123456789")] == 0 &&
-                              strtol(value, NULL, 10) + difference >= 0;
-    if (is_recounted)
+    const int difference = strcmp(new_key, RETRY "max-retries") == 0    ? -1
+                           : strcmp(new_key, RETRY "max-attempts") == 0 ? 1
+                                                                        : 0;
+    const bool is_value_adjusted = difference != 0 && value[0] && strlen(value) < 9 &&
+                                   value[strspn(value, "0123456789")] == 0 &&
+                                   strtol(value, NULL, 10) + difference >= 0;
+    if (is_value_adjusted)
         snprintf(value, sizeof value, "%ld", strtol(value, NULL, 10) + difference);
-    if (other[0] && spring_value(service, other, other_value)[0] &&
-        (strcmp(value, other_value) == 0 || !spring_duration(value, &(uint64_t){0})))
+    if (new_key[0] && spring_value(service, new_key, new_key_value)[0] &&
+        (strcmp(value, new_key_value) == 0 || !spring_duration_parse(value, &(uint64_t){0})))
         return;
     text_printf(&TEXT_CLEARED(detail),
                 TR("With Spring Boot %u.%u, nothing reads this key.",
                    "Spring Boot %u.%u 버전에서는 이 키를 읽지 않습니다."),
                 spring->version / 100, spring->version % 100);
-    if (is_recounted)
-        text_printf(&TEXT_CLEARED(remedy), TR("Replace it with %s: %s", "대신 %s: %s 사용"), other,
+    if (is_value_adjusted)
+        text_printf(&TEXT_CLEARED(fix), TR("Replace it with %s: %s", "대신 %s: %s 사용"), new_key,
                     value);
     else
-        text_printf(&TEXT_CLEARED(remedy),
-                    other[0]      ? TR("Rename the key to %s", "키를 %s(으)로 변경")
+        text_printf(&TEXT_CLEARED(fix),
+                    new_key[0]    ? TR("Rename the key to %s", "키를 %s(으)로 변경")
                     : was_removed ? TR("Delete the key%s", "키 삭제%s")
                                   : TR("Upgrade Spring Boot, or delete the key%s",
                                        "Spring Boot를 올리거나 키 삭제%s"),
-                    other);
-    no_effect_add(compose, service, property, target,
-                  (struct bypass){{spring->version_file, spring->version_line}, detail, remedy});
+                    new_key);
+    no_effect_fact_add(compose, service, property, target,
+                       (struct bypass){{spring->version_file, spring->version_line}, detail, fix});
 }
 
 const struct property *boot_setting_find(struct compose *compose,
@@ -184,16 +185,16 @@ const struct property *boot_setting_find(struct compose *compose,
     const struct key_range *range = excluding_range_find(name, spring->version);
     if (!property || !range || spring_depends_on(service, "properties-migrator"))
         return property;
-    char words[300] = "";
+    char text[300] = "";
     if (spring->version != 0 && !is_read_by_app(compose, service, property, name)) {
         /* Spring Boot has neither form of the HTTP client keys before 3.4. */
         if (range->replacement && (spring->version >= 304 || !strstr(name, "spring.http.")))
-            snprintf(words, sizeof words, "%s%s", range->replacement, name + strlen(range->prefix));
-        obsolete_add(compose, service, property, target ? target : key, words,
-                     spring->version > range->last);
+            snprintf(text, sizeof text, "%s%s", range->replacement, name + strlen(range->prefix));
+        obsolete_key_fact_add(compose, service, property, target ? target : key, text,
+                              spring->version > range->last);
         return NULL;
     }
-    snprintf(words, sizeof words,
+    snprintf(text, sizeof text,
              spring->version == 0
                  ? TR("only older versions of Spring Boot read %s, and the version was not found",
                       "%s 키는 예전 Spring Boot만 읽는데 버전을 찾지 못함")
@@ -201,7 +202,7 @@ const struct property *boot_setting_find(struct compose *compose,
                       "%s 키는 Spring Boot가 읽지 않지만 앱이 직접 읽을 수 있음"),
              name);
     if (key)
-        import_unknown_fact(compose->import, key, target, property->source, words);
+        import_unknown_fact(compose->import, key, target, property->source, text);
     return property;
 }
 

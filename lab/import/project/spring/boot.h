@@ -20,13 +20,13 @@ const struct property *boot_setting_find(struct compose *compose,
  * fix. */
 struct bypass {
     struct source_line source;
-    const char *detail, *remedy;
+    const char *detail, *fix;
 };
 
 /* Records that a bean bypasses this property, if it is set.  Returns false instead if
  * the app may read the property itself. */
-bool boot_setting_bypass(struct compose *compose, const struct compose_service *service,
-                         const char *name, const char *target, struct bypass bypass);
+bool boot_setting_mark_bypassed(struct compose *compose, const struct compose_service *service,
+                                const char *name, const char *target, struct bypass bypass);
 /* Returns where the app's sources first contain one of the words "a|b". Comments and the code of
  * other profiles are never searched. Strings, which can name properties, are searched only if
  * `with_strings` is set. */

@@ -17,14 +17,14 @@
     "springbootgradlepluginversion|springbootdependenciesversion|"                                 \
     "springbootstarterparentartifactidversion|springbootdependenciesartifactidversion|"            \
     "springbootmavenpluginartifactidversion"
-#define USUAL_VARIABLES "springbootversion|springboot"
-#define VARIABLE_BYTES  64
+#define COMMON_VARIABLES "springbootversion|springboot"
+#define VARIABLE_BYTES   64
 
 struct version_search {
     /* The variable to look for, or "" to look for Spring Boot's own names. */
-    char wanted[VARIABLE_BYTES];
+    char variable_name[VARIABLE_BYTES];
     /* The first variable found in place of a version number after Spring Boot's coordinates. */
-    char referenced[VARIABLE_BYTES];
+    char referenced_name[VARIABLE_BYTES];
 };
 
 static bool is_name_char(char c)
@@ -68,10 +68,10 @@ static const char *find_version_after_boot_name(struct version_search *search, c
             parse_variable_reference(at + 1, reference);
     }
     if (parse_major_minor_version(at) != 0 &&
-        import_has_word(letters, COORDINATES "|" USUAL_VARIABLES))
+        import_has_word(letters, COORDINATES "|" COMMON_VARIABLES))
         return at;
-    if (!search->referenced[0])
-        memcpy(search->referenced, reference, sizeof reference);
+    if (!search->referenced_name[0])
+        memcpy(search->referenced_name, reference, sizeof reference);
     return NULL;
 }
 
@@ -98,8 +98,9 @@ static const char *find_version_in_text(struct version_search *search, const cha
         /* A name such as mybatis-spring-boot.version belongs to another library. */
         const bool starts_name = at == text || !is_name_char(at[-1]) ||
                                  (at - text >= 4 && strncmp(at - 4, "ext.", 4) == 0);
-        const char *number = !starts_name         ? NULL
-                             : search->wanted[0]  ? find_version_in_variable(at, search->wanted)
+        const char *number = !starts_name ? NULL
+                             : search->variable_name[0]
+                                 ? find_version_in_variable(at, search->variable_name)
                              : strchr("sSo", *at) ? find_version_after_boot_name(search, at)
                                                   : NULL;
         if (number)
@@ -143,8 +144,8 @@ void boot_version_find(struct compose *compose, struct spring *spring, const cha
 {
     struct version_search search = {"", ""};
     find_version_in_build_files(compose, spring, folder, &search);
-    if (spring->version != 0 || !search.referenced[0])
+    if (spring->version != 0 || !search.referenced_name[0])
         return;
-    memcpy(search.wanted, search.referenced, sizeof search.wanted);
+    memcpy(search.variable_name, search.referenced_name, sizeof search.variable_name);
     find_version_in_build_files(compose, spring, folder, &search);
 }

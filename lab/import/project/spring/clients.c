@@ -8,30 +8,32 @@
 #include "lab/import/project/spring/lettuce.h"
 #include "lab/import/project/spring/redisson.h"
 
-#define TR(en, ko) tr(compose->import->language, en, ko)
-#define KAFKA      "spring.kafka."
-#define RABBIT     "spring.rabbitmq.listener.simple."
+#define TR(en, ko)    tr(compose->import->language, en, ko)
+#define KAFKA         "spring.kafka."
+#define RABBIT_PREFIX "spring.rabbitmq.listener.simple."
 
 /* Applies the first of the listed properties that is set, and returns whether there is one. */
-static bool property_take(struct compose *compose, const struct compose_service *service,
-                          struct given *given, const char *names, const char *parameter)
+static bool property_apply(struct compose *compose, const struct compose_service *service,
+                           struct component_settings *settings, const char *names,
+                           const char *parameter)
 {
-    const struct kind *kind = catalog[given->kind];
-    int row = parameter_find(kind, parameter);
+    const struct kind *kind = catalog[settings->kind];
+    int parameter_index = parameter_find(kind, parameter);
     char name[128];
-    while (row >= 0 && text_list_next(&names, name, sizeof name)) {
+    while (parameter_index >= 0 && text_list_next(&names, name, sizeof name)) {
         const struct property *property =
             boot_setting_find(compose, service, name, parameter, NULL);
         if (!property)
             continue;
-        runtime_setting_take(compose, service, given, property, parameter,
-                             kind->parameters[row].unit == UNIT_DURATION);
+        runtime_property_apply(compose, service, settings, property, parameter,
+                               kind->parameters[parameter_index].unit == UNIT_DURATION);
         return true;
     }
     return false;
 }
 
-static bool property_has(const struct compose_service *service, const char *name, const char *words)
+static bool property_contains(const struct compose_service *service, const char *name,
+                              const char *words)
 {
     char value[PROPERTY_VALUE_BYTES];
     compose_variable(service, name);
@@ -55,47 +57,48 @@ bool spring_keeps_sessions_in_redis(const struct compose_service *service)
  * Lettuce usually excludes it. */
 bool spring_uses_jedis(const struct compose_service *service)
 {
-    if (spring_feature(service, FEATURE_OWN_LETTUCE).file)
+    if (spring_feature(service, FEATURE_CUSTOM_LETTUCE).file)
         return false;
-    return property_has(service, "spring.data.redis.client-type", "jedis") ||
-           property_has(service, "spring.redis.client-type", "jedis") ||
-           spring_feature(service, FEATURE_OWN_JEDIS).file ||
+    return property_contains(service, "spring.data.redis.client-type", "jedis") ||
+           property_contains(service, "spring.redis.client-type", "jedis") ||
+           spring_feature(service, FEATURE_CUSTOM_JEDIS).file ||
            (spring_depends_on(service, "jedis") &&
             (!spring_depends_on(service, "starter-data-redis|starter.data.redis") ||
              (spring_depends_on(service, "exclu") && spring_depends_on(service, "lettuce"))));
 }
 
 /* Any ReadFrom makes Lettuce subscribe to the Sentinels.  Reads from replicas are not simulated. */
-static void sentinel_take(struct compose *compose, const struct compose_service *service,
-                          struct given *given, const char *address)
+static void sentinel_client_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings, const char *address)
 {
     const char *key = "spring.data.redis.lettuce.read-from";
-    struct source_line factory = spring_feature(service, FEATURE_OWN_LETTUCE),
+    struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE),
                        source = spring_feature(service, FEATURE_READ_FROM);
     const struct property *property =
         factory.file ? NULL : boot_setting_find(compose, service, key, NULL, address);
     if (!property && !source.file) {
-        bool is_older = service->spring->version != 0 && service->spring->version < 305;
+        bool is_before_boot_3_5 = service->spring->version != 0 && service->spring->version < 305;
         import_fact(compose->import, FACT_FAILOVER_KEY, address,
                     factory.file ? factory : service->source, "%s",
-                    factory.file || is_older ? "LettuceClientConfiguration.readFrom(UPSTREAM)"
-                                             : "spring.data.redis.lettuce.read-from: upstream");
+                    factory.file || is_before_boot_3_5
+                        ? "LettuceClientConfiguration.readFrom(UPSTREAM)"
+                        : "spring.data.redis.lettuce.read-from: upstream");
         return;
     }
     compose_variable(service, key);
-    given_try(given, "lettuce.read-from", "upstream");
+    component_settings_try(settings, "lettuce.read-from", "upstream");
     import_fact(compose->import, "lettuce.read-from", NULL, property ? property->source : source,
                 "%s", property ? key : "ReadFrom");
 }
 
-static void cluster_take(struct compose *compose, const struct compose_service *service,
-                         struct given *given, const char *address)
+static void cluster_client_import(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings, const char *address)
 {
-    struct source_line factory = spring_feature(service, FEATURE_OWN_LETTUCE),
+    struct source_line factory = spring_feature(service, FEATURE_CUSTOM_LETTUCE),
                        periodic = spring_feature(service, FEATURE_PERIODIC_REFRESH);
-    lettuce_import_adaptive_refresh(compose, service, given);
+    lettuce_import_adaptive_refresh(compose, service, settings);
     if (periodic.file) {
-        given_try(given, "cluster.refresh.period", "60s");
+        component_settings_try(settings, "cluster.refresh.period", "60s");
         import_assume_setting(
             compose->import, "cluster.refresh.period",
             TR("cluster.refresh.period=60s: the periodic refresh at %s:%u is assumed to have "
@@ -105,16 +108,16 @@ static void cluster_take(struct compose *compose, const struct compose_service *
             import_short_path(compose->import, periodic.file), periodic.line);
     }
     if (!factory.file) { /* Spring Boot applies its properties only to its own factory. */
-        property_take(compose, service, given,
-                      "spring.data.redis.lettuce.cluster.refresh.adaptive "
-                      "spring.redis.lettuce.cluster.refresh.adaptive",
-                      "cluster.refresh.adaptive");
-        property_take(compose, service, given,
-                      "spring.data.redis.lettuce.cluster.refresh.period "
-                      "spring.redis.lettuce.cluster.refresh.period",
-                      "cluster.refresh.period");
+        property_apply(compose, service, settings,
+                       "spring.data.redis.lettuce.cluster.refresh.adaptive "
+                       "spring.redis.lettuce.cluster.refresh.adaptive",
+                       "cluster.refresh.adaptive");
+        property_apply(compose, service, settings,
+                       "spring.data.redis.lettuce.cluster.refresh.period "
+                       "spring.redis.lettuce.cluster.refresh.period",
+                       "cluster.refresh.period");
     }
-    if (!variables_find(&given->values, "cluster.refresh.period"))
+    if (!variables_find(&settings->values, "cluster.refresh.period"))
         import_fact(compose->import, FACT_FAILOVER_KEY, address,
                     factory.file ? factory : service->source, "%s",
                     factory.file ? "ClusterTopologyRefreshOptions.enablePeriodicRefresh(5 s)"
@@ -127,18 +130,19 @@ static void cluster_take(struct compose *compose, const struct compose_service *
 /* --- databases --- */
 
 /* Spring Boot registers the interceptor only in a servlet application with JPA. */
-static void open_in_view_take(struct compose *compose, const struct compose_service *service,
-                              struct given *given)
+static void open_in_view_import(struct compose *compose, const struct compose_service *service,
+                                struct component_settings *settings)
 {
-    const char *key = "spring.jpa.open-in-view", *stack = variables_find(&given->values, "stack");
+    const char *key = "spring.jpa.open-in-view",
+               *stack = variables_find(&settings->values, "stack");
     const struct property *property = properties_find(&service->spring->properties, key);
     if (!stack || !import_has(stack, "tomcat|stomp") ||
         !spring_depends_on(service, "data-jpa|data.jpa") ||
         !spring_depends_on(service, SPRING_SERVLET_STARTERS "|starter-websocket|data-rest") ||
-        property_has(service, key, "false") ||
-        property_has(service, "spring.main.web-application-type", "none|reactive"))
+        property_contains(service, key, "false") ||
+        property_contains(service, "spring.main.web-application-type", "none|reactive"))
         return;
-    given_try(given, "open-in-view", "yes");
+    component_settings_try(settings, "open-in-view", "yes");
     import_fact(compose->import, "open-in-view", NULL,
                 property ? property->source : service->source,
                 property ? "%s: true"
@@ -148,46 +152,49 @@ static void open_in_view_take(struct compose *compose, const struct compose_serv
 
 /* --- any backend --- */
 
-void spring_client_take(struct compose *compose, const struct compose_service *service,
-                        struct given *given, int place)
+void spring_client_import(struct compose *compose, const struct compose_service *service,
+                          struct component_settings *settings, int backend_index)
 {
-    if (place < 0 || !service->spring)
+    if (backend_index < 0 || !service->spring)
         return;
-    const struct compose_service *used = &compose->services[place];
-    if (compose_is_sql(used))
-        open_in_view_take(compose, service, given);
-    if (used->part != PART_STORE)
+    const struct compose_service *backend = &compose->services[backend_index];
+    if (compose_is_sql(backend))
+        open_in_view_import(compose, service, settings);
+    if (backend->type != PART_STORE)
         return;
     /* A simulated worker calls its Redis node directly. */
     const bool has_topology =
-        !service->works && compose_uses_discovery(compose, service, (uint32_t)place);
+        !service->is_worker && compose_uses_discovery(compose, service, (uint32_t)backend_index);
     if (uses_redisson(service) && has_topology)
-        redisson_read_mode_take(compose, service, given);
+        redisson_read_mode_import(compose, service, settings);
     if (uses_redisson(service) || spring_uses_jedis(service))
         return;
-    given_try(given, "redis_client", "lettuce");
-    lettuce_import_keepalive(compose, service, given);
+    component_settings_try(settings, "redis_client", "lettuce");
+    lettuce_import_keepalive(compose, service, settings);
     if (has_topology)
-        (used->cluster ? cluster_take : sentinel_take)(compose, service, given, used->address);
+        (backend->cluster ? cluster_client_import
+                          : sentinel_client_import)(compose, service, settings, backend->address);
 }
 
 /* With open-in-view, every call after the first query holds a connection, so their order matters.
  * A cache lookup precedes the query, and the order of the other calls is unknown. */
-void spring_calls_take(struct compose *compose, const struct compose_service *service,
-                       struct given *given, uint32_t *places, uint32_t count)
+void spring_calls_import(struct compose *compose, const struct compose_service *service,
+                         struct component_settings *settings, uint32_t *backend_indexes,
+                         uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        spring_client_take(compose, service, given, (int)places[i]);
-    if (!variables_find(&given->values, "open-in-view"))
+        spring_client_import(compose, service, settings, (int)backend_indexes[i]);
+    if (!variables_find(&settings->values, "open-in-view"))
         return;
     bool has_queried = false;
-    for (uint32_t i = 0, stores = 0; i < count; i++) {
-        uint32_t place = places[i];
-        const struct compose_service *used = &compose->services[place];
-        if (used->part == PART_STORE) {
-            memmove(places + stores + 1, places + stores, (i - stores) * sizeof *places);
-            places[stores++] = place;
-        } else if (compose_is_sql(used)) {
+    for (uint32_t i = 0, redis_count = 0; i < count; i++) {
+        uint32_t backend_index = backend_indexes[i];
+        const struct compose_service *backend = &compose->services[backend_index];
+        if (backend->type == PART_STORE) {
+            memmove(backend_indexes + redis_count + 1, backend_indexes + redis_count,
+                    (i - redis_count) * sizeof *backend_indexes);
+            backend_indexes[redis_count++] = backend_index;
+        } else if (compose_is_sql(backend)) {
             has_queried = true;
         } else if (has_queried) {
             import_assume_setting(compose->import, "open-in-view",
@@ -204,85 +211,87 @@ void spring_calls_take(struct compose *compose, const struct compose_service *se
 
 /* --- listeners --- */
 
-static void kafka_listener_take(struct compose *compose, const struct compose_service *service,
-                                struct given *given, bool has_calls)
+static void kafka_listener_import(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings, bool has_calls)
 {
     /* A listener with a manual mode normally acknowledges each record after it has processed it. */
-    given_try(given, "commit",
-              property_has(service, KAFKA "consumer.enable-auto-commit", "true")  ? "auto"
-              : property_has(service, KAFKA "listener.ack-mode", "record|manual") ? "after"
-                                                                                  : "batch");
-    given_try(given, "concurrency", "1");
-    property_take(compose, service, given, KAFKA "listener.concurrency", "concurrency");
-    property_take(compose, service, given,
-                  KAFKA "consumer.properties.max.poll.records " KAFKA
-                        "consumer.max-poll-records " KAFKA "properties.max.poll.records",
-                  "max.poll.records");
-    property_take(compose, service, given,
-                  KAFKA "consumer.properties.max.poll.interval.ms " KAFKA
-                        "consumer.max-poll-interval " KAFKA "properties.max.poll.interval.ms",
-                  "max-poll-interval");
+    component_settings_try(
+        settings, "commit",
+        property_contains(service, KAFKA "consumer.enable-auto-commit", "true")  ? "auto"
+        : property_contains(service, KAFKA "listener.ack-mode", "record|manual") ? "after"
+                                                                                 : "batch");
+    component_settings_try(settings, "concurrency", "1");
+    property_apply(compose, service, settings, KAFKA "listener.concurrency", "concurrency");
+    property_apply(compose, service, settings,
+                   KAFKA "consumer.properties.max.poll.records " KAFKA
+                         "consumer.max-poll-records " KAFKA "properties.max.poll.records",
+                   "max.poll.records");
+    property_apply(compose, service, settings,
+                   KAFKA "consumer.properties.max.poll.interval.ms " KAFKA
+                         "consumer.max-poll-interval " KAFKA "properties.max.poll.interval.ms",
+                   "max-poll-interval");
     if (has_calls)
-        given_try(given, "max-failures", "10");
+        component_settings_try(settings, "max-failures", "10");
 }
 
 /* Spring Boot 3 counts three attempts, and Spring Boot 4 counts three retries after the first. */
-static void rabbit_attempts_take(struct compose *compose, const struct compose_service *service,
-                                 struct given *given)
+static void rabbit_attempts_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings)
 {
-    given_try(given, "max-failures", service->spring->version >= 400 ? "4" : "3");
-    const struct property *retries =
-        boot_setting_find(compose, service, RABBIT "retry.max-retries", "max-failures", NULL);
+    component_settings_try(settings, "max-failures", service->spring->version >= 400 ? "4" : "3");
+    const struct property *retries = boot_setting_find(
+        compose, service, RABBIT_PREFIX "retry.max-retries", "max-failures", NULL);
     if (retries) {
         char value[PROPERTY_VALUE_BYTES], attempts[24];
         const size_t digits =
             strspn(properties_value(&service->spring->properties, retries, value), "0123456789");
         snprintf(attempts, sizeof attempts, "%lu", strtoul(value, NULL, 10) + 1);
         if (digits != 0 && digits < 10 && !value[digits] &&
-            given_try(given, "max-failures", attempts)) {
+            component_settings_try(settings, "max-failures", attempts)) {
             compose_variable(service, retries->name);
             import_fact(compose->import, "max-failures", NULL, retries->source, "%s: %s",
                         retries->name, value);
         } else {
-            runtime_unusable_note(compose, retries, value, "max-failures", NULL);
+            runtime_report_unusable(compose, retries, value, "max-failures", NULL);
         }
     }
-    property_take(compose, service, given, RABBIT "retry.max-attempts", "max-failures");
+    property_apply(compose, service, settings, RABBIT_PREFIX "retry.max-attempts", "max-failures");
 }
 
-static void rabbit_listener_take(struct compose *compose, const struct compose_service *service,
-                                 struct given *given, bool has_calls)
+static void rabbit_listener_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings, bool has_calls)
 {
-    property_take(compose, service, given, RABBIT "concurrency", "concurrency");
-    if (property_has(service, RABBIT "acknowledge-mode", "none")) {
-        given_try(given, "ack", "none");
+    property_apply(compose, service, settings, RABBIT_PREFIX "concurrency", "concurrency");
+    if (property_contains(service, RABBIT_PREFIX "acknowledge-mode", "none")) {
+        component_settings_try(settings, "ack", "none");
         return;
     }
-    property_take(compose, service, given, RABBIT "prefetch", "prefetch");
-    if (has_calls && property_has(service, RABBIT "retry.enabled", "true")) {
-        rabbit_attempts_take(compose, service, given);
-        given_try(given, "failure-backoff", "1s");
-        property_take(compose, service, given, RABBIT "retry.initial-interval", "failure-backoff");
+    property_apply(compose, service, settings, RABBIT_PREFIX "prefetch", "prefetch");
+    if (has_calls && property_contains(service, RABBIT_PREFIX "retry.enabled", "true")) {
+        rabbit_attempts_import(compose, service, settings);
+        component_settings_try(settings, "failure-backoff", "1s");
+        property_apply(compose, service, settings, RABBIT_PREFIX "retry.initial-interval",
+                       "failure-backoff");
     } else if (has_calls) {
-        given_try(given, "default-requeue-rejected", "yes");
-        property_take(compose, service, given, RABBIT "default-requeue-rejected",
-                      "default-requeue-rejected");
+        component_settings_try(settings, "default-requeue-rejected", "yes");
+        property_apply(compose, service, settings, RABBIT_PREFIX "default-requeue-rejected",
+                       "default-requeue-rejected");
     }
 }
 
-void spring_broker_take(struct compose *compose, const struct compose_service *service,
-                        struct given *given, int broker, bool has_calls)
+void spring_broker_import(struct compose *compose, const struct compose_service *service,
+                          struct component_settings *settings, int broker, bool has_calls)
 {
     /* Spring Cloud Stream's binders have other defaults and properties. */
     if (broker < 0 || !service->spring || spring_depends_on(service, "cloud-stream|starter-stream"))
         return;
-    bool is_kafka = compose->services[broker].part == PART_LOG;
-    if (given->kind == KIND_SERVER && is_kafka)
-        property_take(compose, service, given,
-                      KAFKA "producer.properties.max.block.ms " KAFKA "properties.max.block.ms",
-                      "max.block.ms");
+    bool is_kafka = compose->services[broker].type == PART_LOG;
+    if (settings->kind == KIND_SERVER && is_kafka)
+        property_apply(compose, service, settings,
+                       KAFKA "producer.properties.max.block.ms " KAFKA "properties.max.block.ms",
+                       "max.block.ms");
     else if (is_kafka)
-        kafka_listener_take(compose, service, given, has_calls);
-    else if (given->kind == KIND_WORKER)
-        rabbit_listener_take(compose, service, given, has_calls);
+        kafka_listener_import(compose, service, settings, has_calls);
+    else if (settings->kind == KIND_WORKER)
+        rabbit_listener_import(compose, service, settings, has_calls);
 }

@@ -56,8 +56,8 @@ void config_files_load(struct compose *compose, struct spring *spring)
     }
 }
 
-void config_unread_set(struct spring *spring, struct source_line source, const char *format,
-                       const char *name)
+void config_mark_unread(struct spring *spring, struct source_line source, const char *format,
+                        const char *name)
 {
     if (spring->unread_source.file)
         return;
@@ -67,7 +67,7 @@ void config_unread_set(struct spring *spring, struct source_line source, const c
 
 /* --- spring.config.import --- */
 
-static void imports_follow(struct compose *compose, struct spring *spring, uint32_t first_row,
+static void imports_follow(struct compose *compose, struct spring *spring, uint32_t first_property,
                            bool has_profiles);
 
 /* Returns false if the project has no such file. */
@@ -79,19 +79,21 @@ static bool import_load(struct compose *compose, struct spring *spring, const ch
     if (!path && path_base(importer.source.file) != importer.source.file) {
         char *folder = xstrndup(importer.source.file,
                                 (size_t)(path_base(importer.source.file) - importer.source.file));
-        char *beside = path_join(folder, name), *resources = strstr(beside, "/resources/");
+        char *sibling_path = path_join(folder, name),
+             *resources = strstr(sibling_path, "/resources/");
         path = resources ? config_resource_find(compose, spring, resources + strlen("/resources/"))
                          : NULL;
-        free(beside);
+        free(sibling_path);
         free(folder);
     }
-    if (!path || variables_find(&spring->imported, path) || spring->imported.count >= IMPORTS_MAX)
+    if (!path || variables_find(&spring->imported_paths, path) ||
+        spring->imported_paths.count >= IMPORTS_MAX)
         return path != NULL;
-    uint32_t first_row = properties->count, first_document = properties->document_count;
-    variables_add(&spring->imported, path, "");
+    uint32_t first_property = properties->count, first_document = properties->document_count;
+    variables_add(&spring->imported_paths, path, "");
     config_file_load(compose, spring, path, RANK_IMPORTED);
     properties_nest(properties, first_document, importer.document);
-    imports_follow(compose, spring, first_row, has_profiles);
+    imports_follow(compose, spring, first_property, has_profiles);
     return true;
 }
 
@@ -107,10 +109,10 @@ static void location_load(struct compose *compose, struct spring *spring, const 
     /* The rest of such a location is not shown, because a URL can hold a password. */
     if (scheme[0] && !import_has(scheme, "classpath|file")) {
         if (has_profiles && strcmp(scheme, "configserver") != 0)
-            config_unread_set(spring, importer.source,
-                              TR("the settings imported from %s were not read",
-                                 "%s에서 가져오는 설정은 읽지 못함"),
-                              scheme);
+            config_mark_unread(spring, importer.source,
+                               TR("the settings imported from %s were not read",
+                                  "%s에서 가져오는 설정은 읽지 못함"),
+                               scheme);
         return;
     }
     name += strncmp(name, "./", 2) == 0 ? 2 : name[0] == '/';
@@ -119,9 +121,9 @@ static void location_load(struct compose *compose, struct spring *spring, const 
     bool is_local = strncmp(location, "optional:", 9) == 0 && import_has_word(name, "local");
     if (!import_load(compose, spring, name, importer, has_profiles) && has_profiles && !is_local &&
         !import_has_word(path_base(name), "env"))
-        config_unread_set(spring, importer.source,
-                          TR("the imported file %s was not read", "import한 %s 파일은 읽지 못함"),
-                          name);
+        config_mark_unread(spring, importer.source,
+                           TR("the imported file %s was not read", "import한 %s 파일은 읽지 못함"),
+                           name);
     const char *dot = strrchr(name, '.'), *profiles = spring->properties.profiles;
     while (has_profiles && dot && text_list_next(&profiles, profile, sizeof profile)) {
         snprintf(variant, sizeof variant, "%.*s-%s%s", (int)(dot - name), name, profile, dot);
@@ -129,24 +131,24 @@ static void location_load(struct compose *compose, struct spring *spring, const 
     }
 }
 
-static void imports_follow(struct compose *compose, struct spring *spring, uint32_t first_row,
+static void imports_follow(struct compose *compose, struct spring *spring, uint32_t first_property,
                            bool has_profiles)
 {
     struct properties *properties = &spring->properties;
-    for (uint32_t i = first_row, end = properties->count; i < end; i++) {
+    for (uint32_t i = first_property, end = properties->count; i < end; i++) {
         /* A copy, because loading a file reallocates the array. */
-        const struct property row = properties->rows[i];
-        const struct property_document *document = &properties->documents[row.document];
+        const struct property property = properties->rows[i];
+        const struct property_document *document = &properties->documents[property.document];
         char value[PROPERTY_VALUE_BYTES], location[256];
-        if (!import_has_word(row.key, "springconfigimport|springredisredissonfile") ||
-            !row.source.file ||
+        if (!import_has_word(property.key, "springconfigimport|springredisredissonfile") ||
+            !property.source.file ||
             (has_profiles ? !properties_is_active(properties, document)
                           : document->condition || document->file_profile[0]))
             continue;
         properties_select(properties);
-        for (const char *list = properties_value(properties, &row, value);
+        for (const char *list = properties_value(properties, &property, value);
              text_list_next(&list, location, sizeof location);)
-            location_load(compose, spring, location, row, has_profiles);
+            location_load(compose, spring, location, property, has_profiles);
     }
 }
 

@@ -10,7 +10,7 @@ void config_files_load(struct compose *compose, struct spring *spring);
  * every profile has. */
 void config_imports_load(struct compose *compose, struct spring *spring, bool has_profiles);
 /* Looks for a config server and for files that Git ignores. */
-void config_outside_find(struct compose *compose, struct compose_service *service);
+void config_external_find(struct compose *compose, struct compose_service *service);
 
 void config_file_load(struct compose *compose, struct spring *spring, const char *path,
                       enum property_rank rank);
@@ -19,7 +19,7 @@ void config_file_load(struct compose *compose, struct spring *spring, const char
 const char *config_resource_find(const struct compose *compose, const struct spring *spring,
                                  const char *name);
 /* Makes every property unknown.  `format` has one %s, and only the first reason is kept. */
-void config_unread_set(struct spring *spring, struct source_line source, const char *format,
-                       const char *name);
+void config_mark_unread(struct spring *spring, struct source_line source, const char *format,
+                        const char *name);
 
 #endif

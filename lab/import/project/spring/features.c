@@ -9,71 +9,72 @@
 
 #define MENTIONS_PER_WORD 8U
 
-enum mark_type {
-    ANYWHERE,
+enum marker_type {
+    MARKER_ANYWHERE,
     /* Ignored in configuration classes, because declaring the bean does not show that anything
      * uses it. */
-    USED,
-    MANAGED /* Spring Boot injects this builder. */
+    MARKER_USED,
+    MARKER_MANAGED /* Spring Boot injects this builder. */
 };
 
 /* The words are separated by spaces. */
 static const struct {
     const char *words;
     enum spring_feature feature;
-    enum mark_type type;
+    enum marker_type type;
 } marks[] = {
-    {"@Cacheable", FEATURE_CACHEABLE, ANYWHERE},
-    {"CacheErrorHandler", FEATURE_CACHE_HANDLER, ANYWHERE},
-    {"RedisTemplate", FEATURE_REDIS_TEMPLATE, USED},
-    {"@RedisHash", FEATURE_REDIS_HASH, ANYWHERE},
-    {"RedissonClient", FEATURE_REDISSON, USED},
-    {"RedissonConnectionFactory(", FEATURE_REDISSON_FACTORY, ANYWHERE},
-    {"Redisson.create", FEATURE_OWN_REDISSON, ANYWHERE},
-    {REDISSON_RETRIES_SETTER, FEATURE_REDISSON_RETRIES, ANYWHERE},
-    {"KafkaTemplate", FEATURE_KAFKA_TEMPLATE, USED},
-    {"@KafkaListener", FEATURE_KAFKA_LISTENER, ANYWHERE},
-    {"RabbitTemplate AmqpTemplate", FEATURE_RABBIT_TEMPLATE, USED},
-    {"@RabbitListener", FEATURE_RABBIT_LISTENER, ANYWHERE},
-    {"RestTemplate RestClient WebClient OkHttpClient @FeignClient", FEATURE_HTTP_CLIENT, ANYWHERE},
-    {"@FeignClient", FEATURE_FEIGN, ANYWHERE},
-    {"@TimeLimiter", FEATURE_TIME_LIMITER, ANYWHERE},
-    {"Request.Options", FEATURE_FEIGN_OPTIONS, ANYWHERE},
+    {"@Cacheable", FEATURE_CACHEABLE, MARKER_ANYWHERE},
+    {"CacheErrorHandler", FEATURE_CACHE_HANDLER, MARKER_ANYWHERE},
+    {"RedisTemplate", FEATURE_REDIS_TEMPLATE, MARKER_USED},
+    {"@RedisHash", FEATURE_REDIS_HASH, MARKER_ANYWHERE},
+    {"RedissonClient", FEATURE_REDISSON, MARKER_USED},
+    {"RedissonConnectionFactory(", FEATURE_REDISSON_FACTORY, MARKER_ANYWHERE},
+    {"Redisson.create", FEATURE_CUSTOM_REDISSON, MARKER_ANYWHERE},
+    {REDISSON_RETRIES_SETTER, FEATURE_REDISSON_RETRIES, MARKER_ANYWHERE},
+    {"KafkaTemplate", FEATURE_KAFKA_TEMPLATE, MARKER_USED},
+    {"@KafkaListener", FEATURE_KAFKA_LISTENER, MARKER_ANYWHERE},
+    {"RabbitTemplate AmqpTemplate", FEATURE_RABBIT_TEMPLATE, MARKER_USED},
+    {"@RabbitListener", FEATURE_RABBIT_LISTENER, MARKER_ANYWHERE},
+    {"RestTemplate RestClient WebClient OkHttpClient @FeignClient", FEATURE_HTTP_CLIENT,
+     MARKER_ANYWHERE},
+    {"@FeignClient", FEATURE_FEIGN, MARKER_ANYWHERE},
+    {"@TimeLimiter", FEATURE_TIME_LIMITER, MARKER_ANYWHERE},
+    {"Request.Options", FEATURE_FEIGN_OPTIONS, MARKER_ANYWHERE},
     {"eadTimeout esponseTimeout ocketTimeout oTimeout callTimeout Request.Options",
-     FEATURE_ANY_TIMEOUT, ANYWHERE},
-    {"ommandTimeout(", FEATURE_REDIS_TIMEOUT, ANYWHERE},
-    {"LettuceConnectionFactory(", FEATURE_OWN_LETTUCE, ANYWHERE},
-    {"JedisConnectionFactory(", FEATURE_OWN_JEDIS, ANYWHERE},
+     FEATURE_ANY_TIMEOUT, MARKER_ANYWHERE},
+    {"ommandTimeout(", FEATURE_REDIS_TIMEOUT, MARKER_ANYWHERE},
+    {"LettuceConnectionFactory(", FEATURE_CUSTOM_LETTUCE, MARKER_ANYWHERE},
+    {"JedisConnectionFactory(", FEATURE_CUSTOM_JEDIS, MARKER_ANYWHERE},
     {"RedisSentinelConfiguration( .useSentinelServers( JedisSentinelPool( Builder.sentinel(",
-     FEATURE_SENTINEL, ANYWHERE},
-    {".readFrom(ReadFrom. .readFrom(REPLICA", FEATURE_READ_FROM, ANYWHERE},
-    {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, ANYWHERE},
-    {"daptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, ANYWHERE},
-    {"ReadMode.MASTER ReadMode.SLAVE .setReadMode(", FEATURE_READ_MODE, ANYWHERE},
-    {"PESSIMISTIC_WRITE", FEATURE_ROW_LOCK, ANYWHERE},
+     FEATURE_SENTINEL, MARKER_ANYWHERE},
+    {".readFrom(ReadFrom. .readFrom(REPLICA", FEATURE_READ_FROM, MARKER_ANYWHERE},
+    {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, MARKER_ANYWHERE},
+    {"daptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, MARKER_ANYWHERE},
+    {"ReadMode.MASTER ReadMode.SLAVE .setReadMode(", FEATURE_READ_MODE, MARKER_ANYWHERE},
+    {"PESSIMISTIC_WRITE", FEATURE_ROW_LOCK, MARKER_ANYWHERE},
     {"@Entity @Table @Mapper JpaRepository JdbcTemplate JdbcClient DSLContext DatabaseClient",
-     FEATURE_SQL, ANYWHERE},
-    {"@SpringBootApplication", FEATURE_APPLICATION, ANYWHERE},
+     FEATURE_SQL, MARKER_ANYWHERE},
+    {"@SpringBootApplication", FEATURE_APPLICATION, MARKER_ANYWHERE},
     {"SpringApplication. SpringApplication( runApplication SpringApplicationBuilder", FEATURE_MAIN,
-     ANYWHERE},
-    {"WebApplicationType.NONE", FEATURE_NO_WEB, ANYWHERE},
-    {"@EnableWebSocketMessageBroker", FEATURE_STOMP, ANYWHERE},
-    {"configureClientInboundChannel", FEATURE_STOMP_INBOUND, ANYWHERE},
-    {".taskExecutor( .executor(", FEATURE_OWN_POOL, ANYWHERE},
-    {"@EnableAsync", FEATURE_ASYNC, ANYWHERE},
-    {"MongoRepository MongoTemplate", FEATURE_MONGO, USED},
+     MARKER_ANYWHERE},
+    {"WebApplicationType.NONE", FEATURE_NO_WEB, MARKER_ANYWHERE},
+    {"@EnableWebSocketMessageBroker", FEATURE_STOMP, MARKER_ANYWHERE},
+    {"configureClientInboundChannel", FEATURE_STOMP_INBOUND, MARKER_ANYWHERE},
+    {".taskExecutor( .executor(", FEATURE_CUSTOM_POOL, MARKER_ANYWHERE},
+    {"@EnableAsync", FEATURE_ASYNC, MARKER_ANYWHERE},
+    {"MongoRepository MongoTemplate", FEATURE_MONGO, MARKER_USED},
     {"@RestController @Controller RouterFunction RouteLocator WebSocketHandler @GrpcService @Path(",
-     FEATURE_WEB, ANYWHERE},
-    {"RestTemplate(", FEATURE_TEMPLATE_BUILT, ANYWHERE},
-    {"RestTemplateBuilder", FEATURE_TEMPLATE_BUILT, MANAGED},
-    {"RestClient.create( RestClient.builder(", FEATURE_REST_CLIENT_BUILT, ANYWHERE},
-    {"RestClient.Builder", FEATURE_REST_CLIENT_BUILT, MANAGED},
-    {"WebClient.create( WebClient.builder(", FEATURE_WEB_CLIENT_BUILT, ANYWHERE},
-    {"WebClient.Builder", FEATURE_WEB_CLIENT_BUILT, MANAGED},
-    {"OkHttpClient( OkHttpClient.Builder(", FEATURE_OKHTTP_BUILT, ANYWHERE},
-    {"LazyConnectionDataSourceProxy", FEATURE_LAZY_CONNECTION, ANYWHERE},
-    {"setTransactionIdPrefix( TRANSACTIONAL_ID_CONFIG", FEATURE_KAFKA_TRANSACTED, ANYWHERE},
-    {"ChannelTransacted", FEATURE_RABBIT_TRANSACTED, ANYWHERE}};
+     FEATURE_WEB, MARKER_ANYWHERE},
+    {"RestTemplate(", FEATURE_TEMPLATE_BUILT, MARKER_ANYWHERE},
+    {"RestTemplateBuilder", FEATURE_TEMPLATE_BUILT, MARKER_MANAGED},
+    {"RestClient.create( RestClient.builder(", FEATURE_REST_CLIENT_BUILT, MARKER_ANYWHERE},
+    {"RestClient.Builder", FEATURE_REST_CLIENT_BUILT, MARKER_MANAGED},
+    {"WebClient.create( WebClient.builder(", FEATURE_WEB_CLIENT_BUILT, MARKER_ANYWHERE},
+    {"WebClient.Builder", FEATURE_WEB_CLIENT_BUILT, MARKER_MANAGED},
+    {"OkHttpClient( OkHttpClient.Builder(", FEATURE_OKHTTP_BUILT, MARKER_ANYWHERE},
+    {"LazyConnectionDataSourceProxy", FEATURE_LAZY_CONNECTION, MARKER_ANYWHERE},
+    {"setTransactionIdPrefix( TRANSACTIONAL_ID_CONFIG", FEATURE_KAFKA_TRANSACTED, MARKER_ANYWHERE},
+    {"ChannelTransacted", FEATURE_RABBIT_TRANSACTED, MARKER_ANYWHERE}};
 
 /* Returns the new mention, or NULL if `at` is NULL. */
 static struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
@@ -82,16 +83,16 @@ static struct mention *mention_add(struct mentions *mentions, const struct sourc
     if (!at)
         return NULL;
     mentions->rows = plan_grow_array(mentions->rows, mentions->count, sizeof *mentions->rows);
-    struct mention *row = &mentions->rows[mentions->count++];
-    *row = (struct mention){.feature = feature,
-                            .source = {file->path, import_line_number(file->code, at)},
-                            .profile = xstrdup(source_profile_at(file, at)),
-                            .has_timeout = strstr(file->code, "imeout") != NULL,
-                            .has_factory = strstr(file->code, "equestFactory") ||
-                                           strstr(file->code, "lientConnector")};
+    struct mention *mention = &mentions->rows[mentions->count++];
+    *mention = (struct mention){.feature = feature,
+                                .source = {file->path, import_line_number(file->code, at)},
+                                .profile = xstrdup(source_profile_at(file, at)),
+                                .has_timeout = strstr(file->code, "imeout") != NULL,
+                                .has_factory = strstr(file->code, "equestFactory") ||
+                                               strstr(file->code, "lientConnector")};
     if (feature == FEATURE_FEIGN)
-        sscanf(file->text + (at - file->code), "%*[^\")]\"%63[^\"]", row->target);
-    return row;
+        sscanf(file->text + (at - file->code), "%*[^\")]\"%63[^\"]", mention->target);
+    return mention;
 }
 
 void mentions_free(struct mentions *mentions)
@@ -141,10 +142,10 @@ bool spring_is_better_evidence(const char *path, const char *other)
     return evidence_rank(path) > evidence_rank(other);
 }
 
-static const char *token_place(const struct source_file *file, const char *words)
+static const char *find_token_text(const struct source_file *file, const char *words)
 {
     uint32_t token = token_find(file, 1, file->end, words);
-    return token ? token_at(file, token)->at : NULL;
+    return token ? token_at(file, token)->start : NULL;
 }
 
 /* Adds the file to the index, and notes what the index cannot account for. */
@@ -158,19 +159,19 @@ static void calls_read(struct mentions *mentions, struct source_index *index, ui
         calls_http |= index->calls[first].kind == CALL_HTTP;
         calls_redis |= index->calls[first].kind == CALL_REDIS;
     }
-    if (!token_place(file, "Bean FeignClient")) {
-        const char *redis = token_place(file, "RedisConnection* RedisLock* ValueOperations "
-                                              "HashOperations ListOperations SetOperations "
-                                              "ZSetOperations Jedis* ReactiveRedis* "
-                                              "ReactiveStringRedis*");
+    if (!find_token_text(file, "Bean FeignClient")) {
+        const char *redis = find_token_text(file, "RedisConnection* RedisLock* ValueOperations "
+                                                  "HashOperations ListOperations SetOperations "
+                                                  "ZSetOperations Jedis* ReactiveRedis* "
+                                                  "ReactiveStringRedis*");
         mention_add(mentions, file, FEATURE_HTTP_UNTRACED, calls_http ? NULL : http_client);
         mention_add(mentions, file, FEATURE_REDIS_UNTRACED,
                     redis || calls_redis ? redis : strstr(file->code, "RedisTemplate"));
     }
     mention_add(mentions, file, FEATURE_REDIS_DATA,
-                token_place(file, "opsFor* RedisOperations RedisLock* EnableRedis* RedisClient "
-                                  "JedisPool RedisMessageListenerContainer RedisRateLimiter "
-                                  "StreamMessageListenerContainer LettuceBasedProxyManager"));
+                find_token_text(file, "opsFor* RedisOperations RedisLock* EnableRedis* RedisClient "
+                                      "JedisPool RedisMessageListenerContainer RedisRateLimiter "
+                                      "StreamMessageListenerContainer LettuceBasedProxyManager"));
 }
 
 /* A method such as kakaoRestTemplate() ends with the name of a constructor, and @ControllerAdvice
@@ -207,7 +208,7 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
             bool is_http = marks[i].feature == FEATURE_HTTP_CLIENT ||
                            marks[i].feature == FEATURE_REST_CLIENT_BUILT;
             const char *at = strstr(file.code, word);
-            if (!at || (is_config && marks[i].type == USED) ||
+            if (!at || (is_config && marks[i].type == MARKER_USED) ||
                 (is_http && import_has(file.code, "elastic|opensearch")) ||
                 is_mapstruct(&file, word))
                 continue;
@@ -215,7 +216,7 @@ void features_read(struct mentions *mentions, struct source_index *index, uint32
             for (unsigned n = 0; at && n < MENTIONS_PER_WORD; n++, at = strstr(at + 1, word))
                 if (!is_longer_name(&file, at, word))
                     mention_add(mentions, &file, marks[i].feature, at)->is_managed =
-                        marks[i].type == MANAGED;
+                        marks[i].type == MARKER_MANAGED;
         }
     if (strstr(file.code, "Redisson.create"))
         mention_add(mentions, &file, FEATURE_REDISSON_TIMEOUT, strstr(file.code, ".setTimeout("));

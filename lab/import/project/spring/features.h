@@ -25,8 +25,8 @@ enum spring_feature {
     FEATURE_REDISSON_TIMEOUT,
     FEATURE_REDISSON_RETRIES,
     FEATURE_REDIS_HASH,
-    FEATURE_OWN_LETTUCE, /* The app's own connection factory replaces Spring Boot's. */
-    FEATURE_OWN_JEDIS,
+    FEATURE_CUSTOM_LETTUCE, /* The app's own connection factory replaces Spring Boot's. */
+    FEATURE_CUSTOM_JEDIS,
     FEATURE_SENTINEL, /* The code configures a client for Redis Sentinel. */
     FEATURE_READ_FROM,
     FEATURE_PERIODIC_REFRESH,
@@ -34,7 +34,7 @@ enum spring_feature {
     FEATURE_KEEPALIVE, /* The code sets keepalive in Lettuce's SocketOptions. */
     FEATURE_READ_MODE,
     FEATURE_ROW_LOCK,
-    FEATURE_OWN_REDISSON,
+    FEATURE_CUSTOM_REDISSON,
     FEATURE_REDISSON_FACTORY,
     FEATURE_APPLICATION,
     FEATURE_MAIN,
@@ -58,8 +58,8 @@ enum spring_feature {
     FEATURE_RABBIT_TRANSACTED,
     FEATURE_STOMP,
     FEATURE_STOMP_INBOUND, /* The code configures the channel of incoming messages. */
-    FEATURE_OWN_POOL,      /* The code sizes a thread pool. */
-    FEATURES
+    FEATURE_CUSTOM_POOL,   /* The code sizes a thread pool. */
+    FEATURE_COUNT
 };
 
 struct mention {

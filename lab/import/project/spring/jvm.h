@@ -9,6 +9,6 @@
 void jvm_options_collect(const struct compose_service *service, struct variables *options);
 /* Records whether a variable such as JAVA_OPTS, which only start scripts read, has an effect. */
 void jvm_variables_check(const struct compose *compose, const struct compose_service *service);
-void jvm_heap_put(const struct compose *compose, const struct compose_service *service);
+void jvm_write_heap_settings(const struct compose *compose, const struct compose_service *service);
 
 #endif

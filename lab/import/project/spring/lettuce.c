@@ -44,14 +44,14 @@ static bool parse_java_literal(const char *argument, struct text *value)
 }
 
 /* Sets the parameter to the argument of the first call to `setter` in `code`. */
-static void import_setter_argument(struct compose *compose, struct given *given, const char *code,
-                                   struct source_line source, const char *setter,
+static void import_setter_argument(struct compose *compose, struct component_settings *settings,
+                                   const char *code, struct source_line source, const char *setter,
                                    const char *parameter)
 {
     const char *call = strstr(code, setter);
     char value[32];
     if (call && !(parse_java_literal(call + strlen(setter), &TEXT_CLEARED(value)) &&
-                  given_try(given, parameter, value)))
+                  component_settings_try(settings, parameter, value)))
         import_assume_setting(
             compose->import, parameter,
             TR("%s=: the value that %s sets was not read, so the model uses the default.",
@@ -59,18 +59,19 @@ static void import_setter_argument(struct compose *compose, struct given *given,
             parameter, import_short_path(compose->import, source.file));
 }
 
-static void apply_keepalive_defaults(const struct compose_service *service, struct given *given)
+static void apply_keepalive_defaults(const struct compose_service *service,
+                                     struct component_settings *settings)
 {
-    given_try(given, "so_keepalive", "yes");
+    component_settings_try(settings, "so_keepalive", "yes");
     if (!has_lettuce_7(service))
         return;
-    given_try(given, "tcp_keepidle", "13s");
-    given_try(given, "tcp_keepintvl", "13s");
-    given_try(given, "tcp_keepcnt", "3");
+    component_settings_try(settings, "tcp_keepidle", "13s");
+    component_settings_try(settings, "tcp_keepintvl", "13s");
+    component_settings_try(settings, "tcp_keepcnt", "3");
 }
 
 void lettuce_import_keepalive(struct compose *compose, const struct compose_service *service,
-                              struct given *given)
+                              struct component_settings *settings)
 {
     const struct source_line source = spring_feature(service, FEATURE_KEEPALIVE);
     char *code = source.file ? source_code_read(source.file) : NULL;
@@ -79,18 +80,19 @@ void lettuce_import_keepalive(struct compose *compose, const struct compose_serv
         if (strstr(options, ".enable()") || strstr(options, ".enable(true") ||
             (has_lettuce_7(service) && !strstr(options, ".enable(false") &&
              !strstr(options, ".disable("))) {
-            apply_keepalive_defaults(service, given);
-            import_setter_argument(compose, given, options, source, ".idle(", "tcp_keepidle");
-            import_setter_argument(compose, given, options, source, ".interval(", "tcp_keepintvl");
-            import_setter_argument(compose, given, options, source, ".count(", "tcp_keepcnt");
+            apply_keepalive_defaults(service, settings);
+            import_setter_argument(compose, settings, options, source, ".idle(", "tcp_keepidle");
+            import_setter_argument(compose, settings, options, source, ".interval(",
+                                   "tcp_keepintvl");
+            import_setter_argument(compose, settings, options, source, ".count(", "tcp_keepcnt");
             import_fact(compose->import, "so_keepalive", NULL, source, "KeepAliveOptions");
         }
     } else if (code && strstr(code, ".keepAlive(true")) {
         /* This form leaves the timing to the kernel, even in Lettuce 7. */
-        given_try(given, "so_keepalive", "yes");
+        component_settings_try(settings, "so_keepalive", "yes");
         import_fact(compose->import, "so_keepalive", NULL, source, "keepAlive(true)");
     } else if (has_lettuce_7(service) && !(code && strstr(code, ".keepAlive(false"))) {
-        apply_keepalive_defaults(service, given);
+        apply_keepalive_defaults(service, settings);
         cite_boot_version_default(compose, service, "so_keepalive",
                                   TR("Lettuce uses TCP keepalive by default since Spring Boot 4.1",
                                      "Spring Boot 4.1부터 Lettuce는 기본으로 TCP keepalive 사용"));
@@ -99,7 +101,7 @@ void lettuce_import_keepalive(struct compose *compose, const struct compose_serv
 }
 
 void lettuce_import_adaptive_refresh(struct compose *compose, const struct compose_service *service,
-                                     struct given *given)
+                                     struct component_settings *settings)
 {
     const struct source_line source = spring_feature(service, FEATURE_ADAPTIVE_REFRESH);
     char *code = source.file ? source_code_read(source.file) : NULL;
@@ -112,11 +114,12 @@ void lettuce_import_adaptive_refresh(struct compose *compose, const struct compo
                                   TR("adaptive refresh is the default since Spring Boot 4.1",
                                      "Spring Boot 4.1부터 적응형 갱신이 기본값"));
     if (is_default || is_enabled_in_code) {
-        given_try(given, "cluster.refresh.adaptive", "yes");
+        component_settings_try(settings, "cluster.refresh.adaptive", "yes");
         if (has_lettuce_7(service))
-            given_try(given, "adaptiveRefreshTriggersTimeout", "5s");
+            component_settings_try(settings, "adaptiveRefreshTriggersTimeout", "5s");
         if (code)
-            import_setter_argument(compose, given, code, source, ".adaptiveRefreshTriggersTimeout(",
+            import_setter_argument(compose, settings, code, source,
+                                   ".adaptiveRefreshTriggersTimeout(",
                                    "adaptiveRefreshTriggersTimeout");
     }
     free(code);

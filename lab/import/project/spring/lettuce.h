@@ -8,9 +8,9 @@
 #include "lab/import/project/spring/runtime.h"
 
 void lettuce_import_keepalive(struct compose *compose, const struct compose_service *service,
-                              struct given *given);
+                              struct component_settings *settings);
 /* Applies the default for adaptive topology refresh, and any value that the code sets instead. */
 void lettuce_import_adaptive_refresh(struct compose *compose, const struct compose_service *service,
-                                     struct given *given);
+                                     struct component_settings *settings);
 
 #endif

@@ -10,10 +10,10 @@
 static bool has_spring_variable(const struct compose_service *service)
 {
     for (uint32_t i = 0; i < service->environment.count; i++) {
-        const struct variable *row = &service->environment.rows[i];
-        if (strncasecmp(row->name, "spring", 6) == 0 ||
-            import_has(row->name, "server_tomcat|server.tomcat|server_shutdown") ||
-            strstr(row->value, "-Dspring."))
+        const struct variable *variable = &service->environment.rows[i];
+        if (strncasecmp(variable->name, "spring", 6) == 0 ||
+            import_has(variable->name, "server_tomcat|server.tomcat|server_shutdown") ||
+            strstr(variable->value, "-Dspring."))
             return true;
     }
     return import_has(service->command, "-Dspring.|--spring.|-Dserver.|--server.");
@@ -49,33 +49,33 @@ static void copy_yaml_value(const char *line, const char *key, char value[256])
 static char *dockerfile_in_compose_file(const char *path, const char *text,
                                         const struct compose_service *service)
 {
-    char image[256] = "", context[256] = "", file[256] = "Dockerfile", words[1024];
+    char image[256] = "", context[256] = "", file[256] = "Dockerfile", buffer[1024];
     const char *at = strstr(text, "services:");
     size_t bytes = 0, indent = 0;
     for (at = at ? at + strcspn(at, "\n") : "";;) {
         const char *line = import_line(&at, &bytes);
-        size_t blanks = line ? strspn(line, " ") : 0;
-        if (line && (blanks >= bytes || line[blanks] == '#'))
+        size_t line_indent = line ? strspn(line, " ") : 0;
+        if (line && (line_indent >= bytes || line[line_indent] == '#'))
             continue;
-        indent = indent ? indent : blanks;
-        if (blanks <= indent) {
+        indent = indent ? indent : line_indent;
+        if (line_indent <= indent) {
             const char *name = path_base(image);
             if (context[0] && strcspn(name, ":@") == strlen(service->program) &&
                 strncmp(name, service->program, strlen(service->program)) == 0) {
-                snprintf(words, sizeof words, "%.*s%s/%s", (int)(path_base(path) - path), path,
+                snprintf(buffer, sizeof buffer, "%.*s%s/%s", (int)(path_base(path) - path), path,
                          context, file);
-                return path_join(path[0] == '/' ? "/" : "", words);
+                return path_join(path[0] == '/' ? "/" : "", buffer);
             }
             image[0] = context[0] = 0;
             snprintf(file, sizeof file, "Dockerfile");
         }
-        if (blanks == 0)
+        if (line_indent == 0)
             return NULL;
-        text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-        copy_yaml_value(words, "image:", image);
-        copy_yaml_value(words, "build:", context);
-        copy_yaml_value(words, "context:", context);
-        copy_yaml_value(words, "dockerfile:", file);
+        text_add_bytes(&TEXT_CLEARED(buffer), line, bytes);
+        copy_yaml_value(buffer, "image:", image);
+        copy_yaml_value(buffer, "build:", context);
+        copy_yaml_value(buffer, "context:", context);
+        copy_yaml_value(buffer, "dockerfile:", file);
     }
 }
 
@@ -99,19 +99,19 @@ static char *dockerfile_find(const struct compose *compose, const struct compose
 }
 
 /* Counts how often a Dockerfile names the module outside its comments. */
-static unsigned module_names_count(const char *text, const struct spring_module *module)
+static unsigned module_mentions_count(const char *text, const struct spring_module *module)
 {
-    char words[512];
+    char line_text[512];
     const char *line;
     size_t bytes;
     unsigned count = 0;
     while (text && module->name[0] && (line = import_line(&text, &bytes)) != NULL) {
-        text_add_bytes(&TEXT_CLEARED(words), line, bytes);
-        const char *at = strstr(words, module->name);
-        count += words[0] != '#' && at && at > words && strchr(" /:=\"", at[-1]) &&
-                 import_has_word(words, module->name) &&
-                 !import_has(words, "WORKDIR|build.gradle|pom.xml") &&
-                 (at[-1] != '/' || (at > words + 1 && at[-2] != ' ')) &&
+        text_add_bytes(&TEXT_CLEARED(line_text), line, bytes);
+        const char *at = strstr(line_text, module->name);
+        count += line_text[0] != '#' && at && at > line_text && strchr(" /:=\"", at[-1]) &&
+                 import_has_word(line_text, module->name) &&
+                 !import_has(line_text, "WORKDIR|build.gradle|pom.xml") &&
+                 (at[-1] != '/' || (at > line_text + 1 && at[-2] != ' ')) &&
                  strchr("/:", at[strlen(module->name)]);
     }
     return count;
@@ -148,9 +148,9 @@ static struct spring_module *module_find(const struct compose *compose,
                                          const struct compose_service *service)
 {
     const struct spring_modules *modules = compose->modules;
-    struct spring_module *best = NULL, *only = NULL;
+    struct spring_module *best = NULL, *only_app = NULL;
     unsigned best_score = 0;
-    if (modules->apps == 0 || runs_other_language(service))
+    if (modules->app_count == 0 || runs_other_language(service))
         return NULL;
     char *dockerfile = dockerfile_find(compose, service);
     char *text =
@@ -160,21 +160,21 @@ static struct spring_module *module_find(const struct compose *compose,
         if (!module->is_app)
             continue;
         unsigned score = 2 * module_score(compose, service, module, dockerfile) +
-                         module_names_count(text, module);
+                         module_mentions_count(text, module);
         best = score > best_score ? module : score == best_score ? NULL : best;
         best_score = score > best_score ? score : best_score;
-        only = modules->apps == 1 ? module : NULL;
+        only_app = modules->app_count == 1 ? module : NULL;
     }
     free(text);
     free(dockerfile);
-    if (best || !only || !compose->import->project)
+    if (best || !only_app || !compose->import->project)
         return best;
     /* A service that is named after another module does not run this one. */
     for (uint32_t i = 0; i < modules->count; i++)
         if (name_score(service->name, &modules->rows[i]) == 3 && !service->context)
             return NULL;
-    bool builds_it =
-        service->context && strncmp(service->context, only->folder, strlen(service->context)) == 0;
+    bool builds_only_app = service->context && strncmp(service->context, only_app->folder,
+                                                       strlen(service->context)) == 0;
     bool is_named_like_app =
         import_has_word(service->name,
                         "app|api|application|backend|server|spring|springboot|was|blue|green|be") &&
@@ -183,8 +183,9 @@ static struct spring_module *module_find(const struct compose *compose,
     bool is_named_like_project =
         strlen(service->program) > 3 &&
         import_has_word(path_base(compose->import->project->root), service->program);
-    return builds_it || is_named_like_app || is_named_like_project || has_spring_variable(service)
-               ? only
+    return builds_only_app || is_named_like_app || is_named_like_project ||
+                   has_spring_variable(service)
+               ? only_app
                : NULL;
 }
 
@@ -192,19 +193,19 @@ static struct spring_module *module_find(const struct compose *compose,
  * server was marked. */
 static bool unmatched_mark(struct compose *compose)
 {
-    bool has_spare_module = false, any = false;
+    bool has_undeployed_module = false, has_unmatched = false;
     for (uint32_t i = 0; i < compose->modules->count; i++)
-        has_spare_module = has_spare_module || (compose->modules->rows[i].is_app &&
-                                                !compose->modules->rows[i].is_deployed);
+        has_undeployed_module = has_undeployed_module || (compose->modules->rows[i].is_app &&
+                                                          !compose->modules->rows[i].is_deployed);
     for (uint32_t i = 0; i < compose->service_count; i++) {
         struct compose_service *service = &compose->services[i];
         service->is_unmatched =
-            service->part == PART_SERVER && !(service->spring && service->spring->app.count > 0) &&
+            service->type == PART_SERVER && !(service->spring && service->spring->app.count > 0) &&
             strcmp(service->program, "keycloak") != 0 &&
-            (service->jvm || (has_spare_module && !runs_other_language(service)));
-        any = any || service->is_unmatched;
+            (service->jvm || (has_undeployed_module && !runs_other_language(service)));
+        has_unmatched = has_unmatched || service->is_unmatched;
     }
-    return any;
+    return has_unmatched;
 }
 
 /* `outage import` looks only at the sources that its services are built from. */
@@ -214,7 +215,7 @@ static void contexts_scan(struct compose *compose)
     for (uint32_t i = 0; i < compose->service_count; i++) {
         const char *context = compose->services[i].context;
         char *sources = context ? path_join(context, "src/main/") : NULL;
-        if (sources && !variables_find(&scanned, sources) && compose->import->wrong == 0) {
+        if (sources && !variables_find(&scanned, sources) && compose->import->error_count == 0) {
             variables_add(&scanned, sources, "");
             project_scan(compose->contexts, compose->import, sources);
         }
@@ -224,8 +225,8 @@ static void contexts_scan(struct compose *compose)
 }
 
 /* If several services have a module called `api`, the parent folder's name distinguishes them. */
-static void unique_name(const struct spring_modules *modules, const struct spring_module *module,
-                        struct text *to)
+static void append_unique_name(const struct spring_modules *modules,
+                               const struct spring_module *module, struct text *out)
 {
     const char *end = module->folder + strlen(module->folder) - strlen(module->name) - 1,
                *start = end;
@@ -236,9 +237,9 @@ static void unique_name(const struct spring_modules *modules, const struct sprin
     while (start > module->folder && (start == end || start[-1] != '/'))
         start--;
     if (is_repeated && end - start > 1)
-        text_add_bytes(to, start, (size_t)(end - start - 1));
+        text_add_bytes(out, start, (size_t)(end - start - 1));
     else
-        text_add(to, module->name);
+        text_add(out, module->name);
 }
 
 static void app_add(struct compose *compose, struct spring_module *module)
@@ -247,8 +248,8 @@ static void app_add(struct compose *compose, struct spring_module *module)
                        : module->config ? module->config
                                         : compose->modules->project->paths[module->first];
     char name[64] = "app";
-    if (module && compose->modules->apps > 1 && module->name[0])
-        unique_name(compose->modules, module, &TEXT_CLEARED(name));
+    if (module && compose->modules->app_count > 1 && module->name[0])
+        append_unique_name(compose->modules, module, &TEXT_CLEARED(name));
     struct compose_service *service =
         compose_service_add(compose, name, PART_SERVER, (struct source_line){path, 1});
     if (service)
@@ -259,10 +260,11 @@ static void app_add(struct compose *compose, struct spring_module *module)
  * deployed. */
 static bool is_leftover(const struct spring_modules *modules, const struct spring_module *module)
 {
-    static const char words[] = "legacy|old|deprecated|sample|samples|example|examples|mock";
+    static const char leftover_names[] =
+        "legacy|old|deprecated|sample|samples|example|examples|mock";
     for (uint32_t i = 0; i < modules->count; i++)
-        if (modules->rows[i].is_app && !import_has_word(modules->rows[i].name, words))
-            return import_has_word(module->name, words);
+        if (modules->rows[i].is_app && !import_has_word(modules->rows[i].name, leftover_names))
+            return import_has_word(module->name, leftover_names);
     return false;
 }
 
@@ -270,23 +272,23 @@ void compose_spring_attach(struct compose *compose)
 {
     struct spring_modules *modules = compose->modules = xcalloc(1, sizeof *modules);
     const struct project *project = compose->import->project;
-    uint32_t deployed = 0, added = 0;
+    uint32_t deployed_count = 0, added_count = 0;
     if (!project) {
         project = compose->contexts = xcalloc(1, sizeof *project);
         contexts_scan(compose);
     }
     spring_modules_find(modules, project);
-    if (modules->is_cut)
+    if (modules->is_truncated)
         import_note(compose->import,
                     TR("Only the first %u modules were read.", "모듈은 처음 %u개만 읽었습니다."),
                     modules->count);
-    compose->import->source_files = modules->sources;
+    compose->import->source_files = modules->source_count;
     for (uint32_t i = 0; i < compose->service_count; i++) {
         struct compose_service *service = &compose->services[i];
         struct spring_module *module =
-            service->part == PART_SERVER ? module_find(compose, service) : NULL;
-        deployed += module != NULL;
-        if (module || (service->part == PART_SERVER && has_spring_variable(service)))
+            service->type == PART_SERVER ? module_find(compose, service) : NULL;
+        deployed_count += module != NULL;
+        if (module || (service->type == PART_SERVER && has_spring_variable(service)))
             spring_load(compose, service, module);
     }
     bool has_unmatched = unmatched_mark(compose);
@@ -298,7 +300,8 @@ void compose_spring_attach(struct compose *compose)
             continue;
         const char *folder =
             module->name[0] ? import_short_path(compose->import, module->folder) : ".";
-        if (deployed == 0 && !is_leftover(modules, module) && added++ < APPS_ADDED_MAX) {
+        if (deployed_count == 0 && !is_leftover(modules, module) &&
+            added_count++ < APPS_ADDED_MAX) {
             app_add(compose, module);
             continue;
         }

@@ -48,27 +48,28 @@ static char *build_read(const struct project *project, const char *folder)
 }
 
 /* Appends the blocks of a parent Gradle file that configure this module. */
-static void outer_blocks_write(FILE *to, const char *outer, const char *name)
+static void parent_blocks_write(FILE *out, const char *parent_build, const char *name)
 {
     char single_quoted[80], double_quoted[80];
     snprintf(single_quoted, sizeof single_quoted, ":%s')", name);
     snprintf(double_quoted, sizeof double_quoted, ":%s\")", name);
     const char *line;
-    bool is_own = false;
-    for (size_t bytes; (line = import_line(&outer, &bytes)) != NULL;) {
+    bool is_module_block = false;
+    for (size_t bytes; (line = import_line(&parent_build, &bytes)) != NULL;) {
         if (line[0] == '}')
-            is_own = false;
-        if (is_own)
-            fprintf(to, "%.*s\n", (int)bytes, line);
-        is_own |= strncmp(line, "subprojects", 11) == 0 || strncmp(line, "allprojects", 11) == 0 ||
-                  (strncmp(line, "project(", 8) == 0 &&
-                   (memmem(line, bytes, single_quoted, strlen(single_quoted)) ||
-                    memmem(line, bytes, double_quoted, strlen(double_quoted))));
+            is_module_block = false;
+        if (is_module_block)
+            fprintf(out, "%.*s\n", (int)bytes, line);
+        is_module_block |= strncmp(line, "subprojects", 11) == 0 ||
+                           strncmp(line, "allprojects", 11) == 0 ||
+                           (strncmp(line, "project(", 8) == 0 &&
+                            (memmem(line, bytes, single_quoted, strlen(single_quoted)) ||
+                             memmem(line, bytes, double_quoted, strlen(double_quoted))));
     }
 }
 
 /* Appends the convention plugins of buildSrc in this folder that the build file applies. */
-static void conventions_write(FILE *to, const struct project *project, const char *folder,
+static void conventions_write(FILE *out, const struct project *project, const char *folder,
                               const char *build)
 {
     enum { PLUGINS_MAX = 16 };
@@ -85,7 +86,7 @@ static void conventions_write(FILE *to, const struct project *project, const cha
             char *text = path_is_below(project->root, path) ? project_read(path) : NULL;
             if (text) {
                 comments_blank(text);
-                fprintf(to, "%s\n", text);
+                fprintf(out, "%s\n", text);
             }
             free(text);
             free(path);
@@ -107,25 +108,25 @@ static void other_blocks_blank(char *build)
 
 static char *build_collect(const struct project *project, const struct spring_module *module)
 {
-    char *folder = xstrdup(module->folder), *own = build_read(project, folder), *all;
+    char *folder = xstrdup(module->folder), *module_build = build_read(project, folder), *combined;
     size_t bytes;
-    FILE *to = or_abort(open_memstream(&all, &bytes));
-    other_blocks_blank(own);
-    fprintf(to, "%s%s", own, own[0] ? "\n" : "");
+    FILE *out = or_abort(open_memstream(&combined, &bytes));
+    other_blocks_blank(module_build);
+    fprintf(out, "%s%s", module_build, module_build[0] ? "\n" : "");
     for (size_t end = strlen(folder); project->root && end > strlen(project->prefix);) {
         folder[end - 1] = 0;
         end = (size_t)(path_base(folder) - folder);
         folder[end] = 0;
-        char *outer = build_read(project, folder);
-        outer_blocks_write(to, outer, module->name);
-        conventions_write(to, project, folder, own);
-        free(outer);
+        char *parent_build = build_read(project, folder);
+        parent_blocks_write(out, parent_build, module->name);
+        conventions_write(out, project, folder, module_build);
+        free(parent_build);
     }
-    if (fclose(to) != 0)
+    if (fclose(out) != 0)
         abort();
-    free(own);
+    free(module_build);
     free(folder);
-    return all;
+    return combined;
 }
 
 static bool is_android(const struct spring_module *module)
@@ -145,9 +146,9 @@ static void module_read(struct spring_modules *modules, struct spring_module *mo
             module->config = path;
         if (fnmatch("*.java", name, 0) != 0 && fnmatch("*.kt", name, 0) != 0)
             continue;
-        module->has_main_name |= import_has(name, "Application.java|Application.kt|App.java");
+        module->has_main_class_name |= import_has(name, "Application.java|Application.kt|App.java");
         module->has_sources = true;
-        modules->sources++;
+        modules->source_count++;
         features_read(&module->mentions, &modules->index, (uint32_t)(module - modules->rows), path,
                       http_lines);
     }
@@ -157,7 +158,7 @@ static void module_read(struct spring_modules *modules, struct spring_module *mo
         has_main |= module->mentions.rows[i].feature == FEATURE_APPLICATION;
         module->starts_spring |= module->mentions.rows[i].feature == FEATURE_MAIN;
     }
-    module->is_app = (has_main || module->has_main_name || module->starts_spring) &&
+    module->is_app = (has_main || module->has_main_class_name || module->starts_spring) &&
                      (module->config || import_has(module->build, "spring")) && !is_android(module);
 }
 
@@ -182,14 +183,14 @@ static void apps_choose(struct spring_modules *modules)
 {
     struct spring_module *end = modules->rows + modules->count;
     bool starts_spring = false, has_convention = false;
-    for (const struct spring_module *row = modules->rows; row < end; row++) {
-        starts_spring |= row->is_app && row->starts_spring;
-        has_convention |= row->is_app && row->has_main_name;
+    for (const struct spring_module *module = modules->rows; module < end; module++) {
+        starts_spring |= module->is_app && module->starts_spring;
+        has_convention |= module->is_app && module->has_main_class_name;
     }
     for (struct spring_module *row = modules->rows; row < end; row++) {
         row->is_app = row->config ? row->is_app || !has_convention
                                   : row->is_app && (row->starts_spring || !starts_spring);
-        modules->apps += row->is_app;
+        modules->app_count += row->is_app;
     }
 }
 
@@ -210,7 +211,7 @@ void spring_modules_find(struct spring_modules *modules, const struct project *p
             module_add(modules, i, bytes);
             modules->rows[modules->count - 1].count = 1;
         } else {
-            modules->is_cut = true;
+            modules->is_truncated = true;
         }
     }
     for (uint32_t i = 0; i < modules->count; i++)
@@ -234,7 +235,7 @@ void spring_modules_free(struct spring_modules *modules)
 
 /* Gradle writes project(":storage:db-core"), projects.storage.dbCore or a constant such as
  * project(Modules.DB_CORE).  Maven writes <artifactId>db-core</artifactId>. */
-static bool names_module(const char *build, const char *name)
+static bool references_module(const char *build, const char *name)
 {
     size_t bytes = strlen(name);
     for (const char *at = build; bytes > 0 && (at = strstr(at, name)) != NULL; at++)
@@ -253,21 +254,22 @@ static bool names_module(const char *build, const char *name)
 }
 
 void spring_app_collect(struct spring_app *app, const struct spring_modules *modules,
-                        const struct spring_module *own)
+                        const struct spring_module *main_module)
 {
     bool *is_added = xcalloc(modules->count, sizeof *is_added);
     *app = (struct spring_app){
         .modules = (const struct spring_module **)xcalloc(modules->count, sizeof(void *)),
         .count = 1};
-    app->modules[0] = own;
-    is_added[own - modules->rows] = true;
+    app->modules[0] = main_module;
+    is_added[main_module - modules->rows] = true;
     for (uint32_t next = 0; next < app->count; next++) {
         const struct spring_module *module = app->modules[next];
         for (uint32_t i = 0; i < modules->count; i++) {
             const struct spring_module *other = &modules->rows[i];
-            if (!is_added[i] && ((modules->apps == 1 && !other->is_app && !is_android(other)) ||
-                                 (!other->name[0] && strstr(module->build, " rootProject\n")) ||
-                                 names_module(module->build, other->name))) {
+            if (!is_added[i] &&
+                ((modules->app_count == 1 && !other->is_app && !is_android(other)) ||
+                 (!other->name[0] && strstr(module->build, " rootProject\n")) ||
+                 references_module(module->build, other->name))) {
                 is_added[i] = true;
                 app->modules[app->count++] = other;
             }
@@ -281,17 +283,18 @@ void spring_app_activate(struct spring_app *app, const struct properties *proper
 {
     struct mentions *active = &app->mentions;
     for (uint32_t m = 0; m < app->count; m++) {
-        const struct mentions *own = &app->modules[m]->mentions;
-        struct source_line best[FEATURES] = {0};
-        for (const struct mention *row = own->rows; row && row < own->rows + own->count; row++) {
-            if (!properties_condition_holds(properties, row->profile))
+        const struct mentions *module_mentions = &app->modules[m]->mentions;
+        struct source_line best[FEATURE_COUNT] = {0};
+        for (const struct mention *mention = module_mentions->rows;
+             mention && mention < module_mentions->rows + module_mentions->count; mention++) {
+            if (!properties_condition_matches(properties, mention->profile))
                 continue;
-            active->rows = plan_grow_array(active->rows, active->count, sizeof *row);
-            active->rows[active->count++] = *row;
-            if (spring_is_better_evidence(row->source.file, best[row->feature].file))
-                best[row->feature] = row->source;
+            active->rows = plan_grow_array(active->rows, active->count, sizeof *mention);
+            active->rows[active->count++] = *mention;
+            if (spring_is_better_evidence(mention->source.file, best[mention->feature].file))
+                best[mention->feature] = mention->source;
         }
-        for (unsigned i = 0; i < FEATURES; i++)
+        for (unsigned i = 0; i < FEATURE_COUNT; i++)
             app->features[i] = app->features[i].file ? app->features[i] : best[i];
     }
 }

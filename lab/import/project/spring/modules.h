@@ -14,15 +14,15 @@ struct spring_module {
     char *http_lines; /* The lines in which its HTTP clients name a URL or a service. */
     struct mentions mentions;
     const char *config; /* Its first application.yml or the like, or NULL. */
-    bool is_app, has_main_name, starts_spring, has_sources, is_deployed;
+    bool is_app, has_main_class_name, starts_spring, has_sources, is_deployed;
 };
 
 struct spring_modules {
     const struct project *project;
     struct spring_module *rows;
     struct source_index index;
-    uint32_t count, apps, sources;
-    bool is_cut; /* The project has more modules than were read. */
+    uint32_t count, app_count, source_count;
+    bool is_truncated; /* The project has more modules than were read. */
 };
 
 /* A module and the modules that it depends on, with their findings combined. */
@@ -31,7 +31,7 @@ struct spring_app {
     uint32_t count;
     /* The mentions under the active profiles. The modules own their strings. */
     struct mentions mentions;
-    struct source_line features[FEATURES]; /* The best mention of each feature. */
+    struct source_line features[FEATURE_COUNT]; /* The best mention of each feature. */
     bool has_sources;
 };
 
@@ -39,7 +39,7 @@ void spring_modules_find(struct spring_modules *modules, const struct project *p
 void spring_modules_free(struct spring_modules *modules);
 /* The caller frees app->modules and app->mentions.rows. */
 void spring_app_collect(struct spring_app *app, const struct spring_modules *modules,
-                        const struct spring_module *own);
+                        const struct spring_module *main_module);
 /* Selects the mentions and features, once the app's profiles are known. */
 void spring_app_activate(struct spring_app *app, const struct properties *properties);
 /* Returns true if one of the app's build files has one of the words "a|b". */

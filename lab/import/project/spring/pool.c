@@ -43,9 +43,9 @@ static bool prefix_find(const struct compose *compose, const struct compose_serv
         spring_value(service, "spring.datasource.url", url)[0] && !import_has(url, ":h2:|:hsqldb:");
     for (uint32_t i = 0; i < properties->active_count; i++) {
         const struct property *property = properties->active[i];
-        const char *last = strrchr(property->name, '.');
-        bool is_jdbc_url = last && import_has_word(last + 1, "jdbc-url|jdbcurl|jdbc_url");
-        if (!last || !(is_jdbc_url || text_same_letters(last + 1, "url")) ||
+        const char *last_dot = strrchr(property->name, '.');
+        bool is_jdbc_url = last_dot && import_has_word(last_dot + 1, "jdbc-url|jdbcurl|jdbc_url");
+        if (!last_dot || !(is_jdbc_url || text_same_letters(last_dot + 1, "url")) ||
             !(is_jdbc_url || strstr(property->key, "datasource") ||
               strncmp(property->value, "jdbc:", 5) == 0) ||
             import_has(property->key,
@@ -54,9 +54,9 @@ static bool prefix_find(const struct compose *compose, const struct compose_serv
             (has_standard && !is_replica && !import_has(property->key, "write|master|primary")))
             continue;
         text_clear(prefix);
-        text_add_bytes(prefix, property->name, (size_t)(last - property->name));
+        text_add_bytes(prefix, property->name, (size_t)(last_dot - property->name));
         import_fact(compose->import, FACT_POOL_PREFIX, is_replica ? "replica" : "primary",
-                    property->source, "%.*s", (int)(last - property->name), property->name);
+                    property->source, "%.*s", (int)(last_dot - property->name), property->name);
         return true;
     }
     return false;
@@ -65,7 +65,7 @@ static bool prefix_find(const struct compose *compose, const struct compose_serv
 /* The model has one pool per app, so a value that only another pool has makes the setting unknown.
  */
 static void other_pools_check(struct compose *compose, const struct compose_service *service,
-                              const struct property *taken, const struct property *bypassed,
+                              const struct property *applied, const struct property *bypassed,
                               const char *parameter)
 {
     const struct properties *properties = &service->spring->properties;
@@ -73,7 +73,7 @@ static void other_pools_check(struct compose *compose, const struct compose_serv
         const struct property *other = properties->active[i];
         if (other != bypassed && import_has(other->key, parameter) &&
             import_has(other->key, "datasource|hikari|db|jdbc|master|slave|replica") &&
-            (!taken || strcmp(other->value, taken->value) != 0))
+            (!applied || strcmp(other->value, applied->value) != 0))
             import_unknown_fact(compose->import, parameter, NULL, other->source,
                                 TR("this value may apply to another of the app's pools",
                                    "이 값은 앱의 다른 커넥션 풀에 적용될 수 있음"));
@@ -93,15 +93,15 @@ static void misplaced_keys_find(struct compose *compose, const struct compose_se
     for (const char *prefixes = "spring spring.jpa spring.jpa.properties";
          text_list_next(&prefixes, prefix, sizeof prefix);) {
         snprintf(name, sizeof name, "%s.hikari.maximum-pool-size", prefix);
-        boot_setting_bypass(compose, service, name, NULL, bypass);
+        boot_setting_mark_bypassed(compose, service, name, NULL, bypass);
     }
 }
 
-void spring_pool_take(struct compose *compose, const struct compose_service *service,
-                      struct given *given)
+void spring_pool_import(struct compose *compose, const struct compose_service *service,
+                        struct component_settings *settings)
 {
     const struct properties *properties = &service->spring->properties;
-    char prefix[128], detail[300], remedy[300], setter[96];
+    char prefix[128], detail[300], fix[300], setter[96];
     bool has_replica = prefix_find(compose, service, true, &TEXT_CLEARED(prefix));
     bool has_prefix = prefix_find(compose, service, false, &TEXT_CLEARED(prefix));
     const struct source_line bean =
@@ -116,11 +116,11 @@ void spring_pool_take(struct compose *compose, const struct compose_service *ser
              TR("The app builds its own DataSource from the keys below %s.",
                 "앱이 %s 아래의 키로 DataSource를 직접 만듭니다."),
              prefix);
-    snprintf(remedy, sizeof remedy, TR("Move the key below %s", "키를 %s 아래로 이동"), prefix);
+    snprintf(fix, sizeof fix, TR("Move the key below %s", "키를 %s 아래로 이동"), prefix);
     if (!bean.file && !has_prefix) {
         import_fact(compose->import, FACT_DATASOURCE, NULL,
-                    spring_key_place(service, "springdatasourceurl", (struct source_line){0}), "%s",
-                    "");
+                    spring_key_location(service, "springdatasourceurl", (struct source_line){0}),
+                    "%s", "");
         boot_setting_find(compose, service, "spring.datasource.maximum-pool-size", NULL, NULL);
         boot_setting_find(compose, service, "spring.datasource.connection-timeout", NULL, NULL);
         misplaced_keys_find(compose, service);
@@ -132,7 +132,7 @@ void spring_pool_take(struct compose *compose, const struct compose_service *ser
                                                                                     prefix, name)
                                                      : standard;
         if (property)
-            runtime_setting_take(compose, service, given, property, parameter, false);
+            runtime_property_apply(compose, service, settings, property, parameter, false);
         if (!import_has(name, "maximum-pool-size|connection-timeout"))
             continue;
         if (has_prefix || has_replica || bean.file)
@@ -140,13 +140,13 @@ void spring_pool_take(struct compose *compose, const struct compose_service *ser
         if (!bean.file)
             continue;
         snprintf(setter, sizeof setter, "%s(|%s =", parameter + 1, parameter);
-        const struct source_line in_code = spring_code_find(compose, service, setter, false);
-        if (in_code.file || !binding.file)
+        const struct source_line code_source = spring_code_find(compose, service, setter, false);
+        if (code_source.file || !binding.file)
             import_unknown_fact(
-                compose->import, parameter, NULL, in_code.file ? in_code : bean,
+                compose->import, parameter, NULL, code_source.file ? code_source : bean,
                 TR("the code configures its own DataSource", "코드에서 DataSource를 직접 설정함"));
         else if (has_prefix && property != standard)
-            boot_setting_bypass(compose, service, name, NULL,
-                                (struct bypass){binding, detail, remedy});
+            boot_setting_mark_bypassed(compose, service, name, NULL,
+                                       (struct bypass){binding, detail, fix});
     }
 }

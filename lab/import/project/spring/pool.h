@@ -5,7 +5,7 @@
 #include "lab/import/project/spring/runtime.h"
 
 /* Applies the pool's properties, and records those that the app's own DataSource bypasses. */
-void spring_pool_take(struct compose *compose, const struct compose_service *service,
-                      struct given *given);
+void spring_pool_import(struct compose *compose, const struct compose_service *service,
+                        struct component_settings *settings);
 
 #endif

@@ -14,7 +14,7 @@
 #define NESTING_MAX    32U
 #define LOOKUPS_MAX    64U /* Placeholders can refer to each other in a cycle. */
 
-static void key_of(const char *name, size_t bytes, char key[NAME_MAX_BYTES])
+static void key_normalize(const char *name, size_t bytes, char key[NAME_MAX_BYTES])
 {
     size_t used = 0;
     for (size_t i = 0; i < bytes && used + 1 < NAME_MAX_BYTES; i++)
@@ -66,7 +66,7 @@ void properties_add(struct properties *properties, const char *name, const char 
 {
     char key[NAME_MAX_BYTES];
     struct property_document *document = &properties->documents[properties->document_count - 1];
-    key_of(name, strlen(name), key);
+    key_normalize(name, strlen(name), key);
     if (strncmp(key, "springconfigactivateonprofile", 29) == 0 ||
         strcmp(key, "springprofiles") == 0) {
         char condition[PROFILES_BYTES];
@@ -94,7 +94,7 @@ struct yaml_walk {
 };
 
 /* YAML 1.1 allows underscores in an integer, and SnakeYAML removes them. */
-static const char *scalar_of(const char *text, struct text *digits)
+static const char *scalar_normalize(const char *text, struct text *digits)
 {
     if (text[0] < '1' || text[0] > '9' || text[strspn(text, "0123456789_")])
         return text;
@@ -129,12 +129,13 @@ static void yaml_flatten(struct yaml_walk *walk, yaml_value value, size_t used)
     walk->name[used] = 0;
     if (items.used > 0 || yaml_text(yaml, value))
         properties_add(walk->properties, walk->name,
-                       items.used > 0 ? list : scalar_of(yaml_text(yaml, value), &items), source);
+                       items.used > 0 ? list : scalar_normalize(yaml_text(yaml, value), &items),
+                       source);
 }
 
 /* Maven and Gradle replace @name@ during the build. YAML reserves the @ character, so it is
  * replaced with $ to make the value parse as text. */
-static char *without_build_tokens(const char *text)
+static char *replace_build_tokens(const char *text)
 {
     char *copy = xstrdup(text);
     for (char *at = copy; (at = strstr(at, ": @")) != NULL; at++)
@@ -145,8 +146,8 @@ static char *without_build_tokens(const char *text)
 static void yaml_load(struct properties *properties, struct import *import, const char *profile,
                       struct source_line start, const char *text, enum property_rank rank)
 {
-    const char *outer = import->file;
-    char *copy = without_build_tokens(text);
+    const char *saved_file = import->file;
+    char *copy = replace_build_tokens(text);
     import->file = start.file;
     struct yaml *yaml = yaml_open(import, copy);
     struct yaml_walk walk = {.properties = properties, .yaml = yaml, .start = start};
@@ -156,12 +157,12 @@ static void yaml_load(struct properties *properties, struct import *import, cons
     }
     if (yaml)
         yaml_close(yaml);
-    import->file = outer;
+    import->file = saved_file;
     free(copy);
 }
 
 /* Joins the lines that end with a backslash, and drops the backslash of `\:` and `\=`. */
-static void logical_line(const char **at, uint32_t *line, struct text *to)
+static void logical_line_read(const char **at, uint32_t *line, struct text *out)
 {
     const char *from = *at + strspn(*at, " \t");
     bool is_comment = *from == '#' || *from == '!';
@@ -171,9 +172,9 @@ static void logical_line(const char **at, uint32_t *line, struct text *to)
             ++*line;
             from += ending + strspn(from + ending + 1, " \t");
         } else if (*from == '\\' && from[1] && !is_comment) {
-            text_add_char(to, *++from);
+            text_add_char(out, *++from);
         } else if (*from != '\r') {
-            text_add_char(to, *from);
+            text_add_char(out, *from);
         }
     }
     *at = from + (*from != 0);
@@ -184,16 +185,16 @@ static void lines_load(struct properties *properties, const char *profile,
 {
     properties_begin(properties, profile, rank);
     for (uint32_t line = source.line; *text; source.line = ++line) {
-        char words[NAME_MAX_BYTES + PROPERTY_VALUE_BYTES];
-        logical_line(&text, &line, &TEXT_CLEARED(words));
-        if (strcmp(words, "#---") == 0 || strcmp(words, "!---") == 0)
+        char line_text[NAME_MAX_BYTES + PROPERTY_VALUE_BYTES];
+        logical_line_read(&text, &line, &TEXT_CLEARED(line_text));
+        if (strcmp(line_text, "#---") == 0 || strcmp(line_text, "!---") == 0)
             properties_begin(properties, profile, rank);
-        if (!words[0] || words[0] == '#' || words[0] == '!')
+        if (!line_text[0] || line_text[0] == '#' || line_text[0] == '!')
             continue;
-        char *end = words + strcspn(words, "=: \t"), *value = end + strspn(end, " \t");
+        char *end = line_text + strcspn(line_text, "=: \t"), *value = end + strspn(end, " \t");
         value += *value == '=' || *value == ':';
         *end = 0;
-        properties_add(properties, words, value, source);
+        properties_add(properties, line_text, value, source);
     }
 }
 
@@ -217,46 +218,46 @@ void properties_load(struct properties *properties, struct import *import, const
 /* --- profiles --- */
 
 /* Returns the position of the profile in the list, from 1, or 0. */
-static uint32_t position_of(const char *profile, const char *profiles)
+static uint32_t profile_position(const char *profile, const char *profiles)
 {
-    char word[64];
-    for (uint32_t i = 1; text_list_next(&profiles, word, sizeof word); i++)
-        if (strcmp(word, profile) == 0)
+    char name[64];
+    for (uint32_t i = 1; text_list_next(&profiles, name, sizeof name); i++)
+        if (strcmp(name, profile) == 0)
             return i;
     return 0;
 }
 
 /* Evaluates an expression such as `a & !(b | c)` up to its closing parenthesis.  A comma means
  * "or". Spring rejects a mix of & and | without parentheses. */
-static bool expression_holds(const char **at, const char *profiles, unsigned depth)
+static bool expression_evaluate(const char **at, const char *profiles, unsigned depth)
 {
-    bool any = false, all = true, has_term = false, is_negated = false;
+    bool any_matches = false, all_match = true, has_term = false, is_negated = false;
     while (**at && **at != ')' && depth < NESTING_MAX) {
-        char sign = **at, profile[64];
+        char symbol = **at, profile[64];
         size_t bytes = strcspn(*at, " ()&|,!");
         snprintf(profile, sizeof profile, "%.*s", (int)bytes, *at);
         *at += bytes ? bytes : 1;
-        if (bytes > 0 || sign == '(') {
-            bool holds = bytes > 0 ? position_of(profile, profiles) != 0
-                                   : expression_holds(at, profiles, depth + 1);
-            all = all && holds != is_negated;
+        if (bytes > 0 || symbol == '(') {
+            bool matches = bytes > 0 ? profile_position(profile, profiles) != 0
+                                     : expression_evaluate(at, profiles, depth + 1);
+            all_match = all_match && matches != is_negated;
             has_term = true;
             is_negated = false;
-        } else if (sign == '!') {
+        } else if (symbol == '!') {
             is_negated = !is_negated;
-        } else if (sign == '|' || sign == ',') {
-            any = any || (all && has_term);
-            all = true;
+        } else if (symbol == '|' || symbol == ',') {
+            any_matches = any_matches || (all_match && has_term);
+            all_match = true;
             has_term = false;
         }
     }
     *at += **at == ')';
-    return any || (all && has_term);
+    return any_matches || (all_match && has_term);
 }
 
-bool properties_condition_holds(const struct properties *properties, const char *condition)
+bool properties_condition_matches(const struct properties *properties, const char *condition)
 {
-    return !condition[0] || expression_holds(&condition, properties->profiles, 0);
+    return !condition[0] || expression_evaluate(&condition, properties->profiles, 0);
 }
 
 bool properties_is_active(const struct properties *properties,
@@ -264,13 +265,13 @@ bool properties_is_active(const struct properties *properties,
 {
     const char *condition = document->condition;
     return (!document->file_profile[0] ||
-            position_of(document->file_profile, properties->profiles) != 0) &&
-           (!condition || expression_holds(&condition, properties->profiles, 0));
+            profile_position(document->file_profile, properties->profiles) != 0) &&
+           (!condition || expression_evaluate(&condition, properties->profiles, 0));
 }
 
 /* Sorts by key, with the effective property first: the highest rank, and then the one that was
  * loaded last. */
-static int by_key_and_rank(const void *a, const void *b)
+static int compare_by_key_and_rank(const void *a, const void *b)
 {
     const struct property *x = *(const struct property *const *)a,
                           *y = *(const struct property *const *)b;
@@ -294,11 +295,11 @@ void properties_select(struct properties *properties)
             continue;
         properties->rows[i].rank =
             document->rank +
-            position_of(document->file_profile, properties->profiles) * RANK_PROFILE;
+            profile_position(document->file_profile, properties->profiles) * RANK_PROFILE;
         properties->rows[i].root = document->root;
         active[count++] = &properties->rows[i];
     }
-    qsort((void *)active, count, sizeof(void *), by_key_and_rank);
+    qsort((void *)active, count, sizeof(void *), compare_by_key_and_rank);
     free((void *)properties->active);
     properties->active = active;
     properties->active_count = 0;
@@ -309,35 +310,35 @@ void properties_select(struct properties *properties)
 
 /* Adds each profile once, followed by the members of its group. */
 static void profiles_expand(const struct properties *properties, const char *list,
-                            char all[PROFILES_BYTES], unsigned depth)
+                            char expanded[PROFILES_BYTES], unsigned depth)
 {
-    char word[64], name[NAME_MAX_BYTES], value[PROPERTY_VALUE_BYTES];
-    while (depth < NESTING_MAX && text_list_next(&list, word, sizeof word)) {
-        size_t used = strlen(all);
-        if (position_of(word, all) != 0 || used + strlen(word) + 2 > PROFILES_BYTES)
+    char profile[64], name[NAME_MAX_BYTES], value[PROPERTY_VALUE_BYTES];
+    while (depth < NESTING_MAX && text_list_next(&list, profile, sizeof profile)) {
+        size_t used = strlen(expanded);
+        if (profile_position(profile, expanded) != 0 || used + strlen(profile) + 2 > PROFILES_BYTES)
             continue;
-        snprintf(all + used, PROFILES_BYTES - used, "%s%s", used ? "," : "", word);
-        snprintf(name, sizeof name, "spring.profiles.group.%s", word);
+        snprintf(expanded + used, PROFILES_BYTES - used, "%s%s", used ? "," : "", profile);
+        snprintf(name, sizeof name, "spring.profiles.group.%s", profile);
         profiles_expand(properties,
-                        properties_value(properties, properties_find(properties, name), value), all,
-                        depth + 1);
+                        properties_value(properties, properties_find(properties, name), value),
+                        expanded, depth + 1);
     }
 }
 
 void properties_activate(struct properties *properties, const char *profiles)
 {
-    char all[PROFILES_BYTES] = "", value[PROPERTY_VALUE_BYTES];
+    char expanded[PROFILES_BYTES] = "", value[PROPERTY_VALUE_BYTES];
     text_add(&TEXT_CLEARED(properties->profiles), profiles);
     properties_select(properties);
     /* Unlike other lists, the includes of all sources accumulate. */
     for (uint32_t i = properties->count; i-- > 0;) {
-        const struct property *row = &properties->rows[i];
-        if (import_has_word(row->key, "springprofilesinclude") &&
-            properties_is_active(properties, &properties->documents[row->document]))
-            profiles_expand(properties, properties_value(properties, row, value), all, 0);
+        const struct property *property = &properties->rows[i];
+        if (import_has_word(property->key, "springprofilesinclude") &&
+            properties_is_active(properties, &properties->documents[property->document]))
+            profiles_expand(properties, properties_value(properties, property, value), expanded, 0);
     }
-    profiles_expand(properties, profiles[0] || all[0] ? profiles : "default", all, 0);
-    memcpy(properties->profiles, all, sizeof all);
+    profiles_expand(properties, profiles[0] || expanded[0] ? profiles : "default", expanded, 0);
+    memcpy(properties->profiles, expanded, sizeof expanded);
     properties_select(properties);
 }
 
@@ -359,36 +360,36 @@ bool properties_have_profile(const struct properties *properties, const char *pr
 
 /* --- values --- */
 
-static int by_key(const void *key, const void *row)
+static int compare_by_key(const void *key, const void *element)
 {
-    return strcmp(key, (*(const struct property *const *)row)->key);
+    return strcmp(key, (*(const struct property *const *)element)->key);
 }
 
-static const struct property *find(const struct properties *properties, const char *name,
-                                   size_t bytes)
+static const struct property *property_lookup(const struct properties *properties, const char *name,
+                                              size_t bytes)
 {
     char key[NAME_MAX_BYTES];
-    key_of(name, bytes, key);
+    key_normalize(name, bytes, key);
     const struct property *const *found =
         properties->active_count == 0
             ? NULL
             : (const struct property *const *)bsearch(key, (const void *)properties->active,
                                                       properties->active_count, sizeof(void *),
-                                                      by_key);
+                                                      compare_by_key);
     return found ? *found : NULL;
 }
 
 const struct property *properties_find(const struct properties *properties, const char *name)
 {
-    return find(properties, name, strlen(name));
+    return property_lookup(properties, name, strlen(name));
 }
 
-static void resolve(const struct properties *properties, const char *at, const char *end,
-                    unsigned *lookups, struct text *to)
+static void placeholders_resolve(const struct properties *properties, const char *at,
+                                 const char *end, unsigned *lookups, struct text *out)
 {
-    while (at < end && !to->cut) {
+    while (at < end && !out->cut) {
         if (at[0] != '$' || at[1] != '{' || ++*lookups > LOOKUPS_MAX) {
-            text_add_char(to, *at++);
+            text_add_char(out, *at++);
             continue;
         }
         const char *close = at + 2, *colon = NULL;
@@ -397,16 +398,17 @@ static void resolve(const struct properties *properties, const char *at, const c
             colon = !colon && *close == ':' ? close : colon;
         }
         const struct property *found =
-            find(properties, at + 2, (size_t)((colon ? colon : close) - at - 2));
+            property_lookup(properties, at + 2, (size_t)((colon ? colon : close) - at - 2));
         /* Under relaxed binding, `url: ${URL}` would refer to itself. An empty variable counts
          * as unset. */
         if (found && found->value[0] &&
             (at < found->value || at >= found->value + strlen(found->value)))
-            resolve(properties, found->value, found->value + strlen(found->value), lookups, to);
+            placeholders_resolve(properties, found->value, found->value + strlen(found->value),
+                                 lookups, out);
         else if (colon)
-            resolve(properties, colon + 1, close, lookups, to);
+            placeholders_resolve(properties, colon + 1, close, lookups, out);
         else
-            text_add(to, "${}");
+            text_add(out, "${}");
         at = close + 1;
     }
 }
@@ -418,8 +420,8 @@ const char *properties_value(const struct properties *properties, const struct p
     unsigned lookups = 0;
     text_clear(&text);
     if (property)
-        resolve(properties, property->value, property->value + strlen(property->value), &lookups,
-                &text);
+        placeholders_resolve(properties, property->value, property->value + strlen(property->value),
+                             &lookups, &text);
     return value;
 }
 
@@ -439,7 +441,7 @@ void properties_free(struct properties *properties)
     free((void *)properties->active);
 }
 
-bool spring_duration(const char *value, uint64_t *duration_ns)
+bool spring_duration_parse(const char *value, uint64_t *duration_ns)
 {
     static const struct {
         const char *suffix;
@@ -470,10 +472,10 @@ const struct property *properties_find_pool_setting(const struct properties *pro
 {
     static const char *const levels[] = {"", ".hikari", ".configuration"};
     const struct property *property = NULL;
-    char own[256];
+    char full_name[256];
     for (size_t i = 0; !property && i < sizeof levels / sizeof *levels; i++) {
-        text_printf(&TEXT_CLEARED(own), "%s%s%s", prefix, levels[i], strrchr(name, '.'));
-        property = properties_find(properties, own);
+        text_printf(&TEXT_CLEARED(full_name), "%s%s%s", prefix, levels[i], strrchr(name, '.'));
+        property = properties_find(properties, full_name);
     }
     return property;
 }

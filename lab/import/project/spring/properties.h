@@ -66,7 +66,7 @@ void properties_select(struct properties *properties);
 bool properties_is_active(const struct properties *properties,
                           const struct property_document *document);
 /* Evaluates a profile condition, such as that of @Profile. An empty condition always matches. */
-bool properties_condition_holds(const struct properties *properties, const char *condition);
+bool properties_condition_matches(const struct properties *properties, const char *condition);
 /* Ranks the documents from `first` on just above the document that imports them. */
 void properties_nest(struct properties *properties, uint32_t first, uint32_t importer);
 /* Returns true if any file or document is specific to this profile. */
@@ -84,7 +84,7 @@ void properties_free(struct properties *properties);
 
 /* Parses 2000, 2s or PT2S, where a plain number is in milliseconds.  Returns false for anything
  * else. */
-bool spring_duration(const char *value, uint64_t *duration_ns);
+bool spring_duration_parse(const char *value, uint64_t *duration_ns);
 
 /* Records the property that sets the timeout of calls to `target`, and how its value is written. */
 void spring_timeout_key_add(struct import *import, const char *target, struct source_line source,

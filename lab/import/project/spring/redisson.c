@@ -11,8 +11,8 @@ bool uses_redisson(const struct compose_service *service)
     return (spring_feature(service, FEATURE_REDISSON).file && !has_template) ||
            ((spring_depends_on(service, "redisson-spring") ||
              spring_feature(service, FEATURE_REDISSON_FACTORY).file) &&
-            !spring_feature(service, FEATURE_OWN_LETTUCE).file &&
-            !spring_feature(service, FEATURE_OWN_JEDIS).file);
+            !spring_feature(service, FEATURE_CUSTOM_LETTUCE).file &&
+            !spring_feature(service, FEATURE_CUSTOM_JEDIS).file);
 }
 
 /* Returns false unless the text starts with a count that the simulator accepts. */
@@ -26,7 +26,7 @@ static bool count_parse(const char *text, uint32_t *count)
     return true;
 }
 
-static bool code_count(struct source_line source, uint32_t *count)
+static bool retries_read_from_code(struct source_line source, uint32_t *count)
 {
     char *text = source.file ? source_code_read(source.file) : NULL;
     const char *call = text ? strstr(text, REDISSON_RETRIES_SETTER) : NULL;
@@ -59,7 +59,7 @@ void redisson_retries_find(struct compose *compose, const struct compose_service
     bool has_version = false;
     uint32_t count = default_retries(&service->spring->app, &has_version);
     struct source_line origin = spring_feature(service, FEATURE_REDISSON_RETRIES);
-    bool is_known = code_count(origin, &count);
+    bool is_known = retries_read_from_code(origin, &count);
     for (uint32_t i = 0; !is_known && i < properties->active_count; i++) {
         const struct property *property = properties->active[i];
         char value[PROPERTY_VALUE_BYTES];
@@ -77,8 +77,8 @@ void redisson_retries_find(struct compose *compose, const struct compose_service
     fact->basis = is_known ? BASIS_READ : has_version ? BASIS_DEFAULT : BASIS_ASSUMED;
 }
 
-void redisson_read_mode_take(struct compose *compose, const struct compose_service *service,
-                             struct given *given)
+void redisson_read_mode_import(struct compose *compose, const struct compose_service *service,
+                               struct component_settings *settings)
 {
     struct import *import = compose->import;
     const struct properties *properties = &service->spring->properties;
@@ -93,11 +93,11 @@ void redisson_read_mode_take(struct compose *compose, const struct compose_servi
             properties_value(properties, properties->active[i], mode);
             source = properties->active[i]->source;
         }
-    if (mode[0] && given_try(given, "readMode", mode)) {
+    if (mode[0] && component_settings_try(settings, "readMode", mode)) {
         import_fact(import, "readMode", NULL, source, "Redisson readMode: %s", mode);
         return;
     }
-    given_try(given, "readMode", "slave");
+    component_settings_try(settings, "readMode", "slave");
     import_fact(import, "readMode", NULL, source.file ? source : service->source, "%s",
                 tr(import->language, "Redisson reads from replicas by default",
                    "Redisson은 기본으로 레플리카에서 읽음"))

@@ -13,7 +13,7 @@ bool uses_redisson(const struct compose_service *service);
 void redisson_retries_find(struct compose *compose, const struct compose_service *service,
                            struct source_line source);
 /* Adds readMode, for an app that reaches Redis through Sentinels or a cluster. */
-void redisson_read_mode_take(struct compose *compose, const struct compose_service *service,
-                             struct given *given);
+void redisson_read_mode_import(struct compose *compose, const struct compose_service *service,
+                               struct component_settings *settings);
 
 #endif

@@ -27,8 +27,8 @@ static const struct {
     {"spring.lifecycle.timeout-per-shutdown-phase", "shutdown_timeout", ALWAYS, true},
     {"spring.cache.redis.time-to-live", "cache_ttl", WITH_CACHE, true}};
 
-void runtime_unusable_note(struct compose *compose, const struct property *property,
-                           const char *value, const char *key, const char *target)
+void runtime_report_unusable(struct compose *compose, const struct property *property,
+                             const char *value, const char *key, const char *target)
 {
     char reason[300];
     snprintf(reason, sizeof reason,
@@ -47,18 +47,18 @@ void runtime_unusable_note(struct compose *compose, const struct property *prope
 }
 
 /* Only a value that the simulator has accepted is shown, so it is a number or a keyword. */
-void runtime_setting_take(struct compose *compose, const struct compose_service *service,
-                          struct given *given, const struct property *property,
-                          const char *parameter, bool is_duration)
+void runtime_property_apply(struct compose *compose, const struct compose_service *service,
+                            struct component_settings *settings, const struct property *property,
+                            const char *parameter, bool is_duration)
 {
-    char value[PROPERTY_VALUE_BYTES], words[48] = "";
+    char value[PROPERTY_VALUE_BYTES], duration_text[48] = "";
     uint64_t duration_ns;
     properties_value(&service->spring->properties, property, value);
     bool has_unit = value[strspn(value, "0123456789")] != 0;
-    if ((is_duration || has_unit) && spring_duration(value, &duration_ns))
-        value_add_exact(&TEXT(words), duration_ns, UNIT_DURATION, NULL);
-    if (!given_try(given, parameter, words[0] ? words : value)) {
-        runtime_unusable_note(compose, property, value, parameter, NULL);
+    if ((is_duration || has_unit) && spring_duration_parse(value, &duration_ns))
+        value_add_exact(&TEXT(duration_text), duration_ns, UNIT_DURATION, NULL);
+    if (!component_settings_try(settings, parameter, duration_text[0] ? duration_text : value)) {
+        runtime_report_unusable(compose, property, value, parameter, NULL);
         return;
     }
     compose_variable(service, property->name);
@@ -67,36 +67,37 @@ void runtime_setting_take(struct compose *compose, const struct compose_service 
 }
 
 /* PostgreSQL's driver takes these timeouts in seconds, and the others in milliseconds. */
-static void driver_take(struct compose *compose, const struct compose_service *service,
-                        struct given *given, const char *name, bool is_postgres)
+static void driver_timeout_import(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings, const char *name,
+                                  bool is_postgres)
 {
     const struct properties *properties = &service->spring->properties;
     for (uint32_t i = 0; i < properties->active_count; i++) {
         const struct property *property = properties->active[i];
-        char value[PROPERTY_VALUE_BYTES], words[48];
+        char value[PROPERTY_VALUE_BYTES], duration_text[48];
         const char *at = strstr(properties_value(properties, property, value), name),
-                   *own = strrchr(property->name, '.');
+                   *last_dot = strrchr(property->name, '.');
         bool in_url = at && at[strlen(name)] == '=' && strncmp(value, "jdbc:", 5) == 0;
-        if (!in_url && !(own && strstr(property->key, "datasourceproperties") &&
-                         text_same_letters(own + 1, name)))
+        if (!in_url && !(last_dot && strstr(property->key, "datasourceproperties") &&
+                         text_same_letters(last_dot + 1, name)))
             continue;
         unsigned long number = strtoul(in_url ? at + strlen(name) + 1 : value, NULL, 10);
-        snprintf(words, sizeof words, "%lu%s", number, is_postgres ? "s" : "ms");
-        if (given_try(given, name, words))
+        snprintf(duration_text, sizeof duration_text, "%lu%s", number, is_postgres ? "s" : "ms");
+        if (component_settings_try(settings, name, duration_text))
             import_fact(compose->import, name, NULL, property->source, "%s=%lu", name, number);
     }
 }
 
 /* Only the source code says which calls a Resilience4j instance wraps, so the user has to opt in.
  */
-static void breaker_offer(struct compose *compose, const struct compose_service *service,
-                          const char *name)
+static void circuit_breaker_suggest(struct compose *compose, const struct compose_service *service,
+                                    const char *name)
 {
     const struct properties *properties = &service->spring->properties;
-    struct given given = compose_given(compose, KIND_SERVER);
+    struct component_settings settings = compose_settings_init(compose, KIND_SERVER);
     struct source_line source = {0};
-    char value[PROPERTY_VALUE_BYTES], words[500];
-    struct text command = TEXT_CLEARED(words);
+    char value[PROPERTY_VALUE_BYTES], assignments[500];
+    struct text command = TEXT_CLEARED(assignments);
     for (uint32_t i = 0; i < properties->active_count; i++) {
         const struct property *property = properties->active[i];
         const char *key = strrchr(property->name, '.');
@@ -104,17 +105,20 @@ static void breaker_offer(struct compose *compose, const struct compose_service 
             strstr(property->key, "timelimiter"))
             continue;
         source = source.file ? source : property->source;
-        given_try(&given, "breaker", strstr(property->key, "circuitbreaker") ? "yes" : "");
+        component_settings_try(&settings, "breaker",
+                               strstr(property->key, "circuitbreaker") ? "yes" : "");
         properties_value(properties, property, value);
         if (strstr(property->key, "ratethreshold") && strlen(value) < 8 && !strchr(value, '%'))
             memcpy(value + strlen(value), "%", 2);
-        given_try(&given, key + 1, value);
+        component_settings_try(&settings, key + 1, value);
     }
-    for (uint32_t i = 0; i < given.values.count; i++)
-        if (variables_find(&given.values, given.values.rows[i].name) == given.values.rows[i].value)
-            text_printf(&command, " %s=%s", given.values.rows[i].name, given.values.rows[i].value);
+    for (uint32_t i = 0; i < settings.values.count; i++)
+        if (variables_find(&settings.values, settings.values.rows[i].name) ==
+            settings.values.rows[i].value)
+            text_printf(&command, " %s=%s", settings.values.rows[i].name,
+                        settings.values.rows[i].value);
     if (source.file && command.used > 0 && !command.cut) {
-        import_fact(compose->import, FACT_CORRECTION, NULL, source, "set %s%s", name, words);
+        import_fact(compose->import, FACT_CORRECTION, NULL, source, "set %s%s", name, assignments);
         import_assume_setting(
             compose->import, "breaker",
             TR("breaker=no: Resilience4j (%s:%u) is not simulated for the calls from %s, "
@@ -123,16 +127,17 @@ static void breaker_offer(struct compose *compose, const struct compose_service 
                "대상은 코드를 봐야 알 수 있습니다."),
             import_short_path(compose->import, source.file), source.line, name);
     }
-    variables_free(&given.values);
+    variables_free(&settings.values);
 }
 
-static void shutdown_default_take(struct compose *compose, const struct compose_service *service,
-                                  struct given *given)
+static void shutdown_default_apply(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings)
 {
     const struct spring *spring = service->spring;
-    if (spring->version < 304 || service->works || variables_find(&given->values, "shutdown"))
+    if (spring->version < 304 || service->is_worker ||
+        variables_find(&settings->values, "shutdown"))
         return;
-    given_try(given, "shutdown", "graceful");
+    component_settings_try(settings, "shutdown", "graceful");
     import_fact(compose->import, "shutdown", NULL,
                 (struct source_line){spring->version_file, spring->version_line},
                 TR("the shutdown is graceful by default since Spring Boot 3.4",
@@ -140,12 +145,13 @@ static void shutdown_default_take(struct compose *compose, const struct compose_
         ->basis = BASIS_DEFAULT;
 }
 
-static void datasource_take(struct compose *compose, const struct compose_service *service,
-                            struct given *given, const struct compose_service *database)
+static void datasource_import(struct compose *compose, const struct compose_service *service,
+                              struct component_settings *settings,
+                              const struct compose_service *database)
 {
     char value[PROPERTY_VALUE_BYTES];
-    bool is_postgres = database->part == PART_POSTGRES || database->part == PART_BOUNCER;
-    spring_pool_take(compose, service, given);
+    bool is_postgres = database->type == PART_POSTGRES || database->type == PART_BOUNCER;
+    spring_pool_import(compose, service, settings);
     for (uint32_t i = 0; spring_has_sources(service) &&
                          !spring_feature(service, FEATURE_SQL).file && i < compose->service_count;
          i++)
@@ -165,18 +171,19 @@ static void datasource_take(struct compose *compose, const struct compose_servic
                "%s의 커넥션 풀은 HikariCP가 아니지만 HikariCP처럼 동작한다고 가정합니다."),
             service->name);
     }
-    driver_take(compose, service, given, "socketTimeout", is_postgres);
-    driver_take(compose, service, given, "connectTimeout", is_postgres);
+    driver_timeout_import(compose, service, settings, "socketTimeout", is_postgres);
+    driver_timeout_import(compose, service, settings, "connectTimeout", is_postgres);
     if (spring_feature(service, FEATURE_ROW_LOCK).file)
         import_fact(compose->import, FACT_ROW_LOCK, NULL, spring_feature(service, FEATURE_ROW_LOCK),
                     "PESSIMISTIC_WRITE");
 }
 
 /* Each request gets a virtual thread, so only Tomcat's limit on connections bounds them. */
-static void virtual_threads_take(struct compose *compose, const struct compose_service *service,
-                                 struct given *given, const struct property *enabled)
+static void virtual_threads_apply(struct compose *compose, const struct compose_service *service,
+                                  struct component_settings *settings,
+                                  const struct property *enabled)
 {
-    const char *connections = variables_find(&given->values, "maxConnections");
+    const char *connections = variables_find(&settings->values, "maxConnections");
     const struct bypass bypass = {
         enabled->source,
         TR("With virtual threads, Tomcat has no thread pool and no queue, so this key limits "
@@ -187,31 +194,33 @@ static void virtual_threads_take(struct compose *compose, const struct compose_s
            "벌크헤드나 server.tomcat.max-connections로 동시 요청 수 제한")};
     char threads[32];
     snprintf(threads, sizeof threads, "%s", connections ? connections : "8192");
-    if (!given_try(given, "maxThreads", threads))
-        given_try(given, "maxThreads", "8192");
-    boot_setting_bypass(compose, service, "server.tomcat.threads.max", "maxThreads", bypass);
-    boot_setting_bypass(compose, service, "server.tomcat.threads.max-queue-capacity", NULL, bypass);
+    if (!component_settings_try(settings, "maxThreads", threads))
+        component_settings_try(settings, "maxThreads", "8192");
+    boot_setting_mark_bypassed(compose, service, "server.tomcat.threads.max", "maxThreads", bypass);
+    boot_setting_mark_bypassed(compose, service, "server.tomcat.threads.max-queue-capacity", NULL,
+                               bypass);
 }
 
-static void stack_take(struct compose *compose, const struct compose_service *service,
-                       struct given *given, bool is_reactive)
+static void stack_import(struct compose *compose, const struct compose_service *service,
+                         struct component_settings *settings, bool is_reactive)
 {
     const struct source_line *features = service->spring->app.features;
-    if (is_reactive || service->works || !features[FEATURE_STOMP].file) {
-        given_try(given, "stack", is_reactive ? "webflux" : "tomcat");
+    if (is_reactive || service->is_worker || !features[FEATURE_STOMP].file) {
+        component_settings_try(settings, "stack", is_reactive ? "webflux" : "tomcat");
         return;
     }
-    given_try(given, "stack", "stomp");
+    component_settings_try(settings, "stack", "stomp");
     import_fact(compose->import, "stack", NULL, features[FEATURE_STOMP], "%s",
                 "@EnableWebSocketMessageBroker");
-    if (features[FEATURE_STOMP_INBOUND].file && features[FEATURE_OWN_POOL].file)
+    if (features[FEATURE_STOMP_INBOUND].file && features[FEATURE_CUSTOM_POOL].file)
         import_unknown_fact(
             compose->import, "inbound_threads", NULL, features[FEATURE_STOMP_INBOUND],
             TR("the code may size this pool", "코드에서 풀 크기를 지정했을 수 있음"));
 }
 
-static void spring_take(struct compose *compose, const struct compose_service *service,
-                        struct given *given, const struct runtime_needs *needs)
+static void spring_settings_import(struct compose *compose, const struct compose_service *service,
+                                   struct component_settings *settings,
+                                   const struct runtime_needs *needs)
 {
     const struct properties *properties = &service->spring->properties;
     char value[PROPERTY_VALUE_BYTES];
@@ -224,7 +233,7 @@ static void spring_take(struct compose *compose, const struct compose_service *s
         boot_setting_find(compose, service, "spring.threads.virtual.enabled", NULL, NULL);
     bool has_virtual_threads =
         strcmp(properties_value(properties, virtual_threads, value), "true") == 0;
-    stack_take(compose, service, given, is_reactive);
+    stack_import(compose, service, settings, is_reactive);
     import_fact(compose->import, FACT_RUNTIME, NULL, service->source, "spring");
     import_flag(compose->import, FACT_SPRING);
     if (compose_lacks_endpoints(compose, service))
@@ -234,43 +243,43 @@ static void spring_take(struct compose *compose, const struct compose_service *s
     boot_facts_add(compose, service);
     jvm_variables_check(compose, service);
     if (needs->database)
-        datasource_take(compose, service, given, needs->database);
+        datasource_import(compose, service, settings, needs->database);
     for (size_t i = 0; i < sizeof spring_settings / sizeof *spring_settings; i++) {
         const char *name = spring_settings[i].name, *parameter = spring_settings[i].parameter;
         const struct property *property =
-            (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->works)
+            (spring_settings[i].needs == WITH_CACHE ? needs->has_cache : !service->is_worker)
                 ? boot_setting_find(compose, service, name, parameter, NULL)
                 : NULL;
         if (property && !(has_virtual_threads && strcmp(parameter, "maxThreads") == 0))
-            runtime_setting_take(compose, service, given, property, parameter,
-                                 spring_settings[i].is_duration);
+            runtime_property_apply(compose, service, settings, property, parameter,
+                                   spring_settings[i].is_duration);
     }
-    shutdown_default_take(compose, service, given);
+    shutdown_default_apply(compose, service, settings);
     if (!is_reactive && (spring_depends_on(service, "starter-undertow|starter-jetty") ||
                          (spring_depends_on(service, "webflux") &&
                           !spring_depends_on(service, SPRING_SERVLET_STARTERS))))
         import_unknown_fact(compose->import, "maxThreads", NULL, service->source,
                             TR("the app may not run on Tomcat", "Tomcat이 아닐 수 있음"));
-    if (has_virtual_threads && !is_reactive && !service->works)
-        virtual_threads_take(compose, service, given, virtual_threads);
-    source_transaction_facts(compose, service);
-    breaker_offer(compose, service, compose->import->component);
+    if (has_virtual_threads && !is_reactive && !service->is_worker)
+        virtual_threads_apply(compose, service, settings, virtual_threads);
+    source_transaction_facts_add(compose, service);
+    circuit_breaker_suggest(compose, service, compose->import->component);
 }
 
-void runtime_take(struct compose *compose, const struct compose_service *service,
-                  struct given *given, const struct runtime_needs *needs)
+void runtime_settings_import(struct compose *compose, const struct compose_service *service,
+                             struct component_settings *settings, const struct runtime_needs *needs)
 {
     if (needs->has_cache) {
-        given_try(given, "cache_ttl", "30s");
-        given_try(given, "cold", "10%");
+        component_settings_try(settings, "cache_ttl", "30s");
+        component_settings_try(settings, "cold", "10%");
     }
     if (service->spring)
-        spring_take(compose, service, given, needs);
-    else if (service->part == PART_SERVER && !service->works && !service->background)
-        app_server_take(compose, service, given);
-    if (strcmp(service->name, EXTERNAL_API) == 0 && service->is_outside) {
-        given_try(given, "service", "0.01ms");
-        given_try(given, "external", "50ms");
-        given_try(given, "maxThreads", "10000");
+        spring_settings_import(compose, service, settings, needs);
+    else if (service->type == PART_SERVER && !service->is_worker && !service->background)
+        app_server_import_settings(compose, service, settings);
+    if (strcmp(service->name, EXTERNAL_API) == 0 && service->is_external) {
+        component_settings_try(settings, "service", "0.01ms");
+        component_settings_try(settings, "external", "50ms");
+        component_settings_try(settings, "maxThreads", "10000");
     }
 }

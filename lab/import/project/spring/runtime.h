@@ -18,14 +18,15 @@ struct runtime_needs {
     bool has_cache;
 };
 
-void runtime_take(struct compose *compose, const struct compose_service *service,
-                  struct given *given, const struct runtime_needs *needs);
+void runtime_settings_import(struct compose *compose, const struct compose_service *service,
+                             struct component_settings *settings,
+                             const struct runtime_needs *needs);
 /* Sets a parameter from a Spring property's value, or notes why the value is unusable. */
-void runtime_setting_take(struct compose *compose, const struct compose_service *service,
-                          struct given *given, const struct property *property,
-                          const char *parameter, bool is_duration);
+void runtime_property_apply(struct compose *compose, const struct compose_service *service,
+                            struct component_settings *settings, const struct property *property,
+                            const char *parameter, bool is_duration);
 /* Records that the property's value is unusable, so the fact `key` is unknown. */
-void runtime_unusable_note(struct compose *compose, const struct property *property,
-                           const char *value, const char *key, const char *target);
+void runtime_report_unusable(struct compose *compose, const struct property *property,
+                             const char *value, const char *key, const char *target);
 
 #endif

@@ -22,7 +22,7 @@ unsigned mentions_count(const struct compose_service *service, enum spring_featu
 }
 
 /* Reads a literal such as Duration.ofSeconds(3) from the call of a timeout's setter. */
-static bool literal_timeout(struct source_line source, uint64_t *timeout_ns)
+static bool literal_timeout_parse(struct source_line source, uint64_t *timeout_ns)
 {
     char *text = source_code_read(source.file), call[128] = "", *end;
     const char *rest = text, *line = NULL;
@@ -50,8 +50,8 @@ static bool literal_timeout(struct source_line source, uint64_t *timeout_ns)
             (is_millis || import_has(call, "ofSeconds|.SECONDS|minutes")));
 }
 
-uint64_t property_timeout_take(struct compose *compose, const struct compose_service *service,
-                               const char *target, const char *names)
+uint64_t property_timeout_import(struct compose *compose, const struct compose_service *service,
+                                 const char *target, const char *names)
 {
     char name[128], value[PROPERTY_VALUE_BYTES];
     uint64_t timeout_ns = 0;
@@ -60,9 +60,9 @@ uint64_t property_timeout_take(struct compose *compose, const struct compose_ser
             boot_setting_find(compose, service, name, FACT_TIMEOUT, target);
         if (!property)
             continue;
-        if (!spring_duration(properties_value(&service->spring->properties, property, value),
-                             &timeout_ns)) {
-            runtime_unusable_note(compose, property, value, FACT_TIMEOUT, target);
+        if (!spring_duration_parse(properties_value(&service->spring->properties, property, value),
+                                   &timeout_ns)) {
+            runtime_report_unusable(compose, property, value, FACT_TIMEOUT, target);
             continue;
         }
         compose_variable(service, property->name);
@@ -73,22 +73,22 @@ uint64_t property_timeout_take(struct compose *compose, const struct compose_ser
     return timeout_ns;
 }
 
-uint64_t code_timeout_take(struct compose *compose, const struct compose_service *service,
-                           const char *target, struct source_line source, const char *words)
+uint64_t code_timeout_import(struct compose *compose, const struct compose_service *service,
+                             const char *target, struct source_line source, const char *words)
 {
     const struct properties *properties = &service->spring->properties;
     char value[PROPERTY_VALUE_BYTES] = "";
     uint64_t timeout_ns = 0;
-    bool is_literal = literal_timeout(source, &timeout_ns), is_known = is_literal;
+    bool is_literal = literal_timeout_parse(source, &timeout_ns), is_known = is_literal;
     const struct property *origin = NULL;
-    unsigned candidates = 0;
+    unsigned candidate_count = 0;
     for (uint32_t i = 0; !is_literal && i < properties->active_count; i++)
         if (import_has(properties->active[i]->key, words)) {
             origin = properties->active[i];
-            candidates++;
+            candidate_count++;
         }
-    if (candidates == 1 &&
-        spring_duration(properties_value(properties, origin, value), &timeout_ns)) {
+    if (candidate_count == 1 &&
+        spring_duration_parse(properties_value(properties, origin, value), &timeout_ns)) {
         is_known = true;
         import_assume(compose->import,
                       TR("The timeout set at %s:%u is assumed to come from %s.",
@@ -111,8 +111,9 @@ uint64_t code_timeout_take(struct compose *compose, const struct compose_service
 
 /* --- Redis --- */
 
-static uint64_t default_take(struct compose *compose, const char *target, struct source_line source,
-                             const char *key, const char *client, unsigned seconds)
+static uint64_t default_timeout_record(struct compose *compose, const char *target,
+                                       struct source_line source, const char *key,
+                                       const char *client, unsigned seconds)
 {
     char text[200];
     TEXT_TEMPLATE(
@@ -125,22 +126,23 @@ static uint64_t default_take(struct compose *compose, const char *target, struct
 }
 
 /* Spring Boot applies its properties only to its own connection factory. */
-static uint64_t factory_timeout(struct compose *compose, const struct compose_service *service,
-                                const char *target, enum spring_feature feature)
+static uint64_t factory_timeout_import(struct compose *compose,
+                                       const struct compose_service *service, const char *target,
+                                       enum spring_feature feature)
 {
     const struct source_line factory = spring_feature(service, feature);
     const struct mentions *mentions = &service->spring->app.mentions;
-    const bool is_jedis = feature == FEATURE_OWN_JEDIS;
+    const bool is_jedis = feature == FEATURE_CUSTOM_JEDIS;
     const char *name = is_jedis ? "JedisConnectionFactory" : "LettuceConnectionFactory",
                *key = is_jedis ? "JedisClientConfiguration.readTimeout"
                                : "LettuceClientConfiguration.commandTimeout";
-    char detail[200], remedy[200];
+    char detail[200], fix[200];
     bool is_certain = true;
     snprintf(detail, sizeof detail,
              TR("The app builds its own %s, which does not read this key.",
                 "앱이 직접 만든 %s는 이 키를 읽지 않습니다."),
              name);
-    snprintf(remedy, sizeof remedy, TR("Pass the value to %s", "값을 %s에 전달"), key);
+    snprintf(fix, sizeof fix, TR("Pass the value to %s", "값을 %s에 전달"), key);
     for (uint32_t i = 0; i < mentions->count; i++) {
         char *code = mentions->rows[i].feature == feature
                          ? source_code_read(mentions->rows[i].source.file)
@@ -149,11 +151,11 @@ static uint64_t factory_timeout(struct compose *compose, const struct compose_se
                                                  "TimeoutOptions");
         free(code);
     }
-    const struct bypass bypass = {factory, detail, remedy};
+    const struct bypass bypass = {factory, detail, fix};
     is_certain =
         is_certain &&
-        boot_setting_bypass(compose, service, "spring.data.redis.timeout", target, bypass) &&
-        boot_setting_bypass(compose, service, "spring.redis.timeout", target, bypass);
+        boot_setting_mark_bypassed(compose, service, "spring.data.redis.timeout", target, bypass) &&
+        boot_setting_mark_bypassed(compose, service, "spring.redis.timeout", target, bypass);
     spring_timeout_key_add(compose->import, target, factory, key);
     struct fact *fact =
         import_fact(compose->import, FACT_TIMEOUT, target, factory,
@@ -167,16 +169,17 @@ static uint64_t factory_timeout(struct compose *compose, const struct compose_se
     return (is_jedis ? 2 : 60) * SECOND_NS;
 }
 
-static uint64_t redis_code_timeout(struct compose *compose, const struct compose_service *service,
-                                   const char *target, enum spring_feature feature)
+static uint64_t redis_code_timeout_import(struct compose *compose,
+                                          const struct compose_service *service, const char *target,
+                                          enum spring_feature feature)
 {
     const struct source_line source = spring_feature(service, feature);
-    uint64_t timeout_ns = code_timeout_take(compose, service, target, source,
-                                            "redistimeout|commandtimeout|redissontimeout");
+    uint64_t timeout_ns = code_timeout_import(compose, service, target, source,
+                                              "redistimeout|commandtimeout|redissontimeout");
     if (mentions_count(service, feature, NULL) > 1 ||
         (feature == FEATURE_REDIS_TIMEOUT &&
-         mentions_count(service, FEATURE_OWN_LETTUCE, NULL) >
-             mentions_count(service, FEATURE_OWN_LETTUCE, source.file)))
+         mentions_count(service, FEATURE_CUSTOM_LETTUCE, NULL) >
+             mentions_count(service, FEATURE_CUSTOM_LETTUCE, source.file)))
         import_unknown_fact(compose->import, FACT_TIMEOUT, target, source,
                             TR("this timeout may not apply to every Redis client of the app",
                                "이 타임아웃이 앱의 모든 Redis 클라이언트에 적용되는지 알 수 없음"));
@@ -188,51 +191,53 @@ static uint64_t redis_code_timeout(struct compose *compose, const struct compose
     return timeout_ns ? timeout_ns : SECOND_NS;
 }
 
-static uint64_t redis_timeout(struct compose *compose, const struct compose_service *service,
-                              const char *target, struct source_line source)
+static uint64_t redis_timeout_import(struct compose *compose, const struct compose_service *service,
+                                     const char *target, struct source_line source)
 {
     const struct spring *spring = service->spring;
     const bool is_redisson = uses_redisson(service);
-    const struct source_line own_redisson = spring_feature(service, FEATURE_OWN_REDISSON);
+    const struct source_line custom_redisson = spring_feature(service, FEATURE_CUSTOM_REDISSON);
     bool is_boot2 = spring->version != 0
                         ? spring->version < 300
                         : properties_find(&spring->properties, "spring.redis.host") &&
                               !properties_find(&spring->properties, "spring.data.redis.host");
     const char *key = is_boot2 ? "spring.redis.timeout" : "spring.data.redis.timeout";
     const struct source_line redisson_factory = spring_feature(service, FEATURE_REDISSON_FACTORY),
-                             lettuce = spring_feature(service, FEATURE_OWN_LETTUCE);
-    if (lettuce.file && (redisson_factory.file || spring_feature(service, FEATURE_OWN_JEDIS).file))
+                             lettuce = spring_feature(service, FEATURE_CUSTOM_LETTUCE);
+    if (lettuce.file &&
+        (redisson_factory.file || spring_feature(service, FEATURE_CUSTOM_JEDIS).file))
         import_unknown_fact(compose->import, FACT_TIMEOUT, target, lettuce,
                             TR("the app has connection factories of different libraries",
                                "앱에 서로 다른 라이브러리의 커넥션 팩토리가 있음"));
     if (is_redisson && spring_feature(service, FEATURE_REDISSON_TIMEOUT).file)
-        return redis_code_timeout(compose, service, target, FEATURE_REDISSON_TIMEOUT);
+        return redis_code_timeout_import(compose, service, target, FEATURE_REDISSON_TIMEOUT);
     if (!is_redisson && spring_feature(service, FEATURE_REDIS_TIMEOUT).file)
-        return redis_code_timeout(compose, service, target, FEATURE_REDIS_TIMEOUT);
-    for (enum spring_feature own = FEATURE_OWN_LETTUCE; own <= FEATURE_OWN_JEDIS; own++)
-        if (!is_redisson && spring_feature(service, own).file)
-            return factory_timeout(compose, service, target, own);
-    uint64_t timeout_ns = property_timeout_take(
+        return redis_code_timeout_import(compose, service, target, FEATURE_REDIS_TIMEOUT);
+    for (enum spring_feature feature = FEATURE_CUSTOM_LETTUCE; feature <= FEATURE_CUSTOM_JEDIS;
+         feature++)
+        if (!is_redisson && spring_feature(service, feature).file)
+            return factory_timeout_import(compose, service, target, feature);
+    uint64_t timeout_ns = property_timeout_import(
         compose, service, target,
         "singleServerConfig.timeout clusterServersConfig.timeout sentinelServersConfig.timeout");
-    if (timeout_ns == 0 && !(is_redisson && own_redisson.file))
-        timeout_ns = property_timeout_take(compose, service, target,
-                                           "spring.data.redis.timeout spring.redis.timeout");
+    if (timeout_ns == 0 && !(is_redisson && custom_redisson.file))
+        timeout_ns = property_timeout_import(compose, service, target,
+                                             "spring.data.redis.timeout spring.redis.timeout");
     if (timeout_ns != 0)
         return timeout_ns;
     if (!is_redisson)
         return spring_uses_jedis(service)
-                   ? default_take(compose, target, source, key, "Jedis", 2)
-                   : default_take(compose, target, source, key, "Lettuce", 60);
-    if (own_redisson.file || !spring_depends_on(service, "redisson-spring"))
+                   ? default_timeout_record(compose, target, source, key, "Jedis", 2)
+                   : default_timeout_record(compose, target, source, key, "Lettuce", 60);
+    if (custom_redisson.file || !spring_depends_on(service, "redisson-spring"))
         key = "Redisson timeout";
-    return default_take(compose, target, own_redisson.file ? own_redisson : source, key, "Redisson",
-                        3);
+    return default_timeout_record(compose, target, custom_redisson.file ? custom_redisson : source,
+                                  key, "Redisson", 3);
 }
 
 /* The line that makes a call is better evidence than the address in a configuration file. */
-static void redis_user_cite(struct compose *compose, const struct compose_service *service,
-                            const char *target)
+static void redis_usage_cite(struct compose *compose, const struct compose_service *service,
+                             const char *target)
 {
     const struct source_call *call = source_redis_call(compose, service);
     const struct source_line template = spring_feature(service, FEATURE_REDIS_TEMPLATE),
@@ -267,24 +272,24 @@ static void redis_user_cite(struct compose *compose, const struct compose_servic
 }
 
 uint64_t runtime_timeout_ns(struct compose *compose, const struct compose_service *service,
-                            const struct compose_service *used)
+                            const struct compose_service *target_service)
 {
-    const struct fact *address =
-        facts_find(&compose->import->facts, compose->import->component, FACT_CALL, used->address);
+    const struct fact *address = facts_find(&compose->import->facts, compose->import->component,
+                                            FACT_CALL, target_service->address);
     const struct source_line source =
         address ? (struct source_line){address->file, address->line} : service->source;
     uint64_t timeout_ns = 0;
-    if (compose_is_sql(used))
+    if (compose_is_sql(target_service))
         return NO_TIMEOUT_NS;
-    if (service->spring && used->part == PART_STORE) {
-        timeout_ns =
-            redis_timeout(compose, service, used->address,
-                          spring_key_place(service, "springdataredishost|springredishost", source));
+    if (service->spring && target_service->type == PART_STORE) {
+        timeout_ns = redis_timeout_import(
+            compose, service, target_service->address,
+            spring_key_location(service, "springdataredishost|springredishost", source));
         redisson_retries_find(compose, service, source);
-        redis_user_cite(compose, service, used->address);
-    } else if (service->spring &&
-               (used->part != PART_STAND_IN || strcmp(used->name, EXTERNAL_API) == 0)) {
-        timeout_ns = http_timeout_take(compose, service, used, source);
+        redis_usage_cite(compose, service, target_service->address);
+    } else if (service->spring && (target_service->type != PART_STAND_IN ||
+                                   strcmp(target_service->name, EXTERNAL_API) == 0)) {
+        timeout_ns = http_timeout_import(compose, service, target_service, source);
     }
     if (timeout_ns == 0)
         import_assume_setting(

@@ -4,7 +4,7 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-#define FEW_CASES 3 /* The maximum number of scenarios that one sentence names. */
+#define MAX_NAMED_SCENARIOS 3 /* The maximum number of scenarios that one sentence names. */
 
 struct subject {
     const struct model *model;
@@ -12,39 +12,40 @@ struct subject {
     const struct trial *trial;
 };
 
-static bool fill_commentary_placeholder(void *user, const char *name, struct text *to)
+static bool fill_commentary_placeholder(void *user, const char *name, struct text *out)
 {
     const struct subject *subject = user;
-    for (uint32_t i = 0; i < subject->table->place_count; i++)
-        if (strcmp(subject->table->places[i], name) == 0 && subject->trial->known_places >> i & 1) {
-            struct value value =
-                figures_round_time(metric_name_of(name).flags, subject->trial->places[i]);
-            text_add(to, fix_value(&value, subject->model->language).text);
+    for (uint32_t i = 0; i < subject->table->placeholder_count; i++)
+        if (strcmp(subject->table->placeholders[i], name) == 0 &&
+            subject->trial->known_placeholders >> i & 1) {
+            struct value value = figures_round_time(metric_name_of(name).flags,
+                                                    subject->trial->placeholder_values[i]);
+            text_add(out, fix_value(&value, subject->model->language).text);
             return true;
         }
-    text_add(to, "?");
+    text_add(out, "?");
     return true;
 }
 
-static void start_sentence(struct text *to)
+static void start_sentence(struct text *out)
 {
-    text_add(to, to->used && to->at[to->used - 1] != '\n' ? " " : "");
+    text_add(out, out->used && out->at[out->used - 1] != '\n' ? " " : "");
 }
 
-static void add_error(struct text *to, const struct subject *subject)
+static void add_error(struct text *out, const struct subject *subject)
 {
     char message[LINE_BYTES] = "";
     error_add(&TEXT(message), &subject->trial->error, subject->model->language);
     /* The advice after the semicolon is meant for a user who typed the command. */
-    text_printf(to, "%.*s.", (int)strcspn(message, ";"), message);
+    text_printf(out, "%.*s.", (int)strcspn(message, ";"), message);
 }
 
-static const char *option_why(const struct subject *subject)
+static const char *option_explanation(const struct subject *subject)
 {
     int index = change_option(&subject->trial->change);
     struct lesson_option option;
     return index >= 0 && lesson_option(flow_text(subject->model), (uint32_t)index, &option)
-               ? option.why
+               ? option.rationale
                : NULL;
 }
 
@@ -53,13 +54,13 @@ static int first_missed(const struct subject *subject)
 {
     for (uint32_t i = 0; i < subject->table->column_count; i++)
         if (subject->table->columns[i].condition && !subject->trial->measurements[i].met &&
-            subject->trial->measurements[i].state != MEASURED_LATER)
+            subject->trial->measurements[i].state != MEASURED_UNKNOWN)
             return (int)i;
     return -1;
 }
 
 /* Returns a goal's `miss`, or NULL.  Goals are the first columns, so their indexes are the same. */
-static const char *goal_miss(const struct subject *subject, uint32_t goal)
+static const char *goal_miss_text(const struct subject *subject, uint32_t goal)
 {
     const struct lesson_text *text = flow_text(subject->model);
     for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++) {
@@ -70,7 +71,7 @@ static const char *goal_miss(const struct subject *subject, uint32_t goal)
     return NULL;
 }
 
-static void add_missed_goal(struct text *to, struct subject *subject, uint32_t goal)
+static void add_missed_goal(struct text *out, struct subject *subject, uint32_t goal)
 {
     const struct lesson_text *text = flow_text(subject->model);
     const struct trial *trial = subject->trial;
@@ -81,19 +82,19 @@ static void add_missed_goal(struct text *to, struct subject *subject, uint32_t g
     struct label heading = fix_heading(subject->model, column);
     if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
         heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
-    text_printf(to, "%s: " UI_BAD("%s") " (%s%s).", heading.text,
+    text_printf(out, "%s: " UI_BAD("%s") " (%s%s).", heading.text,
                 fix_cell(column, trial, &trial->measurements[goal], language).text,
                 column->goal.op == OP_EQUAL && metric_name_variant_count(&column->metric) <= 1
                     ? ""
                     : tr(language, "goal: ", "목표: "),
                 fix_limit(subject->model, subject->table, goal).text);
-    if (goal_miss(subject, goal)) {
-        start_sentence(to);
-        prose_format_with(to, goal_miss(subject, goal), fill_commentary_placeholder, subject);
+    if (goal_miss_text(subject, goal)) {
+        start_sentence(out);
+        prose_format_with(out, goal_miss_text(subject, goal), fill_commentary_placeholder, subject);
     }
 }
 
-static void add_prices(struct text *to, const struct subject *subject)
+static void add_tradeoffs(struct text *out, const struct subject *subject)
 {
     const struct trial *baseline = &subject->table->trials[0], *trial = subject->trial;
     enum language language = subject->model->language;
@@ -102,24 +103,26 @@ static void add_prices(struct text *to, const struct subject *subject)
         if (column->condition)
             continue;
         struct label heading = fix_heading(subject->model, column);
-        struct label now = fix_cell(column, trial, &trial->measurements[i], language);
-        struct label before = fix_cell(column, baseline, &baseline->measurements[i], language);
+        struct label current = fix_cell(column, trial, &trial->measurements[i], language);
+        struct label baseline_cell =
+            fix_cell(column, baseline, &baseline->measurements[i], language);
         if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
             heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
-        text_printf(to, " %s: " UI_STRONG("%s"), heading.text, now.text);
-        if (trial_has_result(baseline) && strcmp(now.text, before.text) == 0)
-            text_add(to, tr(language, " (unchanged)", " (변화 없음)"));
+        text_printf(out, " %s: " UI_STRONG("%s"), heading.text, current.text);
+        if (trial_has_result(baseline) && strcmp(current.text, baseline_cell.text) == 0)
+            text_add(out, tr(language, " (unchanged)", " (변화 없음)"));
         else if (trial_has_result(baseline))
-            text_printf(to, tr(language, " (%s with no change)", " (변경 전 %s)"), before.text);
-        text_add(to, ".");
+            text_printf(out, tr(language, " (%s with no change)", " (변경 전 %s)"),
+                        baseline_cell.text);
+        text_add(out, ".");
     }
 }
 
-static void add_failing_cases(struct text *to, const struct subject *subject)
+static void add_failing_scenarios(struct text *out, const struct subject *subject)
 {
     const struct trial *trial = subject->trial;
     enum language language = subject->model->language;
-    unsigned failing = 0, listed = 0;
+    unsigned failing = 0, listed_count = 0;
     for (uint32_t i = 0; i < subject->table->column_count; i++)
         failing |= trial->measurements[i].failing;
     for (uint32_t i = 0; i < trial->variant_count; i++) {
@@ -127,33 +130,33 @@ static void add_failing_cases(struct text *to, const struct subject *subject)
             continue;
         const char *lead = __builtin_popcount(failing) > 1 ? "\nScenarios that miss a goal: "
                                                            : "\nScenario that misses a goal: ";
-        text_add(to, listed++ ? ", " : tr(language, lead, "\n목표 미달 시나리오: "));
-        text_add(to, flow_case(subject->model, trial->recordings[i].variant));
+        text_add(out, listed_count++ ? ", " : tr(language, lead, "\n목표 미달 시나리오: "));
+        text_add(out, flow_case(subject->model, trial->recordings[i].variant));
     }
-    text_add(to, listed ? "." : "");
+    text_add(out, listed_count ? "." : "");
 }
 
-void fix_add_case_list(struct text *to, const struct model *model, const struct fix_table *table,
-                       const struct trial *trial)
+void fix_add_scenario_list(struct text *out, const struct model *model,
+                           const struct fix_table *table, const struct trial *trial)
 {
-    if (trial->variant_count <= FEW_CASES || !trial_has_result(trial))
+    if (trial->variant_count <= MAX_NAMED_SCENARIOS || !trial_has_result(trial))
         return;
     for (uint32_t goal = 0; goal < table->column_count && table->columns[goal].condition; goal++) {
         const struct measurement *measurement = &trial->measurements[goal];
         struct label heading = fix_heading(model, &table->columns[goal]);
         if (heading.text[0] >= 'a' && heading.text[0] <= 'z' && heading.text[1] >= 'a')
             heading.text[0] = (char)(heading.text[0] - 'a' + 'A');
-        text_printf(to, "\n" UI_MUTED("%s:"), heading.text);
+        text_printf(out, "\n" UI_MUTED("%s:"), heading.text);
         bool only_failed = fix_counts_false_alarms(&table->columns[goal]);
         if (only_failed && !measurement->failing)
-            text_printf(to, " %s", tr(model->language, "none", "없음"));
+            text_printf(out, " %s", tr(model->language, "none", "없음"));
         for (unsigned failed = only_failed; failed < 2; failed++) {
-            const char *before = !failed ? " " UI_GOOD("✓") : only_failed ? "" : "  " UI_BAD("×");
+            const char *prefix = !failed ? " " UI_GOOD("✓") : only_failed ? "" : "  " UI_BAD("×");
             for (uint32_t i = 0; i < trial->variant_count; i++) {
                 if (!(measurement->variants >> i & 1) || (measurement->failing >> i & 1) != failed)
                     continue;
-                text_printf(to, "%s %s", before, flow_case(model, trial->recordings[i].variant));
-                before = ",";
+                text_printf(out, "%s %s", prefix, flow_case(model, trial->recordings[i].variant));
+                prefix = ",";
             }
         }
     }
@@ -168,84 +171,85 @@ static bool unknown_losses_matter(const struct subject *subject)
     return first_missed(subject) < 0;
 }
 
-static void add_refusal(struct text *to, const struct subject *subject)
+static void add_refusal(struct text *out, const struct subject *subject)
 {
     enum language language = subject->model->language;
-    text_add(to, tr(language, "This change cannot be applied as it is: ",
-                    "이 변경은 이대로 적용할 수 없습니다: "));
-    add_error(to, subject);
-    text_add(to, tr(language, " Combine it with the options that it depends on.",
-                    " 선행 대응책과 함께 적용해 보세요."));
+    text_add(out, tr(language, "This change cannot be applied as it is: ",
+                     "이 변경은 이대로 적용할 수 없습니다: "));
+    add_error(out, subject);
+    text_add(out, tr(language, " Combine it with the options that it depends on.",
+                     " 선행 대응책과 함께 적용해 보세요."));
 }
 
-static void add_spofs(struct text *to, const struct subject *subject)
+static void add_spofs(struct text *out, const struct subject *subject)
 {
     if (!subject->trial->spofs[0])
         return;
-    text_add(to, to->used ? "\n" : "");
-    text_printf(to,
+    text_add(out, out->used ? "\n" : "");
+    text_printf(out,
                 tr(subject->model->language, "Single points of failure: " UI_BAD("%s") ".",
                    "단일 장애 지점: " UI_BAD("%s") "."),
                 subject->trial->spofs);
 }
 
 /* Explains why the results of a run cannot be trusted, if that is the case. */
-static void add_caveat(struct text *to, const struct subject *subject)
+static void add_caveat(struct text *out, const struct subject *subject)
 {
     enum language language = subject->model->language;
-    if (subject->trial->still_down && unknown_losses_matter(subject)) {
-        start_sentence(to);
-        text_add(to, tr(language, "A data store was still down at the end, so the loss is unknown.",
-                        "끝까지 복구되지 않은 저장소가 있어 유실 건수를 알 수 없습니다."));
+    if (subject->trial->is_store_down && unknown_losses_matter(subject)) {
+        start_sentence(out);
+        text_add(out,
+                 tr(language, "A data store was still down at the end, so the loss is unknown.",
+                    "끝까지 복구되지 않은 저장소가 있어 유실 건수를 알 수 없습니다."));
     } else if (subject->trial->error.id) {
-        start_sentence(to);
-        text_add(to, tr(language, "The scenario could not run as planned: ",
-                        "시나리오를 계획대로 실행하지 못했습니다: "));
-        add_error(to, subject);
+        start_sentence(out);
+        text_add(out, tr(language, "The scenario could not run as planned: ",
+                         "시나리오를 계획대로 실행하지 못했습니다: "));
+        add_error(out, subject);
     }
 }
 
-void fix_add_reason(struct text *to, const struct model *model, const struct trial *trial)
+void fix_add_reason(struct text *out, const struct model *model, const struct trial *trial)
 {
     struct subject subject = {model, fix_of(model)->table, trial};
-    const char *why = option_why(&subject);
+    const char *explanation = option_explanation(&subject);
     int missed = trial->state == TRIAL_FAILED ? first_missed(&subject) : -1;
     if (trial->state == TRIAL_REFUSED) {
-        add_refusal(to, &subject);
+        add_refusal(out, &subject);
         return;
     }
-    if (why)
-        lesson_prose(to, why, fill_commentary_placeholder, &subject);
-    else if (missed >= 0 && goal_miss(&subject, (uint32_t)missed))
-        prose_format_with(to, goal_miss(&subject, (uint32_t)missed), fill_commentary_placeholder,
-                          &subject);
+    if (explanation)
+        lesson_prose(out, explanation, fill_commentary_placeholder, &subject);
+    else if (missed >= 0 && goal_miss_text(&subject, (uint32_t)missed))
+        prose_format_with(out, goal_miss_text(&subject, (uint32_t)missed),
+                          fill_commentary_placeholder, &subject);
     else if (missed >= 0)
-        add_missed_goal(to, &subject, (uint32_t)missed);
-    if (!why)
-        add_spofs(to, &subject);
-    add_caveat(to, &subject);
+        add_missed_goal(out, &subject, (uint32_t)missed);
+    if (!explanation)
+        add_spofs(out, &subject);
+    add_caveat(out, &subject);
 }
 
-void fix_commentary(struct text *to, const struct model *model, const struct fix_table *table,
+void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
                     const struct trial *trial)
 {
     struct subject subject = {model, table, trial};
-    const char *why = option_why(&subject);
+    const char *explanation = option_explanation(&subject);
     int missed = first_missed(&subject);
     if (trial->state == TRIAL_REFUSED) {
-        add_refusal(to, &subject);
+        add_refusal(out, &subject);
         return;
     }
-    if (why) {
-        lesson_prose(to, why, fill_commentary_placeholder, &subject);
+    if (explanation) {
+        lesson_prose(out, explanation, fill_commentary_placeholder, &subject);
     } else if (trial->state == TRIAL_PASSED) {
-        text_add(to, tr(model->language, "Meets every goal.", "모든 목표를 달성했습니다."));
-        add_prices(to, &subject);
+        text_add(out, tr(model->language, "Meets every goal.", "모든 목표를 달성했습니다."));
+        add_tradeoffs(out, &subject);
     } else if (missed >= 0) {
-        add_missed_goal(to, &subject, (uint32_t)missed);
+        add_missed_goal(out, &subject, (uint32_t)missed);
     }
-    if (trial->variant_count <= FEW_CASES && (!why || trial->variant_count > 2))
-        add_failing_cases(to, &subject);
-    add_spofs(to, &subject);
-    add_caveat(to, &subject);
+    if (trial->variant_count <= MAX_NAMED_SCENARIOS && (!explanation || trial->variant_count > 2))
+        add_failing_scenarios(out, &subject);
+    add_spofs(out, &subject);
+    add_caveat(out, &subject);
 }

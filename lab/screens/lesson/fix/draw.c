@@ -14,11 +14,11 @@
 #define MIN_TABLE_ROWS     4
 
 /* The sections of the screen, from top to bottom. */
-enum fix_part {
+enum fix_section {
     FIX_TOP_GAP,
     FIX_GOAL,
     FIX_GOAL_GAP,
-    FIX_CASE,
+    FIX_SCENARIO,
     FIX_PICTURE,
     FIX_PICTURE_GAP,
     FIX_VERDICT,
@@ -29,20 +29,20 @@ enum fix_part {
     FIX_ROW_GAPS,
     FIX_TABLE_GAP,
     FIX_BUTTON,
-    FIX_PARTS
+    FIX_SECTION_COUNT
 };
 
 /* --- The picture ------------------------------------------------------------------------------ */
 
 /* Returns the trial to draw: the selected row, or "No change" if that row has not run or cannot
  * run. */
-static const struct trial *pictured_trial(const struct model *model)
+static const struct trial *displayed_trial(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
     const struct trial *trial = fix_selected(model);
     const struct trial_snapshot *snapshot =
         trial->recordings[table_shown_variant(table, trial)].snapshot;
-    return snapshot && snapshot->look.now_ns > 0 ? trial : &table->trials[0];
+    return snapshot && snapshot->current.now_ns > 0 ? trial : &table->trials[0];
 }
 
 static void set_row_count_goal(struct frame_context *frame, const struct fix_table *table)
@@ -58,16 +58,16 @@ static void set_row_count_goal(struct frame_context *frame, const struct fix_tab
 }
 
 /* Returns false if the trial has no snapshot of this variant. */
-static bool load_trial_stage(struct frame_context *frame, const struct model *model,
+static bool load_trial_frame(struct frame_context *frame, const struct model *model,
                              const struct trial *trial, uint32_t variant)
 {
     const struct trial_snapshot *snapshot = trial->recordings[variant].snapshot;
     flow_stage(frame, model);
     frame->sides = 1;
-    frame->cases[0] = frame->cases[1] = "";
-    frame->asks[0] = frame->now;
+    frame->case_names[0] = frame->case_names[1] = "";
+    frame->questions[0] = frame->current;
     frame->variants[0] = variant;
-    frame->open = false;
+    frame->unanswered = false;
     frame->recorded = true;
     if (!snapshot)
         return false;
@@ -75,8 +75,8 @@ static bool load_trial_stage(struct frame_context *frame, const struct model *mo
     trial_snapshot_show(snapshot, frame);
     frame->ended = trial->recordings[variant].frozen;
     frame->fault_ns = fix_of(model)->table->fault_ns;
-    frame->beat =
-        trial->plays ? 1 + (unsigned)(trial->played_ns * BEATS_PER_SECOND / SECOND_NS) : 0;
+    frame->animation_tick =
+        trial->is_playing ? 1 + (unsigned)(trial->played_ns * BEATS_PER_SECOND / SECOND_NS) : 0;
     return true;
 }
 
@@ -85,9 +85,9 @@ static struct frame_context *baseline_of(const struct frame_context *frame)
 {
     static struct frame_context baseline;
     const struct trial *unchanged = &fix_of(frame->model)->table->trials[0];
-    bool compares = frame->ended && pictured_trial(frame->model) != unchanged &&
-                    load_trial_stage(&baseline, frame->model, unchanged, frame->variants[0]);
-    return compares ? &baseline : NULL;
+    bool is_comparable = frame->ended && displayed_trial(frame->model) != unchanged &&
+                         load_trial_frame(&baseline, frame->model, unchanged, frame->variants[0]);
+    return is_comparable ? &baseline : NULL;
 }
 
 /* Returns the picture's height, which is the same for every option so that the table below it
@@ -102,13 +102,13 @@ static int picture_rows_wanted(struct frame_context *frame, const struct canvas 
     if (!frame->picture->rows && !canvas->phone)
         return PICTURE_MAX_ROWS;
     if (!frame->picture->rows) {
-        load_trial_stage(&other, frame->model, &table->trials[0], frame->variants[0]);
+        load_trial_frame(&other, frame->model, &table->trials[0], frame->variants[0]);
         return ui_max(picture_compared_rows(&other, NULL, 0, canvas, area),
                       picture_compared_rows(frame, baseline_of(frame), 0, canvas, area));
     }
     for (const struct trial *trial = table->trials; trial < table->trials + table->trial_count;
          trial++)
-        if (load_trial_stage(&other, frame->model, trial, table_shown_variant(table, trial)) ||
+        if (load_trial_frame(&other, frame->model, trial, table_shown_variant(table, trial)) ||
             trial == table->trials)
             rows = ui_max(rows, other.picture->rows(&other, columns));
     return rows;
@@ -120,16 +120,16 @@ static void fix_picture_draw(struct frame_context *frame, struct canvas *canvas,
 {
     int rows = picture_draw_compared(frame, baseline_of(frame), 0, canvas, area);
     if ((frame->picture->rows || canvas->phone) && fix_has_code(frame->model) &&
-        !fix_of(frame->model)->combining)
+        !fix_of(frame->model)->is_combining)
         canvas_spot(canvas, area.row, area.column, rows - (frame->picture->rows != NULL),
                     area.columns, spot_key("e"));
 }
 
-static void case_name_draw(const struct frame_context *frame, struct canvas *canvas,
-                           struct rect line)
+static void scenario_name_draw(const struct frame_context *frame, struct canvas *canvas,
+                               struct rect line)
 {
     const struct model *model = frame->model;
-    const char *variant = pictured_trial(model)->recordings[frame->variants[0]].variant;
+    const char *variant = displayed_trial(model)->recordings[frame->variants[0]].variant;
     if (line.rows)
         ui_text_ellipsis(canvas, line.row, line.column, line.column + line.columns, STYLE_MUTED,
                          flow_case(model, variant));
@@ -140,18 +140,18 @@ static void case_name_draw(const struct frame_context *frame, struct canvas *can
 struct verdict_text {
     const char *badge; /* NULL if the row has no verdict. */
     enum style fill;
-    const char *real; /* The `real` line if the table has no column for it, or else "". */
+    const char *config; /* The `config` line if the table has no column for it, or else "". */
     char sentence[2048];
 };
 
 /* Returns whether the row's label already shows the whole change: a single option, or typed
  * commands that fit into the column. */
-static bool row_names_its_changes(const struct model *model, const struct change *change,
-                                  const struct table_layout *layout)
+static bool label_shows_whole_change(const struct model *model, const struct change *change,
+                                     const struct table_layout *layout)
 {
     if (change->sources)
         return change_option(change) >= 0;
-    return !change->own[0] ||
+    return !change->custom[0] ||
            ui_width(fix_label(model, change).text) <= layout->option_end - layout->option;
 }
 
@@ -159,8 +159,9 @@ static void build_verdict_text(struct verdict_text *verdict, const struct model 
                                const struct trial *trial, const struct table_layout *layout)
 {
     enum language language = model->language;
-    *verdict = (struct verdict_text){.real = !layout->real ? fix_real(model, &trial->change) : "",
-                                     .fill = STYLE_LINE};
+    *verdict = (struct verdict_text){
+        .config = !layout->config ? fix_config_text(model, &trial->change) : "",
+        .fill = STYLE_LINE};
     struct text sentence = TEXT(verdict->sentence);
     if (trial->state == TRIAL_PASSED) {
         verdict->badge = tr(language, "✓ Pass", "✓ 통과");
@@ -174,31 +175,31 @@ static void build_verdict_text(struct verdict_text *verdict, const struct model 
     } else if (trial_is_active(trial)) {
         verdict->badge = tr(language, "Running", "실행 중");
     }
-    if (trial->searching && trial->search_total)
+    if (trial->is_searching && trial->search_total)
         text_printf(
             &sentence, tr(language, "Taking down component %d of %u.", "구성 요소 중단 시험 %d/%u"),
-            ui_min((int)trial->searched + 1, (int)trial->search_total), trial->search_total);
+            ui_min((int)trial->search_done + 1, (int)trial->search_total), trial->search_total);
     else if (trial_has_result(trial) || trial->state == TRIAL_REFUSED)
         fix_add_reason(&sentence, model, trial);
-    if (!row_names_its_changes(model, &trial->change, layout))
+    if (!label_shows_whole_change(model, &trial->change, layout))
         text_printf(&sentence, "%s" UI_MUTED("%s"), sentence.used ? "\n" : "",
                     fix_change_list(model, &trial->change).text);
 }
 
 /* Returns the number of rows that the verdict needs, and draws it if `visible` is set. On a
- * phone, the sentence starts below the badge, and so does a `real` line that is too long to fit
+ * phone, the sentence starts below the badge, and so does a `config` line that is too long to fit
  * beside it. */
 static int verdict_draw(struct canvas *canvas, struct rect area, const struct verdict_text *verdict,
                         bool visible)
 {
-    int beside = ui_max(BADGE_COLUMNS, ui_width(verdict->badge) + 4), row = area.row;
-    int indent = canvas->phone ? 0 : beside;
-    const char *texts[] = {verdict->real, verdict->sentence};
+    int badge_columns = ui_max(BADGE_COLUMNS, ui_width(verdict->badge) + 4), row = area.row;
+    int indent = canvas->phone ? 0 : badge_columns;
+    const char *texts[] = {verdict->config, verdict->sentence};
     if (visible && verdict->badge)
         ui_badge(canvas, area.row, area.column, verdict->fill, verdict->badge);
     for (int i = 0; i < 2; i++) {
-        bool fits_beside = i == 0 && ui_width(texts[i]) <= area.columns - beside;
-        int column = fits_beside ? beside : indent;
+        bool fits_beside = i == 0 && ui_width(texts[i]) <= area.columns - badge_columns;
+        int column = fits_beside ? badge_columns : indent;
         if (!texts[i][0])
             continue;
         row += column == 0 && row == area.row;
@@ -234,7 +235,7 @@ static void selected_verdict_draw(const struct model *model, struct canvas *canv
                                   struct rect area, const struct table_layout *layout)
 {
     struct verdict_text verdict;
-    if (fix_of(model)->combining) {
+    if (fix_of(model)->is_combining) {
         ui_paragraph(canvas, area, 0, STYLE_TEXT,
                      canvas->phone ? tr(model->language, "Tap the options to apply together.",
                                         "함께 적용할 대응책을 누르세요.")
@@ -253,21 +254,21 @@ static struct label button_label(const struct model *model, bool phone)
 {
     const struct fix *fix = fix_of(model);
     enum language language = model->language;
-    struct next_move move = fix_next_move(model);
+    struct next_action move = fix_next_action(model);
     struct label label = {""};
     struct text text = TEXT(label.text);
-    if (move.kind == MOVE_RUN && phone) /* The table has no row numbers on a phone. */
+    if (move.kind == NEXT_RUN && phone) /* The table has no row numbers on a phone. */
         text_add(&text, move.row == fix->selected
                             ? tr(language, "Try this option", "이 대응책 실행")
                             : tr(language, "Try the next option", "다음 대응책 실행"));
-    else if (move.kind == MOVE_RUN)
+    else if (move.kind == NEXT_RUN)
         text_printf(&text, tr(language, "Try %s", "%s 실행"),
                     fix_short_name(model, &fix->table->trials[move.row].change).text);
-    else if (move.kind == MOVE_SKIP_AHEAD)
+    else if (move.kind == NEXT_SKIP_AHEAD)
         text_add(&text, tr(language, "Skip to the result", "결과 바로 보기"));
-    else if (move.kind == MOVE_COMBINE)
+    else if (move.kind == NEXT_COMBINE)
         text_add(&text, tr(language, "Combine options", "대응책 조합"));
-    else if (move.kind == MOVE_RUN_COMBINATION)
+    else if (move.kind == NEXT_RUN_COMBINATION)
         text_add(&text, tr(language, "Run them together", "함께 실행"));
     else
         text_add(&text, tr(language, "Next: At work", "다음: 실무"));
@@ -289,22 +290,22 @@ static void fix_button_draw(const struct model *model, struct canvas *canvas, st
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static int sum_of_rows(const int rows[FIX_PARTS])
+static int sum_of_rows(const int rows[FIX_SECTION_COUNT])
 {
     int total = 0;
-    for (int i = 0; i < FIX_PARTS; i++)
+    for (int i = 0; i < FIX_SECTION_COUNT; i++)
         total += rows[i];
     return total;
 }
 
-static void rows_wanted(int rows[FIX_PARTS], struct frame_context *frame,
-                        const struct canvas *canvas, int columns)
+static void measure_sections(int rows[FIX_SECTION_COUNT], struct frame_context *frame,
+                             const struct canvas *canvas, int columns)
 {
     const struct fix_table *table = fix_of(frame->model)->table;
     bool has_room = canvas->large || canvas->phone;
     rows[FIX_TOP_GAP] = canvas->phone;
-    rows[FIX_CASE] = pictured_trial(frame->model)->variant_count > 1;
-    rows[FIX_GOAL_GAP] = canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_CASE]) : 1;
+    rows[FIX_SCENARIO] = displayed_trial(frame->model)->variant_count > 1;
+    rows[FIX_GOAL_GAP] = canvas->large ? ui_max(0, 3 - rows[FIX_GOAL] - rows[FIX_SCENARIO]) : 1;
     rows[FIX_PICTURE] = picture_rows_wanted(frame, canvas, columns);
     rows[FIX_PICTURE_GAP] = rows[FIX_VERDICT_GAP] = rows[FIX_TABLE_GAP] = 1;
     rows[FIX_HEADER] = !canvas->phone;
@@ -317,12 +318,12 @@ static void rows_wanted(int rows[FIX_PARTS], struct frame_context *frame,
 /* Shrinks the sections in the order of `cuts` until all of them fit. Row gaps are cut all at
  * once, which can free more rows than needed, so any surplus then goes to the sections in
  * `refills`. */
-static void rows_fit(int rows[FIX_PARTS], int available, bool is_code, bool phone)
+static void fit_sections(int rows[FIX_SECTION_COUNT], int available, bool is_code, bool phone)
 {
-    int wanted[FIX_PARTS];
+    int wanted[FIX_SECTION_COUNT];
     memcpy(wanted, rows, sizeof wanted);
     const struct {
-        enum fix_part part;
+        enum fix_section section;
         int min;
     } cuts[] = {{FIX_ROW_GAPS, ui_min(rows[FIX_ROW_GAPS], rows[FIX_ROWS] - 1)},
                 {FIX_TOP_GAP, 0},
@@ -343,20 +344,20 @@ static void rows_fit(int rows[FIX_PARTS], int available, bool is_code, bool phon
                 {FIX_VERDICT, 2},
                 {FIX_GOAL, 2}};
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        int excess = sum_of_rows(rows) - available, *part = &rows[cuts[i].part];
+        int excess = sum_of_rows(rows) - available, *part = &rows[cuts[i].section];
         if (excess > 0 && *part > cuts[i].min)
             *part =
-                cuts[i].part == FIX_ROW_GAPS ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
+                cuts[i].section == FIX_ROW_GAPS ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
     }
-    static const enum fix_part refills[] = {FIX_VERDICT_GAP, FIX_PICTURE, FIX_TOP_GAP};
+    static const enum fix_section refills[] = {FIX_VERDICT_GAP, FIX_PICTURE, FIX_TOP_GAP};
     for (size_t i = 0; i < sizeof refills / sizeof *refills; i++)
         rows[refills[i]] =
             ui_min(wanted[refills[i]], rows[refills[i]] + ui_max(0, available - sum_of_rows(rows)));
 }
 
 /* Returns the area from the top of section `first` to the bottom of section `last`. */
-static struct rect span_of(const struct rect areas[FIX_PARTS], enum fix_part first,
-                           enum fix_part last)
+static struct rect span_of(const struct rect areas[FIX_SECTION_COUNT], enum fix_section first,
+                           enum fix_section last)
 {
     struct rect area = areas[first];
     area.rows = areas[last].row + areas[last].rows - area.row;
@@ -386,20 +387,20 @@ static void fix_editor_draw(const struct model *model, struct canvas *canvas, st
 /* The hints replace the picture. Returns false if they are so long that they also cover the
  * table. */
 static bool hints_draw(const struct model *model, struct canvas *canvas,
-                       const struct rect areas[FIX_PARTS])
+                       const struct rect areas[FIX_SECTION_COUNT])
 {
     char hints[8192] = "";
-    struct rect area = span_of(areas, FIX_CASE, FIX_VERDICT);
+    struct rect area = span_of(areas, FIX_SCENARIO, FIX_VERDICT);
     fix_add_hints(&TEXT(hints), model);
     int padding = canvas->large ? 3 : 1;
     int rows = 2 + ui_paragraph_rows(area.columns - 2 - 2 * padding, hints);
     bool fits = rows <= area.rows;
     if (!fits)
-        area = span_of(areas, FIX_CASE, FIX_TABLE_GAP);
+        area = span_of(areas, FIX_SCENARIO, FIX_TABLE_GAP);
     area.rows = ui_min(area.rows, rows);
     area = ui_frame(canvas, area, padding,
                     &(struct ui_frame){.title = tr(model->language, "Hint", "힌트")});
-    fix_scrolling_text(model, canvas, area, hints);
+    fix_draw_scrolling_text(model, canvas, area, hints);
     return fits;
 }
 
@@ -407,33 +408,33 @@ void fix_draw(const struct model *model, struct canvas *canvas)
 {
     static struct frame_context frame;
     const struct fix *fix = fix_of(model);
-    struct rect body = lesson_header(model, canvas), areas[FIX_PARTS];
+    struct rect body = lesson_header(model, canvas), areas[FIX_SECTION_COUNT];
     char goal[4096] = "";
-    int rows[FIX_PARTS] = {0};
+    int rows[FIX_SECTION_COUNT] = {0};
     if (!fix->table)
         return;
-    const struct trial *pictured = pictured_trial(model);
-    load_trial_stage(&frame, model, pictured, table_shown_variant(fix->table, pictured));
+    const struct trial *displayed = displayed_trial(model);
+    load_trial_frame(&frame, model, displayed, table_shown_variant(fix->table, displayed));
     struct table_layout layout = fix_table_layout(model, canvas, body.columns);
     fix_add_goal(&TEXT(goal), model);
     rows[FIX_GOAL] = ui_paragraph_rows(body.columns, goal);
     rows[FIX_VERDICT] = verdict_rows(model, canvas, body.columns, &layout);
-    rows_wanted(rows, &frame, canvas, body.columns);
-    rows_fit(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
-    for (int i = 0, row = body.row; i < FIX_PARTS; row += rows[i++])
+    measure_sections(rows, &frame, canvas, body.columns);
+    fit_sections(rows, body.rows, frame.picture->rows != NULL, canvas->phone);
+    for (int i = 0, row = body.row; i < FIX_SECTION_COUNT; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[FIX_GOAL], 0, STYLE_STRONG, goal);
-    if (fix->code) {
-        areas[FIX_CASE].rows = body.row + body.rows - areas[FIX_CASE].row;
-        fix_editor_draw(model, canvas, areas[FIX_CASE], &layout);
+    if (fix->code_session) {
+        areas[FIX_SCENARIO].rows = body.row + body.rows - areas[FIX_SCENARIO].row;
+        fix_editor_draw(model, canvas, areas[FIX_SCENARIO], &layout);
         return;
     }
-    if (!fix->hint_open) {
-        case_name_draw(&frame, canvas, areas[FIX_CASE]);
+    if (!fix->is_hint_open) {
+        scenario_name_draw(&frame, canvas, areas[FIX_SCENARIO]);
         fix_picture_draw(&frame, canvas, areas[FIX_PICTURE]);
         selected_verdict_draw(model, canvas, areas[FIX_VERDICT], &layout);
     }
-    if (!fix->hint_open || hints_draw(model, canvas, areas)) {
+    if (!fix->is_hint_open || hints_draw(model, canvas, areas)) {
         if (rows[FIX_HEADER])
             fix_header_draw(model, canvas, areas[FIX_HEADER], &layout);
         if (rows[FIX_RULE])

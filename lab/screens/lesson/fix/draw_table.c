@@ -1,5 +1,5 @@
 /*
- * Draws the Fix table: each row's mark, option, config or code (its `real` line), first goal and
+ * Draws the Fix table: each row's mark, option, config or code (its `config` line), first goal and
  * cost.
  */
 #include "lab/screens/lesson/fix/fix.h"
@@ -18,7 +18,8 @@
 /* --- Cells ------------------------------------------------------------------------------------ */
 
 /* Returns the first failing goal from the column `from` on, or -1. */
-static int failing_goal(const struct fix_table *table, const struct trial *trial, uint32_t from)
+static int find_failing_goal(const struct fix_table *table, const struct trial *trial,
+                             uint32_t from)
 {
     for (uint32_t i = from; i < table->column_count; i++)
         if (fix_cell_style(&table->columns[i], trial, &trial->measurements[i]) == STYLE_BAD)
@@ -28,10 +29,10 @@ static int failing_goal(const struct fix_table *table, const struct trial *trial
 
 static int cost_column(const struct fix_table *table, const struct trial *trial)
 {
-    int failing = failing_goal(table, trial, 1);
+    int failing = find_failing_goal(table, trial, 1);
     /* If the first goal fails, a missed minimum (too few successes) only repeats that failure,
      * so it is not shown as the option's cost. */
-    if (failing >= 0 && failing_goal(table, trial, 0) == 0 &&
+    if (failing >= 0 && find_failing_goal(table, trial, 0) == 0 &&
         table->columns[failing].goal.op == OP_GREATER_EQUAL)
         return -1;
     for (uint32_t i = 1; failing < 0 && i < table->column_count; i++)
@@ -42,33 +43,33 @@ static int cost_column(const struct fix_table *table, const struct trial *trial)
 
 /* Formats a column's value, in red if it misses its goal. If `with_heading` is set, the column's
  * heading precedes the value. */
-static struct label format_fix_figure(const struct model *model, const struct trial *trial,
-                                      int index, bool named)
+static struct label format_cell_value(const struct model *model, const struct trial *trial,
+                                      int index, bool with_heading)
 {
     const struct fix_table *table = fix_of(model)->table;
     struct label label = {""};
     if (index < 0 || (uint32_t)index >= table->column_count || !trial_has_result(trial))
         return label;
     const struct fix_column *column = &table->columns[index];
-    bool fails = fix_cell_style(column, trial, &trial->measurements[index]) == STYLE_BAD;
+    bool is_failing = fix_cell_style(column, trial, &trial->measurements[index]) == STYLE_BAD;
     struct text text = TEXT(label.text);
-    if (named)
-        text_printf(&text, UI_STYLED("%s "), UI_LETTER(fails ? STYLE_BAD : STYLE_MUTED),
+    if (with_heading)
+        text_printf(&text, UI_STYLED("%s "), UI_LETTER(is_failing ? STYLE_BAD : STYLE_MUTED),
                     fix_heading(model, column).text);
-    text_printf(&text, UI_STYLED("%s"), UI_LETTER(fails ? STYLE_BAD : STYLE_TEXT),
+    text_printf(&text, UI_STYLED("%s"), UI_LETTER(is_failing ? STYLE_BAD : STYLE_TEXT),
                 fix_cell(column, trial, &trial->measurements[index], model->language).text);
     return label;
 }
 
 struct label fix_cost(const struct model *model, const struct trial *trial)
 {
-    return format_fix_figure(model, trial, cost_column(fix_of(model)->table, trial), true);
+    return format_cell_value(model, trial, cost_column(fix_of(model)->table, trial), true);
 }
 
 static const char *trial_status_mark(const struct fix *fix, uint32_t index)
 {
     const struct trial *trial = &fix->table->trials[index];
-    if (fix->combining && change_option(&trial->change) >= 0)
+    if (fix->is_combining && change_option(&trial->change) >= 0)
         return fix->combination.sources & trial->change.sources ? UI_YOU("■") : UI_MUTED("○");
     switch (trial->state) {
     case TRIAL_PASSED:
@@ -88,13 +89,13 @@ static const char *trial_status_mark(const struct fix *fix, uint32_t index)
 
 /* The widths of the columns. An omitted column has a width of 0. */
 struct table_widths {
-    int option, real, bar, figure, heading, cost;
+    int option, config, bar, value, heading, cost;
 };
 
 static struct table_widths measure_column_widths(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
-    struct table_widths widths = {.bar = BAR_COLUMNS, .figure = FIGURE_COLUMNS};
+    struct table_widths widths = {.bar = BAR_COLUMNS, .value = FIGURE_COLUMNS};
     if (table->column_count)
         widths.heading = ui_width(fix_heading(model, &table->columns[0]).text);
     /* Reserve space for the cost before any row has run, so that the columns rarely move. */
@@ -105,9 +106,9 @@ static struct table_widths measure_column_widths(const struct model *model)
         const struct trial *trial = &table->trials[i];
         if (i <= table->option_count)
             widths.option = ui_max(widths.option, ui_width(fix_label(model, &trial->change).text));
-        widths.real = ui_max(widths.real, ui_width(fix_real(model, &trial->change)));
-        widths.figure =
-            ui_max(widths.figure, ui_width(format_fix_figure(model, trial, 0, false).text));
+        widths.config = ui_max(widths.config, ui_width(fix_config_text(model, &trial->change)));
+        widths.value =
+            ui_max(widths.value, ui_width(format_cell_value(model, trial, 0, false).text));
         widths.cost = ui_max(widths.cost, ui_width(fix_cost(model, trial).text));
     }
     return widths;
@@ -115,13 +116,13 @@ static struct table_widths measure_column_widths(const struct model *model)
 
 static int goal_columns(const struct table_widths *widths)
 {
-    return ui_max(widths->heading, widths->figure + (widths->bar ? widths->bar + 2 : 0));
+    return ui_max(widths->heading, widths->value + (widths->bar ? widths->bar + 2 : 0));
 }
 
 /* Returns the columns that are left over, which is negative if the table is too wide. */
 static int spare_columns(const struct table_widths *widths, int columns)
 {
-    return columns - widths->option - (widths->real ? widths->real + 2 : 0) - 2 -
+    return columns - widths->option - (widths->config ? widths->config + 2 : 0) - 2 -
            goal_columns(widths) - (widths->cost ? widths->cost + 3 : 0);
 }
 
@@ -134,27 +135,28 @@ struct table_layout fix_table_layout(const struct model *model, const struct can
     if (canvas->phone)
         return layout;
     struct table_widths widths = measure_column_widths(model);
-    int room = columns - layout.option;
-    if (canvas->columns < CANVAS_LARGE_COLUMNS || spare_columns(&widths, room) < 0)
-        widths.real = 0;
-    if (spare_columns(&widths, room) < 0)
+    int available = columns - layout.option;
+    if (canvas->columns < CANVAS_LARGE_COLUMNS || spare_columns(&widths, available) < 0)
+        widths.config = 0;
+    if (spare_columns(&widths, available) < 0)
         widths.bar = 0;
-    if (spare_columns(&widths, room) < 0)
-        widths.option = ui_max(MIN_OPTION_COLUMNS, widths.option + spare_columns(&widths, room));
-    if (spare_columns(&widths, room) < 0)
-        widths.cost = ui_max(0, widths.cost + spare_columns(&widths, room));
+    if (spare_columns(&widths, available) < 0)
+        widths.option =
+            ui_max(MIN_OPTION_COLUMNS, widths.option + spare_columns(&widths, available));
+    if (spare_columns(&widths, available) < 0)
+        widths.cost = ui_max(0, widths.cost + spare_columns(&widths, available));
     if (widths.cost && widths.cost < COST_COLUMNS)
-        widths.cost = ui_min(COST_COLUMNS, widths.cost + spare_columns(&widths, room));
-    int spare = ui_max(0, spare_columns(&widths, room));
+        widths.cost = ui_min(COST_COLUMNS, widths.cost + spare_columns(&widths, available));
+    int spare = ui_max(0, spare_columns(&widths, available));
     int padding = ui_max(0, ui_min(spare, OPTION_COLUMNS + 1 - widths.option));
-    layout.real = widths.real ? layout.option + widths.option + padding + 2 : 0;
-    layout.figure_end = columns - (widths.cost ? widths.cost + 3 : 1);
+    layout.config = widths.config ? layout.option + widths.option + padding + 2 : 0;
+    layout.value_end = columns - (widths.cost ? widths.cost + 3 : 1);
     /* Without a config column, the values stay near their labels. */
-    if (!widths.real)
-        layout.figure_end -= ui_max(0, spare - padding - OPTION_COLUMNS / 2);
-    layout.cost = widths.cost ? layout.figure_end + 3 : 0;
-    layout.bar = widths.bar ? layout.figure_end - widths.figure - 2 - widths.bar : 0;
-    layout.option_end = (layout.bar ? layout.bar : layout.figure_end - widths.figure) - 1;
+    if (!widths.config)
+        layout.value_end -= ui_max(0, spare - padding - OPTION_COLUMNS / 2);
+    layout.cost = widths.cost ? layout.value_end + 3 : 0;
+    layout.bar = widths.bar ? layout.value_end - widths.value - 2 - widths.bar : 0;
+    layout.option_end = (layout.bar ? layout.bar : layout.value_end - widths.value) - 1;
     return layout;
 }
 
@@ -165,12 +167,12 @@ void fix_header_draw(const struct model *model, struct canvas *canvas, struct re
     enum language language = model->language;
     ui_text(canvas, line.row, line.column + layout->option, 0, STYLE_MUTED,
             tr(language, "OPTION", "대응책"));
-    if (layout->real)
-        ui_text(canvas, line.row, line.column + layout->real, 0, STYLE_MUTED,
+    if (layout->config)
+        ui_text(canvas, line.row, line.column + layout->config, 0, STYLE_MUTED,
                 tr(language, "CONFIG OR CODE", "설정 또는 코드"));
     if (table->column_count)
-        ui_right(canvas, line.row, line.column + layout->figure_end, STYLE_MUTED,
-                 fix_capitals(fix_heading(model, &table->columns[0]).text).text);
+        ui_right(canvas, line.row, line.column + layout->value_end, STYLE_MUTED,
+                 fix_uppercase(fix_heading(model, &table->columns[0]).text).text);
     if (layout->cost)
         ui_text(canvas, line.row, line.column + layout->cost, 0, STYLE_MUTED,
                 tr(language, "COST", "비용"));
@@ -188,23 +190,23 @@ static void goal_bar_draw(const struct fix_table *table, struct canvas *canvas, 
     int64_t limit = fix_goal_amount(goal, measurement), amount = fix_amount(goal, measurement);
     double scale = (double)(baseline > limit ? baseline : limit > 0 ? limit : 1);
     double cells = (double)amount / scale * BAR_COLUMNS * BAR_FILL_PERCENT / 100;
-    bool beyond = cells > BAR_COLUMNS;
-    struct ui_meter bar = {.used = beyond ? BAR_COLUMNS : ui_max(amount > 0, (int)(cells + 0.5)),
+    bool overflows = cells > BAR_COLUMNS;
+    struct ui_meter bar = {.used = overflows ? BAR_COLUMNS : ui_max(amount > 0, (int)(cells + 0.5)),
                            .total = BAR_COLUMNS,
                            .style = measurement->met ? STYLE_FLOW : STYLE_BAD};
     if (measurement->state != MEASURED && measurement->state != MEASURED_AT_LEAST)
         return;
     ui_meter(canvas, row, column, BAR_COLUMNS, &bar);
-    if (beyond)
+    if (overflows)
         ui_text(canvas, row, column + BAR_COLUMNS - 1, 0, bar.style, "▶");
 }
 
 static enum style option_style(const struct fix *fix, uint32_t index)
 {
     bool is_option = index >= 1 && index <= fix->table->option_count;
-    if (index == fix->selected && !fix->code)
+    if (index == fix->selected && !fix->code_session)
         return STYLE_YOU | STYLE_BOLD;
-    return index == 0 || (fix->combining && !is_option) ? STYLE_MUTED : STYLE_TEXT;
+    return index == 0 || (fix->is_combining && !is_option) ? STYLE_MUTED : STYLE_TEXT;
 }
 
 /* On a phone, a row shows one value. If space is short, the value's heading is dropped before
@@ -216,23 +218,23 @@ static void phone_row_draw(const struct model *model, struct canvas *canvas, str
     const struct trial *trial = &fix->table->trials[index];
     struct label label = fix_label(model, &trial->change);
     int column = line.column + layout->option, end = line.column + line.columns - 1;
-    int shown = ui_max(0, failing_goal(fix->table, trial, 0));
-    struct label figure = format_fix_figure(model, trial, shown, true);
-    if (column + ui_width(label.text) + 1 + ui_width(figure.text) > end)
-        figure = format_fix_figure(model, trial, shown, false);
+    int goal_index = ui_max(0, find_failing_goal(fix->table, trial, 0));
+    struct label value = format_cell_value(model, trial, goal_index, true);
+    if (column + ui_width(label.text) + 1 + ui_width(value.text) > end)
+        value = format_cell_value(model, trial, goal_index, false);
     /* The longest labels also need the padding and the screen's margin. */
-    end = ui_max(
-        end, ui_min(column + ui_width(label.text) + 1 + ui_width(figure.text), canvas->columns));
-    if (figure.text[0])
-        end = ui_right(canvas, line.row, end, STYLE_TEXT, figure.text) - 1;
+    end = ui_max(end,
+                 ui_min(column + ui_width(label.text) + 1 + ui_width(value.text), canvas->columns));
+    if (value.text[0])
+        end = ui_right(canvas, line.row, end, STYLE_TEXT, value.text) - 1;
     ui_text_ellipsis(canvas, line.row, column, end, option_style(fix, index), label.text);
 }
 
 static void row_number_draw(struct canvas *canvas, struct rect line,
                             const struct table_layout *layout, uint32_t number)
 {
-    ui_right(canvas, line.row, line.column + layout->option - 4 + (number > FIX_NUMBERED),
-             number <= FIX_NUMBERED ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, GROUPED(number));
+    ui_right(canvas, line.row, line.column + layout->option - 4 + (number > FIX_MAX_NUMBERED),
+             number <= FIX_MAX_NUMBERED ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, GROUPED(number));
 }
 
 static void table_row_draw(const struct model *model, struct canvas *canvas, struct rect line,
@@ -240,7 +242,7 @@ static void table_row_draw(const struct model *model, struct canvas *canvas, str
 {
     const struct fix *fix = fix_of(model);
     const struct trial *trial = &fix->table->trials[index];
-    const char *real = layout->real ? fix_real(model, &trial->change) : "";
+    const char *config = layout->config ? fix_config_text(model, &trial->change) : "";
     int left = line.column;
     ui_text(canvas, line.row, left + layout->option - 2, 0, STYLE_TEXT,
             trial_status_mark(fix, index));
@@ -251,15 +253,15 @@ static void table_row_draw(const struct model *model, struct canvas *canvas, str
     if (index >= 1 && index <= fix_numbered_rows(model))
         row_number_draw(canvas, line, layout, index);
     ui_text_ellipsis(canvas, line.row, left + layout->option,
-                     left + (real[0] ? layout->real - 1 : layout->option_end),
+                     left + (config[0] ? layout->config - 1 : layout->option_end),
                      option_style(fix, index), fix_label(model, &trial->change).text);
-    ui_text(canvas, line.row, left + layout->real, 0, STYLE_CODE, real);
+    ui_text(canvas, line.row, left + layout->config, 0, STYLE_CODE, config);
     if (!trial_has_result(trial) || !fix->table->column_count)
         return;
     if (layout->bar)
         goal_bar_draw(fix->table, canvas, line.row, left + layout->bar, trial);
-    ui_right(canvas, line.row, left + layout->figure_end, STYLE_TEXT,
-             format_fix_figure(model, trial, 0, false).text);
+    ui_right(canvas, line.row, left + layout->value_end, STYLE_TEXT,
+             format_cell_value(model, trial, 0, false).text);
     if (layout->cost)
         ui_text_ellipsis(canvas, line.row, left + layout->cost, left + line.columns, STYLE_TEXT,
                          fix_cost(model, trial).text);
@@ -282,14 +284,14 @@ void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect
     const struct fix *fix = fix_of(model);
     struct change edit;
     bool pending = fix_pending_edit(model, &edit);
-    int count = (int)fix->table->trial_count + pending, room = (area.rows + pitch - 1) / pitch;
+    int count = (int)fix->table->trial_count + pending, available = (area.rows + pitch - 1) / pitch;
     int selected = pending ? count - 1 : (int)fix->selected;
-    int visible = count <= room ? count : ui_max(1, room - 1);
+    int visible = count <= available ? count : ui_max(1, available - 1);
     int first = ui_max(0, ui_min(selected - visible / 2, count - visible));
     struct rect line = {area.row, area.column, 1, area.columns};
     for (int i = first; i < first + visible; i++, line.row += pitch) {
-        if (i == selected && (pending || !fix->code)) {
-            ui_slab(canvas, line, STYLE_SURFACE, pitch > 1);
+        if (i == selected && (pending || !fix->code_session)) {
+            ui_fill_panel(canvas, line, STYLE_SURFACE, pitch > 1);
             ui_selection(canvas, line);
         }
         if (pending && i == selected)
@@ -299,7 +301,7 @@ void fix_rows_draw(const struct model *model, struct canvas *canvas, struct rect
     }
     /* Register the click targets last, because the selected row's padding would erase those of
      * its neighbors. */
-    for (int i = 0; !fix->code && i < visible; i++)
+    for (int i = 0; !fix->code_session && i < visible; i++)
         canvas_spot(canvas, area.row + i * pitch - (pitch - 1) / 2, area.column, pitch,
                     area.columns, spot_row(first + i - selected));
     if (visible == count)

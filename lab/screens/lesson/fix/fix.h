@@ -11,7 +11,7 @@
 #include "lab/tui/ui/controls.h"
 #include "sim/engine/hash.h"
 
-#define FIX_NUMBERED     9 /* The maximum number of options that have a digit key. */
+#define FIX_MAX_NUMBERED 9 /* The maximum number of options that have a digit key. */
 #define FIX_STORED_BYTES (CHANGES_MAX * (LINE_BYTES + 4))
 
 struct fix {
@@ -19,24 +19,25 @@ struct fix {
     struct fix_table *table;
     uint64_t lesson_hash; /* The hash of the lesson files from which the table was built. */
     uint32_t selected;
-    bool combining;
+    bool is_combining;
     /* The selected row was chosen by pressing Enter, not picked by the learner. */
     bool was_offered;
     struct change combination;
     uint32_t hints_shown;
-    bool hint_open; /* The hints are shown in place of the picture. */
+    bool is_hint_open; /* The hints are shown in place of the picture. */
     /* A key to press when the replay ends. It is unset if its letter is 0. */
     struct key key_after_replay;
     uint64_t since_draw_ns;
-    struct session *code;  /* The selected row's session at 0 s, while its code is being edited. */
+    struct session
+        *code_session;     /* The selected row's session at 0 s, while its code is being edited. */
     uint64_t plain_end_ns; /* When the replay of --plain ended, or TIME_NEVER before that. */
 };
 
-extern const struct screen vary_screen, replay_screen;
+extern const struct screen fix_screen, replay_screen;
 
 static inline struct fix *fix_of(const struct model *model)
 {
-    return screen_state(model, &vary_screen);
+    return screen_state(model, &fix_screen);
 }
 
 static inline struct trial *fix_selected(const struct model *model)
@@ -52,11 +53,11 @@ static inline uint64_t fix_hash(uint64_t hash, const char *text)
 
 /* --- What Enter does (screen.c) --------------------------------------------------------------- */
 
-struct next_move {
-    enum { MOVE_RUN, MOVE_SKIP_AHEAD, MOVE_COMBINE, MOVE_RUN_COMBINATION, MOVE_CONTINUE } kind;
+struct next_action {
+    enum { NEXT_RUN, NEXT_SKIP_AHEAD, NEXT_COMBINE, NEXT_RUN_COMBINATION, NEXT_CONTINUE } kind;
     uint32_t row; /* For NEXT_RUN. */
 };
-struct next_move fix_next_move(const struct model *model);
+struct next_action fix_next_action(const struct model *model);
 
 /* Selects and runs the row with this change, adding the row first if it is new. */
 void fix_run_change(struct model *model, const struct change *change);
@@ -66,8 +67,8 @@ void fix_run_change(struct model *model, const struct change *change);
 void fix_type_change(struct model *model);
 void fix_edit_selected(struct model *model);
 /* The listener's `guards` and `takes` callbacks, for commands that reach the normal prompt. */
-bool fix_refuses_command(struct model *model, const char *line);
-bool fix_takes_command(struct model *model, const char *line);
+bool fix_reject_command(struct model *model, const char *line);
+bool fix_handle_command(struct model *model, const char *line);
 
 /* --- Editing a route (code.c) ----------------------------------------------------------------- */
 
@@ -78,14 +79,14 @@ void fix_close_code(struct model *model);
 bool fix_pending_edit(const struct model *model, struct change *change);
 /* Appends typed commands verbatim, and code edits as a summary: "Your edit: unlock after
  * commit". */
-void fix_add_own_label(struct text *to, const char *own, enum language language);
+void fix_add_custom_label(struct text *out, const char *commands, enum language language);
 
 /* Returns the number of numbered rows. Code edits are numbered like options. */
 static inline uint32_t fix_numbered_rows(const struct model *model)
 {
     const struct fix *fix = fix_of(model);
-    return fix_has_code(model) && !fix->combining ? fix->table->trial_count - 1
-                                                  : fix->table->option_count;
+    return fix_has_code(model) && !fix->is_combining ? fix->table->trial_count - 1
+                                                     : fix->table->option_count;
 }
 
 /* --- Progress (stored.c) ---------------------------------------------------------------------- */
@@ -99,7 +100,7 @@ uint32_t fix_hash_source(const struct fix_table *table, unsigned source);
 int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_text *text,
                             uint32_t hash);
 /* Appends the commands of flow.changes, which --plain edits, to an empty text. */
-void fix_add_stored_commands(struct text *to, const struct model *model, const char *separator);
+void fix_add_stored_commands(struct text *out, const struct model *model, const char *separator);
 /* Runs the stored commands as one row and returns that row. The model must not work in time
  * slices. */
 const struct trial *fix_run_stored_commands(struct model *model);
@@ -107,7 +108,7 @@ const struct trial *fix_run_stored_commands(struct model *model);
 struct fix_table *fix_table_open(const struct model *model);
 void fix_save_rows(struct model *model);
 /* Stores the learner's own changes that are new or have just passed, for later attempts. */
-void fix_save_own(struct model *model);
+void fix_save_custom_changes(struct model *model);
 /* Queues the rows of the stored attempt, and the learner's own fix from any attempt. */
 void fix_restore_rows(struct model *model);
 
@@ -136,23 +137,23 @@ struct label fix_short_name(const struct model *model, const struct change *chan
 /* Lists in full the changes that a label abbreviates: "Changes: Circuit breaker + set shop
  * queue=5". */
 struct label fix_change_list(const struct model *model, const struct change *change);
-/* Returns the `real` line of an option or of "No change", or else "". */
-const char *fix_real(const struct model *model, const struct change *change);
+/* Returns the `config` line of an option or of "No change", or else "". */
+const char *fix_config_text(const struct model *model, const struct change *change);
 /* These return the number that a cell shows and the one that its goal requires, in the same
  * unit. */
 int64_t fix_amount(const struct fix_column *column, const struct measurement *measurement);
 int64_t fix_goal_amount(const struct fix_column *column, const struct measurement *measurement);
-struct label fix_capitals(const char *text);
+struct label fix_uppercase(const char *text);
 
 /* Appends the sentence shown beside a row's verdict. A learner's own change has no sentence if
  * it passes. An option shows its `why` text even before it has run. */
-void fix_add_reason(struct text *to, const struct model *model, const struct trial *trial);
+void fix_add_reason(struct text *out, const struct model *model, const struct trial *trial);
 /* Appends the longer explanation for --plain, which has no table to show the figures. */
-void fix_commentary(struct text *to, const struct model *model, const struct fix_table *table,
+void fix_commentary(struct text *out, const struct model *model, const struct fix_table *table,
                     const struct trial *trial);
 /* Appends each goal's scenarios with their results, if there are more than a few. */
-void fix_add_case_list(struct text *to, const struct model *model, const struct fix_table *table,
-                       const struct trial *trial);
+void fix_add_scenario_list(struct text *out, const struct model *model,
+                           const struct fix_table *table, const struct trial *trial);
 
 /* --- Copying (markdown.c) --------------------------------------------------------------------- */
 
@@ -160,13 +161,13 @@ void fix_copy_markdown(struct model *model);
 
 /* --- The goal and the hints (task.c) ---------------------------------------------------------- */
 
-void fix_add_goal(struct text *to, const struct model *model);
+void fix_add_goal(struct text *out, const struct model *model);
 const char *fix_hint(const struct model *model, uint32_t index); /* NULL after the last one. */
 /* Appends the sentences that follow the goal, the hints revealed so far, and what `h` does next. */
-void fix_add_hints(struct text *to, const struct model *model);
+void fix_add_hints(struct text *out, const struct model *model);
 /* Draws text that PgUp and PgDn scroll if it is too long. */
-void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
-                        const char *text);
+void fix_draw_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
+                             const char *text);
 
 /* --- Drawing (draw.c, draw_table.c) ----------------------------------------------------------- */
 
@@ -177,7 +178,7 @@ struct label fix_cost(const struct model *model, const struct trial *trial);
 
 /* Where the columns start or end, counted from the table's left edge. An omitted column has 0. */
 struct table_layout {
-    int option, option_end, real, bar, figure_end, cost;
+    int option, option_end, config, bar, value_end, cost;
 };
 struct table_layout fix_table_layout(const struct model *model, const struct canvas *canvas,
                                      int columns);

@@ -43,7 +43,7 @@ static struct measurement measure(const struct fix_column *column, struct sessio
     if (result.met || result.value.number != 0 || has_value(column, &result, session))
         result.state = MEASURED;
     if ((column->metric.flags & METRIC_DATA_LOSS) && lesson_losses_unknown(session)) {
-        result.state = MEASURED_LATER;
+        result.state = MEASURED_UNKNOWN;
         result.met = false;
     }
     return result;
@@ -63,7 +63,7 @@ bool table_needs_recovery(const struct fix_table *table, struct session *session
     return !has_failed;
 }
 
-void trial_follow(struct trial *trial, const struct fix_table *table, struct session *session)
+void trial_sync(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     trial->now_ns = session_now(session);
     trial->variant_count = session_variants(session);
@@ -100,29 +100,30 @@ static uint32_t worst_variant(const struct trial *trial, const struct fix_table 
     return 0;
 }
 
-void trial_judge(struct trial *trial, const struct fix_table *table, struct session *session)
+void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session)
 {
     unsigned failing = 0;
     bool passed = !trial->error.id;
-    trial_follow(trial, table, session);
+    trial_sync(trial, table, session);
     for (uint32_t i = 0; i < table->column_count; i++) {
         trial->measurements[i] = measure(&table->columns[i], session);
         passed &= !table->columns[i].condition || trial->measurements[i].met;
         failing = failing ? failing : trial->measurements[i].failing;
     }
-    trial->shown =
+    trial->shown_variant =
         failing ? (uint32_t)__builtin_ctz(failing) : worst_variant(trial, table, session);
     for (uint32_t i = 0; i < table->column_count; i++) {
         struct measurement *measurement = &trial->measurements[i];
         if (measurement->state == MEASURED && !measurement->met && !table->ends_on_condition &&
-            trial->recordings[trial->shown].in_outage &&
+            trial->recordings[trial->shown_variant].in_outage &&
             (table->columns[i].metric.flags & METRIC_DOWNTIME))
             measurement->state = MEASURED_AT_LEAST;
     }
-    for (uint32_t i = 0; i < table->place_count; i++)
-        if (lesson_place(session, table->places[i], &trial->places[i]) == TOLD_KNOWN)
-            trial->known_places |= UINT32_C(1) << i;
-    if (table->searches)
+    for (uint32_t i = 0; i < table->placeholder_count; i++)
+        if (lesson_place(session, table->placeholders[i], &trial->placeholder_values[i]) ==
+            TOLD_KNOWN)
+            trial->known_placeholders |= UINT32_C(1) << i;
+    if (table->needs_spof_search)
         list_spofs(trial, session);
     trial->state = passed ? TRIAL_PASSED : TRIAL_FAILED;
 }

@@ -37,7 +37,7 @@ static void show_commands(struct model *model, const char *commands)
 void fix_edit_selected(struct model *model)
 {
     char *commands = table_commands(fix_of(model)->table, &fix_selected(model)->change);
-    if (strlen(commands) >= FIX_OWN_BYTES) {
+    if (strlen(commands) >= FIX_CUSTOM_BYTES) {
         show_commands(model, commands);
     } else {
         fix_type_change(model);
@@ -80,15 +80,15 @@ static bool validate(struct model *model, const struct change *change, const cha
 static bool run_typed_change(struct model *model, const char *line)
 {
     struct change change =
-        fix_of(model)->combining ? fix_of(model)->combination : (struct change){0};
-    struct text own = {change.own, sizeof change.own, strlen(change.own), false};
-    text_printf(&own, "%s%s", own.used ? " && " : "", line + strspn(line, " "));
-    if (own.cut)
+        fix_of(model)->is_combining ? fix_of(model)->combination : (struct change){0};
+    struct text commands = {change.custom, sizeof change.custom, strlen(change.custom), false};
+    text_printf(&commands, "%s%s", commands.used ? " && " : "", line + strspn(line, " "));
+    if (commands.cut)
         model_tell(model,
                    tr(model->language, "A change is limited to %d bytes.",
                       "변경 내용은 최대 %d바이트입니다."),
-                   FIX_OWN_BYTES - 1);
-    if (own.cut || !validate(model, &change, line))
+                   FIX_CUSTOM_BYTES - 1);
+    if (commands.cut || !validate(model, &change, line))
         return false;
     keys_leave_field(model);
     fix_run_change(model, &change);
@@ -115,12 +115,12 @@ static void submit_field(struct model *model)
 
 static bool is_table_open(const struct model *model)
 {
-    return model->screen == &vary_screen && !flow_of(model)->plain;
+    return model->screen == &fix_screen && !flow_of(model)->plain;
 }
 
 /* Rejects read-only commands while the table is open. The lesson's own system is paused at 0 s
  * then, so their output would be misleading. */
-bool fix_refuses_command(struct model *model, const char *line)
+bool fix_reject_command(struct model *model, const char *line)
 {
     struct command command;
     if (!is_table_open(model) || session_would_change(line) ||
@@ -132,7 +132,7 @@ bool fix_refuses_command(struct model *model, const char *line)
 }
 
 /* A change also becomes a row if it was pasted, or typed as a shell command. */
-bool fix_takes_command(struct model *model, const char *line)
+bool fix_handle_command(struct model *model, const char *line)
 {
     if (!is_table_open(model) || !session_would_change(line))
         return false;
@@ -140,17 +140,18 @@ bool fix_takes_command(struct model *model, const char *line)
     return true;
 }
 
-static void completions(struct model *model, const char *line, prompt_candidate *found, void *user)
+static void list_completions(struct model *model, const char *line, prompt_candidate *callback,
+                             void *user)
 {
     char command[COMMAND_BYTES];
     for (const char *rest = line; lesson_next_command(&rest, TEXT(command)) && rest[-1] == '&';)
         line = rest + language_blank_bytes(rest); /* Only the last command is completed. */
-    session_complete(model->session, line, found, user);
+    session_complete(model->session, line, callback, user);
 }
 
 static void complete(struct model *model)
 {
-    prompt_complete(model, completions);
+    prompt_complete(model, list_completions);
 }
 
 static const struct action field_keys[] = {

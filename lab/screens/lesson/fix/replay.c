@@ -12,7 +12,7 @@
 
 #define BEFORE_FAULT_NS SECOND_NS
 #define AFTER_FAULT_NS  (4 * SECOND_NS)
-#define FAST            10000 /* Speeds are in thousandths. */
+#define FAST_SPEED      10000 /* Speeds are in thousandths. */
 #define REAL_TIME       1000
 
 /* --- The clock -------------------------------------------------------------------------------- */
@@ -34,7 +34,7 @@ static void on_replay_ended(struct model *model)
 /* The row has run before, so the replay knows its exact end. */
 static void follow_script(struct model *model)
 {
-    static const struct run_hooks hooks = {.ended = on_replay_ended};
+    static const struct run_hooks hooks = {.on_ended = on_replay_ended};
     flow_run_start(model, &hooks);
     flow_of(model)->script.end_ns = fix_selected(model)->now_ns;
     flow_of(model)->script.fault_pending = false;
@@ -52,23 +52,24 @@ static void set_pace(struct model *model)
         if (event_kind(&schedule->events[i]) != EVENT_FAULT)
             continue;
         if (fault_ns > BEFORE_FAULT_NS)
-            pace.parts[pace.count++] = (struct pace_part){fault_ns - BEFORE_FAULT_NS, FAST};
-        pace.parts[pace.count++] = (struct pace_part){fault_ns + AFTER_FAULT_NS, REAL_TIME};
+            pace.segments[pace.count++] =
+                (struct pace_segment){fault_ns - BEFORE_FAULT_NS, FAST_SPEED};
+        pace.segments[pace.count++] = (struct pace_segment){fault_ns + AFTER_FAULT_NS, REAL_TIME};
     }
-    pace.parts[pace.count++] = (struct pace_part){TIME_NEVER, FAST};
+    pace.segments[pace.count++] = (struct pace_segment){TIME_NEVER, FAST_SPEED};
     slow_pace(&model->drive, &pace, session_now(model->session));
 }
 
 /* The picture has room for two scenarios. If there are more, it focuses on the one that the
  * table shows. */
-static void focus_on_shown_case(struct model *model)
+static void focus_on_shown_scenario(struct model *model)
 {
     const struct trial *trial = fix_selected(model);
     char command[2 * LINE_BYTES];
     if (trial->variant_count <= FRAME_CONTEXT_SIDES)
         return;
-    text_printf(&TEXT(command), "twins %s %s", trial->recordings[trial->shown].variant,
-                trial->recordings[trial->shown == 0].variant);
+    text_printf(&TEXT(command), "twins %s %s", trial->recordings[trial->shown_variant].variant,
+                trial->recordings[trial->shown_variant == 0].variant);
     flow_redo(model, command, &(struct error){0});
 }
 
@@ -82,7 +83,7 @@ static void restart(struct model *model)
     if (!flow_redo(model, table->fault, &error) || !flow_redo(model, commands, &error))
         error_add(&TEXT(model->message), &error, model->language);
     free(commands);
-    focus_on_shown_case(model);
+    focus_on_shown_scenario(model);
     follow_script(model);
     set_pace(model);
     drive_play(model, true);
@@ -133,28 +134,29 @@ static void play_or_pause(struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static const char *caption_of(struct frame_context *stage)
+static const char *caption_of(struct frame_context *context)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     const struct trial *trial = fix_selected(model);
-    const char *shown =
+    const char *scenario_suffix =
         trial->variant_count > FRAME_CONTEXT_SIDES
-            ? frame_context_print(stage, " (%s)",
-                                  flow_case(model, trial->recordings[trial->shown].variant))
+            ? frame_context_print(context, " (%s)",
+                                  flow_case(model, trial->recordings[trial->shown_variant].variant))
             : "";
     char *commands = table_commands(fix_of(model)->table, &trial->change);
-    const char *caption = frame_context_print(
-        stage, UI_STRONG("%s: %s%s") "\n" UI_CODE("%s"), tr(model->language, "Replay", "다시 보기"),
-        fix_label(model, &trial->change).text, shown, commands);
+    const char *caption =
+        frame_context_print(context, UI_STRONG("%s: %s%s") "\n" UI_CODE("%s"),
+                            tr(model->language, "Replay", "다시 보기"),
+                            fix_label(model, &trial->change).text, scenario_suffix, commands);
     free(commands);
     return caption;
 }
 
 /* The table's numbers are measured at the end of the run, so they appear only when the replay
  * reaches the end. */
-static const char *card_text(struct frame_context *stage)
+static const char *card_text(struct frame_context *context)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     const struct fix_table *table = fix_of(model)->table;
     const struct lesson_text *lesson = flow_text(model);
     const struct trial *trial = fix_selected(model);
@@ -171,24 +173,24 @@ static const char *card_text(struct frame_context *stage)
                         UI_LETTER(fix_cell_style(&table->columns[i], trial, measurement)),
                         fix_cell(&table->columns[i], trial, measurement, model->language).text);
     }
-    return frame_context_print(stage, "%s", lines);
+    return frame_context_print(context, "%s", lines);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct frame_context stage;
+    static struct frame_context context;
     enum language language = model->language;
-    flow_stage(&stage, model);
-    const char *goals = card_text(&stage);
+    flow_stage(&context, model);
+    const char *goals = card_text(&context);
     int rows = ui_paragraph_rows(frame_card_columns(canvas), goals);
-    struct frame frame = {.caption = caption_of(&stage),
+    struct frame frame = {.caption = caption_of(&context),
                           .title = tr(language, "Goals", "목표"),
                           .tag = is_at_end(model) ? NULL
                                                   : tr(language, "judged at the end of the run",
                                                        "실행이 끝날 때 판정합니다"),
                           .card_rows = canvas->phone ? rows : rows + 2,
                           .min_card_rows = rows + !canvas->phone};
-    struct rect card = frame_draw(&stage, canvas, &frame);
+    struct rect card = frame_draw(&context, canvas, &frame);
     int button_row = card.row + card.rows - 1 - (canvas->large && card.rows > rows + 2);
     bool padded = canvas->large && card.rows > rows + 2;
     if (canvas->phone) {
@@ -231,7 +233,7 @@ static const struct action keys[] = {
     {.also = lesson_keys},
     {0}};
 
-static bool always(const struct model *model)
+static bool always_compare(const struct model *model)
 {
     (void)model;
     return true;
@@ -247,7 +249,7 @@ static bool refuse_changes(struct model *model, const char *line)
     return true;
 }
 
-static const struct listener listener = {.guards = refuse_changes};
+static const struct listener listener = {.rejects_command = refuse_changes};
 
 const struct screen replay_screen = {.name = "replay",
                                      .shows = SHOWS_PHONE | SHOWS_WORK,
@@ -257,5 +259,5 @@ const struct screen replay_screen = {.name = "replay",
                                      .step = scroll_step,
                                      .seek = seek,
                                      .records = lesson_records,
-                                     .compares = always,
+                                     .compares_variants = always_compare,
                                      .listener = &listener};

@@ -17,10 +17,10 @@ static void select_row(struct model *model, uint32_t row)
 {
     /* The rest of the old row's playback would not be visible. */
     if (row != fix_of(model)->selected)
-        fix_selected(model)->plays = false;
+        fix_selected(model)->is_playing = false;
     fix_of(model)->selected = row;
     fix_of(model)->was_offered = false;
-    fix_of(model)->hint_open = false;
+    fix_of(model)->is_hint_open = false;
     model->scroll = 0;
 }
 
@@ -29,7 +29,7 @@ static void work_unless_sliced(struct model *model)
 {
     while (!model->slices && table_work(fix_of(model)->table))
         ;
-    fix_save_own(model);
+    fix_save_custom_changes(model);
 }
 
 static void run_row(struct model *model, uint32_t row)
@@ -49,35 +49,35 @@ void fix_run_change(struct model *model, const struct change *change)
                       "표가 가득 찼습니다. 실행이 끝난 뒤에 다시 시도하세요."));
         return;
     }
-    fix_of(model)->combining = false;
+    fix_of(model)->is_combining = false;
     fix_close_code(model);
     run_row(model, (uint32_t)row);
 }
 
-struct next_move fix_next_move(const struct model *model)
+struct next_action fix_next_action(const struct model *model)
 {
     const struct fix *fix = fix_of(model);
     const struct fix_table *table = fix->table;
     const struct trial *selected = fix_selected(model);
-    if (fix->combining)
-        return (struct next_move){.kind = MOVE_RUN_COMBINATION};
+    if (fix->is_combining)
+        return (struct next_action){.kind = NEXT_RUN_COMBINATION};
     if (selected->state == TRIAL_UNTRIED)
-        return (struct next_move){MOVE_RUN, fix->selected};
+        return (struct next_action){NEXT_RUN, fix->selected};
     /* The first option may pass. Enter keeps offering the other options, so that a learner who
      * only presses Enter sees them all. */
     if (selected->state == TRIAL_PASSED && !fix->was_offered)
-        return (struct next_move){.kind = MOVE_CONTINUE};
+        return (struct next_action){.kind = NEXT_CONTINUE};
     if (trial_is_active(selected) && fix->selected > 0)
-        return (struct next_move){.kind = MOVE_SKIP_AHEAD};
+        return (struct next_action){.kind = NEXT_SKIP_AHEAD};
     bool any_passed = selected->state == TRIAL_PASSED;
     for (uint32_t i = 1; i < table->trial_count; i++) {
         uint32_t row = (fix->selected + i) % table->trial_count;
         if (table->trials[row].state == TRIAL_UNTRIED)
-            return (struct next_move){MOVE_RUN, row};
+            return (struct next_action){NEXT_RUN, row};
         any_passed |= table->trials[row].state == TRIAL_PASSED;
     }
-    return (struct next_move){.kind = any_passed || table->option_count < 2 ? MOVE_CONTINUE
-                                                                            : MOVE_COMBINE};
+    return (struct next_action){.kind = any_passed || table->option_count < 2 ? NEXT_CONTINUE
+                                                                              : NEXT_COMBINE};
 }
 
 /* --- Combining -------------------------------------------------------------------------------- */
@@ -85,14 +85,14 @@ struct next_move fix_next_move(const struct model *model)
 static void begin_combining(struct model *model)
 {
     struct fix *fix = fix_of(model);
-    fix->combining = true;
+    fix->is_combining = true;
     fix->combination = fix_selected(model)->change;
     select_row(model, fix->selected ? fix->selected : 1);
 }
 
 static void stop_combining(struct model *model)
 {
-    fix_of(model)->combining = false;
+    fix_of(model)->is_combining = false;
 }
 
 static void toggle_selected(struct model *model)
@@ -105,7 +105,7 @@ static void toggle_selected(struct model *model)
 static void run_combination(struct model *model)
 {
     struct change change = fix_of(model)->combination;
-    if (__builtin_popcount(change.sources) + (change.own[0] != 0) >= 2)
+    if (__builtin_popcount(change.sources) + (change.custom[0] != 0) >= 2)
         fix_run_change(model, &change);
     else
         model_tell(
@@ -124,14 +124,14 @@ static void run_offered_row(struct model *model, uint32_t row)
 
 static void press_enter(struct model *model)
 {
-    struct next_move move = fix_next_move(model);
-    if (move.kind == MOVE_RUN)
-        run_offered_row(model, move.row);
-    else if (move.kind == MOVE_SKIP_AHEAD)
-        fix_selected(model)->plays = false;
-    else if (move.kind == MOVE_COMBINE)
+    struct next_action action = fix_next_action(model);
+    if (action.kind == NEXT_RUN)
+        run_offered_row(model, action.row);
+    else if (action.kind == NEXT_SKIP_AHEAD)
+        fix_selected(model)->is_playing = false;
+    else if (action.kind == NEXT_COMBINE)
         begin_combining(model);
-    else if (move.kind == MOVE_RUN_COMBINATION)
+    else if (action.kind == NEXT_RUN_COMBINATION)
         run_combination(model);
     else
         flow_next(model);
@@ -139,9 +139,9 @@ static void press_enter(struct model *model)
 
 static void choose_selected(struct model *model)
 {
-    if (fix_of(model)->code)
+    if (fix_of(model)->code_session)
         code_editor_click(model);
-    else if (fix_of(model)->combining)
+    else if (fix_of(model)->is_combining)
         toggle_selected(model);
     else
         run_row(model, fix_of(model)->selected);
@@ -150,7 +150,7 @@ static void choose_selected(struct model *model)
 static bool press_digit(struct model *model, const struct key *key)
 {
     uint32_t row = key->letter - '0';
-    if (row == fix_of(model)->selected && !fix_of(model)->combining &&
+    if (row == fix_of(model)->selected && !fix_of(model)->is_combining &&
         trial_has_result(fix_selected(model)))
         model_tell(model, "%s",
                    tr(model->language, "This option has already run. Press v to replay it.",
@@ -167,29 +167,29 @@ static void press_hint(struct model *model)
     struct fix *fix = fix_of(model);
     bool has_next = fix_hint(model, fix->hints_shown) != NULL;
     model->scroll = 0;
-    if (fix->hint_open && !has_next) {
+    if (fix->is_hint_open && !has_next) {
         struct change solution = table_solution(fix->table, flow_text(model));
         fix_run_change(model, &solution);
         return;
     }
     fix->hints_shown += has_next;
-    fix->hint_open = true;
+    fix->is_hint_open = true;
 }
 
 static void close_hint(struct model *model)
 {
-    fix_of(model)->hint_open = false;
+    fix_of(model)->is_hint_open = false;
 }
 
-static void step(struct model *model, int by)
+static void step(struct model *model, int delta)
 {
     struct fix *fix = fix_of(model);
-    if (fix->code)
-        code_editor_step(model, by);
-    else if (abs(by) == PAGE_STEP && model->scroll_most > 0)
-        model->scroll = step_within(model->scroll, by > 0 ? 2 : -2, model->scroll_most);
+    if (fix->code_session)
+        code_editor_step(model, delta);
+    else if (abs(delta) == PAGE_STEP && model->scroll_most > 0)
+        model->scroll = step_within(model->scroll, delta > 0 ? 2 : -2, model->scroll_most);
     else
-        select_row(model, step_within(fix->selected, by, fix->table->trial_count - 1));
+        select_row(model, step_within(fix->selected, delta, fix->table->trial_count - 1));
 }
 
 /* The search changes the load, so it runs in the sandbox, with the selected row's changes. */
@@ -207,12 +207,12 @@ static bool find_limit(struct model *model, const struct key *key)
 
 static bool is_combining(const struct model *model)
 {
-    return fix_of(model)->combining;
+    return fix_of(model)->is_combining;
 }
 
 static bool is_browsing(const struct model *model)
 {
-    return !fix_of(model)->combining;
+    return !fix_of(model)->is_combining;
 }
 
 static bool can_edit_code(const struct model *model)
@@ -222,7 +222,7 @@ static bool can_edit_code(const struct model *model)
 
 static bool shows_code(const struct model *model)
 {
-    return fix_of(model)->code != NULL;
+    return fix_of(model)->code_session != NULL;
 }
 
 static bool shows_table(const struct model *model)
@@ -232,7 +232,7 @@ static bool shows_table(const struct model *model)
 
 static bool is_hint_open(const struct model *model)
 {
-    return fix_of(model)->hint_open;
+    return fix_of(model)->is_hint_open;
 }
 
 static bool can_combine(const struct model *model)
@@ -245,9 +245,9 @@ static bool can_replay(const struct model *model)
     return is_browsing(model) && trial_has_result(fix_selected(model));
 }
 
-static const char *digit_key_label(const struct model *model, uint32_t scroll_most)
+static const char *digit_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return is_combining(model) ? tr(model->language, "add or remove", "넣기/빼기") : NULL;
 }
 
@@ -256,7 +256,7 @@ static const char *digit_key_label(const struct model *model, uint32_t scroll_mo
 #define HAS_OPTIONS(count)                                                                         \
     static bool has_##count##_options(const struct model *model)                                   \
     {                                                                                              \
-        return ui_min((int)fix_numbered_rows(model), FIX_NUMBERED) == (count);                     \
+        return ui_min((int)fix_numbered_rows(model), FIX_MAX_NUMBERED) == (count);                 \
     }
 #define DIGITS(label, count)                                                                       \
     {                                                                                              \
@@ -344,11 +344,11 @@ static void close_table(struct model *model)
     *fix_of(model) = (struct fix){0};
 }
 
-static void open_step(struct model *model, uint64_t which)
+static void open_step(struct model *model, uint64_t unused)
 {
     struct fix *fix = fix_of(model);
     uint64_t hash = hash_lesson_files(flow_of(model)->lesson);
-    (void)which;
+    (void)unused;
     fix_close_code(model);
     flow_rewind(model);
     if (fix->table && fix->lesson_hash == hash)
@@ -375,7 +375,7 @@ static unsigned plain_options(const struct model *model, struct panel_row rows[P
 
 static bool is_working(const struct model *model)
 {
-    return model->screen == &vary_screen && fix_of(model)->table &&
+    return model->screen == &fix_screen && fix_of(model)->table &&
            table_is_busy(fix_of(model)->table);
 }
 
@@ -397,27 +397,27 @@ static bool work(struct model *model)
     if (!is_working(model) || !table_work(fix_of(model)->table))
         return false;
     model->redraw |= !table_is_busy(fix_of(model)->table);
-    fix_save_own(model);
+    fix_save_custom_changes(model);
     return true;
 }
 
 static const struct listener listener = {.closed = close_table,
-                                         .guards = fix_refuses_command,
-                                         .takes = fix_takes_command,
+                                         .rejects_command = fix_reject_command,
+                                         .intercept_command = fix_handle_command,
                                          .moves = is_working,
                                          .time = pass_time,
                                          .work = work};
 
-const struct screen vary_screen = {.name = "vary",
-                                   .bytes = sizeof(struct fix),
-                                   .shows = SHOWS_PHONE | SHOWS_WORK,
-                                   .back = TO_HOME,
-                                   .draw = fix_draw,
-                                   .keys = keys,
-                                   .step = step,
-                                   .row_clicked = choose_selected,
-                                   .panel = plain_options,
-                                   .open = open_step,
-                                   .records = lesson_records,
-                                   .listener = &listener,
-                                   .lines = step_plain};
+const struct screen fix_screen = {.name = "vary",
+                                  .bytes = sizeof(struct fix),
+                                  .shows = SHOWS_PHONE | SHOWS_WORK,
+                                  .back = TO_HOME,
+                                  .draw = fix_draw,
+                                  .keys = keys,
+                                  .step = step,
+                                  .row_clicked = choose_selected,
+                                  .panel = plain_options,
+                                  .open = open_step,
+                                  .records = lesson_records,
+                                  .listener = &listener,
+                                  .lines = step_plain};

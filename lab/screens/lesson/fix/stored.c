@@ -17,13 +17,13 @@
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/save.h"
 
-#define RECORD         "# tried "
-#define OWN_FIX_TOPIC  "fix"
-#define OWN_FIXES_READ 32
+#define RECORD_PREFIX    "# tried "
+#define CUSTOM_FIX_TOPIC "fix"
+#define MAX_CUSTOM_FIXES 32
 
 bool fix_is_record(const char *line)
 {
-    return strncmp(line, RECORD, strlen(RECORD)) == 0;
+    return strncmp(line, RECORD_PREFIX, strlen(RECORD_PREFIX)) == 0;
 }
 
 static uint64_t first_fault_ns(const struct schedule *schedule)
@@ -43,7 +43,7 @@ struct fix_table *fix_table_open(const struct model *model)
     struct fix_table *table = table_open(flow->lesson, fault);
     table->fault_ns = fault[0] ? flow->fault_ns : first_fault_ns(&flow->schedule);
     table->ends_on_condition = flow->schedule.open_ended;
-    table->records = lesson_records(model);
+    table->recording_mask = lesson_records(model);
     return table;
 }
 
@@ -61,7 +61,7 @@ uint32_t fix_hash_source(const struct fix_table *table, unsigned source)
     return (uint32_t)(hash ^ hash >> 32);
 }
 
-static void add_change(struct text *to, const struct model *model, const struct change *change)
+static void add_change(struct text *out, const struct model *model, const struct change *change)
 {
     struct lesson_option option;
     const char *separator = "";
@@ -69,12 +69,14 @@ static void add_change(struct text *to, const struct model *model, const struct 
         if (change->sources & SOURCE_BIT(i)) {
             if (i < FIX_MAX_OPTIONS && lesson_option(get_options_text(model), i, &option) &&
                 option.name)
-                text_printf(to, "%s=%s", separator, option.name);
+                text_printf(out, "%s=%s", separator, option.name);
             else
-                text_printf(to, "%s@%" PRIx32, separator, fix_hash_source(fix_of(model)->table, i));
+                text_printf(out, "%s@%" PRIx32, separator,
+                            fix_hash_source(fix_of(model)->table, i));
             separator = "+";
         }
-    text_printf(to, "%s%s%s", change->sources ? "" : "0", change->own[0] ? " " : "", change->own);
+    text_printf(out, "%s%s%s", change->sources ? "" : "0", change->custom[0] ? " " : "",
+                change->custom);
 }
 
 void fix_save_rows(struct model *model)
@@ -82,58 +84,58 @@ void fix_save_rows(struct model *model)
     const struct fix_table *table = fix_of(model)->table;
     struct flow *flow = flow_of(model);
     struct text line = {0};
-    uint32_t kept = 0;
+    uint32_t kept_count = 0;
     for (uint32_t i = 0; i < flow->change_count; i++)
         if (!fix_is_record(flow->changes[i]))
-            memmove(flow->changes[kept++], flow->changes[i], LINE_BYTES);
+            memmove(flow->changes[kept_count++], flow->changes[i], LINE_BYTES);
     for (uint32_t i = 1; i < table->trial_count; i++) {
         const struct change *change = &table->trials[i].change;
-        char spec[LINE_BYTES - sizeof RECORD] = "";
+        char spec[LINE_BYTES - sizeof RECORD_PREFIX] = "";
         struct text text = TEXT(spec);
         add_change(&text, model, change);
         if (table->trials[i].state == TRIAL_UNTRIED || text.cut)
             continue;
         if (line.at && line.used + text.used + 2 < LINE_BYTES) {
             text_add(&line, ",");
-        } else if (kept < CHANGES_MAX) {
-            line = (struct text){flow->changes[kept++], LINE_BYTES, 0, false};
-            text_add(&line, RECORD);
+        } else if (kept_count < CHANGES_MAX) {
+            line = (struct text){flow->changes[kept_count++], LINE_BYTES, 0, false};
+            text_add(&line, RECORD_PREFIX);
         } else {
             break;
         }
         text_add(&line, spec);
-        if (change->own[0]) /* Typed commands take the rest of the line. */
+        if (change->custom[0]) /* Typed commands take the rest of the line. */
             line.at = NULL;
     }
-    flow->change_count = kept;
+    flow->change_count = kept_count;
     save_step(model);
 }
 
 /* Only the latest fix that passed and the latest fix that has not passed yet are ever read back. */
-static void save_own_fix(struct model *model, const struct trial *trial)
+static void save_custom_fix(struct model *model, const struct trial *trial)
 {
     struct saved_result result = {.started_ms = flow_of(model)->attempt.started_ms,
                                   .number = trial->state == TRIAL_PASSED};
-    struct text words = TEXT(result.words);
-    text_add(&TEXT(result.topic), OWN_FIX_TOPIC);
+    struct text record = TEXT(result.words);
+    text_add(&TEXT(result.topic), CUSTOM_FIX_TOPIC);
     text_add(&TEXT(result.subject), flow_of(model)->lesson->id);
     text_add(&TEXT(result.name), result.number ? "passed" : "tried");
-    add_change(&words, model, &trial->change);
-    if (!words.cut)
+    add_change(&record, model, &trial->change);
+    if (!record.cut)
         progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
     save_trouble(model);
 }
 
-void fix_save_own(struct model *model)
+void fix_save_custom_changes(struct model *model)
 {
     struct fix_table *table = fix_of(model)->table;
     for (uint32_t i = 1 + table->option_count; model->progress && i < table->trial_count; i++) {
         struct trial *trial = &table->trials[i];
         enum trial_state state = trial->state == TRIAL_PASSED ? TRIAL_PASSED : TRIAL_QUEUED;
-        if (!trial->change.own[0] || trial->saved_as == state || trial->saved_as == TRIAL_PASSED)
+        if (!trial->change.custom[0] || trial->saved_as == state || trial->saved_as == TRIAL_PASSED)
             continue;
         trial->saved_as = state;
-        save_own_fix(model, trial);
+        save_custom_fix(model, trial);
     }
 }
 
@@ -151,9 +153,9 @@ static void restore_tried_row(struct fix_table *table, const struct change *chan
 
 static bool append_typed_commands(struct change *change, const char *commands)
 {
-    struct text own = {change->own, sizeof change->own, strlen(change->own), false};
-    text_printf(&own, "%s%s", own.used ? " && " : "", commands);
-    return !own.cut;
+    struct text typed = {change->custom, sizeof change->custom, strlen(change->custom), false};
+    text_printf(&typed, "%s%s", typed.used ? " && " : "", commands);
+    return !typed.cut;
 }
 
 /* Options apply in the lesson's order, and a later option may override an earlier one. A record
@@ -162,7 +164,7 @@ static bool append_typed_commands(struct change *change, const char *commands)
  * commands become too long. */
 static bool append_source(const struct fix_table *table, unsigned source, struct change *change)
 {
-    if (source < FIX_MAX_OPTIONS && (change->own[0] || change->sources > SOURCE_BIT(source)))
+    if (source < FIX_MAX_OPTIONS && (change->custom[0] || change->sources > SOURCE_BIT(source)))
         return append_typed_commands(change, table->sources[source]);
     change->sources |= SOURCE_BIT(source);
     return true;
@@ -207,42 +209,42 @@ static bool read_source(const struct model *model, const char **record, struct c
 static void restore_record(const struct model *model, const char *record)
 {
     struct change change = {0};
-    for (bool known = true;; record++) {
-        known &= read_source(model, &record, &change);
+    for (bool is_valid = true;; record++) {
+        is_valid &= read_source(model, &record, &change);
         if (*record == '+')
             continue;
         if (*record == ' ')
-            known &= append_typed_commands(&change, record + 1);
-        if (known)
+            is_valid &= append_typed_commands(&change, record + 1);
+        if (is_valid)
             restore_tried_row(fix_of(model)->table, &change);
         if (*record != ',')
             return;
         change = (struct change){0};
-        known = true;
+        is_valid = true;
     }
 }
 
 /* Restores the learner's latest fix that passed, or else the latest one that was tried. */
-static void restore_own_fix(const struct model *model)
+static void restore_custom_fix(const struct model *model)
 {
-    struct saved_result *results = xcalloc(OWN_FIXES_READ, sizeof *results);
-    uint32_t count = progress_results(model->progress, OWN_FIX_TOPIC, flow_of(model)->lesson->id,
-                                      results, OWN_FIXES_READ);
+    struct saved_result *results = xcalloc(MAX_CUSTOM_FIXES, sizeof *results);
+    uint32_t count = progress_results(model->progress, CUSTOM_FIX_TOPIC, flow_of(model)->lesson->id,
+                                      results, MAX_CUSTOM_FIXES);
     uint32_t best = 0;
-    for (uint32_t i = 1; i < count && i < OWN_FIXES_READ; i++)
+    for (uint32_t i = 1; i < count && i < MAX_CUSTOM_FIXES; i++)
         best = results[i].number > results[best].number ? i : best;
     if (count)
         restore_record(model, results[best].words);
     free(results);
 }
 
-void fix_add_stored_commands(struct text *to, const struct model *model, const char *separator)
+void fix_add_stored_commands(struct text *out, const struct model *model, const char *separator)
 {
     const struct flow *flow = flow_of(model);
     char command[LINE_BYTES];
     for (uint32_t i = 0; i < flow->change_count; i++)
         for (const char *rest = flow->changes[i]; lesson_next_command(&rest, TEXT(command));)
-            text_printf(to, "%s%s", to->used ? separator : "", command);
+            text_printf(out, "%s%s", out->used ? separator : "", command);
 }
 
 static struct change define_stored_change(const struct model *model)
@@ -271,7 +273,7 @@ void fix_restore_rows(struct model *model)
     restore_tried_row(table, &stored);
     for (uint32_t i = 0; i < flow->change_count; i++)
         if (fix_is_record(flow->changes[i]))
-            restore_record(model, flow->changes[i] + strlen(RECORD));
+            restore_record(model, flow->changes[i] + strlen(RECORD_PREFIX));
     if (model->progress)
-        restore_own_fix(model);
+        restore_custom_fix(model);
 }

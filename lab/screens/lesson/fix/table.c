@@ -20,10 +20,10 @@ static void append_commands(char **joined, const char *line)
         if (valid)
             language_join(&TEXT(canonical), &command);
         size_t used = *joined ? strlen(*joined) : 0, bytes = used + 2 * COMMAND_BYTES;
-        char *longer = or_abort(realloc(*joined, bytes));
-        text_printf(&(struct text){longer, bytes, used, false}, "%s%s", used ? " && " : "",
+        char *grown = or_abort(realloc(*joined, bytes));
+        text_printf(&(struct text){grown, bytes, used, false}, "%s%s", used ? " && " : "",
                     valid ? canonical : written);
-        *joined = longer;
+        *joined = grown;
     }
 }
 
@@ -36,13 +36,13 @@ char *table_commands(const struct fix_table *table, const struct change *change)
         if (change->sources & SOURCE_BIT(source))
             append_commands(&joined, table->sources[source]);
     }
-    append_commands(&joined, change->own);
+    append_commands(&joined, change->custom);
     return joined;
 }
 
 int change_option(const struct change *change)
 {
-    bool is_option = !change->own[0] && __builtin_popcount(change->sources) == 1 &&
+    bool is_option = !change->custom[0] && __builtin_popcount(change->sources) == 1 &&
                      change->sources < SOURCE_BIT(FIX_MAX_OPTIONS);
     return is_option ? __builtin_ctz(change->sources) : -1;
 }
@@ -64,7 +64,7 @@ static void add_column(struct fix_table *table, uint32_t block, const struct met
         column.condition = or_abort(strdup(goal->condition));
         column.goal = goal->parsed;
     }
-    table->searches |= metric->scope == OWNER_SEARCH;
+    table->needs_spof_search |= metric->scope == OWNER_SEARCH;
     table->columns[table->column_count++] = column;
 }
 
@@ -80,33 +80,34 @@ static void add_columns(struct fix_table *table, const struct lesson_text *text)
             add_column(table, i, &text->prices[blocks[i].index].metric, NULL);
 }
 
-static bool add_place(void *user, const char *name, struct text *to)
+static bool add_placeholder(void *user, const char *name, struct text *out)
 {
     struct fix_table *table = user;
-    (void)to;
-    for (uint32_t i = 0; i < table->place_count; i++)
-        if (strcmp(table->places[i], name) == 0)
+    (void)out;
+    for (uint32_t i = 0; i < table->placeholder_count; i++)
+        if (strcmp(table->placeholders[i], name) == 0)
             return true;
-    if (table->place_count < FIX_MAX_PLACES) {
-        text_add(&TEXT(table->places[table->place_count]), name);
-        table->place_count++;
+    if (table->placeholder_count < FIX_MAX_PLACEHOLDERS) {
+        text_add(&TEXT(table->placeholders[table->placeholder_count]), name);
+        table->placeholder_count++;
     }
     return true;
 }
 
-static void add_places(struct fix_table *table, const struct lesson_text *text)
+static void add_placeholders(struct fix_table *table, const struct lesson_text *text)
 {
     char unused[1];
-    const struct annotation *why;
-    for (uint32_t i = 0; (why = lesson_annotation(text, ANNOTATION_WHY, STEP_VARY, 0, i)); i++)
-        lesson_prose(&TEXT(unused), why->text, add_place, table);
+    const struct annotation *annotation;
+    for (uint32_t i = 0; (annotation = lesson_annotation(text, ANNOTATION_WHY, STEP_VARY, 0, i));
+         i++)
+        lesson_prose(&TEXT(unused), annotation->text, add_placeholder, table);
     for (uint32_t i = 0; i < text->block_count[STEP_VARY]; i++)
         if (text->blocks[STEP_VARY][i].kind == BLOCK_REASON)
-            lesson_prose(&TEXT(unused), text->blocks[STEP_VARY][i].words, add_place, table);
+            lesson_prose(&TEXT(unused), text->blocks[STEP_VARY][i].words, add_placeholder, table);
 }
 
 /* Reads the next line that builds or changes the system, and returns false at the end. */
-static bool next_action(struct script_cursor *cursor, struct script_line *line)
+static bool next_effective_line(struct script_cursor *cursor, struct script_line *line)
 {
     while (script_next(cursor, line))
         if (!session_only_looks(command_word(&line->whole, 0)))
@@ -115,14 +116,14 @@ static bool next_action(struct script_cursor *cursor, struct script_line *line)
 }
 
 /* Two scripts of the same scenario may differ in how long they run and in what they expect. */
-static bool is_same_scenario(const char *one, const char *other)
+static bool is_same_scenario(const char *first, const char *second)
 {
-    struct script_cursor cursors[2] = {{.rest = one}, {.rest = other}};
+    struct script_cursor cursors[2] = {{.rest = first}, {.rest = second}};
     for (;;) {
         char texts[2][COMMAND_BYTES] = {"", ""};
         struct script_line line;
         for (int i = 0; i < 2; i++)
-            if (next_action(&cursors[i], &line))
+            if (next_effective_line(&cursors[i], &line))
                 language_join(&TEXT(texts[i]), &line.whole);
         if (!texts[0][0] || strcmp(texts[0], texts[1]) != 0)
             return !texts[0][0] && !texts[1][0];
@@ -131,18 +132,18 @@ static bool is_same_scenario(const char *one, const char *other)
 
 /* If Fix reruns a scenario that the learner has watched, it freezes where Watch did, so that
  * both steps show the same numbers. */
-static uint64_t authored_moment(const struct lesson *lesson, const char *script)
+static uint64_t authored_freeze_time(const struct lesson *lesson, const char *script)
 {
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
-    uint64_t moment_ns = lesson_worst_moment(text, STEP_VARY, 0);
-    for (uint32_t i = 0; moment_ns == TIME_NEVER && i < text->question_count; i++) {
+    uint64_t freeze_ns = lesson_worst_moment(text, STEP_VARY, 0);
+    for (uint32_t i = 0; freeze_ns == TIME_NEVER && i < text->question_count; i++) {
         uint32_t act = text->questions[i].part, part = lesson_act_part(text, STEP_WATCH, act);
-        char *watched = or_abort(lesson_script(lesson, STEP_PREDICT, act, 0));
-        if (is_same_scenario(watched, script))
-            moment_ns = lesson_worst_moment(text, STEP_WATCH, part);
-        free(watched);
+        char *watched_script = or_abort(lesson_script(lesson, STEP_PREDICT, act, 0));
+        if (is_same_scenario(watched_script, script))
+            freeze_ns = lesson_worst_moment(text, STEP_WATCH, part);
+        free(watched_script);
     }
-    return moment_ns;
+    return freeze_ns;
 }
 
 struct fix_table *table_open(const struct lesson *lesson, const char *fault)
@@ -153,10 +154,10 @@ struct fix_table *table_open(const struct lesson *lesson, const char *fault)
     table->script = or_abort(lesson_script(lesson, STEP_VARY, 0, 0));
     table->path = or_abort(strdup(lesson->world_path));
     table->fault = or_abort(strdup(fault));
-    table->moment_ns = authored_moment(lesson, table->script);
+    table->freeze_ns = authored_freeze_time(lesson, table->script);
     add_columns(table, text);
     for (unsigned language = 0; language < LANGUAGES; language++)
-        add_places(table, &lesson->text[language]);
+        add_placeholders(table, &lesson->text[language]);
     for (uint32_t i = 0; i < FIX_MAX_OPTIONS && lesson_option(text, i, &option); i++) {
         append_commands(&table->sources[i], option.commands);
         table->trials[++table->option_count].change.sources = SOURCE_BIT(i);

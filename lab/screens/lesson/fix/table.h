@@ -12,12 +12,12 @@
 #include "lab/course/lesson/annotations.h"
 #include "lab/session/session.h"
 
-#define FIX_MAX_COLUMNS 12
-#define FIX_MAX_OPTIONS 30
-#define FIX_MAX_ADDED   12 /* Combinations and the learner's own changes. */
-#define FIX_MAX_PLACES  32
-#define FIX_OWN_BYTES   300
-#define FIX_NAME_BYTES  160
+#define FIX_MAX_COLUMNS      12
+#define FIX_MAX_OPTIONS      30
+#define FIX_MAX_ADDED        12 /* Combinations and the learner's own changes. */
+#define FIX_MAX_PLACEHOLDERS 32
+#define FIX_CUSTOM_BYTES     300
+#define FIX_NAME_BYTES       160
 
 /* A change is a set of sources, each with its commands, followed by the learner's own commands.
  * Source number i is option i + 1, except for these two. */
@@ -28,7 +28,7 @@
 
 struct change {
     uint32_t sources;
-    char own[FIX_OWN_BYTES];
+    char custom[FIX_CUSTOM_BYTES];
 };
 
 struct fix_column {
@@ -43,7 +43,7 @@ struct measurement {
         MEASURED_NOTHING,
         MEASURED,
         MEASURED_AT_LEAST, /* A downtime that was still going on when the run ended. */
-        MEASURED_LATER     /* Data loss is unknown, because the data store is still down. */
+        MEASURED_UNKNOWN   /* Data loss is unknown, because the data store is still down. */
     } state;
     bool met;
     struct value value; /* The value in the variant that is furthest from the goal. */
@@ -66,20 +66,21 @@ struct trial {
     /* The state in which the learner's fix was last saved: queued or passed. */
     enum trial_state saved_as;
     uint64_t now_ns;
-    bool plays;         /* The run is paced, so that the learner sees the fault in the picture. */
+    bool is_playing;    /* The run is paced, so that the learner sees the fault in the picture. */
     uint64_t played_ns; /* The wall-clock time for which the run has played. */
     struct measurement measurements[FIX_MAX_COLUMNS];
     struct recording recordings[VARIANTS_MAX];
     uint32_t variant_count;
-    uint32_t shown; /* The first variant that misses a goal, or else the worst one. */
+    uint32_t shown_variant; /* The first variant that misses a goal, or else the worst one. */
     /* Why the change was rejected or its scenario failed. Otherwise, `id` is NULL. */
     struct error error;
-    bool still_down; /* A data store never came back, so its data loss is unknown. */
-    bool searching;  /* The run is over, and each component is being removed in turn. */
-    uint32_t searched, search_total;
+    bool is_store_down; /* A data store never came back, so its data loss is unknown. */
+    bool is_searching;  /* The run is over, and each component is being removed in turn. */
+    uint32_t search_done, search_total;
     char spofs[256];
-    struct value places[FIX_MAX_PLACES];
-    uint32_t known_places; /* One bit for each entry of `placeholder_values` that has a value. */
+    struct value placeholder_values[FIX_MAX_PLACEHOLDERS];
+    uint32_t
+        known_placeholders; /* One bit for each entry of `placeholder_values` that has a value. */
 };
 
 struct fix_table {
@@ -89,15 +90,16 @@ struct fix_table {
     uint32_t option_count;
     struct fix_column columns[FIX_MAX_COLUMNS];
     uint32_t column_count;
-    bool searches; /* A column needs the search for single points of failure. */
+    bool needs_spof_search; /* A column needs the search for single points of failure. */
     /* Every picture freezes at this time.  With TIME_NEVER, "No change" finds the worst moment of
      * each variant, and the other rows wait for it. */
-    uint64_t moment_ns;
+    uint64_t freeze_ns;
     uint64_t fault_ns;      /* When the scenario's first fault happens, or 0. */
     bool ends_on_condition; /* The run ends with `run until`, so downtime counts only up to then. */
-    unsigned records;       /* What the picture needs, such as RECORDS_WIRE. */
-    char places[FIX_MAX_PLACES][FIX_NAME_BYTES]; /* The {placeholders} in `why` and `miss` lines. */
-    uint32_t place_count;
+    unsigned recording_mask; /* What the picture needs, such as RECORDS_WIRE. */
+    char placeholders[FIX_MAX_PLACEHOLDERS]
+                     [FIX_NAME_BYTES]; /* The {placeholders} in `why` and `miss` lines. */
+    uint32_t placeholder_count;
     /* "No change" comes first, then option i at index i, then the added rows. */
     struct trial trials[1 + FIX_MAX_OPTIONS + FIX_MAX_ADDED];
     uint32_t trial_count;
@@ -138,7 +140,7 @@ static inline bool trial_has_result(const struct trial *trial)
 
 /* Queues an untried row. If `is_playing` is set, the row advances from just before the fault to
  * the worst moment only as fast as table_pass_time() allows. */
-void table_queue(struct fix_table *table, uint32_t row, bool plays);
+void table_queue(struct fix_table *table, uint32_t row, bool is_playing);
 void table_pass_time(struct fix_table *table, uint64_t elapsed_ns);
 /* Does a few milliseconds of work, and returns false if no row can advance now. */
 bool table_work(struct fix_table *table);
@@ -158,11 +160,11 @@ uint32_t table_shown_variant(const struct fix_table *table, const struct trial *
 
 /* Copies the time and the variant names from a session that is built or running, and makes the
  * session track the peaks that the columns need. */
-void trial_follow(struct trial *trial, const struct fix_table *table, struct session *session);
+void trial_sync(struct trial *trial, const struct fix_table *table, struct session *session);
 /* Returns false if waiting for a dead data store would only lengthen a downtime that has already
  * failed its goal, which would make the cell disagree with the picture. */
 bool table_needs_recovery(const struct fix_table *table, struct session *session);
 /* Measures a session that has ended, and sets the state to passed or failed. */
-void trial_judge(struct trial *trial, const struct fix_table *table, struct session *session);
+void trial_evaluate(struct trial *trial, const struct fix_table *table, struct session *session);
 
 #endif

@@ -17,11 +17,11 @@ static size_t format_task_prose(char prose[PROSE_BYTES], const struct model *mod
     return lesson_sentence_length(prose);
 }
 
-void fix_add_goal(struct text *to, const struct model *model)
+void fix_add_goal(struct text *out, const struct model *model)
 {
     char prose[PROSE_BYTES] = "";
     size_t length = format_task_prose(prose, model);
-    text_printf(to, "%.*s", (int)length, prose);
+    text_printf(out, "%.*s", (int)length, prose);
 }
 
 const char *fix_hint(const struct model *model, uint32_t index)
@@ -33,27 +33,27 @@ const char *fix_hint(const struct model *model, uint32_t index)
     return NULL;
 }
 
-void fix_add_hints(struct text *to, const struct model *model)
+void fix_add_hints(struct text *out, const struct model *model)
 {
     const struct fix *fix = fix_of(model);
     enum language language = model->language;
     char prose[PROSE_BYTES] = "";
     const char *facts = prose + format_task_prose(prose, model);
     facts += strspn(facts, " \n");
-    text_printf(to, "%s%s", facts, facts[0] ? "\n" : "");
+    text_printf(out, "%s%s", facts, facts[0] ? "\n" : "");
     for (uint32_t i = 0; i < fix->hints_shown && fix_hint(model, i); i++) {
-        prose_format(to, model, fix_hint(model, i));
-        text_add(to, "\n");
+        prose_format(out, model, fix_hint(model, i));
+        text_add(out, "\n");
     }
-    text_add(to, fix_hint(model, fix->hints_shown)
-                     ? tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" for another hint."),
-                          UI_YOU("h") UI_MUTED(" 키를 누르면 다음 힌트가 나옵니다."))
-                     : tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" to see a solution."),
-                          UI_YOU("h") UI_MUTED(" 키를 누르면 모범 답안을 실행합니다.")));
+    text_add(out, fix_hint(model, fix->hints_shown)
+                      ? tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" for another hint."),
+                           UI_YOU("h") UI_MUTED(" 키를 누르면 다음 힌트가 나옵니다."))
+                      : tr(language, UI_MUTED("Press ") UI_YOU("h") UI_MUTED(" to see a solution."),
+                           UI_YOU("h") UI_MUTED(" 키를 누르면 모범 답안을 실행합니다.")));
 }
 
-void fix_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
-                        const char *text)
+void fix_draw_scrolling_text(const struct model *model, struct canvas *canvas, struct rect area,
+                             const char *text)
 {
     int lines = ui_paragraph_rows(area.columns, text);
     bool scrolls = lines > area.rows && area.rows > 1;

@@ -67,7 +67,7 @@ struct label fix_cell(const struct fix_column *column, const struct trial *trial
 {
     struct value measured = cell_value(column, measurement->value);
     struct label label = {"-"}, value = fix_value(&measured, language);
-    if (measurement->state == MEASURED_LATER)
+    if (measurement->state == MEASURED_UNKNOWN)
         PRINT(label, "%s", tr(language, "unknown", "확인 불가"));
     else if (measurement->state == MEASURED_NOTHING && trial_has_result(trial) &&
              (column->metric.flags & METRIC_LATENCY))
@@ -99,7 +99,7 @@ enum style fix_cell_style(const struct fix_column *column, const struct trial *t
     return measurement->met && measurement->state == MEASURED ? STYLE_STRONG : STYLE_BAD;
 }
 
-struct label fix_capitals(const char *text)
+struct label fix_uppercase(const char *text)
 {
     struct label label = {""};
     bool after_number = false;
@@ -159,7 +159,7 @@ static struct label limit_value(const struct fix_table *table, uint32_t column, 
 struct label fix_limit(const struct model *model, const struct fix_table *table, uint32_t index)
 {
     static const struct {
-        struct words before, after;
+        struct words prefix, suffix;
     } forms[] = {[OP_LESS_EQUAL] = {{{"max ", ""}}, {{"", " 이하"}}},
                  [OP_LESS] = {{{"under ", ""}}, {{"", " 미만"}}},
                  [OP_GREATER_EQUAL] = {{{"min ", ""}}, {{"", " 이상"}}},
@@ -177,36 +177,36 @@ struct label fix_limit(const struct model *model, const struct fix_table *table,
         return label;
     }
     const struct goal *goal = &column->goal;
-    PRINT(label, "%s%s%s%s%s", forms[goal->op].before.in[language],
-          limit_value(table, index, goal->limit, language).text, forms[goal->op].after.in[language],
-          goal->within[0] ? " ± " : "", goal->within);
+    PRINT(label, "%s%s%s%s%s", forms[goal->op].prefix.in[language],
+          limit_value(table, index, goal->limit, language).text,
+          forms[goal->op].suffix.in[language], goal->within[0] ? " ± " : "", goal->within);
     return label;
 }
 
-static void add_without_backticks(struct text *to, const char *label)
+static void add_without_backticks(struct text *out, const char *label)
 {
     for (; *label; label++)
         if (*label != '`')
-            text_add_char(to, *label);
+            text_add_char(out, *label);
 }
 
-static void add_sources(struct text *to, const struct model *model, const struct change *change,
-                        bool numbers)
+static void add_sources(struct text *out, const struct model *model, const struct change *change,
+                        bool use_numbers)
 {
     enum language language = model->language;
     struct lesson_option option;
     for (unsigned i = 0; i < FIX_SOURCES; i++) {
         if (!(change->sources & SOURCE_BIT(i)))
             continue;
-        text_add(to, to->used ? " + " : "");
+        text_add(out, out->used ? " + " : "");
         if (i == SOURCE_SOLUTION)
-            text_add(to, tr(language, "Solution", "모범 답안"));
+            text_add(out, tr(language, "Solution", "모범 답안"));
         else if (i == SOURCE_STORED)
-            text_add(to, tr(language, "Your earlier changes", "이전에 적용한 변경"));
-        else if (!numbers && lesson_option(flow_text(model), i, &option))
-            add_without_backticks(to, option.label);
+            text_add(out, tr(language, "Your earlier changes", "이전에 적용한 변경"));
+        else if (!use_numbers && lesson_option(flow_text(model), i, &option))
+            add_without_backticks(out, option.label);
         else
-            text_add_u64(to, i + 1);
+            text_add_u64(out, i + 1);
     }
 }
 
@@ -215,15 +215,15 @@ struct label fix_label(const struct model *model, const struct change *change)
     struct label label = {""}, numbers = {""};
     struct text text = TEXT(label.text);
     uint32_t options = change->sources & (SOURCE_BIT(FIX_MAX_OPTIONS) - 1);
-    bool is_combination = __builtin_popcount(change->sources) + (change->own[0] != 0) > 1;
+    bool is_combination = __builtin_popcount(change->sources) + (change->custom[0] != 0) > 1;
     add_sources(&TEXT(numbers.text), model, change, is_combination);
-    if (!change->sources && !change->own[0])
+    if (!change->sources && !change->custom[0])
         text_add(&text, tr(model->language, "No change", "변경 없음"));
-    else if (is_combination && options == change->sources && !change->own[0])
+    else if (is_combination && options == change->sources && !change->custom[0])
         text_printf(&text, tr(model->language, "Options %s", "대응책 %s"), numbers.text);
     else
-        text_printf(&text, "%s%s", numbers.text, numbers.text[0] && change->own[0] ? " + " : "");
-    fix_add_own_label(&text, change->own, model->language);
+        text_printf(&text, "%s%s", numbers.text, numbers.text[0] && change->custom[0] ? " + " : "");
+    fix_add_custom_label(&text, change->custom, model->language);
     return label;
 }
 
@@ -232,9 +232,9 @@ struct label fix_short_name(const struct model *model, const struct change *chan
     enum language language = model->language;
     struct label label = {""}, numbers = {""};
     add_sources(&TEXT(numbers.text), model, change, true);
-    if (change->sources == SOURCE_BIT(SOURCE_SOLUTION) && !change->own[0])
+    if (change->sources == SOURCE_BIT(SOURCE_SOLUTION) && !change->custom[0])
         PRINT(label, "%s", tr(language, "the solution", "모범 답안"));
-    else if (change->own[0] || change->sources >= SOURCE_BIT(FIX_MAX_OPTIONS))
+    else if (change->custom[0] || change->sources >= SOURCE_BIT(FIX_MAX_OPTIONS))
         PRINT(label, "%s", tr(language, "your change", "직접 만든 대응책"));
     else if (__builtin_popcount(change->sources) == 1)
         PRINT(label, tr(language, "option %s", "%s번 대응책"), numbers.text);
@@ -257,17 +257,17 @@ struct label fix_change_list(const struct model *model, const struct change *cha
         add_without_backticks(&text, is_option ? option.label : fix_of(model)->table->sources[i]);
         separator = " + ";
     }
-    text_add(&text, change->own[0] ? separator : "");
-    fix_add_own_label(&text, change->own, model->language);
+    text_add(&text, change->custom[0] ? separator : "");
+    fix_add_custom_label(&text, change->custom, model->language);
     return label;
 }
 
-const char *fix_real(const struct model *model, const struct change *change)
+const char *fix_config_text(const struct model *model, const struct change *change)
 {
-    struct lesson_option option = {.real = NULL};
-    if (!change->sources && !change->own[0])
-        option.real = lesson_no_change_real(flow_text(model));
+    struct lesson_option option = {.real_setting = NULL};
+    if (!change->sources && !change->custom[0])
+        option.real_setting = lesson_no_change_real_setting(flow_text(model));
     else if (change_option(change) >= 0)
         lesson_option(flow_text(model), (uint32_t)change_option(change), &option);
-    return option.real ? option.real : "";
+    return option.real_setting ? option.real_setting : "";
 }

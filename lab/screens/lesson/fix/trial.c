@@ -8,9 +8,9 @@
 #include "lab/output/report/spof.h"
 #include "lab/screens/lesson/fix/table.h"
 
-#define WORKERS    4
-#define PLAY_NS    (3 * SECOND_NS) /* The wall-clock time over which a row plays its fault. */
-#define LEAD_IN_NS SECOND_NS       /* Playback starts this long before the fault. */
+#define WORKER_COUNT 4
+#define PLAY_NS      (3 * SECOND_NS) /* The wall-clock time over which a row plays its fault. */
+#define LEAD_IN_NS   SECOND_NS       /* Playback starts this long before the fault. */
 /* How long a data store may take to come back after the script ends. */
 #define RECOVERY_NS      (10 * SECOND_NS)
 #define RECOVERY_STEP_NS (10 * MS_NS)
@@ -35,24 +35,25 @@ uint32_t table_shown_variant(const struct fix_table *table, const struct trial *
 {
     for (uint32_t i = 0; trial_has_result(trial) && i < table->column_count; i++)
         if (trial->measurements[i].failing)
-            return trial->shown;
-    return table->trials[0].shown < trial->variant_count ? table->trials[0].shown : 0;
+            return trial->shown_variant;
+    return table->trials[0].shown_variant < trial->variant_count ? table->trials[0].shown_variant
+                                                                 : 0;
 }
 
 /* Returns TIME_NEVER while "No change" is still looking for its worst moment. */
 static uint64_t get_freeze_time(const struct fix_table *table, uint32_t variant)
 {
     const struct recording *baseline = &table->trials[0].recordings[variant];
-    if (table->moment_ns != TIME_NEVER)
-        return table->moment_ns;
-    return baseline->frozen ? baseline->snapshot->look.now_ns : TIME_NEVER;
+    if (table->freeze_ns != TIME_NEVER)
+        return table->freeze_ns;
+    return baseline->frozen ? baseline->snapshot->current.now_ns : TIME_NEVER;
 }
 
 /* Returns the time up to which a row may run now. */
-static uint64_t allowed_ns(const struct fix_table *table, const struct trial *trial)
+static uint64_t playback_limit_ns(const struct fix_table *table, const struct trial *trial)
 {
     uint64_t to_ns = get_freeze_time(table, table_shown_variant(table, trial));
-    if (!trial->plays || to_ns == TIME_NEVER)
+    if (!trial->is_playing || to_ns == TIME_NEVER)
         return TIME_NEVER;
     uint64_t from_ns = table->fault_ns < to_ns ? table->fault_ns : to_ns;
     from_ns = from_ns > LEAD_IN_NS ? from_ns - LEAD_IN_NS : 0;
@@ -65,9 +66,9 @@ static void freeze_trial_picture(struct worker *worker, uint32_t variant)
     trial_worker_stop_recording(&worker->run, variant);
 }
 
-static bool seeks_moment(const struct worker *worker)
+static bool is_seeking_worst_moment(const struct worker *worker)
 {
-    return worker->table->moment_ns == TIME_NEVER && is_baseline(worker->table, worker->trial);
+    return worker->table->freeze_ns == TIME_NEVER && is_baseline(worker->table, worker->trial);
 }
 
 static void sample(void *user)
@@ -76,21 +77,22 @@ static void sample(void *user)
     const struct fix_table *table = worker->table;
     for (uint32_t i = 0; i < session_variants(worker->run.session); i++) {
         uint64_t now_ns = session_variant(worker->run.session, i)->world->now_ns;
-        if (seeks_moment(worker)) {
-            if (trial_worker_is_at_peak_fault_impact(&worker->run, i, table->fault_ns + 1))
+        if (is_seeking_worst_moment(worker)) {
+            if (trial_worker_is_at_worst(&worker->run, i, table->fault_ns + 1))
                 trial_worker_take_snapshot(&worker->run, i);
-        } else if (table->moment_ns == TIME_NEVER && now_ns >= get_freeze_time(table, i)) {
+        } else if (table->freeze_ns == TIME_NEVER && now_ns >= get_freeze_time(table, i)) {
             freeze_trial_picture(worker, i);
         }
     }
-    trial_follow(worker->trial, table, worker->run.session);
+    trial_sync(worker->trial, table, worker->run.session);
 }
 
 /* A run that ends before the worst moment, or before any fault, freezes at its end. */
 static void freeze_at_end(struct worker *worker)
 {
     for (uint32_t i = 0; i < session_variants(worker->run.session); i++) {
-        if (seeks_moment(worker) && worker->trial->recordings[i].snapshot->look.now_ns > 0)
+        if (is_seeking_worst_moment(worker) &&
+            worker->trial->recordings[i].snapshot->current.now_ns > 0)
             trial_worker_stop_recording(&worker->run, i);
         else
             freeze_trial_picture(worker, i);
@@ -106,7 +108,7 @@ static struct session *build_trial_session(const struct fix_table *table,
                                            struct text command)
 {
     options.file = table->path;
-    options.events_max = OWN_MAX_EVENTS;
+    options.events_max = LEARNER_RUN_MAX_EVENTS;
     options.later = true;
     struct session *session = session_open(table->script, strlen(table->script), &options, error);
     if (!session)
@@ -147,9 +149,9 @@ static bool can_start(const struct fix_table *table, const struct trial *trial)
            (is_baseline(table, trial) || !trial_is_active(&table->trials[0]));
 }
 
-static bool start(void *search, void *state, uint64_t index)
+static bool start(void *user, void *state, uint64_t index)
 {
-    struct fix_table *table = search;
+    struct fix_table *table = user;
     (void)index;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         if (!can_start(table, &table->trials[i]))
@@ -166,7 +168,7 @@ static bool open_session(struct worker *worker)
     char command[COMMAND_BYTES];
     struct trial *trial = worker->trial;
     worker->run = (struct trial_worker){.recordings = trial->recordings,
-                                        .records = worker->table->records,
+                                        .record_flags = worker->table->recording_mask,
                                         .owner = worker,
                                         .on_sample = sample};
     struct session_options options = trial_worker_make_options(&worker->run);
@@ -178,7 +180,7 @@ static bool open_session(struct worker *worker)
         return false;
     }
     worker->end_ns = session_usual_end(worker->run.session);
-    trial_follow(trial, worker->table, worker->run.session);
+    trial_sync(trial, worker->table, worker->run.session);
     trial_worker_start_recording(&worker->run);
     return true;
 }
@@ -195,10 +197,10 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
     const struct fix_table *table = worker->table;
     struct session *session = worker->run.session;
     struct trial *trial = worker->trial;
-    uint64_t stop_ns = allowed_ns(table, trial);
+    uint64_t stop_ns = playback_limit_ns(table, trial);
     bool has_run_lines = worker->end_ns == TIME_NEVER;
-    if (!trial->recordings[0].frozen && table->moment_ns < stop_ns)
-        stop_ns = table->moment_ns;
+    if (!trial->recordings[0].frozen && table->freeze_ns < stop_ns)
+        stop_ns = table->freeze_ns;
     if (stop_ns >= worker->end_ns || has_stopped(session) ||
         (has_run_lines && session_state(session) == SESSION_WAITING))
         return false;
@@ -206,10 +208,10 @@ static bool run_to_stop(struct worker *worker, uint64_t max_events)
                                  : session_advance(session, stop_ns, max_events);
     trial->now_ns = session_now(session);
     trial_worker_start_recording(&worker->run);
-    if (arrived && stop_ns == table->moment_ns) {
+    if (arrived && stop_ns == table->freeze_ns) {
         for (uint32_t i = 0; i < session_variants(session); i++)
             freeze_trial_picture(worker, i);
-    } else if (trial->plays && (arrived || trial->played_ns)) {
+    } else if (trial->is_playing && (arrived || trial->played_ns)) {
         trial_worker_take_snapshot(&worker->run, table_shown_variant(table, trial));
     }
     return !has_stopped(session);
@@ -234,8 +236,8 @@ static bool run_script(struct worker *worker, uint64_t max_events)
 static bool await_recovery(struct worker *worker, uint64_t max_events)
 {
     struct session *session = worker->run.session;
-    worker->trial->still_down = lesson_losses_unknown(session);
-    if (!worker->trial->still_down || has_stopped(session) ||
+    worker->trial->is_store_down = lesson_losses_unknown(session);
+    if (!worker->trial->is_store_down || has_stopped(session) ||
         session_now(session) >= worker->deadline_ns ||
         !table_needs_recovery(worker->table, session))
         return true;
@@ -244,35 +246,35 @@ static bool await_recovery(struct worker *worker, uint64_t max_events)
     return false;
 }
 
-static bool step(void *search, void *state, uint64_t max_events)
+static bool step(void *user, void *state, uint64_t max_events)
 {
     struct worker *worker = state;
     struct trial *trial = worker->trial;
-    (void)search;
+    (void)user;
     if (!worker->run.session)
         return !open_session(worker);
     if (worker->search) {
         struct error error = {0};
         enum spof_step result = session_search_step(worker->search, max_events, &error);
-        trial->search_total = session_search_runs(worker->search, &trial->searched);
+        trial->search_total = session_search_runs(worker->search, &trial->search_done);
         if (result == SPOF_FAILED)
             trial->error = error;
         return result != SPOF_MORE;
     }
-    if (trial->now_ns >= allowed_ns(worker->table, trial))
+    if (trial->now_ns >= playback_limit_ns(worker->table, trial))
         return false;
     if (!worker->deadline_ns && run_script(worker, max_events)) {
         worker->deadline_ns = session_now(worker->run.session) + RECOVERY_NS;
-        trial->plays = false;
+        trial->is_playing = false;
     }
     if (!worker->deadline_ns || !await_recovery(worker, max_events))
         return false;
     trial_worker_take_sample(&worker->run);
     freeze_at_end(worker);
-    if (worker->table->searches)
+    if (worker->table->needs_spof_search)
         worker->search = session_search_open(worker->run.session, 0);
-    trial->searching = worker->search != NULL;
-    return !trial->searching;
+    trial->is_searching = worker->search != NULL;
+    return !trial->is_searching;
 }
 
 static void release(void *state)
@@ -295,32 +297,32 @@ static void drop_unshown_snapshots(const struct fix_table *table, struct trial *
     }
 }
 
-static bool finish(void *search, void *state)
+static bool finish(void *user, void *state)
 {
     struct worker *worker = state;
-    worker->trial->searching = false;
+    worker->trial->is_searching = false;
     /* A change that removes the target of the fault has not survived that fault. */
     if (!worker->trial->error.id)
-        worker->trial->error = worker->run.skipped;
+        worker->trial->error = worker->run.skip_error;
     if (worker->run.session)
-        trial_judge(worker->trial, search, worker->run.session);
+        trial_evaluate(worker->trial, user, worker->run.session);
     else
         worker->trial->state = TRIAL_REFUSED;
-    worker->trial->plays = false;
-    drop_unshown_snapshots(search, worker->trial);
+    worker->trial->is_playing = false;
+    drop_unshown_snapshots(user, worker->trial);
     release(worker);
     return true;
 }
 
 /* --- Scheduling ------------------------------------------------------------------------------- */
 
-void table_queue(struct fix_table *table, uint32_t row, bool plays)
+void table_queue(struct fix_table *table, uint32_t row, bool is_playing)
 {
     struct trial *trial = &table->trials[row];
     if (trial->state != TRIAL_UNTRIED)
         return;
     trial->state = TRIAL_QUEUED;
-    trial->plays = plays;
+    trial->is_playing = is_playing;
 }
 
 /* Playback begins when the row has reached its lead-in. It follows the wall clock, even if a
@@ -329,11 +331,11 @@ void table_pass_time(struct fix_table *table, uint64_t elapsed_ns)
 {
     for (uint32_t i = 0; i < table->trial_count; i++) {
         struct trial *trial = &table->trials[i];
-        if (trial->state != TRIAL_RUNNING || !trial->plays ||
-            (!trial->played_ns && trial->now_ns < allowed_ns(table, trial)))
+        if (trial->state != TRIAL_RUNNING || !trial->is_playing ||
+            (!trial->played_ns && trial->now_ns < playback_limit_ns(table, trial)))
             continue;
         trial->played_ns += elapsed_ns;
-        trial->plays = trial->played_ns < PLAY_NS;
+        trial->is_playing = trial->played_ns < PLAY_NS;
     }
 }
 
@@ -350,12 +352,12 @@ static bool can_advance(const struct fix_table *table)
     unsigned running = 0, queued = 0;
     for (uint32_t i = 0; i < table->trial_count; i++) {
         const struct trial *trial = &table->trials[i];
-        if (trial->state == TRIAL_RUNNING && trial->now_ns < allowed_ns(table, trial))
+        if (trial->state == TRIAL_RUNNING && trial->now_ns < playback_limit_ns(table, trial))
             return true;
         running += trial->state == TRIAL_RUNNING;
         queued += can_start(table, trial);
     }
-    return queued && running < WORKERS;
+    return queued && running < WORKER_COUNT;
 }
 
 bool table_work(struct fix_table *table)
@@ -367,7 +369,7 @@ bool table_work(struct fix_table *table)
                                           .release = release};
     if (!can_advance(table))
         return false;
-    trials_run_for_time_slice(&table->runner, &ops, table, WORKERS, TRIALS_TAKE_TURNS);
+    trials_run_for_time_slice(&table->runner, &ops, table, WORKER_COUNT, TRIALS_ROUND_ROBIN);
     if (!table_is_busy(table))
         trials_cancel_runs(&table->runner);
     return true;

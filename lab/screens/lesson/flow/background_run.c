@@ -10,9 +10,9 @@
 struct background_run {
     struct session *session;
     uint64_t end_ns;
-    bool searches;
+    bool needs_search;
     struct session_search *search; /* The SPOF search, which starts after the run ends. */
-    background_run_then *then;
+    background_run_callback *on_done;
 };
 
 bool background_run_is_usable(const struct session *session)
@@ -32,7 +32,7 @@ static bool step(struct model *model, void *state)
         return true;
     if (background_run_is_usable(background->session))
         session_finish(background->session, background->end_ns);
-    if (background->searches && background_run_is_usable(background->session))
+    if (background->needs_search && background_run_is_usable(background->session))
         background->search = session_search_open(background->session, 0);
     return background->search != NULL;
 }
@@ -43,13 +43,13 @@ static void end(struct model *model, void *state, enum task_outcome outcome)
     if (background->search)
         session_search_close(background->search);
     if (outcome != TASK_DROPPED)
-        background->then(model, outcome == TASK_DONE ? background->session : NULL);
+        background->on_done(model, outcome == TASK_DONE ? background->session : NULL);
     session_close(background->session);
     free(background);
 }
 
 void background_run_start(struct model *model, struct session *session, const char *metric,
-                          background_run_then *then)
+                          background_run_callback *on_done)
 {
     static const struct long_task task = {.step = step, .end = end, .keeps_keys = true};
     struct background_run *background =
@@ -57,15 +57,15 @@ void background_run_start(struct model *model, struct session *session, const ch
     if (!background) {
         if (background_run_is_usable(session))
             session_finish(session, TIME_NEVER);
-        then(model, session);
+        on_done(model, session);
         session_close(session);
         return;
     }
-    *background =
-        (struct background_run){.session = session,
-                                .end_ns = session_usual_end(session),
-                                .searches = metric && metric_name_of(metric).scope == OWNER_SEARCH,
-                                .then = then};
+    *background = (struct background_run){.session = session,
+                                          .end_ns = session_usual_end(session),
+                                          .needs_search = metric && metric_name_of(metric).scope ==
+                                                                        OWNER_SEARCH,
+                                          .on_done = on_done};
     model_tell(model, "%s", tr(model->language, "Running...", "실행 중..."));
     task_begin(model, &task, background);
 }

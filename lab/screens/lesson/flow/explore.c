@@ -30,10 +30,10 @@ static bool is_command_of_try_step(const struct model *model, const char *line)
     bool is_shortcut = line[0] >= '1' && line[0] <= '9' && !line[1];
     if (line[0] == '&' || (is_shortcut && explore_is_shown(model)))
         return true;
-    shell.chains = true;
-    shell_read(&shell, session_variant(model->session, 0)->world, line, model->language);
-    if (shell.end != SHELL_RUNS)
-        return line[0] && shell.end != SHELL_REFUSES;
+    shell.allows_lists = true;
+    shell_translate(&shell, session_variant(model->session, 0)->world, line, model->language);
+    if (shell.action != SHELL_EXECUTE)
+        return line[0] && shell.action != SHELL_REJECT;
     if (line_is_of_experiment(shell.line) || !script_parse_line(&parsed, shell.line))
         return false;
     const char *name = command_word(&parsed.command, 0);
@@ -50,13 +50,14 @@ bool flow_open_try_for_command(struct model *model, const char *line)
     return true;
 }
 
-static void merge_experiment_mask(struct experiment_mask *to, const struct experiment_mask *mask)
+static void merge_experiment_mask(struct experiment_mask *target,
+                                  const struct experiment_mask *mask)
 {
-    to->controls |= mask->controls;
-    to->actions |= mask->actions;
-    to->measures |= mask->measures;
+    target->controls |= mask->controls;
+    target->actions |= mask->actions;
+    target->measures |= mask->measures;
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
-        to->values[i] |= mask->values[i];
+        target->values[i] |= mask->values[i];
 }
 
 bool flow_open_explore_step(struct model *model, struct text *why)
@@ -64,7 +65,7 @@ bool flow_open_explore_step(struct model *model, struct text *why)
     static const struct words next_label = {{"Next: Guess", "다음: 예측"}};
     static const struct explore_host host = {&next_label, go_to_guess_step, flow_open_sandbox,
                                              false, flow_open_try_for_command};
-    struct explore_options options = {.host = &host, .starts_tour = true};
+    struct explore_options options = {.host = &host, .start_tour = true};
     if (explore_resume(model))
         return true;
     struct experiment *experiment =
@@ -76,7 +77,7 @@ bool flow_open_explore_step(struct model *model, struct text *why)
     /* The host may have finished the lesson, but the group has not. */
     if (flow_of(model)->group || !home_of(model)->done[flow_lesson_index(model)])
         merge_experiment_mask(&options.hidden,
-                              options.tour ? &options.tour->later : &experiment->later);
+                              options.tour ? &options.tour->deferred : &experiment->deferred);
     explore_open(model, experiment, &options);
     return true;
 }

@@ -170,13 +170,13 @@ bool flow_figure(const struct model *model, const char *name, struct value *valu
 /* --- The stage (stage.c) ---------------------------------------------------------------------- */
 
 struct frame_context;
-struct tally;
+struct running_count;
 /* Fills a stage with the lesson's picture, cases and questions. */
 void flow_stage(struct frame_context *stage, const struct model *model);
 /* Returns the case that a question is about, which is 0 if it names none. */
 unsigned flow_side(const struct frame_context *stage, const struct question *question);
 /* Returns the large number of a question as it is now (tally.c). */
-struct tally flow_tally(struct frame_context *stage, uint32_t index);
+struct running_count flow_tally(struct frame_context *stage, uint32_t index);
 /* Returns the metric of the large number, which is `counter=` or else the answer. */
 struct metric_name flow_tally_metric(const struct question *question);
 /* Reads the large number as it was at the end of the run. Returns false if there is none. */

@@ -68,10 +68,11 @@ bool flow_open_question(const struct model *model)
 static bool shares_this_run(const struct model *model, const struct question *question)
 {
     const struct lesson_text *text = flow_text(model);
-    const struct block *now = lesson_script_fence(text, STEP_PREDICT, flow_of(model)->act);
-    const struct block *later = lesson_script_fence(text, STEP_PREDICT, question->part);
-    return question->part > flow_of(model)->act && now && later &&
-           strcmp(now->words, later->words) == 0;
+    const struct block *current_script =
+        lesson_script_fence(text, STEP_PREDICT, flow_of(model)->act);
+    const struct block *later_script = lesson_script_fence(text, STEP_PREDICT, question->part);
+    return question->part > flow_of(model)->act && current_script && later_script &&
+           strcmp(current_script->words, later_script->words) == 0;
 }
 
 /* A review has no `hides=` of its own, so its system does not run before the guess. */
@@ -137,7 +138,7 @@ void flow_ask(struct model *model)
     struct flow *flow = flow_of(model);
     flow->question =
         flow_open_question(model) ? first_open_question(model) : flow_first_question(model);
-    flow->hints_shown = flow->mark = flow->person = 0;
+    flow->hints_shown = flow->map_cursor = flow->person = 0;
     while (flow->person + 1 < flow->people && flow->guesses[flow->question][flow->person].locked)
         flow->person++;
     model->scroll = 0;
@@ -160,13 +161,13 @@ bool flow_guess_read(const struct model *model, uint32_t index, const char *word
     return lesson_marks_read(words, names, flow_marks(model, index, names), number) && *number;
 }
 
-static void add_components(struct text *to, const char *const *names, unsigned count, int64_t bits)
+static void add_components(struct text *out, const char *const *names, unsigned count, int64_t bits)
 {
     const char *separator = "";
     for (unsigned i = 0; i < count; i++) {
         if (!(bits >> i & 1))
             continue;
-        text_printf(to, "%s%s", separator, names[i]);
+        text_printf(out, "%s%s", separator, names[i]);
         separator = ", ";
     }
 }
@@ -321,13 +322,13 @@ const char *flow_miss(const struct model *model, uint32_t index, int64_t number)
 
 uint32_t flow_score(const struct model *model, uint32_t *guessed)
 {
-    uint32_t right = 0;
+    uint32_t correct_count = 0;
     *guessed = 0;
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         const struct guess *guess = &flow_of(model)->guesses[i][0];
         enum verdict verdict = guess->locked ? flow_judge(model, i, guess->number) : VERDICT_NONE;
         *guessed += verdict != VERDICT_NONE;
-        right += verdict == VERDICT_RIGHT;
+        correct_count += verdict == VERDICT_RIGHT;
     }
-    return right;
+    return correct_count;
 }

@@ -7,7 +7,7 @@
 #include "lab/app/pictures/picture.h"
 #include "lab/app/snapshot/snapshot.h"
 
-static uint64_t watched_fault(const struct model *model)
+static uint64_t watched_fault_ns(const struct model *model)
 {
     return flow_of(model)->step == STEP_WATCH ? flow_of(model)->script.fault_ns : 0;
 }
@@ -42,12 +42,12 @@ static bool allows_fork(struct model *model, const char *line)
 static void command_ran(struct model *model, const char *line)
 {
     const struct run_hooks *hooks = flow_of(model)->script.hooks;
-    if (hooks && hooks->changed)
-        hooks->changed(model, line);
+    if (hooks && hooks->on_command)
+        hooks->on_command(model, line);
 }
 
 /* The world's own metrics, such as its time, belong to no component. */
-static const char *asked_metric(const struct model *model)
+static const char *question_metric(const struct model *model)
 {
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         const struct metric_name *metric = &flow_question_at(model, i)->metric;
@@ -59,8 +59,8 @@ static const char *asked_metric(const struct model *model)
 
 static const struct metric_name *explained_metric(const struct model *model)
 {
-    bool explains = flow_of(model)->step == STEP_EXPLAIN && flow_question_count(model);
-    return explains ? &flow_question_at(model, flow_first_question(model))->metric : NULL;
+    bool is_explaining = flow_of(model)->step == STEP_EXPLAIN && flow_question_count(model);
+    return is_explaining ? &flow_question_at(model, flow_first_question(model))->metric : NULL;
 }
 
 static const char *unit_of_writes(const struct model *model)
@@ -73,21 +73,21 @@ static const char *unit_of_writes(const struct model *model)
     return NULL;
 }
 
-const struct guide lesson_guide = {.run = run_state,
+const struct guide lesson_guide = {.get_run_state = run_state,
                                    .due_ns = run_due,
-                                   .fault_ns = watched_fault,
+                                   .fault_ns = watched_fault_ns,
                                    .turn = run_turn,
                                    .idle = run_idle,
                                    .halts = is_at_halt,
                                    .halted = loop_preview,
                                    .forks = allows_fork,
-                                   .changed = command_ran,
-                                   .asks = flow_open_question,
-                                   .metric = asked_metric,
-                                   .explains = explained_metric,
+                                   .on_command = command_ran,
+                                   .is_asking = flow_open_question,
+                                   .metric = question_metric,
+                                   .explained_metric = explained_metric,
                                    .unit = unit_of_writes,
-                                   .take_stage = flow_stage,
-                                   .keep_moving = keep_moving};
+                                   .prepare_frame = flow_stage,
+                                   .prepare_preview = keep_moving};
 
 /* --- The listener ----------------------------------------------------------------------------- */
 
@@ -110,7 +110,7 @@ static void language_changed(struct model *model)
 }
 
 /* A guess is judged against the lesson's own run, so no command may change that run. */
-static bool guards(struct model *model, const char *line)
+static bool reject_run_change(struct model *model, const char *line)
 {
     const struct flow *flow = flow_of(model);
     if (!flow_active(model) || flow->plain || flow->step >= STEP_VARY ||
@@ -138,12 +138,12 @@ const struct listener lesson_listener = {.left = flow_leave,
                                          .closed = session_closed,
                                          .went_back = went_back,
                                          .language = language_changed,
-                                         .guards = guards,
+                                         .rejects_command = reject_run_change,
                                          .work = resume_after_seek};
 
 unsigned lesson_records(const struct model *model)
 {
-    return picture_named(flow_view(model))->records;
+    return picture_named(flow_view(model))->required_records;
 }
 
 static void open_lesson(struct model *model, uint64_t index)

@@ -40,7 +40,7 @@ bool lesson_review_open(struct model *model, uint32_t lesson_index)
 
 /* Returns a copy of the script with its `seed` line replaced, or with one prepended if it has
  * none. */
-static char *with_seed(const char *script, uint64_t seed)
+static char *copy_with_seed(const char *script, uint64_t seed)
 {
     size_t bytes = strlen(script) + 32;
     struct text result = {malloc(bytes), bytes, 0, false};
@@ -62,11 +62,11 @@ char *review_script(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     uint32_t part = flow_part(model, STEP_REVIEW);
-    uint32_t picks = lesson_script_picks(flow->lesson, STEP_REVIEW, part);
-    char *picked =
-        lesson_script(flow->lesson, STEP_REVIEW, part, (uint32_t)(flow->review.seed % picks));
-    char *script = picked ? with_seed(picked, flow->review.seed) : NULL;
-    free(picked);
+    uint32_t choice_count = lesson_script_picks(flow->lesson, STEP_REVIEW, part);
+    char *chosen_script = lesson_script(flow->lesson, STEP_REVIEW, part,
+                                        (uint32_t)(flow->review.seed % choice_count));
+    char *script = chosen_script ? copy_with_seed(chosen_script, flow->review.seed) : NULL;
+    free(chosen_script);
     return script;
 }
 
@@ -75,11 +75,11 @@ void review_record(struct model *model)
     struct flow *flow = flow_of(model);
     struct standing standing;
     uint64_t now_ms = wall_ms(model);
-    uint32_t guessed;
+    uint32_t guess_count;
     if (flow->review.saved)
         return;
     flow->review.saved = true;
-    progress_review(model->progress, flow->lesson->id, flow_score(model, &guessed) > 0, now_ms);
+    progress_review(model->progress, flow->lesson->id, flow_score(model, &guess_count) > 0, now_ms);
     if (progress_standing(model->progress, flow->lesson->id, &standing) &&
         standing.review_due_ms > now_ms)
         flow->review.days = (uint32_t)((standing.review_due_ms - now_ms + DAY_MS - 1) / DAY_MS);

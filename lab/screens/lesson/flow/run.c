@@ -28,11 +28,11 @@ void flow_run_start(struct model *model, const struct run_hooks *hooks)
     if (session_usual_end(model->session) != TIME_NEVER) /* The script has no `run`. */
         end_ns =
             flow->mode == FLOW_REVIEW ? session_usual_end(model->session) : fault_ns + GRACE_NS;
-    flow->script = (struct script){.hooks = hooks,
-                                   .fault_ns = fault_ns,
-                                   .end_ns = end_ns,
-                                   .fault_pending = flow->fault[0] != 0,
-                                   .running = true};
+    flow->script = (struct script_run){.hooks = hooks,
+                                       .fault_ns = fault_ns,
+                                       .end_ns = end_ns,
+                                       .fault_pending = flow->fault[0] != 0,
+                                       .running = true};
 }
 
 void flow_finish(struct model *model)
@@ -55,9 +55,9 @@ bool flow_pace(struct model *model, enum lesson_step step)
 bool flow_redo(struct model *model, const char *line, struct error *error)
 {
     model->drive.typing = true;
-    bool done = lesson_apply(model->session, line, error);
+    bool succeeded = lesson_apply(model->session, line, error);
     model->drive.typing = false;
-    return done;
+    return succeeded;
 }
 
 /* --- Callbacks for the clock ------------------------------------------------------------------ */
@@ -65,25 +65,25 @@ bool flow_redo(struct model *model, const char *line, struct error *error)
 /* The clock advances in small steps only while the exact end of a run is still unknown. */
 enum guided_run run_state(const struct model *model)
 {
-    const struct script *script = &flow_of(model)->script;
+    const struct script_run *script = &flow_of(model)->script;
     if (!script->running)
         return GUIDED_NONE;
-    return script->begun && !script->done ? GUIDED_AFTER_FAULT : GUIDED_BEFORE_FAULT;
+    return script->reached_fault && !script->is_done ? GUIDED_AFTER_FAULT : GUIDED_BEFORE_FAULT;
 }
 
 uint64_t run_due(const struct model *model)
 {
-    const struct script *script = &flow_of(model)->script;
+    const struct script_run *script = &flow_of(model)->script;
     if (!script->running)
         return TIME_NEVER;
-    if (script->searches)
+    if (script->is_searching)
         return session_now(model->session);
-    return script->fault_pending || !script->begun ? script->fault_ns : script->end_ns;
+    return script->fault_pending || !script->reached_fault ? script->fault_ns : script->end_ns;
 }
 
 void run_idle(struct model *model)
 {
-    struct script *script = &flow_of(model)->script;
+    struct script_run *script = &flow_of(model)->script;
     if (script->running && !script->fault_pending)
         script->end_ns = session_now(model->session);
 }
@@ -99,24 +99,24 @@ static void inject_fault(struct model *model)
 
 static void end_run(struct model *model)
 {
-    struct script *script = &flow_of(model)->script;
-    script->running = script->searches = false;
-    script->done = true;
+    struct script_run *script = &flow_of(model)->script;
+    script->running = script->is_searching = false;
+    script->is_done = true;
     drive_play(model, false);
-    script->hooks->ended(model);
+    script->hooks->on_ended(model);
 }
 
 bool run_turn(struct model *model)
 {
-    struct script *script = &flow_of(model)->script;
+    struct script_run *script = &flow_of(model)->script;
     if (!script->running)
         return false;
     uint64_t now_ns = session_now(model->session);
-    script->begun = script->begun || now_ns >= script->fault_ns;
+    script->reached_fault = script->reached_fault || now_ns >= script->fault_ns;
     if (script->fault_pending) {
-        if (script->begun)
+        if (script->reached_fault)
             inject_fault(model);
-        return script->begun;
+        return script->reached_fault;
     }
     bool at_end =
         script->end_ns != TIME_NEVER
@@ -125,9 +125,9 @@ bool run_turn(struct model *model)
     if (!at_end)
         return false;
     /* If Esc stops the search, the next turn starts it again at the same instant. */
-    script->searches = script->hooks->needs_search && script->hooks->needs_search(model) &&
-                       singles_search(model, end_run);
-    if (!script->searches)
+    script->is_searching = script->hooks->needs_search && script->hooks->needs_search(model) &&
+                           singles_search(model, end_run);
+    if (!script->is_searching)
         end_run(model);
     return true;
 }

@@ -49,19 +49,19 @@ static bool applies_here(const struct model *model, const char *line)
     return false;
 }
 
-static unsigned suggestions(const struct model *model, struct panel_row rows[PANEL_MAX])
+static unsigned list_suggestions(const struct model *model, struct panel_row rows[PANEL_MAX])
 {
     const struct flow *flow = &lessons_of(model)->sandbox.flow;
-    unsigned count = flow_suggestions(flow, model->language, STEP_TRY, rows, 0), kept = 0;
+    unsigned count = flow_suggestions(flow, model->language, STEP_TRY, rows, 0), kept_count = 0;
     count = flow_suggestions(flow, model->language, STEP_WATCH, rows, count);
     for (unsigned i = 0; i < count; i++) {
         bool is_new = applies_here(model, rows[i].line);
-        for (unsigned k = 0; k < kept; k++)
+        for (unsigned k = 0; k < kept_count; k++)
             is_new = is_new && strcmp(rows[k].line, rows[i].line) != 0;
         if (is_new)
-            rows[kept++] = rows[i];
+            rows[kept_count++] = rows[i];
     }
-    return kept;
+    return kept_count;
 }
 
 static void return_to_lesson(struct model *model)
@@ -94,7 +94,7 @@ static void keep_healthy_system(char *script)
 
 void flow_open_sandbox(struct model *model, const char *path, const char *script)
 {
-    static const struct action back = {
+    static const struct action back_action = {
         "Esc", ON_LINE, {"back to the lesson", "강의로 돌아가기"}, .call = return_to_lesson};
     struct lessons_state *state = lessons_of(model);
     state->sandbox.flow = state->flow;
@@ -104,9 +104,9 @@ void flow_open_sandbox(struct model *model, const char *path, const char *script
         return_to_lesson(model);
         return;
     }
-    model_show_sandbox(model, &state->sandbox.visit, &back);
-    if (suggestions(model, (struct panel_row[PANEL_MAX]){0}))
-        state->sandbox.visit.screen.panel = suggestions;
+    model_show_sandbox(model, &state->sandbox.visit, &back_action);
+    if (list_suggestions(model, (struct panel_row[PANEL_MAX]){0}))
+        state->sandbox.visit.screen.panel = list_suggestions;
     drive_play(model, true);
 }
 
@@ -120,5 +120,5 @@ void flow_to_sandbox(struct model *model)
     flow_open_sandbox(model, flow_of(model)->lesson->world_path, script);
     free(script);
     if (!model->guide)
-        sandbox_inherit_picture(model, &(struct kept_picture){picture, .unit = picture->unit});
+        sandbox_inherit_picture(model, &(struct inherited_picture){picture, .unit = picture->unit});
 }

@@ -9,7 +9,7 @@
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/flow/review.h"
 
-_Static_assert(SCHEDULE_QUESTIONS == QUESTIONS_MAX, "every question has a fault time");
+_Static_assert(SCHEDULE_MAX_QUESTIONS == QUESTIONS_MAX, "every question has a fault time");
 
 const struct lesson_text *flow_text(const struct model *model)
 {
@@ -67,8 +67,8 @@ uint32_t flow_part(const struct model *model, enum lesson_step step)
     /* A step that has no named parts applies to every act. */
     uint32_t part = lesson_act_part(text, step, act);
     const char *name = text->parts[step][part].name;
-    bool shared = text->part_count[step] == 1 && !name[0];
-    return shared || strcmp(name, text->parts[STEP_PREDICT][act].name) == 0 ? part : UINT32_MAX;
+    bool is_shared = text->part_count[step] == 1 && !name[0];
+    return is_shared || strcmp(name, text->parts[STEP_PREDICT][act].name) == 0 ? part : UINT32_MAX;
 }
 
 bool flow_shows(const struct model *model, enum lesson_step step, const struct block *block)
@@ -128,13 +128,13 @@ char *flow_scene_script(const struct model *model)
 static bool open_scene(struct model *model)
 {
     char *script = flow_scene_script(model);
-    struct ended *ended = ended_of(model), kept = *ended;
+    struct ended *ended = ended_of(model), saved = *ended;
     uint64_t lost_write = model->life_write;
     memset(ended, 0, sizeof *ended);
     bool opened = script && model_open_script(model, flow_of(model)->lesson->world_path, script,
                                               strlen(script));
     free(script);
-    *ended = kept;
+    *ended = saved;
     model->life_write = lost_write;
     return opened;
 }
@@ -160,7 +160,7 @@ bool flow_scene(struct model *model, enum lesson_step step)
     flow->scene_open = true;
     flow->fault_ns = TIME_NEVER;
     flow->fault[0] = 0;
-    flow->script = (struct script){0};
+    flow->script = (struct script_run){0};
     uint32_t count = flow_question_count(model);
     schedule_read(&flow->schedule, model->session, count ? flow_question_at(model, 0) : NULL,
                   count);

@@ -10,9 +10,9 @@
 /* Redis has no `promote`, so its failover is an admin command. */
 static const char *verb_name_of(const struct scheduled_event *event)
 {
-    bool promotes =
-        strcmp(event->verb, "tell") == 0 && strcmp(event->rest, "REPLICAOF NO ONE") == 0;
-    return promotes ? "promote" : event->verb;
+    bool is_promotion =
+        strcmp(event->verb, "tell") == 0 && strcmp(event->arguments, "REPLICAOF NO ONE") == 0;
+    return is_promotion ? "promote" : event->verb;
 }
 
 /* Returns the event's labels, or NULL. A command that ends a fault, such as `burn app-1 0%`,
@@ -20,36 +20,37 @@ static const char *verb_name_of(const struct scheduled_event *event)
 static const struct verb_words *get_event_labels(const struct scheduled_event *event)
 {
     const struct verb *verb = verb_find(event->verb);
-    return event->recovers && verb->effect == EFFECT_FAULT ? NULL
-                                                           : verb_event_words(verb_name_of(event));
+    return event->is_recovery && verb->effect == EFFECT_FAULT
+               ? NULL
+               : verb_event_words(verb_name_of(event));
 }
 
 enum event_kind event_kind(const struct scheduled_event *event)
 {
     const struct verb *verb = verb_find(verb_name_of(event));
-    if (event->recovers || (verb && verb->effect == EFFECT_RECOVERY))
+    if (event->is_recovery || (verb && verb->effect == EFFECT_RECOVERY))
         return EVENT_RECOVERY;
     return verb && verb->effect == EFFECT_FAULT ? EVENT_FAULT : EVENT_CHANGE;
 }
 
-void event_label_add(struct text *to, const struct scheduled_event *event, enum language language)
+void event_label_add(struct text *out, const struct scheduled_event *event, enum language language)
 {
     bool has_argument = strcmp(event->verb, "set") == 0 || strcmp(event->verb, "tell") == 0;
     if (get_event_labels(event))
-        text_add(to, get_event_labels(event)->label.in[language]);
-    else if (has_argument && event->rest[0])
-        text_add(to, event->argument);
+        text_add(out, get_event_labels(event)->label.in[language]);
+    else if (has_argument && event->arguments[0])
+        text_add(out, event->first_argument);
     else
-        text_printf(to, "%s %s", event->verb, event->target);
+        text_printf(out, "%s %s", event->verb, event->target);
 }
 
-void event_past_add(struct text *to, const struct scheduled_event *event, enum language language)
+void event_past_add(struct text *out, const struct scheduled_event *event, enum language language)
 {
     if (get_event_labels(event))
-        TEXT_TEMPLATE(to, get_event_labels(event)->past.in[language], event->target);
+        TEXT_TEMPLATE(out, get_event_labels(event)->past_tense.in[language], event->target);
     else
-        text_printf(to, tr(language, "`%s %s%s%s` ran", "`%s %s%s%s` 실행"), event->verb,
-                    event->target, event->rest[0] ? " " : "", event->rest);
+        text_printf(out, tr(language, "`%s %s%s%s` ran", "`%s %s%s%s` 실행"), event->verb,
+                    event->target, event->arguments[0] ? " " : "", event->arguments);
 }
 
 const char *event_button(const struct scheduled_event *event, enum language language)
@@ -68,15 +69,15 @@ static uint64_t duration_of(const char *word)
 struct scheduled_event event_of_command(const struct command *command, uint64_t time_ns)
 {
     struct scheduled_event event = {.time_ns = time_ns,
-                                    .recovers = command_effect(command) == EFFECT_RECOVERY};
-    struct text rest = TEXT(event.rest);
+                                    .is_recovery = command_effect(command) == EFFECT_RECOVERY};
+    struct text arguments = TEXT(event.arguments);
     text_add(&TEXT(event.verb), command_word(command, 0));
     text_add(&TEXT(event.target), command_word(command, 1));
-    text_add(&TEXT(event.argument), command_word(command, 2));
+    text_add(&TEXT(event.first_argument), command_word(command, 2));
     for (unsigned i = 2; i < command->count; i++) {
         const char *word = command_word(command, i);
-        if (rest.used + strlen(word) + 2 <= rest.bytes)
-            text_printf(&rest, "%s%s", rest.used ? " " : "", word);
+        if (arguments.used + strlen(word) + 2 <= arguments.bytes)
+            text_printf(&arguments, "%s%s", arguments.used ? " " : "", word);
         if (strcmp(word, "for") == 0 || strcmp(word, "after") == 0)
             event.duration_ns = duration_of(command_word(command, i + 1));
     }
@@ -89,7 +90,7 @@ static void insert_event(struct schedule *schedule, const struct scheduled_event
     uint32_t index = 0;
     while (index < schedule->count && schedule->events[index].time_ns < event->time_ns)
         index++;
-    if (index == SCHEDULE_EVENTS)
+    if (index == SCHEDULE_MAX_EVENTS)
         return;
     struct scheduled_event *slot = &schedule->events[index];
     if (index < schedule->count && slot->time_ns == event->time_ns) {
@@ -97,7 +98,7 @@ static void insert_event(struct schedule *schedule, const struct scheduled_event
             *slot = *event;
         return;
     }
-    schedule->count += schedule->count < SCHEDULE_EVENTS;
+    schedule->count += schedule->count < SCHEDULE_MAX_EVENTS;
     memmove(slot + 1, slot, (schedule->count - 1 - index) * sizeof *slot);
     *slot = *event;
 }
@@ -140,7 +141,7 @@ void schedule_read(struct schedule *schedule, struct session *session,
             insert_event(schedule, &event);
         }
     }
-    for (uint32_t i = 0; i < SCHEDULE_QUESTIONS; i++)
+    for (uint32_t i = 0; i < SCHEDULE_MAX_QUESTIONS; i++)
         schedule->question_ns[i] =
             i < question_count ? session_first(session, &questions[i].fault) : TIME_NEVER;
     schedule->planned_ns = planned_length(schedule, session_script(session));
@@ -152,7 +153,7 @@ bool schedule_outage(const struct schedule *schedule, uint64_t fault_ns, uint64_
     const struct scheduled_event *fault = NULL, *end = schedule->events + schedule->count;
     for (const struct scheduled_event *event = schedule->events; event < end; event++)
         if (event->time_ns <= fault_ns && event_kind(event) == EVENT_FAULT &&
-            !verb_has(event->verb, VERB_LATENT))
+            !verb_has_flags(event->verb, VERB_LATENT))
             fault = event;
     if (!fault)
         return false;

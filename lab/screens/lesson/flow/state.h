@@ -9,11 +9,11 @@
 #include "lab/app/view/race_replay.h"
 #include "lab/screens/lesson/flow/schedule.h"
 
-#define PEOPLE_MAX    4
-#define QUESTIONS_MAX 8
-#define CHANGES_MAX   16
-#define NAMED_MAX     32
-#define LIFE_BYTES    1024
+#define PEOPLE_MAX             4
+#define QUESTIONS_MAX          8
+#define CHANGES_MAX            16
+#define NAMED_MAX              32
+#define LOST_WRITE_TRACE_BYTES 1024
 
 enum flow_mode {
     FLOW_LESSON,
@@ -31,7 +31,7 @@ struct page_header;
 
 /* The hooks through which a meeting takes part in the flow. Every member may be NULL. */
 struct flow_group {
-    void (*joined)(struct model *model); /* Sets flow.participant_count, flow.names and flow.act. */
+    void (*joined)(struct model *model); /* Sets flow.people, flow.names and flow.act. */
     /* Loads this meeting's attempt into flow.attempt, and returns false if it is a new one.
      * Without this hook nothing is saved, as for a guest. */
     bool (*find_attempt)(struct model *model);
@@ -45,20 +45,21 @@ struct flow_group {
 };
 
 struct run_hooks {
-    void (*ended)(struct model *model);
-    void (*changed)(struct model *model, const char *line); /* A typed command ran. May be NULL. */
+    void (*on_ended)(struct model *model);
+    void (*on_command)(struct model *model,
+                       const char *line);            /* A typed command ran. May be NULL. */
     bool (*needs_search)(const struct model *model); /* spof.* is read at the end. May be NULL. */
 };
 
 /* A run that follows the lesson's script. */
-struct script {
+struct script_run {
     const struct run_hooks *hooks;
     uint64_t fault_ns;
     uint64_t end_ns;    /* TIME_NEVER if the script's own `run` lines decide. */
     bool fault_pending; /* The script lacks the question's fault, so the flow injects it. */
-    bool running, done;
-    bool begun;    /* The clock has reached the fault. */
-    bool searches; /* Only the search for single points of failure is left. */
+    bool running, is_done;
+    bool reached_fault; /* The clock has reached the fault. */
+    bool is_searching;  /* Only the search for single points of failure is left. */
 };
 
 struct flow {
@@ -82,7 +83,7 @@ struct flow {
     struct schedule schedule;
     uint64_t fault_ns;      /* TIME_NEVER until Watch has determined it. */
     char fault[LINE_BYTES]; /* The command to inject at fault_ns; "" if the script has it. */
-    struct script script;
+    struct script_run script;
 
     uint32_t question; /* The index of the question that is being asked. */
     uint32_t person, people;
@@ -93,7 +94,7 @@ struct flow {
     bool locked[QUESTIONS_MAX];                    /* The question is submitted or skipped. */
     const char *hidden[QUESTIONS_MAX * LESSON_HIDES + 1];
     uint32_t hints_shown; /* For the current question. */
-    uint32_t mark;        /* The selected row of a `map` question. */
+    uint32_t map_cursor;  /* The selected row of a `map` question. */
 
     bool ended; /* This act's run has reached its end, at end_ns. */
     uint64_t end_ns, worst_ns;
@@ -123,7 +124,7 @@ struct named_figure {
 
 /* The total of which an answer is a part, such as the acknowledged orders for those lost. */
 struct whole {
-    enum { WHOLE_NONE, WHOLE_ACKED, WHOLE_SENT } what;
+    enum { WHOLE_NONE, WHOLE_ACKED, WHOLE_SENT } kind;
     int64_t number;
 };
 
@@ -137,18 +138,19 @@ struct ended {
     struct collision_view collisions;
     /* This view stays at the pair of requests that the callouts describe. */
     struct collision_view explained;
-    char life[LANGUAGES][LIFE_BYTES]; /* A short trace of one lost write; "" if none was lost. */
+    char life[LANGUAGES]
+             [LOST_WRITE_TRACE_BYTES]; /* A short trace of one lost write; "" if none was lost. */
 };
 
 struct lessons_state {
     struct flow flow;
-    struct ended ended;
+    struct ended run_result;
     struct {
         struct flow flow; /* The lesson that Esc returns to. */
         struct sandbox_visit visit;
     } sandbox;
     uint64_t meeting_ms; /* When the unfinished meeting began, or 0. The meeting sets it. */
-    bool present;        /* Presentation mode is on. */
+    bool is_presenting;  /* Presentation mode is on. */
 };
 
 extern const struct screen lesson_screen;
@@ -165,7 +167,7 @@ static inline struct flow *flow_of(const struct model *model)
 
 static inline struct ended *ended_of(const struct model *model)
 {
-    return &lessons_of(model)->ended;
+    return &lessons_of(model)->run_result;
 }
 
 #endif

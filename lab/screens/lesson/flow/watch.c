@@ -39,7 +39,7 @@ void flow_find_fault(struct model *model)
 /* --- The worst moment ------------------------------------------------------------------------- */
 
 /* With two scenarios, the worst moment is that of the scenario which the question is about. */
-static const struct look *asked_look(const struct model *model)
+static const struct look *question_snapshot(const struct model *model)
 {
     const char *metric = flow_question_count(model)
                              ? flow_question_at(model, flow_first_question(model))->answer
@@ -58,7 +58,7 @@ static uint64_t worst_moment(const struct model *model)
     uint64_t time_ns = lesson_worst_moment(flow_text(model), step, flow_part(model, step));
     /* A review stays at the end of its run, because its explanation quotes those numbers. */
     if (time_ns == TIME_NEVER && step != STEP_REVIEW)
-        time_ns = status_worst_moment(&asked_look(model)->tracks.status, flow->fault_ns + 1);
+        time_ns = status_worst_moment(&question_snapshot(model)->tracks.status, flow->fault_ns + 1);
     return time_ns && time_ns < flow->end_ns ? time_ns : flow->end_ns;
 }
 
@@ -74,9 +74,9 @@ static bool lacks_scale(const struct model *model, uint32_t index)
 static void set_scale(struct model *model, uint32_t index, int64_t answer)
 {
     const struct guess *guess = &flow_of(model)->guesses[index][0];
-    int64_t reach = answer > 0 || !guess->locked ? answer : guess->number;
-    reach = reach < INT32_MAX * INT64_C(1000) ? reach : INT32_MAX * INT64_C(1000);
-    flow_of(model)->scales[index] = ui_round_up(reach < 4 ? 5 : reach + 1);
+    int64_t magnitude = answer > 0 || !guess->locked ? answer : guess->number;
+    magnitude = magnitude < INT32_MAX * INT64_C(1000) ? magnitude : INT32_MAX * INT64_C(1000);
+    flow_of(model)->scales[index] = ui_round_up(magnitude < 4 ? 5 : magnitude + 1);
 }
 
 int64_t flow_scale(const struct model *model, uint32_t index)
@@ -90,12 +90,13 @@ int64_t flow_scale(const struct model *model, uint32_t index)
     return flow->locked[index] ? flow->scales[index] : 0;
 }
 
-static void play_with_scales(struct model *model, struct session *finished)
+static void play_with_scales(struct model *model, struct session *finished_session)
 {
-    for (uint32_t i = 0; background_run_is_usable(finished) && i < flow_question_count(model);
-         i++) {
+    for (uint32_t i = 0;
+         background_run_is_usable(finished_session) && i < flow_question_count(model); i++) {
         struct value answer;
-        if (lacks_scale(model, i) && lesson_count(finished, flow_question_at(model, i), &answer))
+        if (lacks_scale(model, i) &&
+            lesson_count(finished_session, flow_question_at(model, i), &answer))
             set_scale(model, i, answer.number);
     }
     drive_play(model, true);
@@ -116,7 +117,7 @@ void flow_play(struct model *model)
 
 /* --- The run ---------------------------------------------------------------------------------- */
 
-static bool asks_for_single_points(const struct model *model)
+static bool has_spof_question(const struct model *model)
 {
     for (uint32_t i = 0; flow_of(model)->mode != FLOW_EMBEDDED && i < flow_question_count(model);
          i++)
@@ -126,7 +127,7 @@ static bool asks_for_single_points(const struct model *model)
 }
 
 /* Returns true if the answers were not known before. */
-static bool count_answers(struct model *model)
+static bool measure_answers(struct model *model)
 {
     struct flow *flow = flow_of(model);
     bool is_new = !flow->counted_known[flow_first_question(model)];
@@ -149,9 +150,9 @@ static void run_ended(struct model *model)
     flow->ended = true;
     flow->end_ns = session_now(model->session);
     flow->worst_ns = worst_moment(model);
-    bool is_new = count_answers(model);
+    bool is_new = measure_answers(model);
     flow_take_end(model);
-    if (asks_for_single_points(model))
+    if (has_spof_question(model))
         singles_find(model);
     if (flow->mode == FLOW_REVIEW)
         review_record(model);
@@ -170,21 +171,22 @@ static void set_pace(struct model *model)
 {
     uint64_t fault_ns = flow_of(model)->fault_ns;
     uint64_t near_ns = fault_ns > SECOND_NS ? fault_ns - SECOND_NS : 0;
-    uint64_t fast = near_ns / (LEAD_IN_MS * MS_NS / 1000);
+    uint64_t fast_speed = near_ns / (LEAD_IN_MS * MS_NS / 1000);
     struct pace pace = {.count = 0};
     if (flow_pace(model, flow_run_step(model)))
         return;
     if (near_ns)
-        pace.parts[pace.count++] = (struct pace_part){near_ns, fast > 1000 ? fast : 1000};
-    pace.parts[pace.count++] = (struct pace_part){fault_ns + SECOND_NS, 300};
-    pace.parts[pace.count++] = (struct pace_part){TIME_NEVER, 1000};
+        pace.segments[pace.count++] =
+            (struct pace_segment){near_ns, fast_speed > 1000 ? fast_speed : 1000};
+    pace.segments[pace.count++] = (struct pace_segment){fault_ns + SECOND_NS, 300};
+    pace.segments[pace.count++] = (struct pace_segment){TIME_NEVER, 1000};
     slow_pace(&model->drive, &pace, session_now(model->session));
 }
 
 void flow_watch(struct model *model)
 {
-    static const struct run_hooks hooks = {.ended = run_ended,
-                                           .needs_search = asks_for_single_points};
+    static const struct run_hooks hooks = {.on_ended = run_ended,
+                                           .needs_search = has_spof_question};
     struct flow *flow = flow_of(model);
     flow->ended = false;
     flow_rewind(model);
@@ -195,18 +197,18 @@ void flow_watch(struct model *model)
 
 void flow_show_result(struct model *model)
 {
-    static const struct run_hooks replay = {.ended = flow_show_result};
+    static const struct run_hooks replay = {.on_ended = flow_show_result};
     struct flow *flow = flow_of(model);
     flow->then_play = false;
     drive_play(model, false);
     if (session_now(model->session) != flow->worst_ns)
         drive_rewind(model, flow->worst_ns);
-    flow->script = (struct script){.hooks = &replay,
-                                   .fault_ns = flow->fault_ns,
-                                   .end_ns = flow->end_ns,
-                                   .running = true,
-                                   .begun = true,
-                                   .done = true};
+    flow->script = (struct script_run){.hooks = &replay,
+                                       .fault_ns = flow->fault_ns,
+                                       .end_ns = flow->end_ns,
+                                       .running = true,
+                                       .reached_fault = true,
+                                       .is_done = true};
     set_pace(model);
 }
 
@@ -239,11 +241,11 @@ void flow_replay_fault(struct model *model)
     uint64_t fault_ns = flow->fault_ns, slow_until_ns = fault_ns + 3 * SECOND_NS;
     uint64_t rest_ns =
         flow->ended && flow->end_ns > slow_until_ns ? flow->end_ns - slow_until_ns : 0;
-    uint64_t fast = rest_ns / (LEAD_IN_MS * MS_NS / 1000);
+    uint64_t fast_speed = rest_ns / (LEAD_IN_MS * MS_NS / 1000);
     const struct pace pace = {{{fault_ns - (fault_ns > 100 * MS_NS ? 100 * MS_NS : fault_ns), 500},
                                {fault_ns + 300 * MS_NS, 100},
                                {slow_until_ns, 500},
-                               {TIME_NEVER, fast > 1000 ? fast : 1000}},
+                               {TIME_NEVER, fast_speed > 1000 ? fast_speed : 1000}},
                               4};
     flow_seek(model, fault_ns > SECOND_NS ? fault_ns - SECOND_NS : 0);
     slow_pace(&model->drive, &pace, session_now(model->session));
@@ -276,10 +278,10 @@ uint64_t flow_timeline_end(const struct model *model)
     if (flow->fault[0] && flow->script.end_ns != TIME_NEVER)
         reached_ns = flow->script.end_ns > reached_ns ? flow->script.end_ns : reached_ns;
     enum lesson_step step = flow->step == STEP_VARY ? STEP_VARY : flow_run_step(model);
-    const struct annotation *authored =
+    const struct annotation *annotation =
         lesson_annotation(flow_text(model), ANNOTATION_END, step, flow_part(model, step), 0);
-    bool is_estimate = !authored && flow->schedule.open_ended;
-    end_ns = authored ? authored->time_ns : is_estimate ? estimated_end(model) : end_ns;
+    bool is_estimate = !annotation && flow->schedule.open_ended;
+    end_ns = annotation ? annotation->time_ns : is_estimate ? estimated_end(model) : end_ns;
     if (!is_estimate && end_ns && end_ns >= reached_ns)
         return end_ns;
     for (end_ns = end_ns ? end_ns : 10 * SECOND_NS;; end_ns += end_ns / 2) {

@@ -10,7 +10,7 @@
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
-#define USUAL_PEOPLE 3
+#define DEFAULT_PARTICIPANTS 3
 
 uint32_t agenda_position(const struct agenda *agenda, const char *id)
 {
@@ -35,11 +35,11 @@ void agenda_append(struct agenda *plan, const struct lesson *lesson)
 }
 
 uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
-                         uint32_t lessons[USUAL_LESSONS])
+                         uint32_t lessons[DEFAULT_LESSON_COUNT])
 {
-    uint32_t count = 0, candidates = chapter ? chapter->count : home_of(model)->lesson_count;
+    uint32_t count = 0, candidate_count = chapter ? chapter->count : home_of(model)->lesson_count;
     for (int played = 0; played < 2; played++)
-        for (uint32_t i = 0; i < candidates && count < USUAL_LESSONS; i++) {
+        for (uint32_t i = 0; i < candidate_count && count < DEFAULT_LESSON_COUNT; i++) {
             uint32_t lesson = chapter ? chapter->lessons[i] : i;
             if (meeting_of(model)->played[lesson] == (played == 1))
                 lessons[count++] = lesson;
@@ -47,10 +47,10 @@ uint32_t agenda_proposal(const struct model *model, const struct chapter *chapte
     return count;
 }
 
-static void propose(struct model *model, const struct chapter *chapter)
+static void propose_lessons(struct model *model, const struct chapter *chapter)
 {
     struct meeting *meeting = meeting_of(model);
-    uint32_t lessons[USUAL_LESSONS], count = agenda_proposal(model, chapter, lessons);
+    uint32_t lessons[DEFAULT_LESSON_COUNT], count = agenda_proposal(model, chapter, lessons);
     meeting->plan.lesson_count = 0;
     for (uint32_t i = 0; i < count; i++)
         agenda_append(&meeting->plan, home_of(model)->lessons[lessons[i]]);
@@ -59,7 +59,7 @@ static void propose(struct model *model, const struct chapter *chapter)
 void agenda_plan_chapter(struct model *model, uint32_t chapter)
 {
     struct home *home = home_of(model);
-    propose(model, &home->book.chapters[chapter]);
+    propose_lessons(model, &home->book.chapters[chapter]);
     meeting_of(model)->cursor = meeting_find_lesson(model, meeting_of(model)->plan.lessons[0]);
     meeting_of(model)->is_proposal = false;
     home->chapter = (uint8_t)(chapter + 1);
@@ -83,7 +83,7 @@ static void open_agenda(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
     if (!meeting->plan.people) {
-        meeting->plan.people = USUAL_PEOPLE;
+        meeting->plan.people = DEFAULT_PARTICIPANTS;
         load_history(model);
         load_plan(model);
     }
@@ -91,7 +91,7 @@ static void open_agenda(struct model *model)
         meeting_read_outline(model, i);
     meeting_recall_last(model);
     if (agenda_is_empty(&meeting->plan)) {
-        propose(model, NULL);
+        propose_lessons(model, NULL);
         meeting->is_proposal = true;
     }
     uint32_t first = meeting_find_lesson(model, meeting->plan.lessons[0]);
@@ -100,9 +100,9 @@ static void open_agenda(struct model *model)
     model_show(model, &meeting_screen);
 }
 
-static void enter_agenda(struct model *model, uint64_t which)
+static void enter_agenda(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     open_agenda(model);
 }
 
@@ -226,9 +226,9 @@ static void toggle_tours(struct model *model)
     store_plan(model);
 }
 
-static const char *get_tours_key_label(const struct model *model, uint32_t scroll_most)
+static const char *get_tours_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return meeting_of(model)->plan.has_tours
                ? tr(model->language, "skip the tours", "실험과 해설 빼기")
                : NULL;
@@ -251,9 +251,9 @@ static void open_question_field(struct model *model)
     model->asking = &question_field;
 }
 
-static void move_cursor(struct model *model, int by)
+static void move_cursor(struct model *model, int delta)
 {
-    home_move(home_of(model), &meeting_of(model)->cursor, by);
+    home_move(home_of(model), &meeting_of(model)->cursor, delta);
 }
 
 /* --- Names ------------------------------------------------------------------------------------ */
@@ -280,7 +280,7 @@ static void accept_names(struct model *model)
                       "이름 2~4개를 쉼표로 구분해 입력하세요."));
         return;
     }
-    plan.people = count ? count : USUAL_PEOPLE;
+    plan.people = count ? count : DEFAULT_PARTICIPANTS;
     meeting_of(model)->plan = plan;
     keys_leave_field(model);
     store_plan(model);
@@ -395,7 +395,7 @@ const struct screen meeting_screen = {.name = "meeting",
                                       .back = TO_HOME,
                                       .draw = agenda_draw,
                                       .keys = keys,
-                                      .offers = offers,
+                                      .entry_keys = offers,
                                       .step = move_cursor,
                                       .row_clicked = toggle_selected,
                                       .open = enter_agenda,

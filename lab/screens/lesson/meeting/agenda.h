@@ -4,7 +4,7 @@
 
 #include "lab/screens/lesson/meeting/meeting.h"
 
-#define USUAL_LESSONS MEETING_LESSONS
+#define DEFAULT_LESSON_COUNT MEETING_LESSONS
 
 extern const struct screen names_field, question_field, act_picker, chapter_picker;
 
@@ -19,7 +19,7 @@ uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson);
 /* Chooses the first lessons that the group has not played, and then those that it has. Without a
  * chapter it chooses among all lessons. Returns their number. */
 uint32_t agenda_proposal(const struct model *model, const struct chapter *chapter,
-                         uint32_t lessons[USUAL_LESSONS]);
+                         uint32_t lessons[DEFAULT_LESSON_COUNT]);
 /* Replaces the planned lessons with the proposal for this index into book.chapters. */
 void agenda_plan_chapter(struct model *model, uint32_t chapter);
 /* Returns whether the last meeting has a summary. */

@@ -16,7 +16,7 @@ static const struct agenda *shown_agenda(const struct model *model)
 }
 
 /* The list of names takes two rows. */
-static void draw_people(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_participants(const struct model *model, struct canvas *canvas, struct rect area)
 {
     const struct agenda *agenda = shown_agenda(model);
     const char *edit = tr(model->language, UI_YOU("e") " edit names", UI_YOU("e") " 이름 편집");
@@ -46,7 +46,7 @@ static void draw_people(const struct model *model, struct canvas *canvas, struct
 
 static void draw_question_field(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    ui_slab(canvas, area, STYLE_SURFACE, false);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, false);
     if (model->asking == &question_field) {
         text_field_draw(canvas, area, &model->field);
         return;
@@ -65,20 +65,20 @@ static void draw_question_field(const struct model *model, struct canvas *canvas
 #define HEADLINE_COLUMNS 59
 
 static const char *headline_of(const struct model *model, const struct lesson *lesson,
-                               char to[HEADLINE_BYTES])
+                               char out[HEADLINE_BYTES])
 {
-    struct text text = {to, HEADLINE_BYTES, 0, false};
+    struct text text = {out, HEADLINE_BYTES, 0, false};
     text_clear(&text);
-    const struct lesson_text *words = &lesson->text[model->language];
+    const struct lesson_text *lesson_text = &lesson->text[model->language];
     uint32_t act = agenda_act(shown_agenda(model), lesson);
     const struct agenda *agenda = shown_agenda(model);
-    const char *asked = agenda->questions[agenda_position(agenda, lesson->id)];
+    const char *group_question = agenda->questions[agenda_position(agenda, lesson->id)];
     if (act == act_default(lesson))
-        return asked[0] ? asked : words->asks;
-    const struct question *question = act_first_question(words, act);
+        return group_question[0] ? group_question : lesson_text->asks;
+    const struct question *question = act_first_question(lesson_text, act);
     bool fits = question && ui_width(question->words) <= HEADLINE_COLUMNS;
-    question_add_styled(&text, fits ? question->words : act_headline(words, act));
-    return to[0] && !text.cut ? to : NULL;
+    question_add_styled(&text, fits ? question->words : act_headline(lesson_text, act));
+    return out[0] && !text.cut ? out : NULL;
 }
 
 /* Each lesson takes one row, and on a large screen a second row for its question. */
@@ -108,9 +108,10 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
     }
     for (uint32_t i = 0; i < agenda->discussions.count; i++) {
         int row = area.row + (int)agenda->lesson_count * (1 + canvas->large) + (int)i;
-        int tag = ui_right(canvas, row, end, STYLE_MUTED, tr(model->language, "discuss", "토론"));
+        int tag_column =
+            ui_right(canvas, row, end, STYLE_MUTED, tr(model->language, "discuss", "토론"));
         ui_printf(canvas, row, area.column, end, STYLE_MUTED, "%u", agenda->lesson_count + i + 1);
-        ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, tag - 1, STYLE_TEXT,
+        ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, tag_column - 1, STYLE_TEXT,
                          agenda->discussions.items[i].question);
     }
     if (agenda_is_empty(agenda))
@@ -122,28 +123,28 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
 
 static void draw_buttons(const struct model *model, struct canvas *canvas, int row, int column)
 {
-    struct ui_button go = {.key = "Enter",
-                           .label = tr(model->language, "Start the meeting", "모임 시작"),
-                           .primary = true,
-                           .disabled = agenda_is_empty(shown_agenda(model)),
-                           .padded = canvas->large};
-    struct ui_button other = {.key = "y",
-                              .label = tr(model->language, "Copy a link", "링크 복사"),
-                              .disabled = !shown_agenda(model)->lesson_count,
-                              .padded = canvas->large};
+    struct ui_button primary = {.key = "Enter",
+                                .label = tr(model->language, "Start the meeting", "모임 시작"),
+                                .primary = true,
+                                .disabled = agenda_is_empty(shown_agenda(model)),
+                                .padded = canvas->large};
+    struct ui_button secondary = {.key = "y",
+                                  .label = tr(model->language, "Copy a link", "링크 복사"),
+                                  .disabled = !shown_agenda(model)->lesson_count,
+                                  .padded = canvas->large};
     if (model->asking == &names_field || model->asking == &question_field) {
-        go.label = model->asking == &names_field
-                       ? tr(model->language, "Use these names", "이름 적용")
-                       : tr(model->language, "Add it", "질문 넣기");
-        other.key = "Esc";
-        other.label = tr(model->language, "Cancel", "취소");
-        go.disabled = other.disabled = false;
+        primary.label = model->asking == &names_field
+                            ? tr(model->language, "Use these names", "이름 적용")
+                            : tr(model->language, "Add it", "질문 넣기");
+        secondary.key = "Esc";
+        secondary.label = tr(model->language, "Cancel", "취소");
+        primary.disabled = secondary.disabled = false;
     } else if (meeting_is_unfinished(model)) {
-        go.label = tr(model->language, "Resume the meeting", "이어서 하기");
-        other.key = "f";
-        other.label = tr(model->language, "Finish it", "모임 마치기");
+        primary.label = tr(model->language, "Resume the meeting", "이어서 하기");
+        secondary.key = "f";
+        secondary.label = tr(model->language, "Finish it", "모임 마치기");
     }
-    ui_button(canvas, row, ui_button(canvas, row, column, &go) + 2, &other);
+    ui_button(canvas, row, ui_button(canvas, row, column, &primary) + 2, &secondary);
 }
 
 /* A phone shows this key in a row above the buttons, and other screens in the card's lower
@@ -159,13 +160,13 @@ static void draw_chapter_key(const struct model *model, struct canvas *canvas, s
                 spot_key("p"));
 }
 
-static void describe_progress(struct text *to, const struct model *model, uint32_t count)
+static void describe_progress(struct text *out, const struct model *model, uint32_t count)
 {
     if (meeting_is_unfinished(model))
-        text_printf(to, tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
+        text_printf(out, tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
                     home_of(model)->meeting_at, count);
     else
-        text_printf(to,
+        text_printf(out,
                     tr(model->language,
                        count == 1 ? "%u question in %u min" : "%u questions in %u min",
                        "질문 %u개, %u분"),
@@ -180,17 +181,17 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     bool unfinished = meeting_is_unfinished(model);
     char tag[80];
     describe_progress(&TEXT(tag), model, count);
-    int listed = ui_max(canvas->large ? 6 : 3, (int)count + canvas->large * lesson_count);
+    int list_rows = ui_max(canvas->large ? 6 : 3, (int)count + canvas->large * lesson_count);
     int field_rows = unfinished ? 0 : 1 + canvas->large;
     bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;
-    area.rows = field_rows + listed + 3 + canvas->large;
+    area.rows = field_rows + list_rows + 3 + canvas->large;
     if (canvas->phone)
         area.rows += 3 + 2 * offers_chapters;
     const char *legend = agenda_has_summary(model) && !model->asking
                              ? tr(model->language, UI_YOU("r") " last meeting's summary",
                                   UI_YOU("r") " 지난 모임 요약")
                              : NULL;
-    struct rect in = ui_frame(
+    struct rect inner = ui_frame(
         canvas, area, canvas->large ? 3 : 1,
         &(struct ui_frame){
             .title = unfinished ? tr(model->language, "Unfinished meeting", "진행 중인 모임")
@@ -203,18 +204,19 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
                     area.column + area.columns - 3 - ui_width(legend), 1, ui_width(legend),
                     spot_key("r"));
     if (offers_chapters)
-        draw_chapter_key(model, canvas, in);
-    int top = in.row + canvas->large, left = canvas->large ? in.columns / 2 - 2 : in.columns / 2;
+        draw_chapter_key(model, canvas, inner);
+    int top = inner.row + canvas->large,
+        left = canvas->large ? inner.columns / 2 - 2 : inner.columns / 2;
     if (field_rows)
-        draw_question_field(model, canvas, (struct rect){top, in.column, 1, in.columns});
+        draw_question_field(model, canvas, (struct rect){top, inner.column, 1, inner.columns});
     top += field_rows;
-    struct rect people = {top, in.column, 2, canvas->phone ? in.columns : left - 2};
-    struct rect lessons = {top, in.column + left, listed, in.columns - left};
+    struct rect participants = {top, inner.column, 2, canvas->phone ? inner.columns : left - 2};
+    struct rect lessons = {top, inner.column + left, list_rows, inner.columns - left};
     if (canvas->phone)
-        lessons = (struct rect){top + 2, in.column, listed, in.columns};
-    draw_people(model, canvas, people);
+        lessons = (struct rect){top + 2, inner.column, list_rows, inner.columns};
+    draw_participants(model, canvas, participants);
     draw_lessons(model, canvas, lessons);
-    draw_buttons(model, canvas, canvas->large ? top + 4 : in.row + in.rows - 1, in.column);
+    draw_buttons(model, canvas, canvas->large ? top + 4 : inner.row + inner.rows - 1, inner.column);
     return area.row + area.rows;
 }
 

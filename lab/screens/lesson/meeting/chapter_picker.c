@@ -8,10 +8,10 @@
 
 enum { CHAPTER_NAME_COLUMNS = 26 };
 
-static void move_chapter(struct model *model, int by)
+static void move_chapter(struct model *model, int delta)
 {
     meeting_of(model)->picked_chapter =
-        step_within(meeting_of(model)->picked_chapter, by, home_of(model)->book.count - 1);
+        step_within(meeting_of(model)->picked_chapter, delta, home_of(model)->book.count - 1);
 }
 
 static void accept_chapter(struct model *model)
@@ -56,7 +56,7 @@ static void draw_chapter(const struct model *model, struct canvas *canvas, struc
     enum language language = model->language;
     int distance = (int)index - (int)meeting_of(model)->picked_chapter;
     int end = area.column + area.columns - 1;
-    uint32_t lessons[USUAL_LESSONS], count = agenda_proposal(model, chapter, lessons);
+    uint32_t lessons[DEFAULT_LESSON_COUNT], count = agenda_proposal(model, chapter, lessons);
     char titles[400] = "";
     struct text text = TEXT(titles);
     for (uint32_t i = 0; i < count; i++)

@@ -11,7 +11,7 @@
 #include "lab/screens/lesson/meeting/storage.h"
 #include "lab/session/share/result_line.h"
 
-_Static_assert(PEOPLE_MAX == CHAT_PEOPLE, "everybody in a chat has a field");
+_Static_assert(PEOPLE_MAX == CHAT_MAX_PARTICIPANTS, "everybody in a chat has a field");
 
 static void explain_paste(struct model *model)
 {
@@ -25,7 +25,8 @@ static void explain_paste(struct model *model)
 const struct action paste_keys[] = {
     {"Ctrl-V", ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = explain_paste}, {0}};
 
-static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE])
+static uint32_t list_participants(const struct model *model,
+                                  const char *names[CHAT_MAX_PARTICIPANTS])
 {
     const struct agenda *agenda = &meeting_of(model)->agenda;
     for (uint32_t i = 0; i < agenda->people; i++)
@@ -34,35 +35,35 @@ static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE]
 }
 
 /* The chat will keep using the long name, so it is remembered as an alias. */
-static void set_name(struct model *model, const char *name, char to[SAVED_NAME_BYTES])
+static void set_name(struct model *model, const char *name, char out[SAVED_NAME_BYTES])
 {
-    meeting_fit_name(name, to);
-    if (strcmp(to, name) != 0)
-        paste_preview_remember(model, name, to);
+    meeting_fit_name(name, out);
+    if (strcmp(out, name) != 0)
+        paste_preview_set_alias(model, name, out);
 }
 
 /* A person who had only a letter takes the name from the chat. */
-static void adopt_name(struct model *model, const struct chat_said *said)
+static void adopt_name(struct model *model, const struct chat_entry *message)
 {
-    char *name = meeting_of(model)->agenda.names[said->person];
-    if (name[0] || !said->name[0])
+    char *name = meeting_of(model)->agenda.names[message->person];
+    if (name[0] || !message->name[0])
         return;
-    set_name(model, said->name, name);
-    memcpy(flow_of(model)->names[said->person], name, SAVED_NAME_BYTES);
-    memcpy(meeting_of(model)->plan.names[said->person], name, SAVED_NAME_BYTES);
+    set_name(model, message->name, name);
+    memcpy(flow_of(model)->names[message->person], name, SAVED_NAME_BYTES);
+    memcpy(meeting_of(model)->plan.names[message->person], name, SAVED_NAME_BYTES);
     store_agenda(model);
 }
 
-static bool reject_chat_line(struct chat_said *said, const char *why)
+static bool reject_chat_line(struct chat_entry *message, const char *reason)
 {
-    snprintf(said->shown, sizeof said->shown, "%s", why);
+    snprintf(message->summary, sizeof message->summary, "%s", reason);
     return false;
 }
 
 /* --- Guesses ---------------------------------------------------------------------------------- */
 
 /* Reads a choice or a set of components, and writes it in the form that a field holds. */
-static enum chat_match match_options(const struct model *model, const char *text, struct text *to)
+static enum chat_match match_options(const struct model *model, const char *text, struct text *out)
 {
     const struct question *question = flow_question(model);
     const char *names[LESSON_MARKS];
@@ -71,13 +72,13 @@ static enum chat_match match_options(const struct model *model, const char *text
     if (question->form == QUESTION_MAP) {
         count = flow_marks(model, flow_of(model)->question, names);
         enum chat_match match = chat_match_components(text, names, count, &bits);
-        lesson_marks_add(to, names, count, bits);
+        lesson_marks_add(out, names, count, bits);
         return match;
     }
     for (; count < LESSON_CHOICES && question->choices[count]; count++)
         names[count] = question->choices[count];
     enum chat_match match = chat_match_choice(text, names, count, &index);
-    text_add_char(to, (char)('a' + index));
+    text_add_char(out, (char)('a' + index));
     return match;
 }
 
@@ -88,14 +89,14 @@ static bool is_choice(const struct model *model, const char *text)
            match_options(model, text, &TEXT(value)) == CHAT_MATCH;
 }
 
-static bool is_guess(void *user, const char *words)
+static bool is_guess(void *user, const char *text)
 {
     const struct model *model = user;
     char value[CHAT_TEXT_BYTES];
     int64_t number;
     if (flow_question(model)->form != QUESTION_NUMBER)
-        return match_options(model, words, &TEXT(value)) != CHAT_NO_MATCH;
-    return flow_guess_read(model, flow_of(model)->question, words, &number);
+        return match_options(model, text, &TEXT(value)) != CHAT_NO_MATCH;
+    return flow_guess_read(model, flow_of(model)->question, text, &number);
 }
 
 static bool adds_components(const struct model *model, const char *text)
@@ -104,102 +105,109 @@ static bool adds_components(const struct model *model, const char *text)
            !chat_is_correction(text);
 }
 
-static bool unwrap_guess(const struct model *model, struct chat_line *line, struct text *why)
+static bool unwrap_guess(const struct model *model, struct chat_line *line, struct text *reason)
 {
-    if (!guest_line_unwrap(model, line, why))
+    if (!guest_line_unwrap(model, line, reason))
         return false;
     chat_split_leading_name(line, is_guess, (void *)model);
     return true;
 }
 
-static enum chat_match match_all_or_none(const struct question *question, struct chat_said *said)
+static enum chat_match match_all_or_none(const struct question *question,
+                                         struct chat_entry *message)
 {
-    if (!question->all || (!chat_means_all(said->text) && !chat_means_none(said->text)))
+    if (!question->all || (!chat_means_all(message->text) && !chat_means_none(message->text)))
         return CHAT_NO_MATCH;
-    text_add_i64(&TEXT_CLEARED(said->value), chat_means_none(said->text) ? 0 : question->all);
+    text_add_i64(&TEXT_CLEARED(message->value), chat_means_none(message->text) ? 0 : question->all);
     return CHAT_MATCH;
 }
 
 /* Determines the value for the person's input field, and stores it in the message. */
-static enum chat_match find_guess(const struct model *model, struct chat_said *said)
+static enum chat_match find_guess(const struct model *model, struct chat_entry *message)
 {
     const struct flow *flow = flow_of(model);
-    bool revises = rounds_in_second(model) && said->person >= 0;
-    const char *rest = said->text;
+    bool is_revision = rounds_in_second(model) && message->person >= 0;
+    const char *rest = message->text;
     char text[FIELD_BYTES + CHAT_TEXT_BYTES + 2];
     /* This result line was rejected, and the user then picked it manually. */
     if (result_line_next(&rest, &(struct result_line){0}))
         return CHAT_NO_MATCH;
-    if (rounds_in_second(model) && chat_keeps_guess(said->text)) {
-        if (revises)
-            text_add(&TEXT(said->value), flow->first[flow->question][said->person].field.text);
-        return said->value[0] ? CHAT_MATCH : CHAT_NO_MATCH;
+    if (rounds_in_second(model) && chat_keeps_guess(message->text)) {
+        if (is_revision)
+            text_add(&TEXT(message->value),
+                     flow->first[flow->question][message->person].field.text);
+        return message->value[0] ? CHAT_MATCH : CHAT_NO_MATCH;
     }
     if (flow_question(model)->form == QUESTION_NUMBER) {
-        if (!chat_answer(said->text, is_guess, (void *)model, said->value))
-            return match_all_or_none(flow_question(model), said);
-        return chat_is_negated(said->text) ? CHAT_UNCLEAR : CHAT_MATCH;
+        if (!chat_extract_answer(message->text, is_guess, (void *)model, message->value))
+            return match_all_or_none(flow_question(model), message);
+        return chat_is_negated(message->text) ? CHAT_UNCLEAR : CHAT_MATCH;
     }
-    enum chat_match match = match_options(model, said->text, &TEXT_CLEARED(said->value));
-    if (match != CHAT_MATCH || !revises || said->continues || !adds_components(model, said->text))
+    enum chat_match match = match_options(model, message->text, &TEXT_CLEARED(message->value));
+    if (match != CHAT_MATCH || !is_revision || message->is_continuation ||
+        !adds_components(model, message->text))
         return match;
-    text_printf(&TEXT(text), "%s,%s", rounds_guess(model, (uint32_t)said->person)->field.text,
-                said->value);
-    return match_options(model, text, &TEXT_CLEARED(said->value));
+    text_printf(&TEXT(text), "%s,%s", rounds_guess(model, (uint32_t)message->person)->field.text,
+                message->value);
+    return match_options(model, text, &TEXT_CLEARED(message->value));
 }
 
-static bool read_guess(const struct model *model, struct chat_said *said)
+static bool read_guess(const struct model *model, struct chat_entry *message)
 {
-    enum chat_match match = find_guess(model, said);
-    said->unclear = match == CHAT_UNCLEAR;
-    if (said->unclear)
-        return reject_chat_line(said, tr(model->language, "which answer is it?", "어느 답인가요?"));
+    enum chat_match match = find_guess(model, message);
+    message->unclear = match == CHAT_UNCLEAR;
+    if (message->unclear)
+        return reject_chat_line(message,
+                                tr(model->language, "which answer is it?", "어느 답인가요?"));
     if (match == CHAT_NO_MATCH)
-        return reject_chat_line(said, tr(model->language, "not a guess", "예측이 아님"));
-    if (said->person < 0) /* A line without a name is read again once it has a person. */
+        return reject_chat_line(message, tr(model->language, "not a guess", "예측이 아님"));
+    if (message->person < 0) /* A line without a name is read again once it has a person. */
         return true;
-    if (rounds_are_over(model) || rounds_guess(model, (uint32_t)said->person)->locked)
-        return reject_chat_line(said, tr(model->language, "already submitted", "이미 제출함"));
-    return flow_guess_words(model, flow_of(model)->question, said->value, &TEXT(said->shown));
+    if (rounds_are_over(model) || rounds_guess(model, (uint32_t)message->person)->locked)
+        return reject_chat_line(message, tr(model->language, "already submitted", "이미 제출함"));
+    return flow_guess_words(model, flow_of(model)->question, message->value,
+                            &TEXT(message->summary));
 }
 
-static void use_guesses(struct model *model, const struct chat_said *said, uint32_t count)
+static void use_guesses(struct model *model, const struct chat_entry *message, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        adopt_name(model, &said[i]);
-        rounds_paste(model, (uint32_t)said[i].person, said[i].value);
+        adopt_name(model, &message[i]);
+        rounds_paste(model, (uint32_t)message[i].person, message[i].value);
     }
-    rounds_pasted(model);
+    rounds_finish_paste(model);
 }
 
-const struct chat_reader guesses_reader = {.people = people,
+const struct chat_reader guesses_reader = {.list_participants = list_participants,
                                            .unwrap = unwrap_guess,
                                            .is_answer = is_choice,
-                                           .continues = adds_components,
-                                           .understands = read_guess,
-                                           .take = use_guesses,
+                                           .is_continuation = adds_components,
+                                           .parse = read_guess,
+                                           .accept = use_guesses,
                                            .heading = {{"GUESS", "예측"}},
                                            .button = {{"Use these guesses", "예측 가져오기"}}};
 
 /* --- Takeaways -------------------------------------------------------------------------------- */
 
-static bool read_takeaway(const struct model *model, struct chat_said *said)
+static bool read_takeaway(const struct model *model, struct chat_entry *message)
 {
     int64_t number;
-    const char *rest = said->text;
-    bool is_old_guess = (lesson_guess_number(said->text, &number) && !strchr(said->text, ' ')) ||
-                        result_line_next(&rest, &(struct result_line){0}) ||
-                        chat_keeps_guess(said->text);
-    if (!said->picked && (is_old_guess || strlen(said->text) < 2))
-        return reject_chat_line(said, tr(model->language, "not a sentence", "문장이 아님"));
-    if (!said->picked && chat_is_pleasantry(said->text))
-        return reject_chat_line(said, tr(model->language, "small talk", "잡담"));
+    const char *rest = message->text;
+    bool is_old_guess =
+        (lesson_guess_number(message->text, &number) && !strchr(message->text, ' ')) ||
+        result_line_next(&rest, &(struct result_line){0}) || chat_keeps_guess(message->text);
+    if (!message->picked && (is_old_guess || strlen(message->text) < 2))
+        return reject_chat_line(message, tr(model->language, "not a sentence", "문장이 아님"));
+    if (!message->picked && chat_is_pleasantry(message->text))
+        return reject_chat_line(message, tr(model->language, "small talk", "잡담"));
     /* The first half of the sentence may have come with an earlier paste. */
-    const char *half = said->person >= 0 ? meeting_of(model)->takeaways[said->person] : "";
-    if (chat_is_unfinished(half) && !strstr(said->text, half) && !chat_is_correction(said->text) &&
-        strlen(half) + 1 + strlen(said->text) < sizeof said->value) {
-        text_printf(&TEXT(said->value), "%s %s", half, said->text);
-        text_add(&TEXT(said->shown), tr(model->language, "appended", "이어 붙임"));
+    const char *earlier_text =
+        message->person >= 0 ? meeting_of(model)->takeaways[message->person] : "";
+    if (chat_is_unfinished(earlier_text) && !strstr(message->text, earlier_text) &&
+        !chat_is_correction(message->text) &&
+        strlen(earlier_text) + 1 + strlen(message->text) < sizeof message->value) {
+        text_printf(&TEXT(message->value), "%s %s", earlier_text, message->text);
+        text_add(&TEXT(message->summary), tr(model->language, "appended", "이어 붙임"));
     }
     return true;
 }
@@ -211,55 +219,55 @@ static bool continues_takeaway(const struct model *model, const char *text)
     return !chat_is_correction(text);
 }
 
-static void use_takeaways(struct model *model, const struct chat_said *said, uint32_t count)
+static void use_takeaways(struct model *model, const struct chat_entry *message, uint32_t count)
 {
     struct meeting *meeting = meeting_of(model);
     for (uint32_t i = 0; i < count; i++) {
-        adopt_name(model, &said[i]);
-        text_add(&TEXT(meeting->takeaways[said[i].person]), said[i].value);
-        store_takeaway(model, (uint32_t)said[i].person);
-        if ((uint32_t)said[i].person == flow_of(model)->person)
-            field_set(&model->field, said[i].value);
+        adopt_name(model, &message[i]);
+        text_add(&TEXT(meeting->takeaways[message[i].person]), message[i].value);
+        meeting_save_takeaway(model, (uint32_t)message[i].person);
+        if ((uint32_t)message[i].person == flow_of(model)->person)
+            field_set(&model->field, message[i].value);
     }
-    takeaways_pasted(model);
+    takeaways_on_paste(model);
 }
 
 const struct chat_reader takeaways_reader = {
-    .people = people,
-    .understands = read_takeaway,
-    .continues = continues_takeaway,
-    .take = use_takeaways,
+    .list_participants = list_participants,
+    .parse = read_takeaway,
+    .is_continuation = continues_takeaway,
+    .accept = use_takeaways,
     .heading = {{"", ""}},
     .button = {{"Use these takeaways", "한 줄 정리 가져오기"}}};
 
 /* --- Names: everyone who wrote a message is a participant ------------------------------------- */
 
-static bool read_name(const struct model *model, struct chat_said *said)
+static bool read_name(const struct model *model, struct chat_entry *message)
 {
     if (meeting_is_unfinished(model))
-        return reject_chat_line(said,
+        return reject_chat_line(message,
                                 tr(model->language, "the meeting has started", "이미 시작한 모임"));
-    if (said->name[0])
-        snprintf(said->value, sizeof said->value, "%s", said->name);
-    else if (strlen(said->text) >= CHAT_NAME_BYTES || strchr(said->text, '?') ||
-             chat_is_small_talk(said->text))
-        return reject_chat_line(said, tr(model->language, "not a name", "이름이 아님"));
-    memcpy(said->shown, said->value, sizeof said->shown);
+    if (message->name[0])
+        snprintf(message->value, sizeof message->value, "%s", message->name);
+    else if (strlen(message->text) >= CHAT_NAME_BYTES || strchr(message->text, '?') ||
+             chat_is_small_talk(message->text))
+        return reject_chat_line(message, tr(model->language, "not a name", "이름이 아님"));
+    memcpy(message->summary, message->value, sizeof message->summary);
     return true;
 }
 
-static void use_names(struct model *model, const struct chat_said *said, uint32_t count)
+static void use_names(struct model *model, const struct chat_entry *message, uint32_t count)
 {
     struct agenda *plan = &meeting_of(model)->plan;
     for (uint32_t i = 0; i < count; i++)
-        set_name(model, said[i].value, plan->names[i]);
+        set_name(model, message[i].value, plan->names[i]);
     plan->people = count > 1 ? count : plan->people;
     model->asking = FIELD_NONE;
     store_plan(model);
 }
 
-const struct chat_reader names_reader = {.understands = read_name,
-                                         .take = use_names,
+const struct chat_reader names_reader = {.parse = read_name,
+                                         .accept = use_names,
                                          .heading = {{"NAME", "이름"}},
                                          .button = {{"Use these names", "이름 가져오기"}},
-                                         .talk = true};
+                                         .accepts_small_talk = true};

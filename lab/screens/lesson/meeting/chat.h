@@ -12,10 +12,10 @@ extern const struct action paste_keys[];
 
 /* Replaces a guest's line with the guest's name and guess. Returns false, with the reason, if the
  * line is damaged or answers something else (link.c). */
-bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *why);
+bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *reason);
 
 /* Shows the first takeaway that is still missing, if any (takeaway.c). */
-void takeaways_pasted(struct model *model);
+void takeaways_on_paste(struct model *model);
 void takeaway_keep_draft(struct model *model); /* Stores the open field if it has changed. */
 /* Does the same for a discussion (discussion_screen.c). */
 void discussion_keep_draft(struct model *model);

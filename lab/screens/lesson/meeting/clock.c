@@ -62,9 +62,9 @@ void meeting_read_outline(struct model *model, uint32_t index)
     struct topic_outline *outline = &meeting_of(model)->outlines[index];
     const struct lesson *lesson = home_open(model, index);
     const struct experiment_tour *tour = NULL;
-    char why[LINE_BYTES] = "";
+    char reason[LINE_BYTES] = "";
     struct experiment *experiment =
-        lesson ? experiment_open_lesson(lesson, &tour, model->language, &TEXT(why)) : NULL;
+        lesson ? experiment_open_lesson(lesson, &tour, model->language, &TEXT(reason)) : NULL;
     outline->is_read = true;
     if (!experiment)
         return;
@@ -79,18 +79,18 @@ void meeting_read_outline(struct model *model, uint32_t index)
 static uint32_t get_step_minutes(const struct model *model, const struct agenda *agenda,
                                  uint32_t position, int step)
 {
-    uint32_t index = meeting_find_lesson(model, agenda->lessons[position]), questions = 0;
+    uint32_t index = meeting_find_lesson(model, agenda->lessons[position]), question_count = 0;
     if (index == home_of(model)->lesson_count)
         return 0;
     const struct lesson *lesson = home_of(model)->lessons[index];
     const struct topic_outline *outline = &meeting_of(model)->outlines[index];
     uint32_t act = act_find(lesson, agenda->acts[position]);
     for (uint32_t i = 0; i < lesson->text[LANGUAGE_EN].question_count; i++)
-        questions += lesson->text[LANGUAGE_EN].questions[i].part == act;
+        question_count += lesson->text[LANGUAGE_EN].questions[i].part == act;
     uint32_t tour_stops = agenda->has_tours ? outline->tour_stops : 0;
     const uint32_t minutes[MEETING_STEPS] = {
         [EXPLORE] = (tour_stops + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE,
-        [GUESS] = questions * GUESS_MINUTES,
+        [GUESS] = question_count * GUESS_MINUTES,
         [WATCH] = WATCH_MINUTES,
         [WHY] = agenda->has_tours || !outline->has_table ? WHY_MINUTES : 0,
         [CONCLUSION] = outline->has_table ? CONCLUSION_MINUTES : 0};
@@ -189,9 +189,9 @@ void meeting_header(const struct model *model, struct page_header *header)
     } else if (!is_wide) {
         end = ui_min(end, first + SMALL_SCREEN_TABS);
     }
-    int around = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
-    header->note = UI_FIT(model->columns - around - ui_width(header->title), notes[0], notes[1],
-                          notes[2], notes[3]);
+    int reserved_columns = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
+    header->note = UI_FIT(model->columns - reserved_columns - ui_width(header->title), notes[0],
+                          notes[1], notes[2], notes[3]);
     header->tabs = tabs;
     header->tab_count = 0;
     for (int i = first; i < end; i++) {
@@ -201,5 +201,5 @@ void meeting_header(const struct model *model, struct page_header *header)
             tabs[header->tab_count++] = step_tabs[model->language][i];
     }
     header->right = NULL;
-    header->steps = true;
+    header->has_steps = true;
 }

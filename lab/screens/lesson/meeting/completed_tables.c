@@ -17,10 +17,10 @@ static int count_complete_rows(const struct explore *explore)
         (explore->stepper && !stepper_shows_table(explore)))
         return 0;
     for (int i = 0; i < value_count; i++) {
-        if (explore_is_result_hidden_by_tour(explore, values[i]))
+        if (explore_tour_hides_result(explore, values[i]))
             return 0;
-        count += explore->stepper ||
-                 explore_row_has_figures(explore_find_table_row_for_value(explore, values[i]));
+        count +=
+            explore->stepper || explore_row_has_figures(explore_find_value_row(explore, values[i]));
     }
     return count;
 }
@@ -77,5 +77,5 @@ void meeting_record_comparison(struct model *model)
         return;
     record->comparisons[index] = comparison;
     record->comparison_count += index == record->comparison_count;
-    store_comparison(model, index);
+    meeting_save_comparison(model, index);
 }

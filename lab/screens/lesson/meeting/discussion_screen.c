@@ -30,7 +30,7 @@ void discussion_keep_draft(struct model *model)
     if (model->asking != &outcome_field || strcmp(discussion->outcome, model->field.text) == 0)
         return;
     text_add(&TEXT_CLEARED(discussion->outcome), model->field.text);
-    store_discussions(model);
+    meeting_save_discussions(model);
 }
 
 static void open_discussion(struct model *model, uint64_t index)
@@ -80,7 +80,7 @@ static void draw_discussion(const struct model *model, struct canvas *canvas)
                            "and write down what you conclude.",
                            "맞는 강의가 없는 질문입니다. 3분 동안 이야기하고 결론을 적어 보세요."));
     area.rows = 1;
-    ui_slab(canvas, area, STYLE_SURFACE, true);
+    ui_fill_panel(canvas, area, STYLE_SURFACE, true);
     text_field_draw(canvas, area, &model->field);
     ui_button(canvas, area.row + 3, area.column,
               &(struct ui_button){.key = "Enter",

@@ -18,23 +18,23 @@ static unsigned count_first_guesses(const struct model *model)
     return count;
 }
 
-static void add_instruction(struct text *to, const struct model *model)
+static void add_instruction(struct text *out, const struct model *model)
 {
     enum language language = model->language;
     if (rounds_are_over(model))
-        text_add(to, tr(language, "The guesses are final.", "예측은 이미 확정되었습니다."));
+        text_add(out, tr(language, "The guesses are final.", "예측은 이미 확정되었습니다."));
     else if (!rounds_in_second(model))
-        text_add(to, tr(language, "Send your guesses to the chat together, then paste them here.",
-                        "예측을 채팅창에 동시에 보낸 뒤 여기에 붙여 넣으세요."));
+        text_add(out, tr(language, "Send your guesses to the chat together, then paste them here.",
+                         "예측을 채팅창에 동시에 보낸 뒤 여기에 붙여 넣으세요."));
     else if (count_first_guesses(model) < 2)
-        text_add(to, tr(language, "You can still add or change a guess.",
-                        "아직 예측을 추가하거나 바꿀 수 있습니다."));
+        text_add(out, tr(language, "You can still add or change a guess.",
+                         "아직 예측을 추가하거나 바꿀 수 있습니다."));
     else if (meeting_runs_late(model))
-        text_add(to,
+        text_add(out,
                  tr(language, UI_WARN_BOLD("The meeting is running late.") " Skip the discussion.",
                     UI_WARN_BOLD("모임이 늦어지고 있습니다.") " 토론은 건너뛰세요."));
     else if (rounds_differ(model) && model->columns >= CANVAS_LARGE_COLUMNS)
-        text_add(to,
+        text_add(out,
                  tr(language,
                     UI_STRONG("Your guesses differ.") " Take one minute to convince each "
                                                       "other, then change your guess or keep it.",
@@ -42,7 +42,7 @@ static void add_instruction(struct text *to, const struct model *model)
                                                        "바꾸거나 그대로 두세요."));
     else if (rounds_differ(model))
         text_add(
-            to,
+            out,
             tr(language,
                UI_STRONG(
                    "Your guesses differ.") " Discuss for a minute, then keep or change your guess.",
@@ -50,7 +50,7 @@ static void add_instruction(struct text *to, const struct model *model)
                                                   "두세요."));
     else
         text_printf(
-            to,
+            out,
             tr(language, UI_STRONG("You all agree.") " %s, argue the other side for a minute.",
                UI_STRONG("예측이 모두 같습니다.") " %s 님이 1분 동안 반대 의견을 내 보세요."),
             person_name(model, (meeting_of(model)->at + 1) % flow_of(model)->people));
@@ -77,14 +77,14 @@ static bool type_digit(struct model *model, const struct key *key)
     return true;
 }
 
-static bool asks_number(const struct model *model)
+static bool is_number_question(const struct model *model)
 {
     return flow_question(model)->form == QUESTION_NUMBER;
 }
 
-static bool asks_option(const struct model *model)
+static bool is_option_question(const struct model *model)
 {
-    return !asks_number(model);
+    return !is_number_question(model);
 }
 
 /* After a letter, `n` belongs to a unit such as "min". */
@@ -92,7 +92,7 @@ static bool can_note(const struct model *model)
 {
     const struct field *field = &rounds_guess(model, flow_of(model)->person)->field;
     bool in_unit =
-        asks_number(model) && field->used && ascii_is_letter(field->text[field->used - 1]);
+        is_number_question(model) && field->used && ascii_is_letter(field->text[field->used - 1]);
     return meeting_is_on(model) && !in_unit;
 }
 
@@ -109,13 +109,13 @@ static void show_hint(struct model *model)
 
 static void leave(struct model *model)
 {
-    rounds_keep(model);
+    rounds_save(model);
     keys_home(model);
 }
 
 const struct action guess_entry_keys[] = {
-    {"0-9", ON_LINE, {"type a number", "숫자 입력"}, .act = type_digit, .here = asks_number},
-    {"1-9", ON_LINE, {"choose", "선택"}, .act = type_digit, .here = asks_option},
+    {"0-9", ON_LINE, {"type a number", "숫자 입력"}, .act = type_digit, .here = is_number_question},
+    {"1-9", ON_LINE, {"choose", "선택"}, .act = type_digit, .here = is_option_question},
     {"PgDn", UNLISTED, {"read more", "더 읽기"}, .step = frame_scroll, .by = 1},
     {"PgUp", UNLISTED, {"back to the start", "처음으로"}, .step = frame_scroll, .by = -1},
     {0}};
@@ -160,9 +160,9 @@ static const struct action keys[] = {
 static const struct screen group_field = {
     .keys = keys, .chat = &guesses_reader, .field = rounds_field, .type = rounds_type};
 
-static void open_guess(struct model *model, uint64_t which)
+static void open_guess(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     model->asking = &group_field;
     rounds_open(model);
 }
@@ -181,5 +181,5 @@ const struct screen group_guess_screen = {.name = "group-guess",
                                           .step = rounds_focus,
                                           .row_clicked = focus_clicked,
                                           .open = open_guess,
-                                          .compares = group_guess_compares,
+                                          .compares_variants = group_guess_compares,
                                           .records = lesson_records};

@@ -69,7 +69,7 @@ static uint32_t first_missing(const struct model *model)
 }
 
 /* After a restart, some second guesses may have been stored, and others only drafted. */
-static void begin_second(struct model *model)
+static void begin_second_round(struct model *model)
 {
     struct flow *flow = flow_of(model);
     for (uint32_t i = 0; i < flow->people; i++) {
@@ -96,7 +96,7 @@ void rounds_open(struct model *model)
     if (rounds_are_over(model))
         focus(model, 0);
     else if (rounds_in_second(model) || first_missing(model) == flow_of(model)->people)
-        begin_second(model);
+        begin_second_round(model);
     else
         focus(model, first_missing(model));
 }
@@ -104,23 +104,23 @@ void rounds_open(struct model *model)
 static void toggle_mark(struct model *model, struct field *field, uint32_t mark)
 {
     const char *names[LESSON_MARKS];
-    char words[FIELD_BYTES] = "";
+    char text[FIELD_BYTES] = "";
     unsigned count = flow_marks(model, flow_of(model)->question, names);
     if (mark >= count)
         return;
-    flow_of(model)->mark = mark;
-    lesson_marks_add(&TEXT(words), names, count,
+    flow_of(model)->map_cursor = mark;
+    lesson_marks_add(&TEXT(text), names, count,
                      lesson_marks_among(field->text, names, count) ^ INT64_C(1) << mark);
-    field_set(field, words);
+    field_set(field, text);
 }
 
 /* A choice is typed as its number or its letter, but the field always holds the letter. */
 static void type_option(struct model *model, struct field *field, const struct key *key)
 {
     const struct question *question = flow_question(model);
-    bool digit = key->letter >= '1' && key->letter <= '9';
-    uint32_t index = digit ? key->letter - '1' : (key->letter | 0x20) - 'a';
-    uint32_t *mark = &flow_of(model)->mark;
+    bool is_digit = key->letter >= '1' && key->letter <= '9';
+    uint32_t index = is_digit ? key->letter - '1' : (key->letter | 0x20) - 'a';
+    uint32_t *mark = &flow_of(model)->map_cursor;
     const char *names[LESSON_MARKS];
     bool is_map = question->form == QUESTION_MAP;
     if (key->code == KEY_CODE_BACKSPACE || key->code == KEY_CODE_DELETE)
@@ -128,10 +128,10 @@ static void type_option(struct model *model, struct field *field, const struct k
     else if (is_map && (key->code == KEY_CODE_UP || key->code == KEY_CODE_DOWN))
         *mark = step_within(*mark, key->code == KEY_CODE_UP ? -1 : 1,
                             flow_marks(model, flow_of(model)->question, names) - 1);
-    else if (key->code != KEY_CODE_TEXT || key->syllable || (key->pasted && !digit))
+    else if (key->code != KEY_CODE_TEXT || key->syllable || (key->pasted && !is_digit))
         return;
-    else if (is_map && (digit || key->letter == ' '))
-        toggle_mark(model, field, digit ? index : *mark);
+    else if (is_map && (is_digit || key->letter == ' '))
+        toggle_mark(model, field, is_digit ? index : *mark);
     else if (!is_map && index < LESSON_CHOICES && question->choices[index])
         field_set(field, (const char[]){(char)('a' + index), 0});
 }
@@ -183,11 +183,11 @@ static bool accept_focused(struct model *model)
         guess->field = first_guess(model, person)->field;
     if (guess->field.used && !rounds_read(model, person, &number))
         return flow_lock_guess(model, person); /* This call fails and shows the expected format. */
-    store_draft(model, person);
+    meeting_save_draft(model, person);
     return true;
 }
 
-void rounds_keep(struct model *model)
+void rounds_save(struct model *model)
 {
     accept_focused(model);
 }
@@ -214,33 +214,34 @@ void rounds_keep_draft(struct model *model)
     if (rounds_field(model)->used)
         memcpy(meeting->draft, draft, sizeof draft);
     if (rounds_field(model)->used || was_typed_in)
-        store_draft_quietly(model, flow->person);
+        meeting_save_draft_quietly(model, flow->person);
 }
 
-void rounds_focus(struct model *model, int by)
+void rounds_focus(struct model *model, int delta)
 {
     const struct flow *flow = flow_of(model);
     if (rounds_are_over(model) || !accept_focused(model))
         return;
     if (!rounds_in_second(model) && first_missing(model) == flow->people)
-        begin_second(model);
+        begin_second_round(model);
     else
-        focus(model, (flow->person + (by < 0 ? flow->people - 1 : 1)) % flow->people);
+        focus(model, (flow->person + (delta < 0 ? flow->people - 1 : 1)) % flow->people);
 }
 
 /* If the group agreed and nobody has changed a guess, there was no second round to store. */
 static void submit(struct model *model)
 {
     struct flow *flow = flow_of(model);
-    bool second = rounds_differ(model);
+    bool has_second_round = rounds_differ(model);
     int64_t number;
     for (uint32_t i = 0; i < flow->people; i++) {
         const struct guess *first = first_guess(model, i);
-        second |= rounds_read(model, i, &number) && (!first->locked || number != first->number);
+        has_second_round |=
+            rounds_read(model, i, &number) && (!first->locked || number != first->number);
     }
-    flow->second[flow->question] = second;
+    flow->second[flow->question] = has_second_round;
     for (uint32_t i = 0; i < flow->people; i++) {
-        if (!second)
+        if (!has_second_round)
             *rounds_guess(model, i) = *first_guess(model, i);
         else if (rounds_read(model, i, &number))
             flow_lock_guess(model, i);
@@ -260,19 +261,19 @@ void rounds_enter(struct model *model)
     else if (rounds_next_missing(model) < flow_of(model)->people)
         focus(model, rounds_next_missing(model));
     else
-        begin_second(model);
+        begin_second_round(model);
 }
 
-void rounds_paste(struct model *model, uint32_t person, const char *words)
+void rounds_paste(struct model *model, uint32_t person, const char *text)
 {
-    field_set(&rounds_guess(model, person)->field, words);
+    field_set(&rounds_guess(model, person)->field, text);
     if (rounds_in_second(model))
-        store_draft(model, person);
+        meeting_save_draft(model, person);
     else
         flow_lock_guess(model, person);
 }
 
-void rounds_pasted(struct model *model)
+void rounds_finish_paste(struct model *model)
 {
     if (rounds_in_second(model))
         focus(model, flow_of(model)->person);

@@ -21,12 +21,12 @@ uint32_t rounds_next_missing(const struct model *model);
 
 void rounds_open(struct model *model); /* Begins or resumes the current question. */
 void rounds_type(struct model *model, struct field *field, const struct key *key);
-void rounds_focus(struct model *model, int by);
+void rounds_focus(struct model *model, int delta);
 void rounds_enter(struct model *model);
 /* Sets a pasted guess, which must be valid. Call rounds_finish_paste() after the last guess. */
-void rounds_paste(struct model *model, uint32_t person, const char *words);
-void rounds_pasted(struct model *model);
-void rounds_keep(struct model *model); /* Stores the focused field before the screen is left. */
+void rounds_paste(struct model *model, uint32_t person, const char *text);
+void rounds_finish_paste(struct model *model);
+void rounds_save(struct model *model); /* Stores the focused field before the screen is left. */
 /* Stores the focused field as a draft if it has changed. */
 void rounds_keep_draft(struct model *model);
 

@@ -19,12 +19,12 @@
 #include "lab/tui/term/host.h"
 
 struct guest {
-    uint32_t lessons[MEETING_LESSONS], count, at; /* Indexes into the home list. */
+    uint32_t lessons[MEETING_LESSONS], count, current; /* Indexes into the home list. */
     struct agenda agenda;
     char name[LINE_NAME_BYTES];
     char draft[FIELD_BYTES]; /* The field as it was last stored. */
     uint32_t round;
-    char line[LINE_FOR_CHAT_BYTES]; /* "" until the current question has a guess. */
+    char line[RESULT_LINE_BYTES]; /* "" until the current question has a guess. */
     bool copied;
     char note[80];
 };
@@ -36,22 +36,22 @@ static struct guest *guest_of(const struct model *model)
     return screen_state(model, &guest_screen);
 }
 
-static void header(const struct model *model, struct page_header *to)
+static void fill_header(const struct model *model, struct page_header *out)
 {
     struct guest *guest = guest_of(model);
     text_printf(&TEXT(guest->note), tr(model->language, "question %u of %u", "질문 %u/%u"),
-                guest->at + 1, guest->count);
-    *to = (struct page_header){.title = to->title, .right = guest->note};
+                guest->current + 1, guest->count);
+    *out = (struct page_header){.title = out->title, .right = guest->note};
 }
 
 static void guest_joined(struct model *model)
 {
     const struct guest *guest = guest_of(model);
-    flow_of(model)->act = act_find(flow_of(model)->lesson, guest->agenda.acts[guest->at]);
+    flow_of(model)->act = act_find(flow_of(model)->lesson, guest->agenda.acts[guest->current]);
 }
 
 static const struct flow_group group = {
-    .joined = guest_joined, .guess_screen = &guest_guess_screen, .header = header};
+    .joined = guest_joined, .guess_screen = &guest_guess_screen, .header = fill_header};
 
 /* --- Guessing --------------------------------------------------------------------------------- */
 
@@ -65,14 +65,14 @@ static void show_guess_round(struct model *model, uint32_t round)
     drive_play(model, true);
 }
 
-static void open_lesson(struct model *model, uint32_t at)
+static void open_lesson(struct model *model, uint32_t position)
 {
-    if (!meeting_can_play(model, guest_of(model)->lessons[at]))
+    if (!meeting_can_play(model, guest_of(model)->lessons[position]))
         return;
-    guest_of(model)->at = at;
-    flow_open_group(model, guest_of(model)->lessons[at], &group);
+    guest_of(model)->current = position;
+    flow_open_group(model, guest_of(model)->lessons[position], &group);
     if (flow_active(model) &&
-        act_is_retired(flow_of(model)->lesson, guest_of(model)->agenda.acts[at]))
+        act_is_retired(flow_of(model)->lesson, guest_of(model)->agenda.acts[position]))
         model_tell(model, "%s",
                    tr(model->language, "The link's question has been replaced by this one.",
                       "링크의 질문이 이 질문으로 바뀌었습니다."));
@@ -114,7 +114,7 @@ static void make_line(struct model *model)
         text_printf(&text, "(%s) ", line.cells[2]);
     flow_value_add(&text, model, flow_of(model)->question, number);
     text_add(&text, " · ");
-    result_line_add(&text, &line, model->language);
+    result_line_append(&text, &line, model->language);
     guest_answer_store(model, ANSWER_SUBMITTED, guest->round, rounds_field(model)->text);
     guest_answer_store(model, ANSWER_TYPED, guest->round, "");
     model->message[0] = 0;
@@ -136,9 +136,9 @@ static void resume_round(struct model *model, uint32_t round)
     }
 }
 
-static void open_guess(struct model *model, uint64_t which)
+static void open_guess(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     guest_of(model)->line[0] = 0;
     resume_round(model, 1);
 }
@@ -178,7 +178,7 @@ static const struct screen guest_guess_screen = {.name = "guest-guess",
                                                  .keys = guess_keys,
                                                  .step = scroll_step,
                                                  .open = open_guess,
-                                                 .compares = group_guess_compares,
+                                                 .compares_variants = group_guess_compares,
                                                  .records = lesson_records};
 
 /* --- The name and the line -------------------------------------------------------------------- */
@@ -199,7 +199,7 @@ static void copy_line(struct model *model)
 {
     guest_of(model)->copied = true;
     host_copy(guest_of(model)->line);
-    model_tell(model, "%s", share_text_copied(model));
+    model_tell(model, "%s", share_text_copied_message(model));
 }
 
 static void guess_first(struct model *model)
@@ -223,7 +223,8 @@ static uint32_t next_question(const struct model *model)
 
 static bool has_next(const struct model *model)
 {
-    return next_question(model) < QUESTIONS_MAX || guest_of(model)->at + 1 < guest_of(model)->count;
+    return next_question(model) < QUESTIONS_MAX ||
+           guest_of(model)->current + 1 < guest_of(model)->count;
 }
 
 static void go_to_next_question(struct model *model)
@@ -233,7 +234,7 @@ static void go_to_next_question(struct model *model)
         flow_of(model)->hints_shown = 0;
         open_guess(model, 0);
     } else if (has_next(model)) {
-        open_lesson(model, guest_of(model)->at + 1);
+        open_lesson(model, guest_of(model)->current + 1);
     } else {
         model_tell(model, "%s",
                    tr(model->language, "That was the last question.", "마지막 질문이었습니다."));
@@ -243,12 +244,12 @@ static void go_to_next_question(struct model *model)
 static void go_back(struct model *model)
 {
     bool first = flow_of(model)->question == flow_first_question(model);
-    open_lesson(model, guest_of(model)->at - (first && guest_of(model)->at > 0));
+    open_lesson(model, guest_of(model)->current - (first && guest_of(model)->current > 0));
 }
 
 static void accept_name(struct model *model)
 {
-    if (share_text_name_take(model, guest_of(model)->name))
+    if (share_text_read_name(model, guest_of(model)->name))
         open_lesson(model, 0);
 }
 
@@ -260,17 +261,18 @@ static int add_text(struct canvas *canvas, struct rect area, int row, enum style
 }
 
 /* Draws the buttons that have a label side by side. On a phone they share the whole width. */
-static void draw_buttons(struct canvas *canvas, struct rect at, struct ui_button left,
+static void draw_buttons(struct canvas *canvas, struct rect area, struct ui_button left,
                          struct ui_button right)
 {
     struct ui_button buttons[] = {left, right};
-    int count = !!left.label + !!right.label, end = at.column + at.columns;
+    int count = !!left.label + !!right.label, end = area.column + area.columns;
     for (int i = 0; i < 2; i++) {
         if (!buttons[i].label)
             continue;
         buttons[i].padded = canvas->large || canvas->phone;
-        buttons[i].columns = canvas->phone ? (end - at.column) / count-- : 0;
-        at.column = ui_button(canvas, at.row, at.column, &buttons[i]) + (canvas->phone ? 1 : 2);
+        buttons[i].columns = canvas->phone ? (end - area.column) / count-- : 0;
+        area.column =
+            ui_button(canvas, area.row, area.column, &buttons[i]) + (canvas->phone ? 1 : 2);
     }
 }
 
@@ -289,7 +291,7 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
     row = add_text(canvas, area, row, STYLE_STRONG,
                    tr(model->language, "What is your name?", "이름이 무엇인가요?"));
     struct rect field = {row + 1, area.column, 1, ui_min(area.columns, 38)};
-    ui_slab(canvas, field, STYLE_SURFACE, true);
+    ui_fill_panel(canvas, field, STYLE_SURFACE, true);
     text_field_draw(canvas, field, &model->field);
     draw_buttons(
         canvas, (struct rect){row + 4, area.column, 1, area.columns},
@@ -308,17 +310,17 @@ static void draw_name(const struct model *model, struct canvas *canvas, struct r
     }
 }
 
-static void draw_line_buttons(const struct model *model, struct canvas *canvas, struct rect at)
+static void draw_line_buttons(const struct model *model, struct canvas *canvas, struct rect area)
 {
     enum language language = model->language;
-    bool copies = must_copy(model);
-    struct ui_button copy = {copies ? "Enter" : "y", tr(language, "Copy the line", "줄 복사"),
-                             .primary = copies};
+    bool should_copy = must_copy(model);
+    struct ui_button copy = {should_copy ? "Enter" : "y", tr(language, "Copy the line", "줄 복사"),
+                             .primary = should_copy};
     struct ui_button first = {"1", tr(language, "Change the first guess", "1차 예측 고치기"),
                               .primary = false};
     struct ui_button second = {"2", tr(language, "Second guess", "2차 예측"), .primary = false};
-    struct ui_button next = {copies ? "]" : "Enter", tr(language, "Next question", "다음 질문"),
-                             .primary = !copies};
+    struct ui_button next = {should_copy ? "]" : "Enter",
+                             tr(language, "Next question", "다음 질문"), .primary = !should_copy};
     struct ui_button back = {"[", tr(language, "Previous question", "이전 질문"), .primary = false};
     const struct ui_button none = {0};
     if (!has_line(model)) {
@@ -327,22 +329,23 @@ static void draw_line_buttons(const struct model *model, struct canvas *canvas, 
     }
     next = has_next(model) ? next : none;
     if (!canvas->phone) {
-        draw_buttons(canvas, at, has_line(model) ? copy : first, second);
-        at.column += ui_button_width(canvas, has_line(model) ? &copy : &first) + 2 +
-                     (has_line(model) ? ui_button_width(canvas, &second) + 2 : 0);
-        draw_buttons(canvas, at, next, none);
+        draw_buttons(canvas, area, has_line(model) ? copy : first, second);
+        area.column += ui_button_width(canvas, has_line(model) ? &copy : &first) + 2 +
+                       (has_line(model) ? ui_button_width(canvas, &second) + 2 : 0);
+        draw_buttons(canvas, area, next, none);
         return;
     }
     /* The buttons are at the bottom, where a thumb reaches them. */
-    bool is_first = !guest_of(model)->at && flow_of(model)->question == flow_first_question(model);
+    bool is_first =
+        !guest_of(model)->current && flow_of(model)->question == flow_first_question(model);
     first.label =
         has_line(model) ? tr(language, "Edit first guess", "1차 예측 고치기") : first.label;
-    at.row = canvas->rows - 2;
-    draw_buttons(canvas, at, is_first ? none : back, next);
-    at.row -= is_first && !next.label ? 0 : 3;
-    draw_buttons(canvas, at, first, second);
-    at.row -= 3;
-    draw_buttons(canvas, at, copy, none);
+    area.row = canvas->rows - 2;
+    draw_buttons(canvas, area, is_first ? none : back, next);
+    area.row -= is_first && !next.label ? 0 : 3;
+    draw_buttons(canvas, area, first, second);
+    area.row -= 3;
+    draw_buttons(canvas, area, copy, none);
 }
 
 /* The line has no border, so that it can be selected with the mouse. */
@@ -360,22 +363,22 @@ static void draw_line(const struct model *model, struct canvas *canvas, struct r
             : tr(language, UI_STRONG("You have not guessed yet."),
                  UI_STRONG("아직 예측하지 않았습니다."));
     int row = 1 + add_text(canvas, area, area.row, STYLE_TEXT, caption);
-    struct rect at = {2 + add_text(canvas, area, row, STYLE_YOU, guest->line), area.column, 1,
-                      area.columns};
-    draw_line_buttons(model, canvas, at);
+    struct rect button_area = {2 + add_text(canvas, area, row, STYLE_YOU, guest->line), area.column,
+                               1, area.columns};
+    draw_line_buttons(model, canvas, button_area);
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    struct page_header top = {.title = tr(model->language, "Study group", "스터디 모임")};
-    bool named = flow_of(model)->group == &group;
-    if (named) {
-        top.title = flow_text(model)->title;
-        header(model, &top);
+    struct page_header page = {.title = tr(model->language, "Study group", "스터디 모임")};
+    bool has_name = flow_of(model)->group == &group;
+    if (has_name) {
+        page.title = flow_text(model)->title;
+        fill_header(model, &page);
     }
-    struct rect area = page_header(canvas, &top);
+    struct rect area = page_header(canvas, &page);
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
-    (named ? draw_line : draw_name)(model, canvas, area);
+    (has_name ? draw_line : draw_name)(model, canvas, area);
 }
 
 static const struct action name_keys[] = {
@@ -408,7 +411,7 @@ const struct screen guest_screen = {.name = SHARE_TEXT_SCREEN,
                                     .draw = draw,
                                     .keys = keys};
 
-bool invited_open(struct model *model, const char *lessons)
+bool guest_open(struct model *model, const char *lessons)
 {
     struct guest guest = {0};
     agenda_list_read(&guest.agenda, lessons);
@@ -419,12 +422,12 @@ bool invited_open(struct model *model, const char *lessons)
                !text_same_key(home_of(model)->lessons[index]->id, id))
             index++;
         if (index == home_of(model)->lesson_count) {
-            struct text why = TEXT(model->message);
-            text_printf(&why,
+            struct text message = TEXT(model->message);
+            text_printf(&message,
                         tr(model->language, "Lesson %s was not found. Is the link truncated?",
                            "%s 강의가 없습니다. 링크가 잘리지 않았는지 확인하세요."),
                         id);
-            language_clean(&why, 0);
+            language_clean(&message, 0);
             return false;
         }
         guest.lessons[guest.count++] = index;
@@ -443,36 +446,36 @@ bool invited_open(struct model *model, const char *lessons)
     model_home(model);
     *guest_of(model) = guest;
     model_show_first(model, &guest_screen);
-    share_text_name_offer(model);
+    share_text_prefill_name(model);
     model->asking = &name_field;
     return true;
 }
 
-bool invited_address_add(struct text *to, const struct model *model)
+bool guest_address_add(struct text *out, const struct model *model)
 {
     const struct guest *guest = guest_of(model);
-    bool named = flow_of(model)->group == &group;
-    if (!named && model->screen != &guest_screen)
+    bool has_name = flow_of(model)->group == &group;
+    if (!has_name && model->screen != &guest_screen)
         return false;
-    text_add(to, "#meeting=");
-    agenda_list_add(to, &guest->agenda, 0);
-    if (named)
-        text_printf(to, "&part=%u&question=%u&round=%u", guest->at + 1,
+    text_add(out, "#meeting=");
+    agenda_list_add(out, &guest->agenda, 0);
+    if (has_name)
+        text_printf(out, "&part=%u&question=%u&round=%u", guest->current + 1,
                     flow_of(model)->question + 1, guest->round);
     return true;
 }
 
-void invited_switch_round(struct model *model, uint32_t round)
+void guest_switch_round(struct model *model, uint32_t round)
 {
     show_guess_round(model, round == 2 ? 2 : 1);
 }
 
-void invited_resume(struct model *model, uint32_t part, uint32_t question, uint32_t round)
+void guest_resume(struct model *model, uint32_t lesson_number, uint32_t question, uint32_t round)
 {
-    if (part - 1 >= guest_of(model)->count || !model->field.used ||
-        !share_text_name_take(model, guest_of(model)->name))
+    if (lesson_number - 1 >= guest_of(model)->count || !model->field.used ||
+        !share_text_read_name(model, guest_of(model)->name))
         return;
-    open_lesson(model, part - 1);
+    open_lesson(model, lesson_number - 1);
     if (flow_of(model)->group != &group)
         return;
     if (question - 1 < flow_question_count(model) && flow_asks(model, question - 1)) {

@@ -10,14 +10,14 @@
 extern const struct screen guest_screen;
 
 /* Opens the lessons of a link: "01-plug:restart,03-log". On failure, the message says why. */
-bool invited_open(struct model *model, const char *lessons);
+bool guest_open(struct model *model, const char *lessons);
 /* Appends the address of the guest's current question and round. Returns false for a non-guest. */
-bool invited_address_add(struct text *to, const struct model *model);
+bool guest_address_add(struct text *out, const struct model *model);
 /* Asks the open question in that round, and keeps the guess and the line for the chat. */
-void invited_switch_round(struct model *model, uint32_t round);
+void guest_switch_round(struct model *model, uint32_t round);
 /* Returns to a lesson of the link and a question in it, both numbered from 1, if the guest's
  * name is known. */
-void invited_resume(struct model *model, uint32_t part, uint32_t question, uint32_t round);
+void guest_resume(struct model *model, uint32_t lesson_number, uint32_t question, uint32_t round);
 /* Stores what the guest is typing if it has changed. */
 void invited_keep_draft(struct model *model);
 

@@ -16,23 +16,23 @@ static struct saved_result answer_key(const struct model *model, enum guest_answ
 }
 
 void guest_answer_store(struct model *model, enum guest_answer kind, uint32_t round,
-                        const char *words)
+                        const char *text)
 {
     struct saved_result key = answer_key(model, kind, round);
     if (!model->wall_ms)
         return;
     key.number = (int64_t)model->wall_ms();
-    progress_result_text(model->progress, &key, words, model->wall_ms());
+    progress_result_text(model->progress, &key, text, model->wall_ms());
 }
 
 bool guest_answer_load(const struct model *model, enum guest_answer kind, uint32_t round,
-                       struct field *to)
+                       struct field *out)
 {
     struct saved_result key = answer_key(model, kind, round);
-    char words[FIELD_BYTES];
-    if (!model->wall_ms || !progress_result_find(model->progress, &key, words, sizeof words) ||
-        !words[0] || model->wall_ms() > (uint64_t)key.number + ANSWER_LIFETIME_MS)
+    char text[FIELD_BYTES];
+    if (!model->wall_ms || !progress_result_find(model->progress, &key, text, sizeof text) ||
+        !text[0] || model->wall_ms() > (uint64_t)key.number + ANSWER_LIFETIME_MS)
         return false;
-    field_set(to, words);
+    field_set(out, text);
     return true;
 }

@@ -8,9 +8,9 @@ enum guest_answer { ANSWER_TYPED, ANSWER_SUBMITTED };
 
 /* Both functions concern the open question. Without a progress file nothing is stored. */
 void guest_answer_store(struct model *model, enum guest_answer kind, uint32_t round,
-                        const char *words);
+                        const char *text);
 /* Returns false if there is no such answer, or if it is from an earlier day's meeting. */
 bool guest_answer_load(const struct model *model, enum guest_answer kind, uint32_t round,
-                       struct field *to);
+                       struct field *out);
 
 #endif

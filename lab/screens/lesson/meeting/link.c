@@ -36,51 +36,51 @@ void meeting_share_link(struct model *model)
 
 /* A guest may use the other language, so the guess may end in that language's unit, which is
  * removed. */
-static void copy_guess(const struct model *model, const char *words, struct chat_line *line)
+static void copy_guess(const struct model *model, const char *guess, struct chat_line *line)
 {
     const struct flow *flow = flow_of(model);
     const struct lesson_text *other = &flow->lesson->text[model->language == LANGUAGE_EN];
     const char *unit = other->questions[flow->question].unit;
     int64_t number;
-    size_t bytes = strlen(words);
+    size_t bytes = strlen(guess);
     /* Convert the choice's number to a letter, which cannot be mistaken for a choice whose text
      * is a number. */
-    if (flow_question(model)->form == QUESTION_CHOICE && bytes == 1 && words[0] >= '1' &&
-        words[0] <= '9') {
-        snprintf(line->text, sizeof line->text, "%c", words[0] - '1' + 'a');
+    if (flow_question(model)->form == QUESTION_CHOICE && bytes == 1 && guess[0] >= '1' &&
+        guess[0] <= '9') {
+        snprintf(line->text, sizeof line->text, "%c", guess[0] - '1' + 'a');
         return;
     }
-    if (!lesson_guess_read(flow_question(model), words, &number) && bytes > strlen(unit) &&
-        strcmp(words + bytes - strlen(unit), unit) == 0)
+    if (!lesson_guess_read(flow_question(model), guess, &number) && bytes > strlen(unit) &&
+        strcmp(guess + bytes - strlen(unit), unit) == 0)
         bytes -= strlen(unit);
-    snprintf(line->text, sizeof line->text, "%.*s", (int)bytes, words);
+    snprintf(line->text, sizeof line->text, "%.*s", (int)bytes, guess);
 }
 
-bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *why)
+bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct text *reason)
 {
-    const char *at = line->text, *asked = flow_question(model)->name;
-    bool second = rounds_in_second(model);
-    struct result_line read;
-    if (!result_line_next(&at, &read))
+    const char *at = line->text, *question_name = flow_question(model)->name;
+    bool is_second_round = rounds_in_second(model);
+    struct result_line parsed;
+    if (!result_line_next(&at, &parsed))
         return true;
-    if (!result_line_matches(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
-                             model->language, why))
+    if (!result_line_matches(&parsed, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
+                             model->language, reason))
         return false;
-    if (strcmp(read.cells[0], asked) != 0) {
-        text_printf(why,
+    if (strcmp(parsed.cells[0], question_name) != 0) {
+        text_printf(reason,
                     tr(model->language, "answers the question \"%s\", not \"%s\"",
                        "다른 질문(%s)의 답임. 지금 질문은 %s"),
-                    read.cells[0], asked);
+                    parsed.cells[0], question_name);
         return false;
     }
-    if (!strchr(read.cells[1], second ? '2' : '1')) {
-        text_add(why,
-                 second
+    if (!strchr(parsed.cells[1], is_second_round ? '2' : '1')) {
+        text_add(reason,
+                 is_second_round
                      ? tr(model->language, "a first guess, not a second", "2차가 아닌 1차 예측")
                      : tr(model->language, "a second guess, not a first", "1차가 아닌 2차 예측"));
         return false;
     }
-    snprintf(line->name, sizeof line->name, "%s", read.name);
-    copy_guess(model, read.cells[2], line);
+    snprintf(line->name, sizeof line->name, "%s", parsed.name);
+    copy_guess(model, parsed.cells[2], line);
     return true;
 }

@@ -24,47 +24,47 @@ static struct pending_tables *get_pending_tables(const struct model *model)
     return model_state(model, &type);
 }
 
-static void append_conclusion_cell(struct text *to, const char *prose)
+static void append_conclusion_cell(struct text *out, const char *prose)
 {
-    recap_append_prose(to, prose);
-    text_add_char(to, '\n');
+    recap_append_prose(out, prose);
+    text_add_char(out, '\n');
 }
 
-static void append_conclusion_cells(struct text *to, const struct tradeoffs_report *report)
+static void append_conclusion_cells(struct text *out, const struct tradeoffs_report *report)
 {
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
-    append_conclusion_cell(to, tradeoffs_get_option_heading(table, language));
+    append_conclusion_cell(out, tradeoffs_get_option_heading(table, language));
     for (int column = 0; column < table->column_count; column++)
-        append_conclusion_cell(to, table->columns[column].measure.label.in[language]);
-    append_conclusion_cell(to, tradeoffs_get_suits_heading(table, language));
+        append_conclusion_cell(out, table->columns[column].measure.label.in[language]);
+    append_conclusion_cell(out, tradeoffs_get_use_case_heading(table, language));
     for (int row = 0; row < table->option_count; row++) {
-        append_conclusion_cell(to, table->options[row].label.in[language]);
+        append_conclusion_cell(out, table->options[row].label.in[language]);
         for (int column = 0; column < table->column_count; column++) {
-            const struct tradeoffs_figure *figure = &report->figures[row][column];
+            const struct tradeoffs_figure *value = &report->figures[row][column];
             char cell[EXPLORE_TEXT_BYTES];
             struct text text = TEXT_CLEARED(cell);
-            tradeoffs_append_marked_figure(&text, figure);
-            if (figure->note)
-                text_printf(&text, " (%s)", figure->note);
-            append_conclusion_cell(to, cell);
+            tradeoffs_append_marked_figure(&text, value);
+            if (value->note)
+                text_printf(&text, " (%s)", value->note);
+            append_conclusion_cell(out, cell);
         }
-        append_conclusion_cell(to, table->options[row].suits.in[language]);
+        append_conclusion_cell(out, table->options[row].use_case.in[language]);
     }
 }
 
 /* A table in which a run has failed gives no conclusion. */
-static void describe_conclusion(struct conclusion *to, const struct explore *explore,
+static void describe_conclusion(struct conclusion *out, const struct explore *explore,
                                 enum language language)
 {
     struct tradeoffs_report report;
     tradeoffs_make_report(&report, explore, language);
-    memset(to, 0, sizeof *to);
+    memset(out, 0, sizeof *out);
     if (report.error.id)
         return;
-    struct text conditions = TEXT(to->parts[CONCLUSION_CONDITIONS]);
-    recap_append_prose(&TEXT(to->parts[CONCLUSION_QUESTION]), report.table->question.in[language]);
-    struct text answer = TEXT(to->parts[CONCLUSION_ANSWER]);
+    struct text conditions = TEXT(out->parts[CONCLUSION_CONDITIONS]);
+    recap_append_prose(&TEXT(out->parts[CONCLUSION_QUESTION]), report.table->question.in[language]);
+    struct text answer = TEXT(out->parts[CONCLUSION_ANSWER]);
     recap_append_prose(&answer, report.answer);
     if (report.table->warning.in[language]) {
         text_printf(&answer, " %s ", tradeoffs_get_warning_label(language));
@@ -72,8 +72,8 @@ static void describe_conclusion(struct conclusion *to, const struct explore *exp
     }
     recap_append_prose(&conditions, report.conditions);
     text_printf(&conditions, " (%s)", tradeoffs_get_legend(language));
-    append_conclusion_cells(&TEXT(to->parts[CONCLUSION_CELLS]), &report);
-    to->column_count = report.table->column_count + 2;
+    append_conclusion_cells(&TEXT(out->parts[CONCLUSION_CELLS]), &report);
+    out->column_count = report.table->column_count + 2;
 }
 
 /* The group may type other numbers, and the summary keeps the last ones. */
@@ -82,16 +82,16 @@ static void record_conclusion(struct model *model, uint32_t position,
 {
     bool is_changed = false;
     for (enum language language = 0; language < LANGUAGES; language++) {
-        struct conclusion *kept = &meeting_of(model)->records[position].conclusions[language],
-                          shown;
-        describe_conclusion(&shown, explore, language);
-        if (shown.column_count && memcmp(&shown, kept, sizeof shown) != 0) {
-            *kept = shown;
+        struct conclusion *stored = &meeting_of(model)->records[position].conclusions[language],
+                          current;
+        describe_conclusion(&current, explore, language);
+        if (current.column_count && memcmp(&current, stored, sizeof current) != 0) {
+            *stored = current;
             is_changed = true;
         }
     }
     if (is_changed)
-        store_conclusions(model, position, attempt);
+        meeting_save_conclusions(model, position, attempt);
 }
 
 static void release_worker(struct pending_tables *pending)

@@ -83,11 +83,11 @@ bool planner_add_question(struct model *model, const char *question)
         return false;
     if (position == plan->lesson_count)
         agenda_append(plan, lesson);
-    char *asked = plan->questions[position];
-    struct text text = {asked, ASKED_BYTES, strlen(asked), false};
+    char *questions = plan->questions[position];
+    struct text text = {questions, ASKED_BYTES, strlen(questions), false};
     if (!text.used)
         memcpy(plan->answers[position], match.answer, sizeof match.answer);
-    if (!strstr(asked, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
+    if (!strstr(questions, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
         text_printf(&text, "%s%s", text.used ? " " : "", question);
     return true;
 }

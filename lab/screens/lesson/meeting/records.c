@@ -36,11 +36,11 @@ static void add_guess(struct guess_record *record, int64_t number)
     record->guessed = true;
 }
 
-static bool fill_measured(void *model, const char *name, struct text *to)
+static bool fill_measured(void *model, const char *name, struct text *out)
 {
-    char place[100] = "";
-    text_printf(&TEXT(place), "{%s}", name);
-    prose_format(to, model, place);
+    char placeholder[100] = "";
+    text_printf(&TEXT(placeholder), "{%s}", name);
+    prose_format(out, model, placeholder);
     return true;
 }
 
@@ -48,13 +48,13 @@ static bool fill_measured(void *model, const char *name, struct text *to)
  * later, when the measurements are no longer available. */
 static void record_lesson_recaps(struct model *model, struct lesson_record *lesson)
 {
-    const enum language shown = model->language;
+    const enum language saved_language = model->language;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct recap *recap = &lesson->recaps[language];
         model->language = language;
         recap_from_lesson(recap, flow_text(model), flow_of(model)->act, fill_measured, model);
     }
-    model->language = shown;
+    model->language = saved_language;
 }
 
 void records_from_flow(struct model *model)
@@ -73,7 +73,7 @@ void records_from_flow(struct model *model)
         if (!record)
             continue;
         record->answered = flow->counted_known[i];
-        const struct tally tally = flow_tally(&frame, i);
+        const struct running_count tally = flow_tally(&frame, i);
         record->style = tally.known && !tally.provisional ? tally.style : STYLE_TEXT;
         record->answer.number = flow->counted[i].number;
         memset(record->guesses, 0, sizeof record->guesses);
@@ -92,9 +92,9 @@ static void read_page(struct lesson_record *lesson, const struct retro *retro,
     const char *names[PAGE_COUNTS], *id = page->attempt.lesson;
     struct question_record *record;
     uint32_t count = retro_lesson_questions(retro, page, names);
-    for (struct retro each = {.progress = retro->progress}; each.language < LANGUAGES;
-         each.language++)
-        retro_lesson_recap(&each, page, &lesson->recaps[each.language]);
+    for (struct retro per_language = {.progress = retro->progress};
+         per_language.language < LANGUAGES; per_language.language++)
+        retro_lesson_recap(&per_language, page, &lesson->recaps[per_language.language]);
     for (uint32_t i = 0; i < count; i++)
         find_or_add(lesson, id, names[i]);
     for (uint32_t i = 0; i < page->guess_count; i++) { /* They are sorted by round. */
@@ -211,27 +211,27 @@ const char *record_text(const struct model *model, const struct question_record 
                : tr(model->language, "Question from an older version.", "이전 버전의 질문입니다.");
 }
 
-void record_add_value(struct text *to, const struct model *model,
+void record_add_value(struct text *out, const struct model *model,
                       const struct question_record *record, int64_t number)
 {
     const struct question *question = record_question(model, record);
     const char *const *retired = record_retired(model, record);
     char marks[LINE_BYTES] = "";
     if (retired && !retired[1]) {
-        word_amount(to, model->language, number,
+        word_amount(out, model->language, number,
                     retired_find(record->answer.lesson, record->answer.question)->unit);
     } else if (retired && number >= 0 && number < LESSON_CHOICES && retired[1 + number]) {
-        text_add(to, retired[1 + number]);
+        text_add(out, retired[1 + number]);
     } else if (question && question->form == QUESTION_MAP) {
         retro_marks_add(meeting_lesson(model, record->answer.lesson), question, number,
                         &TEXT(marks));
-        text_add(to, marks);
+        text_add(out, marks);
     } else if (question ? question->form == QUESTION_NUMBER : !record->answer.choice) {
-        word_amount(to, model->language, number, question ? question->unit : record->answer.unit);
+        word_amount(out, model->language, number, question ? question->unit : record->answer.unit);
     } else if (question && number >= 0 && number < LESSON_CHOICES && question->choices[number]) {
-        text_add(to, question->choices[number]);
+        text_add(out, question->choices[number]);
     } else {
-        text_printf(to, "(%" PRIu64 ")", (uint64_t)number + 1);
+        text_printf(out, "(%" PRIu64 ")", (uint64_t)number + 1);
     }
 }
 
@@ -240,10 +240,10 @@ bool record_is_judged(const struct model *model, const struct question_record *r
     return record->answered && record_question(model, record);
 }
 
-uint32_t record_right(const struct model *model, const struct question_record *record)
+uint32_t record_correct_mask(const struct model *model, const struct question_record *record)
 {
     const struct question *question = record_question(model, record);
-    uint32_t people = 0;
+    uint32_t correct_mask = 0;
     int64_t scale;
     if (!record_is_judged(model, record))
         return 0;
@@ -251,22 +251,22 @@ uint32_t record_right(const struct model *model, const struct question_record *r
                                  .number = record->answer.number};
     for (uint32_t i = 0; i < PEOPLE_MAX; i++)
         if (record->guesses[i].guessed && lesson_right(question, &answer, record->guesses[i].last))
-            people |= 1u << i;
-    return people;
+            correct_mask |= 1u << i;
+    return correct_mask;
 }
 
-void record_add_verdict(struct text *to, const struct model *model,
+void record_add_verdict(struct text *out, const struct model *model,
                         const struct question_record *record)
 {
-    uint32_t right = record_right(model, record);
+    uint32_t correct_mask = record_correct_mask(model, record);
     if (!record_is_judged(model, record))
         return;
-    if (!right) {
-        text_add(to, tr(model->language, "nobody was right", "맞힌 사람 없음"));
+    if (!correct_mask) {
+        text_add(out, tr(model->language, "nobody was right", "맞힌 사람 없음"));
         return;
     }
-    text_add(to, UI_GOOD("✓") " ");
-    agenda_add_names(to, model, &meeting_of(model)->agenda, right, false);
-    text_add(to,
-             tr(model->language, (right & (right - 1)) ? " were right" : " was right", " 정답"));
+    text_add(out, UI_GOOD("✓") " ");
+    agenda_add_names(out, model, &meeting_of(model)->agenda, correct_mask, false);
+    text_add(out, tr(model->language,
+                     (correct_mask & (correct_mask - 1)) ? " were right" : " was right", " 정답"));
 }

@@ -23,19 +23,19 @@ const char *record_text(const struct model *model, const struct question_record 
 /* Returns the wording and the choices of a question that the lesson has dropped, or NULL. */
 const char *const *record_retired(const struct model *model, const struct question_record *record);
 /* Appends a guess or the answer: "40,000 orders", the text of a choice, or "lb,cache". */
-void record_add_value(struct text *to, const struct model *model,
+void record_add_value(struct text *out, const struct model *model,
                       const struct question_record *record, int64_t number);
 /* Returns whether the guesses can be judged, which needs the answer and the tolerance. */
 bool record_is_judged(const struct model *model, const struct question_record *record);
 /* Returns one bit for each person who guessed correctly. */
-uint32_t record_right(const struct model *model, const struct question_record *record);
+uint32_t record_correct_mask(const struct model *model, const struct question_record *record);
 /* Appends "B and C were right". */
-void record_add_verdict(struct text *to, const struct model *model,
+void record_add_verdict(struct text *out, const struct model *model,
                         const struct question_record *record);
 
 /* The following are in summary.c and summary_draw.c. */
 /* Appends a question whose `code` and **bold** spans are still written as Markdown. */
-void question_add_styled(struct text *to, const char *words);
+void question_add_styled(struct text *out, const char *markdown);
 bool summary_leave_replay(struct model *model);
 void summary_draw(const struct model *model, struct canvas *canvas);
 

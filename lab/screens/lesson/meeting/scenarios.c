@@ -10,41 +10,41 @@
 /* Links and meetings of 0.7.0 name no act. These are the acts that it played. */
 static const struct {
     const char *lesson, *act;
-} released_acts[] = {{"01-plug", "plug"},
-                     {"02-save-point", "1"},
-                     {"03-log", "1"},
-                     {"04-copy", "line"},
-                     {"05-referees", "down"},
-                     {"06-slots", "left"},
-                     {"07-handshake", "ports"},
-                     {"08-keep-alive", "race"},
-                     {"09-connections", "talk"},
-                     {"10-taxi", "late"},
-                     {"11-second-server", "half"},
-                     {"12-spof", "parts"},
-                     {"13-queue", "hope"},
-                     {"14-alarm", "last"},
-                     {"15-cache-dies", "restart"},
-                     {"16-ten-connections", "column"},
-                     {"17-commit", "replica"},
-                     {"18-retry-storm", "spike"},
-                     {"19-coupons", "stock"},
-                     {"20-redis-lock", "lease"},
-                     {"21-idempotency", "retry"},
-                     {"22-stale-cache", "evict"},
-                     {"23-outbox", "buffer"},
-                     {"24-n-plus-one", "lazy"}};
+} legacy_acts[] = {{"01-plug", "plug"},
+                   {"02-save-point", "1"},
+                   {"03-log", "1"},
+                   {"04-copy", "line"},
+                   {"05-referees", "down"},
+                   {"06-slots", "left"},
+                   {"07-handshake", "ports"},
+                   {"08-keep-alive", "race"},
+                   {"09-connections", "talk"},
+                   {"10-taxi", "late"},
+                   {"11-second-server", "half"},
+                   {"12-spof", "parts"},
+                   {"13-queue", "hope"},
+                   {"14-alarm", "last"},
+                   {"15-cache-dies", "restart"},
+                   {"16-ten-connections", "column"},
+                   {"17-commit", "replica"},
+                   {"18-retry-storm", "spike"},
+                   {"19-coupons", "stock"},
+                   {"20-redis-lock", "lease"},
+                   {"21-idempotency", "retry"},
+                   {"22-stale-cache", "evict"},
+                   {"23-outbox", "buffer"},
+                   {"24-n-plus-one", "lazy"}};
 
 /* This act had no heading in 0.8.0, and still asks the same question. */
 #define NAMED_LATER_LESSON "02-save-point"
 #define NAMED_LATER_ACT    "rule"
 
-static uint32_t act_named(const struct lesson *lesson, const char *name)
+static uint32_t find_act_by_name(const struct lesson *lesson, const char *name)
 {
     for (uint32_t act = 0; name && act < lesson->text[LANGUAGE_EN].part_count[STEP_PREDICT];
          act++) {
-        const char *own = lesson->text[LANGUAGE_EN].parts[STEP_PREDICT][act].name;
-        if (text_same_key(own[0] ? own : UNNAMED_ACT, name))
+        const char *act_heading = lesson->text[LANGUAGE_EN].parts[STEP_PREDICT][act].name;
+        if (text_same_key(act_heading[0] ? act_heading : UNNAMED_ACT, name))
             return act;
     }
     return NO_ACT;
@@ -52,20 +52,20 @@ static uint32_t act_named(const struct lesson *lesson, const char *name)
 
 uint32_t act_default(const struct lesson *lesson)
 {
-    uint32_t act = act_named(lesson, lesson->text[LANGUAGE_EN].front[FRONT_MEETING].words);
+    uint32_t act = find_act_by_name(lesson, lesson->text[LANGUAGE_EN].front[FRONT_MEETING].words);
     return act == NO_ACT ? 0 : act;
 }
 
 /* Returns the act that a link from any version refers to, or NO_ACT if it no longer exists. */
 static uint32_t find_linked_act(const struct lesson *lesson, const char *name)
 {
-    for (size_t i = 0; !name[0] && i < sizeof released_acts / sizeof *released_acts; i++)
-        if (strcmp(released_acts[i].lesson, lesson->id) == 0)
-            name = released_acts[i].act;
-    uint32_t act = name[0] ? act_named(lesson, name) : act_default(lesson);
+    for (size_t i = 0; !name[0] && i < sizeof legacy_acts / sizeof *legacy_acts; i++)
+        if (strcmp(legacy_acts[i].lesson, lesson->id) == 0)
+            name = legacy_acts[i].act;
+    uint32_t act = name[0] ? find_act_by_name(lesson, name) : act_default(lesson);
     if (act == NO_ACT && strcmp(name, UNNAMED_ACT) == 0 &&
         strcmp(lesson->id, NAMED_LATER_LESSON) == 0)
-        return act_named(lesson, NAMED_LATER_ACT);
+        return find_act_by_name(lesson, NAMED_LATER_ACT);
     return act;
 }
 
@@ -110,10 +110,10 @@ const char *act_headline(const struct lesson_text *text, uint32_t act)
     return last;
 }
 
-void agenda_list_add(struct text *to, const struct agenda *agenda, uint32_t first)
+void agenda_list_add(struct text *out, const struct agenda *agenda, uint32_t first)
 {
     for (uint32_t i = first; i < agenda->lesson_count; i++)
-        text_printf(to, "%s%s%s%s", i > first ? "," : "", agenda->lessons[i],
+        text_printf(out, "%s%s%s%s", i > first ? "," : "", agenda->lessons[i],
                     agenda->acts[i][0] ? ":" : "", agenda->acts[i]);
 }
 

@@ -20,7 +20,7 @@ const struct question *act_first_question(const struct lesson_text *text, uint32
 const char *act_headline(const struct lesson_text *text, uint32_t act);
 
 /* Appends the lessons from `first` on: "01-plug:restart,03-log". */
-void agenda_list_add(struct text *to, const struct agenda *agenda, uint32_t first);
+void agenda_list_add(struct text *out, const struct agenda *agenda, uint32_t first);
 /* Replaces the lessons and acts with those of such a list. */
 void agenda_list_read(struct agenda *agenda, const char *list);
 

@@ -20,11 +20,11 @@ static uint64_t wall_ms(const struct model *model)
 }
 
 /* The act is a record of its own, so that older versions can still read the agenda. */
-static struct saved_result act_key(const struct meeting *meeting, uint32_t at)
+static struct saved_result act_key(const struct meeting *meeting, uint32_t position)
 {
     struct saved_result key = {
         .topic = "meeting-act", .started_ms = meeting->started_ms, .name = "act"};
-    memcpy(key.subject, meeting->agenda.lessons[at], sizeof key.subject);
+    memcpy(key.subject, meeting->agenda.lessons[position], sizeof key.subject);
     return key;
 }
 
@@ -43,12 +43,12 @@ static struct saved_result make_format_key(uint64_t meeting_ms)
 
 /* Stores the fields that the agenda's own record has no room for. The plan has a `meeting_ms` of
  * 0. */
-static void store_details(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
+static void save_details(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
 {
     uint64_t now_ms = wall_ms(model);
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
         progress_result_update(model->progress,
-                               conclusion_make_asked_key(meeting_ms, agenda->lessons[i]),
+                               conclusion_make_question_key(meeting_ms, agenda->lessons[i]),
                                agenda->questions[i], now_ms);
         progress_result_update(model->progress, make_answer_key(meeting_ms, agenda->lessons[i]),
                                agenda->answers[i], now_ms);
@@ -65,7 +65,7 @@ static void load_details(struct model *model, struct agenda *agenda, uint64_t me
     char format[16] = "";
     progress_result_find(model->progress, &key, format, sizeof format);
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        key = conclusion_make_asked_key(meeting_ms, agenda->lessons[i]);
+        key = conclusion_make_question_key(meeting_ms, agenda->lessons[i]);
         progress_result_find(model->progress, &key, agenda->questions[i], ASKED_BYTES);
         key = make_answer_key(meeting_ms, agenda->lessons[i]);
         progress_result_find(model->progress, &key, agenda->answers[i], ACT_NAME_BYTES);
@@ -86,26 +86,26 @@ void store_start(struct model *model)
         if (meeting->agenda.acts[i][0])
             progress_result_text(model->progress, &key, meeting->agenda.acts[i], wall_ms(model));
     }
-    store_details(model, &meeting->agenda, meeting->started_ms);
+    save_details(model, &meeting->agenda, meeting->started_ms);
     save_trouble(model);
 }
 
 static const struct saved_result plan_lessons_key = {
     .topic = "meeting-plan", .subject = "next", .name = "lessons"};
-static const struct saved_result plan_people_key = {
+static const struct saved_result plan_participants_key = {
     .topic = "meeting-plan", .subject = "next", .name = "people"};
 
 void store_plan(struct model *model)
 {
     const struct agenda *plan = &meeting_of(model)->plan;
-    char lessons[AGENDA_LIST_BYTES] = "", people[sizeof plan->names + 1] = "";
-    struct text names = TEXT(people);
+    char lessons[AGENDA_LIST_BYTES] = "", participants[sizeof plan->names + 1] = "";
+    struct text names = TEXT(participants);
     agenda_list_add(&TEXT(lessons), plan, 0);
     for (uint32_t i = 0; !agenda_is_empty(plan) && i < plan->people; i++)
         text_printf(&names, "%s\n", plan->names[i]);
     progress_result_text(model->progress, &plan_lessons_key, lessons, wall_ms(model));
-    progress_result_text(model->progress, &plan_people_key, people, wall_ms(model));
-    store_details(model, plan, 0);
+    progress_result_text(model->progress, &plan_participants_key, participants, wall_ms(model));
+    save_details(model, plan, 0);
     save_trouble(model);
 }
 
@@ -118,7 +118,7 @@ void load_plan(struct model *model)
     progress_result_find(model->progress, &key, text, sizeof text);
     agenda_list_read(plan, text);
     load_details(model, plan, 0);
-    key = plan_people_key;
+    key = plan_participants_key;
     progress_result_find(model->progress, &key, text, sizeof text);
     for (char *rest = text; count < PEOPLE_MAX && strchr(rest, '\n');)
         meeting_fit_name(strsep(&rest, "\n"), plan->names[count++]);
@@ -134,7 +134,8 @@ void store_recaps(struct model *model)
     save_trouble(model);
 }
 
-void store_conclusions(struct model *model, uint32_t position, const struct saved_attempt *attempt)
+void meeting_save_conclusions(struct model *model, uint32_t position,
+                              const struct saved_attempt *attempt)
 {
     const struct lesson_record *record = &meeting_of(model)->records[position];
     for (enum language language = 0; language < LANGUAGES; language++)
@@ -143,7 +144,7 @@ void store_conclusions(struct model *model, uint32_t position, const struct save
     save_trouble(model);
 }
 
-void store_discussions(struct model *model)
+void meeting_save_discussions(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
     discussions_store(model->progress, meeting->started_ms, &meeting->agenda.discussions,
@@ -151,7 +152,7 @@ void store_discussions(struct model *model)
     save_trouble(model);
 }
 
-void store_comparison(struct model *model, uint32_t index)
+void meeting_save_comparison(struct model *model, uint32_t index)
 {
     const struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
     comparison_store(model->progress, &flow_of(model)->attempt, index, &record->comparisons[index],
@@ -196,7 +197,7 @@ void store_pause(struct model *model)
     save_trouble(model);
 }
 
-void store_takeaway_quietly(struct model *model, uint32_t person)
+void meeting_save_takeaway_quietly(struct model *model, uint32_t person)
 {
     const struct meeting *meeting = meeting_of(model);
     const struct saved_attempt *attempt = &flow_of(model)->attempt;
@@ -208,18 +209,18 @@ void store_takeaway_quietly(struct model *model, uint32_t person)
     progress_sentence(model->progress, &saved, wall_ms(model));
 }
 
-void store_takeaway(struct model *model, uint32_t person)
+void meeting_save_takeaway(struct model *model, uint32_t person)
 {
-    store_takeaway_quietly(model, person);
+    meeting_save_takeaway_quietly(model, person);
     save_trouble(model);
 }
 
-bool store_note(struct model *model, const char *words)
+bool store_note(struct model *model, const char *text)
 {
     struct saved_note saved = {.meeting_ms = meeting_of(model)->started_ms, .kind = NOTE_FIGURE};
     if (meeting_is_on(model))
         text_add(&TEXT(saved.lesson), flow_of(model)->lesson->id);
-    text_add(&TEXT(saved.words), words);
+    text_add(&TEXT(saved.words), text);
     bool stored = progress_note(model->progress, &saved, wall_ms(model));
     save_trouble(model);
     return stored;
@@ -255,7 +256,7 @@ static struct saved_result draft_key(const struct model *model, uint32_t person)
     return draft;
 }
 
-void store_draft_quietly(struct model *model, uint32_t person)
+void meeting_save_draft_quietly(struct model *model, uint32_t person)
 {
     const struct flow *flow = flow_of(model);
     struct saved_result draft = draft_key(model, person);
@@ -263,25 +264,25 @@ void store_draft_quietly(struct model *model, uint32_t person)
     progress_result(model->progress, &draft, wall_ms(model));
 }
 
-void store_draft(struct model *model, uint32_t person)
+void meeting_save_draft(struct model *model, uint32_t person)
 {
-    store_draft_quietly(model, person);
+    meeting_save_draft_quietly(model, person);
     save_trouble(model);
 }
 
 void load_drafts(struct model *model)
 {
     struct flow *flow = flow_of(model);
-    char words[FIELD_BYTES];
+    char text[FIELD_BYTES];
     for (uint32_t person = 0; person < flow->people; person++) {
         struct guess *guess = &flow->guesses[flow->question][person];
         struct saved_result key = draft_key(model, person);
-        if (!guess->locked && progress_result_find(model->progress, &key, words, sizeof words))
-            field_set(&guess->field, words);
+        if (!guess->locked && progress_result_find(model->progress, &key, text, sizeof text))
+            field_set(&guess->field, text);
     }
 }
 
-static void read_people(struct agenda *agenda, const struct saved_agenda *saved)
+static void read_participants(struct agenda *agenda, const struct saved_agenda *saved)
 {
     agenda->people = min_u32(saved->people, PEOPLE_MAX);
     memcpy(agenda->names, saved->names, sizeof agenda->names);
@@ -295,7 +296,7 @@ static bool load_meeting(struct model *model, uint64_t started_ms)
         return false;
     meeting->started_ms = saved.meeting_ms;
     meeting->language = saved.language;
-    read_people(&meeting->agenda, &saved);
+    read_participants(&meeting->agenda, &saved);
     meeting->agenda.lesson_count = min_u32(saved.lesson_count, MEETING_LESSONS);
     memcpy(meeting->agenda.lessons, saved.lessons, sizeof meeting->agenda.lessons);
     meeting->at = min_u32(saved.at, meeting->agenda.lesson_count);
@@ -312,9 +313,9 @@ static bool load_meeting(struct model *model, uint64_t started_ms)
 
 void load_unfinished(struct model *model)
 {
-    struct saved_meeting open;
-    if (progress_meeting_open(model->progress, &open))
-        load_meeting(model, open.started_ms);
+    struct saved_meeting unfinished;
+    if (progress_meeting_open(model->progress, &unfinished))
+        load_meeting(model, unfinished.started_ms);
 }
 
 bool load_finished(struct model *model)
@@ -337,7 +338,7 @@ void load_history(struct model *model)
         if (!progress_agenda_find(model->progress, past.started_ms, &saved))
             continue;
         if (saved.people > 1)
-            read_people(&meeting->plan, &saved);
+            read_participants(&meeting->plan, &saved);
         for (uint32_t i = 0; i < min_u32(saved.at, saved.lesson_count); i++) {
             uint32_t index = meeting_find_lesson(model, saved.lessons[i]);
             if (index < home_of(model)->lesson_count)
@@ -346,7 +347,7 @@ void load_history(struct model *model)
     }
 }
 
-bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *to)
+bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *out)
 {
     struct saved_attempt *attempts = calloc(MAX_ATTEMPTS, sizeof *attempts);
     uint32_t count = attempts
@@ -356,7 +357,7 @@ bool find_attempt(const struct model *model, const char *lesson, struct saved_at
     bool found = false;
     for (uint32_t i = 0; i < min_u32(count, MAX_ATTEMPTS); i++) {
         if (strcmp(attempts[i].lesson, lesson) == 0) {
-            *to = attempts[i];
+            *out = attempts[i];
             found = true;
         }
     }

@@ -13,21 +13,22 @@ void store_agenda(struct model *model);
 void store_plan(struct model *model);
 void store_recaps(struct model *model);
 /* Stores a comparison of the current lesson. */
-void store_comparison(struct model *model, uint32_t index);
-void store_conclusions(struct model *model, uint32_t position, const struct saved_attempt *attempt);
-void store_discussions(struct model *model);
+void meeting_save_comparison(struct model *model, uint32_t index);
+void meeting_save_conclusions(struct model *model, uint32_t position,
+                              const struct saved_attempt *attempt);
+void meeting_save_discussions(struct model *model);
 void store_finish(struct model *model);
 /* Records the time since the meeting's last change as a pause, if it was long. */
 void store_pause(struct model *model);
-void store_takeaway(struct model *model, uint32_t person);
-bool store_note(struct model *model, const char *words);
+void meeting_save_takeaway(struct model *model, uint32_t person);
+bool store_note(struct model *model, const char *text);
 void store_run(struct model *model);
 /* A stored guess is final, so a guess is a draft while it can still be changed. */
-void store_draft(struct model *model, uint32_t person);
+void meeting_save_draft(struct model *model, uint32_t person);
 /* These run while the user types. They do not report a failure, because the next key would clear
  * the message, so the next regular store reports it instead. */
-void store_draft_quietly(struct model *model, uint32_t person);
-void store_takeaway_quietly(struct model *model, uint32_t person);
+void meeting_save_draft_quietly(struct model *model, uint32_t person);
+void meeting_save_takeaway_quietly(struct model *model, uint32_t person);
 
 void load_unfinished(struct model *model);
 /* Loads the last meeting as if it were at its last moment. Returns false if there is none. */
@@ -38,7 +39,7 @@ void load_history(struct model *model);
 /* Loads this meeting's attempt of the open lesson. Returns false if there is none yet. */
 bool load_attempt(struct model *model);
 /* Finds this meeting's attempt of a lesson. */
-bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *to);
+bool find_attempt(const struct model *model, const char *lesson, struct saved_attempt *out);
 void load_drafts(struct model *model);
 
 #endif

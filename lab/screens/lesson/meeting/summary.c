@@ -18,9 +18,9 @@
 
 #define PATH_BYTES 4096
 
-static void open_summary(struct model *model, uint64_t which)
+static void open_summary(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     model_home(model);
     if (!meeting_recall_last(model))
         meeting_screen.open(model, 0);
@@ -107,62 +107,62 @@ static void save(struct model *model)
 }
 
 /* A choice is prefixed with its number, as on the screen. */
-static void add_answer(struct text *to, const struct model *model,
+static void add_answer(struct text *out, const struct model *model,
                        const struct question_record *record, int64_t number)
 {
     const struct question *question = record_question(model, record);
     const char *const *retired = record_retired(model, record);
     if (question ? question->form == QUESTION_CHOICE : retired && retired[1])
-        text_printf(to, "(%" PRIu64 ") ", (uint64_t)number + 1);
-    record_add_value(to, model, record, number);
+        text_printf(out, "(%" PRIu64 ") ", (uint64_t)number + 1);
+    record_add_value(out, model, record, number);
 }
 
-static void add_labeled(struct text *to, const struct model *model, enum retro_word label,
-                        const char *words)
+static void add_labeled(struct text *out, const struct model *model, enum retro_word label,
+                        const char *text)
 {
-    if (words[0])
-        text_printf(to, "%s: %s\n", retro_say(model->language, label), words);
+    if (text[0])
+        text_printf(out, "%s: %s\n", retro_say(model->language, label), text);
 }
 
-static void add_question(struct text *to, const struct model *model,
+static void add_question(struct text *out, const struct model *model,
                          const struct question_record *record)
 {
     const struct agenda *agenda = &meeting_of(model)->agenda;
-    uint32_t right = record_right(model, record);
-    text_printf(to, "%s\n", record_text(model, record));
-    retro_choices_add(to, meeting_lesson(model, record->answer.lesson),
+    uint32_t correct_mask = record_correct_mask(model, record);
+    text_printf(out, "%s\n", record_text(model, record));
+    retro_choices_add(out, meeting_lesson(model, record->answer.lesson),
                       record_question(model, record), record_retired(model, record));
     if (record->answered) {
-        text_add(to, tr(model->language, "Result: ", "결과: "));
-        add_answer(to, model, record, record->answer.number);
-        text_add_char(to, '\n');
+        text_add(out, tr(model->language, "Result: ", "결과: "));
+        add_answer(out, model, record, record->answer.number);
+        text_add_char(out, '\n');
     }
     for (uint32_t i = 0; i < agenda->people; i++) {
         const struct guess_record *guess = &record->guesses[i];
         if (!guess->guessed)
             continue;
-        text_printf(to, "- %s: ", agenda_name(agenda, i));
+        text_printf(out, "- %s: ", agenda_name(agenda, i));
         if (guess->first != guess->last) {
-            add_answer(to, model, record, guess->first);
-            text_add(to, " → ");
+            add_answer(out, model, record, guess->first);
+            text_add(out, " → ");
         }
-        add_answer(to, model, record, guess->last);
-        text_add(to, right >> i & 1 ? " ✓\n" : "\n");
+        add_answer(out, model, record, guess->last);
+        text_add(out, correct_mask >> i & 1 ? " ✓\n" : "\n");
     }
 }
 
-static void append_takeaways(struct text *to, const struct model *model, const char *prompt,
+static void append_takeaways(struct text *out, const struct model *model, const char *prompt,
                              const char takeaways[PEOPLE_MAX][LINE_BYTES])
 {
     const struct agenda *agenda = &meeting_of(model)->agenda;
-    for (uint32_t person = 0, written = 0; person < agenda->people; person++) {
+    for (uint32_t person = 0, written_count = 0; person < agenda->people; person++) {
         if (!takeaways[person][0])
             continue;
-        if (written++ == 0) {
-            text_add_char(to, '\n');
-            add_labeled(to, model, RETRO_SENTENCES, prompt);
+        if (written_count++ == 0) {
+            text_add_char(out, '\n');
+            add_labeled(out, model, RETRO_SENTENCES, prompt);
         }
-        text_printf(to, "> %s: %s\n", agenda_name(agenda, person), takeaways[person]);
+        text_printf(out, "> %s: %s\n", agenda_name(agenda, person), takeaways[person]);
     }
 }
 
@@ -202,14 +202,14 @@ static void copy(struct model *model)
     append_takeaways(&text, model, recap_closing_prompt(model->language), meeting->takeaways);
     ui_unstyled(plain, sizeof plain, styled);
     host_copy(plain);
-    model_tell(model, "%s", share_text_copied(model));
+    model_tell(model, "%s", share_text_copied_message(model));
 }
 
 /* --- Replay: Watch and Why again with the group's guesses. Nothing is stored. ----------------- */
 
 /* A meeting from an older version names no act, but its questions identify the act that was
  * played. */
-static void replay_joined(struct model *model)
+static void on_replay_join(struct model *model)
 {
     const struct lesson_record *lesson = &meeting_of(model)->records[meeting_of(model)->at];
     meeting_join(model);
@@ -248,7 +248,7 @@ static void replay_header(const struct model *model, struct page_header *header)
     header->note = tr(model->language, "replay", "다시 보기");
 }
 
-static const struct flow_group replay_group = {.joined = replay_joined,
+static const struct flow_group replay_group = {.joined = on_replay_join,
                                                .guess_screen = &group_guess_screen,
                                                .after_why = replay_ended,
                                                .header = replay_header,
@@ -257,13 +257,13 @@ static const struct flow_group replay_group = {.joined = replay_joined,
 static bool replay(struct model *model, const struct key *key)
 {
     struct meeting *meeting = meeting_of(model);
-    uint32_t at = key->letter - '1';
-    uint32_t index = at < meeting->agenda.lesson_count
-                         ? meeting_find_lesson(model, meeting->agenda.lessons[at])
+    uint32_t position = key->letter - '1';
+    uint32_t index = position < meeting->agenda.lesson_count
+                         ? meeting_find_lesson(model, meeting->agenda.lessons[position])
                          : home_of(model)->lesson_count;
     if (index == home_of(model)->lesson_count || !meeting_can_play(model, index))
         return index < home_of(model)->lesson_count;
-    meeting->at = at;
+    meeting->at = position;
     flow_open_group(model, index, &replay_group);
     while (flow_open_question(model))
         replay_guesses(model);

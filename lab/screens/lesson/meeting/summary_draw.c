@@ -18,16 +18,16 @@ static int add_text(struct canvas *canvas, struct rect area, int row, int indent
                         0, style, text);
 }
 
-void question_add_styled(struct text *to, const char *words)
+void question_add_styled(struct text *out, const char *markdown)
 {
-    bool code = false;
-    for (; *words; words++) {
-        if (*words == '`')
-            text_add_char(to, (code = !code) ? '\x03' : '\x04');
-        else if (!code && words[0] == '*' && words[1] == '*')
-            words++;
+    bool in_code = false;
+    for (; *markdown; markdown++) {
+        if (*markdown == '`')
+            text_add_char(out, (in_code = !in_code) ? '\x03' : '\x04');
+        else if (!in_code && markdown[0] == '*' && markdown[1] == '*')
+            markdown++;
         else
-            text_add_char(to, *words);
+            text_add_char(out, *markdown);
     }
 }
 
@@ -49,7 +49,7 @@ static bool draw_bar(const struct model *model, struct canvas *canvas, struct re
     char labels[PEOPLE_MAX][SAVED_NAME_BYTES + 32];
     struct ui_guess_bar bar = {
         .value = record->answer.number, .max = max, .style = record->style, .guesses = markers};
-    bool revised = false;
+    bool is_revised = false;
     for (uint32_t i = 0; i < agenda->people; i++) {
         const struct guess_record *guess = &record->guesses[i];
         const char *name = agenda_name(agenda, i);
@@ -57,13 +57,13 @@ static bool draw_bar(const struct model *model, struct canvas *canvas, struct re
             continue;
         text_printf(&TEXT(labels[i]), "%s %s%s", name,
                     GROUPED((uint64_t)(guess->last > 0 ? guess->last : 0)),
-                    record_right(model, record) >> i & 1 ? " " UI_GOOD("✓") : "");
-        revised = revised || guess->first != guess->last;
+                    record_correct_mask(model, record) >> i & 1 ? " " UI_GOOD("✓") : "");
+        is_revised = is_revised || guess->first != guess->last;
         markers[bar.guess_count++] =
             (struct ui_marker){guess->last, labels[i], name, STYLE_YOU | STYLE_BOLD};
     }
     merge_close_guesses(&bar, markers);
-    return ui_guess_bar(canvas, area.row, area.column, area.columns, &bar) && !revised;
+    return ui_guess_bar(canvas, area.row, area.column, area.columns, &bar) && !is_revised;
 }
 
 /* Draws the answer in large digits, and the bar beside or below it. Returns the number of rows. */
@@ -80,42 +80,42 @@ static int draw_number(const struct model *model, struct canvas *canvas, struct 
     if (area.row >= 0 && area.row + UI_DIGIT_ROWS <= canvas->rows)
         ui_digits(canvas, area.row, area.column, record->style, GROUPED((uint64_t)answer));
     int number_end = ui_max(area.column + NUMBER_COLUMNS, column + 12);
-    bool beside = area.column + area.columns - number_end >= 40;
-    int columns = (beside ? number_end - 2 : area.column + area.columns) - column;
+    bool is_bar_beside = area.column + area.columns - number_end >= 40;
+    int columns = (is_bar_beside ? number_end - 2 : area.column + area.columns) - column;
     int rows = ui_paragraph_rows(columns, label);
     ui_paragraph(canvas, (struct rect){area.row + (rows < 3), column, 3, columns}, 0,
                  record->style | STYLE_BOLD, label);
     struct rect bar = {area.row + 3, area.column, 3, area.columns};
-    if (beside)
+    if (is_bar_beside)
         bar = (struct rect){area.row, number_end, 3, area.column + area.columns - number_end};
     *shows_guesses = draw_bar(model, canvas, bar, record,
                               question->scale ? question->scale : ui_round_up(answer + 1));
-    return beside ? 3 : 6;
+    return is_bar_beside ? 3 : 6;
 }
 
 /* Lists the guesses, because the bar cannot show first guesses or labels that are too close
  * together. */
-static void add_guesses(struct text *to, const struct model *model,
+static void add_guesses(struct text *out, const struct model *model,
                         const struct question_record *record, const char *separator)
 {
     const struct agenda *agenda = &meeting_of(model)->agenda;
     const struct question *question = record_question(model, record);
     bool short_values = question && question->form == QUESTION_NUMBER;
-    uint32_t right = record_right(model, record);
+    uint32_t correct_mask = record_correct_mask(model, record);
     for (uint32_t i = 0; i < agenda->people; i++) {
         const struct guess_record *guess = &record->guesses[i];
         if (!guess->guessed)
             continue;
-        text_add(to, to->used ? separator : "");
-        text_printf(to, UI_YOU("%s") " ", agenda_name(agenda, i));
+        text_add(out, out->used ? separator : "");
+        text_printf(out, UI_YOU("%s") " ", agenda_name(agenda, i));
         if (guess->first != guess->last && short_values)
-            text_printf(to, "%s → ", GROUPED((uint64_t)(guess->first > 0 ? guess->first : 0)));
+            text_printf(out, "%s → ", GROUPED((uint64_t)(guess->first > 0 ? guess->first : 0)));
         if (guess->first != guess->last && !short_values) {
-            record_add_value(to, model, record, guess->first);
-            text_add(to, " → ");
+            record_add_value(out, model, record, guess->first);
+            text_add(out, " → ");
         }
-        record_add_value(to, model, record, guess->last);
-        text_add(to, right >> i & 1 ? " " UI_GOOD("✓") : "");
+        record_add_value(out, model, record, guess->last);
+        text_add(out, correct_mask >> i & 1 ? " " UI_GOOD("✓") : "");
     }
 }
 
@@ -170,13 +170,13 @@ static int draw_takeaways(const struct model *model, struct canvas *canvas, int 
 static int draw_topic_answer(const struct model *model, struct canvas *canvas, struct rect area,
                              uint32_t position)
 {
-    char words[CONCLUSION_BYTES];
-    struct text text = TEXT_CLEARED(words);
+    char buffer[CONCLUSION_BYTES];
+    struct text text = TEXT_CLEARED(buffer);
     text_add_char(&text, '\x01');
     question_add_styled(&text, record_topic_question(model, position));
     text_add(&text, "\x02\n");
     question_add_styled(&text, record_topic_answer(model, position));
-    return add_text(canvas, area, area.row + 1, 0, STYLE_TEXT, words);
+    return add_text(canvas, area, area.row + 1, 0, STYLE_TEXT, buffer);
 }
 
 static int draw_lesson(const struct model *model, struct canvas *canvas, int top, uint32_t index)
@@ -215,29 +215,30 @@ static int draw_discussion(const struct model *model, struct canvas *canvas, int
     return row - top;
 }
 
-static void add_score(struct text *to, const struct model *model)
+static void add_score(struct text *out, const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    unsigned right = 0, all = 0;
+    unsigned correct_count = 0, guess_count = 0;
     for (uint32_t i = 0; i < meeting->agenda.lesson_count; i++) {
         for (uint32_t k = 0; k < meeting->records[i].question_count; k++) {
             const struct question_record *record = &meeting->records[i].questions[k];
-            uint32_t people = record_right(model, record);
+            uint32_t correct_mask = record_correct_mask(model, record);
             for (uint32_t person = 0; record_is_judged(model, record) && person < PEOPLE_MAX;
                  person++) {
-                all += record->guesses[person].guessed;
-                right += people >> person & 1;
+                guess_count += record->guesses[person].guessed;
+                correct_count += correct_mask >> person & 1;
             }
         }
     }
-    if (all && model->language == LANGUAGE_KO)
-        text_printf(to, UI_STRONG("예측 %u개 중 %u개를 맞혔습니다.") " ", all, right);
-    else if (all)
-        text_printf(to, UI_STRONG("%u of your %u guesses %s right.") " ", right, all,
-                    right == 1 ? "was" : "were");
+    if (guess_count && model->language == LANGUAGE_KO)
+        text_printf(out, UI_STRONG("예측 %u개 중 %u개를 맞혔습니다.") " ", guess_count,
+                    correct_count);
+    else if (guess_count)
+        text_printf(out, UI_STRONG("%u of your %u guesses %s right.") " ", correct_count,
+                    guess_count, correct_count == 1 ? "was" : "were");
     if (meeting->agenda.lesson_count)
-        text_add(to, tr(model->language, "For homework, finish each lesson on your own.",
-                        "각 강의의 나머지는 숙제로 각자 마무리하세요."));
+        text_add(out, tr(model->language, "For homework, finish each lesson on your own.",
+                         "각 강의의 나머지는 숙제로 각자 마무리하세요."));
 }
 
 /* Draws from the row `top` on, which may be above the canvas. Returns the number of rows. */
@@ -291,16 +292,16 @@ void summary_draw(const struct model *model, struct canvas *canvas)
         canvas, &(struct page_header){.title = tr(model->language, "Study group", "스터디 모임"),
                                       .note = tr(model->language, "summary", "요약"),
                                       .right = right});
-    int button = area.row + area.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
-    draw_buttons(model, canvas, button, area.column);
-    area.rows = button - 1 - (canvas->large || canvas->phone) - area.row;
+    int button_row = area.row + area.rows - (canvas->large ? 3 : canvas->phone ? 2 : 1);
+    draw_buttons(model, canvas, button_row, area.column);
+    area.rows = button_row - 1 - (canvas->large || canvas->phone) - area.row;
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
-    struct canvas part;
-    if (!ui_part_begin(&part, canvas, area))
+    struct canvas subcanvas;
+    if (!ui_part_begin(&subcanvas, canvas, area))
         return;
-    int total = draw_page(model, &part, area.rows), hidden = ui_max(0, total - area.rows);
+    int total = draw_page(model, &subcanvas, area.rows), hidden = ui_max(0, total - area.rows);
     int first = ui_min((int)model->scroll, hidden);
-    draw_page(model, &part, -first);
-    ui_part_end(&part, canvas, area);
+    draw_page(model, &subcanvas, -first);
+    ui_part_end(&subcanvas, canvas, area);
     scroll_marks_draw(model, canvas, area, first, total);
 }

@@ -36,10 +36,10 @@ void takeaway_keep_draft(struct model *model)
     if (model->asking != &takeaway_field || !meeting_is_on(model))
         return;
     char *takeaway = meeting_of(model)->takeaways[flow_of(model)->person];
-    const char *words = model->field.text + strspn(model->field.text, " ");
-    if (strcmp(takeaway, words) != 0) {
-        snprintf(takeaway, LINE_BYTES, "%s", words);
-        store_takeaway_quietly(model, flow_of(model)->person);
+    const char *content = model->field.text + strspn(model->field.text, " ");
+    if (strcmp(takeaway, content) != 0) {
+        snprintf(takeaway, LINE_BYTES, "%s", content);
+        meeting_save_takeaway_quietly(model, flow_of(model)->person);
     }
 }
 
@@ -47,7 +47,7 @@ static void close_field(struct model *model)
 {
     takeaway_keep_draft(model);
     if (model->asking == &takeaway_field && model->field.used)
-        store_takeaway(model, flow_of(model)->person);
+        meeting_save_takeaway(model, flow_of(model)->person);
     model->asking = FIELD_NONE;
 }
 
@@ -57,11 +57,12 @@ static void accept(struct model *model)
     edit(model, next_missing(model, flow_of(model)->person + 1));
 }
 
-static void move(struct model *model, int by)
+static void move(struct model *model, int delta)
 {
-    uint32_t people = flow_of(model)->people;
+    uint32_t participant_count = flow_of(model)->people;
     close_field(model);
-    edit(model, (flow_of(model)->person + (by < 0 ? people - 1 : 1)) % people);
+    edit(model,
+         (flow_of(model)->person + (delta < 0 ? participant_count - 1 : 1)) % participant_count);
 }
 
 /* A click on the open field must keep what was typed into it. */
@@ -71,15 +72,15 @@ static void edit_focused(struct model *model)
     edit(model, flow_of(model)->person);
 }
 
-void takeaways_pasted(struct model *model)
+void takeaways_on_paste(struct model *model)
 {
     close_field(model);
     edit(model, next_missing(model, 0));
 }
 
-static void open_takeaway(struct model *model, uint64_t which)
+static void open_takeaway(struct model *model, uint64_t unused)
 {
-    (void)which;
+    (void)unused;
     drive_play(model, false);
     model->screen = &takeaway_screen;
     model->message[0] = 0;
@@ -98,47 +99,48 @@ static void draw_person(const struct model *model, struct canvas *canvas, struct
                         uint32_t person)
 {
     const struct flow *flow = flow_of(model);
-    const char *words = meeting_of(model)->takeaways[person];
+    const char *content = meeting_of(model)->takeaways[person];
     bool focused = model->asking == &takeaway_field && flow->person == person;
-    int names = 0;
+    int name_columns = 0;
     for (uint32_t i = 0; i < flow->people; i++)
-        names = ui_max(names, ui_width(person_name(model, i)) + 2);
-    struct rect field_area = {area.row, area.column + names, area.rows, area.columns - names};
+        name_columns = ui_max(name_columns, ui_width(person_name(model, i)) + 2);
+    struct rect field_area = {area.row, area.column + name_columns, area.rows,
+                              area.columns - name_columns};
     ui_text(canvas, area.row, area.column, 0, focused ? STYLE_YOU | STYLE_BOLD : STYLE_STRONG,
             person_name(model, person));
-    ui_slab(canvas, field_area, STYLE_SURFACE, canvas->large);
+    ui_fill_panel(canvas, field_area, STYLE_SURFACE, canvas->large);
     if (focused)
         text_field_draw(canvas,
                         (struct rect){field_area.row, field_area.column, 1, field_area.columns},
                         &model->field);
-    else if (ui_paragraph_rows(field_area.columns - 2, words) <= field_area.rows)
+    else if (ui_paragraph_rows(field_area.columns - 2, content) <= field_area.rows)
         ui_paragraph(canvas,
                      (struct rect){field_area.row, field_area.column + 1, field_area.rows,
                                    field_area.columns - 2},
-                     0, STYLE_TEXT, words);
+                     0, STYLE_TEXT, content);
     else
         ui_text_ellipsis(canvas, field_area.row, field_area.column + 1,
-                         field_area.column + field_area.columns - 1, STYLE_TEXT, words);
+                         field_area.column + field_area.columns - 1, STYLE_TEXT, content);
     canvas_spot(canvas, area.row, area.column, area.rows, area.columns,
                 spot_row((int)person - (int)flow->person));
 }
 
 static void draw_buttons(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    struct ui_button go = {.key = "Enter", .primary = true, .padded = canvas->large};
+    struct ui_button button = {.key = "Enter", .primary = true, .padded = canvas->large};
     if (model->asking == &takeaway_field)
-        go.label = next_missing(model, flow_of(model)->person + 1) < flow_of(model)->people
-                       ? tr(model->language, "Next person", "다음 사람")
-                       : tr(model->language, "Done", "입력 완료");
+        button.label = next_missing(model, flow_of(model)->person + 1) < flow_of(model)->people
+                           ? tr(model->language, "Next person", "다음 사람")
+                           : tr(model->language, "Done", "입력 완료");
     else
-        go.label = tr(model->language, "See the summary", "요약 보기");
-    ui_button(canvas, area.row, area.column, &go);
+        button.label = tr(model->language, "See the summary", "요약 보기");
+    ui_button(canvas, area.row, area.column, &button);
 }
 
 /* The card is at the bottom of the area. Returns its first row. */
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    int people = (int)flow_of(model)->people, large = canvas->large;
+    int participant_count = (int)flow_of(model)->people, large = canvas->large;
     int rows = canvas->phone ? 2 : 1, pitch = large ? 3 : rows + (area.rows > 19);
     char prompt[RECAP_BYTES] = "";
     struct text text = TEXT(prompt);
@@ -148,31 +150,32 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     text_add(&text, tr(model->language, "Send one sentence each to the chat, then paste them here.",
                        "한 문장씩 채팅창에 보낸 뒤 여기에 붙여 넣으세요."));
     int prompt_rows = ui_paragraph_rows(area.columns - (large ? 8 : 4), prompt);
-    int height = 2 + prompt_rows + 1 + people * pitch + 1 + 2 * large;
-    struct rect in = ui_frame(
+    int height = 2 + prompt_rows + 1 + participant_count * pitch + 1 + 2 * large;
+    struct rect inner = ui_frame(
         canvas, (struct rect){area.row + area.rows - height, area.column, height, area.columns},
         large ? 3 : 1,
         &(struct ui_frame){.title = tr(model->language, "Your takeaways", "한 줄 정리"),
                            .border = STYLE_YOU});
-    int row = in.row + large;
-    ui_paragraph(canvas, (struct rect){row, in.column, prompt_rows, in.columns}, 0, STYLE_TEXT,
-                 prompt);
+    int row = inner.row + large;
+    ui_paragraph(canvas, (struct rect){row, inner.column, prompt_rows, inner.columns}, 0,
+                 STYLE_TEXT, prompt);
     row += prompt_rows + 1;
-    for (int i = 0; i < people; i++, row += pitch)
-        draw_person(model, canvas, (struct rect){row, in.column, rows, in.columns}, (uint32_t)i);
-    draw_buttons(model, canvas, (struct rect){row, in.column, 1, in.columns});
-    return in.row - 1;
+    for (int i = 0; i < participant_count; i++, row += pitch)
+        draw_person(model, canvas, (struct rect){row, inner.column, rows, inner.columns},
+                    (uint32_t)i);
+    draw_buttons(model, canvas, (struct rect){row, inner.column, 1, inner.columns});
+    return inner.row - 1;
 }
 
-static void append_reminders(struct text *to, const struct model *model, bool has_answers)
+static void append_reminders(struct text *out, const struct model *model, bool has_answers)
 {
     for (uint32_t i = 0; i <= meeting_of(model)->at; i++) {
-        text_printf(to, UI_YOU("%u") " \x01", i + 1);
-        question_add_styled(to, record_topic_question(model, i));
-        text_add(to, "\x02\n");
+        text_printf(out, UI_YOU("%u") " \x01", i + 1);
+        question_add_styled(out, record_topic_question(model, i));
+        text_add(out, "\x02\n");
         if (has_answers) {
-            question_add_styled(to, record_topic_answer(model, i));
-            text_add_char(to, '\n');
+            question_add_styled(out, record_topic_answer(model, i));
+            text_add_char(out, '\n');
         }
     }
 }

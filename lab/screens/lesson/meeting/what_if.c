@@ -19,11 +19,11 @@ void meeting_open_what_if(struct model *model)
     static const struct explore_host host = {.open_sandbox = flow_open_sandbox};
     struct explore_options options = {.host = &host};
     struct explore_position position;
-    char why[LINE_BYTES] = "";
-    struct experiment *experiment =
-        experiment_open_lesson(flow_of(model)->lesson, &options.tour, model->language, &TEXT(why));
+    char reason[LINE_BYTES] = "";
+    struct experiment *experiment = experiment_open_lesson(flow_of(model)->lesson, &options.tour,
+                                                           model->language, &TEXT(reason));
     if (!experiment) {
-        model_tell(model, "%s", why);
+        model_tell(model, "%s", reason);
         return;
     }
     if (options.tour) {

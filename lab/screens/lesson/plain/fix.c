@@ -15,7 +15,8 @@
 #include "sim/engine/ascii.h"
 
 #define OPTION_WORD "option"
-#define AT_START    "00:00.0  " /* The prompt prints this prefix when it echoes a command at 0 s. */
+#define START_TIME_PREFIX                                                                          \
+    "00:00.0  " /* The prompt prints this prefix when it echoes a command at 0 s. */
 
 static bool has_run(const struct model *model)
 {
@@ -71,7 +72,7 @@ static void print_changes(const struct model *model)
 
 static struct error restart(struct model *model);
 
-static void note_end(struct model *model)
+static void record_end_time(struct model *model)
 {
     fix_of(model)->plain_end_ns = session_now(model->session);
 }
@@ -99,7 +100,8 @@ static void record_change(struct model *model, const char *line)
  * rejected. */
 static struct error restart(struct model *model)
 {
-    static const struct run_hooks hooks = {.ended = note_end, .changed = record_change};
+    static const struct run_hooks hooks = {.on_ended = record_end_time,
+                                           .on_command = record_change};
     char commands[FIX_STORED_BYTES] = "";
     fix_add_stored_commands(&TEXT(commands), model, " && ");
     flow_rewind(model);
@@ -120,7 +122,7 @@ static void replay_row(struct model *model, const struct trial *row)
         plain_run_out(model);
         plain_news(model);
     }
-    note_end(model);
+    record_end_time(model);
 }
 
 static void print_result(const struct model *model, const struct trial *row)
@@ -131,7 +133,7 @@ static void print_result(const struct model *model, const struct trial *row)
     char styled[4096] = "", sentences[4096];
     struct text text = TEXT(styled);
     fix_commentary(&text, model, table, row);
-    fix_add_case_list(&text, model, table, row);
+    fix_add_scenario_list(&text, model, table, row);
     ui_unstyled(sentences, sizeof sentences, styled);
     print_changes(model);
     printf("%s\n%s\n",
@@ -152,17 +154,17 @@ static void print_result(const struct model *model, const struct trial *row)
 
 /* The list of options shows lab commands, so the real settings that they represent are printed
  * first. */
-static void print_real_lines(const struct model *model)
+static void print_config_lines(const struct model *model)
 {
     const struct fix_table *table = fix_of(model)->table;
     unsigned printed = 0;
     for (uint32_t i = 0; i <= table->option_count; i++) {
         const struct change *change = &table->trials[i].change;
-        if (!fix_real(model, change)[0])
+        if (!fix_config_text(model, change)[0])
             continue;
         if (!printed++)
             puts(tr(model->language, "Config or code:", "설정 또는 코드:"));
-        printf("- %s: %s\n", fix_label(model, change).text, fix_real(model, change));
+        printf("- %s: %s\n", fix_label(model, change).text, fix_config_text(model, change));
     }
 }
 
@@ -210,7 +212,7 @@ static void choose_sources(struct model *model, uint32_t sources)
     restart(model);
 }
 
-static void reveal(struct model *model)
+static void reveal_solution(struct model *model)
 {
     if (!has_run(model) && !fix_of(model)->hints_shown) {
         puts(tr(model->language, "Try a fix or read a hint first.",
@@ -225,8 +227,8 @@ static void choose_and_echo_sources(struct model *model, uint32_t sources)
 {
     char commands[FIX_STORED_BYTES] = "";
     choose_sources(model, sources);
-    fix_add_stored_commands(&TEXT(commands), model, "\n" AT_START);
-    printf(AT_START "%s\n", commands);
+    fix_add_stored_commands(&TEXT(commands), model, "\n" START_TIME_PREFIX);
+    printf(START_TIME_PREFIX "%s\n", commands);
 }
 
 /* `numbers` is one option, or several as in "1+3". */
@@ -268,14 +270,14 @@ static void choose_named_options(struct model *model, const char *names)
     choose_and_echo_sources(model, sources);
 }
 
-bool plain_fix_take_line(struct model *model, const char *line)
+bool plain_fix_handle_line(struct model *model, const char *line)
 {
-    bool undoes =
+    bool is_undo =
         strcmp(line, "0") == 0 || strcmp(line, "undo") == 0 || strcmp(line, "되돌리기") == 0;
     if (plain_is_hint(line)) {
         print_hint(model);
-    } else if (undoes || strcmp(line, "9") == 0) {
-        if (undoes)
+    } else if (is_undo || strcmp(line, "9") == 0) {
+        if (is_undo)
             remove_last_change(flow_of(model));
         restart(model);
         print_changes(model);
@@ -285,7 +287,7 @@ bool plain_fix_take_line(struct model *model, const char *line)
                strncmp(line, OPTION_WORD " ", strlen(OPTION_WORD " ")) == 0) {
         choose_named_options(model, line + strlen(OPTION_WORD));
     } else if (strcmp(line, "v") == 0) {
-        reveal(model);
+        reveal_solution(model);
     } else {
         /* After a run, the time of an `at` command would be in the past. */
         struct script_line typed;
@@ -300,7 +302,7 @@ enum plain_way plain_fix(struct model *model)
 {
     plain_heading(model, STEP_VARY);
     plain_blocks(model, STEP_VARY);
-    print_real_lines(model);
+    print_config_lines(model);
     print_option_names(model);
     plain_print_goals(model);
     restart(model);
@@ -309,11 +311,11 @@ enum plain_way plain_fix(struct model *model)
         printf("h  %s\nv  %s\n0  %s\n", tr(language, "hint", "힌트"),
                tr(language, "show a solution", "모범 답안 보기"),
                tr(language, "undo the last change", "마지막 변경 되돌리기"));
-        enum plain_way way =
-            plain_commands(model, PLAIN_IN_LESSON | PLAIN_AT_VARY, plain_fix_take_line);
+        enum plain_way outcome =
+            plain_commands(model, PLAIN_IN_LESSON | PLAIN_AT_VARY, plain_fix_handle_line);
         /* After a rewind, the empty line runs the row again. */
-        if (way != PLAIN_LINE || session_now(model->session) >= fix_of(model)->plain_end_ns)
-            return way;
+        if (outcome != PLAIN_LINE || session_now(model->session) >= fix_of(model)->plain_end_ns)
+            return outcome;
         const struct trial *row = fix_run_stored_commands(model);
         replay_row(model, row);
         print_result(model, row);

@@ -6,12 +6,12 @@
 
 /* --- Printing (print.c) ----------------------------------------------------------------------- */
 
-void plain_prose(const struct model *model, const char *words);
+void plain_prose(const struct model *model, const char *prose);
 void plain_heading(const struct model *model, enum lesson_step step);
 /* Prints a step's text for the current act. */
 void plain_blocks(const struct model *model, enum lesson_step step);
 /* Appends the routes that the lesson's picture lists, if it lists any. */
-void plain_append_code(struct text *to, const struct model *model);
+void plain_append_code(struct text *out, const struct model *model);
 /* Prints what Guess shows above its question: the act's facts, or else the brief, and the code. */
 void plain_print_facts(const struct model *model, bool has_shown_brief);
 void plain_print_goals(const struct model *model);
@@ -34,7 +34,7 @@ enum plain_way plain_try(struct model *model);
  * (fix.c). */
 enum plain_way plain_fix(struct model *model);
 /* Handles an option's number or a key of Fix, and returns false for any other line. */
-bool plain_fix_take_line(struct model *model, const char *line);
+bool plain_fix_handle_line(struct model *model, const char *line);
 
 /* The learner's own settings (values.c). plain_offer_values() offers them after an explanation.
  * plain_values() returns true if the line was such a command and has been handled. */

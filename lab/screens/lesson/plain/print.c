@@ -10,10 +10,10 @@
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 
-void plain_prose(const struct model *model, const char *words)
+void plain_prose(const struct model *model, const char *prose)
 {
     char text[PROSE_BYTES];
-    prose_add(&TEXT(text), model, words);
+    prose_add(&TEXT(text), model, prose);
     printf("%s\n", text);
 }
 
@@ -37,11 +37,11 @@ void plain_blocks(const struct model *model, enum lesson_step step)
     }
 }
 
-void plain_append_code(struct text *to, const struct model *model)
+void plain_append_code(struct text *out, const struct model *model)
 {
     static struct frame_context frame; /* It is too large for the stack. */
     flow_stage(&frame, model);
-    code_append_routes(to, &frame);
+    code_append_routes(out, &frame);
 }
 
 void plain_print_facts(const struct model *model, bool has_shown_brief)
@@ -64,14 +64,14 @@ void plain_print_goals(const struct model *model)
 void plain_news(const struct model *model)
 {
     for (uint32_t i = 0; i < model->news_count; i++) {
-        const struct news *news = &model->news[i];
+        const struct news *entry = &model->news[i];
         char time[32], event[160];
-        clock_add(&TEXT(time), news->time_ns, 2);
-        drive_news_add(&TEXT(event), model, news, news->whom);
-        const char *variant = news->variant < 0 || !twins_exist(model)
+        clock_add(&TEXT(time), entry->time_ns, 2);
+        drive_news_add(&TEXT(event), model, entry, entry->whom);
+        const char *variant = entry->variant < 0 || !twins_exist(model)
                                   ? ""
-                                  : session_variant(model->session, (uint32_t)news->variant)->name;
-        printf("%s  %s%s%s  %s\n", time, variant, *variant ? ": " : "", news->who, event);
+                                  : session_variant(model->session, (uint32_t)entry->variant)->name;
+        printf("%s  %s%s%s  %s\n", time, variant, *variant ? ": " : "", entry->who, event);
     }
 }
 
@@ -107,13 +107,13 @@ void plain_verdict(const struct model *model, uint32_t index)
     int64_t guess = flow->guesses[index][0].number, answer = flow->counted[index].number;
     enum verdict verdict = flow_judge(model, index, guess);
     const char *names[LESSON_MARKS], *miss = flow_miss(model, index, guess);
-    bool guessed = flow->guesses[index][0].locked;
-    if (guessed)
+    bool has_guessed = flow->guesses[index][0].locked;
+    if (has_guessed)
         print_value(model, tr(language, "Your guess", "예측"), index, guess);
     if (verdict == VERDICT_NONE)
         return;
     print_value(model, tr(language, "Answer", "실제"), index, answer);
-    if (!guessed)
+    if (!has_guessed)
         return;
     printf("%s\n", flow_verdict_name(verdict, language));
     if (miss) {

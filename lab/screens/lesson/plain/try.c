@@ -14,13 +14,13 @@
 #include "lab/session/language/script.h"
 
 /* After the learner injects a fault, the lesson's own fault must not occur for this long. */
-#define OWN_FAULT_NS (10 * SECOND_NS)
+#define FAULT_SEPARATION_NS (10 * SECOND_NS)
 
 /* Typing a question's fault opens this field, which ends plain_commands() and asks the question. */
 static const struct screen guess_prompt = {.stands = FIELD_WITHOUT_TEXT};
 
 /* Writes the command without `at 30s`, `after 1s`, `every 1s`, `variant b` and `b:` before it. */
-static void append_inner_command(struct text *to, const char *text)
+static void append_inner_command(struct text *out, const char *text)
 {
     struct script_line line;
     struct command inner;
@@ -29,13 +29,13 @@ static void append_inner_command(struct text *to, const char *text)
         return;
     bool names_variant = script_line_is(&line, "variant") && line.command.count > 2;
     if (!names_variant && line.command.count == line.whole.count) {
-        language_join(to, &line.command);
+        language_join(out, &line.command);
         return;
     }
     /* Prefixes can be nested, as in `after 1s at 9s kill cache`. */
     command_tail(&inner, &line.command, names_variant ? 2 : 0);
     language_join(&TEXT(rest), &inner);
-    append_inner_command(to, rest);
+    append_inner_command(out, rest);
 }
 
 /* If the script does not schedule the fault, it happens at the time at which Try ends. */
@@ -97,9 +97,9 @@ static void command_ran(struct model *model, const char *line)
     char unschedule[64];
     struct text text = TEXT(unschedule);
     uint64_t halt_ns = model->drive.halt_ns;
-    lesson_guide.changed(model, line);
+    lesson_guide.on_command(model, line);
     if (flow_of(model)->step != STEP_TRY || !session_would_change(line) || halt_ns == TIME_NEVER ||
-        halt_ns >= session_now(model->session) + OWN_FAULT_NS)
+        halt_ns >= session_now(model->session) + FAULT_SEPARATION_NS)
         return;
     text_add(&text, "unschedule ");
     value_add_exact(&text, halt_ns, UNIT_DURATION, NULL);
@@ -107,10 +107,10 @@ static void command_ran(struct model *model, const char *line)
     flow_hide(model);
 }
 
-static void print_situation(const struct model *model, bool guessing)
+static void print_situation(const struct model *model, bool is_guessing)
 {
     plain_blocks(model, STEP_BRIEF);
-    if (guessing) {
+    if (is_guessing) {
         plain_blocks(model, STEP_PREDICT);
         plain_prose(model, flow_question(model)->words);
     }
@@ -119,17 +119,18 @@ static void print_situation(const struct model *model, bool guessing)
 }
 
 /* `b` prints the situation again, except where it is the letter of a choice. */
-static bool handle_lesson_line(struct model *model, const char *line, bool letters)
+static bool handle_lesson_line(struct model *model, const char *line, bool accepts_letters)
 {
-    bool guessing =
+    bool is_guessing =
         (flow_of(model)->step == STEP_PREDICT || model->asking) && flow_open_question(model);
-    bool b_is_free = letters && !(guessing && flow_question(model)->form == QUESTION_CHOICE);
+    bool b_is_free =
+        accepts_letters && !(is_guessing && flow_question(model)->form == QUESTION_CHOICE);
     if (flow_of(model)->mode == FLOW_REVIEW)
         return false;
     if (strcmp(line, "brief") != 0 && strcmp(line, "상황") != 0 &&
         !(b_is_free && strcmp(line, "b") == 0))
         return plain_values(model, line);
-    print_situation(model, guessing);
+    print_situation(model, is_guessing);
     return true;
 }
 
@@ -140,8 +141,8 @@ void plain_take_over(struct model *model)
     guide.halts = is_at_halt;
     guide.halted = explain_halt;
     guide.forks = allows_fork;
-    guide.changed = command_ran;
-    guide.answers = handle_lesson_line;
+    guide.on_command = command_ran;
+    guide.handle_plain_line = handle_lesson_line;
     model->guide = &guide;
     model->asking = FIELD_NONE;
     flow_of(model)->plain = true;
@@ -165,11 +166,11 @@ enum plain_way plain_try(struct model *model)
     char first[LINE_BYTES];
     memcpy(first, flow_of(model)->try_command, sizeof first);
     flow_of(model)->try_command[0] = 0;
-    enum plain_way way =
+    enum plain_way outcome =
         plain_commands_starting_with(model, first, PLAIN_IN_LESSON | PLAIN_BEFORE_GUESS, NULL);
-    if (way == PLAIN_LINE && !model->asking)
+    if (outcome == PLAIN_LINE && !model->asking)
         leave_try(model);
-    return way;
+    return outcome;
 }
 
 static bool compares(const struct model *model)
@@ -177,13 +178,13 @@ static bool compares(const struct model *model)
     return !session_fork_of_file(model->session);
 }
 
-static const struct listener listener = {.guards = intercept_question_fault};
+static const struct listener listener = {.rejects_command = intercept_question_fault};
 
 const struct screen try_screen = {.name = "try",
-                                  .shows = SHOWS_PARTS | SHOWS_CLOCK | SHOWS_WORK,
+                                  .shows = SHOWS_COMPONENTS | SHOWS_CLOCK | SHOWS_WORK,
                                   .back = TO_HOME,
                                   .panel = plain_panel,
                                   .records = lesson_records,
-                                  .compares = compares,
+                                  .compares_variants = compares,
                                   .listener = &listener,
                                   .lines = plain_lesson};

@@ -11,7 +11,7 @@
 
 void plain_offer_values(struct model *model)
 {
-    if (!values_offered(model) || !values_begin(model))
+    if (!values_are_available(model) || !values_load(model))
         return;
     printf("\n%s\no %s\n",
            tr(model->language,
@@ -23,9 +23,9 @@ void plain_offer_values(struct model *model)
 static void print_result(const struct model *model, const char *name, const struct value *result,
                          const char *changes)
 {
-    char words[120];
-    values_result_add(&TEXT(words), model, result);
-    printf("%s: %s%s%s\n", name, words, *changes ? "  " : "", changes);
+    char text[120];
+    values_append_result(&TEXT(text), model, result);
+    printf("%s: %s%s%s\n", name, text, *changes ? "  " : "", changes);
 }
 
 static void print_results(const struct model *model)
@@ -35,16 +35,16 @@ static void print_results(const struct model *model)
     char name[60], changes[LINE_BYTES];
     struct value guess;
     print_result(model, tr(model->language, "lesson", "강의"), &values->original.result, "");
-    if (values_guess(model, 0, &guess))
+    if (values_get_guess(model, 0, &guess))
         print_result(model, tr(model->language, "your guess", "내 예측"), &guess, "");
-    values_changes_add(&TEXT(changes), model, newest->line);
+    values_append_changes(&TEXT(changes), model, newest->line);
     snprintf(name, sizeof name, tr(model->language, "run %u", "실행 %u"), values->total);
     print_result(model, name, &newest->result, changes);
 }
 
 bool plain_values(struct model *model, const char *line)
 {
-    if (!values_begun(model) || line[0] != 'o' ||
+    if (!values_are_loaded(model) || line[0] != 'o' ||
         (line[1] && (line[1] != ' ' || !line_is_command(line + 2, "set"))))
         return false;
     if (!line[1])

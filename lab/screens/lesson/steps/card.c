@@ -67,30 +67,31 @@ static struct card_layout lay_out(const struct canvas *canvas, const struct card
                                   bool compact)
 {
     int columns = frame_card_columns(canvas), row = text_rows(card, columns);
-    int side = ui_max(SIDE_COLUMN, card->control_columns + 3);
+    int side_column = ui_max(SIDE_COLUMN, card->control_columns + 3);
     bool is_field = card->control == CONTROL_FIELD, is_number = card->control == CONTROL_NUMBER;
-    bool roomy = !compact && (canvas->large || canvas->phone), has_bar = card->bar.max > 0;
-    bool bar_beside = has_bar && is_number && !canvas->large && columns - side >= MIN_BAR_COLUMNS;
+    bool is_spacious = !compact && (canvas->large || canvas->phone), has_bar = card->bar.max > 0;
+    bool bar_beside =
+        has_bar && is_number && !canvas->large && columns - side_column >= MIN_BAR_COLUMNS;
     bool buttons_beside = (is_field || is_number) && !bar_beside && !canvas->phone &&
-                          side + ui_button_width(canvas, &card->buttons[0]) <= columns;
-    struct card_layout layout = {.bar_row = -1, .padded = roomy};
+                          side_column + ui_button_width(canvas, &card->buttons[0]) <= columns;
+    struct card_layout layout = {.bar_row = -1, .padded = is_spacious};
     if (canvas->large && !compact && !is_field && card->control != CONTROL_LIST)
         row = ui_max(row, 2);
     row += is_field && canvas->large && !compact;
-    row += card->control != CONTROL_NONE && (is_field || roomy || (!compact && !bar_beside));
+    row += card->control != CONTROL_NONE && (is_field || is_spacious || (!compact && !bar_beside));
     layout.control_row = row;
-    row += card->control_rows + (is_field || (roomy && is_number));
+    row += card->control_rows + (is_field || (is_spacious && is_number));
     if (bar_beside) {
         layout.bar_row = layout.control_row;
-        layout.bar_column = side;
+        layout.bar_column = side_column;
     } else if (has_bar && !compact) {
         layout.bar_row = row;
         row += BAR_ROWS;
     }
     if (buttons_beside) {
         layout.button_row = layout.control_row + card->control_rows / 2;
-        layout.button_column =
-            ui_max(card->control_columns + 3, ui_min(side, columns - buttons_width(canvas, card)));
+        layout.button_column = ui_max(card->control_columns + 3,
+                                      ui_min(side_column, columns - buttons_width(canvas, card)));
         layout.padded = canvas->large;
     } else if (!canvas->phone) { /* A phone's buttons stay at the bottom of the screen. */
         layout.button_row = row + !compact;
@@ -104,14 +105,14 @@ static void draw_lines(struct canvas *canvas, struct rect area, const struct car
 {
     for (int i = 0; i < card->line_count; i++) {
         const struct card_line *line = &card->lines[i];
-        bool below = wraps_below_badge(line, area.columns);
-        int rows = line_rows(line, area.columns), indent = below ? 0 : line_indent(line);
+        bool is_below_badge = wraps_below_badge(line, area.columns);
+        int rows = line_rows(line, area.columns), indent = is_below_badge ? 0 : line_indent(line);
         if (line->badge)
-            ui_badge(canvas, area.row, area.column, line->good ? STYLE_GOOD : STYLE_LINE,
+            ui_badge(canvas, area.row, area.column, line->is_correct ? STYLE_GOOD : STYLE_LINE,
                      line->badge);
         ui_paragraph(canvas,
-                     (struct rect){area.row + below, area.column + indent, rows - below,
-                                   area.columns - indent},
+                     (struct rect){area.row + is_below_badge, area.column + indent,
+                                   rows - is_below_badge, area.columns - indent},
                      0, STYLE_TEXT, line->text);
         area.row += rows;
     }
@@ -136,7 +137,7 @@ static void draw_buttons(struct canvas *canvas, struct rect area, const struct c
                          bool padded)
 {
     struct ui_button primary = card->buttons[0], secondary = card->buttons[1];
-    primary.primary = !card->frame.passive;
+    primary.primary = !card->frame.is_passive;
     primary.padded = secondary.padded = padded;
     primary.columns = ui_min(ui_button_width(canvas, &primary), area.columns);
     int column = ui_button(canvas, area.row, area.column, &primary);
@@ -144,29 +145,29 @@ static void draw_buttons(struct canvas *canvas, struct rect area, const struct c
         ui_button(canvas, area.row, column + 2, &secondary);
 }
 
-static void move_last_line_to_caption(struct frame_context *stage, struct card *card,
+static void move_last_line_to_caption(struct frame_context *context, struct card *card,
                                       const char **overflow)
 {
     const struct card_line *line = &card->lines[--card->line_count];
-    *overflow = frame_context_print(stage, "\n%s%s%s%s", line->badge ? line->badge : "",
+    *overflow = frame_context_print(context, "\n%s%s%s%s", line->badge ? line->badge : "",
                                     line->badge ? ": " : "", line->text, *overflow);
 }
 
-static void measure(struct frame_context *stage, const struct canvas *canvas, struct card *card)
+static void measure(struct frame_context *context, const struct canvas *canvas, struct card *card)
 {
     const char *overflow = "";
     while (card->line_count && !canvas->phone &&
            lay_out(canvas, card, true).rows > frame_max_card_rows(canvas))
-        move_last_line_to_caption(stage, card, &overflow);
+        move_last_line_to_caption(context, card, &overflow);
     if (overflow[0]) {
-        card->frame.caption = frame_context_print(stage, "%s%s", card->frame.caption, overflow);
+        card->frame.caption = frame_context_print(context, "%s%s", card->frame.caption, overflow);
         card->frame.optional_caption = false;
     }
     card->frame.card_rows = lay_out(canvas, card, false).rows;
     card->frame.min_card_rows = lay_out(canvas, card, true).rows;
 }
 
-static void draw_desktop_buttons(struct frame_context *stage, struct canvas *canvas,
+static void draw_desktop_buttons(struct frame_context *context, struct canvas *canvas,
                                  struct rect area, const struct card *card,
                                  const struct card_layout *layout)
 {
@@ -174,21 +175,21 @@ static void draw_desktop_buttons(struct frame_context *stage, struct canvas *can
                  (struct rect){area.row + layout->button_row, area.column + layout->button_column,
                                1, area.columns - layout->button_column},
                  card, layout->padded);
-    if (!card->frame.has_timeline && stage->picture->rows && !stage->open)
-        timeline_clock_draw(stage, canvas, area.row + layout->button_row,
+    if (!card->frame.has_timeline && context->picture->rows && !context->unanswered)
+        timeline_clock_draw(context, canvas, area.row + layout->button_row,
                             area.column + area.columns);
 }
 
-static void draw_page(struct frame_context *stage, struct canvas *canvas, struct card *card)
+static void draw_page(struct frame_context *context, struct canvas *canvas, struct card *card)
 {
-    struct rect area = frame_draw(stage, canvas, &card->frame);
+    struct rect area = frame_draw(context, canvas, &card->frame);
     struct card_layout layout = lay_out(canvas, card, area.rows < card->frame.card_rows);
     /* Buttons that are below everything else stay at the bottom, wherever the text ends. */
     if (!layout.button_column && canvas->large)
         layout.button_row += ui_max(0, area.rows - layout.rows);
     draw_lines(canvas, area, card);
     if (card->draw_control)
-        card->draw_control(stage, canvas,
+        card->draw_control(context, canvas,
                            (struct rect){area.row + layout.control_row, area.column,
                                          card->control_rows,
                                          ui_min(card->control_columns, area.columns)},
@@ -199,25 +200,25 @@ static void draw_page(struct frame_context *stage, struct canvas *canvas, struct
         ui_guess_bar(canvas, row, column, columns, &card->bar);
     }
     if (!canvas->phone)
-        draw_desktop_buttons(stage, canvas, area, card, &layout);
+        draw_desktop_buttons(context, canvas, area, card, &layout);
     draw_tag(canvas, area, card, layout.rows);
 }
 
 /* The header and the buttons are fixed, and everything between them scrolls. */
-static void draw_phone(struct frame_context *stage, struct canvas *canvas, struct card *card)
+static void draw_phone(struct frame_context *context, struct canvas *canvas, struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     card->frame.scrolls = true;
-    int hidden = frame_hidden_rows(stage, canvas, &card->frame);
+    int hidden = frame_hidden_rows(context, canvas, &card->frame);
     int first = ui_min((int)model->scroll, hidden);
     struct canvas page;
     if (!ui_part_begin(&page, canvas, (struct rect){0, 0, canvas->rows + hidden, canvas->columns}))
         return;
-    draw_page(stage, &page, card);
+    draw_page(context, &page, card);
     struct rect body = lesson_header(model, canvas);
     struct rect buttons = lesson_phone_row(canvas);
-    page_window(canvas, (struct rect){body.row, 0, body.rows - TAP_ROWS, canvas->columns}, &page,
-                body.row + first);
+    page_draw_window(canvas, (struct rect){body.row, 0, body.rows - TAP_ROWS, canvas->columns},
+                     &page, body.row + first);
     canvas->scroll_most = hidden ? (uint32_t)hidden : page.scroll_most;
     canvas_release(&page);
     if (first < hidden && flow_open_question(model)) {
@@ -228,17 +229,17 @@ static void draw_phone(struct frame_context *stage, struct canvas *canvas, struc
     } else if (hidden) {
         page_scroll_button(canvas, &buttons, first < hidden ? "PgDn" : "PgUp", first == hidden);
     }
-    card->buttons[0].primary = !card->frame.passive;
+    card->buttons[0].primary = !card->frame.is_passive;
     lesson_phone_buttons(canvas, buttons, card->buttons[0], card->buttons[1]);
 }
 
-void card_draw(struct frame_context *stage, struct canvas *canvas, struct card *card)
+void card_draw(struct frame_context *context, struct canvas *canvas, struct card *card)
 {
-    measure(stage, canvas, card);
+    measure(context, canvas, card);
     if (canvas->phone)
-        draw_phone(stage, canvas, card);
+        draw_phone(context, canvas, card);
     else
-        draw_page(stage, canvas, card);
+        draw_page(context, canvas, card);
 }
 
 void card_reveal(struct model *model)

@@ -11,7 +11,7 @@
 
 #define CARD_LINES 12
 
-struct tally;
+struct running_count;
 
 enum card_control {
     CONTROL_NONE,
@@ -25,13 +25,13 @@ struct card {
     struct card_line {
         const char *text;
         const char *badge; /* A verdict before the text. May be NULL. */
-        bool good;
+        bool is_correct;
     } lines[CARD_LINES];
     int line_count;
 
     enum card_control control;
     int control_rows, control_columns;
-    void (*draw_control)(struct frame_context *stage, struct canvas *canvas, struct rect area,
+    void (*draw_control)(struct frame_context *context, struct canvas *canvas, struct rect area,
                          const void *user);
     const void *user;
 
@@ -45,7 +45,7 @@ void card_add_line(struct card *card, struct card_line line);
 void card_add_text(struct card *card, const char *text);
 /* Draws the whole screen. Lines that do not fit into the card are appended to the scrolling
  * caption. */
-void card_draw(struct frame_context *stage, struct canvas *canvas, struct card *card);
+void card_draw(struct frame_context *context, struct canvas *canvas, struct card *card);
 /* Scrolls a phone to the card, which is at the end of its page. */
 void card_reveal(struct model *model);
 
@@ -53,26 +53,27 @@ void card_reveal(struct model *model);
 
 /* Returns the question with its last sentence in bold, on a separate line if that needs no extra
  * row. */
-const char *question_text(struct frame_context *stage, uint32_t index, int columns);
-const char *question_tolerance(struct frame_context *stage,
+const char *question_text(struct frame_context *context, uint32_t index, int columns);
+const char *question_tolerance(struct frame_context *context,
                                uint32_t index);                       /* "10%", "2 s", or NULL. */
 const char *question_unit(const struct model *model, uint32_t index); /* For example, "orders". */
-const char *question_value(struct frame_context *stage, uint32_t index, int64_t number);
+const char *question_value(struct frame_context *context, uint32_t index, int64_t number);
 /* The result screen shows the worst moment, at which the count may not be final yet. Returns a
  * note that says so, or NULL if `current` already equals the answer. */
-const char *question_final_note(const struct model *model, uint32_t index, const struct tally *now);
+const char *question_final_note(const struct model *model, uint32_t index,
+                                const struct running_count *current);
 /* Prepares the card of the current question on Guess: the facts, the question, an open hint, a
  * group's bar and the button. The caller adds a field for a number. */
-void question_card(struct frame_context *stage, const struct canvas *canvas, struct card *card);
+void question_card(struct frame_context *context, const struct canvas *canvas, struct card *card);
 /* Gives the card the question's bar, if it has one, with a marker for every guess. */
-void question_bar(struct frame_context *stage, uint32_t index, struct card *card);
+void question_bar(struct frame_context *context, uint32_t index, struct card *card);
 /* Makes the card's control the choices or components of a question, with everybody's guesses and,
  * once it is known, the answer. */
-void question_list(struct frame_context *stage, const struct canvas *canvas, uint32_t index,
+void question_list(struct frame_context *context, const struct canvas *canvas, uint32_t index,
                    struct card *card);
 /* Reads a person's submitted guess or, while the question is open, what they have typed. */
 bool question_guess(const struct model *model, uint32_t index, uint32_t person, int64_t *number);
 /* Returns a field's text as it is echoed: "40k" and "40000" become "40,000". */
-const char *question_echo(struct frame_context *stage, uint32_t index, const struct field *field);
+const char *question_echo(struct frame_context *context, uint32_t index, const struct field *field);
 
 #endif

@@ -20,12 +20,13 @@ static bool are_close(const struct ui_guess_bar *bar, const struct ui_marker *a,
 {
     int64_t distance = clamp_marker_position(bar, a) - clamp_marker_position(bar, b),
             limit = bar->max / STEPS_PER_BAR;
-    int64_t label = bar->max / LABELS_PER_BAR;
+    int64_t label_span = bar->max / LABELS_PER_BAR;
     /* Near an end of the bar, the outer marker has no room for its label on either side. */
-    if ((clamp_marker_position(bar, a) <= label && clamp_marker_position(bar, b) <= label) ||
-        (clamp_marker_position(bar, a) >= bar->max - label &&
-         clamp_marker_position(bar, b) >= bar->max - label))
-        limit = label;
+    if ((clamp_marker_position(bar, a) <= label_span &&
+         clamp_marker_position(bar, b) <= label_span) ||
+        (clamp_marker_position(bar, a) >= bar->max - label_span &&
+         clamp_marker_position(bar, b) >= bar->max - label_span))
+        limit = label_span;
     return a->short_label && b->short_label && distance <= limit && -distance <= limit;
 }
 
@@ -35,22 +36,22 @@ void merge_close_guesses(struct ui_guess_bar *bar, struct ui_marker *markers)
     for (int i = 0; i < bar->guess_count && i < UI_MAX_MARKERS; i++) {
         struct ui_marker *first = &markers[i];
         struct text names = TEXT(all_names[i]), label = TEXT(all_labels[i]);
-        bool equal = true;
-        int kept = i + 1;
+        bool are_equal = true;
+        int kept_count = i + 1;
         for (int k = i + 1; k < bar->guess_count; k++) {
             if (!are_close(bar, first, &markers[k])) {
-                markers[kept++] = markers[k];
+                markers[kept_count++] = markers[k];
                 continue;
             }
             text_printf(&names, "%s, %s", names.used ? "" : first->short_label,
                         markers[k].short_label);
             text_printf(&label, "%s, %s", label.used ? "" : first->label, markers[k].label);
-            equal = equal && markers[k].at == first->at;
+            are_equal = are_equal && markers[k].at == first->at;
         }
-        bar->guess_count = kept;
+        bar->guess_count = kept_count;
         if (!names.used)
             continue;
-        if (equal) {
+        if (are_equal) {
             text_clear(&label);
             text_printf(&label, "%s%s", names.at, first->label + strlen(first->short_label));
         }

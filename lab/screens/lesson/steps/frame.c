@@ -22,7 +22,7 @@
 #define PHONE_CUTS       12 /* A phone scrolls instead of making the later cuts of fit_rows(). */
 
 /* The sections of the screen, from top to bottom. */
-enum part_index {
+enum section_index {
     CAPTION,
     CAPTION_GAP,
     PICTURE,
@@ -34,24 +34,24 @@ enum part_index {
     CARD,
     CARD_GAP,
     STATUS,
-    PART_COUNT
+    SECTION_TOTAL
 };
 
-const char *frame_prose(struct frame_context *stage, const char *words)
+const char *frame_prose(struct frame_context *context, const char *prose)
 {
     char filled[PROSE_BYTES];
-    prose_format(&TEXT(filled), stage->model, words);
-    return frame_context_print(stage, "%s", filled);
+    prose_format(&TEXT(filled), context->model, prose);
+    return frame_context_print(context, "%s", filled);
 }
 
-const char *frame_facts(struct frame_context *stage)
+const char *frame_facts(struct frame_context *context)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     enum lesson_step step = flow_of(model)->mode == FLOW_REVIEW ? STEP_REVIEW : STEP_PREDICT;
     char facts[PROSE_BYTES] = "", filled[PROSE_BYTES];
     lesson_facts(&TEXT(facts), flow_text(model), step, flow_part(model, step));
     prose_format_live(&TEXT(filled), model, facts);
-    return frame_context_print(stage, "%s", filled);
+    return frame_context_print(context, "%s", filled);
 }
 
 int frame_card_columns(const struct canvas *canvas)
@@ -67,10 +67,10 @@ int frame_max_card_rows(const struct canvas *canvas)
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static int total_rows(const int rows[PART_COUNT])
+static int total_rows(const int rows[SECTION_TOTAL])
 {
     int total = 0;
-    for (int i = 0; i < PART_COUNT; i++)
+    for (int i = 0; i < SECTION_TOTAL; i++)
         total += rows[i];
     return total;
 }
@@ -85,73 +85,74 @@ static int picture_rows(const struct canvas *canvas)
 }
 
 /* A picture may compare more scenarios than the frame context has sides. */
-static unsigned case_count(const struct frame_context *stage)
+static unsigned case_count(const struct frame_context *context)
 {
-    return stage->sides > 1 && session_variants(stage->model->session) == STATUS_BAR_CASES
+    return context->sides > 1 && session_variants(context->model->session) == STATUS_BAR_CASES
                ? STATUS_BAR_CASES
-               : stage->sides;
+               : context->sides;
 }
 
-static void compute_wanted_rows(int rows[PART_COUNT], struct frame_context *stage,
+static void compute_wanted_rows(int rows[SECTION_TOTAL], struct frame_context *context,
                                 const struct canvas *canvas, const struct frame *frame, int columns)
 {
-    const struct lessons_state *state = lessons_of(stage->model);
-    bool large = canvas->large, guessing = state->flow.step == STEP_PREDICT;
+    const struct lessons_state *state = lessons_of(context->model);
+    bool large = canvas->large, is_guessing = state->flow.step == STEP_PREDICT;
     /* The picture of keys is about a single command, which the status bar does not count. The
      * result shows the values of the whole run, which those of one moment would contradict. */
-    bool has_status = !guessing && !flow_at_result(stage->model) && !state->present &&
-                      stage->picture != &picture_keys;
+    bool has_status = !is_guessing && !flow_at_result(context->model) && !state->is_presenting &&
+                      context->picture != &picture_keys;
     int caption = ui_paragraph_rows(columns, frame->caption);
     rows[CAPTION] = canvas->phone ? caption : ui_max(CAPTION_ROWS, caption);
     /* A third row takes the gap, so that the picture stays where it is in the other steps. */
     rows[CAPTION_GAP] = rows[CAPTION] > 0 && !(large && caption > CAPTION_ROWS);
-    rows[PICTURE] = picture_rows(canvas) + (stage->sides > 1 && !large);
+    rows[PICTURE] = picture_rows(canvas) + (context->sides > 1 && !large);
     rows[PICTURE_GAP] = large;
-    rows[TIMELINE] = guessing ? 0 : 2 + large; /* Its length would hint at the answer. */
-    if (stage->picture->rows) {
-        rows[PICTURE] = stage->picture->rows(stage, columns);
+    rows[TIMELINE] = is_guessing ? 0 : 2 + large; /* Its length would hint at the answer. */
+    if (context->picture->rows) {
+        rows[PICTURE] = context->picture->rows(context, columns);
         rows[PICTURE_GAP] = large && rows[PICTURE] < MAX_PICTURE_ROWS;
         rows[TIMELINE] = canvas->rows < 30 ? 0 : rows[TIMELINE];
     }
-    if (guessing && !large && !stage->picture->rows && !frame->marks)
+    if (is_guessing && !large && !context->picture->rows && !frame->marks)
         rows[PICTURE] = picture_guess_rows(
-            stage, canvas, (struct rect){.rows = PICTURE_MAX_ROWS, .columns = columns});
+            context, canvas, (struct rect){.rows = PICTURE_MAX_ROWS, .columns = columns});
     rows[TIMELINE_GAP] = 1;
     rows[CARD_BORDER] = rows[CARD_MARGIN] = 2 * large;
-    rows[CARD] = large && !guessing ? ui_max(frame->card_rows, LARGE_CARD_ROWS) : frame->card_rows;
+    rows[CARD] =
+        large && !is_guessing ? ui_max(frame->card_rows, LARGE_CARD_ROWS) : frame->card_rows;
     rows[CARD_GAP] = has_status && !large;
-    rows[STATUS] = has_status ? status_bar_line_rows(canvas, case_count(stage)) : 0;
+    rows[STATUS] = has_status ? status_bar_line_rows(canvas, case_count(context)) : 0;
 }
 
 /* Shrinks the sections in this order until all of them fit: decoration, then the picture's
  * detail, then the caption, which scrolls. The question and its controls shrink last. */
-static void fit_rows(int rows[PART_COUNT], int available, const struct frame_context *stage,
+static void fit_rows(int rows[SECTION_TOTAL], int available, const struct frame_context *context,
                      const struct canvas *canvas, const struct frame *frame)
 {
-    int picture = MIN_PICTURE_ROWS + (stage->sides > 1);
+    int picture = MIN_PICTURE_ROWS + (context->sides > 1);
     /* A code listing would lose lines, not just detail. */
-    int whole = stage->picture->rows ? rows[PICTURE] : 0;
-    int wanted[PART_COUNT];
+    int code_rows = context->picture->rows ? rows[PICTURE] : 0;
+    int wanted[SECTION_TOTAL];
     memcpy(wanted, rows, sizeof wanted);
     bool optional = frame->optional_caption && canvas->phone;
     const struct {
-        enum part_index part;
+        enum section_index section;
         int min;
         bool all_or_nothing;
-    } cuts[] = {{CAPTION, optional && !whole ? 0 : rows[CAPTION], true},
+    } cuts[] = {{CAPTION, optional && !code_rows ? 0 : rows[CAPTION], true},
                 {CARD_GAP, 0, false},
                 {CARD_MARGIN, 1, false},
                 {PICTURE_GAP, 0, false},
-                {PICTURE, whole ? whole : 7, false},
+                {PICTURE, code_rows ? code_rows : 7, false},
                 {CAPTION_GAP, 0, false},
                 {CARD_MARGIN, 0, false},
-                {PICTURE, whole ? whole : picture + 1, false},
+                {PICTURE, code_rows ? code_rows : picture + 1, false},
                 {TIMELINE_GAP, 0, false},
                 {CARD, frame->min_card_rows, true},
-                {TIMELINE, whole ? 0 : rows[TIMELINE], true},
+                {TIMELINE, code_rows ? 0 : rows[TIMELINE], true},
                 {CAPTION, optional ? 0 : rows[CAPTION], true},
                 {PICTURE, picture, false},
-                {STATUS, (int)case_count(stage), true},
+                {STATUS, (int)case_count(context), true},
                 {CAPTION, 2 * CAPTION_ROWS, false},
                 {TIMELINE, 0, true},
                 {CAPTION, CAPTION_ROWS, false},
@@ -159,7 +160,7 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct frame_con
                 {STATUS, 0, true},
                 {CARD, 1, false}};
     for (size_t i = 0; i < (frame->scrolls ? PHONE_CUTS : sizeof cuts / sizeof *cuts); i++) {
-        int excess = total_rows(rows) - available, *part = &rows[cuts[i].part];
+        int excess = total_rows(rows) - available, *part = &rows[cuts[i].section];
         if (excess > 0 && *part > cuts[i].min)
             *part = cuts[i].all_or_nothing ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
     }
@@ -167,36 +168,36 @@ static void fit_rows(int rows[PART_COUNT], int available, const struct frame_con
     if (total_rows(rows) > available)
         return;
     /* Cutting a whole section may have freed more rows than needed. */
-    static const enum part_index refills[] = {CAPTION, TIMELINE_GAP, PICTURE, CAPTION_GAP};
+    static const enum section_index refills[] = {CAPTION, TIMELINE_GAP, PICTURE, CAPTION_GAP};
     for (size_t i = 0; i < sizeof refills / sizeof *refills; i++) {
-        enum part_index part = refills[i], owner = part == CAPTION_GAP ? CAPTION : part;
+        enum section_index part = refills[i], owner = part == CAPTION_GAP ? CAPTION : part;
         if (rows[owner] > 0 || part == TIMELINE_GAP)
             rows[part] = ui_min(wanted[part], rows[part] + available - total_rows(rows));
     }
     rows[CARD_GAP] += available - total_rows(rows);
 }
 
-int frame_hidden_rows(struct frame_context *stage, const struct canvas *canvas,
+int frame_hidden_rows(struct frame_context *context, const struct canvas *canvas,
                       const struct frame *frame)
 {
     struct rect body = page_body(canvas);
-    int rows[PART_COUNT];
-    compute_wanted_rows(rows, stage, canvas, frame, body.columns);
-    fit_rows(rows, body.rows - TAP_ROWS, stage, canvas, frame);
+    int rows[SECTION_TOTAL];
+    compute_wanted_rows(rows, context, canvas, frame, body.columns);
+    fit_rows(rows, body.rows - TAP_ROWS, context, canvas, frame);
     return total_rows(rows) - (body.rows - TAP_ROWS);
 }
 
 /* A caption's page is small, so it moves line by line.  Paging up returns to the start. */
-void frame_scroll(struct model *model, int by)
+void frame_scroll(struct model *model, int delta)
 {
     int page = model->columns < CANVAS_PHONE_COLUMNS ? model->rows - 3 * TAP_ROWS : 1;
-    model->scroll = by > 0 ? step_within(model->scroll, page, model->scroll_most) : 0;
+    model->scroll = delta > 0 ? step_within(model->scroll, page, model->scroll_most) : 0;
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
 /* Breaks a two-row caption between sentences, if both halves then fit into one row each. */
-static const char *balance_caption_lines(struct frame_context *stage, const char *caption,
+static const char *balance_caption_lines(struct frame_context *context, const char *caption,
                                          int columns)
 {
     const char *best = caption;
@@ -206,7 +207,7 @@ static const char *balance_caption_lines(struct frame_context *stage, const char
     for (size_t end = 0, length;
          (length = lesson_sentence_length(caption + end)) > 0 && caption[end + length];
          end += length + 1) {
-        const char *split = frame_context_print(stage, "%.*s\n%s", (int)(end + length), caption,
+        const char *split = frame_context_print(context, "%.*s\n%s", (int)(end + length), caption,
                                                 caption + end + length + 1);
         size_t offset = end + length > half ? end + length - half : half - end - length;
         if (offset < best_offset && ui_paragraph_rows(columns, split) == 2) {
@@ -218,10 +219,10 @@ static const char *balance_caption_lines(struct frame_context *stage, const char
 }
 
 /* A caption that scrolls uses its last row for the "read more" notice. */
-static void draw_caption(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_caption(struct frame_context *context, struct canvas *canvas, struct rect area,
                          const char *caption)
 {
-    enum language language = stage->model->language;
+    enum language language = context->model->language;
     int total = ui_paragraph_rows(area.columns, caption);
     if (total <= area.rows || area.rows < 2) {
         if (area.rows > 0)
@@ -229,7 +230,7 @@ static void draw_caption(struct frame_context *stage, struct canvas *canvas, str
         return;
     }
     area.rows--;
-    int first = ui_min((int)stage->model->scroll, total - area.rows), row = area.row + area.rows;
+    int first = ui_min((int)context->model->scroll, total - area.rows), row = area.row + area.rows;
     bool at_end = first == total - area.rows;
     ui_paragraph(canvas, area, first, STYLE_TEXT, caption);
     canvas_scrolls(canvas, total, area.rows);
@@ -240,25 +241,25 @@ static void draw_caption(struct frame_context *stage, struct canvas *canvas, str
     canvas_spot(canvas, row, area.column, 1, end - area.column, spot_key(at_end ? "PgUp" : "PgDn"));
 }
 
-static void draw_picture(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_picture(struct frame_context *context, struct canvas *canvas, struct rect area,
                          const struct map_marks *marks)
 {
-    struct canvas part;
-    if (!ui_part_begin(&part, canvas, area))
+    struct canvas subcanvas;
+    if (!ui_part_begin(&subcanvas, canvas, area))
         return;
-    if (marks && stage->picture == &picture_map && stage->sides == 1)
-        map_show(stage, &part, ui_whole(&part), &(struct map_options){.marks = marks});
-    else if (flow_of(stage->model)->step == STEP_PREDICT)
-        picture_draw_guess(stage, &part, ui_whole(&part));
+    if (marks && context->picture == &picture_map && context->sides == 1)
+        map_show(context, &subcanvas, ui_whole(&subcanvas), &(struct map_options){.marks = marks});
+    else if (flow_of(context->model)->step == STEP_PREDICT)
+        picture_draw_guess(context, &subcanvas, ui_whole(&subcanvas));
     else
-        picture_draw_stage(stage, &part);
-    canvas->scroll_most = part.scroll_most ? part.scroll_most : canvas->scroll_most;
+        picture_draw_frame(context, &subcanvas);
+    canvas->scroll_most = subcanvas.scroll_most ? subcanvas.scroll_most : canvas->scroll_most;
     /* A picture centers itself, but it starts on the same row in every step. */
     int top = 0;
-    while (top + 1 < part.rows && canvas_is_blank(&part, top, 0))
+    while (top + 1 < subcanvas.rows && canvas_is_blank(&subcanvas, top, 0))
         top++;
-    page_window(canvas, area, &part, top);
-    canvas_release(&part);
+    page_draw_window(canvas, area, &subcanvas, top);
+    canvas_release(&subcanvas);
 }
 
 /* In slow motion, a rate from before the event would contradict the picture for a long time. */
@@ -275,45 +276,45 @@ static bool is_measuring(const struct model *model)
     return false;
 }
 
-static void draw_status_bar(struct frame_context *stage, struct canvas *canvas, struct rect area)
+static void draw_status_bar(struct frame_context *context, struct canvas *canvas, struct rect area)
 {
-    struct status_bar bar = status_bar_of(stage);
+    struct status_bar bar = status_bar_of(context);
     if (area.rows == 0)
         return;
-    bar.case_count = case_count(stage);
-    bar.main_case = flow_side(stage, stage->now.question);
+    bar.case_count = case_count(context);
+    bar.main_case = flow_side(context, context->current.question);
     for (unsigned i = 0; bar.case_count > FRAME_CONTEXT_SIDES && i < bar.case_count; i++) {
-        const struct look *look = &stage->model->twins.looks[i];
-        const char *name = session_variant(stage->model->session, i)->name;
-        bar.cases[i] = (struct status_case){&look->status, &look->tracks.status,
-                                            flow_case(stage->model, name)};
+        const struct look *snapshot = &context->model->twins.looks[i];
+        const char *name = session_variant(context->model->session, i)->name;
+        bar.cases[i] = (struct status_case){&snapshot->status, &snapshot->tracks.status,
+                                            flow_case(context->model, name)};
     }
-    bar.measuring = is_measuring(stage->model);
+    bar.measuring = is_measuring(context->model);
     bar.one_row = true;
     status_bar_draw(canvas, area, &bar);
 }
 
-struct rect frame_draw(struct frame_context *stage, struct canvas *canvas, struct frame *frame)
+struct rect frame_draw(struct frame_context *context, struct canvas *canvas, struct frame *frame)
 {
-    struct rect body = lesson_header(stage->model, canvas), areas[PART_COUNT];
-    int rows[PART_COUNT];
-    compute_wanted_rows(rows, stage, canvas, frame, body.columns);
-    fit_rows(rows, body.rows - TAP_ROWS * canvas->phone, stage, canvas, frame);
-    for (int i = 0, row = body.row; i < PART_COUNT; row += rows[i++])
+    struct rect body = lesson_header(context->model, canvas), areas[SECTION_TOTAL];
+    int rows[SECTION_TOTAL];
+    compute_wanted_rows(rows, context, canvas, frame, body.columns);
+    fit_rows(rows, body.rows - TAP_ROWS * canvas->phone, context, canvas, frame);
+    for (int i = 0, row = body.row; i < SECTION_TOTAL; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
-    draw_caption(stage, canvas, areas[CAPTION],
-                 balance_caption_lines(stage, frame->caption, body.columns));
-    draw_picture(stage, canvas, areas[PICTURE], frame->marks);
-    timeline_draw(stage, canvas, areas[TIMELINE]);
+    draw_caption(context, canvas, areas[CAPTION],
+                 balance_caption_lines(context, frame->caption, body.columns));
+    draw_picture(context, canvas, areas[PICTURE], frame->marks);
+    timeline_draw(context, canvas, areas[TIMELINE]);
     frame->has_timeline = rows[TIMELINE] > 0;
-    draw_status_bar(stage, canvas, areas[STATUS]);
+    draw_status_bar(context, canvas, areas[STATUS]);
     if (!canvas->large)
         return areas[CARD];
     struct rect card = areas[CARD_BORDER];
     card.rows += rows[CARD_MARGIN] + rows[CARD];
     card = ui_frame(canvas, card, CARD_PADDING,
                     &(struct ui_frame){frame->title, frame->tag, NULL,
-                                       frame->passive ? STYLE_LINE : STYLE_YOU});
+                                       frame->is_passive ? STYLE_LINE : STYLE_YOU});
     return (struct rect){card.row + (rows[CARD_MARGIN] + 1) / 2, card.column, rows[CARD],
                          card.columns};
 }

@@ -16,7 +16,7 @@ struct frame {
     bool optional_caption; /* A phone shows it only if rows are left over. */
     bool scrolls; /* A phone scrolls the frame instead of shortening its caption or picture. */
     const char *title, *tag; /* Shown in the card's border, which only a large screen has. */
-    bool passive;            /* No input is expected, so the border and the buttons are grey. */
+    bool is_passive;         /* No input is expected, so the border and the buttons are grey. */
     int card_rows, min_card_rows;  /* The preferred and minimum height of the card's content. */
     const struct map_marks *marks; /* Checkboxes in the default picture. May be NULL. */
     bool has_timeline;             /* This is set by frame_draw. */
@@ -24,18 +24,18 @@ struct frame {
 
 /* Draws everything but the card's content, and returns the area for that. It has at least
  * min_card_rows rows, unless that exceeds frame_max_card_rows(). */
-struct rect frame_draw(struct frame_context *stage, struct canvas *canvas, struct frame *frame);
+struct rect frame_draw(struct frame_context *context, struct canvas *canvas, struct frame *frame);
 /* Returns the number of rows of the frame that do not fit above a phone's buttons. */
-int frame_hidden_rows(struct frame_context *stage, const struct canvas *canvas,
+int frame_hidden_rows(struct frame_context *context, const struct canvas *canvas,
                       const struct frame *frame);
-void frame_scroll(struct model *model, int by); /* PgDn and PgUp. */
+void frame_scroll(struct model *model, int delta); /* PgDn and PgUp. */
 int frame_card_columns(const struct canvas *canvas);
 int frame_max_card_rows(const struct canvas *canvas);
 
 /* These return lesson prose with its {placeholders} filled in. The strings last as long as the
  * frame context. */
-const char *frame_prose(struct frame_context *stage, const char *words);
-const char *frame_facts(struct frame_context *stage); /* The caption of Guess. */
+const char *frame_prose(struct frame_context *context, const char *prose);
+const char *frame_facts(struct frame_context *context); /* The caption of Guess. */
 
 /* --- timeline.c ------------------------------------------------------------------------------- */
 
@@ -52,7 +52,7 @@ const char *timeline_caption(struct frame_context *frame);
 #define TIMELINE_SPANS 64
 /* Finds the periods up to now in which a fault or an overload lasted (STYLE_WARN), and after them
  * those in which users were not served (STYLE_BAD). Returns their number. */
-int timeline_spans(const struct schedule *schedule, const struct look *look,
+int timeline_spans(const struct schedule *schedule, const struct look *snapshot,
                    struct ui_span spans[TIMELINE_SPANS]);
 
 #endif

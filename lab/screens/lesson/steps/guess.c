@@ -27,12 +27,12 @@ static bool asks_number(const struct model *model)
     return is_open(model, QUESTION_NUMBER);
 }
 
-static bool asks_choice(const struct model *model)
+static bool is_choice_question(const struct model *model)
 {
     return is_open(model, QUESTION_CHOICE);
 }
 
-static bool asks_map(const struct model *model)
+static bool is_map_question(const struct model *model)
 {
     return is_open(model, QUESTION_MAP);
 }
@@ -44,16 +44,16 @@ static bool has_next_person(const struct model *model)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-static void draw_field(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_field(struct frame_context *context, struct canvas *canvas, struct rect area,
                        const void *user)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     const struct flow *flow = flow_of(model);
     bool open = flow_open_question(model);
     (void)user;
     ui_field(canvas, area,
              &(struct ui_field){
-                 .text = question_echo(stage, flow->question, &current_guess(model)->field),
+                 .text = question_echo(context, flow->question, &current_guess(model)->field),
                  .placeholder = !open ? tr(model->language, "Skipped", "건너뜀")
                                 : canvas->phone
                                     ? tr(model->language, "Type a number (optional)",
@@ -74,33 +74,33 @@ static int64_t marked_components(const struct model *model)
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct frame_context stage; /* It is too large for the stack. */
+    static struct frame_context context; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     const char *names[LESSON_MARKS];
-    struct map_marks marks = {.names = names, .cursor = (int)flow->mark};
+    struct map_marks marks = {.names = names, .cursor = (int)flow->map_cursor};
     struct card card = {.buttons = {{.key = "Enter", .label = tr(model->language, "Run", "실행")}}};
-    flow_stage(&stage, model);
-    card.frame.caption = frame_facts(&stage);
+    flow_stage(&context, model);
+    card.frame.caption = frame_facts(&context);
     if (flow_question(model))
-        question_card(&stage, canvas, &card);
+        question_card(&context, canvas, &card);
     if (flow_question(model) && flow_question(model)->form == QUESTION_NUMBER) {
         card.control = CONTROL_FIELD;
         card.control_rows = UI_DIGIT_ROWS;
         card.control_columns = canvas->phone ? frame_card_columns(canvas) : FIELD_COLUMNS;
         card.draw_control = draw_field;
     }
-    if (asks_map(model)) {
+    if (is_map_question(model)) {
         marks.count = flow_marks(model, flow->question, names);
         marks.marked = (uint64_t)marked_components(model);
         card.frame.marks = &marks;
     }
     if (flow->people > 1 && flow_open_question(model))
         card.frame.tag =
-            frame_context_print(&stage, tr(model->language, "%s is guessing", "%s 님 차례"),
+            frame_context_print(&context, tr(model->language, "%s is guessing", "%s 님 차례"),
                                 person_name(model, flow->person));
     if (has_next_person(model))
         card.buttons[0].label = tr(model->language, "Next person", "다음 사람");
-    card_draw(&stage, canvas, &card);
+    card_draw(&context, canvas, &card);
 }
 
 /* --- Input ------------------------------------------------------------------------------------ */
@@ -148,7 +148,7 @@ static void toggle_mark(struct model *model, unsigned mark)
     unsigned count = flow_marks(model, flow_of(model)->question, names);
     if (mark >= count)
         return;
-    flow_of(model)->mark = mark;
+    flow_of(model)->map_cursor = mark;
     lesson_marks_add(&TEXT(list), names, count, marked_components(model) ^ INT64_C(1) << mark);
     field_set(open_field(model), list);
 }
@@ -157,7 +157,7 @@ static bool press_digit(struct model *model, const struct key *key)
 {
     if (asks_number(model))
         return false;
-    if (asks_choice(model))
+    if (is_choice_question(model))
         choose(model, key->letter - '1');
     else
         toggle_mark(model, key->letter - '1');
@@ -166,19 +166,20 @@ static bool press_digit(struct model *model, const struct key *key)
 
 static void mark_selected(struct model *model)
 {
-    toggle_mark(model, flow_of(model)->mark);
+    toggle_mark(model, flow_of(model)->map_cursor);
 }
 
-static void click_component(struct model *model, const struct part *part)
+static void click_component(struct model *model, const struct part *component)
 {
     const char *names[LESSON_MARKS];
-    unsigned count = asks_map(model) ? flow_marks(model, flow_of(model)->question, names) : 0;
+    unsigned count =
+        is_map_question(model) ? flow_marks(model, flow_of(model)->question, names) : 0;
     for (unsigned i = 0; i < count; i++)
-        if (strcmp(names[i], part->name) == 0)
+        if (strcmp(names[i], component->name) == 0)
             toggle_mark(model, i);
 }
 
-static void move_selection(struct model *model, int by)
+static void move_selection(struct model *model, int delta)
 {
     struct flow *flow = flow_of(model);
     const char *names[LESSON_MARKS];
@@ -186,19 +187,20 @@ static void move_selection(struct model *model, int by)
     /* A swipe arrives as an arrow key, and must not change the answer. */
     bool scrolls = model->columns < CANVAS_PHONE_COLUMNS && model->scroll_most > 0;
     model->scroll = step_within(model->scroll, 0, model->scroll_most);
-    if (scrolls || (!asks_map(model) && !asks_choice(model)))
-        scroll_step(model, by);
-    else if (asks_map(model))
-        flow->mark = step_within(flow->mark, by, flow_marks(model, flow->question, names) - 1);
+    if (scrolls || (!is_map_question(model) && !is_choice_question(model)))
+        scroll_step(model, delta);
+    else if (is_map_question(model))
+        flow->map_cursor =
+            step_within(flow->map_cursor, delta, flow_marks(model, flow->question, names) - 1);
     else if (question_guess(model, flow->question, flow->person, &choice))
-        choose(model, step_within((uint32_t)choice, by, choice_count(model) - 1));
+        choose(model, step_within((uint32_t)choice, delta, choice_count(model) - 1));
     else
-        choose(model, by > 0 ? 0 : choice_count(model) - 1);
+        choose(model, delta > 0 ? 0 : choice_count(model) - 1);
 }
 
 static bool has_list(const struct model *model)
 {
-    return asks_choice(model) || asks_map(model);
+    return is_choice_question(model) || is_map_question(model);
 }
 
 /* An empty field skips the guess. A person who was just added and typed nothing is removed
@@ -241,19 +243,19 @@ static void next_person(struct model *model)
     flow->person++;
 }
 
-static const char *choice_keys_label(const struct model *model, uint32_t scroll_most)
+static const char *choice_keys_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
-    return asks_map(model) ? tr(model->language, "mark, or mark nothing to skip",
-                                "선택 (비워 두면 예측 없이 진행)")
-                           : NULL;
+    (void)max_scroll;
+    return is_map_question(model) ? tr(model->language, "mark, or mark nothing to skip",
+                                       "선택 (비워 두면 예측 없이 진행)")
+                                  : NULL;
 }
 
 static unsigned row_count(const struct model *model)
 {
     const char *names[LESSON_MARKS];
-    return asks_map(model) ? flow_marks(model, flow_of(model)->question, names)
-                           : choice_count(model);
+    return is_map_question(model) ? flow_marks(model, flow_of(model)->question, names)
+                                  : choice_count(model);
 }
 
 /* A key's label is constant, so each length of the list needs its own table entry. */
@@ -294,7 +296,7 @@ static const struct action guess_keys[] = {
      IN_HELP,
      {"mark the selected component", "선택한 구성 요소 표시"},
      .call = mark_selected,
-     .here = asks_map},
+     .here = is_map_question},
     {"Up",
      IN_HELP,
      {"select", "이동"},
@@ -316,8 +318,10 @@ static const struct action guess_keys[] = {
 
 static const struct action field_keys[] = {{.also = guess_keys}, {.also = global_keys}, {0}};
 
-const struct screen guess_field = {
-    .keys = field_keys, .field = open_field, .type = type_number, .clicks = click_component};
+const struct screen guess_field = {.keys = field_keys,
+                                   .field = open_field,
+                                   .type = type_number,
+                                   .component_clicked = click_component};
 
 /* --- The screens ------------------------------------------------------------------------------ */
 
@@ -352,7 +356,7 @@ const struct screen guess_screen = {.name = "predict",
                                     .step = scroll_step,
                                     .open = open_guess,
                                     .records = lesson_records,
-                                    .compares = always,
+                                    .compares_variants = always,
                                     .listener = &listener,
                                     .lines = step_plain};
 

@@ -20,7 +20,7 @@ static bool is_slow(const struct system_status *sample)
     return sample->values[STATUS_LATENCY] >= (int64_t)SECOND_NS;
 }
 
-static bool falls_short(const struct system_status *sample)
+static bool is_below_offered_load(const struct system_status *sample)
 {
     return 10 * sample->values[STATUS_THROUGHPUT] < 9 * sample->offered;
 }
@@ -36,7 +36,7 @@ static bool is_failing(const struct system_status *sample, bool after_fault)
         return true;
     if (is_saturated(sample) && 4 * sample->values[STATUS_THROUGHPUT] < 3 * sample->offered)
         return true;
-    return (failed && (falls_short(sample) || sample->response != STATUS_RESPONDING)) ||
+    return (failed && (is_below_offered_load(sample) || sample->response != STATUS_RESPONDING)) ||
            (is_slow(sample) && is_saturated(sample));
 }
 
@@ -51,11 +51,11 @@ static bool starts_partition(const struct schedule *schedule, uint64_t time_ns)
 /* A fault is in effect until its scheduled end, or for as long as its consequences last. If it has
  * neither, the component stays down. A partition lasts until it is healed, even if the clients
  * no longer notice it. */
-static int add_faults(const struct schedule *schedule, const struct look *look,
+static int add_faults(const struct schedule *schedule, const struct look *snapshot,
                       struct ui_span *spans)
 {
-    const struct status_history *history = &look->tracks.status;
-    uint64_t until_ns = look->now_ns, start_ns, end_ns;
+    const struct status_history *history = &snapshot->tracks.status;
+    uint64_t until_ns = snapshot->now_ns, start_ns, end_ns;
     int count = 0;
     for (; until_ns > 0 && schedule_outage(schedule, until_ns, &start_ns, &end_ns);
          until_ns = start_ns - 1) {
@@ -103,24 +103,25 @@ static uint64_t period_start(const struct schedule *schedule, const struct syste
 }
 
 /* An outage ends with a successful response, not when the users have given up. */
-int timeline_spans(const struct schedule *schedule, const struct look *look,
+int timeline_spans(const struct schedule *schedule, const struct look *snapshot,
                    struct ui_span spans[TIMELINE_SPANS])
 {
-    const struct status_history *history = &look->tracks.status;
-    uint32_t samples = status_history_until(history, look->now_ns);
-    int count = add_faults(schedule, look, spans);
-    for (uint32_t i = 1; i < samples && count < TIMELINE_SPANS / 2; i++) {
+    const struct status_history *history = &snapshot->tracks.status;
+    uint32_t sample_count = status_history_until(history, snapshot->now_ns);
+    int count = add_faults(schedule, snapshot, spans);
+    for (uint32_t i = 1; i < sample_count && count < TIMELINE_SPANS / 2; i++) {
         const struct system_status *sample = &history->samples[i];
         bool has_begun = schedule->count == 0 || sample->now_ns > schedule->events[0].time_ns;
         if (has_begun && is_saturated(sample) &&
             sample->values[STATUS_LATENCY] >= (int64_t)STATUS_SLOW_NS(STATUS_DEFAULT_GOAL_NS))
-            count = add_period(spans, count,
-                               (struct ui_span){period_start(schedule, sample),
-                                                i + 1 == samples ? look->now_ns : sample->now_ns,
-                                                STYLE_WARN});
+            count = add_period(
+                spans, count,
+                (struct ui_span){period_start(schedule, sample),
+                                 i + 1 == sample_count ? snapshot->now_ns : sample->now_ns,
+                                 STYLE_WARN});
     }
     bool failing = false;
-    for (uint32_t i = 1; i < samples; i++) {
+    for (uint32_t i = 1; i < sample_count; i++) {
         const struct system_status *sample = &history->samples[i];
         uint64_t start_ns = period_start(schedule, sample), fault_ns, repair_ns;
         bool after_fault = schedule_outage(schedule, sample->now_ns, &fault_ns, &repair_ns);
@@ -130,7 +131,7 @@ int timeline_spans(const struct schedule *schedule, const struct look *look,
             continue;
         if (after_fault && sample->now_ns - fault_ns <= DETECTION_NS)
             start_ns = fault_ns;
-        uint64_t end_ns = i + 1 == samples ? look->now_ns : sample->now_ns;
+        uint64_t end_ns = i + 1 == sample_count ? snapshot->now_ns : sample->now_ns;
         count = add_period(spans, count, (struct ui_span){start_ns, end_ns, STYLE_BAD});
     }
     return count;

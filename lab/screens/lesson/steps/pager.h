@@ -7,19 +7,19 @@
 
 /* Places blocks on pages, and draws only the blocks of one page. */
 struct pager {
-    struct frame_context *stage;
+    struct frame_context *context;
     struct canvas *canvas;
     struct rect area;
-    int shown;     /* The page to draw, or -1 to only count the pages. */
-    int page, row; /* The position of the next block. */
+    int shown_page; /* The page to draw, or -1 to only count the pages. */
+    int page, row;  /* The position of the next block. */
 };
 
 struct paragraph_style {
     enum style style;
     /* Drawn before the first line, or before every line if `repeats_prefix` is set. */
     const char *prefix;
-    bool repeats;
-    bool close; /* Omit the blank line before the paragraph. */
+    bool repeats_prefix;
+    bool is_tight; /* Omit the blank line before the paragraph. */
 };
 
 void pager_break(struct pager *pager);
@@ -28,6 +28,6 @@ void pager_break(struct pager *pager);
 bool pager_place(struct pager *pager, int gap, int rows, struct rect *area);
 int pager_text_rows(const struct pager *pager, int indent, const char *text);
 /* A paragraph is split only if it is longer than a page. */
-void pager_text(struct pager *pager, const char *text, struct paragraph_style how);
+void pager_text(struct pager *pager, const char *text, struct paragraph_style format);
 
 #endif

@@ -22,19 +22,19 @@ static bool can_go_forward(const struct model *model)
 }
 
 /* Guess asks one question at a time, but Watch and Why cover all questions of the act. */
-static void add_question_note(struct text *to, const struct model *model, bool long_form)
+static void add_question_note(struct text *out, const struct model *model, bool long_form)
 {
     const struct flow *flow = flow_of(model);
     uint32_t count = flow_question_count(model), last = flow->question;
     while (flow->step > STEP_PREDICT && last + 1 < count && flow_asks(model, last + 1))
         last++;
     if (long_form)
-        text_add(to,
+        text_add(out,
                  tr(model->language, last > flow->question ? "questions " : "question ", "질문 "));
-    text_printf(to, "%u", flow->question + 1);
+    text_printf(out, "%u", flow->question + 1);
     if (last > flow->question)
-        text_printf(to, "-%u", last + 1);
-    text_printf(to, "%s%u", long_form ? tr(model->language, " of ", "/") : "/", count);
+        text_printf(out, "-%u", last + 1);
+    text_printf(out, "%s%u", long_form ? tr(model->language, " of ", "/") : "/", count);
 }
 
 struct rect lesson_header(const struct model *model, struct canvas *canvas)
@@ -59,14 +59,14 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
                                  .tabs = tabs,
                                  .tab_count = count,
                                  .current = current,
-                                 .steps = true};
+                                 .has_steps = true};
     /* Explore is dense, so a small screen names only the current step. */
     if (flow->step < STEP_PREDICT && flow_has_explore_step(model) && !canvas->large) {
         text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
         /* On a phone, a long title needs the whole row. */
-        int room = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
-        header = (struct page_header){.title = header.title,
-                                      .right = ui_width(position) <= room ? position : NULL};
+        int free_columns = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;
+        header = (struct page_header){
+            .title = header.title, .right = ui_width(position) <= free_columns ? position : NULL};
     }
     if (flow->mode == FLOW_REVIEW)
         header =
@@ -88,10 +88,11 @@ void lesson_phone_buttons(struct canvas *canvas, struct rect row, struct ui_butt
     first.columns = second.columns = 0;
     first.padded = second.padded = true;
     second.columns = ui_button_width(canvas, &second) + 2;
-    bool both = second.label && ui_button_width(canvas, &first) + second.columns + 2 <= row.columns;
-    first.columns = row.columns - (both ? second.columns + 1 : 0);
+    bool has_both =
+        second.label && ui_button_width(canvas, &first) + second.columns + 2 <= row.columns;
+    first.columns = row.columns - (has_both ? second.columns + 1 : 0);
     int column = ui_button(canvas, row.row, row.column, &first);
-    if (both)
+    if (has_both)
         ui_button(canvas, row.row, column + 1, &second);
 }
 
@@ -114,25 +115,26 @@ static void go_forward(struct model *model)
 
 static void toggle_presentation(struct model *model)
 {
-    lessons_of(model)->present = !lessons_of(model)->present;
+    lessons_of(model)->is_presenting = !lessons_of(model)->is_presenting;
     model->clear = true;
 }
 
-static const char *presentation_label(const struct model *model, uint32_t scroll_most)
+static const char *presentation_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
-    return lessons_of(model)->present ? tr(model->language, "stop presenting", "발표 모드 끄기")
-                                      : NULL;
+    (void)max_scroll;
+    return lessons_of(model)->is_presenting
+               ? tr(model->language, "stop presenting", "발표 모드 끄기")
+               : NULL;
 }
 
 static enum listing presentation_listing(const struct model *model)
 {
-    return lessons_of(model)->present ? ON_LINE : IN_HELP;
+    return lessons_of(model)->is_presenting ? ON_LINE : IN_HELP;
 }
 
-static const char *escape_label(const struct model *model, uint32_t scroll_most)
+static const char *escape_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return flow_of(model)->group ? tr(model->language, "leave", "나가기") : NULL;
 }
 
@@ -169,15 +171,15 @@ static void show_event_log(struct model *model)
 {
     struct text log = TEXT_CLEARED(model->answer);
     for (uint32_t i = 0; i < model->news_count; i++) {
-        const struct news *news = &model->news[i];
+        const struct news *entry = &model->news[i];
         char event[160];
-        drive_news_add(&TEXT(event), model, news, news->whom);
-        clock_add(&log, news->time_ns, 2);
-        if (news->variant >= 0 && twins_exist(model))
+        drive_news_add(&TEXT(event), model, entry, entry->whom);
+        clock_add(&log, entry->time_ns, 2);
+        if (entry->variant >= 0 && twins_exist(model))
             text_printf(
                 &log, "  %s:",
-                flow_case(model, session_variant(model->session, (uint32_t)news->variant)->name));
-        text_printf(&log, "  %s  %s\n", news->who, event);
+                flow_case(model, session_variant(model->session, (uint32_t)entry->variant)->name));
+        text_printf(&log, "  %s  %s\n", entry->who, event);
     }
     if (!model->news_count)
         text_add(&log,

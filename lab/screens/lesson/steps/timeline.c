@@ -13,7 +13,7 @@
 struct labelled_event {
     struct scheduled_event event;
     const char *label;
-    bool authored; /* An `event` line gives the label. */
+    bool has_custom_label; /* An `event` line gives the label. */
 };
 
 static enum lesson_step annotated_step(const struct model *model)
@@ -22,14 +22,14 @@ static enum lesson_step annotated_step(const struct model *model)
 }
 
 /* An `event` line may also mark a time without a command, such as the end of `for 60s`. */
-static int add_authored_events(const struct model *model,
-                               struct labelled_event events[SCHEDULE_EVENTS], int count)
+static int add_annotated_events(const struct model *model,
+                                struct labelled_event events[SCHEDULE_MAX_EVENTS], int count)
 {
     enum lesson_step step = annotated_step(model);
     const struct annotation *line;
-    for (uint32_t i = 0;
-         count < SCHEDULE_EVENTS && (line = lesson_annotation(flow_text(model), ANNOTATION_EVENT,
-                                                              step, flow_part(model, step), i));
+    for (uint32_t i = 0; count < SCHEDULE_MAX_EVENTS &&
+                         (line = lesson_annotation(flow_text(model), ANNOTATION_EVENT, step,
+                                                   flow_part(model, step), i));
          i++) {
         struct scheduled_event event = {.time_ns = line->time_ns};
         int index = 0;
@@ -46,11 +46,12 @@ static int add_authored_events(const struct model *model,
 
 /* If the compared scenarios have different faults at the same instant, the event is labelled
  * with the current question's fault. */
-static int list_events(struct frame_context *frame, struct labelled_event events[SCHEDULE_EVENTS])
+static int list_events(struct frame_context *frame,
+                       struct labelled_event events[SCHEDULE_MAX_EVENTS])
 {
     const struct model *model = frame->model;
     const struct schedule *schedule = &flow_of(model)->schedule;
-    const struct question *question = frame->now.question;
+    const struct question *question = frame->current.question;
     enum lesson_step step = annotated_step(model);
     bool has_fault = question && question->fault.count && frame->fault_ns &&
                      (step != STEP_VARY || flow_of(model)->fault[0]);
@@ -61,15 +62,15 @@ static int list_events(struct frame_context *frame, struct labelled_event events
         char label[96];
         if (has_fault && (!schedule->count || event.time_ns == frame->fault_ns))
             event = event_of_command(&question->fault, frame->fault_ns);
-        const char *authored =
+        const char *custom_label =
             lesson_event_label(flow_text(model), step, flow_part(model, step), event.time_ns);
         event_label_add(&TEXT(label), &event, model->language);
-        if (!authored || authored[0])
+        if (!custom_label || custom_label[0])
             events[count++] = (struct labelled_event){
-                event, authored ? authored : frame_context_print(frame, "%s", label),
-                authored != NULL};
+                event, custom_label ? custom_label : frame_context_print(frame, "%s", label),
+                custom_label != NULL};
     }
-    return add_authored_events(model, events, count);
+    return add_annotated_events(model, events, count);
 }
 
 static const char *format_time(struct frame_context *frame, uint64_t time_ns)
@@ -81,7 +82,7 @@ static const char *format_time(struct frame_context *frame, uint64_t time_ns)
 
 int timeline_markers(struct frame_context *frame, struct ui_marker markers[UI_MAX_MARKERS])
 {
-    struct labelled_event events[SCHEDULE_EVENTS];
+    struct labelled_event events[SCHEDULE_MAX_EVENTS];
     int count = ui_min(list_events(frame, events), UI_MAX_MARKERS);
     for (int i = 0; i < count; i++) {
         enum event_kind kind = event_kind(&events[i].event);
@@ -136,7 +137,7 @@ void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct re
     const struct model *model = frame->model;
     struct ui_marker markers[UI_MAX_MARKERS];
     struct ui_span spans[TIMELINE_SPANS];
-    const struct look *look = frame->looks[flow_side(frame, frame->now.question)];
+    const struct look *snapshot = frame->looks[flow_side(frame, frame->current.question)];
     struct ui_timeline timeline = {
         .now_ns = model->look.now_ns,
         .end_ns = flow_timeline_end(model),
@@ -145,7 +146,8 @@ void timeline_draw(struct frame_context *frame, struct canvas *canvas, struct re
         .events = markers,
         .event_count = timeline_markers(frame, markers),
         .spans = spans,
-        .span_count = frame->open ? 0 : timeline_spans(&flow_of(model)->schedule, look, spans),
+        .span_count =
+            frame->unanswered ? 0 : timeline_spans(&flow_of(model)->schedule, snapshot, spans),
         .language = model->language};
     ui_timeline(canvas, area, &timeline);
     /* Without a row for the ticks, the speed goes above the clock if no label is there. */
@@ -178,22 +180,22 @@ static const char *past_headline(struct frame_context *frame, const struct label
     enum language language = frame->model->language;
     uint64_t age_ns = frame->model->look.now_ns - latest->event.time_ns;
     char past[200];
-    if (latest->authored)
+    if (latest->has_custom_label)
         text_printf(&TEXT(past), tr(language, "%s:", "%s"), latest->label);
     else
         event_past_add(&TEXT(past), &latest->event, language);
-    const char *what = frame_prose(frame, past), *age = whole_seconds(frame, age_ns);
+    const char *description = frame_prose(frame, past), *age = whole_seconds(frame, age_ns);
     if (age_ns < SECOND_NS)
-        return frame_context_print(frame, tr(language, "%s just now.", "방금 %s."), what);
-    return language == LANGUAGE_KO ? frame_context_print(frame, "%s 전 %s.", age, what)
-                                   : frame_context_print(frame, "%s %s ago.", what, age);
+        return frame_context_print(frame, tr(language, "%s just now.", "방금 %s."), description);
+    return language == LANGUAGE_KO ? frame_context_print(frame, "%s 전 %s.", age, description)
+                                   : frame_context_print(frame, "%s %s ago.", description, age);
 }
 
 /* The headline announces the next event until the question's fault occurs, and then reports the
  * latest event. */
 static const char *default_headline(struct frame_context *frame)
 {
-    struct labelled_event events[SCHEDULE_EVENTS];
+    struct labelled_event events[SCHEDULE_MAX_EVENTS];
     uint64_t now_ns = frame->model->look.now_ns;
     int count = list_events(frame, events), next = 0;
     while (next < count && events[next].event.time_ns <= now_ns)
@@ -211,10 +213,10 @@ static const char *default_headline(struct frame_context *frame)
                : frame_context_print(frame, "%s in %s.", events[next].label, wait);
 }
 
-static const char *live_prose(struct frame_context *frame, const char *words)
+static const char *live_prose(struct frame_context *frame, const char *prose)
 {
     char filled[PROSE_BYTES];
-    prose_format_live(&TEXT(filled), frame->model, words ? words : "");
+    prose_format_live(&TEXT(filled), frame->model, prose ? prose : "");
     return frame_context_print(frame, "%s", filled);
 }
 

@@ -10,8 +10,9 @@ static struct card_line verdict_line(struct frame_context *frame, enum verdict v
                                      const char *text)
 {
     const char *name = flow_verdict_name(verdict, frame->model->language);
-    bool right = verdict == VERDICT_RIGHT;
-    return (struct card_line){text, right ? frame_context_print(frame, "✓ %s", name) : name, right};
+    bool is_correct = verdict == VERDICT_RIGHT;
+    return (struct card_line){text, is_correct ? frame_context_print(frame, "✓ %s", name) : name,
+                              is_correct};
 }
 
 static const char *miss_sentence(struct frame_context *frame, uint32_t index, int64_t number)
@@ -54,8 +55,8 @@ static const char *answer_sentence(struct frame_context *frame, uint32_t index)
 
 /* The sentence does not repeat what a list of choices shows or, in a narrow card, what the large
  * number shows. */
-static const char *own_sentence(struct frame_context *frame, uint32_t index, enum verdict verdict,
-                                const struct card *card)
+static const char *solo_verdict_sentence(struct frame_context *frame, uint32_t index,
+                                         enum verdict verdict, const struct card *card)
 {
     const struct model *model = frame->model;
     enum language language = model->language;
@@ -104,7 +105,7 @@ static void judge_one_person(struct frame_context *frame, uint32_t index, const 
     const struct guess *guess = &flow_of(model)->guesses[index][0];
     enum verdict verdict = flow_judge(model, index, guess->number);
     const char *miss = miss_sentence(frame, index, guess->number);
-    const char *sentence = own_sentence(frame, index, verdict, card);
+    const char *sentence = solo_verdict_sentence(frame, index, verdict, card);
     card_add_line(card,
                   verdict_line(frame, verdict,
                                frame_context_print(frame, "%s" UI_STRONG("%s"), prefix, sentence)));
@@ -112,12 +113,12 @@ static void judge_one_person(struct frame_context *frame, uint32_t index, const 
 }
 
 /* Returns "A", or "A, B and C", for the people in a bit set. */
-static const char *names_of(struct frame_context *frame, unsigned people)
+static const char *names_of(struct frame_context *frame, unsigned person_mask)
 {
     const char *names = "";
-    for (uint32_t person = 0; people >> person; person++) {
-        bool last = people >> person == 1;
-        if (people >> person & 1)
+    for (uint32_t person = 0; person_mask >> person; person++) {
+        bool last = person_mask >> person == 1;
+        if (person_mask >> person & 1)
             names = frame_context_print(frame, "%s%s%s", names,
                                         !names[0] ? ""
                                         : last    ? tr(frame->model->language, " and ", ", ")
@@ -127,27 +128,28 @@ static const char *names_of(struct frame_context *frame, unsigned people)
     return names;
 }
 
-static const char *right_sentence(struct frame_context *frame, uint32_t index, unsigned people)
+static const char *correct_guess_sentence(struct frame_context *frame, uint32_t index,
+                                          unsigned person_mask)
 {
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
     const char *sentence =
-        frame_context_print(frame, UI_STRONG("%s") "%s", names_of(frame, people),
+        frame_context_print(frame, UI_STRONG("%s") "%s", names_of(frame, person_mask),
                             tr(model->language, " got it right.", " 님이 맞혔습니다."));
-    unsigned convinced = 0;
+    unsigned switched_mask = 0;
     for (uint32_t person = 0; flow->second[index] && person < flow->people; person++) {
         const struct guess *first = &flow->first[index][person];
-        if (people >> person & 1 && first->locked &&
+        if (person_mask >> person & 1 && first->locked &&
             flow_judge(model, index, first->number) != VERDICT_RIGHT)
-            convinced |= 1u << person;
+            switched_mask |= 1u << person;
     }
-    if (!convinced)
+    if (!switched_mask)
         return sentence;
     return frame_context_print(frame,
                                tr(model->language,
                                   "%s %s switched to this answer after the discussion.",
                                   "%s %s 님은 토론 뒤에 예측을 바꿨습니다."),
-                               sentence, names_of(frame, convinced));
+                               sentence, names_of(frame, switched_mask));
 }
 
 /* People with the same verdict and the same misconception share a line. The correct guesses come
@@ -158,30 +160,32 @@ static void judge_group(struct frame_context *frame, uint32_t index, const char 
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
     const struct guess *guesses = flow->guesses[index];
-    unsigned left = 0, right = 0;
+    unsigned remaining_mask = 0, correct_mask = 0;
     for (uint32_t person = 0; person < flow->people; person++) {
         bool is_right = flow_judge(model, index, guesses[person].number) == VERDICT_RIGHT;
-        *(is_right ? &right : &left) |= (unsigned)guesses[person].locked << person;
+        *(is_right ? &correct_mask : &remaining_mask) |= (unsigned)guesses[person].locked << person;
     }
-    if (right)
+    if (correct_mask)
         card_add_line(card, verdict_line(frame, VERDICT_RIGHT,
-                                         frame_context_print(frame, "%s%s", prefix,
-                                                             right_sentence(frame, index, right))));
-    if (prefix[0] || !right)
+                                         frame_context_print(
+                                             frame, "%s%s", prefix,
+                                             correct_guess_sentence(frame, index, correct_mask))));
+    if (prefix[0] || !correct_mask)
         card_add_text(card, frame_context_print(frame, "%s" UI_STRONG("%s"), prefix,
                                                 answer_sentence(frame, index)));
-    while (left) {
-        int64_t number = guesses[__builtin_ctz(left)].number;
+    while (remaining_mask) {
+        int64_t number = guesses[__builtin_ctz(remaining_mask)].number;
         enum verdict verdict = flow_judge(model, index, number);
         const char *miss = miss_sentence(frame, index, number);
-        unsigned same = 0;
+        unsigned same_mask = 0;
         for (uint32_t person = 0; person < flow->people; person++)
             if (flow_judge(model, index, guesses[person].number) == verdict &&
                 flow_miss(model, index, guesses[person].number) == flow_miss(model, index, number))
-                same |= left & 1u << person;
-        left &= ~same;
-        const char *text = frame_context_print(frame, UI_STRONG("%s") "%s%s", names_of(frame, same),
-                                               miss ? ": " : "", miss ? miss : "");
+                same_mask |= remaining_mask & 1u << person;
+        remaining_mask &= ~same_mask;
+        const char *text =
+            frame_context_print(frame, UI_STRONG("%s") "%s%s", names_of(frame, same_mask),
+                                miss ? ": " : "", miss ? miss : "");
         card_add_line(card, verdict_line(frame, verdict, text));
     }
 }
@@ -191,9 +195,9 @@ static void judge_group(struct frame_context *frame, uint32_t index, const char 
 static const char *question_prefix(struct frame_context *frame, uint32_t index)
 {
     for (unsigned side = 0; frame->sides > 1 && side < frame->sides; side++)
-        if (frame->asks[side].question == flow_question_at(frame->model, index) &&
+        if (frame->questions[side].question == flow_question_at(frame->model, index) &&
             frame->model->columns >= CANVAS_PHONE_COLUMNS)
-            return frame_context_print(frame, UI_MUTED("%s:") " ", frame->cases[side]);
+            return frame_context_print(frame, UI_MUTED("%s:") " ", frame->case_names[side]);
     return frame_context_print(frame, UI_MUTED("%s%u") "  ",
                                tr(frame->model->language, "Q", "질문 "), index + 1);
 }
@@ -219,26 +223,26 @@ uint32_t verdict_count(const struct model *model)
     return count;
 }
 
-void verdict_other_guesses(struct frame_context *frame, uint32_t shown, struct card *card)
+void verdict_other_guesses(struct frame_context *frame, uint32_t shown_index, struct card *card)
 {
     const struct model *model = frame->model;
     for (uint32_t i = 0; flow_of(model)->people == 1 && i < flow_question_count(model); i++) {
         const struct guess *guess = &flow_of(model)->guesses[i][0];
         const char *quote = flow_question_at(model, i)->form == QUESTION_NUMBER ? "" : "\"";
-        if (i != shown && flow_asks(model, i) && guess->locked)
-            card_add_text(card,
-                          frame_context_print(
-                              frame,
-                              tr(model->language,
-                                 UI_MUTED("Your guess for question %u%s:") " " UI_YOU("%s%s%s"),
-                                 UI_MUTED("질문 %u%s의 내 예측:") " " UI_YOU("%s%s%s")),
-                              i + 1,
-                              frame->sides > 1
-                                  ? frame_context_print(
-                                        frame, tr(model->language, " (%s)", "(%s)"),
-                                        frame->cases[flow_side(frame, flow_question_at(model, i))])
-                                  : "",
-                              quote, value_with_unit(frame, i, guess->number), quote));
+        if (i != shown_index && flow_asks(model, i) && guess->locked)
+            card_add_text(
+                card, frame_context_print(
+                          frame,
+                          tr(model->language,
+                             UI_MUTED("Your guess for question %u%s:") " " UI_YOU("%s%s%s"),
+                             UI_MUTED("질문 %u%s의 내 예측:") " " UI_YOU("%s%s%s")),
+                          i + 1,
+                          frame->sides > 1
+                              ? frame_context_print(
+                                    frame, tr(model->language, " (%s)", "(%s)"),
+                                    frame->case_names[flow_side(frame, flow_question_at(model, i))])
+                              : "",
+                          quote, value_with_unit(frame, i, guess->number), quote));
     }
 }
 
@@ -246,11 +250,11 @@ void verdict_lines(struct frame_context *frame, int columns, struct card *card)
 {
     const struct model *model = frame->model;
     const struct flow *flow = flow_of(model);
-    uint32_t asked = verdict_count(model);
+    uint32_t question_count = verdict_count(model);
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        const char *prefix = asked > 1 ? question_prefix(frame, i) : "";
+        const char *prefix = question_count > 1 ? question_prefix(frame, i) : "";
         if (card->line_count > 0 && flow->people == 1 && model->columns >= CANVAS_PHONE_COLUMNS)
             card_add_text(card, " "); /* A blank row separates two verdicts. */
         if (!flow->counted_known[i]) {

@@ -12,6 +12,6 @@ const char *verdict_tolerance(struct frame_context *frame, uint32_t index);
 /* Returns the number of questions that the current run answers. */
 uint32_t verdict_count(const struct model *model);
 /* While questions share a run, adds the guesses for those other than `shown_index`. */
-void verdict_other_guesses(struct frame_context *frame, uint32_t shown, struct card *card);
+void verdict_other_guesses(struct frame_context *frame, uint32_t shown_index, struct card *card);
 
 #endif

@@ -18,14 +18,14 @@
 struct counter {
     const char *digits;
     enum style style;
-    const char *case_name, *label, *note;
+    const char *scenario_name, *label, *note;
     bool enlarged, as_text; /* The number takes the largest form that leaves room for its label. */
 };
 
 /* --- The counter ------------------------------------------------------------------------------ */
 
 /* Of two questions in one act, the one that asks for a number gets the counter. */
-static uint32_t counted_question(const struct model *model)
+static uint32_t counter_question(const struct model *model)
 {
     for (uint32_t i = 0; i < flow_question_count(model); i++)
         if (flow_asks(model, i) && flow_question_at(model, i)->form == QUESTION_NUMBER)
@@ -41,23 +41,25 @@ static const char *unit_label(const struct model *model, uint32_t index, int64_t
     return word_counted(model->language, unit, number);
 }
 
-static const char *result_note(struct frame_context *stage, uint32_t index, const struct tally *now,
-                               int64_t answer)
+static const char *result_note(struct frame_context *context, uint32_t index,
+                               const struct running_count *current, int64_t answer)
 {
-    const struct model *model = stage->model;
-    const struct whole *whole = &ended_of(model)->wholes[index];
-    const char *note = question_final_note(model, index, now);
+    const struct model *model = context->model;
+    const struct whole *total = &ended_of(model)->wholes[index];
+    const char *note = question_final_note(model, index, current);
     if (note)
         return note;
-    return whole->what != WHOLE_NONE && answer > 0 && answer == whole->number
+    return total->kind != WHOLE_NONE && answer > 0 && answer == total->number
                ? tr(model->language, "all of them", "전부")
                : NULL;
 }
 
 /* A question whose choices are the scenarios is not about one of them. */
-static const char *counted_case(const struct frame_context *stage, const struct question *question)
+static const char *counter_scenario(const struct frame_context *context,
+                                    const struct question *question)
 {
-    const char *name = stage->sides > 1 ? stage->cases[flow_side(stage, question)] : NULL;
+    const char *name =
+        context->sides > 1 ? context->case_names[flow_side(context, question)] : NULL;
     for (unsigned i = 0; name && i < LESSON_CHOICES && question->choices[i]; i++)
         if (strcmp(question->choices[i], name) == 0)
             return NULL;
@@ -65,40 +67,43 @@ static const char *counted_case(const struct frame_context *stage, const struct 
 }
 
 /* Returns false if the question has nothing to count. */
-static bool fill_watch_counter(struct frame_context *stage, uint32_t index, struct counter *counter,
-                               struct card *card)
+static bool fill_watch_counter(struct frame_context *context, uint32_t index,
+                               struct counter *counter, struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     const struct question *question = flow_question_at(model, index);
-    struct tally now = flow_tally(stage, index);
+    struct running_count current = flow_tally(context, index);
     bool is_number = question->form == QUESTION_NUMBER;
     int64_t final = 0;
     bool is_final = flow_at_result(model) && flow_tally_final(model, index, &final);
-    bool known = is_final || now.known;
-    int64_t number = is_final ? final : now.number;
-    if (!is_number && !question->counter[0] && !(now.known && (now.words[0] || question->label)))
+    bool known = is_final || current.known;
+    int64_t number = is_final ? final : current.number;
+    if (!is_number && !question->counter[0] &&
+        !(current.known && (current.label[0] || question->label)))
         return false;
-    const char *words = now.known && !(is_final && now.provisional) ? now.words : "";
-    *counter = (struct counter){.digits = known ? frame_context_count(stage, number) : "",
-                                .style = is_final && (now.provisional || !now.known)
-                                             ? flow_tally_style(stage, index, number)
-                                             : now.style,
-                                .case_name = counted_case(stage, question),
-                                .label = question->label && (is_final || !now.provisional)
+    const char *tally_label =
+        current.known && !(is_final && current.provisional) ? current.label : "";
+    *counter = (struct counter){.digits = known ? frame_context_count(context, number) : "",
+                                .style = is_final && (current.provisional || !current.known)
+                                             ? flow_tally_style(context, index, number)
+                                             : current.style,
+                                .scenario_name = counter_scenario(context, question),
+                                .label = question->label && (is_final || !current.provisional)
                                              ? question->label
-                                         : words[0] ? words
-                                                    : unit_label(model, index, number)};
+                                         : tally_label[0] ? tally_label
+                                                          : unit_label(model, index, number)};
     if (is_final)
-        counter->note = result_note(stage, index, &now, final);
-    else if ((is_number || question->counter[0]) && !now.provisional && flow_counts_total(question))
+        counter->note = result_note(context, index, &current, final);
+    else if ((is_number || question->counter[0]) && !current.provisional &&
+             flow_counts_total(question))
         counter->note = tr(model->language, "so far", "현재까지");
     if (!known) {
-        counter->label =
-            now.words[0] ? now.words : tr(model->language, "not measured yet", "아직 측정 전");
+        counter->label = current.label[0] ? current.label
+                                          : tr(model->language, "not measured yet", "아직 측정 전");
         counter->style = STYLE_MUTED;
         counter->note = NULL;
     }
-    question_bar(stage, index, card);
+    question_bar(context, index, card);
     card->bar.value = known ? number : UI_NO_VALUE;
     card->bar.style = counter->style;
     return true;
@@ -113,27 +118,27 @@ static int digits_width(const struct canvas *canvas, const struct counter *count
 
 /* The label has priority, because it contains the unit. The note and the scenario name use the
  * remaining rows. */
-static void draw_counter(struct frame_context *stage, struct canvas *canvas, struct rect area,
+static void draw_counter(struct frame_context *context, struct canvas *canvas, struct rect area,
                          const void *user)
 {
     const struct counter *counter = user;
     int indent = digits_width(canvas, counter), columns = area.columns - indent;
     int column = area.column + indent, rows = ui_paragraph_rows(columns, counter->label);
     int left = area.column + 2 * canvas->large;
-    (void)stage;
+    (void)context;
     if (counter->as_text)
         ui_text(canvas, area.row + 1, left, 0, counter->style | STYLE_BOLD, counter->digits);
     else
         canvas_digits(canvas, area.row, left, counter->style, counter->digits, counter->enlarged);
     const char *note = rows < area.rows ? UI_FIT(columns, counter->note) : "";
-    int below = (note[0] != 0) + (counter->case_name != NULL);
+    int below = (note[0] != 0) + (counter->scenario_name != NULL);
     int row = area.row + ui_max(0, area.rows - rows - ui_max(below, rows == 1));
     ui_paragraph(canvas, (struct rect){row, column, ui_min(rows, area.rows), columns}, 0,
                  counter->style | STYLE_BOLD, counter->label);
     ui_text(canvas, row + rows, column, 0, STYLE_MUTED, note);
     row += rows + (note[0] != 0);
-    if (row < area.row + area.rows && counter->case_name)
-        ui_text_ellipsis(canvas, row, column, column + columns, STYLE_TEXT, counter->case_name);
+    if (row < area.row + area.rows && counter->scenario_name)
+        ui_text_ellipsis(canvas, row, column, column + columns, STYLE_TEXT, counter->scenario_name);
 }
 
 static void add_counter(const struct model *model, const struct canvas *canvas,
@@ -141,13 +146,14 @@ static void add_counter(const struct model *model, const struct canvas *canvas,
 {
     int text = ui_max(ui_width(counter->label), ui_width(counter->note));
     int columns = frame_card_columns(canvas);
-    int room = columns - ui_min(ui_width(counter->label), MIN_LABEL_COLUMNS);
-    counter->enlarged = lessons_of(model)->present && !canvas->phone;
-    counter->enlarged = counter->enlarged && digits_width(canvas, counter) <= room;
-    counter->as_text = digits_width(canvas, counter) > room || digits_width(canvas, counter) == 0;
+    int max_digits_width = columns - ui_min(ui_width(counter->label), MIN_LABEL_COLUMNS);
+    counter->enlarged = lessons_of(model)->is_presenting && !canvas->phone;
+    counter->enlarged = counter->enlarged && digits_width(canvas, counter) <= max_digits_width;
+    counter->as_text =
+        digits_width(canvas, counter) > max_digits_width || digits_width(canvas, counter) == 0;
     int digits = digits_width(canvas, counter);
     int limit = canvas->phone || counter->enlarged ? columns : columns / 2 + 6;
-    text = ui_max(text, ui_width(counter->case_name));
+    text = ui_max(text, ui_width(counter->scenario_name));
     card->control = CONTROL_NUMBER;
     card->control_rows = counter->enlarged ? CANVAS_ENLARGED_ROWS : CANVAS_DIGIT_ROWS;
     card->control_columns = ui_min(digits + text, ui_max(limit, digits + LABEL_COLUMNS));
@@ -158,20 +164,20 @@ static void add_counter(const struct model *model, const struct canvas *canvas,
 /* --- The card --------------------------------------------------------------------------------- */
 
 /* A review explains its answer in the paragraphs after its question. */
-static const char *review_caption(struct frame_context *stage)
+static const char *review_caption(struct frame_context *context)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     const struct block *block = flow_block(model, STEP_REVIEW, BLOCK_QUESTION, NULL);
     const char *caption = "";
     while ((block = flow_block(model, STEP_REVIEW, BLOCK_PARAGRAPH, block)) != NULL)
-        caption = frame_context_print(stage, "%s%s%s", caption, caption[0] ? " " : "",
-                                      frame_prose(stage, block->words));
+        caption = frame_context_print(context, "%s%s%s", caption, caption[0] ? " " : "",
+                                      frame_prose(context, block->words));
     return caption;
 }
 
-static const char *next_review(struct frame_context *stage)
+static const char *next_review(struct frame_context *context)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     uint32_t days = flow_of(model)->review.days;
     if (!progress_takes(model->progress))
         return NULL;
@@ -179,62 +185,62 @@ static const char *next_review(struct frame_context *stage)
         return tr(model->language, "This was the last review of this lesson.",
                   "이 강의의 마지막 복습이었습니다.");
     return frame_context_print(
-        stage,
+        context,
         tr(model->language,
            days == 1 ? "The next review is in %u day." : "The next review is in %u days.",
            "다음 복습은 %u일 뒤입니다."),
         days);
 }
 
-static void fill_result_card(struct frame_context *stage, const struct canvas *canvas,
+static void fill_result_card(struct frame_context *context, const struct canvas *canvas,
                              struct card *card)
 {
-    enum language language = stage->model->language;
+    enum language language = context->model->language;
     card->frame.title = tr(language, "Result", "결과");
     card->buttons[0] = (struct ui_button){.key = "Enter",
-                                          .label = flow_skips_why(stage->model)
+                                          .label = flow_skips_why(context->model)
                                                        ? tr(language, "See the answer", "결론 보기")
                                                        : tr(language, "See why", "해설 보기")};
     card->buttons[1] = (struct ui_button){
         .key = "v",
         .label = canvas->phone ? tr(language, "Replay", "다시 보기")
                                : tr(language, "Replay slowly", "느리게 다시 보기")};
-    const char *tolerance = verdict_tolerance(stage, counted_question(stage->model));
-    verdict_lines(stage, frame_card_columns(canvas), card);
+    const char *tolerance = verdict_tolerance(context, counter_question(context->model));
+    verdict_lines(context, frame_card_columns(canvas), card);
     if (!canvas->phone)
         card->frame.tag = tolerance;
     else if (tolerance) /* No row of a phone has room for it beside other text. */
-        card_add_text(card, frame_context_print(stage, UI_MUTED("%s"), tolerance));
-    if (flow_of(stage->model)->mode != FLOW_REVIEW)
+        card_add_text(card, frame_context_print(context, UI_MUTED("%s"), tolerance));
+    if (flow_of(context->model)->mode != FLOW_REVIEW)
         return;
-    card->frame.caption = review_caption(stage);
+    card->frame.caption = review_caption(context);
     card->frame.optional_caption = false;
-    card_add_text(card, next_review(stage));
+    card_add_text(card, next_review(context));
     card->buttons[0].label = tr(language, "Done", "완료");
     card->buttons[1] =
         (struct ui_button){.key = "o", .label = tr(language, "Open the lesson", "강의 열기")};
 }
 
 /* Returns as many sentences of the facts as fit in one row. */
-static const char *leading_facts(struct frame_context *stage, int columns)
+static const char *leading_facts(struct frame_context *context, int columns)
 {
-    const char *facts = frame_facts(stage), *fitting = NULL;
+    const char *facts = frame_facts(context), *fitting = NULL;
     for (const char *end = facts; *(end += lesson_sentence_length(end)); end++) {
-        const char *longer = frame_context_print(stage, "%.*s", (int)(end - facts), facts);
-        if (ui_width(longer) > columns)
+        const char *candidate = frame_context_print(context, "%.*s", (int)(end - facts), facts);
+        if (ui_width(candidate) > columns)
             break;
-        fitting = longer;
+        fitting = candidate;
     }
     return fitting;
 }
 
-static void fill_running_card(struct frame_context *stage, const struct canvas *canvas,
+static void fill_running_card(struct frame_context *context, const struct canvas *canvas,
                               uint32_t index, struct card *card)
 {
-    const struct model *model = stage->model;
+    const struct model *model = context->model;
     enum language language = model->language;
     bool moving = drive_moving(&model->drive);
-    card->frame.passive = true;
+    card->frame.is_passive = true;
     card->frame.title =
         moving ? tr(language, "Running", "실행 중") : tr(language, "Paused", "일시 정지");
     card->buttons[0] = (struct ui_button){
@@ -245,54 +251,54 @@ static void fill_running_card(struct frame_context *stage, const struct canvas *
     if (!flow_question_count(model))
         return;
     const struct guess *guess = &flow_of(model)->guesses[index][0];
-    verdict_other_guesses(stage, index, card); /* The question stays next to its own number. */
+    verdict_other_guesses(context, index, card); /* The question stays next to its own number. */
     const char *prefix =
         card->line_count
             ? frame_context_print(
-                  stage, tr(language, UI_MUTED("Question %u:") " ", UI_MUTED("질문 %u:") " "),
+                  context, tr(language, UI_MUTED("Question %u:") " ", UI_MUTED("질문 %u:") " "),
                   index + 1)
             : "";
     /* Code does not show the load, and a large card has a spare row above its counter. */
     if (canvas->large && card->control == CONTROL_NUMBER && !card->line_count &&
-        strcmp(stage->picture->name, "code") == 0)
-        card_add_text(card, leading_facts(stage, frame_card_columns(canvas)));
-    card_add_text(card,
-                  frame_context_print(
-                      stage, "%s%s", prefix,
-                      question_text(stage, index, frame_card_columns(canvas) - ui_width(prefix))));
+        strcmp(context->picture->name, "code") == 0)
+        card_add_text(card, leading_facts(context, frame_card_columns(canvas)));
+    card_add_text(
+        card, frame_context_print(
+                  context, "%s%s", prefix,
+                  question_text(context, index, frame_card_columns(canvas) - ui_width(prefix))));
     if (card->control == CONTROL_NUMBER && !card->bar.max && flow_of(model)->people == 1 &&
         guess->locked)
-        card_add_text(card, frame_context_print(stage, UI_YOU("%s") " %s",
+        card_add_text(card, frame_context_print(context, UI_YOU("%s") " %s",
                                                 tr(language, "Your guess:", "내 예측:"),
-                                                question_value(stage, index, guess->number)));
+                                                question_value(context, index, guess->number)));
 }
 
 /* Two verdicts already state their answers, so a small screen omits the counter. */
 static bool verdicts_fill_card(const struct model *model, const struct canvas *canvas)
 {
     return flow_of(model)->ended && verdict_count(model) > 1 && canvas->rows < 30 &&
-           !canvas->phone && !lessons_of(model)->present;
+           !canvas->phone && !lessons_of(model)->is_presenting;
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
 {
-    static struct frame_context stage; /* It is too large for the stack. */
+    static struct frame_context context; /* It is too large for the stack. */
     const struct flow *flow = flow_of(model);
     struct card card = {.frame.optional_caption = flow->ended};
     struct counter counter;
-    uint32_t index = counted_question(model);
-    flow_stage(&stage, model);
-    card.frame.caption = timeline_caption(&stage);
-    bool asks = flow_question_count(model) > 0 && !verdicts_fill_card(model, canvas);
-    if (asks && fill_watch_counter(&stage, index, &counter, &card))
+    uint32_t index = counter_question(model);
+    flow_stage(&context, model);
+    card.frame.caption = timeline_caption(&context);
+    bool shows_question = flow_question_count(model) > 0 && !verdicts_fill_card(model, canvas);
+    if (shows_question && fill_watch_counter(&context, index, &counter, &card))
         add_counter(model, canvas, &counter, &card);
-    else if (asks)
-        question_list(&stage, canvas, index, &card);
+    else if (shows_question)
+        question_list(&context, canvas, index, &card);
     if (flow->ended)
-        fill_result_card(&stage, canvas, &card);
+        fill_result_card(&context, canvas, &card);
     else
-        fill_running_card(&stage, canvas, index, &card);
-    card_draw(&stage, canvas, &card);
+        fill_running_card(&context, canvas, index, &card);
+    card_draw(&context, canvas, &card);
 }
 
 /* --- Keys ------------------------------------------------------------------------------------- */
@@ -347,20 +353,21 @@ static void seek_next_event(struct model *model)
 
 /* Steps through the table of speeds starting from the lesson's current pace, not from the
  * previously selected speed. */
-static void change_speed(struct model *model, int by)
+static void change_speed(struct model *model, int delta)
 {
     struct drive *drive = &model->drive;
     uint64_t speed = drive_speed(drive);
     slow_end_fault(drive);
-    for (int previous = -1; previous != drive->speed &&
-                            (by > 0 ? drive_speed(drive) > speed : drive_speed(drive) < speed);) {
+    for (int previous = -1; previous != drive->speed && (delta > 0 ? drive_speed(drive) > speed
+                                                                   : drive_speed(drive) < speed);) {
         previous = drive->speed;
-        drive_faster(model, -by);
+        drive_faster(model, -delta);
     }
-    for (int previous = -1; previous != drive->speed &&
-                            (by > 0 ? drive_speed(drive) <= speed : drive_speed(drive) >= speed);) {
+    for (int previous = -1;
+         previous != drive->speed &&
+         (delta > 0 ? drive_speed(drive) <= speed : drive_speed(drive) >= speed);) {
         previous = drive->speed;
-        drive_faster(model, by);
+        drive_faster(model, delta);
     }
 }
 
@@ -447,5 +454,5 @@ const struct screen watch_screen = {.name = "watch",
                                     .seek = flow_seek,
                                     .open = open_embedded,
                                     .records = lesson_records,
-                                    .compares = always,
+                                    .compares_variants = always,
                                     .lines = step_plain};

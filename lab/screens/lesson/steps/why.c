@@ -22,16 +22,16 @@ struct why_buttons {
 };
 
 static struct why_buttons buttons_of(struct frame_context *frame, const struct canvas *canvas,
-                                     int page, int pages)
+                                     int page, int page_count)
 {
     const enum language language = frame->model->language;
     const struct collision_view *view = &ended_of(frame->model)->collisions;
-    const bool padded = canvas->large || canvas->phone, is_last = page + 1 == pages;
+    const bool padded = canvas->large || canvas->phone, is_last = page + 1 == page_count;
     struct why_buttons buttons = {
         {"Enter", lesson_next_label(frame->model), .primary = true, .padded = padded},
         {is_last ? "↑" : "↓", .padded = padded},
         {"→", .padded = padded}};
-    if (pages > 1)
+    if (page_count > 1)
         buttons.more.label = is_last         ? tr(language, "Back up", "위로")
                              : page > 0      ? tr(language, "More", "더 보기")
                              : canvas->phone ? tr(language, "More detail", "자세히 보기")
@@ -65,23 +65,23 @@ static int phone_button_columns(const struct ui_button *button)
 
 /* With `stacked`, a phone's second button gets a row of its own above the main one. */
 static void draw_buttons(struct frame_context *frame, struct canvas *canvas, struct rect row,
-                         int page, int pages, bool stacked)
+                         int page, int page_count, bool stacked)
 {
-    struct why_buttons buttons = buttons_of(frame, canvas, page, pages);
-    const char *more_key = page + 1 < pages ? "Down" : "Home";
+    struct why_buttons buttons = buttons_of(frame, canvas, page, page_count);
+    const char *more_key = page + 1 < page_count ? "Down" : "Home";
     if (canvas->phone) {
         buttons.example.columns = phone_button_columns(&buttons.example);
         buttons.more.columns = stacked ? row.columns : phone_button_columns(&buttons.more);
         buttons.next.columns = row.columns - buttons.example.columns -
                                (buttons.example.label != NULL) -
-                               (stacked || pages == 1 ? 0 : buttons.more.columns + 1);
+                               (stacked || page_count == 1 ? 0 : buttons.more.columns + 1);
     }
     int column = ui_button(canvas, row.row, row.column, &buttons.next) + (canvas->phone ? 1 : 2);
     column = arrow_button(canvas, row.row, column, &buttons.example, "->");
     column = arrow_button(canvas, row.row - (stacked ? TAP_ROWS : 0), stacked ? row.column : column,
-                          &buttons.more, canvas->phone || page + 1 < pages ? more_key : "Up");
-    if (!canvas->phone && page > 0 && pages > 2)
-        ui_printf(canvas, row.row, column, 0, STYLE_MUTED, "%d/%d", page, pages - 1);
+                          &buttons.more, canvas->phone || page + 1 < page_count ? more_key : "Up");
+    if (!canvas->phone && page > 0 && page_count > 2)
+        ui_printf(canvas, row.row, column, 0, STYLE_MUTED, "%d/%d", page, page_count - 1);
 }
 
 /* --- The screen ------------------------------------------------------------------------------- */
@@ -104,19 +104,20 @@ static void why_draw(const struct model *model, struct canvas *canvas)
     if (area.rows < MIN_PAGE_ROWS)
         return;
     why_page_plan(&page, &frame, model, canvas, area);
-    struct pager pager = {&frame, canvas, area, .shown = -1};
-    const int pages = 1 + why_detail_lay_out(pager, &page);
-    const int shown = ui_min((int)model->scroll, pages - 1);
+    struct pager pager = {&frame, canvas, area, .shown_page = -1};
+    const int page_count = 1 + why_detail_lay_out(pager, &page);
+    const int shown_page = ui_min((int)model->scroll, page_count - 1);
     const int end = area.row + area.rows;
-    const int used_end = shown == 0 ? why_page_draw(&page, canvas, area) : end;
-    pager.shown = shown - 1;
-    if (shown > 0)
+    const int used_end = shown_page == 0 ? why_page_draw(&page, canvas, area) : end;
+    pager.shown_page = shown_page - 1;
+    if (shown_page > 0)
         why_detail_lay_out(pager, &page);
-    canvas_scrolls(canvas, pages, 1);
+    canvas_scrolls(canvas, page_count, 1);
     /* The buttons follow the text, but a phone has its main button in the same place in all steps.
      */
     area.row = (canvas->phone ? end : used_end) + 1 + canvas->large;
-    draw_buttons(&frame, canvas, area, shown, pages, canvas->phone && end - used_end >= TAP_ROWS);
+    draw_buttons(&frame, canvas, area, shown_page, page_count,
+                 canvas->phone && end - used_end >= TAP_ROWS);
 }
 
 static void why_open(struct model *model, uint64_t unused)
@@ -125,28 +126,28 @@ static void why_open(struct model *model, uint64_t unused)
     model->scroll = 0;
 }
 
-static void turn_page(struct model *model, int by)
+static void turn_page(struct model *model, int delta)
 {
-    bool to_top = by < -10 && model->columns < CANVAS_PHONE_COLUMNS; /* The phone's Up button. */
-    scroll_step(model, to_top ? by : by < 0 ? -1 : 1);
+    bool to_top = delta < -10 && model->columns < CANVAS_PHONE_COLUMNS; /* The phone's Up button. */
+    scroll_step(model, to_top ? delta : delta < 0 ? -1 : 1);
 }
 
-static void step_collision(struct model *model, int by)
+static void step_collision(struct model *model, int delta)
 {
     if (model->scroll > 0)
-        collision_view_step(&ended_of(model)->collisions, by);
+        collision_view_step(&ended_of(model)->collisions, delta);
     model->scroll = COLLISION_PAGE;
 }
 
-static bool turns_pages(int by)
+static bool turns_pages(int delta)
 {
-    (void)by;
+    (void)delta;
     return true;
 }
 
-static const char *next_step_key_label(const struct model *model, uint32_t scroll_most)
+static const char *next_step_key_label(const struct model *model, uint32_t max_scroll)
 {
-    (void)scroll_most;
+    (void)max_scroll;
     return lesson_next_label(model);
 }
 
@@ -183,7 +184,7 @@ static const struct action keys[] = {
      {"edit values", "값 수정"},
      .call = values_show,
      .listed = listed_in_detail,
-     .here = values_offered},
+     .here = values_are_available},
     {.also = explore_keys, .line = IN_HELP},
     {.also = lesson_keys},
     {0}};
@@ -194,7 +195,7 @@ const struct screen explain_screen = {.name = "explain",
                                       .draw = why_draw,
                                       .keys = keys,
                                       .step = turn_page,
-                                      .scrolls = turns_pages,
+                                      .is_scroll_step = turns_pages,
                                       .open = why_open,
                                       .records = lesson_records,
                                       .lines = step_plain};

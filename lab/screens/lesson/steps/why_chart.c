@@ -20,13 +20,13 @@ static bool is_at_risk(const struct chart *chart)
 }
 
 /* Scores how well a watched metric explains the answer, for a lesson without a `chart` line. */
-static int relevance(const struct question *question, const struct chart *chart)
+static int chart_relevance(const struct question *question, const struct chart *chart)
 {
-    const struct metric_name *asked = &question->metric;
+    const struct metric_name *question_metric = &question->metric;
     if (is_at_risk(chart) &&
-        ((asked->flags & METRIC_DATA_LOSS) || strcmp(asked->name, "keys") == 0))
+        ((question_metric->flags & METRIC_DATA_LOSS) || strcmp(question_metric->name, "keys") == 0))
         return 3;
-    if (strcmp(chart->name, asked->path) == 0)
+    if (strcmp(chart->name, question_metric->path) == 0)
         return 2;
     for (unsigned i = 0; question->hides[i]; i++)
         if (strcmp(question->hides[i], chart->name) == 0)
@@ -36,7 +36,7 @@ static int relevance(const struct question *question, const struct chart *chart)
 
 /* If the author gave any part of the explanation a chart, a part without one is assumed to omit
  * it on purpose. */
-static bool names_any_chart(const struct lesson_text *text)
+static bool has_chart_annotation(const struct lesson_text *text)
 {
     for (uint32_t part = 0; part < text->part_count[STEP_EXPLAIN]; part++)
         if (lesson_annotation(text, ANNOTATION_CHART, STEP_EXPLAIN, part, 0))
@@ -47,17 +47,17 @@ static bool names_any_chart(const struct lesson_text *text)
 static const struct chart *chart_of(const struct frame_context *frame,
                                     const struct annotation *annotation, unsigned side)
 {
-    const struct metric_name named = metric_name_of(annotation ? annotation->text : "");
-    const struct look *look = frame->looks[side];
+    const struct metric_name wanted = metric_name_of(annotation ? annotation->text : "");
+    const struct look *snapshot = frame->looks[side];
     const struct chart *best = NULL;
     int best_score = 0;
-    if (!annotation && names_any_chart(flow_text(frame->model)))
+    if (!annotation && has_chart_annotation(flow_text(frame->model)))
         return NULL;
-    for (const struct chart *chart = look->charts; chart < look->charts + look->chart_count;
-         chart++) {
-        int score = annotation            ? strcmp(named.path, chart->name) == 0
-                    : frame->now.question ? relevance(frame->now.question, chart)
-                                          : 0;
+    for (const struct chart *chart = snapshot->charts;
+         chart < snapshot->charts + snapshot->chart_count; chart++) {
+        int score = annotation                ? strcmp(wanted.path, chart->name) == 0
+                    : frame->current.question ? chart_relevance(frame->current.question, chart)
+                                              : 0;
         if (score > best_score && chart->count >= MIN_SAMPLES &&
             !session_hidden(frame->model->session, chart->name)) {
             best = chart;
@@ -67,9 +67,9 @@ static const struct chart *chart_of(const struct frame_context *frame,
     return best;
 }
 
-bool why_has_chart(const struct frame_context *frame, const struct annotation *line)
+bool why_has_chart(const struct frame_context *frame, const struct annotation *annotation)
 {
-    return chart_of(frame, line, 0) && chart_of(frame, line, frame->sides - 1);
+    return chart_of(frame, annotation, 0) && chart_of(frame, annotation, frame->sides - 1);
 }
 
 static const char *heading_of(struct frame_context *frame, const struct annotation *annotation,
@@ -79,8 +79,8 @@ static const char *heading_of(struct frame_context *frame, const struct annotati
         return annotation->detail;
     if (is_at_risk(chart))
         return tr(frame->model->language, "Acknowledged writes at risk", "유실 위험이 있는 쓰기");
-    const char *words = metric_words_in(frame->model, frame->looks[0], chart->name);
-    return words[0] ? frame_context_print(frame, "%.*s", metric_words_short(words), words)
+    const char *label = metric_words_in(frame->model, frame->looks[0], chart->name);
+    return label[0] ? frame_context_print(frame, "%.*s", metric_words_short(label), label)
                     : chart->name;
 }
 
@@ -124,7 +124,8 @@ static void copy_chart_samples(const struct chart *chart, int64_t max, int64_t *
 
 /* A data store that is down keeps reporting the writes it had at risk, but those writes are
  * already lost, so this zeroes them. Returns whether they were lost at the fault itself. */
-static bool clear_lost(const struct chart *chart, uint64_t fault_ns, int64_t lost, int64_t *values)
+static bool clear_lost_writes(const struct chart *chart, uint64_t fault_ns, int64_t lost,
+                              int64_t *values)
 {
     uint32_t first = look_sample_at(chart, fault_ns + 1);
     bool at_fault = false;
@@ -149,10 +150,10 @@ static bool is_low_worse(const struct chart *chart)
 static bool fault_caused_loss(const struct frame_context *frame, const struct chart *chart,
                               unsigned side)
 {
-    const struct look *look = frame->looks[side];
-    const struct status_history *history = &look->tracks.status;
+    const struct look *snapshot = frame->looks[side];
+    const struct status_history *history = &snapshot->tracks.status;
     uint32_t after = status_history_until(history, frame->fault_ns);
-    int64_t lost = look->status.values[STATUS_LOST];
+    int64_t lost = snapshot->status.values[STATUS_LOST];
     return is_at_risk(chart) && lost != 0 && after > 0 && after < history->count &&
            100 * history->samples[after].values[STATUS_LOST] >= 99 * lost;
 }
@@ -162,20 +163,20 @@ static bool fault_caused_loss(const struct frame_context *frame, const struct ch
 static const char *loss_window(struct frame_context *frame, const struct chart *chart,
                                unsigned side, struct ui_span *window)
 {
-    const struct look *look = frame->looks[side];
-    const struct status_history *history = &look->tracks.status;
+    const struct look *snapshot = frame->looks[side];
+    const struct status_history *history = &snapshot->tracks.status;
     uint32_t after = status_history_until(history, frame->fault_ns), i = after;
-    int64_t lost = look->status.values[STATUS_LOST];
+    int64_t lost = snapshot->status.values[STATUS_LOST];
     if (!fault_caused_loss(frame, chart, side))
         return NULL;
-    int64_t kept = history->samples[after].acked - lost;
-    while (i > 0 && history->samples[i - 1].acked > kept)
+    int64_t surviving_writes = history->samples[after].acked - lost;
+    while (i > 0 && history->samples[i - 1].acked > surviving_writes)
         i--;
     *window = (struct ui_span){0, frame->fault_ns, STYLE_BAD};
     if (i > 0) {
         const struct system_status *from = &history->samples[i - 1], *to = from + 1;
         window->start_ns = from->now_ns + (to->now_ns - from->now_ns) *
-                                              (uint64_t)(kept - from->acked) /
+                                              (uint64_t)(surviving_writes - from->acked) /
                                               (uint64_t)(to->acked - from->acked);
     }
     if (window->start_ns + SECOND_NS > window->end_ns)
@@ -202,54 +203,56 @@ static int64_t plotted_value(const struct gridline_format *format, int64_t value
                                                         : value;
 }
 
-static void case_chart_init(struct case_chart *to, struct frame_context *frame,
+static void case_chart_init(struct case_chart *plot, struct frame_context *frame,
                             const struct chart *chart, unsigned side, int64_t max)
 {
     const uint64_t end_ns = chart->count * chart->step_ns;
     const int64_t lost = frame->looks[side]->status.values[STATUS_LOST];
-    int marker_count = timeline_markers(frame, to->markers);
-    to->recorded = chart;
-    to->format = (struct gridline_format){(enum unit)chart->unit, frame->model->language,
-                                          chart->metric.flags & METRIC_HEAP};
-    while (marker_count > 0 && (uint64_t)to->markers[marker_count - 1].at > end_ns)
+    int marker_count = timeline_markers(frame, plot->markers);
+    plot->recorded = chart;
+    plot->format = (struct gridline_format){(enum unit)chart->unit, frame->model->language,
+                                            chart->metric.flags & METRIC_HEAP};
+    while (marker_count > 0 && (uint64_t)plot->markers[marker_count - 1].at > end_ns)
         marker_count--;
-    copy_chart_samples(chart, max, to->values);
-    bool lost_at_fault = is_at_risk(chart) && clear_lost(chart, frame->fault_ns, lost, to->values);
-    if (lost_at_fault && marker_count > 1 && to->markers[marker_count - 1].style == STYLE_GOOD)
+    copy_chart_samples(chart, max, plot->values);
+    bool lost_at_fault =
+        is_at_risk(chart) && clear_lost_writes(chart, frame->fault_ns, lost, plot->values);
+    if (lost_at_fault && marker_count > 1 && plot->markers[marker_count - 1].style == STYLE_GOOD)
         marker_count--; /* The restart changes nothing here, and has no room for its label. */
     for (int i = 0; i < marker_count; i++)
-        to->markers[i].label = to->markers[i].short_label; /* The axis already gives the time. */
+        plot->markers[i].label =
+            plot->markers[i].short_label; /* The axis already gives the time. */
     for (uint32_t i = 0; i < chart->count; i++)
-        to->values[i] = plotted_value(&to->format, to->values[i]);
+        plot->values[i] = plotted_value(&plot->format, plot->values[i]);
     bool ends_at_loss = lost_at_fault || fault_caused_loss(frame, chart, side);
-    to->chart = (struct ui_chart){.series = {.values = to->values,
-                                             .count = (int)chart->count,
-                                             .max = plotted_value(&to->format, max),
-                                             .style = is_at_risk(chart) ? STYLE_WARN : STYLE_FLOW,
-                                             .low_is_worse = is_low_worse(chart)},
-                                  .end_ns = end_ns,
-                                  .markers = to->markers,
-                                  .marker_count = marker_count,
-                                  .exact = {ends_at_loss ? frame->fault_ns : 0, lost},
-                                  .format = format_gridline,
-                                  .user = &to->format,
-                                  .language = to->format.language};
+    plot->chart = (struct ui_chart){.series = {.values = plot->values,
+                                               .count = (int)chart->count,
+                                               .max = plotted_value(&plot->format, max),
+                                               .style = is_at_risk(chart) ? STYLE_WARN : STYLE_FLOW,
+                                               .low_is_worse = is_low_worse(chart)},
+                                    .end_ns = end_ns,
+                                    .markers = plot->markers,
+                                    .marker_count = marker_count,
+                                    .exact = {ends_at_loss ? frame->fault_ns : 0, lost},
+                                    .format = format_gridline,
+                                    .user = &plot->format,
+                                    .language = plot->format.language};
 }
 
 /* Crops the chart to start shortly before the first event. A chart of writes at risk ends when
  * they are lost. */
-static void narrow_to_events(struct case_chart *to)
+static void crop_to_events(struct case_chart *plot)
 {
-    struct ui_chart *chart = &to->chart;
-    const uint64_t step_ns = to->recorded->step_ns;
+    struct ui_chart *chart = &plot->chart;
+    const uint64_t step_ns = plot->recorded->step_ns;
     if (chart->exact.time_ns && chart->exact.time_ns <= chart->end_ns) {
         chart->end_ns = chart->exact.time_ns;
-        chart->series.count = (int)look_sample_at(to->recorded, chart->end_ns) + 1;
+        chart->series.count = (int)look_sample_at(plot->recorded, chart->end_ns) + 1;
     }
     while (chart->marker_count > 0 &&
-           (uint64_t)to->markers[chart->marker_count - 1].at > chart->end_ns)
+           (uint64_t)plot->markers[chart->marker_count - 1].at > chart->end_ns)
         chart->marker_count--;
-    const uint64_t first_ns = chart->marker_count ? (uint64_t)to->markers[0].at : 0;
+    const uint64_t first_ns = chart->marker_count ? (uint64_t)plot->markers[0].at : 0;
     /* If the chart ends with its first event, then all that matters happened before it. */
     if (first_ns > LEAD_NS && first_ns + SECOND_NS < chart->end_ns) {
         const uint64_t skipped = (first_ns - LEAD_NS) / SECOND_NS * SECOND_NS / step_ns;
@@ -258,17 +261,17 @@ static void narrow_to_events(struct case_chart *to)
         chart->series.count -= (int)skipped;
     }
     for (int i = 0; i < chart->marker_count; i++)
-        to->markers[i].style = STYLE_TEXT; /* Only the bars have a color. */
+        plot->markers[i].style = STYLE_TEXT; /* Only the bars have a color. */
 }
 
-static void draw_plain_chart(struct frame_context *frame, struct case_chart *taken, unsigned side,
+static void draw_plain_chart(struct frame_context *frame, struct case_chart *plot, unsigned side,
                              struct canvas *canvas, struct rect area)
 {
-    struct ui_chart *chart = &taken->chart;
+    struct ui_chart *chart = &plot->chart;
     /* The headroom keeps the bars out of the rows of the event labels and the bracket. */
-    if (taken->recorded->unit != UNIT_PERCENT)
-        chart->series.max += chart->series.max / (is_at_risk(taken->recorded) ? 3 : 6);
-    chart->bracket_label = loss_window(frame, taken->recorded, side, &chart->bracket);
+    if (plot->recorded->unit != UNIT_PERCENT)
+        chart->series.max += chart->series.max / (is_at_risk(plot->recorded) ? 3 : 6);
+    chart->bracket_label = loss_window(frame, plot->recorded, side, &chart->bracket);
     ui_chart(canvas, area, chart);
 }
 
@@ -281,17 +284,19 @@ static struct rect case_area(const struct canvas *canvas, struct rect area, unsi
 }
 
 void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct rect area,
-                    const struct annotation *line, unsigned cases, bool names_cases)
+                    const struct annotation *annotation, unsigned side_mask, bool shows_headings)
 {
-    const struct chart *first = chart_of(frame, line, 0);
-    const char *heading = heading_of(frame, line, first);
-    const bool is_pair = frame->sides > 1 && cases == WHY_ALL_CASES;
+    const struct chart *first = chart_of(frame, annotation, 0);
+    const char *heading = heading_of(frame, annotation, first);
+    const bool is_pair = frame->sides > 1 && side_mask == WHY_ALL_SIDES;
     int64_t max = 1, limit = 0;
     /* Half of a phone's width has no room for the labels inside a chart with a limit. */
-    const bool has_limit = line && lesson_chart_limit(line, (enum unit)first->unit, &limit) &&
+    const bool has_limit = annotation &&
+                           lesson_chart_limit(annotation, (enum unit)first->unit, &limit) &&
                            !(is_pair && canvas->phone) && area.rows > UI_LIMIT_CHART_MIN_ROWS;
     for (unsigned side = 0; side < frame->sides; side++) {
-        int64_t own = cases >> side & 1 ? max_until(chart_of(frame, line, side), TIME_NEVER) : 0;
+        int64_t own =
+            side_mask >> side & 1 ? max_until(chart_of(frame, annotation, side), TIME_NEVER) : 0;
         max = own > max ? own : max;
     }
     if (!has_limit) {
@@ -301,24 +306,24 @@ void why_chart_draw(struct frame_context *frame, struct canvas *canvas, struct r
     }
     for (unsigned side = 0; side < frame->sides; side++) {
         struct rect own = is_pair ? case_area(canvas, area, side) : area;
-        struct case_chart taken;
-        if (!(cases >> side & 1))
+        struct case_chart plot;
+        if (!(side_mask >> side & 1))
             continue;
-        if (is_pair && names_cases) {
+        if (is_pair && shows_headings) {
             ui_text_ellipsis(canvas, own.row++, own.column, own.column + own.columns, STYLE_TEXT,
-                             frame->cases[side]);
+                             frame->case_names[side]);
             own.rows--;
         }
-        case_chart_init(&taken, frame, chart_of(frame, line, side), side, max);
+        case_chart_init(&plot, frame, chart_of(frame, annotation, side), side, max);
         if (!has_limit) {
-            draw_plain_chart(frame, &taken, side, canvas, own);
+            draw_plain_chart(frame, &plot, side, canvas, own);
             continue;
         }
         const bool has_labels = !is_pair || side == 0;
-        narrow_to_events(&taken);
+        crop_to_events(&plot);
         ui_limit_chart(canvas, own,
-                       &(struct ui_limit_chart){taken.chart, plotted_value(&taken.format, limit),
+                       &(struct ui_limit_chart){plot.chart, plotted_value(&plot.format, limit),
                                                 has_labels ? heading : NULL,
-                                                has_labels ? line->limit_label : NULL});
+                                                has_labels ? annotation->limit_label : NULL});
     }
 }

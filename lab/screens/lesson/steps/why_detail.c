@@ -9,16 +9,16 @@
 
 #define DETAIL_CHART_ROWS 10
 
-static void place_prose(struct pager *pager, const char *words, struct paragraph_style style)
+static void place_prose(struct pager *pager, const char *text, struct paragraph_style style)
 {
-    char filled[PROSE_BYTES];
-    prose_format(&TEXT(filled), pager->stage->model, words);
-    pager_text(pager, filled, style);
+    char formatted[PROSE_BYTES];
+    prose_format(&TEXT(formatted), pager->context->model, text);
+    pager_text(pager, formatted, style);
 }
 
-static void place_collision(struct pager *pager)
+static void add_collision(struct pager *pager)
 {
-    struct frame_context *frame = pager->stage;
+    struct frame_context *frame = pager->context;
     const struct model *model = frame->model;
     struct collision_view *view = &ended_of(model)->collisions;
     if (view->count == 0)
@@ -33,16 +33,16 @@ static void place_collision(struct pager *pager)
                (struct paragraph_style){.style = STYLE_STRONG});
     const int gap = pager->canvas->large;
     const int rows =
-        collision_rows(collision, pager->area.columns, pager->area.rows - pager->row - gap);
+        race_view_rows(collision, pager->area.columns, pager->area.rows - pager->row - gap);
     struct rect area;
     if (pager_place(pager, gap, ui_min(rows, pager->area.rows), &area))
-        collision_draw(frame, pager->canvas, area, collision);
+        race_view_draw(frame, pager->canvas, area, collision);
 }
 
 /* The cause is repeated, because the sentences after it may refer to it. */
-static void place_explanation(struct pager *pager)
+static void add_explanation(struct pager *pager)
 {
-    const struct model *model = pager->stage->model;
+    const struct model *model = pager->context->model;
     const struct lesson_text *text = flow_text(model);
     bool in_list = false;
     for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++) {
@@ -53,38 +53,38 @@ static void place_explanation(struct pager *pager)
             pager_text(pager, block->words, (struct paragraph_style){.style = STYLE_CODE});
         else if (block->kind == BLOCK_ITEM)
             place_prose(pager, block->words,
-                        (struct paragraph_style){.prefix = "- ", .close = in_list});
+                        (struct paragraph_style){.prefix = "- ", .is_tight = in_list});
         else if (block->kind == BLOCK_PARAGRAPH)
             place_prose(pager, block->words, (struct paragraph_style){0});
         in_list = block->kind == BLOCK_ITEM;
     }
 }
 
-static void place_chart(struct pager *pager, const struct annotation *line)
+static void add_chart(struct pager *pager, const struct annotation *annotation)
 {
     struct rect area;
-    if (why_has_chart(pager->stage, line) &&
+    if (why_has_chart(pager->context, annotation) &&
         pager_place(pager, 1, ui_min(DETAIL_CHART_ROWS, pager->area.rows), &area))
-        why_chart_draw(pager->stage, pager->canvas, area, line, WHY_ALL_CASES, true);
+        why_chart_draw(pager->context, pager->canvas, area, annotation, WHY_ALL_SIDES, true);
 }
 
 int why_detail_lay_out(struct pager pager, const struct why_page *page)
 {
-    struct frame_context *frame = pager.stage;
+    struct frame_context *frame = pager.context;
     const struct model *model = frame->model;
     const struct block *ask = flow_block(model, STEP_WATCH, BLOCK_ASK, NULL);
-    const struct annotation *line;
-    place_collision(&pager);
-    place_explanation(&pager);
+    const struct annotation *annotation;
+    add_collision(&pager);
+    add_explanation(&pager);
     if (!page->concept_rows && lesson_concept(flow_text(model), page->part))
         pager_text(&pager, page->concept,
-                   (struct paragraph_style){.prefix = UI_FLOW("┃") " ", .repeats = true});
-    for (uint32_t i = 0; (line = lesson_annotation(flow_text(model), ANNOTATION_CHART, STEP_EXPLAIN,
-                                                   page->part, i));
+                   (struct paragraph_style){.prefix = UI_FLOW("┃") " ", .repeats_prefix = true});
+    for (uint32_t i = 0; (annotation = lesson_annotation(flow_text(model), ANNOTATION_CHART,
+                                                         STEP_EXPLAIN, page->part, i));
          i++)
-        if (line != page->chart)
-            place_chart(&pager, line);
-    place_chart(&pager, NULL);
+        if (annotation != page->chart)
+            add_chart(&pager, annotation);
+    add_chart(&pager, NULL);
     if (ask)
         place_prose(&pager,
                     frame_context_print(frame, UI_MUTED("%s") " %s",

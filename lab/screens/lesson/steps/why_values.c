@@ -9,12 +9,12 @@
 #include "lab/screens/lesson/flow/background_run.h"
 #include "lab/screens/lesson/flow/flow.h"
 
-bool values_offered(const struct model *model)
+bool values_are_available(const struct model *model)
 {
     return flow_active(model) && own_of(flow_text(model), flow_of(model)->act).block;
 }
 
-bool values_begun(const struct model *model)
+bool values_are_loaded(const struct model *model)
 {
     return flow_active(model) && values_of(model)->lesson == flow_of(model)->lesson;
 }
@@ -30,7 +30,7 @@ static uint32_t question_index(const struct model *model, const struct own *own)
 }
 
 /* The caller frees the script. */
-static struct lesson_run act_run(const struct model *model)
+static struct lesson_run make_act_run(const struct model *model)
 {
     const struct lesson *lesson = flow_of(model)->lesson;
     return (struct lesson_run){.script =
@@ -60,7 +60,7 @@ static void for_each_setting(const char *line, setting_visitor *visit, void *use
 {
     while (line) {
         char command[COMMAND_BYTES], *component = NULL, *next = command;
-        line = own_command(line, command, sizeof command);
+        line = learner_settings_next_command(line, command, sizeof command);
         for (int index = 0; *(next += strspn(next, " ")); index++) {
             char *word = next;
             next += word_end(word) - word;
@@ -91,7 +91,7 @@ static void record_original_setting(void *user, const char *component, const cha
 }
 
 /* The snapshot has no entry for a table or a route, so the metric is looked up in the world. */
-static const struct metric *measured_row(struct session *session, const char *name)
+static const struct metric *find_metric(struct session *session, const char *name)
 {
     const struct world *world = lesson_world_of(session, &name);
     struct metric_ref metric;
@@ -100,28 +100,27 @@ static const struct metric *measured_row(struct session *session, const char *na
                : NULL;
 }
 
-bool values_begin(struct model *model)
+bool values_load(struct model *model)
 {
     struct values *values = values_of(model);
     const struct flow *flow = flow_of(model);
     struct error error = {0};
-    if (values_begun(model) && values->act == flow->act)
+    if (values_are_loaded(model) && values->act == flow->act)
         return true;
     *values = (struct values){.act = flow->act};
     struct own own = values_own(model);
     values->original_known = own.question && flow->counted_known[question_index(model, &own)];
     if (values->original_known)
         values->original.result = flow->counted[question_index(model, &own)];
-    struct lesson_run run = act_run(model);
-    bool read =
-        run.script && own.block && own_line(&run, &own, &TEXT(values->original.line), &error);
+    struct lesson_run run = make_act_run(model);
+    bool ok = run.script && own.block && own_line(&run, &own, &TEXT(values->original.line), &error);
     free((char *)run.script);
-    if (!read) {
+    if (!ok) {
         show_error(model, &error);
         return false;
     }
     values->lesson = flow->lesson;
-    values->measured = measured_row(model->session, own.metric);
+    values->metric = find_metric(model->session, own.metric);
     for_each_setting(values->original.line, record_original_setting, values);
     return true;
 }
@@ -131,14 +130,14 @@ static void record_values_run(struct values *values, const struct value *result)
     if (values->count == VALUES_RUNS_MAX)
         memmove(values->runs, values->runs + 1, --values->count * sizeof *values->runs);
     struct values_run *run = &values->runs[values->count++];
-    snprintf(run->line, sizeof run->line, "%s", values->pending);
+    snprintf(run->line, sizeof run->line, "%s", values->pending_line);
     run->result = *result;
     values->total++;
 }
 
 static void run_next(struct model *model);
 
-static void run_ended(struct model *model, struct session *session)
+static void on_run_ended(struct model *model, struct session *session)
 {
     struct values *values = values_of(model);
     struct own own = values_own(model);
@@ -146,7 +145,7 @@ static void run_ended(struct model *model, struct session *session)
     struct value result;
     if (!session)
         return;
-    if (!own_measure(session, &own, &result, &error)) {
+    if (!learner_settings_measure(session, &own, &result, &error)) {
         show_error(model, &error);
     } else if (values->original_known) {
         record_values_run(values, &result);
@@ -162,14 +161,14 @@ static void run_next(struct model *model)
 {
     const struct values *values = values_of(model);
     struct own own = values_own(model);
-    struct lesson_run run = act_run(model);
+    struct lesson_run run = make_act_run(model);
     struct error error = {0};
-    struct session *session = own_build_session(
-        &run, &own, values->original_known ? values->pending : values->original.line, &error);
+    struct session *session = learner_settings_build(
+        &run, &own, values->original_known ? values->pending_line : values->original.line, &error);
     free((char *)run.script);
     if (session)
         background_run_start(model, session, own.question ? own.question->answer : own.metric,
-                             run_ended);
+                             on_run_ended);
     else
         show_error(model, &error);
 }
@@ -177,12 +176,12 @@ static void run_next(struct model *model)
 bool values_run(struct model *model, const char *line)
 {
     struct values *values = values_of(model);
-    uint32_t before = values->total;
-    snprintf(values->pending, sizeof values->pending, "%s", line);
+    uint32_t previous_total = values->total;
+    snprintf(values->pending_line, sizeof values->pending_line, "%s", line);
     model->message[0] = 0;
     model->redraw = true;
     run_next(model);
-    return values->total != before;
+    return values->total != previous_total;
 }
 
 /* --- Results ---------------------------------------------------------------------------------- */
@@ -190,17 +189,17 @@ bool values_run(struct model *model, const char *line)
 const char *values_subject(const struct model *model)
 {
     const struct own own = values_own(model);
-    const struct metric *row = values_of(model)->measured;
+    const struct metric *metric = values_of(model)->metric;
     const enum metric_scope scope = metric_name_of(own.metric).scope;
     if (own.question)
         return own.question->words;
     if (scope == OWNER_SEARCH)
         return tr(model->language, "Single points of failure", "단일 장애 지점(SPOF)");
-    return row && scope == OWNER_COMPONENT ? tr(model->language, row->en, row->ko)
-                                           : metric_words_in(model, &model->look, own.metric);
+    return metric && scope == OWNER_COMPONENT ? tr(model->language, metric->en, metric->ko)
+                                              : metric_words_in(model, &model->look, own.metric);
 }
 
-void values_result_add(struct text *to, const struct model *model, const struct value *result)
+void values_append_result(struct text *to, const struct model *model, const struct value *result)
 {
     const struct own own = values_own(model);
     if (own.question)
@@ -209,13 +208,13 @@ void values_result_add(struct text *to, const struct model *model, const struct 
         value_add_screen(to, result);
 }
 
-bool values_guess(const struct model *model, uint32_t person, struct value *guess)
+bool values_get_guess(const struct model *model, uint32_t person, struct value *guess)
 {
     const struct own own = values_own(model);
-    const struct guess *made =
+    const struct guess *entered =
         own.question ? &flow_of(model)->guesses[question_index(model, &own)][person] : NULL;
-    *guess = (struct value){.number = made ? made->number : 0};
-    return made && made->locked;
+    *guess = (struct value){.number = entered ? entered->number : 0};
+    return entered && entered->locked;
 }
 
 struct changes {
@@ -224,7 +223,8 @@ struct changes {
     unsigned count;
 };
 
-static void change_add(void *user, const char *component, const char *name, const char *value)
+static void append_if_changed(void *user, const char *component, const char *name,
+                              const char *value)
 {
     struct changes *changes = user;
     for (uint32_t i = 0; i < changes->values->setting_count; i++) {
@@ -236,10 +236,10 @@ static void change_add(void *user, const char *component, const char *name, cons
     text_printf(changes->to, "%s%s=%s", changes->count++ ? " " : "", name, value);
 }
 
-void values_changes_add(struct text *to, const struct model *model, const char *line)
+void values_append_changes(struct text *to, const struct model *model, const char *line)
 {
     struct changes changes = {values_of(model), to, 0};
-    for_each_setting(line, change_add, &changes);
+    for_each_setting(line, append_if_changed, &changes);
     if (changes.count == 0)
         text_add(to, tr(model->language, "the lesson's values", "강의 값 그대로"));
 }

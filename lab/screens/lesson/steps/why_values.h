@@ -22,10 +22,10 @@ struct values {
     struct values_run original; /* The run with the lesson's own values. */
     bool original_known;
     /* The definition of the metric that the runs measure, or NULL. */
-    const struct metric *measured;
+    const struct metric *metric;
     struct values_run runs[VALUES_RUNS_MAX]; /* The newest is last. */
-    uint32_t count, total;    /* The number of runs kept, and the number of runs made. */
-    char pending[LINE_BYTES]; /* The line that is running. */
+    uint32_t count, total;         /* The number of runs kept, and the number of runs made. */
+    char pending_line[LINE_BYTES]; /* The line that is running. */
 
     struct values_setting {
         char component[2 * NAME_BYTES], name[NAME_BYTES], original[NAME_BYTES];
@@ -43,12 +43,12 @@ static inline struct values *values_of(const struct model *model)
 }
 
 /* Returns whether the current act has an `own` line. */
-bool values_offered(const struct model *model);
+bool values_are_available(const struct model *model);
 /* Reads the lesson's values, unless it has done so for this act.  On failure, the message says why.
  */
-bool values_begin(struct model *model);
+bool values_load(struct model *model);
 /* Returns whether values_load() has succeeded in the open lesson, even if in an earlier act. */
-bool values_begun(const struct model *model);
+bool values_are_loaded(const struct model *model);
 struct own values_own(const struct model *model);
 /* Runs a line. Returns false after setting an error message, or if the run continues as a long
  * task. */
@@ -56,11 +56,11 @@ bool values_run(struct model *model, const char *line);
 
 /* Returns the question that the runs answer, or else the description of their metric. */
 const char *values_subject(const struct model *model);
-void values_result_add(struct text *to, const struct model *model, const struct value *result);
+void values_append_result(struct text *to, const struct model *model, const struct value *result);
 /* Appends the settings of a line that differ from the lesson's: "rate=300/s fsync=2s". */
-void values_changes_add(struct text *to, const struct model *model, const char *line);
+void values_append_changes(struct text *to, const struct model *model, const char *line);
 /* Returns false if this person made no guess at what the runs measure. */
-bool values_guess(const struct model *model, uint32_t person, struct value *guess);
+bool values_get_guess(const struct model *model, uint32_t person, struct value *guess);
 
 void values_show(struct model *model);
 

@@ -67,10 +67,10 @@ struct meters {
 static void meter_add(struct meters *meters, struct frame_context *frame, const char *label,
                       const struct value *result, enum style style)
 {
-    char words[120];
-    values_result_add(&TEXT(words), frame->model, result);
-    meters->rows[meters->count++] = (struct ui_meter){
-        label, frame_context_print(frame, "%s", words), .used = result->number, .style = style};
+    char text[120];
+    values_append_result(&TEXT(text), frame->model, result);
+    meters->rows[meters->count++] = (struct ui_meter){label, frame_context_print(frame, "%s", text),
+                                                      .used = result->number, .style = style};
 }
 
 static void collect_result_meters(struct meters *meters, struct frame_context *frame)
@@ -82,15 +82,15 @@ static void collect_result_meters(struct meters *meters, struct frame_context *f
         meter_add(meters, frame, tr(model->language, "lesson", "강의"), &values->original.result,
                   STYLE_MUTED);
     for (uint32_t i = 0; i < flow_of(model)->people; i++)
-        if (values_guess(model, i, &guess))
+        if (values_get_guess(model, i, &guess))
             meter_add(meters, frame,
                       flow_of(model)->people > 1 ? person_name(model, i)
                                                  : tr(model->language, "your guess", "내 예측"),
                       &guess, STYLE_YOU);
     for (uint32_t i = 0; i < values->count; i++) {
-        char words[LINE_BYTES];
-        values_changes_add(&TEXT(words), model, values->runs[i].line);
-        meters->changes[meters->count] = frame_context_print(frame, "%s", words);
+        char changes[LINE_BYTES];
+        values_append_changes(&TEXT(changes), model, values->runs[i].line);
+        meters->changes[meters->count] = frame_context_print(frame, "%s", changes);
         meter_add(meters, frame,
                   frame_context_print(frame, tr(model->language, "run %u", "실행 %u"),
                                       values->total - values->count + i + 1),
@@ -102,23 +102,23 @@ static void collect_result_meters(struct meters *meters, struct frame_context *f
 static void results_draw(struct frame_context *frame, struct canvas *canvas, struct rect area)
 {
     struct meters meters = {0};
-    struct ui_meter shared = {.total = 1};
+    struct ui_meter meter = {.total = 1};
     collect_result_meters(&meters, frame);
     for (int i = 0; i < meters.count; i++) {
-        shared.total = meters.rows[i].used > shared.total ? meters.rows[i].used : shared.total;
-        shared.label_columns =
-            ui_min(12, ui_max(shared.label_columns, ui_width(meters.rows[i].label) + 1));
-        shared.value_columns = ui_max(shared.value_columns, ui_width(meters.rows[i].value) + 1);
+        meter.total = meters.rows[i].used > meter.total ? meters.rows[i].used : meter.total;
+        meter.label_columns =
+            ui_min(12, ui_max(meter.label_columns, ui_width(meters.rows[i].label) + 1));
+        meter.value_columns = ui_max(meter.value_columns, ui_width(meters.rows[i].value) + 1);
     }
     int skipped = ui_max(0, meters.count - area.rows),
         columns = canvas->phone ? area.columns : area.columns * 3 / 5;
     for (int row = 0; row + skipped < meters.count; row++) {
         int index = row ? row + skipped : 0;
-        shared.label = meters.rows[index].label;
-        shared.value = meters.rows[index].value;
-        shared.used = meters.rows[index].used;
-        shared.style = meters.rows[index].style;
-        ui_meter(canvas, area.row + row, area.column, columns, &shared);
+        meter.label = meters.rows[index].label;
+        meter.value = meters.rows[index].value;
+        meter.used = meters.rows[index].used;
+        meter.style = meters.rows[index].style;
+        ui_meter(canvas, area.row + row, area.column, columns, &meter);
         if (!canvas->phone)
             ui_text_ellipsis(canvas, area.row + row, area.column + columns + 2,
                              area.column + area.columns, STYLE_CODE, meters.changes[index]);
@@ -178,11 +178,11 @@ static void type_key(struct model *model, struct field *field, const struct key 
     model->redraw = true;
 }
 
-static void select_setting(struct model *model, int by)
+static void select_setting(struct model *model, int delta)
 {
     struct values *values = values_of(model);
     values->selected =
-        (uint32_t)((int)(values->selected + values->setting_count) + by) % values->setting_count;
+        (uint32_t)((int)(values->selected + values->setting_count) + delta) % values->setting_count;
     values->edited = false;
     model->redraw = true;
 }
@@ -190,8 +190,8 @@ static void select_setting(struct model *model, int by)
 static void press_run(struct model *model)
 {
     struct values *values = values_of(model);
-    char words[LINE_BYTES];
-    struct text line = TEXT(words);
+    char buffer[LINE_BYTES];
+    struct text line = TEXT(buffer);
     for (uint32_t i = 0; i < values->setting_count; i++) {
         struct values_setting *setting = &values->settings[i];
         if (setting->field.used == 0)
@@ -205,10 +205,10 @@ static void press_run(struct model *model)
         model_tell(model, "%s",
                    tr(model->language, "These values are too long.", "값이 너무 깁니다."));
     else
-        values_run(model, words);
+        values_run(model, buffer);
 }
 
-static bool any_edited(const struct model *model)
+static bool has_edited_values(const struct model *model)
 {
     const struct values *values = values_of(model);
     for (uint32_t i = 0; i < values->setting_count; i++)
@@ -265,7 +265,7 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                       ON_LINE,
                                       {"reset to the lesson's values", "강의 값으로 되돌리기"},
                                       .call = press_reset,
-                                      .useful = any_edited},
+                                      .useful = has_edited_values},
                                      {"Esc", ON_LINE, {"back", "돌아가기"}, .call = press_back},
                                      {0}};
 
@@ -283,7 +283,7 @@ const struct screen values_screen = {.name = "values",
 
 void values_show(struct model *model)
 {
-    if (!values_begin(model) || values_of(model)->setting_count == 0)
+    if (!values_load(model) || values_of(model)->setting_count == 0)
         return;
     model_show(model, &values_screen);
     model->asking = &values_field;

@@ -34,15 +34,15 @@ struct code_heading code_heading_of(const struct block *block, enum language lan
                                                     [SYNTAX_SQL] = {"Queries", "쿼리"},
                                                     [SYNTAX_CONFIG] = {"Settings", "설정"}};
     struct code_heading heading = lesson_code_heading(block);
-    const struct code_language *known = find_language(heading.language);
+    const struct code_language *entry = find_language(heading.language);
     if (!heading.tag[0])
-        text_add(&TEXT(heading.tag), known->tag[0] ? known->tag : heading.language);
+        text_add(&TEXT(heading.tag), entry->tag[0] ? entry->tag : heading.language);
     if (!heading.title[0])
-        text_add(&TEXT(heading.title), titles[known->syntax][language]);
+        text_add(&TEXT(heading.title), titles[entry->syntax][language]);
     return heading;
 }
 
-static bool starts_comment(const char *line, const char *at, enum syntax syntax)
+static bool is_comment_start(const char *line, const char *at, enum syntax syntax)
 {
     if (at > line && at[-1] != ' ')
         return false;
@@ -78,7 +78,7 @@ static void highlight(struct text *to, const char *line, enum syntax syntax)
 {
     bool first = true;
     for (const char *at = line; *at;) {
-        bool comment = starts_comment(line, at, syntax);
+        bool comment = is_comment_start(line, at, syntax);
         size_t length = comment ? strlen(at) : token_length(at);
         enum style style = comment ? STYLE_MUTED : token_style(at, length, syntax, first);
         if (style == STYLE_TEXT)

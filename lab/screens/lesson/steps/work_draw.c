@@ -9,9 +9,9 @@
 #include "lab/screens/lesson/steps/scroll_marks.h"
 #include "lab/screens/lesson/steps/work_code.h"
 
-#define SIDE_COLUMNS     37
-#define TWO_COLUMNS_FROM 108
-#define DAY_MS           UINT64_C(86400000)
+#define SIDEBAR_COLUMNS      37
+#define TWO_COLUMN_MIN_WIDTH 108
+#define DAY_MS               UINT64_C(86400000)
 
 /* The blank rows of a page: inside its blocks, and between list items. */
 struct spacing {
@@ -27,136 +27,140 @@ struct column {
     int selected_top, selected_end; /* The rows of the selected block. */
 };
 
-static void add_prose(struct column *to, int indent, enum style style, const char *words)
+static void add_prose(struct column *column, int indent, enum style style, const char *text)
 {
     char prose[PROSE_BYTES] = "";
-    prose_format(&TEXT(prose), to->model, words ? words : "");
-    to->row += ui_paragraph(
-        to->canvas, (struct rect){to->row, to->left + indent, INT16_MAX, to->columns - indent}, 0,
+    prose_format(&TEXT(prose), column->model, text ? text : "");
+    column->row += ui_paragraph(
+        column->canvas,
+        (struct rect){column->row, column->left + indent, INT16_MAX, column->columns - indent}, 0,
         style, prose);
 }
 
 /* The first sentence of a leading paragraph is the headline. Returns the number of blocks used. */
-static uint32_t add_caption(struct column *to)
+static uint32_t add_caption(struct column *column)
 {
-    const struct lesson_text *text = flow_text(to->model);
+    const struct lesson_text *text = flow_text(column->model);
     const struct block *first = text->blocks[STEP_WORK];
     bool has_intro = text->block_count[STEP_WORK] && first->kind == BLOCK_PARAGRAPH;
     const char *intro = has_intro ? first->words
-                                  : tr(to->model->language, "Check your own service.",
+                                  : tr(column->model->language, "Check your own service.",
                                        "우리 서비스도 확인해 보세요.");
     char headline[PROSE_BYTES] = "";
     size_t length = lesson_sentence_length(intro);
     text_add_bytes(&TEXT(headline), intro, length);
-    add_prose(to, 0, STYLE_STRONG, headline);
+    add_prose(column, 0, STYLE_STRONG, headline);
     if (intro[length])
-        add_prose(to, 0, STYLE_TEXT, intro + length + 1);
-    to->row += to->canvas->large;
+        add_prose(column, 0, STYLE_TEXT, intro + length + 1);
+    column->row += column->canvas->large;
     return has_intro;
 }
 
-static void add_block(struct column *to, const struct block *block, uint32_t index)
+static void add_block(struct column *column, const struct block *block, uint32_t index)
 {
-    const struct work_state *state = screen_state(to->model, &work_screen);
-    struct code_heading heading = code_heading_of(block, to->model->language);
+    const struct work_state *state = screen_state(column->model, &work_screen);
+    struct code_heading heading = code_heading_of(block, column->model->language);
     bool selected = index == state->selected;
-    int inset = to->canvas->large ? 3 : 2, top = to->row;
+    int inset = column->canvas->large ? 3 : 2, top = column->row;
     char number[12], title[sizeof heading.title + 20];
     snprintf(number, sizeof number, "%u", index + 1);
     snprintf(title, sizeof title, UI_YOU("%s") " %s", number, heading.title);
-    to->row += 1 + to->spacing.padding;
-    if (ui_width(title) > to->columns - 6) { /* The border would cut the title. */
+    column->row += 1 + column->spacing.padding;
+    if (ui_width(title) > column->columns - 6) { /* The border would cut the title. */
         snprintf(title, sizeof title, UI_YOU("%s"), number);
-        to->row += ui_paragraph(
-            to->canvas, (struct rect){to->row, to->left + inset, 9, to->columns - 2 * inset}, 0,
+        column->row += ui_paragraph(
+            column->canvas,
+            (struct rect){column->row, column->left + inset, 9, column->columns - 2 * inset}, 0,
             STYLE_STRONG, heading.title);
     }
-    to->row +=
-        code_draw(to->canvas, (struct rect){to->row, to->left + inset, 0, to->columns - inset - 2},
+    column->row +=
+        code_draw(column->canvas,
+                  (struct rect){column->row, column->left + inset, 0, column->columns - inset - 2},
                   heading.language, block->words);
-    to->row += to->spacing.padding + 1;
-    const char *copy = to->canvas->phone
-                           ? tr(to->model->language, UI_YOU("Copy"), UI_YOU("복사"))
-                           : tr(to->model->language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
-    struct rect area = {top, to->left, to->row - top, to->columns};
-    ui_frame(to->canvas, area, 0,
+    column->row += column->spacing.padding + 1;
+    const char *copy = column->canvas->phone
+                           ? tr(column->model->language, UI_YOU("Copy"), UI_YOU("복사"))
+                           : tr(column->model->language, UI_YOU("y") " copy", UI_YOU("y") " 복사");
+    struct rect area = {top, column->left, column->row - top, column->columns};
+    ui_frame(column->canvas, area, 0,
              &(struct ui_frame){.title = title,
                                 .tag = heading.tag,
                                 .legend = selected ? copy : NULL,
                                 .border = selected ? STYLE_YOU : STYLE_LINE});
-    canvas_spot(to->canvas, top, area.column, area.rows, area.columns,
+    canvas_spot(column->canvas, top, area.column, area.rows, area.columns,
                 spot_key(selected ? "y" : number));
     if (selected) {
-        to->selected_top = top;
-        to->selected_end = to->row;
+        column->selected_top = top;
+        column->selected_end = column->row;
     }
-    to->row++;
+    column->row++;
 }
 
-static void add_blocks(struct column *to, uint32_t first)
+static void add_blocks(struct column *column, uint32_t first)
 {
-    const struct lesson_text *text = flow_text(to->model);
+    const struct lesson_text *text = flow_text(column->model);
     uint32_t index = 0;
     for (uint32_t i = first; i < text->block_count[STEP_WORK]; i++) {
         const struct block *block = &text->blocks[STEP_WORK][i];
         if (block->kind == BLOCK_CODE) {
-            add_block(to, block, index++);
+            add_block(column, block, index++);
         } else if (block->kind == BLOCK_PARAGRAPH) {
-            add_prose(to, 0, STYLE_TEXT, block->words);
-            to->row += to->canvas->large;
+            add_prose(column, 0, STYLE_TEXT, block->words);
+            column->row += column->canvas->large;
         }
     }
 }
 
-static void add_heading(struct column *to, const char *en, const char *ko)
+static void add_heading(struct column *column, const char *en, const char *ko)
 {
-    int top = to->row;
-    to->row += 1 + to->spacing.lists;
+    int top = column->row;
+    column->row += 1 + column->spacing.lists;
     /* A heading without a line below it would look like an empty section. */
-    if (to->row < to->canvas->rows)
-        ui_heading(to->canvas, top, to->left, to->columns, tr(to->model->language, en, ko), NULL);
+    if (column->row < column->canvas->rows)
+        ui_heading(column->canvas, top, column->left, column->columns,
+                   tr(column->model->language, en, ko), NULL);
 }
 
 /* List items with a question mark are questions for the team, and the others are advice. */
-static void add_items(struct column *to, bool questions)
+static void add_items(struct column *column, bool questions)
 {
-    const struct lesson_text *text = flow_text(to->model);
-    int top = to->row;
+    const struct lesson_text *text = flow_text(column->model);
+    int top = column->row;
     for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++) {
         const struct block *block = &text->blocks[STEP_WORK][i];
         if (block->kind != BLOCK_ITEM || (strchr(block->words, '?') != NULL) != questions)
             continue;
-        if (to->row == top && questions)
-            add_heading(to, "Ask your team", "팀에 물어볼 것");
-        else if (to->row == top)
-            add_heading(to, "Good to know", "알아 둘 것");
-        ui_text(to->canvas, to->row, to->left, 0, STYLE_LINE, questions ? "○" : "·");
-        add_prose(to, 2, STYLE_TEXT, block->words);
-        to->row += to->spacing.lists;
+        if (column->row == top && questions)
+            add_heading(column, "Ask your team", "팀에 물어볼 것");
+        else if (column->row == top)
+            add_heading(column, "Good to know", "알아 둘 것");
+        ui_text(column->canvas, column->row, column->left, 0, STYLE_LINE, questions ? "○" : "·");
+        add_prose(column, 2, STYLE_TEXT, block->words);
+        column->row += column->spacing.lists;
     }
-    to->row += to->row > top;
+    column->row += column->row > top;
 }
 
-static void add_terms(struct column *to)
+static void add_terms(struct column *column)
 {
     const struct annotation *term;
-    for (uint32_t i = 0; (term = work_term(to->model, i)) != NULL; i++) {
+    for (uint32_t i = 0; (term = work_term(column->model, i)) != NULL; i++) {
         if (i == 0)
-            add_heading(to, "Terms to know", "알아 둘 용어");
-        if (to->columns > 2 * SIDE_COLUMNS) {
+            add_heading(column, "Terms to know", "알아 둘 용어");
+        if (column->columns > 2 * SIDEBAR_COLUMNS) {
             char line[PROSE_BYTES];
             snprintf(line, sizeof line, UI_TEXT("%s") "  %s", term->text,
                      term->detail ? term->detail : "");
-            add_prose(to, 0, STYLE_MUTED, line);
+            add_prose(column, 0, STYLE_MUTED, line);
         } else {
-            add_prose(to, 0, STYLE_TEXT, term->text);
-            add_prose(to, to->spacing.lists ? 0 : 2, STYLE_MUTED, term->detail);
+            add_prose(column, 0, STYLE_TEXT, term->text);
+            add_prose(column, column->spacing.lists ? 0 : 2, STYLE_MUTED, term->detail);
         }
-        to->row += work_term(to->model, i + 1) ? to->spacing.lists : 1;
+        column->row += work_term(column->model, i + 1) ? column->spacing.lists : 1;
     }
 }
 
-static bool has_side(const struct model *model)
+static bool has_sidebar(const struct model *model)
 {
     const struct lesson_text *text = flow_text(model);
     for (uint32_t i = 0; i < text->block_count[STEP_WORK]; i++)
@@ -171,20 +175,21 @@ static struct column draw_page(const struct model *model, struct canvas *canvas,
 {
     struct column main = {model, canvas, top, 0, canvas->columns, spacing, top, top};
     uint32_t first = add_caption(&main);
-    struct column side = main;
-    bool split = canvas->columns >= TWO_COLUMNS_FROM && has_side(model) && work_block(model, 0);
+    struct column sidebar = main;
+    bool split =
+        canvas->columns >= TWO_COLUMN_MIN_WIDTH && has_sidebar(model) && work_block(model, 0);
     if (split) {
-        side.left = canvas->columns - SIDE_COLUMNS;
-        side.columns = SIDE_COLUMNS;
-        main.columns = side.left - 4;
+        sidebar.left = canvas->columns - SIDEBAR_COLUMNS;
+        sidebar.columns = SIDEBAR_COLUMNS;
+        main.columns = sidebar.left - 4;
     }
     add_blocks(&main, first);
     if (!split)
-        side.row = main.row;
-    add_items(&side, true);
-    add_items(&side, false);
-    add_terms(&side);
-    main.row = ui_max(main.row - 1, side.row - 1);
+        sidebar.row = main.row;
+    add_items(&sidebar, true);
+    add_items(&sidebar, false);
+    add_terms(&sidebar);
+    main.row = ui_max(main.row - 1, sidebar.row - 1);
     return main;
 }
 
@@ -211,23 +216,23 @@ static struct column measure_page(const struct model *model, const struct canvas
 
 static void add_summary(struct text *to, const struct model *model, bool with_review)
 {
-    uint32_t guessed, right = flow_score(model, &guessed);
-    struct standing standing;
+    uint32_t guessed, correct = flow_score(model, &guessed);
+    struct standing progress;
     text_add(to, tr(model->language, UI_GOOD_BOLD("✓ Lesson complete."),
                     UI_GOOD_BOLD("✓ 강의를 마쳤습니다.")));
-    if (guessed == 1 && right)
+    if (guessed == 1 && correct)
         text_add(to, tr(model->language, " Your guess was right.", " 예측을 맞혔습니다."));
     else if (guessed == 1 && model->language == LANGUAGE_EN)
         text_add(to, " You answered 0 of 1 question correctly.");
     else if (guessed && model->language == LANGUAGE_KO)
-        text_printf(to, " 예측 %u개 중 %u개를 맞혔습니다.", guessed, right);
+        text_printf(to, " 예측 %u개 중 %u개를 맞혔습니다.", guessed, correct);
     else if (guessed)
-        text_printf(to, " You answered %u of %u questions correctly.", right, guessed);
+        text_printf(to, " You answered %u of %u questions correctly.", correct, guessed);
     if (!with_review || !flow_text(model)->review_count || !model->wall_ms ||
-        !progress_standing(model->progress, flow_of(model)->lesson->id, &standing) ||
-        standing.review_due_ms <= model->wall_ms())
+        !progress_standing(model->progress, flow_of(model)->lesson->id, &progress) ||
+        progress.review_due_ms <= model->wall_ms())
         return;
-    uint64_t days = (standing.review_due_ms - model->wall_ms() + DAY_MS - 1) / DAY_MS;
+    uint64_t days = (progress.review_due_ms - model->wall_ms() + DAY_MS - 1) / DAY_MS;
     if (days == 1)
         text_add(to, tr(model->language,
                         "\n" UI_MUTED("A review question will be on the home screen tomorrow."),
@@ -243,27 +248,28 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
                          struct rect body)
 {
     const struct lesson *next = flow_after(model);
-    const char *plain = tr(model->language, "Next lesson", "다음 강의");
+    const char *short_label = tr(model->language, "Next lesson", "다음 강의");
     char label[300];
-    snprintf(label, sizeof label, "%s: %s", plain, next ? next->text[model->language].title : "");
-    struct ui_button go = {
+    snprintf(label, sizeof label, "%s: %s", short_label,
+             next ? next->text[model->language].title : "");
+    struct ui_button next_button = {
         .key = "Enter", .primary = true, .padded = canvas->large || canvas->phone};
     struct ui_button sandbox = {
         .key = "s",
         .label = canvas->large ? tr(model->language, "Open the sandbox", "샌드박스 열기")
                                : tr(model->language, "Sandbox", "샌드박스"),
-        .padded = go.padded};
+        .padded = next_button.padded};
     int room = body.columns - (canvas->phone ? 2 : ui_button_width(canvas, &sandbox) + 13);
-    go.label = next ? UI_FIT(room, label, plain)
-                    : tr(model->language, "Back to the lessons", "강의 목록으로");
+    next_button.label = next ? UI_FIT(room, label, short_label)
+                             : tr(model->language, "Back to the lessons", "강의 목록으로");
     if (canvas->phone)
-        lesson_phone_buttons(canvas, body, go, (struct ui_button){0});
+        lesson_phone_buttons(canvas, body, next_button, (struct ui_button){0});
     else
-        ui_button(canvas, row, ui_button(canvas, row, body.column, &go) + 2, &sandbox);
+        ui_button(canvas, row, ui_button(canvas, row, body.column, &next_button) + 2, &sandbox);
 }
 
 /* Draws the header and the footer, and returns the area between them. */
-static struct rect draw_surround(const struct model *model, struct canvas *canvas)
+static struct rect draw_header_and_footer(const struct model *model, struct canvas *canvas)
 {
     struct rect body = lesson_header(model, canvas);
     char summary[400] = "";
@@ -282,14 +288,14 @@ static struct rect draw_surround(const struct model *model, struct canvas *canva
 
 void work_draw(const struct model *model, struct canvas *canvas)
 {
-    struct rect area = draw_surround(model, canvas);
+    struct rect area = draw_header_and_footer(model, canvas);
     struct column page = measure_page(model, canvas, area);
     int hidden = ui_max(0, page.row - area.rows), first = ui_min((int)model->scroll, hidden);
-    struct canvas part;
-    if (!ui_part_begin(&part, canvas, area))
+    struct canvas viewport;
+    if (!ui_part_begin(&viewport, canvas, area))
         return;
-    draw_page(model, &part, -first, page.spacing);
-    ui_part_end(&part, canvas, area);
+    draw_page(model, &viewport, -first, page.spacing);
+    ui_part_end(&viewport, canvas, area);
     scroll_marks_draw(model, canvas, area, first, page.row);
     if (!canvas->phone)
         return;
@@ -304,7 +310,7 @@ uint32_t work_scroll_to_selection(const struct model *model)
     struct canvas canvas;
     if (!canvas_init(&canvas, model->rows, model->columns))
         return model->scroll;
-    struct rect area = draw_surround(model, &canvas);
+    struct rect area = draw_header_and_footer(model, &canvas);
     struct column page = measure_page(model, &canvas, area);
     canvas_release(&canvas);
     return (uint32_t)ui_min(ui_max((int)model->scroll, page.selected_end - area.rows),

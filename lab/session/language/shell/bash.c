@@ -25,14 +25,15 @@ bool word_append(struct command *words, const char *word, bool quoted)
 
 /* Appends the PIDs of the matching processes. pidof matches the whole program name, and pgrep a
  * substring. */
-static void pids_append(struct command *words, const struct job *job, const char *name, bool whole)
+static void append_pids(struct command *words, const struct job *job, const char *name,
+                        bool is_exact)
 {
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
-        const struct component *part = component_at(job->world, id);
+        const struct component *component = component_at(job->world, id);
         const char *program = component_program(job->world, id);
         char pid[16];
-        if (!component_kind(job->world, id)->process || part->machine != job->machine ||
-            !part->up || (whole ? strcmp(program, name) != 0 : !strstr(program, name)))
+        if (!component_kind(job->world, id)->process || component->machine != job->machine ||
+            !component->up || (is_exact ? strcmp(program, name) != 0 : !strstr(program, name)))
             continue;
         snprintf(pid, sizeof pid, "%u", (unsigned)component_pid(job->world, id));
         word_append(words, pid, false);
@@ -48,9 +49,9 @@ bool job_expand(struct job *job)
         const char *name = job_word(job, last), *end = strchr(name, ')');
         bool quoted = job->words.words[i].quoted;
         if (!quoted && job->machine && word_listed(word, "$(pgrep $(pidof") && end && !end[1]) {
-            char bare[NAME_BYTES];
-            snprintf(bare, sizeof bare, "%.*s", (int)(end - name), name);
-            pids_append(&words, job, bare, word[3] == 'i');
+            char process_name[NAME_BYTES];
+            snprintf(process_name, sizeof process_name, "%.*s", (int)(end - name), name);
+            append_pids(&words, job, process_name, word[3] == 'i');
             i = last;
         } else if (!quoted && strstr(word, "$(")) {
             job_reject(
@@ -58,7 +59,7 @@ bool job_expand(struct job *job)
                 "명령 치환은 호스트에서 $(pgrep NAME)과 $(pidof NAME)만 지원합니다", NULL, NULL);
             return false;
         } else if (!quoted && strcmp(word, "$?") == 0) {
-            word_append(&words, job->failed_before ? "1" : "0", false);
+            word_append(&words, job->previous_failed ? "1" : "0", false);
         } else if (quoted || !glob_append(&words, job, word)) {
             word_append(&words, word, quoted);
         }
@@ -69,8 +70,8 @@ bool job_expand(struct job *job)
 
 /* --- `for` loops ------------------------------------------------------------------------------ */
 
-static void body_add(struct text *text, const char *body, const char *end, const char *name,
-                     const char *value)
+static void append_loop_body(struct text *text, const char *body, const char *end, const char *name,
+                             const char *value)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
     size_t bytes = strlen(name);
@@ -102,24 +103,24 @@ bool loop_unroll(const char *line, struct text *text)
         return false;
     body = at + 3;
     for (at = shell_split(&words, body); at && *at;) {
-        const char *behind = shell_split(&words, at + 1);
+        const char *next = shell_split(&words, at + 1);
         if (*at == ';' && words.count == 1 && strcmp(command_word(&words, 0), "done") == 0) {
             text_clear(text);
             for (unsigned i = 3; i < head.count; i++) {
                 text_add(text, i > 3 ? "; " : "");
-                body_add(text, body, at, command_word(&head, 1), command_word(&head, i));
+                append_loop_body(text, body, at, command_word(&head, 1), command_word(&head, i));
             }
-            text_add(text, behind ? behind : "");
-            return behind && (!*behind || *behind == ';') && !text->cut;
+            text_add(text, next ? next : "");
+            return next && (!*next || *next == ';') && !text->cut;
         }
-        at = behind;
+        at = next;
     }
     return false;
 }
 
 /* --- Programs --------------------------------------------------------------------------------- */
 
-void watch_skip(struct job *job)
+void job_strip_watch(struct job *job)
 {
     unsigned at = 1;
     for (; job_word(job, at)[0] == '-'; at++)
@@ -131,21 +132,22 @@ void run_sleep(struct job *job)
 {
     char word[NAME_BYTES];
     struct error error;
-    uint64_t for_ns;
+    uint64_t duration_ns;
     const char *time = job_word(job, 1), *unit = time + strspn(time, "0123456789.");
     snprintf(word, sizeof word, "%.20s%s", time, !*unit ? "s" : strcmp(unit, "m") ? "" : "in");
-    if (!job->shell->waits) {
+    if (!job->shell->allows_sleep) {
         job_reject(job, "Use `run 5s` to advance the clock",
                    "시간을 진행하려면 `run 5s`를 사용하세요", NULL, NULL);
-    } else if (job->words.count != 2 || !value_parse(word, UNIT_DURATION, NULL, &for_ns, &error)) {
+    } else if (job->words.count != 2 ||
+               !value_parse(word, UNIT_DURATION, NULL, &duration_ns, &error)) {
         job_print(job, "sleep: invalid time interval '{0}'", time, NULL);
-    } else if (for_ns > 60 * SECOND_NS) {
+    } else if (duration_ns > 60 * SECOND_NS) {
         job_reject(job, "`sleep` is limited to one minute. Use: wait {0}",
                    "`sleep`은 1분까지만 지원합니다. 대신 `wait {0}` 명령을 사용하세요", word, NULL);
     } else {
         job_print(job, "", NULL, NULL);
-        job->shell->waits_ns =
-            for_ns > SECOND_NS ? for_ns - SECOND_NS : 0; /* Each line already takes 1 s. */
+        job->shell->delay_ns = duration_ns > SECOND_NS ? duration_ns - SECOND_NS
+                                                       : 0; /* Each line already takes 1 s. */
     }
 }
 
@@ -155,21 +157,21 @@ void run_history(struct job *job)
     char lines[32768], number[16];
     struct text text = TEXT_CLEARED(lines);
     const struct shell *shell = job->shell;
-    uint32_t count = 0, last = UINT32_MAX, place = 0;
-    word_number(job_word(job, 1), &last);
-    while (shell->typed(shell->owner, &place))
+    uint32_t count = 0, max_lines = UINT32_MAX, cursor = 0;
+    word_parse_number(job_word(job, 1), &max_lines);
+    while (shell->next_history_line(shell->owner, &cursor))
         count++;
-    place = 0;
+    cursor = 0;
     for (uint32_t i = 0; i < count; i++) {
-        const char *line = shell->typed(shell->owner, &place);
-        if (count - i > last || count - i > HISTORY_LINES)
+        const char *line = shell->next_history_line(shell->owner, &cursor);
+        if (count - i > max_lines || count - i > HISTORY_LINES)
             continue;
         snprintf(number, sizeof number, "%5u  ", (unsigned)i + 1);
         text_printf(&text, "%s%s\n", number, line);
     }
     shell_filter(shell, &text);
     const char *from = lines;
-    while ((size_t)(lines + text.used - from) >= sizeof shell->said && strchr(from, '\n'))
+    while ((size_t)(lines + text.used - from) >= sizeof shell->output && strchr(from, '\n'))
         from = strchr(from, '\n') + 1;
     job_print(job, "{0}", from, NULL);
     job->shell->failed = false;
@@ -184,7 +186,7 @@ void run_pidof(struct job *job)
         run_tool(job);
         return;
     }
-    pids_append(&pids, job, job_word(job, 1), true);
+    append_pids(&pids, job, job_word(job, 1), true);
     for (unsigned i = pids.count; i-- > 0;)
         text_printf(&text, "%s%s", command_word(&pids, i), i ? " " : "");
     shell_filter(job->shell, &text);

@@ -10,22 +10,23 @@
 #include "sim/net/tcp/tcp.h"
 
 /* For the tools, every world starts at midnight on January 1, 2026. */
-#define FIRST_DAY_S 1767225600
+#define START_TIME_S 1767225600
 
-static void date_add(struct text *text, uint64_t now_ns)
+static void append_date(struct text *text, uint64_t now_ns)
 {
-    char words[64];
-    struct tm parts;
-    time_t now_s = (time_t)(FIRST_DAY_S + now_ns / SECOND_NS);
-    if (gmtime_r(&now_s, &parts) && strftime(words, sizeof words, "%a %b %e %T UTC %Y", &parts))
-        text_add(text, words);
+    char buffer[64];
+    struct tm calendar;
+    time_t now_s = (time_t)(START_TIME_S + now_ns / SECOND_NS);
+    if (gmtime_r(&now_s, &calendar) &&
+        strftime(buffer, sizeof buffer, "%a %b %e %T UTC %Y", &calendar))
+        text_add(text, buffer);
 }
 
-const char *directory_of(const struct job *job)
+const char *job_directory(const struct job *job)
 {
     const struct shell *shell = job->shell;
-    bool here = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
-    return here && shell->directory[0] ? shell->directory : "/root";
+    bool is_login_host = strcmp(shell->host, job_name(job, job->machine)) == 0 || !shell->host[0];
+    return is_login_host && shell->directory[0] ? shell->directory : "/root";
 }
 
 static void run_cd(struct job *job)
@@ -33,7 +34,7 @@ static void run_cd(struct job *job)
     char path[sizeof job->shell->directory], name[NAME_BYTES];
     struct text text = TEXT(path);
     const char *to = job_word(job, 1), *at = to + (*to == '~');
-    text_add(&text, *to == '/' ? "" : *to && *to != '~' ? directory_of(job) : "/root");
+    text_add(&text, *to == '/' ? "" : *to && *to != '~' ? job_directory(job) : "/root");
     text.used -= text.used == 1;
     for (size_t bytes; *(at += strspn(at, "/")); at += bytes) {
         bytes = strcspn(at, "/");
@@ -55,13 +56,13 @@ static void run_cd(struct job *job)
     job_print(job, "", NULL, NULL);
 }
 
-void directory_name(struct job *job)
+void job_add_default_path(struct job *job)
 {
     struct command *words = &job->words;
     if (!job->machine || !word_listed(job_word(job, 0), "ls du") ||
         (words->count > 1 && job_word(job, words->count - 1u)[0] != '-'))
         return;
-    const char *path = directory_of(job);
+    const char *path = job_directory(job);
     if (strcmp(path, "/root") != 0)
         word_append(words, path, false);
 }
@@ -86,12 +87,12 @@ static bool append_one_argument_output(struct text *text, const struct job *job)
     return text->used > 0;
 }
 
-static bool basic_add(struct text *text, const struct job *job)
+static bool append_basic_output(struct text *text, const struct job *job)
 {
-    static const char *const rows[][2] = {{"whoami", "root"},
-                                          {"id", "uid=0(root) gid=0(root) groups=0(root)"},
-                                          {"uname", "Linux"},
-                                          {"clear", ""}};
+    static const char *const fixed_outputs[][2] = {{"whoami", "root"},
+                                                   {"id", "uid=0(root) gid=0(root) groups=0(root)"},
+                                                   {"uname", "Linux"},
+                                                   {"clear", ""}};
     const char *name = job_word(job, 0);
     if (strcmp(name, "echo") == 0) {
         for (unsigned i = 1; i < job->words.count; i++) {
@@ -101,19 +102,19 @@ static bool basic_add(struct text *text, const struct job *job)
     }
     if (job->words.count > 1)
         return job->words.count == 2 && append_one_argument_output(text, job);
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        if (strcmp(name, rows[i][0]) == 0) {
-            text_add(text, rows[i][1]);
+    for (size_t i = 0; i < sizeof fixed_outputs / sizeof *fixed_outputs; i++)
+        if (strcmp(name, fixed_outputs[i][0]) == 0) {
+            text_add(text, fixed_outputs[i][1]);
             return true;
         }
     if (strcmp(name, "hostname") == 0)
         text_add(text, job_name(job, job->machine));
     else if (strcmp(name, "pwd") == 0)
-        text_add(text, directory_of(job));
+        text_add(text, job_directory(job));
     else if (strcmp(name, "nproc") == 0)
         text_add_u64(text, parameter_get(job->world, job->machine, MACHINE_CORES));
     else if (strcmp(name, "date") == 0)
-        date_add(text, job->world->now_ns);
+        append_date(text, job->world->now_ns);
     return text->used > 0;
 }
 
@@ -132,20 +133,20 @@ bool basic_is_known(const char *program)
 
 void run_basic(struct job *job)
 {
-    char words[1024];
-    struct text text = TEXT_CLEARED(words);
+    char output[1024];
+    struct text text = TEXT_CLEARED(output);
     if (strcmp(job_word(job, 0), "cd") == 0) {
         run_cd(job);
         return;
     }
-    if (basic_add(&text, job)) {
+    if (append_basic_output(&text, job)) {
         shell_filter(job->shell, &text);
-        job_print(job, "{0}", words, NULL);
+        job_print(job, "{0}", output, NULL);
         job->shell->failed = !text.used && strcmp(job_word(job, 0), "which") == 0;
         return;
     }
     text_clear(&text);
-    programs_add(&text, job->language);
+    append_program_list(&text, job->language);
     job_reject(job, "This use of `{0}` is not simulated.\n{1}",
-               "`{0}` 명령은 이 형식으로 사용할 수 없습니다.\n{1}", job_word(job, 0), words);
+               "`{0}` 명령은 이 형식으로 사용할 수 없습니다.\n{1}", job_word(job, 0), output);
 }

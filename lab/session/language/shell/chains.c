@@ -18,11 +18,11 @@ static const char *pipeline_end(const char *line)
     return at ? at : line + strlen(line);
 }
 
-bool chain_keep(struct job *job, const char *rest, bool remote)
+bool chain_save_rest(struct job *job, const char *rest, bool remote)
 {
-    char all[COMMAND_BYTES];
-    struct text text = TEXT_CLEARED(all);
-    if (!job->shell->chains || !list_operator_bytes(rest))
+    char combined[COMMAND_BYTES];
+    struct text text = TEXT_CLEARED(combined);
+    if (!job->shell->allows_lists || !list_operator_bytes(rest))
         return false;
     while (remote && *rest) { /* Wrap each command in its own ssh. */
         const char *at = rest + list_operator_bytes(rest), *end = pipeline_end(at);
@@ -35,7 +35,7 @@ bool chain_keep(struct job *job, const char *rest, bool remote)
     }
     text_printf(&text, "%s%s", rest, job->shell->rest);
     if (!text.cut)
-        memcpy(job->shell->rest, all, text.used + 1);
+        memcpy(job->shell->rest, combined, text.used + 1);
     return !text.cut;
 }
 
@@ -51,7 +51,7 @@ bool shell_next(struct shell *shell, struct text *line)
     return line->used != 0 && !line->cut;
 }
 
-bool shell_has_failed(const struct shell *shell, const struct text *answer)
+bool shell_has_failed(const struct shell *shell, const struct text *output)
 {
     /* The simulated tools have no exit status, so failure is detected from their output. */
     static const char *const failure_messages[] = {": No such file or directory",
@@ -66,11 +66,11 @@ bool shell_has_failed(const struct shell *shell, const struct text *answer)
                                                    "Active: activating"};
     if (shell->filter_count)
         return shell->filters[shell->filter_count - 1].program == FILTER_GREP &&
-               (!answer->used || strcmp(answer->at, "0\n") == 0);
+               (!output->used || strcmp(output->at, "0\n") == 0);
     for (size_t i = 0; i < sizeof failure_messages / sizeof *failure_messages; i++)
-        if (strstr(answer->at, failure_messages[i]))
+        if (strstr(output->at, failure_messages[i]))
             return true;
     if (strstr(shell->line, " is-active "))
-        return strcmp(answer->at, "active\n") != 0;
-    return !answer->used && (strstr(shell->line, " grep ") || strstr(shell->line, " pgrep "));
+        return strcmp(output->at, "active\n") != 0;
+    return !output->used && (strstr(shell->line, " grep ") || strstr(shell->line, " pgrep "));
 }

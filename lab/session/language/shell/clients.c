@@ -22,7 +22,7 @@ struct client {
     uint16_t port;
     /* Error templates. {0} is the address. {1} is the host in the first and the reason in the
      * second. */
-    const char *unknown, *failed;
+    const char *unknown_host_error, *connect_error;
     const char *address; /* printf format for the host and port. */
     const char *example;
 };
@@ -79,11 +79,11 @@ static uint32_t find_only_component(struct job *job, const char *kinds, const ch
     return 0;
 }
 
-struct reachability job_reach(const struct job *job, uint32_t id)
+struct reachability job_reachability(const struct job *job, uint32_t id)
 {
-    const struct reachability reach = world_reach(job->world, id);
+    const struct reachability reach = reachability_check(job->world, id);
     uint32_t machine = component_at(job->world, id)->machine;
-    if (job->machine && reach.end != REACHABILITY_NO_ROUTE &&
+    if (job->machine && reach.status != REACHABILITY_NO_ROUTE &&
         (way_is_cut(job->world, job->machine, machine) ||
          way_is_cut(job->world, machine, job->machine)))
         return (struct reachability){REACHABILITY_TIMED_OUT, TIMED_OUT_NS};
@@ -93,12 +93,12 @@ struct reachability job_reach(const struct job *job, uint32_t id)
 /* Returns the component that listens at the address. A component's name is sufficient, whereas
  * on a machine the port selects the component. */
 static uint32_t find_listening_component(const struct job *job, const struct client *client,
-                                         uint32_t named, uint32_t port)
+                                         uint32_t host_id, uint32_t port)
 {
-    uint32_t machine = component_at(job->world, named)->machine, id = 0;
-    if (word_listed(component_kind(job->world, named)->name, client->kinds) &&
-        (!port || port == component_port(job->world, named)))
-        return named;
+    uint32_t machine = component_at(job->world, host_id)->machine, id = 0;
+    if (word_listed(component_kind(job->world, host_id)->name, client->kinds) &&
+        (!port || port == component_port(job->world, host_id)))
+        return host_id;
     while ((id = next_component_of_kinds(job, id, client->kinds, machine)) != 0)
         if (component_port(job->world, id) == (port ? port : client->port))
             break;
@@ -114,35 +114,35 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
     if (!host && !job->machine && next_component_of_kinds(job, 0, client->kinds, 0))
         return find_only_component(job, client->kinds, client->example);
     host = host ? host : "127.0.0.1";
-    uint32_t named = job_find(job, host);
-    if (named != 0 && component_at(job->world, named)->kind == KIND_ENDPOINT)
-        named = dns_target(job->world, named);
-    uint32_t id = named ? find_listening_component(job, client, named, port) : 0;
-    uint32_t machine = named ? component_at(job->world, named)->machine : 0;
+    uint32_t host_id = job_find(job, host);
+    if (host_id != 0 && component_at(job->world, host_id)->kind == KIND_ENDPOINT)
+        host_id = dns_target(job->world, host_id);
+    uint32_t id = host_id ? find_listening_component(job, client, host_id, port) : 0;
+    uint32_t machine = host_id ? component_at(job->world, host_id)->machine : 0;
     snprintf(address, sizeof address, client->address, host,
              id     ? component_port(job->world, id)
              : port ? port
                     : client->port);
-    if (!named && !word_listed(host, "localhost 127.0.0.1")) {
-        job_print(job, client->unknown, address, host);
+    if (!host_id && !word_listed(host, "localhost 127.0.0.1")) {
+        job_print(job, client->unknown_host_error, address, host);
         return 0;
     }
     struct reachability reach =
-        named ? job_reach(job, id ? id : machine) : (struct reachability){0};
-    if (id && (reach.end == REACHABILITY_ANSWERS || reach.end == REACHABILITY_SILENT))
+        host_id ? job_reachability(job, id ? id : machine) : (struct reachability){0};
+    if (id && (reach.status == REACHABILITY_OK || reach.status == REACHABILITY_NO_RESPONSE))
         return id;
     static const char *const reasons[][2] = {{"Connection refused", "111"},
                                              {"No route to host", "113"},
                                              {"Connection timed out", "110"}};
-    unsigned reason = reach.end == REACHABILITY_NO_ROUTE    ? 1
-                      : reach.end == REACHABILITY_TIMED_OUT ? 2
-                                                            : 0;
-    job_print(job, client->failed, address, reasons[reason][client == &mysql]);
-    job->shell->waits_ns = reach.waits_ns;
+    unsigned reason = reach.status == REACHABILITY_NO_ROUTE    ? 1
+                      : reach.status == REACHABILITY_TIMED_OUT ? 2
+                                                               : 0;
+    job_print(job, client->connect_error, address, reasons[reason][client == &mysql]);
+    job->shell->delay_ns = reach.delay_ns;
     return 0;
 }
 
-static void session_refuse(struct job *job, const char *example)
+static void reject_interactive(struct job *job, const char *example)
 {
     job_reject(job,
                "Interactive `{0}` sessions are not supported. Pass the command as an argument: {1}",
@@ -155,25 +155,25 @@ static void session_refuse(struct job *job, const char *example)
 static void run_redis_cli_mode(struct job *job, uint32_t id, const char *mode, const char *pattern,
                                uint32_t database)
 {
-    const struct command typed = job->words;
+    const struct command original = job->words;
     char port[12], number[12];
     snprintf(number, sizeof number, "%u", (unsigned)database);
     snprintf(port, sizeof port, "%u", (unsigned)component_port(job->world, id));
     command_of(&job->words, "redis-cli", job->shell->filter_count ? "--raw" : "-c", "-h",
-               job_name(job, id), "-p", port, "-n", number, typed.bytes + (mode - job->words.bytes),
-               pattern ? "--pattern" : NULL,
-               pattern ? typed.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
+               job_name(job, id), "-p", port, "-n", number,
+               original.bytes + (mode - job->words.bytes), pattern ? "--pattern" : NULL,
+               pattern ? original.bytes + (pattern - job->words.bytes) : NULL, (const char *)NULL);
     run_probe(job);
 }
 
 /* Runs a command in another database, as `tell cache -n 1 GET k`. */
-static void database_run(struct job *job, uint32_t id, unsigned from, uint32_t database)
+static void run_in_database(struct job *job, uint32_t id, unsigned from, uint32_t database)
 {
     struct text line = TEXT(job->shell->line);
     job_skip(job, from);
     text_printf(&line, "tell %s -n %u ", job_name(job, id), database);
     language_join(&line, &job->words);
-    job->shell->end = SHELL_RUNS;
+    job->shell->action = SHELL_EXECUTE;
     if (line.cut)
         job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }
@@ -195,7 +195,7 @@ static void rewrite_client_address(struct job *job, uint32_t id)
     text_add_ip(&text, tcp_address(job->world, component_at(job->world, id)->machine));
     text_add(&text, ":/");
     command_of(&sed.words, "sed", script, (const char *)NULL);
-    if (shell->filter_count == FILTERS_MAX || !filter_read(&sed))
+    if (shell->filter_count == FILTERS_MAX || !filter_parse(&sed))
         return;
     const struct shell_filter first = shell->filters[shell->filter_count - 1];
     memmove(shell->filters + 1, shell->filters, (shell->filter_count - 1) * sizeof first);
@@ -213,12 +213,12 @@ void run_redis_cli(struct job *job)
             mode = word;
         } else if (strcmp(word, "--pattern") == 0 && i + 1 < job->words.count) {
             pattern = job_word(job, ++i);
-        } else if (strcmp(word, "-n") == 0 && word_number(job_word(job, i + 1), &database)) {
+        } else if (strcmp(word, "-n") == 0 && word_parse_number(job_word(job, i + 1), &database)) {
             i++;
         } else if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
             host = value;
         } else if ((value = job_option(job, &i, "-p", "--port")) != NULL
-                       ? !word_number(value, &port)
+                       ? !word_parse_number(value, &port)
                        : !job_option(job, &i, "-a", "--pass") &&
                              !word_listed(word, "-c --no-raw --no-auth-warning")) {
             job_reject(job, "The simulated redis-cli does not support `{0}`. Usage: {1}",
@@ -236,9 +236,9 @@ void run_redis_cli(struct job *job)
     if (id && mode)
         run_redis_cli_mode(job, id, mode, pattern, database);
     else if (id && i >= job->words.count)
-        session_refuse(job, redis.example);
+        reject_interactive(job, redis.example);
     else if (id && database != 0)
-        database_run(job, id, i, database);
+        run_in_database(job, id, i, database);
     else if (id)
         job_run_command(job, "tell", id, i);
 }
@@ -255,7 +255,7 @@ void run_sql(struct job *job)
         if ((value = job_option(job, &i, "-h", "--host")) != NULL) {
             host = value;
         } else if ((value = job_option(job, &i, is_psql ? "-p" : "-P", "--port")) != NULL) {
-            port = word_number(value, &port) ? port : UINT16_MAX;
+            port = word_parse_number(value, &port) ? port : UINT16_MAX;
         } else if ((value = job_option(job, &i, is_psql ? "-c" : "-e",
                                        is_psql ? "--command" : "--execute")) != NULL ||
                    (value = word_listed(job_word(job, i), "-tc -Atc -tAc -xc -Ne -Nse -sNe")
@@ -267,7 +267,7 @@ void run_sql(struct job *job)
     }
     uint32_t id = client_connect(job, client, host, port);
     if (id && !text.used) {
-        session_refuse(job, client->example);
+        reject_interactive(job, client->example);
     } else if (id) {
         command_of(&job->words, statement, (const char *)NULL);
         job_run_command(job, "tell", id, 0);
@@ -314,7 +314,7 @@ void run_admin(struct job *job)
     if (program[0] == 'j') { /* A JVM tool, which takes a PID. */
         if (!job->machine)
             run_tool(job);
-        else if ((id = job_process(job, job_word(job, job->words.count - 1u))) == 0)
+        else if ((id = job_find_process(job, job_word(job, job->words.count - 1u))) == 0)
             job_print(job, "{0}: No such process", job_word(job, job->words.count - 1u), NULL);
         else {
             job->words.count--;

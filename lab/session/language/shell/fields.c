@@ -23,15 +23,15 @@ static bool parse_field_number(struct shell_filter *filter, const char **at)
 }
 
 /* Parses an awk program that prints fields, ignoring spaces. It may begin with NR>N. */
-static bool awk_read(struct shell_filter *awk, const char *program)
+static bool parse_awk_program(struct shell_filter *awk, const char *program)
 {
-    char bare[PATTERN_BYTES], *end = bare;
-    struct text text = TEXT(bare);
+    char compact[PATTERN_BYTES], *end = compact;
+    struct text text = TEXT(compact);
     text_clear(&text);
     for (; *program; program++)
         text_add_bytes(&text, program, *program != ' ');
-    if (strncmp(bare, "NR>", 3) == 0)
-        awk->lines = (uint32_t)strtoul(bare + 3, &end, 10);
+    if (strncmp(compact, "NR>", 3) == 0)
+        awk->lines = (uint32_t)strtoul(compact + 3, &end, 10);
     if (text.cut || strncmp(end, "{print$", 7) != 0)
         return false;
     for (const char *at = end + 7; parse_field_number(awk, &at); at += 2)
@@ -40,7 +40,7 @@ static bool awk_read(struct shell_filter *awk, const char *program)
     return false;
 }
 
-static bool list_read(struct shell_filter *filter, const char *at)
+static bool parse_field_list(struct shell_filter *filter, const char *at)
 {
     for (; parse_field_number(filter, &at) && filter->fields[filter->field_count - 1]; at++)
         if (*at != ',')
@@ -48,58 +48,59 @@ static bool list_read(struct shell_filter *filter, const char *at)
     return false;
 }
 
-static bool parse_filter_flags(struct shell_filter *filter, const char *word, const char *known)
+static bool parse_filter_flags(struct shell_filter *filter, const char *word, const char *allowed)
 {
-    filter->inverts = filter->inverts || strchr(word, 'r');
+    filter->invert = filter->invert || strchr(word, 'r');
     filter->numeric = filter->numeric || strchr(word, 'n');
     filter->unique = filter->unique || strchr(word, 'u');
-    filter->counts = filter->counts || strchr(word, 'c');
-    return !word[strspn(word, known)];
+    filter->count_only = filter->count_only || strchr(word, 'c');
+    return !word[strspn(word, allowed)];
 }
 
-bool fields_read(const struct job *job, struct shell_filter *filter)
+bool field_filter_parse(const struct job *job, struct shell_filter *filter)
 {
     const char *name = job_word(job, 0), *value;
-    bool sort = name[0] == 's', cut = name[0] == 'c', awk = name[0] == 'a', good = true;
+    bool sort = name[0] == 's', cut = name[0] == 'c', awk = name[0] == 'a', ok = true;
     filter->program = sort ? FILTER_SORT : cut ? FILTER_CUT : awk ? FILTER_AWK : FILTER_UNIQ;
-    filter->between = cut ? '\t' : 0;
-    for (unsigned i = 1; good && i < job->words.count; i++) {
+    filter->delimiter = cut ? '\t' : 0;
+    for (unsigned i = 1; ok && i < job->words.count; i++) {
         const char *word = job_word(job, i);
         if (name[0] != 'u' && (value = job_option(job, &i,
                                                   sort  ? "-t"
                                                   : cut ? "-d"
                                                         : "-F",
                                                   "--delimiter")) != NULL) {
-            filter->between = (char)(awk && *value == ' ' ? 0 : *value);
-            good = strlen(value) == 1;
+            filter->delimiter = (char)(awk && *value == ' ' ? 0 : *value);
+            ok = strlen(value) == 1;
         } else if (cut) {
             value = job_option(job, &i, "-f", "--fields");
-            good = value && list_read(filter, value);
+            ok = value && parse_field_list(filter, value);
         } else if (awk) {
-            good = !filter->field_count && awk_read(filter, word);
+            ok = !filter->field_count && parse_awk_program(filter, word);
         } else if (sort && (value = job_option(job, &i, "-k", "--key")) != NULL) {
-            good = !filter->field_count && parse_field_number(filter, &value) &&
-                   parse_filter_flags(filter, value, "nr");
+            ok = !filter->field_count && parse_field_number(filter, &value) &&
+                 parse_filter_flags(filter, value, "nr");
         } else {
-            good = word[0] == '-' && parse_filter_flags(filter, word + 1, sort ? "nru" : "c");
+            ok = word[0] == '-' && parse_filter_flags(filter, word + 1, sort ? "nru" : "c");
         }
     }
-    return good && (filter->field_count || !(cut || awk));
+    return ok && (filter->field_count || !(cut || awk));
 }
 
 /* --- Filtering -------------------------------------------------------------------------------- */
 
 /* Finds a field, counting from 1, where 0 is the whole line. Returns NULL if the line has fewer
  * fields. */
-static const char *field_find(const char *line, char between, uint32_t number, size_t *bytes)
+static const char *field_find(const char *line, char delimiter, uint32_t number, size_t *bytes)
 {
-    const char ends[] = {(char)(between ? between : ' '), between ? 0 : '\t', 0}, *last = NULL;
+    const char delimiters[] = {(char)(delimiter ? delimiter : ' '), delimiter ? 0 : '\t', 0},
+               *last = NULL;
     *bytes = strlen(line);
     for (uint32_t i = 1; number; i++) {
-        line += between ? 0 : strspn(line, ends);
-        if (!between && !*line)
+        line += delimiter ? 0 : strspn(line, delimiters);
+        if (!delimiter && !*line)
             return number == FIELD_LAST ? last : NULL;
-        *bytes = strcspn(line, ends);
+        *bytes = strcspn(line, delimiters);
         if (i == number)
             break;
         last = line;
@@ -118,14 +119,14 @@ static bool is_listed(const struct shell_filter *cut, uint32_t number)
     return false;
 }
 
-static void cut_add(const struct shell_filter *cut, const char *line, struct text *text)
+static void apply_cut(const struct shell_filter *cut, const char *line, struct text *text)
 {
-    const char ends[] = {cut->between, 0};
-    bool first = true, whole = !strchr(line, cut->between);
+    const char delimiters[] = {cut->delimiter, 0};
+    bool first = true, whole = !strchr(line, cut->delimiter);
     for (uint32_t number = 1;; number++) {
-        size_t bytes = strcspn(line, ends);
+        size_t bytes = strcspn(line, delimiters);
         if (whole || is_listed(cut, number)) {
-            text_add(text, first ? "" : ends);
+            text_add(text, first ? "" : delimiters);
             text_add_bytes(text, line, bytes);
             first = false;
         }
@@ -135,11 +136,11 @@ static void cut_add(const struct shell_filter *cut, const char *line, struct tex
     }
 }
 
-static void awk_add(const struct shell_filter *awk, const char *line, struct text *text)
+static void apply_awk(const struct shell_filter *awk, const char *line, struct text *text)
 {
     for (uint32_t i = 0; i < awk->field_count; i++) {
         size_t bytes;
-        const char *field = field_find(line, awk->between, awk->fields[i], &bytes);
+        const char *field = field_find(line, awk->delimiter, awk->fields[i], &bytes);
         text_add(text, i ? " " : "");
         text_add_bytes(text, field ? field : "", field ? bytes : 0);
     }
@@ -153,16 +154,16 @@ static int key_order(const struct line *a, const struct line *b)
 static int line_order(const void *a, const void *b)
 {
     int order = key_order(a, b);
-    return order ? order : strcmp(((const struct line *)a)->words, ((const struct line *)b)->words);
+    return order ? order : strcmp(((const struct line *)a)->text, ((const struct line *)b)->text);
 }
 
 /* Sorts as in the C locale. */
-static void sort_add(const struct shell_filter *sort, struct line *lines, size_t count,
-                     struct text *text)
+static void apply_sort(const struct shell_filter *sort, struct line *lines, size_t count,
+                       struct text *text)
 {
     for (size_t i = 0, bytes; i < count; i++) {
         char digits[40] = "";
-        const char *key = field_find(lines[i].words, sort->between, sort->fields[0], &bytes);
+        const char *key = field_find(lines[i].text, sort->delimiter, sort->fields[0], &bytes);
         key = key ? key : "";
         lines[i].key = sort->numeric ? NULL : key;
         key += strspn(key, " \t");
@@ -171,43 +172,43 @@ static void sort_add(const struct shell_filter *sort, struct line *lines, size_t
     }
     qsort(lines, count, sizeof *lines, line_order);
     for (size_t i = 0; i < count; i++) {
-        size_t at = sort->inverts ? count - 1 - i : i;
+        size_t at = sort->invert ? count - 1 - i : i;
         if (sort->unique && at && key_order(&lines[at - 1], &lines[at]) == 0)
             continue;
-        text_printf(text, "%s\n", lines[at].words);
+        text_printf(text, "%s\n", lines[at].text);
     }
 }
 
 /* Appends the first line and returns how many consecutive lines are equal to it. */
-static size_t uniq_add(const struct shell_filter *uniq, const struct line *lines, size_t count,
-                       struct text *text)
+static size_t apply_uniq(const struct shell_filter *uniq, const struct line *lines, size_t count,
+                         struct text *text)
 {
-    size_t same = 1;
-    while (same < count && strcmp(lines[0].words, lines[same].words) == 0)
-        same++;
-    if (uniq->counts) {
-        for (size_t wide = 1000000; wide > same; wide /= 10)
+    size_t repeats = 1;
+    while (repeats < count && strcmp(lines[0].text, lines[repeats].text) == 0)
+        repeats++;
+    if (uniq->count_only) {
+        for (size_t threshold = 1000000; threshold > repeats; threshold /= 10)
             text_add_char(text, ' ');
-        text_printf(text, "%zu ", same);
+        text_printf(text, "%zu ", repeats);
     }
-    text_add(text, lines[0].words);
-    return same;
+    text_add(text, lines[0].text);
+    return repeats;
 }
 
-void fields_add(const struct shell_filter *filter, struct line *lines, size_t count,
-                struct text *text)
+void field_filter_apply(const struct shell_filter *filter, struct line *lines, size_t count,
+                        struct text *text)
 {
     if (filter->program == FILTER_SORT) {
-        sort_add(filter, lines, count, text);
+        apply_sort(filter, lines, count, text);
         return;
     }
     for (size_t i = filter->lines; i < count; i++) {
         if (filter->program == FILTER_UNIQ)
-            i += uniq_add(filter, lines + i, count - i, text) - 1;
+            i += apply_uniq(filter, lines + i, count - i, text) - 1;
         else if (filter->program == FILTER_CUT)
-            cut_add(filter, lines[i].words, text);
+            apply_cut(filter, lines[i].text, text);
         else
-            awk_add(filter, lines[i].words, text);
+            apply_awk(filter, lines[i].text, text);
         text_add_char(text, '\n');
     }
 }

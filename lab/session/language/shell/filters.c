@@ -18,7 +18,7 @@ static bool pattern_compile(regex_t *regex, const struct shell_filter *grep)
 {
     return regcomp(regex, grep->pattern,
                    REG_NOSUB | (grep->extended ? REG_EXTENDED : 0) |
-                       (grep->any_case ? REG_ICASE : 0)) == 0;
+                       (grep->ignore_case ? REG_ICASE : 0)) == 0;
 }
 
 /* Rejects back references and large or nested repetitions, which can take unbounded time. */
@@ -42,54 +42,55 @@ bool pattern_is_cheap(const char *pattern)
     return copies <= COPIES_MAX;
 }
 
-static bool set_grep_pattern(struct shell_filter *grep, const char *words, bool fixed, bool whole)
+static bool set_grep_pattern(struct shell_filter *grep, const char *source, bool fixed,
+                             bool whole_word)
 {
     struct text pattern = TEXT(grep->pattern);
     regex_t regex;
     grep->extended = grep->extended && !fixed;
-    text_add(&pattern, !whole ? "" : grep->extended ? "\\<(" : "\\<\\(");
-    for (; *words; words++) {
-        if (fixed && strchr(".[\\*^$", *words))
+    text_add(&pattern, !whole_word ? "" : grep->extended ? "\\<(" : "\\<\\(");
+    for (; *source; source++) {
+        if (fixed && strchr(".[\\*^$", *source))
             text_add_char(&pattern, '\\');
-        text_add_char(&pattern, *words);
+        text_add_char(&pattern, *source);
     }
-    text_add(&pattern, !whole ? "" : grep->extended ? ")\\>" : "\\)\\>");
+    text_add(&pattern, !whole_word ? "" : grep->extended ? ")\\>" : "\\)\\>");
     if (pattern.cut || !pattern_is_cheap(grep->pattern) || !pattern_compile(&regex, grep))
         return false;
     regfree(&regex);
     return true;
 }
 
-static bool grep_read(const struct job *job, struct shell_filter *grep)
+static bool parse_grep(const struct job *job, struct shell_filter *grep)
 {
     const char *pattern = NULL, *value;
-    bool fixed = false, whole = false, good = true;
+    bool fixed = false, whole_word = false, ok = true;
     grep->extended = strcmp(job_word(job, 0), "egrep") == 0;
-    for (unsigned i = 1; good && i < job->words.count; i++) {
+    for (unsigned i = 1; ok && i < job->words.count; i++) {
         const char *word = job_word(job, i);
         if ((value = job_option(job, &i, "-A", "--after-context")) != NULL) {
-            good = word_number(value, &grep->after);
+            ok = word_parse_number(value, &grep->after);
         } else if ((value = job_option(job, &i, "-B", "--before-context")) != NULL) {
-            good = word_number(value, &grep->before);
+            ok = word_parse_number(value, &grep->before);
         } else if ((value = job_option(job, &i, "-C", "--context")) != NULL) {
-            good = word_number(value, &grep->after) && word_number(value, &grep->before);
+            ok = word_parse_number(value, &grep->after) && word_parse_number(value, &grep->before);
         } else if ((value = job_option(job, &i, "-e", "--regexp")) != NULL || word[0] != '-') {
-            good = !pattern;
+            ok = !pattern;
             pattern = value ? value : word;
         } else if (strncmp(word, "--color", 7) != 0) {
-            good = !word[1 + strspn(word + 1, "ivcEFw")];
-            grep->any_case = grep->any_case || strchr(word, 'i');
-            grep->inverts = grep->inverts || strchr(word, 'v');
-            grep->counts = grep->counts || strchr(word, 'c');
+            ok = !word[1 + strspn(word + 1, "ivcEFw")];
+            grep->ignore_case = grep->ignore_case || strchr(word, 'i');
+            grep->invert = grep->invert || strchr(word, 'v');
+            grep->count_only = grep->count_only || strchr(word, 'c');
             grep->extended = grep->extended || strchr(word, 'E');
             fixed = fixed || strchr(word, 'F');
-            whole = whole || strchr(word, 'w');
+            whole_word = whole_word || strchr(word, 'w');
         }
     }
-    return good && pattern && set_grep_pattern(grep, pattern, fixed, whole);
+    return ok && pattern && set_grep_pattern(grep, pattern, fixed, whole_word);
 }
 
-static bool lines_read(const struct job *job, struct shell_filter *filter)
+static bool parse_line_count(const struct job *job, struct shell_filter *filter)
 {
     unsigned at = 1;
     filter->lines = 10;
@@ -99,7 +100,8 @@ static bool lines_read(const struct job *job, struct shell_filter *filter)
     if (!value)
         value = job_word(job, 1)[0] == '-' ? job_word(job, 1) + 1 : "";
     filter->from_start = filter->program == FILTER_TAIL && *value == '+';
-    return at + 1 == job->words.count && word_number(value + filter->from_start, &filter->lines);
+    return at + 1 == job->words.count &&
+           word_parse_number(value + filter->from_start, &filter->lines);
 }
 
 bool filter_is_known(const char *program)
@@ -107,7 +109,7 @@ bool filter_is_known(const char *program)
     return word_listed(program, "grep egrep head tail wc less more cat sort uniq awk sed cut");
 }
 
-bool filter_read(struct job *job)
+bool filter_parse(struct job *job)
 {
     struct shell *shell = job->shell;
     const char *program = job_word(job, 0);
@@ -122,14 +124,14 @@ bool filter_read(struct job *job)
         job_print(job, "bash: {0}: command not found", program, NULL);
         return false;
     }
-    bool good = strcmp(program, "sed") == 0                 ? sed_read(job, &filter)
-                : word_listed(program, "sort uniq cut awk") ? fields_read(job, &filter)
-                : filter.program == FILTER_GREP             ? grep_read(job, &filter)
-                : filter.program != FILTER_COUNT
-                    ? lines_read(job, &filter)
-                    : strcmp(program, "wc") == 0 && job->words.count == 2 &&
-                          strcmp(job_word(job, 1), "-l") == 0;
-    if (good && shell->filter_count < FILTERS_MAX) {
+    bool ok = strcmp(program, "sed") == 0                 ? sed_parse(job, &filter)
+              : word_listed(program, "sort uniq cut awk") ? field_filter_parse(job, &filter)
+              : filter.program == FILTER_GREP             ? parse_grep(job, &filter)
+              : filter.program != FILTER_COUNT
+                  ? parse_line_count(job, &filter)
+                  : strcmp(program, "wc") == 0 && job->words.count == 2 &&
+                        strcmp(job_word(job, 1), "-l") == 0;
+    if (ok && shell->filter_count < FILTERS_MAX) {
         shell->filters[shell->filter_count++] = filter;
         return true;
     }
@@ -161,14 +163,14 @@ void run_filter(struct job *job)
     const struct command words = job->words;
     uint32_t previous_count = shell->filter_count;
     job->words.count--;
-    if (!filter_read(job))
+    if (!filter_parse(job))
         return;
     if (shell->filter_count > previous_count) { /* This filter runs before the pipeline. */
         const struct shell_filter first = shell->filters[previous_count];
         memmove(shell->filters + 1, shell->filters, previous_count * sizeof first);
         shell->filters[0] = first;
     }
-    snprintf(shell->reader, sizeof shell->reader, "%.7s", command_word(&words, 0));
+    snprintf(shell->file_filter, sizeof shell->file_filter, "%.7s", command_word(&words, 0));
     command_of(&job->words, "cat", command_word(&words, words.count - 1u), (const char *)NULL);
     run_tool(job);
 }
@@ -179,41 +181,41 @@ void run_filter(struct job *job)
 static size_t grep_mark(const struct shell_filter *grep, struct line *lines, size_t count)
 {
     regex_t regex;
-    size_t found = 0;
+    size_t match_count = 0;
     if (!pattern_compile(&regex, grep))
         return 0;
-    for (size_t i = 0, left = 0; i < count; i++) {
-        lines[i].matches = (regexec(&regex, lines[i].words, 0, NULL, 0) == 0) != grep->inverts;
-        found += lines[i].matches;
-        left = lines[i].matches ? grep->after + 1u : left - (left > 0);
-        lines[i].kept = left > 0;
+    for (size_t i = 0, context_left = 0; i < count; i++) {
+        lines[i].matches = (regexec(&regex, lines[i].text, 0, NULL, 0) == 0) != grep->invert;
+        match_count += lines[i].matches;
+        context_left = lines[i].matches ? grep->after + 1u : context_left - (context_left > 0);
+        lines[i].is_selected = context_left > 0;
     }
     for (size_t i = count, left = 0; i-- > 0;) {
         left = lines[i].matches ? grep->before + 1u : left - (left > 0);
-        lines[i].kept = lines[i].kept || left > 0;
+        lines[i].is_selected = lines[i].is_selected || left > 0;
     }
     regfree(&regex);
-    return found;
+    return match_count;
 }
 
-static void lines_add(const struct shell_filter *filter, struct line *lines, size_t count,
-                      struct text *text)
+static void apply_line_filter(const struct shell_filter *filter, struct line *lines, size_t count,
+                              struct text *text)
 {
-    size_t found = filter->program == FILTER_GREP ? grep_mark(filter, lines, count) : count;
-    if (filter->counts || filter->program == FILTER_COUNT) {
-        text_printf(text, "%zu\n", found);
+    size_t match_count = filter->program == FILTER_GREP ? grep_mark(filter, lines, count) : count;
+    if (filter->count_only || filter->program == FILTER_COUNT) {
+        text_printf(text, "%zu\n", match_count);
         return;
     }
     for (size_t i = 0; i < count; i++) {
-        bool kept = filter->program == FILTER_GREP   ? lines[i].kept
-                    : filter->program == FILTER_HEAD ? i < filter->lines
-                    : filter->from_start             ? i + 1 >= filter->lines
-                                                     : count - i <= filter->lines;
-        if (!kept)
+        bool is_selected = filter->program == FILTER_GREP   ? lines[i].is_selected
+                           : filter->program == FILTER_HEAD ? i < filter->lines
+                           : filter->from_start             ? i + 1 >= filter->lines
+                                                            : count - i <= filter->lines;
+        if (!is_selected)
             continue;
-        if ((filter->before || filter->after) && text->used && !lines[i - 1].kept)
+        if ((filter->before || filter->after) && text->used && !lines[i - 1].is_selected)
             text_add(text, "--\n");
-        text_printf(text, "%s\n", lines[i].words);
+        text_printf(text, "%s\n", lines[i].text);
     }
 }
 
@@ -227,18 +229,18 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
     if (!copy || !lines)
         abort();
     for (char *at = copy; *at;) {
-        lines[count++].words = at;
+        lines[count++].text = at;
         at += strcspn(at, "\n");
         if (*at)
             *at++ = 0;
     }
     text_clear(text);
     if (filter->program == FILTER_SED)
-        sed_add(filter, lines, count, text);
+        sed_apply(filter, lines, count, text);
     else if (filter->program >= FILTER_SORT)
-        fields_add(filter, lines, count, text);
+        field_filter_apply(filter, lines, count, text);
     else
-        lines_add(filter, lines, count, text);
+        apply_line_filter(filter, lines, count, text);
     free(lines);
     free(copy);
 }
@@ -247,13 +249,14 @@ static void filter_apply(const struct shell_filter *filter, struct text *text)
  * replaces it. */
 static void rename_cat_in_error(const struct shell *shell, struct text *text)
 {
-    char said[400];
-    if (!shell->reader[0] || strncmp(text->at, "cat: ", 5) != 0 || text->used >= sizeof said)
+    char message[400];
+    if (!shell->file_filter[0] || strncmp(text->at, "cat: ", 5) != 0 ||
+        text->used >= sizeof message)
         return;
-    memcpy(said, text->at, text->used + 1);
+    memcpy(message, text->at, text->used + 1);
     text_clear(text);
-    text_add(text, strcmp(shell->reader, "egrep") == 0 ? "grep" : shell->reader);
-    text_add(text, said + 3);
+    text_add(text, strcmp(shell->file_filter, "egrep") == 0 ? "grep" : shell->file_filter);
+    text_add(text, message + 3);
 }
 
 void shell_filter(const struct shell *shell, struct text *text)
@@ -265,7 +268,7 @@ void shell_filter(const struct shell *shell, struct text *text)
     }
     for (uint32_t i = 0; i < shell->filter_count; i++) {
         filter_apply(&shell->filters[i], text);
-        if (i > 0 || strcmp(shell->reader, "wc") != 0 || !text->used)
+        if (i > 0 || strcmp(shell->file_filter, "wc") != 0 || !text->used)
             continue;
         text->used--; /* wc prints the file name, which is cat's last argument. */
         text_printf(text, "%s\n", strrchr(shell->line, ' '));

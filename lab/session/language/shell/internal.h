@@ -12,7 +12,7 @@ struct job {
     enum language language;
     uint32_t machine; /* 0 means the user's workstation. */
     struct command words;
-    bool failed_before; /* $? */
+    bool previous_failed; /* $? */
 };
 
 static inline const char *job_word(const struct job *job, unsigned i)
@@ -29,14 +29,14 @@ static inline const char *job_name(const struct job *job, uint32_t id)
 /* Splits words as sh does, up to an unquoted `|`, `;` or `&`. Returns that position or the end
  * of the line, or NULL if a quote is unclosed or there are too many words. */
 const char *shell_split(struct command *words, const char *line);
-bool word_number(const char *word, uint32_t *number);
+bool word_parse_number(const char *word, uint32_t *number);
 void job_skip(struct job *job, unsigned count);
 /* Returns the value of the option at *at (`-p 1`, `-p1`, `--port 1` or `--port=1`) and advances
  * *at to its last word. Returns NULL for a different option. */
 const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name);
 
 /* These functions set a job's result. {0} and {1} in the text are replaced by `a` and `b`. */
-void job_print(struct job *job, const char *words, const char *a, const char *b);
+void job_print(struct job *job, const char *format, const char *a, const char *b);
 void job_print_remark(struct job *job, const char *en, const char *ko, const char *a,
                       const char *b);
 void job_reject(struct job *job, const char *en, const char *ko, const char *a, const char *b);
@@ -53,25 +53,25 @@ bool pattern_is_cheap(const char *pattern);
 bool filter_has_file(const struct job *job); /* True for a line such as `grep -i x FILE`. */
 void run_filter(struct job *job);            /* Runs it as `cat FILE | grep -i x`. */
 bool filter_is_known(const char *program);
-bool filter_read(struct job *job); /* Returns false if the job has ended with an error. */
+bool filter_parse(struct job *job); /* Returns false if the job has ended with an error. */
 
 /* --- fields.c: sort, uniq, cut, awk ----------------------------------------------------------- */
 
 struct line {
-    const char *words;
-    bool matches, kept;
+    const char *text;
+    bool matches, is_selected;
     const char *key; /* The sort key, or NULL to sort by `number`. */
     double number;
 };
-bool fields_read(const struct job *job, struct shell_filter *filter);
-void fields_add(const struct shell_filter *filter, struct line *lines, size_t count,
-                struct text *text);
+bool field_filter_parse(const struct job *job, struct shell_filter *filter);
+void field_filter_apply(const struct shell_filter *filter, struct line *lines, size_t count,
+                        struct text *text);
 
 /* --- sed.c ------------------------------------------------------------------------------------ */
 
-bool sed_read(const struct job *job, struct shell_filter *sed);
-void sed_add(const struct shell_filter *sed, const struct line *lines, size_t count,
-             struct text *text);
+bool sed_parse(const struct job *job, struct shell_filter *sed);
+void sed_apply(const struct shell_filter *sed, const struct line *lines, size_t count,
+               struct text *text);
 
 /* --- bash.c ----------------------------------------------------------------------------------- */
 
@@ -82,7 +82,7 @@ bool job_expand(struct job *job);
 /* Rewrites `for h in a b; do ping $h; done` as `ping a; ping b`. Returns false if the line is
  * not such a loop. */
 bool loop_unroll(const char *line, struct text *text);
-void watch_skip(struct job *job); /* Removes `watch` and its options from the command. */
+void job_strip_watch(struct job *job); /* Removes `watch` and its options from the command. */
 void run_sleep(struct job *job);
 void run_history(struct job *job);
 void run_pidof(struct job *job);
@@ -97,12 +97,12 @@ void run_find(struct job *job);
 
 /* Saves the rest of a command list, which starts with ;, && or ||, for later. With `remote`, the
  * commands will run on the job's machine. */
-bool chain_keep(struct job *job, const char *rest, bool remote);
+bool chain_save_rest(struct job *job, const char *rest, bool remote);
 
 /* --- clients.c: programs that connect to a component ------------------------------------------ */
 
 /* Returns whether the component is reachable from the job's machine or the user's workstation. */
-struct reachability job_reach(const struct job *job, uint32_t id);
+struct reachability job_reachability(const struct job *job, uint32_t id);
 void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */
@@ -117,20 +117,20 @@ void run_kill(struct job *job);
 void run_logs(struct job *job);
 void run_containers(struct job *job);
 /* Returns the running process with this PID on the job's machine, or 0. */
-uint32_t job_process(const struct job *job, const char *pid);
+uint32_t job_find_process(const struct job *job, const char *pid);
 
 /* --- basics.c --------------------------------------------------------------------------------- */
 
-const char *directory_of(const struct job *job);
+const char *job_directory(const struct job *job);
 /* Gives ls and du the current directory if they have no path. */
-void directory_name(struct job *job);
+void job_add_default_path(struct job *job);
 bool basic_is_known(const char *program);
 void run_basic(struct job *job); /* The job must have a machine. */
 
 /* --- shell.c ---------------------------------------------------------------------------------- */
 
 /* Appends the list of programs that a machine has. */
-void programs_add(struct text *text, enum language language);
+void append_program_list(struct text *text, enum language language);
 /* Like run_tool, but from the workstation it picks a machine that responds. */
 void run_probe(struct job *job);
 void run_tool(struct job *job); /* Runs one of the machine's own tools. */

@@ -5,15 +5,15 @@
 
 /* Inserts Debian's login banner before the output of `show`, with a note that the rest comes
  * from the lab. */
-static void banner_put(struct text *text, const char *host, enum language language)
+static void prepend_banner(struct text *text, const char *host, enum language language)
 {
     char banner[400];
-    struct text words = TEXT_CLEARED(banner);
+    struct text banner_text = TEXT_CLEARED(banner);
     const char *const names[4] = {host};
-    size_t answer = text->used;
-    text_add_template(&words, "Linux {0} 6.1.0 #1 SMP PREEMPT_DYNAMIC x86_64\n", names);
-    text_add(&words, "Last login: Wed Dec 31 17:42:10 2025 from 10.0.0.254\n");
-    text_add_template(&words,
+    size_t output_bytes = text->used;
+    text_add_template(&banner_text, "Linux {0} 6.1.0 #1 SMP PREEMPT_DYNAMIC x86_64\n", names);
+    text_add(&banner_text, "Last login: Wed Dec 31 17:42:10 2025 from 10.0.0.254\n");
+    text_add_template(&banner_text,
                       tr(language,
                          "(The following output is from outage's `show {0}`, not from the host)\n",
                          "(아래는 호스트의 출력이 아니라 outage의 `show {0}` 결과입니다)\n"),
@@ -21,17 +21,17 @@ static void banner_put(struct text *text, const char *host, enum language langua
     text_add(text, banner); /* Reserves the space. */
     if (text->cut)
         return;
-    memmove(text->at + words.used, text->at, answer);
-    memcpy(text->at, banner, words.used);
+    memmove(text->at + banner_text.used, text->at, output_bytes);
+    memcpy(text->at, banner, banner_text.used);
 }
 
-void shell_enter(struct shell *shell, struct text *text, enum language language)
+void shell_complete_login(struct shell *shell, struct text *text, enum language language)
 {
     if (!shell->login[0])
         return;
     memcpy(shell->host, shell->login, sizeof shell->host);
     shell->login[0] = shell->directory[0] = 0;
-    banner_put(text, shell->host, language);
-    programs_add(text, language);
+    prepend_banner(text, shell->host, language);
+    append_program_list(text, language);
     text_add(text, tr(language, ". `exit` logs out.\n", ". 로그아웃하려면 exit를 입력하세요.\n"));
 }

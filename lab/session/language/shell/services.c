@@ -12,7 +12,7 @@
 #include "sim/kubernetes/fleet.h"
 #include "sim/reachability.h"
 
-static bool is_here(const struct job *job, uint32_t id)
+static bool is_local_process(const struct job *job, uint32_t id)
 {
     return component_kind(job->world, id)->process &&
            (!job->machine || component_at(job->world, id)->machine == job->machine);
@@ -33,46 +33,46 @@ static bool is_unit_of(const struct job *job, uint32_t id, const char *unit)
 
 /* Finds a component by name, or the only one that runs this program. Returns 0 if there is none
  * or there are several. */
-static uint32_t unit_find(const struct job *job, const char *word, bool *many)
+static uint32_t unit_find(const struct job *job, const char *word, bool *is_ambiguous)
 {
     char unit[NAME_BYTES];
     uint32_t found = 0;
     word = strchr(word, '/') ? strchr(word, '/') + 1 : word; /* deployment/NAME */
-    const char *ending = strstr(word, ".service");
-    snprintf(unit, sizeof unit, "%.*s", (int)(ending ? (size_t)(ending - word) : strlen(word)),
+    const char *suffix = strstr(word, ".service");
+    snprintf(unit, sizeof unit, "%.*s", (int)(suffix ? (size_t)(suffix - word) : strlen(word)),
              word);
     uint32_t id = component_find(job->world, unit);
-    *many = false;
+    *is_ambiguous = false;
     if (id)
-        return is_here(job, id) ? id : 0;
+        return is_local_process(job, id) ? id : 0;
     while ((id = component_next(job->world, id, KIND_NONE)) != 0)
-        if (is_here(job, id) && is_unit_of(job, id, unit)) {
-            *many = found != 0;
+        if (is_local_process(job, id) && is_unit_of(job, id, unit)) {
+            *is_ambiguous = found != 0;
             found = id;
         }
-    return *many ? 0 : found;
+    return *is_ambiguous ? 0 : found;
 }
 
 /* Like unit_find, but ends the job with an error on failure. If nothing matches, the message is
  * `not_found_format`, with {0} replaced by the word and {1} by `argument`. */
-static uint32_t require_unit(struct job *job, const char *word, const char *missing,
-                             const char *with)
+static uint32_t require_unit(struct job *job, const char *word, const char *not_found_format,
+                             const char *argument)
 {
-    bool many;
-    uint32_t id = unit_find(job, word, &many);
-    if (many)
+    bool is_ambiguous;
+    uint32_t id = unit_find(job, word, &is_ambiguous);
+    if (is_ambiguous)
         job_reject(
             job, "Several components run `{0}`. Specify the component by name",
             "`{0}` 프로그램을 실행 중인 구성 요소가 여러 개입니다. 구성 요소 이름을 지정하세요",
             word, NULL);
     else if (!id)
-        job_print(job, missing, word, with);
+        job_print(job, not_found_format, word, argument);
     return id;
 }
 
 /* Returns the next argument from *at that is neither an option nor an option's value, or "" at
  * the end. */
-static const char *operand(const struct job *job, unsigned *at)
+static const char *next_operand(const struct job *job, unsigned *at)
 {
     while (job_word(job, *at)[0] == '-')
         *at += word_listed(job_word(job, *at), "-n --namespace --tail --since -s --signal") ? 2 : 1;
@@ -81,11 +81,13 @@ static const char *operand(const struct job *job, unsigned *at)
 
 static void change_process_state(struct job *job, const char *verb, uint32_t id)
 {
-    const struct component *part = component_at(job->world, id);
-    bool already_in_state = strcmp(verb, "start") == 0    ? part->up
-                            : strcmp(verb, "resume") == 0 ? part->up && !part->paused
-                                                          : strcmp(verb, "stop") == 0 && !part->up;
-    if (already_in_state && world_reach(job->world, part->machine).end == REACHABILITY_ANSWERS) {
+    const struct component *component = component_at(job->world, id);
+    bool already_in_state = strcmp(verb, "start") == 0 ? component->up
+                            : strcmp(verb, "resume") == 0
+                                ? component->up && !component->paused
+                                : strcmp(verb, "stop") == 0 && !component->up;
+    if (already_in_state &&
+        reachability_check(job->world, component->machine).status == REACHABILITY_OK) {
         job_print(job, "", NULL, NULL); /* Having nothing to do is not an error. */
         return;
     }
@@ -130,7 +132,7 @@ static void run_unit_query(struct job *job, const char *unit)
 void run_systemctl(struct job *job)
 {
     unsigned at = 1;
-    const char *verb = operand(job, &at), *unit = operand(job, &at);
+    const char *verb = next_operand(job, &at), *unit = next_operand(job, &at);
     if (word_listed(verb, "reload daemon-reload enable disable mask reboot poweroff")) {
         job_reject(job,
                    "`systemctl {0}` is not supported. Use status, start, stop, restart or kill, "
@@ -140,20 +142,20 @@ void run_systemctl(struct job *job)
                    verb, NULL);
     } else if (!word_listed(verb, "start stop restart kill")) {
         run_unit_query(job, unit);
-    } else if (!*unit || *operand(job, &at)) {
+    } else if (!*unit || *next_operand(job, &at)) {
         reject_operand_count(job);
     } else {
-        bool hard = false;
+        bool is_sigkill = false;
         for (unsigned i = 1; i < job->words.count; i++)
-            hard =
-                hard || strstr(job_word(job, i), "KILL") || word_listed(job_word(job, i), "9 -s9");
+            is_sigkill = is_sigkill || strstr(job_word(job, i), "KILL") ||
+                         word_listed(job_word(job, i), "9 -s9");
         uint32_t id = require_unit(job, unit,
                                    strstr(unit, ".service")
                                        ? "Failed to {1} {0}: Unit {0} not found."
                                        : "Failed to {1} {0}.service: Unit {0}.service not found.",
                                    verb);
         if (id && verb[0] == 'k')
-            signal_send(job, hard ? "kill" : "stop", id);
+            signal_send(job, is_sigkill ? "kill" : "stop", id);
         else if (id)
             change_process_state(job, verb, id);
     }
@@ -178,13 +180,13 @@ void run_journalctl(struct job *job)
 
 /* --- Signals ---------------------------------------------------------------------------------- */
 
-uint32_t job_process(const struct job *job, const char *pid)
+uint32_t job_find_process(const struct job *job, const char *pid)
 {
     uint32_t number, id = 0;
-    if (!job->machine || !word_number(pid, &number))
+    if (!job->machine || !word_parse_number(pid, &number))
         return 0;
     while ((id = component_next(job->world, id, KIND_NONE)) != 0)
-        if (is_here(job, id) && component_at(job->world, id)->up &&
+        if (is_local_process(job, id) && component_at(job->world, id)->up &&
             component_pid(job->world, id) == number)
             break;
     return id;
@@ -202,7 +204,7 @@ static const char *signal_verb(const char *signal)
     return NULL;
 }
 
-static void signal_refuse(struct job *job, const char *signal)
+static void reject_signal(struct job *job, const char *signal)
 {
     job_reject(job, "Signal {0} is not supported. Use TERM, KILL, STOP or CONT",
                "{0} 시그널은 지원하지 않습니다. TERM, KILL, STOP, CONT를 쓸 수 있습니다", signal,
@@ -223,14 +225,14 @@ void run_kill(struct job *job)
     if (at + 1 != job->words.count) {
         reject_operand_count(job);
     } else if (!verb) {
-        signal_refuse(job, signal);
-    } else if (!word_number(target, &number)) {
+        reject_signal(job, signal);
+    } else if (!word_parse_number(target, &number)) {
         if ((id = require_unit(job, target, strcmp(program, "pkill") ? "{0}: no process found" : "",
                                NULL)) != 0)
             signal_send(job, verb, id);
     } else if (!job->machine) {
         run_tool(job);
-    } else if ((id = job_process(job, target)) != 0) {
+    } else if ((id = job_find_process(job, target)) != 0) {
         signal_send(job, verb, id);
     } else {
         job_print(job, "bash: kill: ({0}) - No such process", target, NULL);
@@ -246,7 +248,7 @@ static void apply_tail_option(struct job *job)
     struct shell_filter tail = {.program = FILTER_TAIL};
     for (unsigned i = 1; i < job->words.count && shell->filter_count < FILTERS_MAX; i++) {
         const char *value = job_option(job, &i, "-n", "--tail");
-        if (!value || !word_number(value, &tail.lines))
+        if (!value || !word_parse_number(value, &tail.lines))
             continue;
         memmove(shell->filters + 1, shell->filters, shell->filter_count++ * sizeof tail);
         shell->filters[0] = tail;
@@ -263,7 +265,7 @@ static void log_show(struct job *job, uint32_t id)
 void run_logs(struct job *job)
 {
     unsigned at = 1;
-    const char *name = operand(job, &at);
+    const char *name = next_operand(job, &at);
     uint32_t id = job_find(job, name);
     if (id)
         log_show(job, id);
@@ -275,8 +277,9 @@ void run_logs(struct job *job)
 static bool has_containers(const struct job *job)
 {
     for (uint32_t id = 0; (id = component_next(job->world, id, KIND_NONE)) != 0;) {
-        int by = parameter_find(component_kind(job->world, id), "restart_by");
-        if (is_here(job, id) && by >= 0 && parameter_get(job->world, id, (unsigned)by) != 0)
+        int restart_by = parameter_find(component_kind(job->world, id), "restart_by");
+        if (is_local_process(job, id) && restart_by >= 0 &&
+            parameter_get(job->world, id, (unsigned)restart_by) != 0)
             return true;
     }
     return false;
@@ -292,7 +295,7 @@ static void container_kill(struct job *job, uint32_t id)
     }
     const char *verb = signal_verb(signal);
     if (!verb) {
-        signal_refuse(job, signal);
+        reject_signal(job, signal);
     } else if (strcmp(verb, "kill") == 0 && restart_is_set(job->world, id)) {
         command_of(&job->words, "no-restart", (const char *)NULL);
         job_run_command(job, verb, id, 0);
@@ -305,12 +308,12 @@ void run_containers(struct job *job)
 {
     bool docker = job_word(job, 0)[0] == 'd';
     unsigned at = 1;
-    const char *verb = operand(job, &at);
+    const char *verb = next_operand(job, &at);
     if (word_listed(verb, "compose container rollout"))
-        verb = operand(job, &at);
-    const char *name = operand(job, &at);
+        verb = next_operand(job, &at);
+    const char *name = next_operand(job, &at);
     if (word_listed(name, "deployment deploy statefulset pod"))
-        name = operand(job, &at);
+        name = next_operand(job, &at);
     if (docker && job->machine && strcmp(verb, "ps") == 0 && !has_containers(job)) {
         job_print(job, "CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES",
                   NULL, NULL);
@@ -325,7 +328,7 @@ void run_containers(struct job *job)
                    NULL);
         return;
     }
-    if (!*name || *operand(job, &at)) {
+    if (!*name || *next_operand(job, &at)) {
         reject_operand_count(job);
         return;
     }

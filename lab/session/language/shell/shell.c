@@ -51,7 +51,7 @@ void run_tool(struct job *job)
 
 static bool machine_responds(const struct job *job, uint32_t machine)
 {
-    return world_reach(job->world, machine).end == REACHABILITY_ANSWERS;
+    return reachability_check(job->world, machine).status == REACHABILITY_OK;
 }
 
 /* The user's workstation is not part of the simulated network. Its probes are sent from the
@@ -74,20 +74,20 @@ void run_probe(struct job *job)
 /* Connects to the machine. On failure, sets ssh's error message and returns false. */
 static bool ssh_connect(struct job *job, uint32_t machine)
 {
-    const struct reachability reach = job_reach(job, machine);
-    struct text text = TEXT(job->shell->said);
+    const struct reachability reach = job_reachability(job, machine);
+    struct text text = TEXT(job->shell->output);
     job->machine = machine;
-    if (reach.end == REACHABILITY_ANSWERS)
+    if (reach.status == REACHABILITY_OK)
         return true;
     text_clear(&text);
-    reachability_append_error(&text, job->world, machine, reach.end);
-    job->shell->end = SHELL_PRINTS;
+    reachability_append_error(&text, job->world, machine, reach.status);
+    job->shell->action = SHELL_PRINT;
     job->shell->failed = true;
-    job->shell->waits_ns = reach.waits_ns;
+    job->shell->delay_ns = reach.delay_ns;
     return false;
 }
 
-static bool pipes_read(struct job *job, const char *rest, bool remote);
+static bool parse_pipeline(struct job *job, const char *rest, bool remote);
 
 /* Runs the job's words as a command on its machine. A single quoted word is parsed as a whole
  * line. */
@@ -101,7 +101,7 @@ static void remote_run(struct job *job, unsigned hops)
         memcpy(outer, shell->filters, sizeof outer);
         snprintf(line, sizeof line, "%s", job_word(job, 0));
         shell->filter_count = 0;
-        if (!pipes_read(job, shell_split(&job->words, line), job->machine != 0))
+        if (!parse_pipeline(job, shell_split(&job->words, line), job->machine != 0))
             return;
         for (uint32_t i = 0; i < count && shell->filter_count < FILTERS_MAX; i++)
             shell->filters[shell->filter_count++] = outer[i];
@@ -109,7 +109,7 @@ static void remote_run(struct job *job, unsigned hops)
     job_run(job, hops + 1);
 }
 
-static void ssh(struct job *job, unsigned hops)
+static void run_ssh(struct job *job, unsigned hops)
 {
     unsigned at = 1;
     while (job_word(job, at)[0] == '-')
@@ -184,27 +184,27 @@ bool shell_has_program(const char *name)
     return program_find(name) || is_tool(name);
 }
 
-void programs_add(struct text *text, enum language language)
+void append_program_list(struct text *text, enum language language)
 {
     text_add(text, tr(language, "Commands on this host: ", "이 호스트에서 쓸 수 있는 명령: "));
     text_add(text, "top, ps, uptime, free, df, ls, vmstat, iostat, ss, netstat, ip, dmesg, tail, "
                    "journalctl, systemctl, kill, ping, curl, dig, nc, redis-cli");
 }
 
-static void not_found(struct job *job)
+static void print_command_not_found(struct job *job)
 {
     char list[400];
-    programs_add(&TEXT(list), job->language);
+    append_program_list(&TEXT(list), job->language);
     job_print(job, "bash: {0}: command not found\n{1}", job_word(job, 0), list);
     job->shell->filter_count = 0;
 }
 
 /* The prompt cannot redraw a screen, so the command runs once. */
-static void watch(struct job *job, unsigned hops)
+static void run_watch(struct job *job, unsigned hops)
 {
-    watch_skip(job);
+    job_strip_watch(job);
     remote_run(job, hops);
-    if (job->shell->end == SHELL_RUNS && !job->shell->said[0])
+    if (job->shell->action == SHELL_EXECUTE && !job->shell->output[0])
         job_print_remark(job, "(watch runs the command only once; repeat it to refresh)",
                          "(watch는 명령을 한 번만 실행합니다. 갱신하려면 다시 입력하세요)", NULL,
                          NULL);
@@ -223,33 +223,33 @@ static void job_run(struct job *job, unsigned hops)
     } else if (job->words.count == 0) {
         job_print(job, "", NULL, NULL);
     } else if (strcmp(name, "ssh") == 0) {
-        ssh(job, hops);
+        run_ssh(job, hops);
     } else if (strcmp(name, "watch") == 0) {
-        watch(job, hops);
+        run_watch(job, hops);
     } else if (word_listed(name, "sudo su")) { /* The user is already root. */
         while (job_word(job, at)[0] == '-')
             at += strcmp(job_word(job, at), "-u") == 0 ? 2 : 1;
         job_skip(job, name[2] ? at : COMMAND_WORDS);
         job_run(job, hops + 1);
-    } else if (strcmp(name, "history") == 0 && job->shell->typed) {
+    } else if (strcmp(name, "history") == 0 && job->shell->next_history_line) {
         run_history(job);
     } else if (program) {
         program->run(job);
     } else if (job->machine && filter_has_file(job)) {
         run_filter(job);
     } else if (is_tool(name)) {
-        directory_name(job);
+        job_add_default_path(job);
         run_tool(job);
     } else if ((job->machine || strcmp(name, "echo") == 0) && basic_is_known(name)) {
         run_basic(job);
     } else {
-        not_found(job);
+        print_command_not_found(job);
     }
 }
 
 /* --- Parsing a line --------------------------------------------------------------------------- */
 
-static bool pipes_read(struct job *job, const char *rest, bool remote)
+static bool parse_pipeline(struct job *job, const char *rest, bool remote)
 {
     struct job next_command = *job;
     while (rest && rest[0] == '|' && rest[1] != '|') {
@@ -264,11 +264,11 @@ static bool pipes_read(struct job *job, const char *rest, bool remote)
             words->words[0].start = words->used;
             memcpy(words->bytes + words->used, "socat", sizeof "socat");
             words->used += sizeof "socat";
-        } else if (!filter_read(&next_command)) {
+        } else if (!filter_parse(&next_command)) {
             return false;
         }
     }
-    if (rest && rest[strspn(rest, "; ")] && chain_keep(job, rest, remote))
+    if (rest && rest[strspn(rest, "; ")] && chain_save_rest(job, rest, remote))
         return true;
     if (!rest)
         job_reject(job, "The line has an unterminated quote or is too long",
@@ -280,9 +280,9 @@ static bool pipes_read(struct job *job, const char *rest, bool remote)
 }
 
 /* Parses the line and its pipeline. Returns false if the job has ended with an error. */
-static bool job_read(struct job *job, const char *line)
+static bool parse_job(struct job *job, const char *line)
 {
-    return pipes_read(job, shell_split(&job->words, line), false);
+    return parse_pipeline(job, shell_split(&job->words, line), false);
 }
 
 /* Returns true if the operator separates two commands. A `;` may also belong to SQL or to a
@@ -292,7 +292,7 @@ static bool joins_commands(const struct job *job, const char *separator, const c
     const char *name = job_word(job, 0);
     if (word_listed(name, "show start stop restart kill"))
         return true;
-    if (!job->shell->chains || (separator[0] != ';' && separator[0] != separator[1]) ||
+    if (!job->shell->allows_lists || (separator[0] != ';' && separator[0] != separator[1]) ||
         separator[strspn(separator, ";&|")] != ' ')
         return false;
     if (strcmp(name, "tell") == 0)
@@ -315,7 +315,7 @@ static void split_lab_command(struct job *job, const char *line)
                         strcmp(command_word(&next_command, 0), "jq") == 0
                   : joins_commands(job, rest, command_word(&next_command, 0))) {
             snprintf(job->shell->line, COMMAND_BYTES, "%.*s", (int)(rest - line), line);
-            pipes_read(job, rest, false);
+            parse_pipeline(job, rest, false);
             return;
         }
         rest = next;
@@ -328,14 +328,14 @@ static bool is_shell_command(const struct job *job, const char *line)
     const char *name = job_word(job, 0), *next = job_word(job, 1);
     if (strcmp(name, "kill") == 0)
         return next[0] == '-' || next[0] == '$' || (next[0] >= '0' && next[0] <= '9');
-    if (strcmp(name, "watch") == 0) /* The lab's `watch` takes metrics. */
+    if (strcmp(name, "watch") == 0) /* The lab's `run_watch` takes metrics. */
         return next[0] == '-' || shell_has_program(next) || strchr(next, ' ') ||
                (job->machine && basic_is_known(next));
     if (!*name || lab_command_find(name) || verb_find(name) || name[strlen(name) - 1] == ':')
         return false;
-    return job->machine || (job->shell->typed && strcmp(name, "history") == 0) ||
+    return job->machine || (job->shell->next_history_line && strcmp(name, "history") == 0) ||
            program_find(name) || is_tool(name) ||
-           (strcmp(name, "echo") == 0 && (job->shell->chains || strstr(line, "socat")));
+           (strcmp(name, "echo") == 0 && (job->shell->allows_lists || strstr(line, "socat")));
 }
 
 /* Returns true if `tell MACHINE WORDS` should act like ssh, which it does except for the
@@ -360,8 +360,8 @@ static bool is_valid_utf8_line(const char *line)
     return !*line;
 }
 
-void shell_read(struct shell *shell, const struct world *world, const char *line,
-                enum language language)
+void shell_translate(struct shell *shell, const struct world *world, const char *line,
+                     enum language language)
 {
     char unrolled[COMMAND_BYTES];
     struct job job = {shell, world,        language, component_find(world, shell->host),
@@ -370,16 +370,16 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
         job.machine = 0; /* The host was removed, or the run was rewound. */
         shell->host[0] = 0;
     }
-    shell->end = SHELL_RUNS;
-    shell->said[0] = shell->login[0] = shell->rest[0] = shell->reader[0] = 0;
-    if (!job.machine && !shell->chains)
+    shell->action = SHELL_EXECUTE;
+    shell->output[0] = shell->login[0] = shell->rest[0] = shell->file_filter[0] = 0;
+    if (!job.machine && !shell->allows_lists)
         shell->directory[0] = 0;
     shell->failed = false;
-    shell->waits_ns = shell->filter_count = 0;
+    shell->delay_ns = shell->filter_count = 0;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     if (!is_valid_utf8_line(line))
         return;
-    if (shell->chains && loop_unroll(line, &TEXT(unrolled)))
+    if (shell->allows_lists && loop_unroll(line, &TEXT(unrolled)))
         line = unrolled;
     snprintf(shell->line, sizeof shell->line, "%s", line);
     shell_split(&job.words, line);
@@ -390,7 +390,7 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
         shell->failed = false;
     } else if (is_remote(&job, tell_target)) {
         job.machine = 0; /* `tell` runs from the user's workstation. */
-        if (job_read(&job, line) && ssh_connect(&job, tell_target)) {
+        if (parse_job(&job, line) && ssh_connect(&job, tell_target)) {
             job_skip(&job, 2);
             remote_run(&job, 0);
         }
@@ -399,38 +399,38 @@ void shell_read(struct shell *shell, const struct world *world, const char *line
     } else if (job.machine && !machine_responds(&job, job.machine)) {
         job_print(&job, "client_loop: send disconnect: Broken pipe", NULL, NULL);
         shell->host[0] = 0;
-    } else if (job_read(&job, line)) {
+    } else if (parse_job(&job, line)) {
         job_run(&job, 0);
     }
 }
 
 /* --- Completion ------------------------------------------------------------------------------- */
 
-static void offer(const char *last, const char *word, const char *help,
-                  language_candidate *candidate, void *user)
+static void offer_word(const char *prefix, const char *word, const char *help,
+                       language_candidate *candidate, void *user)
 {
-    if (strncmp(word, last, strlen(last)) == 0)
+    if (strncmp(word, prefix, strlen(prefix)) == 0)
         candidate(user, word, help);
 }
 
-static void list_offer(const char *last, const char *list, language_candidate *candidate,
-                       void *user)
+static void offer_words(const char *prefix, const char *list, language_candidate *candidate,
+                        void *user)
 {
     char word[40];
     while (text_list_next(&list, word, sizeof word))
-        offer(last, word, "", candidate, user);
+        offer_word(prefix, word, "", candidate, user);
 }
 
-static void programs_offer(const struct shell *shell, enum language language, const char *last,
+static void offer_programs(const struct shell *shell, enum language language, const char *prefix,
                            language_candidate *candidate, void *user)
 {
     for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
-        if (programs[i].en && (*last || shell->host[0]))
-            offer(last, programs[i].name, language == LANGUAGE_KO ? programs[i].ko : programs[i].en,
-                  candidate, user);
+        if (programs[i].en && (*prefix || shell->host[0]))
+            offer_word(prefix, programs[i].name,
+                       language == LANGUAGE_KO ? programs[i].ko : programs[i].en, candidate, user);
     if (shell->host[0]) {
-        list_offer(last, tools, candidate, user);
-        offer(last, "exit", "", candidate, user);
+        offer_words(prefix, tools, candidate, user);
+        offer_word(prefix, "exit", "", candidate, user);
     }
 }
 
@@ -441,29 +441,30 @@ bool shell_complete(const struct shell *shell, const struct language_names *name
     struct command words;
     line += strspn(line, " ");
     line += strncmp(line, "sudo ", 5) == 0 ? 5 : 0;
-    const char *last = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
+    const char *prefix = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
     const char *pipe = strrchr(line, '|');
     shell_split(&words, line);
     const char *name = command_word(&words, 0);
-    unsigned before = *last && words.count ? words.count - 1u : words.count;
-    if (pipe && pipe + 1 + strspn(pipe + 1, " ") == last) {
-        list_offer(last, "grep head tail wc sort uniq cut awk sed", candidate, user);
+    unsigned complete_words = *prefix && words.count ? words.count - 1u : words.count;
+    if (pipe && pipe + 1 + strspn(pipe + 1, " ") == prefix) {
+        offer_words(prefix, "grep head tail wc sort uniq cut awk sed", candidate, user);
         return true;
     }
-    if (last == line) {
-        programs_offer(shell, names->language, last, candidate, user);
+    if (prefix == line) {
+        offer_programs(shell, names->language, prefix, candidate, user);
         return false;
     }
-    if (word_listed(name, "systemctl docker kubectl") && before == 1) {
-        list_offer(last, name[0] == 's' ? "status start stop restart" : "logs", candidate, user);
+    if (word_listed(name, "systemctl docker kubectl") && complete_words == 1) {
+        offer_words(prefix, name[0] == 's' ? "status start stop restart" : "logs", candidate, user);
         return true;
     }
-    if (strcmp(name, "ssh") == 0 && before > 1)
+    if (strcmp(name, "ssh") == 0 && complete_words > 1)
         snprintf(equivalent, sizeof equivalent, "tell %s", line + 4);
-    else if (strcmp(name, "redis-cli") == 0 && before > 2 && strncmp(line + 9, " -h ", 4) == 0)
+    else if (strcmp(name, "redis-cli") == 0 && complete_words > 2 &&
+             strncmp(line + 9, " -h ", 4) == 0)
         snprintf(equivalent, sizeof equivalent, "tell %s", line + 13);
     else if (program_find(name) && !verb_find(name))
-        snprintf(equivalent, sizeof equivalent, "show %s", last);
+        snprintf(equivalent, sizeof equivalent, "show %s", prefix);
     else if (shell->host[0] && is_tool(name))
         snprintf(equivalent, sizeof equivalent, "tell %s %s", shell->host, line);
     else

@@ -33,21 +33,22 @@ static size_t blank_bytes(const char *at)
 /* Reads one word and returns the position after it, or NULL if a quote is unclosed. */
 static const char *read_shell_word(struct text *word, const char *at, uint16_t *quoted)
 {
-    char open = 0;
-    while (*at && (open || (!blank_bytes(at) && !strchr("|;&", *at)))) {
+    char open_quote = 0;
+    while (*at && (open_quote || (!blank_bytes(at) && !strchr("|;&", *at)))) {
         size_t bytes;
         char quote = quote_at(at, &bytes);
-        if (quote && (!open || open == quote)) {
-            open = (char)(open ? 0 : quote);
+        if (quote && (!open_quote || open_quote == quote)) {
+            open_quote = (char)(open_quote ? 0 : quote);
             *quoted = 1;
-        } else if (*at == '\\' && at[1] && (!open || (open == '"' && strchr("\"\\", at[1])))) {
+        } else if (*at == '\\' && at[1] &&
+                   (!open_quote || (open_quote == '"' && strchr("\"\\", at[1])))) {
             text_add_char(word, *++at);
         } else {
             text_add_bytes(word, at, bytes);
         }
         at += bytes;
     }
-    return open ? NULL : at;
+    return open_quote ? NULL : at;
 }
 
 /* Skips whitespace and stderr redirections, which make no difference because there is only one
@@ -83,7 +84,7 @@ const char *shell_split(struct command *words, const char *line)
 
 /* --- Reading arguments ------------------------------------------------------------------------ */
 
-bool word_number(const char *word, uint32_t *number)
+bool word_parse_number(const char *word, uint32_t *number)
 {
     size_t digits = strspn(word, "0123456789");
     if (digits == 0 || digits > 9 || word[digits])
@@ -94,8 +95,8 @@ bool word_number(const char *word, uint32_t *number)
 
 void job_skip(struct job *job, unsigned count)
 {
-    const struct command all = job->words;
-    command_tail(&job->words, &all, count < all.count ? count : all.count);
+    const struct command original = job->words;
+    command_tail(&job->words, &original, count < original.count ? count : original.count);
 }
 
 const char *job_option(const struct job *job, unsigned *at, const char *letter, const char *name)
@@ -129,21 +130,21 @@ uint32_t job_find(const struct job *job, const char *name)
 
 void job_print_remark(struct job *job, const char *en, const char *ko, const char *a, const char *b)
 {
-    struct text text = TEXT_CLEARED(job->shell->said);
+    struct text text = TEXT_CLEARED(job->shell->output);
     TEXT_TEMPLATE(&text, job->language == LANGUAGE_KO ? ko : en, a, b);
 }
 
-void job_print(struct job *job, const char *words, const char *a, const char *b)
+void job_print(struct job *job, const char *format, const char *a, const char *b)
 {
-    job_print_remark(job, words, words, a, b);
-    job->shell->end = SHELL_PRINTS;
-    job->shell->failed = *words != 0;
+    job_print_remark(job, format, format, a, b);
+    job->shell->action = SHELL_PRINT;
+    job->shell->failed = *format != 0;
 }
 
 void job_reject(struct job *job, const char *en, const char *ko, const char *a, const char *b)
 {
     job_print_remark(job, en, ko, a, b);
-    job->shell->end = SHELL_REFUSES;
+    job->shell->action = SHELL_REJECT;
 }
 
 void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned from)
@@ -153,7 +154,7 @@ void job_run_command(struct job *job, const char *verb, uint32_t id, unsigned fr
     job_skip(job, from);
     text_printf(&line, " %s%s", job_name(job, id), job->words.count ? " " : "");
     language_join(&line, &job->words);
-    job->shell->end = SHELL_RUNS;
+    job->shell->action = SHELL_EXECUTE;
     if (line.cut)
         job_reject(job, "The line is too long", "명령이 너무 깁니다", NULL, NULL);
 }

@@ -32,9 +32,9 @@ void host_copy(const char *text)
 }
 
 /* The page has no selection mode, because the user copies with a click instead. */
-void host_mouse(bool selects)
+void host_mouse(bool is_selecting)
 {
-    (void)selects;
+    (void)is_selecting;
 }
 
 /* This is a private OSC sequence, which page/main/terminal.js handles. */

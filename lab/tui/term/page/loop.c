@@ -20,7 +20,7 @@ enum {
     INTERRUPTED_STATUS = 130
 };
 /* Caps a frame's elapsed time, so that a hidden tab does not jump ahead. */
-#define FRAME_MOST_NS UINT64_C(100000000)
+#define FRAME_MAX_NS UINT64_C(100000000)
 
 struct loop {
     struct loop_callbacks callbacks;
@@ -53,7 +53,7 @@ void loop_stop(struct loop *loop, int status)
 }
 
 /* Draws one frame, or exits if the loop has stopped, before control returns to the worker. */
-static void end_turn(struct loop *loop)
+static void end_iteration(struct loop *loop)
 {
     if (!loop->stopped && loop->callbacks.draw)
         loop->callbacks.draw(loop->callbacks.user);
@@ -70,7 +70,7 @@ static void end_turn(struct loop *loop)
 int loop_run(struct loop *loop)
 {
     running = loop;
-    end_turn(loop);
+    end_iteration(loop);
     emscripten_unwind_to_js_event_loop();
 }
 
@@ -88,7 +88,7 @@ static void on_key(void *user, const struct key *key)
         loop_stop(loop, INTERRUPTED_STATUS);
 }
 
-static void forget_key(void *user, const struct key *key)
+static void discard_key(void *user, const struct key *key)
 {
     (void)user, (void)key;
 }
@@ -104,9 +104,9 @@ EMSCRIPTEN_KEEPALIVE void page_typed(const char *bytes, size_t count, bool dropp
     struct loop *loop = running;
     if (!loop)
         return;
-    keys_feed(&loop->keys, bytes, count, dropped ? forget_key : on_key, loop);
+    keys_feed(&loop->keys, bytes, count, dropped ? discard_key : on_key, loop);
     worker_timer(PAGE_ESCAPE, keys_waiting(&loop->keys) ? ESCAPE_MS : 0);
-    end_turn(loop);
+    end_iteration(loop);
 }
 
 EMSCRIPTEN_KEEPALIVE void page_request(const char *request)
@@ -115,7 +115,7 @@ EMSCRIPTEN_KEEPALIVE void page_request(const char *request)
     if (!loop || !loop->callbacks.request)
         return;
     loop->callbacks.request(loop->callbacks.user, request);
-    end_turn(loop);
+    end_iteration(loop);
 }
 
 EMSCRIPTEN_KEEPALIVE void page_hang_up(void)
@@ -123,7 +123,7 @@ EMSCRIPTEN_KEEPALIVE void page_hang_up(void)
     if (!running)
         return;
     loop_stop(running, HUNG_UP_STATUS);
-    end_turn(running);
+    end_iteration(running);
 }
 
 static void on_frame(struct loop *loop)
@@ -132,7 +132,7 @@ static void on_frame(struct loop *loop)
     loop->last_frame_ns = now_ns;
     if (loop->callbacks.frame)
         loop->callbacks.frame(loop->callbacks.user,
-                              elapsed_ns < FRAME_MOST_NS ? elapsed_ns : FRAME_MOST_NS);
+                              elapsed_ns < FRAME_MAX_NS ? elapsed_ns : FRAME_MAX_NS);
 }
 
 EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer)
@@ -148,7 +148,7 @@ EMSCRIPTEN_KEEPALIVE void page_timer(enum page_timer timer)
     } else if (loop->callbacks.tick) {
         loop->callbacks.tick(loop->callbacks.user);
     }
-    end_turn(loop);
+    end_iteration(loop);
 }
 
 EMSCRIPTEN_KEEPALIVE void page_size(int rows, int columns)
@@ -160,7 +160,7 @@ EMSCRIPTEN_KEEPALIVE void page_size(int rows, int columns)
     screen_size(&rows, &columns);
     if (loop->callbacks.resized)
         loop->callbacks.resized(loop->callbacks.user, rows, columns);
-    end_turn(loop);
+    end_iteration(loop);
 }
 
 void loop_want_frames(struct loop *loop, bool wanted)

@@ -16,7 +16,7 @@ static struct {
     bool open, send_all, ascii, mouse;
     struct palette palette;
     int rows, columns;
-    struct canvas shown;
+    struct canvas displayed;
     char unsent[65536];
     size_t unsent_bytes;
 } screen = {.rows = 24, .columns = 80};
@@ -71,7 +71,7 @@ bool screen_set_locale(void)
 enum screen_error screen_open(const struct screen_options *options)
 {
     const char *no_color_value = getenv("NO_COLOR");
-    if (!canvas_init(&screen.shown, screen.rows, screen.columns))
+    if (!canvas_init(&screen.displayed, screen.rows, screen.columns))
         return SCREEN_CANNOT_OPEN;
     screen.open = screen.send_all = true;
     screen.ascii = options->ascii;
@@ -97,7 +97,7 @@ void screen_close(void)
     if (!screen.open)
         return;
     screen.open = false;
-    canvas_release(&screen.shown);
+    canvas_release(&screen.displayed);
     write_page_output("\033[0m\033[?1000l\033[?1006l\033[?2004l\033[?25h\033[?7h\033[?1049l");
     flush_page_output();
 }
@@ -161,7 +161,7 @@ static const struct cell *cell_for(const struct canvas *canvas, int row, int col
 
 /* xterm.js may disagree with the lab about the width of an emoji or a grapheme of several code
  * points. */
-static bool width_is_agreed(const struct cell *cell)
+static bool has_reliable_width(const struct cell *cell)
 {
     const unsigned char first = (unsigned char)cell->bytes[0];
     const bool hangul = first >= 0xea && first <= 0xed;
@@ -173,13 +173,13 @@ static bool width_is_agreed(const struct cell *cell)
 
 static void show_row(const struct canvas *canvas, int row, struct pen *last)
 {
-    struct cell *shown = screen.shown.cells + (size_t)row * (size_t)screen.columns;
+    struct cell *displayed = screen.displayed.cells + (size_t)row * (size_t)screen.columns;
     int cursor = -1;
     for (int column = 0; column < screen.columns; column++) {
         const struct cell *cell = cell_for(canvas, row, column);
-        if (memcmp(&shown[column], cell, sizeof *cell) == 0)
+        if (memcmp(&displayed[column], cell, sizeof *cell) == 0)
             continue;
-        shown[column] = *cell;
+        displayed[column] = *cell;
         if (cell->width == 0)
             continue;
         if (cursor != column)
@@ -189,31 +189,31 @@ static void show_row(const struct canvas *canvas, int row, struct pen *last)
             pen.bold != last->bold || pen.reverse != last->reverse)
             write_pen_attributes(pen);
         *last = pen;
-        if (cell->width > 1 && !width_is_agreed(cell))
+        if (cell->width > 1 && !has_reliable_width(cell))
             write_page_output("\033[2X"); /* Erase the old content of its second cell. */
         write_page_output(palette_glyph(screen.palette, cell));
-        cursor = width_is_agreed(cell) ? column + cell->width : -1;
+        cursor = has_reliable_width(cell) ? column + cell->width : -1;
     }
 }
 
 void screen_show(const struct canvas *canvas)
 {
-    struct canvas *shown = &screen.shown;
-    if (!screen.open || ((shown->rows != screen.rows || shown->columns != screen.columns) &&
-                         !canvas_resize(shown, screen.rows, screen.columns)))
+    struct canvas *displayed = &screen.displayed;
+    if (!screen.open || ((displayed->rows != screen.rows || displayed->columns != screen.columns) &&
+                         !canvas_resize(displayed, screen.rows, screen.columns)))
         return;
-    bool changed = screen.send_all || shown->cursor_row != canvas->cursor_row ||
-                   shown->cursor_column != canvas->cursor_column;
+    bool changed = screen.send_all || displayed->cursor_row != canvas->cursor_row ||
+                   displayed->cursor_column != canvas->cursor_column;
     struct pen last = {.foreground = NO_PEN};
     if (screen.send_all) {
-        canvas_clear(shown);
+        canvas_clear(displayed);
         erase_all();
     }
     screen.send_all = false;
     for (int row = 0; row < screen.rows; row++)
         show_row(canvas, row, &last);
-    shown->cursor_row = canvas->cursor_row;
-    shown->cursor_column = canvas->cursor_column;
+    displayed->cursor_row = canvas->cursor_row;
+    displayed->cursor_column = canvas->cursor_column;
     if (!changed && last.foreground == NO_PEN)
         return;
     bool visible = canvas->cursor_row >= 0 && canvas->cursor_column >= 0;

@@ -19,7 +19,7 @@ static const char *path_of(const char *name)
     return path;
 }
 
-static int files_remove(void **state)
+static int remove_saved_worlds(void **state)
 {
     DIR *folder = opendir(worlds);
     (void)state;
@@ -31,12 +31,12 @@ static int files_remove(void **state)
     return 0;
 }
 
-static bool file_has(const char *name, const char *words)
+static bool file_has(const char *name, const char *expected)
 {
     size_t bytes;
     struct error error;
     char *text = text_file_read(path_of(name), &bytes, &error);
-    bool has = text && strstr(text, words);
+    bool has = text && strstr(text, expected);
     free(text);
     return has;
 }
@@ -172,7 +172,7 @@ static void any_value_can_be_typed(void **state)
     close_lab(lab);
 }
 
-static void a_row_shows_its_cost_before_it_acts(void **state)
+static void a_row_shows_its_cost_before_it_is_chosen(void **state)
 {
     (void)state;
     struct lab *lab = open_shop();
@@ -223,18 +223,18 @@ static void the_commands_can_be_edited_first(void **state)
     close_lab(lab);
 }
 
-static void no_menu_is_cut_at_any_size(void **state)
+static void no_menu_is_truncated_at_any_size(void **state)
 {
     static const char *const keys[] = {"a", "a]", "e", "c", "f", "w"};
     static const int sizes[][2] = {{23, 80}, {31, 97}, {40, 120}, {60, 200}};
     struct lab *lab = open_shop();
     const struct menu *menu = menu_of(&lab->model);
     (void)state;
-    for (unsigned take = 0; take < 8; take++) {
-        set_size(lab, sizes[take / 2][0], sizes[take / 2][1]);
+    for (unsigned pass_index = 0; pass_index < 8; pass_index++) {
+        set_size(lab, sizes[pass_index / 2][0], sizes[pass_index / 2][1]);
         for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
             type(lab, keys[i]);
-            for (uint32_t row = take % 4; row < menu->count; row += 4) {
+            for (uint32_t row = pass_index % 4; row < menu->count; row += 4) {
                 menu_step(&lab->model, (int)row - (int)menu->cursor);
                 assert_shows(lab, menu->rows[row].note);
                 assert_no_flaw(lab);
@@ -284,13 +284,13 @@ static void saving_never_loses_a_file_or_the_world(void **state)
     assert_shows(lab, "Not saved");
     press(lab, KEY_CODE_ESCAPE);
 
-    struct rlimit was, full;
-    getrlimit(RLIMIT_FSIZE, &was);
-    full = (struct rlimit){16, was.rlim_max};
+    struct rlimit original_limit, small_limit;
+    getrlimit(RLIMIT_FSIZE, &original_limit);
+    small_limit = (struct rlimit){16, original_limit.rlim_max};
     signal(SIGXFSZ, SIG_IGN);
-    setrlimit(RLIMIT_FSIZE, &full);
+    setrlimit(RLIMIT_FSIZE, &small_limit);
     menu_run(lab, "q", "Save");
-    setrlimit(RLIMIT_FSIZE, &was);
+    setrlimit(RLIMIT_FSIZE, &original_limit);
     assert_shows(lab, "Not saved");
     assert_non_null(part(lab, "prom"));
     assert_int_not_equal(access(path_of("shop-2.lab"), F_OK), 0);
@@ -355,16 +355,16 @@ static void random_key_sequences_keep_the_world_consistent(void **state)
         "z",           "n",          "r",          "R",          "u",          "u",
         "\b",          "\b",         "e1\n2\n",    "e3\n1\n",    "f1\n",       "f8\n",
         "\t",          "\t",         "\t",         "<"};
-    const char *more = getenv("OUTAGE_SEEDS");
+    const char *seed_count = getenv("OUTAGE_SEEDS");
     (void)state;
-    for (uint32_t seed = 1; seed <= (more ? strtoul(more, NULL, 10) : 8); seed++) {
+    for (uint32_t seed = 1; seed <= (seed_count ? strtoul(seed_count, NULL, 10) : 8); seed++) {
         struct lab *lab = open_lab(seed % 2 ? LANGUAGE_EN : LANGUAGE_KO);
-        uint32_t dice = seed;
+        uint32_t random_state = seed;
         type(lab, "s");
         press(lab, KEY_CODE_ENTER);
         for (unsigned i = 0; i < 30; i++) {
-            dice = dice * 1664525u + 1013904223u;
-            const char *key = keys[(dice >> 8) % (sizeof keys / sizeof *keys)];
+            random_state = random_state * 1664525u + 1013904223u;
+            const char *key = keys[(random_state >> 8) % (sizeof keys / sizeof *keys)];
             for (; *key; key++)
                 if (strchr("<\n\t\b", *key))
                     press(lab, *key == '<'    ? KEY_CODE_LEFT
@@ -379,12 +379,12 @@ static void random_key_sequences_keep_the_world_consistent(void **state)
             pass(lab, 2 * FRAME_NS);
         }
         type(lab, "R");
-        uint32_t parts = lab->model.look.part_count;
+        uint32_t component_count = lab->model.look.part_count;
         assert_true(building_save(&lab->model, "any"));
         assert_true(model_open_file(&lab->model, path_of("any.lab")));
         assert_int_equal(session_state(lab->model.session), SESSION_BUILT);
-        assert_int_equal(lab->model.look.part_count, parts);
-        files_remove(NULL);
+        assert_int_equal(lab->model.look.part_count, component_count);
+        remove_saved_worlds(NULL);
         close_lab(lab);
     }
 }
@@ -392,20 +392,21 @@ static void random_key_sequences_keep_the_world_consistent(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(a_system_can_be_built_broken_and_saved, files_remove),
+        cmocka_unit_test_teardown(a_system_can_be_built_broken_and_saved, remove_saved_worlds),
         cmocka_unit_test(undo_reverts_a_whole_addition),
         cmocka_unit_test(a_restart_keeps_components_and_settings_but_no_fault),
         cmocka_unit_test(the_prompt_remembers_the_commands_of_a_key),
         cmocka_unit_test(the_database_is_suggested_before_its_cache),
         cmocka_unit_test(the_commands_can_be_edited_first),
-        cmocka_unit_test(no_menu_is_cut_at_any_size),
+        cmocka_unit_test(no_menu_is_truncated_at_any_size),
         cmocka_unit_test(any_value_can_be_typed),
-        cmocka_unit_test(a_row_shows_its_cost_before_it_acts),
+        cmocka_unit_test(a_row_shows_its_cost_before_it_is_chosen),
         cmocka_unit_test(enter_creates_a_missing_machine),
-        cmocka_unit_test_teardown(saving_never_loses_a_file_or_the_world, files_remove),
-        cmocka_unit_test_teardown(a_shared_run_opens_with_its_components, files_remove),
+        cmocka_unit_test_teardown(saving_never_loses_a_file_or_the_world, remove_saved_worlds),
+        cmocka_unit_test_teardown(a_shared_run_opens_with_its_components, remove_saved_worlds),
         cmocka_unit_test(a_comparison_is_edited_on_side_b),
-        cmocka_unit_test_teardown(random_key_sequences_keep_the_world_consistent, files_remove),
+        cmocka_unit_test_teardown(random_key_sequences_keep_the_world_consistent,
+                                  remove_saved_worlds),
     };
     if (!mkdtemp(data) || setenv("XDG_DATA_HOME", data, 1) != 0)
         return 1;

@@ -25,9 +25,9 @@ static const struct news *next_event(struct lab *lab)
     type(lab, ".");
     pass_all(lab);
     assert_true(lab->model.news_count > 0);
-    const struct news *news = &lab->model.news[lab->model.news_count - 1];
-    assert_int_equal(news->time_ns, now_ns(lab));
-    return news;
+    const struct news *event = &lab->model.news[lab->model.news_count - 1];
+    assert_int_equal(event->time_ns, now_ns(lab));
+    return event;
 }
 
 /* Steps through a failover, in which the Sentinels agree and then the replica becomes the
@@ -39,14 +39,14 @@ static void next_event_stops_at_the_failover(void **state)
     assert_true(model_command(&lab->model, "run 10s"));
     pass_all(lab);
     assert_true(model_command(&lab->model, "power-cut redis-1"));
-    const struct news *news = next_event(lab);
-    assert_int_equal(news->what, TRACE_ODOWN);
-    assert_string_equal(news->whom, "red");
+    const struct news *event = next_event(lab);
+    assert_int_equal(event->what, TRACE_ODOWN);
+    assert_string_equal(event->whom, "red");
     assert_true(now_ns(lab) > 15 * SECOND_NS);
     assert_shows(lab, "odown");
-    news = next_event(lab);
-    assert_int_equal(news->what, TRACE_PROMOTED);
-    assert_string_equal(news->who, "blue");
+    event = next_event(lab);
+    assert_int_equal(event->what, TRACE_PROMOTED);
+    assert_string_equal(event->who, "blue");
     assert_shows(lab, "blue: ");
     model_set_language(&lab->model, LANGUAGE_KO);
     assert_shows(lab, "odown");
@@ -59,18 +59,18 @@ static void next_event_stops_at_the_failover(void **state)
 static void each_listed_event_has_a_description(void **state)
 {
     (void)state;
-    for (unsigned what = TRACE_NONE + 1; what < TRACE_COUNT; what++) {
-        unsigned roles = trace_roles(what);
-        char words[LANGUAGES][160];
+    for (unsigned type = TRACE_NONE + 1; type < TRACE_COUNT; type++) {
+        unsigned roles = trace_roles(type);
+        char descriptions[LANGUAGES][160];
         for (unsigned language = 0; language < LANGUAGES; language++) {
-            struct text text = TEXT(words[language]);
+            struct text text = TEXT(descriptions[language]);
             text_clear(&text);
-            trace_event_add(&text, what, "redis-1", (enum language)language);
-            assert_int_equal(words[language][0] != 0, (roles & TRACE_IS_LISTED) != 0);
+            trace_event_add(&text, type, "redis-1", (enum language)language);
+            assert_int_equal(descriptions[language][0] != 0, (roles & TRACE_IS_LISTED) != 0);
         }
         assert_true((roles & TRACE_IS_LISTED) || roles == 0);
-        assert_int_equal(strstr(words[LANGUAGE_EN], "redis-1") != NULL,
-                         strstr(words[LANGUAGE_KO], "redis-1") != NULL);
+        assert_int_equal(strstr(descriptions[LANGUAGE_EN], "redis-1") != NULL,
+                         strstr(descriptions[LANGUAGE_KO], "redis-1") != NULL);
     }
 }
 

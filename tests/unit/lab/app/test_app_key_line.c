@@ -10,7 +10,7 @@
 static uint32_t max_lessons = 1;
 static bool every_size; /* Off by default, because it is too slow under the sanitizers. */
 
-static bool is_the_same(const struct canvas *a, const struct canvas *b)
+static bool canvases_equal(const struct canvas *a, const struct canvas *b)
 {
     size_t cells = (size_t)a->rows * (size_t)a->columns;
     return a->cursor_row == b->cursor_row && a->cursor_column == b->cursor_column &&
@@ -20,16 +20,16 @@ static bool is_the_same(const struct canvas *a, const struct canvas *b)
 static void assert_key_had_effect(struct tour *tour, struct lab *lab, const struct canvas *before,
                                   const struct action *action)
 {
-    char words[200];
+    char problem[200];
     view_render(&lab->model, &lab->canvas);
-    if (strncmp(action->label, "1-", 2) == 0 && is_the_same(before, &lab->canvas)) {
+    if (strncmp(action->label, "1-", 2) == 0 && canvases_equal(before, &lab->canvas)) {
         type(lab, "1"); /* The second row was selected already. */
         view_render(&lab->model, &lab->canvas);
     }
-    if (lab->model.quit || !is_the_same(before, &lab->canvas))
+    if (lab->model.quit || !canvases_equal(before, &lab->canvas))
         return;
-    snprintf(words, sizeof words, "%s does nothing", action->label);
-    tour_fault(tour, lab, words);
+    snprintf(problem, sizeof problem, "%s does nothing", action->label);
+    tour_fault(tour, lab, problem);
 }
 
 /* --- Pastes and resizes ----------------------------------------------------------------------- */
@@ -52,24 +52,24 @@ static void paste_message(struct lab *lab)
 }
 
 /* The prompt is skipped, because each pasted line is a command there, which another test covers. */
-static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
+static void check_paste_is_ignored(struct tour *tour, struct lab *lab)
 {
     const struct model *model = &lab->model;
-    const struct screen *place = model_place(model), *screen = model->screen;
+    const struct screen *input_target = model_place(model), *screen = model->screen;
     enum overlay overlay = model->overlay;
     enum language language = model->language;
     enum lesson_step step = flow_of(model)->step;
     uint32_t cursor = home_of(model)->cursor, changes = flow_of(model)->change_count;
     uint64_t at_ns = model->session ? session_now(model->session) : 0;
     bool locked = flow_of(model)->locked[flow_of(model)->question], playing = model->drive.playing;
-    if (place == FIELD_COMMAND)
+    if (input_target == FIELD_COMMAND)
         return;
     paste_message(lab);
     if (model->overlay == OVERLAY_CHAT) { /* This overlay only previews the paste. */
         press(lab, KEY_CODE_ESCAPE);
         overlay = OVERLAY_NONE;
     }
-    if (model->quit || model_place(model) != place || model->screen != screen ||
+    if (model->quit || model_place(model) != input_target || model->screen != screen ||
         model->overlay != overlay || model->language != language || flow_of(model)->step != step ||
         home_of(model)->cursor != cursor || flow_of(model)->change_count != changes ||
         (model->session ? session_now(model->session) : 0) != at_ns ||
@@ -79,39 +79,39 @@ static void a_paste_does_no_harm(struct tour *tour, struct lab *lab)
 }
 
 /* Resizes to below the minimum, to a very large size, and back. */
-static void another_size_loses_nothing(struct tour *tour, struct lab *lab)
+static void check_resize_preserves_screen(struct tour *tour, struct lab *lab)
 {
     int rows = lab->canvas.rows, columns = lab->canvas.columns;
     struct canvas before;
     assert_true(canvas_init(&before, rows, columns));
     view_render(&lab->model, &before);
-    tour_size(lab, 10, 30);
+    tour_resize(lab, 10, 30);
     view_render(&lab->model, &lab->canvas);
     press(lab, KEY_CODE_ENTER);
-    tour_size(lab, 60, 200);
+    tour_resize(lab, 60, 200);
     view_render(&lab->model, &lab->canvas);
-    tour_size(lab, rows, columns);
+    tour_resize(lab, rows, columns);
     view_render(&lab->model, &lab->canvas);
-    if (!is_the_same(&before, &lab->canvas))
+    if (!canvases_equal(&before, &lab->canvas))
         tour_fault(tour, lab, "after two other sizes the screen is another one");
     canvas_release(&before);
 }
 
 static void check_paste_and_resize(struct tour *tour, struct lab *lab)
 {
-    another_size_loses_nothing(tour, lab);
-    a_paste_does_no_harm(tour, lab);
+    check_resize_preserves_screen(tour, lab);
+    check_paste_is_ignored(tour, lab);
 }
 
 /* --- The tours -------------------------------------------------------------------------------- */
 
-static void walk(struct every_screen *all, enum language language, int rows, int columns,
-                 const char *keys)
+static void run_tour(struct every_screen *shared, enum language language, int rows, int columns,
+                     const char *keys)
 {
     struct tour tour = {
-        .all = all, .at_screen = check_paste_and_resize, .pressed = assert_key_had_effect};
+        .shared = shared, .at_screen = check_paste_and_resize, .pressed = assert_key_had_effect};
     struct lab *lab = open_lab(language);
-    tour_size(lab, rows, columns);
+    tour_resize(lab, rows, columns);
     if (*keys >= '0' && *keys <= '9')
         flow_open(&lab->model, lesson_numbered(lab, (uint32_t)strtoul(keys, NULL, 10)));
     else
@@ -119,7 +119,7 @@ static void walk(struct every_screen *all, enum language language, int rows, int
     if (*keys == 'd' || *keys == 'g')
         press(lab, KEY_CODE_ENTER);
     tour.lesson = flow_of(&lab->model)->lesson;
-    memset(all->seen, 0, sizeof all->seen);
+    memset(shared->seen, 0, sizeof shared->seen);
     tour_screen(&tour, lab);
     close_lab(lab);
 }
@@ -127,42 +127,42 @@ static void walk(struct every_screen *all, enum language language, int rows, int
 static void listed_keys_work_in_every_lesson(void **state)
 {
     (void)state;
-    struct every_screen *all = every_screen_open();
+    struct every_screen *shared = every_screen_open();
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (uint32_t i = 0; i < home_of(&lab->model)->lesson_count && i < max_lessons; i++) {
         char number[12];
         snprintf(number, sizeof number, "%u", home_of(&lab->model)->lessons[i]->number);
-        walk(all, LANGUAGE_KO, 23, 80, number);
+        run_tour(shared, LANGUAGE_KO, 23, 80, number);
         if (every_size)
-            walk(all, LANGUAGE_EN, 60, 200, number);
+            run_tour(shared, LANGUAGE_EN, 60, 200, number);
     }
     close_lab(lab);
-    every_screen_close(all);
+    every_screen_close(shared);
 }
 
 static void listed_keys_work_in_the_sandbox(void **state)
 {
     (void)state;
-    struct every_screen *all = every_screen_open();
-    walk(all, LANGUAGE_EN, 24, 80, "s");
-    walk(all, LANGUAGE_KO, 23, 80, "s2 ");
-    every_screen_close(all);
+    struct every_screen *shared = every_screen_open();
+    run_tour(shared, LANGUAGE_EN, 24, 80, "s");
+    run_tour(shared, LANGUAGE_KO, 23, 80, "s2 ");
+    every_screen_close(shared);
 }
 
 static void listed_keys_work_in_a_brief(void **state)
 {
     (void)state;
-    struct every_screen *all = every_screen_open();
-    walk(all, LANGUAGE_KO, 23, 80, "dj");
-    every_screen_close(all);
+    struct every_screen *shared = every_screen_open();
+    run_tour(shared, LANGUAGE_KO, 23, 80, "dj");
+    every_screen_close(shared);
 }
 
 static void listed_keys_work_in_a_meeting(void **state)
 {
     (void)state;
-    struct every_screen *all = every_screen_open();
-    walk(all, LANGUAGE_EN, 23, 80, "g");
-    every_screen_close(all);
+    struct every_screen *shared = every_screen_open();
+    run_tour(shared, LANGUAGE_EN, 23, 80, "g");
+    every_screen_close(shared);
 }
 
 int main(int argc, char **argv)

@@ -6,7 +6,7 @@
 #include "lab/tui/ui/text.h"
 
 /* Skips the guesses of all earlier acts. */
-static void to_guess(struct lab *lab, uint32_t act)
+static void skip_to_guess(struct lab *lab, uint32_t act)
 {
     while (flow_of(&lab->model)->act < act) {
         while (flow_open_question(&lab->model))
@@ -55,7 +55,7 @@ static void each_question_has_its_own_hint(void **state)
     char before[32] = "", hint[sizeof before];
     open_lesson_at_guess(lab, lesson_numbered(lab, 7));
     for (uint32_t act = 0; act < 2; act++) {
-        to_guess(lab, act);
+        skip_to_guess(lab, act);
         ui_unstyled(hint, sizeof hint, flow_question_hint(&lab->model, 0));
         assert_string_not_equal(hint, before);
         assert_hides(lab, hint);

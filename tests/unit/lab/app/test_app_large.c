@@ -28,13 +28,13 @@ static void command(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-static struct track track_called(const struct lab *lab, const char *name, const char *metric)
+static struct track find_track(const struct lab *lab, const char *name, const char *metric)
 {
-    const struct part *part = look_part(&lab->model.look, name);
+    const struct part *component = look_part(&lab->model.look, name);
     struct track track;
-    for (unsigned i = 0; catalog[part->kind]->over_time[i].metric; i++)
-        if (strcmp(catalog[part->kind]->over_time[i].metric, metric) == 0 &&
-            track_of(&lab->model.look, part, i, &track))
+    for (unsigned i = 0; catalog[component->kind]->over_time[i].metric; i++)
+        if (strcmp(catalog[component->kind]->over_time[i].metric, metric) == 0 &&
+            track_of(&lab->model.look, component, i, &track))
             return track;
     fail_msg("%s.%s is not recorded", name, metric);
     return track;
@@ -52,13 +52,13 @@ static void a_counter_is_shown_as_a_rate(void **state)
     (void)state;
     struct lab *lab = open_world(LANGUAGE_EN, 40, 120);
     command(lab, "run 10s");
-    struct track acked = track_called(lab, "orders", "acked");
+    struct track acked = find_track(lab, "orders", "acked");
     assert_int_equal(acked.unit, UNIT_PER_SECOND);
     for (uint64_t time_ns = 2 * SECOND_NS; time_ns <= 10 * SECOND_NS; time_ns += SECOND_NS / 2)
         assert_int_equal(value_at(&acked, time_ns), 200);
-    assert_int_equal(acked.now, 200);
-    struct track keys = track_called(lab, "cache", "keys");
-    assert_int_equal(keys.now,
+    assert_int_equal(acked.current, 200);
+    struct track keys = find_track(lab, "cache", "keys");
+    assert_int_equal(keys.current,
                      look_number(&lab->model.look, look_part(&lab->model.look, "cache"), "keys"));
     close_lab(lab);
 }
@@ -88,8 +88,8 @@ static void the_history_follows_a_rewind(void **state)
     command(lab, "rewind 6s");
     assert_hides(lab, " 0/s (200 sent)");
     assert_hides(lab, "DOWN");
-    struct track acked = track_called(lab, "orders", "acked");
-    assert_int_equal(acked.now, 200);
+    struct track acked = find_track(lab, "orders", "acked");
+    assert_int_equal(acked.current, 200);
     command(lab, "run 6s");
     assert_shows(lab, " 0/s (200 sent)");
     command(lab, "rewind 6s");
@@ -112,12 +112,12 @@ static void each_variant_has_its_own_history(void **state)
     command(lab, "run 3s");
     lab->model.twins.large = 1;
     model_look(&lab->model);
-    assert_int_equal(track_called(lab, "orders", "acked").now, 200);
+    assert_int_equal(find_track(lab, "orders", "acked").current, 200);
     lab->model.twins.large = 2;
     model_look(&lab->model);
-    assert_int_equal(track_called(lab, "orders", "acked").now, 0);
+    assert_int_equal(find_track(lab, "orders", "acked").current, 0);
     command(lab, "keep a");
-    assert_int_equal(track_called(lab, "orders", "acked").now, 200);
+    assert_int_equal(find_track(lab, "orders", "acked").current, 200);
     close_lab(lab);
 }
 
@@ -135,7 +135,7 @@ static int empty_rows_percent(struct lab *lab)
     return 100 * longest / (end - 2);
 }
 
-static void resized(struct lab *lab, int rows, int columns)
+static void resize_screen(struct lab *lab, int rows, int columns)
 {
     assert_true(canvas_resize(&lab->canvas, rows, columns));
     update_size(&lab->model, rows, columns);
@@ -151,11 +151,11 @@ static void assert_small_screen_unchanged(struct lab *lab)
         canvas_row(&lab->canvas, row, before[row], sizeof before[row]);
     for (size_t i = 0; i < 2 * sizeof sizes / sizeof *sizes; i++) {
         lab->canvas.ascii = i % 2 != 0;
-        resized(lab, sizes[i / 2][0], sizes[i / 2][1]);
+        resize_screen(lab, sizes[i / 2][0], sizes[i / 2][1]);
         view_render(&lab->model, &lab->canvas);
     }
     lab->canvas.ascii = false;
-    resized(lab, 24, 80);
+    resize_screen(lab, 24, 80);
     view_render(&lab->model, &lab->canvas);
     for (int row = 0; row < 24; row++) {
         canvas_row(&lab->canvas, row, after, sizeof after);
@@ -165,10 +165,10 @@ static void assert_small_screen_unchanged(struct lab *lab)
 
 static void check_sizes(struct lab *lab, int max_empty_percent)
 {
-    resized(lab, 24, 80);
+    resize_screen(lab, 24, 80);
     view_render(&lab->model, &lab->canvas);
     assert_small_screen_unchanged(lab);
-    resized(lab, 40, 120);
+    resize_screen(lab, 40, 120);
     if (empty_rows_percent(lab) > max_empty_percent)
         fail_msg("%d %% of the screen %s are empty", empty_rows_percent(lab),
                  lab->model.screen->name);
@@ -196,12 +196,12 @@ static void the_first_lesson_uses_the_available_space(void **state)
 }
 
 /* During Watch, the large number is the one that the question asked for. */
-static void the_asked_number_is_the_large_one(void **state)
+static void the_metric_of_the_question_is_drawn_large(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_lesson_at_guess(lab, lesson_numbered(lab, 1));
-    resized(lab, 60, 200);
+    resize_screen(lab, 60, 200);
     type(lab, "100");
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
@@ -220,7 +220,7 @@ int main(void)
         cmocka_unit_test(the_history_follows_a_rewind),
         cmocka_unit_test(each_variant_has_its_own_history),
         cmocka_unit_test(the_first_lesson_uses_the_available_space),
-        cmocka_unit_test(the_asked_number_is_the_large_one),
+        cmocka_unit_test(the_metric_of_the_question_is_drawn_large),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -80,10 +80,10 @@ static int teardown(void **state)
     return 0;
 }
 
-static void expect(const char *words, bool shown)
+static void expect(const char *text, bool is_expected)
 {
-    if ((strstr(screen, words) != NULL) != shown)
-        fail_msg("%s: %s\n%s", shown ? "missing" : "unexpected", words, screen);
+    if ((strstr(screen, text) != NULL) != is_expected)
+        fail_msg("%s: %s\n%s", is_expected ? "missing" : "unexpected", text, screen);
 }
 
 /* Returns the index of the first cell of the component's box, or -1. */
@@ -125,13 +125,14 @@ static void a_server_and_its_client_count_the_same_second(void **state)
     run(HOSTS
         "add server web on a service=1ms;add client users on u to=web op=http rate=200/s;run 2s");
     for (int i = 0; i < 40; i++) {
-        const struct look *look = &lab->model.look;
+        const struct look *snapshot = &lab->model.look;
         int64_t served;
         struct track track;
         run(i == 20 ? "run 260s" : "run 130ms");
-        served = look->status.values[STATUS_THROUGHPUT];
-        assert_true(track_named(look, look_part(look, "web"), "requests+messages_in", &track));
-        assert_in_range(track.now, served - 3, served + 3);
+        served = snapshot->status.values[STATUS_THROUGHPUT];
+        assert_true(
+            track_named(snapshot, look_part(snapshot, "web"), "requests+messages_in", &track));
+        assert_in_range(track.current, served - 3, served + 3);
     }
 }
 
@@ -188,7 +189,7 @@ static void the_caption_follows_the_balancer(void **state)
     expect("Requests are succeeding.", false);
 }
 
-static void an_optional_dependency_is_not_missed(void **state)
+static void an_optional_dependency_is_not_reported_unreachable(void **state)
 {
     (void)state;
     run(CHAT "set one calls_optional=yes calls_timeout=50ms;run 2s;kill cache;run 2s");
@@ -212,7 +213,7 @@ static void a_failover_moves_no_box(void **state)
     assert_int_equal(cell_of("copy"), copy);
 }
 
-static void the_wire_goes_to_the_standby_that_took_over(void **state)
+static void the_link_points_to_the_standby_after_failover(void **state)
 {
     (void)state;
     run(HOSTS "add server web on a;add balancer lb-2 on b to=web;add balancer lb on e to=web "
@@ -245,10 +246,10 @@ static void nothing_reveals_a_hidden_metric(void **state)
     expect("saturated", false);
 }
 
-static enum map_knowledge knows_little(void *user, const struct part *part)
+static enum map_knowledge limited_knowledge(void *user, const struct part *component)
 {
     (void)user;
-    return strcmp(part->name, "copy") == 0 ? MAP_UNKNOWN : MAP_NAME_ONLY;
+    return strcmp(component->name, "copy") == 0 ? MAP_HIDDEN : MAP_NAME_ONLY;
 }
 
 static void options_select_hosts_and_withhold_states(void **state)
@@ -257,7 +258,7 @@ static void options_select_hosts_and_withhold_states(void **state)
     options = (struct map_options){.selected = "a", .hosts = true};
     run(CHAT "add store extra on a;run 1s;kill two");
     assert_true(is_selected("one") && is_selected("extra") && !is_selected("two"));
-    options = (struct map_options){.knowledge = knows_little};
+    options = (struct map_options){.knowledge = limited_knowledge};
     redraw();
     assert_int_equal(cell_of("copy"), -1);
     expect("DOWN", false);
@@ -270,14 +271,14 @@ static void tab_prefers_unhealthy_components_and_arrows_reach_hosts(void **state
     (void)state;
     run(CHAT "run 1s");
     struct model *model = &lab->model;
-    system_choose(model, look_part(&model->look, "users"));
+    diagram_select(model, look_part(&model->look, "users"));
     static const char *const order[] = {"lb", "one", "two", "cache", "copy", "u", "e"};
     for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
-        system_step(model, 1);
+        diagram_move_selection(model, 1);
         assert_string_equal(model->selected, order[i]);
     }
     run("kill two;pause lb");
-    system_choose(model, look_part(&model->look, "users"));
+    diagram_select(model, look_part(&model->look, "users"));
     for (int i = 0; i < 3; i++) {
         system_next(model, 1);
         assert_string_equal(model->selected, i % 2 ? "two" : "lb");
@@ -300,13 +301,13 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(each_kind_shows_its_own_numbers, teardown),
         cmocka_unit_test_teardown(the_caption_follows_the_balancer, teardown),
-        cmocka_unit_test_teardown(an_optional_dependency_is_not_missed, teardown),
+        cmocka_unit_test_teardown(an_optional_dependency_is_not_reported_unreachable, teardown),
         cmocka_unit_test_teardown(a_server_and_its_client_count_the_same_second, teardown),
         cmocka_unit_test_teardown(callers_of_a_dns_endpoint_connect_to_the_database, teardown),
         cmocka_unit_test_teardown(a_cached_database_shows_its_reads_and_writes, teardown),
         cmocka_unit_test_teardown(a_stalled_worker_shows_its_backlog_in_a_single_line, teardown),
         cmocka_unit_test_teardown(a_failover_moves_no_box, teardown),
-        cmocka_unit_test_teardown(the_wire_goes_to_the_standby_that_took_over, teardown),
+        cmocka_unit_test_teardown(the_link_points_to_the_standby_after_failover, teardown),
         cmocka_unit_test_teardown(dots_move_only_with_traffic, teardown),
         cmocka_unit_test_teardown(nothing_reveals_a_hidden_metric, teardown),
         cmocka_unit_test_teardown(the_caption_explains_a_half_open_subscription, teardown),

@@ -64,7 +64,7 @@ static void persistence_is_one_choice(void **state)
     close_lab(lab);
 }
 
-static void no_old_snapshot_survives_the_choice_of_none(void **state)
+static void disabling_persistence_removes_the_old_snapshot(void **state)
 {
     (void)state;
     for (int stopped = 0; stopped < 2; stopped++) {
@@ -104,7 +104,7 @@ static void the_next_larger_load_is_preselected(void **state)
     close_lab(lab);
 }
 
-static void the_traffic_of_a_crowd_is_its_users(void **state)
+static void websocket_traffic_is_set_as_a_user_count(void **state)
 {
     (void)state;
     struct lab *lab = open_system(CHAT);
@@ -161,9 +161,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(persistence_is_one_choice),
-        cmocka_unit_test(no_old_snapshot_survives_the_choice_of_none),
+        cmocka_unit_test(disabling_persistence_removes_the_old_snapshot),
         cmocka_unit_test(the_next_larger_load_is_preselected),
-        cmocka_unit_test(the_traffic_of_a_crowd_is_its_users),
+        cmocka_unit_test(websocket_traffic_is_set_as_a_user_count),
         cmocka_unit_test(enter_fails_over_and_keeps_the_other_targets),
         cmocka_unit_test(a_second_chat_server_offers_pubsub),
     };

@@ -23,7 +23,7 @@ static void paste(struct lab *lab, const char *text)
 }
 
 /* Lets the pasted commands run, as the program's event loop would. */
-static void pass_lines(struct lab *lab)
+static void run_pasted_lines(struct lab *lab)
 {
     for (pass_all(lab); paste_of(&lab->model)->used; pass_all(lab))
         while (paste_run_line(&lab->model))
@@ -58,7 +58,7 @@ static void a_paste_at_the_prompt_runs_as_commands(void **state)
     open_sandbox(lab);
     type(lab, ":");
     paste(lab, "run 2s\r\n\r\nkill cache\r\nrun 1s\r\npower-cut redis");
-    pass_lines(lab);
+    run_pasted_lines(lab);
     assert_int_equal(now_ns(lab), 3 * SECOND_NS); /* Each line waited for the previous run. */
     assert_false(look_part(&lab->model.look, "cache")->up);
     assert_int_equal(lab->model.asking, FIELD_COMMAND);
@@ -83,7 +83,7 @@ static void a_rejected_line_stops_the_following_lines(void **state)
     type(lab, ":");
     paste(lab, "run 1h\rkill cache\r"); /* A keypress cancels the remaining lines. */
     type(lab, " ");
-    pass_lines(lab);
+    run_pasted_lines(lab);
     assert_true(look_part(&lab->model.look, "cache")->up);
     close_lab(lab);
 }
@@ -117,7 +117,7 @@ static void a_paste_into_a_field_is_text(void **state)
     close_lab(lab);
 }
 
-static void a_full_field_reports_the_rest(void **state)
+static void a_paste_that_overflows_a_field_is_reported(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -189,7 +189,7 @@ int main(void)
         cmocka_unit_test(a_rejected_line_stops_the_following_lines),
         cmocka_unit_test(an_overlong_line_is_reported_and_not_executed),
         cmocka_unit_test(a_paste_into_a_field_is_text),
-        cmocka_unit_test(a_full_field_reports_the_rest),
+        cmocka_unit_test(a_paste_that_overflows_a_field_is_reported),
         cmocka_unit_test(a_paste_past_the_limit_runs_nothing),
         cmocka_unit_test(no_line_runs_after_quit),
         cmocka_unit_test(typed_text_needs_no_rendering),

@@ -5,7 +5,7 @@
 #include "lab/tui/ui/chart.h"
 
 static char pressed;
-static uint64_t sought_ns;
+static uint64_t seek_target_ns;
 static unsigned seek_count;
 
 static bool record_key(struct model *model, const struct key *key)
@@ -24,7 +24,7 @@ static bool never(const struct model *model)
 static void record_seek(struct model *model, uint64_t time_ns)
 {
     (void)model;
-    sought_ns = time_ns;
+    seek_target_ns = time_ns;
     seek_count++;
 }
 
@@ -76,7 +76,7 @@ static void run_line(struct lab *lab, const char *line)
     press(lab, KEY_CODE_ENTER);
 }
 
-static void the_key_line_has_eight_keys_and_ends_with_help(void **state)
+static void the_key_bar_has_eight_keys_and_ends_with_help(void **state)
 {
     (void)state;
     struct lab *lab = open_page(120, 40);
@@ -160,14 +160,14 @@ static void a_click_on_the_timeline_seeks(void **state)
     (void)state;
     struct lab *lab = open_page(80, 24);
     page_click(lab, 2, 12);
-    assert_int_equal(sought_ns, 12 * SECOND_NS);
+    assert_int_equal(seek_target_ns, 12 * SECOND_NS);
     close_lab(lab);
 }
 
 static void send_mouse(struct lab *lab, enum key_code code, int row, int column)
 {
-    mouse_or_key(&lab->model, &lab->canvas,
-                 &(struct key){.code = code, .row = row, .column = column});
+    mouse_handle_input(&lab->model, &lab->canvas,
+                       &(struct key){.code = code, .row = row, .column = column});
 }
 
 static struct lab *open_and_press(int row, int column)
@@ -189,16 +189,16 @@ static void a_drag_seeks_once_per_frame_and_stops_at_the_ends(void **state)
     assert_true(update_wants_frames(&lab->model));
     update_time(&lab->model, 0);
     assert_int_equal(seek_count, 1);
-    assert_int_equal(sought_ns, 20 * SECOND_NS);
+    assert_int_equal(seek_target_ns, 20 * SECOND_NS);
     for (int column = 50; column < 60; column++) {
         send_mouse(lab, KEY_CODE_MOTION, 0, column);
         update_time(&lab->model, 0);
     }
     assert_int_equal(seek_count, 2);
-    assert_int_equal(sought_ns, 30 * SECOND_NS);
+    assert_int_equal(seek_target_ns, 30 * SECOND_NS);
     send_mouse(lab, KEY_CODE_MOTION, 2, 8);
     send_mouse(lab, KEY_CODE_DRAG, 2, 5);
-    assert_int_equal(sought_ns, 8 * SECOND_NS);
+    assert_int_equal(seek_target_ns, 8 * SECOND_NS);
     assert_hides(lab, "hold Shift");
     close_lab(lab);
 }
@@ -250,7 +250,7 @@ static void the_prompt_at_home_switches_the_theme(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_key_line_has_eight_keys_and_ends_with_help),
+        cmocka_unit_test(the_key_bar_has_eight_keys_and_ends_with_help),
         cmocka_unit_test(help_groups_the_keys_that_work_over_the_dimmed_screen),
         cmocka_unit_test(help_scrolls_to_its_end_on_small_screens),
         cmocka_unit_test(an_error_appears_above_the_prompt_and_the_keys),

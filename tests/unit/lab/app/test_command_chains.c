@@ -5,9 +5,9 @@
 
 static const char *output_of(struct lab *lab, const char *line)
 {
-    struct app_answer answer;
-    app_answer(&lab->model, line, &answer);
-    if (answer.meaning != MEANS_DONE)
+    struct app_answer response;
+    app_answer(&lab->model, line, &response);
+    if (response.meaning != MEANS_DONE)
         fail_msg("`%s` was refused: %s", line, lab->model.message);
     return lab->model.answer;
 }

@@ -55,9 +55,9 @@ static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
     (void)state;
     static const struct {
         const char *line;
-        const char *shown, *printed; /* NULL if the line exits the world. */
+        const char *on_screen, *in_plain_output; /* NULL if the line exits the world. */
         unsigned seconds;
-        bool killed, twins, korean;
+        bool killed, has_variants, korean;
     } rows[] = {
         {"exit", NULL, NULL, .seconds = 3},
         {"quit", NULL, NULL, .seconds = 3},
@@ -67,7 +67,7 @@ static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
         {"1", "DOWN", "00:03.0  kill cache", .seconds = 3, .killed = true},
         {"&", "& ", "& ", .seconds = 3},
         {"& set cache appendonly=yes", "appendonly yes", "appendonly=yes", .seconds = 3,
-         .twins = true},
+         .has_variants = true},
         {"L", "한국어", "한국어", .seconds = 3, .korean = true},
         {"run 2s", "■ 5.0 s", "00:05.0  run 2s", .seconds = 5},
         {"help run", "until", "until", .seconds = 3},
@@ -77,17 +77,18 @@ static void a_line_has_the_same_effect_at_the_prompt_and_in_plain(void **state)
         char output_text[16384] = "";
         struct lab *labs[2] = {run_at_prompt(rows[i].line),
                                run_in_plain_mode(rows[i].line, output_text, sizeof output_text)};
-        if (rows[i].shown)
-            assert_shows(labs[0], rows[i].shown);
+        if (rows[i].on_screen)
+            assert_shows(labs[0], rows[i].on_screen);
         else
             assert_ptr_equal(labs[0]->model.screen, screens[0]);
-        const char *answer = strstr(output_text, "> ");
-        if (rows[i].printed ? !strstr(answer, rows[i].printed) : strcmp(answer, "> ") != 0)
+        const char *response = strstr(output_text, "> ");
+        if (rows[i].in_plain_output ? !strstr(response, rows[i].in_plain_output)
+                                    : strcmp(response, "> ") != 0)
             fail_msg("%s: %s", rows[i].line, output_text);
-        for (unsigned k = 0; k < 2 && rows[i].shown; k++) {
+        for (unsigned k = 0; k < 2 && rows[i].on_screen; k++) {
             assert_int_equal(now_ns(labs[k]), rows[i].seconds * SECOND_NS);
             assert_int_equal(is_up(labs[k]), !rows[i].killed);
-            assert_int_equal(twins_exist(&labs[k]->model), rows[i].twins);
+            assert_int_equal(twins_exist(&labs[k]->model), rows[i].has_variants);
             assert_int_equal(labs[k]->model.language == LANGUAGE_KO, rows[i].korean);
         }
         close_lab(labs[0]);

@@ -14,10 +14,10 @@ static const char shop[] =
     "add mysql copy on db-2 replicaof=db\n"
 
 /* In a narrow picture, each storage layer is a row, and the mark is on the row below its layer. */
-static void expect_commit_mark_below(const char *place)
+static void expect_commit_mark_below(const char *layer)
 {
     draw_picture(38, 6);
-    const char *row = strstr(shown.text, place);
+    const char *row = strstr(shown.text, layer);
     assert_non_null(row);
     row = strchr(row, '\n') + 1;
     assert_ptr_equal(strstr(shown.text, "COMMIT returns here"), row + strspn(row, " "));
@@ -25,7 +25,7 @@ static void expect_commit_mark_below(const char *place)
     assert_text_count(1, "COMMIT returns here");
 }
 
-static void the_mark_is_on_the_last_place_that_commit_waits_for(void **unused)
+static void the_mark_is_on_the_last_layer_that_commit_waits_for(void **unused)
 {
     static const char *const cases[][2] = {{RELAXED, "page cache"},
                                            {"", "disk"},
@@ -125,7 +125,7 @@ static void the_page_cache_is_kept_after_a_kill_that_loses_nothing(void **unused
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_mark_is_on_the_last_place_that_commit_waits_for),
+        cmocka_unit_test(the_mark_is_on_the_last_layer_that_commit_waits_for),
         cmocka_unit_test(a_power_cut_loses_the_page_cache_unless_a_replica_has_it),
         cmocka_unit_test(a_destroyed_host_loses_what_only_its_disk_had),
         cmocka_unit_test(the_disk_shows_its_writes_when_the_question_counts_them),

@@ -46,7 +46,7 @@ static void each_connection_has_a_handshake(void **unused)
         int connects = (int)read_metric("visitor.connects");
         assert_int_equal(connects, i % 2 ? 1 : 5);
         assert_text_count(connects, i / 2 == 0 ? "handshake" : i / 2 == 3 ? "QUIC" : "TLS");
-        assert_int_equal(shown.stage.picture->count_items(&shown.stage), connects);
+        assert_int_equal(shown.frame.picture->count_items(&shown.frame), connects);
         shown.selected = (unsigned)connects;
         draw_picture_at_all_sizes();
         expect_text(i / 2 == 3 ? "Initial" : "SYN-ACK");
@@ -99,7 +99,7 @@ static void a_selected_handshake_shows_its_packets(void **unused)
     expect_text(" ACK ");
 }
 
-static void a_dropped_packet_is_a_wait_or_is_named_as_harmless(void **unused)
+static void a_dropped_packet_is_shown_as_a_wait_or_as_harmless(void **unused)
 {
     (void)unused;
     for (size_t i = 0; i < 2 * sizeof protocols / sizeof *protocols; i++)
@@ -171,7 +171,7 @@ static void the_sequence_diagram_keeps_the_whole_first_exchange(void **unused)
     }
 }
 
-static void a_pause_says_what_became_of_the_connection(void **unused)
+static void an_idle_gap_shows_whether_the_connection_closed(void **unused)
 {
     static const struct {
         const char *think;
@@ -243,7 +243,7 @@ static void the_close_shows_the_packets_and_states_of_the_run(void **unused)
 {
     /* The texts are in reading order, so the app's state precedes a packet. */
     static const struct {
-        const char *changes, *waiting, *texts[11];
+        const char *changes, *time_wait_metric, *texts[11];
     } cases[] = {{"",
                   "app-1.tcp_time_wait",
                   {"FIN_WAIT1", "1. FIN", "CLOSE_WAIT", "TIME_WAIT", "2. ACK + 3. FIN", "LAST_ACK",
@@ -267,7 +267,7 @@ static void the_close_shows_the_packets_and_states_of_the_run(void **unused)
         assert_text_count(0, "TIME_WAIT");
         run_until(2000);
         draw_picture_at_all_sizes();
-        assert_int_equal(read_metric(cases[i].waiting), 5);
+        assert_int_equal(read_metric(cases[i].time_wait_metric), 5);
         assert_text_count(1, "TIME_WAIT");
         const char *rest = shown.text;
         for (const char *const *text = cases[i].texts; *text && rest; text++)
@@ -306,10 +306,10 @@ int main(void)
         cmocka_unit_test(each_connection_has_a_handshake),
         cmocka_unit_test(the_bars_grow_on_a_fixed_axis_that_two_runs_share),
         cmocka_unit_test(a_selected_handshake_shows_its_packets),
-        cmocka_unit_test(a_dropped_packet_is_a_wait_or_is_named_as_harmless),
+        cmocka_unit_test(a_dropped_packet_is_shown_as_a_wait_or_as_harmless),
         cmocka_unit_test(the_headers_come_from_the_response_and_the_server),
         cmocka_unit_test(the_sequence_diagram_keeps_the_whole_first_exchange),
-        cmocka_unit_test(a_pause_says_what_became_of_the_connection),
+        cmocka_unit_test(an_idle_gap_shows_whether_the_connection_closed),
         cmocka_unit_test(lost_data_from_the_server_always_adds_to_the_total),
         cmocka_unit_test(a_client_with_an_idle_limit_closes_first),
         cmocka_unit_test(the_close_shows_the_packets_and_states_of_the_run),

@@ -159,14 +159,14 @@ static void a_distant_replica_lacks_the_orders_in_flight(void **unused)
                      "at 15s tell replica REPLICAOF NO ONE\nat 15s set orders to=replica");
     run_until(10000);
     draw_picture_at_all_sizes();
-    int64_t behind = read_metric("replica.writes_behind");
-    assert_true(behind > 0);
-    expect_number(" %s orders ", behind);
-    expect_number("%s orders", read_metric("orders.acked") - behind);
+    int64_t lag = read_metric("replica.writes_behind");
+    assert_true(lag > 0);
+    expect_number(" %s orders ", lag);
+    expect_number("%s orders", read_metric("orders.acked") - lag);
     run_until(14000);
     draw_picture_at_all_sizes();
     expect_text("read-only");
-    expect_number(" %s lost", behind);
+    expect_number(" %s lost", lag);
     run_until(18000);
     draw_picture_at_all_sizes();
     int64_t lost = read_metric("orders.acked_lost");
@@ -207,7 +207,7 @@ static void the_budget_divides_the_memory_of_the_run(void **unused)
     expect_text("Tomcat, 2 cores");
     expect_number("%s × 73 KB", read_metric("crowd.connections"));
     double free_gibibytes = 1.5 - (double)read_metric("chat.heap_live") / (1 << 30);
-    expect_text(frame_context_print(&shown.stage, "%.2f GiB free", free_gibibytes));
+    expect_text(frame_context_print(&shown.frame, "%.2f GiB free", free_gibibytes));
     assert_text_count(0, "maxConnections");
     run_until(4000);
     draw_picture_at_all_sizes();
@@ -271,7 +271,7 @@ static void a_dead_tier_ends_the_path(void **unused)
     }
 }
 
-static void a_second_member_takes_over_in_every_tier(void **unused)
+static void every_tier_fails_over_to_its_second_member(void **unused)
 {
     (void)unused;
     open_run("map", spof,
@@ -353,7 +353,7 @@ int main(void)
         cmocka_unit_test(the_budget_divides_the_memory_of_the_run),
         cmocka_unit_test(the_budget_names_the_limit_that_is_reached),
         cmocka_unit_test(a_dead_tier_ends_the_path),
-        cmocka_unit_test(a_second_member_takes_over_in_every_tier),
+        cmocka_unit_test(every_tier_fails_over_to_its_second_member),
         cmocka_unit_test(a_promoted_replica_that_no_client_finds_is_marked),
         cmocka_unit_test(every_view_draws_any_system_without_a_question),
     };

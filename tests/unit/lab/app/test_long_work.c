@@ -7,15 +7,15 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-static struct lab *searching(const char *script, bool slices)
+static struct lab *start_spof_search(const char *script, bool slices)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = slices;
     assert_true(model_open_script(&lab->model, "a.lab", script, strlen(script)));
     model_show_first(&lab->model, PLACE_WORLD);
-    say(lab, "run 1s");
+    enter_command(lab, "run 1s");
     pass_all(lab);
-    say(lab, "report spof");
+    enter_command(lab, "report spof");
     return lab;
 }
 
@@ -25,29 +25,30 @@ static struct lab *searching(const char *script, bool slices)
 
 /* The scripts cover a copy of the world, two disconnected systems, and a search from the start
  * because later lines are pending. */
-static void test_slices_find_what_threads_find(void **state)
+static void test_sliced_and_threaded_searches_agree(void **state)
 {
     static const char *const scripts[] = {SHOP("1"), SHOP("1") SHOP("2"),
                                           SHOP("1") "run 5s\nkill cache1\nrun 1s\nstart cache1\n"};
     (void)state;
     for (size_t i = 0; i < sizeof scripts / sizeof *scripts; i++) {
-        struct lab *whole = searching(scripts[i], false), *sliced = searching(scripts[i], true);
+        struct lab *unsliced = start_spof_search(scripts[i], false),
+                   *sliced = start_spof_search(scripts[i], true);
         unsigned steps = 0;
         while (update_work(&sliced->model))
             steps++;
         assert_true(steps > 100);
         assert_int_equal(sliced->model.screen, PLACE_SPOF);
-        assert_true(singles_of(&whole->model)->spof->count > 0);
-        assert_memory_equal(singles_of(&whole->model)->spof, singles_of(&sliced->model)->spof,
+        assert_true(singles_of(&unsliced->model)->spof->count > 0);
+        assert_memory_equal(singles_of(&unsliced->model)->spof, singles_of(&sliced->model)->spof,
                             sizeof(struct spof));
-        close_lab(whole);
+        close_lab(unsliced);
         close_lab(sliced);
     }
 }
 
 static void test_only_esc_works_during_a_search(void **state)
 {
-    struct lab *lab = searching(SHOP("1"), true);
+    struct lab *lab = start_spof_search(SHOP("1"), true);
     (void)state;
     for (int i = 0; i < 20; i++)
         assert_true(update_work(&lab->model));
@@ -59,13 +60,13 @@ static void test_only_esc_works_during_a_search(void **state)
     assert_int_equal(lab->model.screen, PLACE_WORLD);
     assert_int_equal(session_touched(lab->model.session), TIME_NEVER);
     assert_false(update_wants_frames(&lab->model));
-    say(lab, "print spof.parts");
+    enter_command(lab, "print spof.parts");
     assert_true(task_is_on(&lab->model));
-    frames(lab, SECOND_NS);
+    run_frames(lab, SECOND_NS);
     assert_shows(lab, "spof.parts");
     assert_non_null(strstr(lab->model.message, "cache1"));
-    say(lab, "kill cache1");
-    say(lab, "report spof");
+    enter_command(lab, "kill cache1");
+    enter_command(lab, "report spof");
     assert_true(update_work(&lab->model));
     close_lab(lab); /* in the middle of the search */
 }
@@ -75,12 +76,12 @@ static void test_keys_are_deferred_during_a_short_computation(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
     lab->model.slices = true;
-    assert_true(go_to(lab, "#handshake"));
-    assert_true(values_begin(&lab->model));
+    assert_true(open_url(lab, "#handshake"));
+    assert_true(values_load(&lab->model));
     values_run(&lab->model, values_of(&lab->model)->original.line);
     type(lab, "?");
     assert_int_equal(lab->model.overlay, OVERLAY_NONE);
-    frames(lab, SECOND_NS);
+    run_frames(lab, SECOND_NS);
     assert_int_equal(lab->model.overlay, OVERLAY_HELP);
     close_lab(lab);
 }
@@ -89,12 +90,12 @@ static void test_esc_stops_the_replay_of_a_long_link(void **state)
 {
     static const char lines[] = "made-with 0.1.0 end 100h\n" SHOP("1");
     struct lab *lab = open_lab(LANGUAGE_EN);
-    char word[400], *letters = link_pack(lines, strlen(lines));
+    char url[400], *encoded = link_pack(lines, strlen(lines));
     (void)state;
-    snprintf(word, sizeof word, "#run=%s", letters);
-    free(letters);
+    snprintf(url, sizeof url, "#run=%s", encoded);
+    free(encoded);
     lab->model.slices = true;
-    assert_true(go_to(lab, word));
+    assert_true(open_url(lab, url));
     assert_true(update_work(&lab->model));
     assert_shows(lab, "Replaying the shared run");
     press(lab, KEY_CODE_ESCAPE);
@@ -107,14 +108,14 @@ static void assert_values_are_the_same_in_slices(struct lab *lab)
 {
     const struct values *values = values_of(&lab->model);
 
-    assert_true(values_begin(&lab->model) && values_run(&lab->model, values->original.line));
+    assert_true(values_load(&lab->model) && values_run(&lab->model, values->original.line));
     lab->model.slices = true;
     assert_false(values_run(&lab->model, values->original.line));
     assert_true(update_work(&lab->model));
     press(lab, KEY_CODE_ESCAPE);
     assert_int_equal(values->count, 1);
     values_run(&lab->model, values->original.line);
-    frames(lab, SECOND_NS);
+    run_frames(lab, SECOND_NS);
     assert_int_equal(values->count, 2);
     assert_true(values->runs[0].result.number > 0);
     assert_int_equal(values->runs[1].result.number, values->runs[0].result.number);
@@ -141,7 +142,7 @@ static void test_custom_values_give_the_same_result_in_slices(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_slices_find_what_threads_find),
+        cmocka_unit_test(test_sliced_and_threaded_searches_agree),
         cmocka_unit_test(test_only_esc_works_during_a_search),
         cmocka_unit_test(test_keys_are_deferred_during_a_short_computation),
         cmocka_unit_test(test_esc_stops_the_replay_of_a_long_link),

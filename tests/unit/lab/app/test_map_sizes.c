@@ -16,7 +16,7 @@
 struct shop {
     char script[16384];
     size_t used;
-    int parts;
+    int component_count;
 };
 
 static void append_script_line(struct shop *shop, const char *format, ...)
@@ -33,75 +33,76 @@ static void append_script_line(struct shop *shop, const char *format, ...)
 /* Adds a component on its own machine. */
 static void add(struct shop *shop, const char *kind, const char *name, const char *settings)
 {
-    if (shop->parts == PARTS_MAX)
+    if (shop->component_count == PARTS_MAX)
         return;
-    shop->parts++;
-    append_script_line(shop, "machine m%d zone=%c\nadd %s %s on m%d %s\n", shop->parts,
-                       'a' + shop->parts % 3, kind, name, shop->parts, settings);
+    shop->component_count++;
+    append_script_line(shop, "machine m%d zone=%c\nadd %s %s on m%d %s\n", shop->component_count,
+                       'a' + shop->component_count % 3, kind, name, shop->component_count,
+                       settings);
 }
 
 struct name {
-    char words[NAME_BYTES];
+    char text[NAME_BYTES];
 };
 
-static struct name name_of(const char *words, int number)
+static struct name name_of(const char *text, int number)
 {
     struct name name;
-    snprintf(name.words, sizeof name.words, "%.20s-%d", words, number);
+    snprintf(name.text, sizeof name.text, "%.20s-%d", text, number);
     return name;
 }
 
 /* Adds a client, a balancer if there are several servers, and Redis with replicas and Sentinels. */
-static void add_pages(struct shop *shop, struct dice *dice, int number)
+static void add_web_tier(struct shop *shop, struct dice *dice, int number)
 {
-    const struct name store = name_of("cache", number), lb = name_of("lb", number);
+    const struct name redis = name_of("cache", number), lb = name_of("lb", number);
     char settings[400], servers[300] = "";
-    int copies = (int)draw(dice, 3), count = 1 + (int)draw(dice, 6);
-    add(shop, "store", store.words, "");
-    snprintf(settings, sizeof settings, "replicaof=%s", store.words);
-    for (int i = 1; i <= copies; i++)
-        add(shop, "store", name_of(store.words, i).words, settings);
-    snprintf(settings, sizeof settings, "watch=%s", store.words);
-    for (int i = 1; i <= 3 && copies; i++)
-        add(shop, "sentinel", name_of("s", number * 10 + i).words, settings);
-    for (int i = 1; i <= count && shop->parts < PARTS_MAX - 2; i++) {
+    int replicas = (int)draw(dice, 3), count = 1 + (int)draw(dice, 6);
+    add(shop, "store", redis.text, "");
+    snprintf(settings, sizeof settings, "replicaof=%s", redis.text);
+    for (int i = 1; i <= replicas; i++)
+        add(shop, "store", name_of(redis.text, i).text, settings);
+    snprintf(settings, sizeof settings, "watch=%s", redis.text);
+    for (int i = 1; i <= 3 && replicas; i++)
+        add(shop, "sentinel", name_of("s", number * 10 + i).text, settings);
+    for (int i = 1; i <= count && shop->component_count < PARTS_MAX - 2; i++) {
         const struct name server = name_of("web", number * 10 + i);
-        snprintf(settings, sizeof settings, "service=1ms calls=%s calls_op=set", store.words);
-        add(shop, "server", server.words, settings);
+        snprintf(settings, sizeof settings, "service=1ms calls=%s calls_op=set", redis.text);
+        add(shop, "server", server.text, settings);
         snprintf(servers + strlen(servers), sizeof servers - strlen(servers), "%s%s",
-                 i > 1 ? "," : "", server.words);
+                 i > 1 ? "," : "", server.text);
     }
     if (!servers[0])
         return;
     snprintf(settings, sizeof settings, "to=%s", servers);
-    add(shop, "balancer", lb.words, settings);
-    snprintf(settings, sizeof settings, "to=%s op=http rate=%u/s", lb.words, 10 + draw(dice, 300));
-    add(shop, "client", name_of("users", number).words, settings);
+    add(shop, "balancer", lb.text, settings);
+    snprintf(settings, sizeof settings, "to=%s op=http rate=%u/s", lb.text, 10 + draw(dice, 300));
+    add(shop, "client", name_of("users", number).text, settings);
 }
 
-static void add_mails(struct shop *shop, struct dice *dice, int number)
+static void add_queue_tier(struct shop *shop, struct dice *dice, int number)
 {
     const struct name queue = name_of("mq", number);
     char settings[400];
-    add(shop, "rabbitmq", queue.words, "");
-    snprintf(settings, sizeof settings, "to=%s op=publish rate=%u/s", queue.words,
+    add(shop, "rabbitmq", queue.text, "");
+    snprintf(settings, sizeof settings, "to=%s op=publish rate=%u/s", queue.text,
              10 + draw(dice, 200));
-    add(shop, "client", name_of("orders", number).words, settings);
-    snprintf(settings, sizeof settings, "from=%s work=5ms", queue.words);
+    add(shop, "client", name_of("orders", number).text, settings);
+    snprintf(settings, sizeof settings, "from=%s work=5ms", queue.text);
     for (unsigned i = 1 + draw(dice, 4); i > 0; i--)
-        add(shop, "worker", name_of("mail", number * 10 + (int)i).words, settings);
+        add(shop, "worker", name_of("mail", number * 10 + (int)i).text, settings);
 }
 
-static void shop_draw(struct shop *shop, struct dice *dice)
+static void generate_shop(struct shop *shop, struct dice *dice)
 {
     memset(shop, 0, sizeof *shop);
     append_script_line(shop, "seed %u\n", 1 + draw(dice, 1000));
-    int most = 3 + (int)draw(dice, PARTS_MAX - 3);
-    for (int number = 1; shop->parts < most; number++)
+    int max_count = 3 + (int)draw(dice, PARTS_MAX - 3);
+    for (int number = 1; shop->component_count < max_count; number++)
         if (draw(dice, 3))
-            add_pages(shop, dice, number);
+            add_web_tier(shop, dice, number);
         else
-            add_mails(shop, dice, number);
+            add_queue_tier(shop, dice, number);
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -114,17 +115,18 @@ static void command(struct lab *lab, const char *line)
 }
 
 /* Some components fail individually, and some with their zone. */
-static void break_some(struct lab *lab, struct dice *dice)
+static void inject_random_faults(struct lab *lab, struct dice *dice)
 {
     char line[200];
-    unsigned most = draw(dice, 3) ? 3 : 12;
+    unsigned max_count = draw(dice, 3) ? 3 : 12;
     if (draw(dice, 4) == 0)
         command(lab, "power-cut zone=a");
-    for (unsigned i = draw(dice, most); i > 0; i--) {
-        const struct part *part = &lab->model.look.parts[draw(dice, lab->model.look.part_count)];
-        if (catalog[part->kind]->role == ROLE_GROUND || !part->up)
+    for (unsigned i = draw(dice, max_count); i > 0; i--) {
+        const struct part *component =
+            &lab->model.look.parts[draw(dice, lab->model.look.part_count)];
+        if (catalog[component->kind]->role == ROLE_GROUND || !component->up)
             continue;
-        snprintf(line, sizeof line, "kill %s", part->name);
+        snprintf(line, sizeof line, "kill %s", component->name);
         command(lab, line);
     }
     command(lab, "run 1s");
@@ -162,14 +164,14 @@ static void check_size(struct lab *lab, int rows, int columns, const char *selec
 
 static void check_sizes(struct lab *lab, struct dice *dice, int count)
 {
-    const struct look *look = &lab->model.look;
+    const struct look *snapshot = &lab->model.look;
     while (count > 0) {
-        const struct part *part = &look->parts[draw(dice, look->part_count)];
-        if (catalog[part->kind]->role == ROLE_GROUND)
+        const struct part *component = &snapshot->parts[draw(dice, snapshot->part_count)];
+        if (catalog[component->kind]->role == ROLE_GROUND)
             continue;
         lab->model.language = count-- % 2 ? LANGUAGE_EN : LANGUAGE_KO;
         int rows = 1 + (int)draw(dice, 24);
-        check_size(lab, rows, 1 + (int)draw(dice, 200), part->name);
+        check_size(lab, rows, 1 + (int)draw(dice, 200), component->name);
     }
 }
 
@@ -189,10 +191,10 @@ static void any_system_fits_any_size(void **state)
     struct dice dice = {7};
     (void)state;
     for (unsigned i = 0; i < 20; i++) {
-        shop_draw(&shop, &dice);
+        generate_shop(&shop, &dice);
         struct lab *lab = open_shop(&shop);
         check_sizes(lab, &dice, 8);
-        break_some(lab, &dice);
+        inject_random_faults(lab, &dice);
         check_sizes(lab, &dice, 16);
         close_lab(lab);
     }

@@ -233,7 +233,7 @@ static void an_old_alert_scrolls_out_of_view(void **unused)
     expect_component_at_all_sizes("shop");
 }
 
-static void auto_ack_is_said_to_ignore_prefetch(void **unused)
+static void the_picture_notes_that_auto_ack_ignores_prefetch(void **unused)
 {
     (void)unused;
     open_run("orders", hosts,
@@ -257,7 +257,7 @@ int main(void)
         cmocka_unit_test_teardown(two_jvm_locks_oversell_one_stock, close_run),
         cmocka_unit_test_teardown(the_rate_limiter_shows_its_latest_windows, close_run),
         cmocka_unit_test_teardown(an_old_alert_scrolls_out_of_view, close_run),
-        cmocka_unit_test_teardown(auto_ack_is_said_to_ignore_prefetch, close_run),
+        cmocka_unit_test_teardown(the_picture_notes_that_auto_ack_ignores_prefetch, close_run),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

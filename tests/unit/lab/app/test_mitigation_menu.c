@@ -35,8 +35,8 @@ static void mitigate(struct lab *lab, const char *digit)
 
 static int64_t number(struct lab *lab, const char *name, const char *metric)
 {
-    const struct look *look = &lab->model.look;
-    return look_number(look, look_part(look, name), metric);
+    const struct look *snapshot = &lab->model.look;
+    return look_number(snapshot, look_part(snapshot, name), metric);
 }
 
 static bool is_set(const struct lab *lab, const char *name, const char *key, const char *value)
@@ -47,7 +47,7 @@ static bool is_set(const struct lab *lab, const char *name, const char *key, con
 }
 
 /* Returns how many of the 300 orders from 40 s to 45 s were served, long after the spike. */
-static int64_t served_later(struct lab *lab)
+static int64_t served_after_spike(struct lab *lab)
 {
     command(lab, "run 40s");
     int64_t before = number(lab, "users", "acked");
@@ -59,7 +59,7 @@ static void without_a_mitigation_the_shop_stays_down(void **state)
 {
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
-    assert_int_equal(served_later(lab), 0);
+    assert_int_equal(served_after_spike(lab), 0);
     assert_shows(lab, "after the client had given up");
     close_lab(lab);
 }
@@ -67,7 +67,7 @@ static void without_a_mitigation_the_shop_stays_down(void **state)
 static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
 {
     static const struct {
-        const char *keys, *part, *key, *value, *counter;
+        const char *keys, *component, *key, *value, *counter;
     } rows[] = {{"1", "users", "breaker", "yes", NULL},
                 {"2", "users", "rate_limit", "89/s", "rate_limited"},
                 {"3", "users", "bulkhead", "15", "bulkhead_full"},
@@ -81,16 +81,16 @@ static void one_key_applies_a_mitigation_and_undo_reverts_it(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct lab *lab = open_storm(LANGUAGE_EN);
         mitigate(lab, rows[i].keys);
-        if (!is_set(lab, rows[i].part, rows[i].key, rows[i].value))
+        if (!is_set(lab, rows[i].component, rows[i].key, rows[i].value))
             assert_shows(lab, rows[i].keys);
         type(lab, "u");
-        assert_false(is_set(lab, rows[i].part, rows[i].key, rows[i].value));
+        assert_false(is_set(lab, rows[i].component, rows[i].key, rows[i].value));
         mitigate(lab, rows[i].keys);
         command(lab, "run 10s");
-        if (served_later(lab) < 240)
+        if (served_after_spike(lab) < 240)
             assert_shows(lab, rows[i].keys);
         if (rows[i].counter) {
-            assert_true(number(lab, rows[i].part, rows[i].counter) > 0);
+            assert_true(number(lab, rows[i].component, rows[i].counter) > 0);
             assert_shows(lab, strcmp(rows[i].counter, "shed") == 0 ? " shed " : " limited ");
         }
         close_lab(lab);
@@ -124,18 +124,18 @@ static void every_mitigation_is_listed_in_full_and_accepted(void **state)
     (void)state;
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_storm((enum language)language);
-        for (const struct cure *cure = cures; cure->plan; cure++) {
+        for (const struct mitigation *mitigation = mitigations; mitigation->plan; mitigation++) {
             uint32_t before = typed_count(lab->model.session);
-            if (!mitigation_is_offered(cure, model_world(&lab->model)))
+            if (!mitigation_is_offered(mitigation, model_world(&lab->model)))
                 continue;
-            if (!cure[1].plan) /* A rollback needs a deploy. */
-                menu_run(lab, "a]", cure[-2].name[language]);
+            if (!mitigation[1].plan) /* A rollback needs a deploy. */
+                menu_run(lab, "a]", mitigation[-2].name[language]);
             type(lab, "a]");
-            for (const struct cure *above = cures; above < cure; above++)
+            for (const struct mitigation *above = mitigations; above < mitigation; above++)
                 if (mitigation_is_offered(above, model_world(&lab->model)))
                     press(lab, KEY_CODE_DOWN);
-            assert_shows(lab, cure->name[language]);
-            assert_shows(lab, cure->summary[language]);
+            assert_shows(lab, mitigation->name[language]);
+            assert_shows(lab, mitigation->summary[language]);
             press(lab, KEY_CODE_ENTER);
             if (typed_count(lab->model.session) == before)
                 assert_shows(lab, "its commands");
@@ -181,33 +181,34 @@ static void r_ends_response_faults(void **state)
     close_lab(lab);
 }
 
-static const struct limit_result *searched(struct lab *lab)
+static const struct limit_result *run_limit_search(struct lab *lab)
 {
     type(lab, "m");
     press(lab, KEY_CODE_ENTER);
-    const struct walk *walk = walk_of(&lab->model);
-    while (!walk_is_answered(walk) || limit_result(walk->search)->stage != LIMIT_DONE) {
+    const struct finder *search_state = finder_of(&lab->model);
+    while (!finder_has_result(search_state) ||
+           limit_result(search_state->search)->stage != LIMIT_DONE) {
         update_time(&lab->model, 5 * FRAME_NS);
         for (int i = 0; i < 20 && update_work(&lab->model); i++)
             ;
     }
-    return limit_result(walk->search);
+    return limit_result(search_state->search);
 }
 
 static void m_shows_what_a_mitigation_changes(void **state)
 {
     (void)state;
     struct lab *lab = open_storm(LANGUAGE_EN);
-    const struct limit_result *result = searched(lab);
+    const struct limit_result *result = run_limit_search(lab);
     uint64_t limit = result->highest;
-    assert_false(result->cured);
+    assert_false(result->recovers_easily);
     assert_hides(lab, "Before your change");
     press(lab, KEY_CODE_ESCAPE);
     mitigate(lab, "6");
-    result = searched(lab);
-    assert_true(result->cured);
-    assert_int_equal(result->without.limit, limit);
-    assert_false(result->without.cured);
+    result = run_limit_search(lab);
+    assert_true(result->recovers_easily);
+    assert_int_equal(result->unmitigated.limit, limit);
+    assert_false(result->unmitigated.recovers_easily);
     assert_shows(lab, "Before your change");
     assert_shows(lab, "only if load drops to 8");
     assert_true(canvas_resize(&lab->canvas, 40, 120));
@@ -229,23 +230,24 @@ static void a_mitigation_can_be_the_bottleneck(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char script[400];
-        struct limit_trouble trouble;
+        struct limit_error error;
         snprintf(script, sizeof script,
                  "machine a\nmachine b\nadd server shop on a maxThreads=8 external=100ms\n"
                  "add balancer lb on a to=shop\n"
                  "add client users on b to=lb op=http rate=10/s arrival=constant\n%s\n",
                  rows[i][0]);
-        struct limit_search *search = limit_open(
-            script, strlen(script), &(struct limit_options){.walls = 1, .seeds = 1}, &trouble);
+        struct limit_search *search =
+            limit_open(script, strlen(script),
+                       &(struct limit_options){.max_bottlenecks = 1, .seeds = 1}, &error);
         assert_non_null(search);
         while (limit_work(search, 100000))
             ;
         const struct limit_result *result = limit_result(search);
-        assert_int_equal(result->walls[0].moved.count, 1);
-        assert_string_equal(result->walls[0].moved.list[0].key, rows[i][1]);
-        assert_string_equal(result->walls[0].moved.list[0].value, rows[i][2]);
-        assert_int_equal(result->cures.count, 1);
-        assert_true(result->without.limit > result->limit * 3 / 2);
+        assert_int_equal(result->bottlenecks[0].fix.count, 1);
+        assert_string_equal(result->bottlenecks[0].fix.list[0].key, rows[i][1]);
+        assert_string_equal(result->bottlenecks[0].fix.list[0].value, rows[i][2]);
+        assert_int_equal(result->mitigations.count, 1);
+        assert_true(result->unmitigated.limit > result->limit * 3 / 2);
         limit_close(search);
     }
 }

@@ -7,17 +7,17 @@
 #include "tests/unit/fixtures/phone_fixture.h"
 #include "lab/app/model/variants.h"
 
-#define LESSONS        30
-#define FRAMES_BETWEEN 60
-#define FLAWS_TOLD     30
+#define LESSONS            30
+#define FRAMES_BETWEEN     60
+#define MAX_REPORTED_FLAWS 30
 
 static uint64_t dice = 1;
 static unsigned screens_seen, flaws;
 
-static int roll(int sides)
+static int roll(int bound)
 {
     dice = dice * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
-    return (int)((dice >> 33) % (uint64_t)sides);
+    return (int)((dice >> 33) % (uint64_t)bound);
 }
 
 static enum flaw flaw_of_row(const struct canvas *canvas, int row)
@@ -29,40 +29,40 @@ static enum flaw flaw_of_row(const struct canvas *canvas, int row)
     return (enum flaw)worst;
 }
 
-static void look_at(struct lab *lab, int rows, int columns)
+static void check_at_size(struct lab *lab, int rows, int columns)
 {
     static const char *const names[] = {"", "words cut", "number cut", "covered"};
-    char words[1024];
-    film_size(lab, rows, columns, (enum language)roll(LANGUAGES));
+    char line[1024];
+    film_resize(lab, rows, columns, (enum language)roll(LANGUAGES));
     screens_seen++;
     assert_true(!flow_open_question(&lab->model) || lab->canvas.phone ||
                 lab->canvas.scroll_most == 0);
     for (int row = 0; row < rows; row++) {
         enum flaw flaw = flaw_of_row(&lab->canvas, row);
-        if (flaw == FLAW_NONE || flaws++ >= FLAWS_TOLD)
+        if (flaw == FLAW_NONE || flaws++ >= MAX_REPORTED_FLAWS)
             continue;
-        canvas_row(&lab->canvas, row, words, sizeof words);
+        canvas_row(&lab->canvas, row, line, sizeof line);
         print_message("%s: %s at %dx%d, row %d:\n|%s\n",
                       flow_active(&lab->model) ? flow_of(&lab->model)->lesson->id
                                                : lab->model.screen->name,
-                      names[flaw], columns, rows, row, words);
+                      names[flaw], columns, rows, row, line);
     }
 }
 
 /* The smallest screen and the smallest large one are the tightest. */
-static void look(struct lab *lab, enum moment moment)
+static void check_at_random_sizes(struct lab *lab, enum moment moment)
 {
-    if (moment == MOMENT_RUNS && roll(FRAMES_BETWEEN))
+    if (moment == MOMENT_RUNNING && roll(FRAMES_BETWEEN))
         return;
     static const int tight[][2] = {
         {CANVAS_LARGE_ROWS, CANVAS_LARGE_COLUMNS}, {24, 80}, {23, 80}, {PHONE_ROWS, PHONE_COLUMNS}};
     bool fits_phone = lab->model.screen->shows & SHOWS_PHONE;
-    look_at(lab, 24 + roll(40), 80 + roll(130));
+    check_at_size(lab, 24 + roll(40), 80 + roll(130));
     if (fits_phone)
-        look_at(lab, PHONE_ROWS + roll(25), 40 + roll(40));
+        check_at_size(lab, PHONE_ROWS + roll(25), 40 + roll(40));
     for (int i = 0; i < (fits_phone ? 4 : 3); i++)
-        if (moment != MOMENT_RUNS || roll(2))
-            look_at(lab, tight[i][0], tight[i][1]);
+        if (moment != MOMENT_RUNNING || roll(2))
+            check_at_size(lab, tight[i][0], tight[i][1]);
 }
 
 static void assert_no_flaws(unsigned min_screens)
@@ -90,10 +90,10 @@ static void the_canvas_notes_what_is_cut_or_covered(void **state)
     canvas_release(&canvas);
 }
 
-static void look_and_tap(struct lab *lab, enum moment moment)
+static void check_and_tap(struct lab *lab, enum moment moment)
 {
-    look(lab, moment);
-    if (moment == MOMENT_RUNS)
+    check_at_random_sizes(lab, moment);
+    if (moment == MOMENT_RUNNING)
         return;
     phone_check_sizes(lab);
     if (flow_of(&lab->model)->step == STEP_VARY && fix_has_code(&lab->model))
@@ -108,7 +108,7 @@ static void nothing_is_cut_on_any_page_of_a_lesson(void **state)
         if (!is_lesson_tested(number))
             continue;
         struct lab *lab = open_lab(LANGUAGE_EN);
-        film_lesson(lab, lesson_numbered(lab, number), STEP_WORK, look_and_tap);
+        film_lesson(lab, lesson_numbered(lab, number), STEP_WORK, check_and_tap);
         close_lab(lab);
     }
     assert_no_flaws(50);
@@ -117,7 +117,7 @@ static void nothing_is_cut_on_any_page_of_a_lesson(void **state)
 static void look_at_screen(struct lab *lab, const char *name)
 {
     assert_string_equal(lab->model.screen->name, name);
-    look(lab, MOMENT_PAGE);
+    check_at_random_sizes(lab, MOMENT_PAGE);
 }
 
 /* Opens a screen with `key`, checks it, and returns to the sandbox. */
@@ -190,16 +190,17 @@ static void nothing_is_cut_as_worlds_grow_and_break(void **state)
 
 static void nothing_is_cut_in_lists_and_search_results(void **state)
 {
-    static const char *const ways[] = {"s", "c", "d", "/redis", "/timeout", "/kill", "/lock"};
+    static const char *const key_sequences[] = {"s",        "c",     "d",    "/redis",
+                                                "/timeout", "/kill", "/lock"};
     (void)state;
-    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
+    for (size_t i = 0; i < sizeof key_sequences / sizeof *key_sequences; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
-        type(lab, ways[i]);
-        if (ways[i][0] == '/')
+        type(lab, key_sequences[i]);
+        if (key_sequences[i][0] == '/')
             press(lab, KEY_CODE_ENTER);
         assert_ptr_not_equal(lab->model.screen, PLACE_HOME);
         for (int row = 0; row < 12; row++) {
-            look(lab, MOMENT_PAGE);
+            check_at_random_sizes(lab, MOMENT_PAGE);
             press(lab, KEY_CODE_DOWN);
         }
         close_lab(lab);

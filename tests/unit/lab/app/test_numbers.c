@@ -14,10 +14,10 @@ static void play_to_end(struct lab *lab)
 {
     for (int i = 0; i < 3 && drive_moving(&lab->model.drive); i++) {
         pass(lab, 3 * FRAME_NS);
-        look_at(lab);
+        check_screen_numbers(lab);
     }
     pass_all(lab);
-    look_at_all_sizes(lab);
+    check_numbers_at_all_sizes(lab);
 }
 
 static void numbers_are_consistent_in_every_world(void **state)
@@ -30,9 +30,9 @@ static void numbers_are_consistent_in_every_world(void **state)
         assert_true(model_open_file(&lab->model, worlds.gl_pathv[i]));
         assert_true(model_command(&lab->model, "run 3s"));
         play_to_end(lab);
-        for (uint32_t part = 0; part < lab->model.look.part_count; part++) {
+        for (uint32_t component = 0; component < lab->model.look.part_count; component++) {
             press(lab, KEY_CODE_TAB);
-            look_at_all_sizes(lab);
+            check_numbers_at_all_sizes(lab);
         }
         if (model_command(&lab->model, "power-cut redis-1")) {
             assert_true(model_command(&lab->model, "run 1s"));
@@ -43,7 +43,7 @@ static void numbers_are_consistent_in_every_world(void **state)
         }
         lab->model.message[0] = 0;
         press(lab, KEY_CODE_ENTER);
-        look_at_all_sizes(lab);
+        check_numbers_at_all_sizes(lab);
         model_home(&lab->model);
     }
     assert_true(losses_seen > 0);
@@ -61,9 +61,9 @@ static void a_loss_is_counted_once_after_a_promotion(void **state)
     assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/lessons/04-copy/world.lab"));
     assert_true(model_command(&lab->model, "run 60s"));
     pass_all(lab);
-    struct writes all = writes_of_all(&lab->model.look);
-    assert_int_equal(all.gone, 50);
-    assert_int_equal(all.acked, all.safe + all.risk + all.gone);
+    struct writes writes = writes_of_all(&lab->model.look);
+    assert_int_equal(writes.gone, 50);
+    assert_int_equal(writes.acked, writes.safe + writes.risk + writes.gone);
     assert_shows(lab, " 50 writes ");
     assert_shows(lab, " lost 50 writes");
     close_lab(lab);
@@ -88,13 +88,13 @@ static void a_destroyed_redis_shows_its_loss_at_once(void **state)
         pass_all(lab);
         assert_true(model_command(&lab->model, worlds[i][1]));
         pass_all(lab);
-        const struct look *look = &lab->model.look;
-        const struct writes all = writes_of_all(look);
-        assert_true(all.acked > 300);
-        assert_int_equal(all.gone, all.acked);
-        assert_int_equal(all.risk + all.safe, 0);
-        assert_int_equal(look->status.values[STATUS_LOST], all.acked);
-        assert_int_equal(look_figure(look, "orders.lost")->value.number, all.acked);
+        const struct look *snapshot = &lab->model.look;
+        const struct writes writes = writes_of_all(snapshot);
+        assert_true(writes.acked > 300);
+        assert_int_equal(writes.gone, writes.acked);
+        assert_int_equal(writes.risk + writes.safe, 0);
+        assert_int_equal(snapshot->status.values[STATUS_LOST], writes.acked);
+        assert_int_equal(look_figure(snapshot, "orders.lost")->value.number, writes.acked);
         close_lab(lab);
     }
 }
@@ -119,8 +119,8 @@ static void hiding_one_loss_metric_hides_the_other(void **state)
 static void a_count_of_one_uses_the_singular(void **state)
 {
     (void)state;
-    char words[80];
-    struct text text = TEXT(words);
+    char buffer[80];
+    struct text text = TEXT(buffer);
     text_clear(&text);
     word_amount(&text, LANGUAGE_EN, 1, "requests");
     text_add(&text, "|");
@@ -129,7 +129,7 @@ static void a_count_of_one_uses_the_singular(void **state)
     word_amount(&text, LANGUAGE_KO, 1, "requests");
     text_add(&text, "|");
     word_amount(&text, LANGUAGE_EN, 1, "ms");
-    assert_string_equal(words, "1 request|2 people|1건|1 ms");
+    assert_string_equal(buffer, "1 request|2 people|1건|1 ms");
 }
 
 int main(void)

@@ -93,7 +93,7 @@ static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
     (void)state;
     static const struct {
         uint64_t age_s;
-        const char *words;
+        const char *expected;
     } rows[] = {{9, "9 s ago"}, {78, "78 s ago"}, {119, "119 s ago"}, {780, "13 min ago"}};
     struct lab *lab = open_world("machine app-1\nmachine redis-1\nadd store cache on redis-1\n"
                                  "add client users on app-1 to=cache rate=1/s\n"
@@ -103,7 +103,7 @@ static void an_age_is_shown_as_precisely_as_it_is_known(void **state)
         drive_rush(&lab->model, (2 + rows[i].age_s) * SECOND_NS + 50 * MS_NS);
         pass_all(lab);
         char words[60];
-        snprintf(words, sizeof words, "lost power %s", rows[i].words);
+        snprintf(words, sizeof words, "lost power %s", rows[i].expected);
         assert_shows(lab, words);
     }
     close_lab(lab);
@@ -165,7 +165,7 @@ static void the_inspector_shows_the_settings_of_this_question(void **state)
     (void)state;
     static const struct {
         uint32_t lesson, question;
-        const char *part, *parameter, *words;
+        const char *component, *parameter, *expected;
     } rows[] = {{8, 1, "visitor", " count  ", " 4"},
                 {8, 0, "visitor", " think  ", " 10s"},
                 {10, 0, "riders", " update  ", " 30s"}};
@@ -173,15 +173,15 @@ static void the_inspector_shows_the_settings_of_this_question(void **state)
         struct lab *lab = open_at(LANGUAGE_EN, rows[i].lesson);
         reach(lab, rows[i].lesson, rows[i].question, AT_RESULT);
         /* A lesson's own picture has no component to select. */
-        snprintf(lab->model.selected, sizeof lab->model.selected, "%s", rows[i].part);
+        snprintf(lab->model.selected, sizeof lab->model.selected, "%s", rows[i].component);
         type(lab, "i");
         assert_non_null(
-            strstr(page_row(lab, page_find(lab, rows[i].parameter).row), rows[i].words));
+            strstr(page_row(lab, page_find(lab, rows[i].parameter).row), rows[i].expected));
         close_lab(lab);
     }
 }
 
-static void a_request_that_meets_the_close_shows_both_packets(void **state)
+static void a_request_that_races_the_close_shows_both_packets(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
@@ -307,7 +307,7 @@ int main(void)
         cmocka_unit_test(faults_and_quiet_seconds_are_labelled_as_the_diagram_shows_them),
         cmocka_unit_test(the_caption_says_where_reads_go_without_the_cache),
         cmocka_unit_test(a_healthy_idle_component_is_not_red),
-        cmocka_unit_test(a_request_that_meets_the_close_shows_both_packets),
+        cmocka_unit_test(a_request_that_races_the_close_shows_both_packets),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

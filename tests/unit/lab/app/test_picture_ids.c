@@ -9,12 +9,12 @@
 
 static struct model model;
 static struct frame_context frame;
-static struct sampled run;
+static struct sampled_world run;
 static char screen[16384];
 
 static const struct look_ids *ids_at(uint64_t ms)
 {
-    sampled_until(&run, ms);
+    sampled_run_until(&run, ms);
     look_take(&model.look, run.world, NULL, NULL);
     frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
     return &model.look.ids;
@@ -22,9 +22,9 @@ static const struct look_ids *ids_at(uint64_t ms)
 
 static void world_start(const char *setup, const char *route, const char *buyers)
 {
-    sampled_do(&run, setup);
+    sampled_run_commands(&run, setup);
     plain_say(run.world, route);
-    sampled_do(&run, buyers);
+    sampled_run_commands(&run, buyers);
 }
 
 static int close_world(void **state)
@@ -32,7 +32,7 @@ static int close_world(void **state)
     (void)state;
     look_release(&model.look);
     sampled_close(&run);
-    run = (struct sampled){0};
+    run = (struct sampled_world){0};
     model.language = LANGUAGE_EN;
     return 0;
 }
@@ -72,7 +72,7 @@ static void a_counter_that_goes_back_shows_its_duplicates(void **state)
     world_start(ORDERS "add store redis on c", "route order \"n = incr redis id; insert orders n\"",
                 BUYERS "rate=10/s count=50 start=50ms");
     assert_int_equal(ids_at(3000)->counts[ID_IN_ORDER], 30);
-    sampled_do(&run, "tell redis SET id 18");
+    sampled_run_commands(&run, "tell redis SET id 18");
     const struct look_ids *ids = ids_at(6000);
     assert_int_equal(ids->counts[ID_DUPLICATE], 12);
     assert_int_equal(ids->counts[ID_IN_ORDER], 38);
@@ -81,7 +81,7 @@ static void a_counter_that_goes_back_shows_its_duplicates(void **state)
     assert_non_null(strstr(screen, "× duplicates 12"));
     assert_non_null(strstr(screen, "××"));
     assert_non_null(strstr(screen, "╌╌"));
-    frame.open = true;
+    frame.unanswered = true;
     draw(80, 9);
     assert_null(strstr(screen, "duplicates"));
 }
@@ -127,7 +127,7 @@ static void a_shared_counter_is_drawn_with_its_state(void **state)
     draw(114, 9);
     assert_non_null(strstr(screen, "shared counter"));
     assert_null(strstr(screen, "DOWN"));
-    sampled_do(&run, "kill redis");
+    sampled_run_commands(&run, "kill redis");
     ids_at(2000);
     draw(114, 9);
     assert_non_null(strstr(screen, "DOWN"));

@@ -10,13 +10,13 @@
 
 static struct model model;
 static struct frame_context frame;
-static struct sampled run;
+static struct sampled_world run;
 static char screen[65536];
 static const char *const names[] = {"lb", "chat-1", "chat-2", "cache", "cache-2"};
 
-static void stage_until(uint64_t ms, look_hidden *hidden)
+static void run_and_snapshot(uint64_t ms, look_hidden *hidden)
 {
-    sampled_until(&run, ms);
+    sampled_run_until(&run, ms);
     look_take(&model.look, run.world, hidden, NULL);
     frame = (struct frame_context){.model = &model, .looks = {&model.look}, .sides = 1};
 }
@@ -26,7 +26,7 @@ static int close_world(void **state)
     (void)state;
     look_release(&model.look);
     sampled_close(&run);
-    run = (struct sampled){0};
+    run = (struct sampled_world){0};
     model.language = LANGUAGE_EN;
     return 0;
 }
@@ -50,22 +50,22 @@ static void draw(int columns, int rows, const struct map_marks *marks)
     canvas_release(&canvas);
 }
 
-static void assert_shows(const char *words)
+static void assert_shows(const char *expected)
 {
-    if (!strstr(screen, words))
-        fail_msg("missing: %s\n%s", words, screen);
+    if (!strstr(screen, expected))
+        fail_msg("missing: %s\n%s", expected, screen);
 }
 
 static void a_dead_server_and_a_late_balancer_are_visible(void **state)
 {
     (void)state;
-    sampled_do(&run, CHAT);
-    stage_until(3000, NULL);
+    sampled_run_commands(&run, CHAT);
+    run_and_snapshot(3000, NULL);
     draw(114, 9, NULL);
     assert_shows("replica");
     assert_null(strstr(screen, "×"));
-    sampled_do(&run, "kill chat-1");
-    stage_until(3500, NULL);
+    sampled_run_commands(&run, "kill chat-1");
+    run_and_snapshot(3500, NULL);
     draw(114, 9, NULL);
     assert_shows("reports 2");
     assert_shows(frame_context_state(&frame, 0, look_part(&model.look, "chat-1")));
@@ -73,16 +73,17 @@ static void a_dead_server_and_a_late_balancer_are_visible(void **state)
     assert_shows("chat-1 ×");
 }
 
-static void the_total_of_failures_stays_and_says_that_it_is_one(void **state)
+static void the_failure_count_stays_and_is_labeled_as_a_total(void **state)
 {
     (void)state;
-    sampled_do(&run, "add server web on b; add client users on a to=web op=http rate=200/s "
-                     "connections=1000 timeout=1s");
-    stage_until(2000, NULL);
-    sampled_do(&run, "power-cut b");
+    sampled_run_commands(&run,
+                         "add server web on b; add client users on a to=web op=http rate=200/s "
+                         "connections=1000 timeout=1s");
+    run_and_snapshot(2000, NULL);
+    sampled_run_commands(&run, "power-cut b");
     for (uint64_t ms = 3500; ms < 9000; ms += 500) {
         char total[40];
-        stage_until(ms, NULL);
+        run_and_snapshot(ms, NULL);
         text_printf(&TEXT(total), "%s failed",
                     GROUPED((uint64_t)plain_metric(run.world, "users.failed")));
         for (int columns = 40; columns <= 114; columns += 37) {
@@ -93,12 +94,12 @@ static void the_total_of_failures_stays_and_says_that_it_is_one(void **state)
     }
 }
 
-static void every_candidate_has_its_checkbox_from_a_phone_on(void **state)
+static void every_candidate_has_a_checkbox_at_every_width(void **state)
 {
     (void)state;
     const struct map_marks marks = {names, 5, .marked = 1u << 3, .cursor = 1};
-    sampled_do(&run, CHAT);
-    stage_until(2000, NULL);
+    sampled_run_commands(&run, CHAT);
+    run_and_snapshot(2000, NULL);
     for (int columns = 38; columns <= 114; columns += 4)
         for (int rows = 4; rows <= 10; rows++) {
             draw(columns, rows, &marks);
@@ -116,8 +117,8 @@ static bool hides_keys(void *user, const char *metric)
 static void a_hidden_metric_is_a_question_mark(void **state)
 {
     (void)state;
-    sampled_do(&run, REDIS_ORDERS);
-    stage_until(2000, hides_keys);
+    sampled_run_commands(&run, REDIS_ORDERS);
+    run_and_snapshot(2000, hides_keys);
     draw(78, 4, NULL);
     assert_shows("? keys");
 }
@@ -125,16 +126,17 @@ static void a_hidden_metric_is_a_question_mark(void **state)
 static void a_large_system_keeps_its_failed_component_in_sight(void **state)
 {
     (void)state;
-    sampled_do(&run, "add rabbitmq jobs on b; add client orders on a to=jobs op=publish rate=9/s;"
-                     "add monitor prom on a");
+    sampled_run_commands(
+        &run, "add rabbitmq jobs on b; add client orders on a to=jobs op=publish rate=9/s;"
+              "add monitor prom on a");
     for (int i = 1; i <= 12; i++) {
         char line[80];
         snprintf(line, sizeof line, "add worker mail-%d on c from=jobs", i);
-        sampled_do(&run, line);
+        sampled_run_commands(&run, line);
     }
-    stage_until(1000, NULL);
-    sampled_do(&run, "kill mail-11");
-    stage_until(2000, NULL);
+    run_and_snapshot(1000, NULL);
+    sampled_run_commands(&run, "kill mail-11");
+    run_and_snapshot(2000, NULL);
     for (int columns = 18; columns <= 114; columns += 3)
         for (int rows = 3; rows <= 10; rows++) {
             model.language = (columns + rows) % 2 ? LANGUAGE_KO : LANGUAGE_EN;
@@ -149,35 +151,36 @@ static void components_beyond_the_snapshot_are_not_undercounted(void **state)
     for (int i = 1; i <= 50; i++) {
         char line[80];
         snprintf(line, sizeof line, "add store s%d on b port=%d", i, 7000 + i);
-        sampled_do(&run, line);
+        sampled_run_commands(&run, line);
     }
-    stage_until(0, NULL);
+    run_and_snapshot(0, NULL);
     model.look.omitted_processes = 250; /* The fixture's world is smaller than a snapshot. */
     draw(114, 9, NULL);
     assert_shows("and more");
     draw(38, 4, NULL);
-    int shown = 0;
+    int visible_count = 0;
     for (const char *at = screen; (at = strchr(at, 's')) != NULL; at++)
-        shown += at[1] >= '1' && at[1] <= '9';
-    assert_shows(frame_context_print(&frame, "+%d", 300 - shown));
+        visible_count += at[1] >= '1' && at[1] <= '9';
+    assert_shows(frame_context_print(&frame, "+%d", 300 - visible_count));
 }
 
 static void a_subscription_is_shown(void **state)
 {
     (void)state;
-    sampled_do(&run, "add store hub on c; add server msg on b publish=hub;"
-                     "add server ws on a stack=netty websocket=yes subscribe=hub calls=msg");
-    stage_until(0, NULL);
+    sampled_run_commands(&run,
+                         "add store hub on c; add server msg on b publish=hub;"
+                         "add server ws on a stack=netty websocket=yes subscribe=hub calls=msg");
+    run_and_snapshot(0, NULL);
     draw(114, 9, NULL);
     assert_null(strstr(screen, "subscription down"));
     assert_shows("← hub");
-    sampled_do(&run, "kill hub");
-    stage_until(1000, NULL);
+    sampled_run_commands(&run, "kill hub");
+    run_and_snapshot(1000, NULL);
     draw(114, 9, NULL);
     assert_shows("× hub");
 }
 
-static void a_balancer_with_a_setting_of_nginx_is_nginx(void **state)
+static void a_balancer_with_an_nginx_setting_is_labeled_nginx(void **state)
 {
     static const char *const settings[][2] = {
         {"limit_req=rate=10r/s", "limit_req=\"\""},
@@ -186,12 +189,12 @@ static void a_balancer_with_a_setting_of_nginx_is_nginx(void **state)
         {"max_fails=1", "max_fails=0"},
         {"worker_connections=512", "worker_connections=unlimited"}};
     (void)state;
-    sampled_do(&run, CHAT);
+    sampled_run_commands(&run, CHAT);
     for (size_t i = 0; i < 2 * (sizeof settings / sizeof *settings); i++) {
         char command[80];
         text_printf(&TEXT(command), "set lb %s", settings[i / 2][i % 2]);
-        sampled_do(&run, command);
-        stage_until(100 * (i + 1), NULL);
+        sampled_run_commands(&run, command);
+        run_and_snapshot(100 * (i + 1), NULL);
         draw(114, 9, NULL);
         assert_shows(i % 2 ? "HAProxy" : "nginx");
     }
@@ -200,12 +203,12 @@ static void a_balancer_with_a_setting_of_nginx_is_nginx(void **state)
 static void the_one_saturated_server_shows_its_cpu_like_the_others(void **state)
 {
     (void)state;
-    sampled_do(&run,
-               "machine h cores=1; add server hot on h maxThreads=20 stack=tomcat service=10ms;"
-               "add server w1 on b; add server w2 on b; add server w3 on c;"
-               "add balancer lb on c to=hot,w1,w2,w3;"
-               "add client users on a to=lb op=http rate=800/s connections=2000");
-    stage_until(5000, NULL);
+    sampled_run_commands(
+        &run, "machine h cores=1; add server hot on h maxThreads=20 stack=tomcat service=10ms;"
+              "add server w1 on b; add server w2 on b; add server w3 on c;"
+              "add balancer lb on c to=hot,w1,w2,w3;"
+              "add client users on a to=lb op=http rate=800/s connections=2000");
+    run_and_snapshot(5000, NULL);
     assert_true(plain_metric(run.world, "hot.queued") >= 10);
     draw(94, 7, NULL);
     assert_shows("100%");
@@ -215,14 +218,14 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_dead_server_and_a_late_balancer_are_visible, close_world),
-        cmocka_unit_test_teardown(every_candidate_has_its_checkbox_from_a_phone_on, close_world),
+        cmocka_unit_test_teardown(every_candidate_has_a_checkbox_at_every_width, close_world),
         cmocka_unit_test_teardown(components_beyond_the_snapshot_are_not_undercounted, close_world),
-        cmocka_unit_test_teardown(a_balancer_with_a_setting_of_nginx_is_nginx, close_world),
+        cmocka_unit_test_teardown(a_balancer_with_an_nginx_setting_is_labeled_nginx, close_world),
         cmocka_unit_test_teardown(the_one_saturated_server_shows_its_cpu_like_the_others,
                                   close_world),
         cmocka_unit_test_teardown(a_subscription_is_shown, close_world),
         cmocka_unit_test_teardown(a_hidden_metric_is_a_question_mark, close_world),
-        cmocka_unit_test_teardown(the_total_of_failures_stays_and_says_that_it_is_one, close_world),
+        cmocka_unit_test_teardown(the_failure_count_stays_and_is_labeled_as_a_total, close_world),
         cmocka_unit_test_teardown(a_large_system_keeps_its_failed_component_in_sight, close_world)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -26,7 +26,7 @@ static void draw(int columns, int rows)
     canvas.large = columns >= 114;
     flow_stage(&frame, &lab->model);
     frame.picture = override ? override : frame.picture;
-    picture_draw_stage(&frame, &canvas);
+    picture_draw_frame(&frame, &canvas);
     struct text all = TEXT(text);
     text_clear(&all);
     for (int row = 0; row < rows; row++) {
@@ -78,18 +78,18 @@ static void run_to(uint64_t ms)
     draw_every_size();
 }
 
-static int occurrences(const char *words)
+static int occurrences(const char *needle)
 {
     int count = 0;
-    for (const char *at = text; (at = strstr(at, words)) != NULL; at += strlen(words))
+    for (const char *at = text; (at = strstr(at, needle)) != NULL; at += strlen(needle))
         count++;
     return count;
 }
 
-static void expect(int count, const char *words)
+static void expect(int count, const char *needle)
 {
-    if (occurrences(words) != count)
-        fail_msg("expected %d times: %s\n%s", count, words, text);
+    if (occurrences(needle) != count)
+        fail_msg("expected %d times: %s\n%s", count, needle, text);
 }
 
 static void memory_fills_until_the_power_cut(void **state)
@@ -111,7 +111,7 @@ static void memory_fills_until_the_power_cut(void **state)
     run_to(43000);
     expect(0, "OK/s");
     expect(1, "no response");
-    expect(1, frame_context_state(&frame, 0, frame_context_store(&frame, 0)));
+    expect(1, frame_context_state(&frame, 0, frame_context_data_store(&frame, 0)));
     expect(1, "0 orders left");
     expect(85 + 1, "○"); /* 42,274 orders at 500 a dot, and the legend. */
     run_to(44200);
@@ -267,7 +267,7 @@ static void an_old_master_keeps_accepting_writes(void **state)
     expect(1, "1,275 lost");
 }
 
-static void the_reply_to_mset_is_the_one_that_the_node_gives(void **state)
+static void the_picture_shows_the_nodes_actual_mset_reply(void **state)
 {
     (void)state;
     open_guess(6, 1);
@@ -344,7 +344,7 @@ static void zones_show_whether_a_majority_of_sentinels_is_left(void **state)
 }
 
 /* A lesson may name any picture, even one that was made for another kind of system. */
-static void every_picture_draws_something_of_any_system(void **state)
+static void every_picture_can_draw_any_system(void **state)
 {
     static const uint32_t lessons[] = {1, 5, 6, 9};
     const struct picture *const pictures[] = {&picture_disk,    &picture_line,   &picture_sentinels,
@@ -384,12 +384,12 @@ int main(void)
         cmocka_unit_test_teardown(flushall_is_replicated_like_a_write, close_lesson),
         cmocka_unit_test_teardown(sentinels_wait_before_they_fail_over, close_lesson),
         cmocka_unit_test_teardown(an_old_master_keeps_accepting_writes, close_lesson),
-        cmocka_unit_test_teardown(the_reply_to_mset_is_the_one_that_the_node_gives, close_lesson),
+        cmocka_unit_test_teardown(the_picture_shows_the_nodes_actual_mset_reply, close_lesson),
         cmocka_unit_test_teardown(healthy_masters_reject_requests_only_with_full_coverage,
                                   close_lesson),
         cmocka_unit_test_teardown(a_replica_takes_its_masters_box, close_lesson),
         cmocka_unit_test_teardown(zones_show_whether_a_majority_of_sentinels_is_left, close_lesson),
-        cmocka_unit_test(every_picture_draws_something_of_any_system),
+        cmocka_unit_test(every_picture_can_draw_any_system),
         cmocka_unit_test_teardown(an_old_master_that_needs_a_replica_rejects_writes, close_lesson),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,13 +14,13 @@
 
 static struct model model;
 static struct frame_context frame;
-static struct sampled run;
+static struct sampled_world run;
 static char screen[16384];
 
 static void run_until(uint64_t ms)
 {
     for (uint64_t at = (run.world->now_ns / MS_NS) + 500; at <= ms; at += 500) {
-        sampled_until(&run, at);
+        sampled_run_until(&run, at);
         metric_history_sample(&model.look.tracks, run.world);
     }
     look_take(&model.look, run.world, NULL, NULL);
@@ -32,7 +32,7 @@ static int close_world(void **state)
     (void)state;
     look_release(&model.look);
     sampled_close(&run);
-    run = (struct sampled){0};
+    run = (struct sampled_world){0};
     memset(&model, 0, sizeof model);
     return 0;
 }
@@ -92,7 +92,7 @@ static void add_fifth_server(void)
     assert_null(previous_owners());
     for (uint32_t i = 0; i < 4; i++)
         assert_int_equal(share_of(i).users, number_of(names[i], "sessions"));
-    sampled_do(&run, "set lb to=v,w,x,y,z");
+    sampled_run_commands(&run, "set lb to=v,w,x,y,z");
     run_until(4000);
     int64_t moved = 0;
     for (uint32_t i = 0; i < 5; i++)
@@ -104,7 +104,7 @@ static void add_fifth_server(void)
 static void modulo_moves_users_between_the_old_servers(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=source" USERS);
+    sampled_run_commands(&run, BALANCER "policy=source" USERS);
     add_fifth_server();
     assert_non_null(strstr(screen, "server v   0              5             10"));
     assert_non_null(strstr(screen, "50 stayed  150 moved in"));
@@ -114,7 +114,7 @@ static void modulo_moves_users_between_the_old_servers(void **state)
 static void a_ring_moves_users_only_to_the_new_server(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=consistent" USERS);
+    sampled_run_commands(&run, BALANCER "policy=consistent" USERS);
     add_fifth_server();
     const struct look_ring *ring = &model.look.ring;
     int moved = 0, points = 0;
@@ -129,7 +129,7 @@ static void a_ring_moves_users_only_to_the_new_server(void **state)
     assert_non_null(strstr(screen, "hash ring"));
     draw(76, 5);
     assert_non_null(strstr(screen, "hash ring"));
-    frame.open = true;
+    frame.unanswered = true;
     draw(114, 9);
     assert_null(strstr(screen, "virtual node"));
 }
@@ -137,9 +137,9 @@ static void a_ring_moves_users_only_to_the_new_server(void **state)
 static void a_crashed_server_gives_its_users_to_the_others(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=consistent inter=500ms fall=1" USERS);
+    sampled_run_commands(&run, BALANCER "policy=consistent inter=500ms fall=1" USERS);
     run_until(2000);
-    sampled_do(&run, "kill y");
+    sampled_run_commands(&run, "kill y");
     run_until(3000);
     assert_int_equal(share_of(3).users, 0);
     assert_int_equal(share_of(0).moved_in + share_of(1).moved_in + share_of(2).moved_in, 298);
@@ -151,11 +151,12 @@ static void a_crashed_server_gives_its_users_to_the_others(void **state)
 static void the_hot_key_is_marked_on_the_server_that_gets_its_requests(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=consistent; add client office on c to=lb op=http rate=0/s");
+    sampled_run_commands(&run, BALANCER
+                         "policy=consistent; add client office on c to=lb op=http rate=0/s");
     run_until(1000);
     draw(114, 9);
     assert_null(strstr(screen, "office"));
-    sampled_do(&run, "set office rate=300/s arrival=constant");
+    sampled_run_commands(&run, "set office rate=300/s arrival=constant");
     run_until(3000);
     draw_every_size();
     assert_non_null(strstr(screen, "▼ office: one IP, one hash"));
@@ -172,7 +173,7 @@ static void the_hot_key_is_marked_on_the_server_that_gets_its_requests(void **st
 static void explore_follows_one_hash_to_its_server(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=consistent" USERS);
+    sampled_run_commands(&run, BALANCER "policy=consistent" USERS);
     run_until(2000);
     draw(114, 9);
     assert_null(strstr(screen, "one user's hash"));
@@ -191,12 +192,14 @@ static void explore_follows_one_hash_to_its_server(void **state)
 static void an_even_load_does_not_hide_missing_sessions(void **state)
 {
     (void)state;
-    sampled_do(&run, BALANCER "policy=roundrobin; add client users on a to=lb people=7 rate=100/s");
+    sampled_run_commands(&run, BALANCER
+                         "policy=roundrobin; add client users on a to=lb people=7 rate=100/s");
     run_until(2000);
     draw_every_size();
     assert_non_null(strstr(screen, "requests found no session"));
     close_world(NULL);
-    sampled_do(&run, BALANCER "policy=cookie; add client users on a to=lb people=7 rate=100/s");
+    sampled_run_commands(&run,
+                         BALANCER "policy=cookie; add client users on a to=lb people=7 rate=100/s");
     run_until(2000);
     draw_every_size();
     assert_null(strstr(screen, "no session"));

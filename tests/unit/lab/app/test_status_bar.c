@@ -5,17 +5,17 @@
 #include "lab/app/view/status_bar.h"
 
 static char screen[65536];
-static struct sampled healthy, broken;
+static struct sampled_world healthy, broken;
 
 static int open_worlds(void **state)
 {
     (void)state;
-    sampled_do(&healthy, REDIS_ORDERS " arrival=constant");
-    sampled_until(&healthy, 14000);
-    sampled_do(&broken, REDIS_ORDERS " arrival=constant");
-    sampled_until(&broken, 12000);
-    sampled_do(&broken, "power-cut b");
-    sampled_until(&broken, 14000);
+    sampled_run_commands(&healthy, REDIS_ORDERS " arrival=constant");
+    sampled_run_until(&healthy, 14000);
+    sampled_run_commands(&broken, REDIS_ORDERS " arrival=constant");
+    sampled_run_until(&broken, 12000);
+    sampled_run_commands(&broken, "power-cut b");
+    sampled_run_until(&broken, 14000);
     return 0;
 }
 
@@ -27,7 +27,8 @@ static int close_worlds(void **state)
     return 0;
 }
 
-static struct status_bar bar_of(const struct sampled *first, const struct sampled *second)
+static struct status_bar bar_of(const struct sampled_world *first,
+                                const struct sampled_world *second)
 {
     struct status_bar bar = {.cases = {{&first->status, &first->history, "Power cut"}},
                              .case_count = 1,
@@ -61,10 +62,10 @@ static void draw(const struct status_bar *bar, int columns, int rows)
     canvas_release(&canvas);
 }
 
-static void assert_shows(const char *words, bool shown)
+static void assert_shows(const char *text, bool is_expected)
 {
-    if ((strstr(screen, words) != NULL) != shown)
-        fail_msg("%s: %s\n%s", shown ? "missing" : "shown", words, screen);
+    if ((strstr(screen, text) != NULL) != is_expected)
+        fail_msg("%s: %s\n%s", is_expected ? "missing" : "shown", text, screen);
 }
 
 static void every_size_shows_the_same_values(void **state)
@@ -131,7 +132,7 @@ static void a_phone_shows_the_two_fields_that_got_worse(void **state)
 static void a_hidden_field_has_no_number_and_no_history(void **state)
 {
     (void)state;
-    struct sampled guessing = broken;
+    struct sampled_world guessing = broken;
     struct status_bar bar = bar_of(&guessing, NULL);
     for (int i = 0; i < STATUS_FIELDS; i++)
         guessing.status.hidden[i] = true;
@@ -146,7 +147,7 @@ static void a_hidden_field_has_no_number_and_no_history(void **state)
 static void a_backlog_that_drains_is_not_shown_as_a_share(void **state)
 {
     (void)state;
-    struct sampled run = healthy;
+    struct sampled_world run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
     run.status.values[STATUS_THROUGHPUT] = 100;
     run.status.offered = 55;
@@ -196,7 +197,7 @@ static void retries_and_failures_are_not_hidden_in_the_rates(void **state)
 static void throughput_says_what_it_counts(void **state)
 {
     (void)state;
-    struct sampled run = healthy;
+    struct sampled_world run = healthy;
     struct status_bar bar = bar_of(&run, NULL);
     bar.measuring = true;
     draw(&bar, 80, 24);
@@ -240,7 +241,7 @@ static void no_throughput_is_not_red_if_nothing_is_sent(void **state)
 static void capacity_keeps_its_resource_and_plots_the_mean(void **state)
 {
     (void)state;
-    struct sampled run = healthy;
+    struct sampled_world run = healthy;
     struct system_status samples[10];
     struct status_series series;
     struct status_bar bar = bar_of(&run, &healthy);
@@ -275,9 +276,9 @@ static void capacity_keeps_its_resource_and_plots_the_mean(void **state)
 }
 
 /* Returns where the bar's labels begin, as one number. */
-static size_t label_places(const struct status_bar *bar)
+static size_t label_positions(const struct status_bar *bar)
 {
-    size_t places = 0;
+    size_t positions = 0;
     for (enum status_field field = 0; field < STATUS_FIELDS; field++) {
         char line[2048];
         const char *label =
@@ -290,9 +291,9 @@ static size_t label_places(const struct status_bar *bar)
         if (!label && field != STATUS_THROUGHPUT)
             fail_msg("missing: %s\n%s", status_label(field, bar->language), screen);
         snprintf(line, sizeof line, "%.*s", (int)(label - start), label ? start : "");
-        places = 256 * places + (size_t)canvas_width(line);
+        positions = 256 * positions + (size_t)canvas_width(line);
     }
-    return places;
+    return positions;
 }
 
 /* The values range from those of a healthy system to the longest that a run can produce. */
@@ -300,7 +301,7 @@ static void assert_fits_and_does_not_move(struct status_bar bar, int columns, in
 {
     struct system_status huge = broken.status;
     const struct system_status *const statuses[] = {&healthy.status, &broken.status, &huge};
-    size_t places = 0;
+    size_t positions = 0;
     huge.response = STATUS_RESPONDING;
     huge.failing = huge.retrying = true;
     huge.offered = huge.values[STATUS_LOST] = huge.values[STATUS_FAILURES] = 123456789;
@@ -312,8 +313,8 @@ static void assert_fits_and_does_not_move(struct status_bar bar, int columns, in
         draw(&bar, columns, rows);
         if (columns < CANVAS_PHONE_COLUMNS)
             continue;
-        assert_true(i == 0 || label_places(&bar) == places);
-        places = label_places(&bar);
+        assert_true(i == 0 || label_positions(&bar) == positions);
+        positions = label_positions(&bar);
     }
 }
 

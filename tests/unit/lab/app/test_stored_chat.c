@@ -23,13 +23,13 @@ static int count_marks(const struct history_view *view, enum history_mark mark)
 {
     int count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        count += __builtin_popcountll(view->entries[i].seats[mark]);
+        count += __builtin_popcountll(view->entries[i].users[mark]);
     return count;
 }
 
 static void assert_marks_match_metrics(struct lab *lab)
 {
-    const struct history_view *view = &current_stage(lab)->looks[0]->history;
+    const struct history_view *view = &current_frame(lab)->looks[0]->history;
     assert_int_equal(count_marks(view, HISTORY_MISSING), metric(lab, "users.missed"));
     assert_int_equal(count_marks(view, HISTORY_RECOVERED), metric(lab, "users.recovered"));
     assert_int_equal(count_marks(view, HISTORY_DUPLICATE), metric(lab, "users.duplicated"));
@@ -108,14 +108,14 @@ static void a_deleted_row_is_not_stored(void **state)
     run(lab, "run 5s");
     model_look(&lab->model);
     const struct history_view *view = &lab->model.look.history;
-    const uint32_t kept = view->count;
+    const uint32_t stored_count = view->count;
     run(lab, "edit send add \"delete messages id\"");
     run(lab, "run 5s");
     model_look(&lab->model);
-    assert_in_range(kept, 1, view->count - 1);
+    assert_in_range(stored_count, 1, view->count - 1);
     for (uint32_t i = 0; i < view->count; i++) {
         assert_int_equal(view->entries[i].id, i + 1);
-        assert_int_equal(view->entries[i].is_stored, i < kept);
+        assert_int_equal(view->entries[i].is_stored, i < stored_count);
     }
     close_lab(lab);
 }
@@ -136,7 +136,7 @@ static struct lab *open_unusual_message(const char *script)
     return lab;
 }
 
-static void the_inspector_says_what_became_of_a_message(void **state)
+static void the_inspector_shows_the_outcome_of_a_message(void **state)
 {
     (void)state;
     static const char *const cases[][4] = {
@@ -153,8 +153,8 @@ static void the_inspector_says_what_became_of_a_message(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct lab *lab = open_unusual_message(cases[i][0]);
-        for (int words = 1; words < 4; words++)
-            assert_shows(lab, cases[i][words]);
+        for (int column = 1; column < 4; column++)
+            assert_shows(lab, cases[i][column]);
         assert_no_flaw(lab);
         lab->model.language = LANGUAGE_KO;
         assert_no_flaw(lab);
@@ -194,7 +194,7 @@ int main(void)
         cmocka_unit_test(an_offline_phone_recovers_when_it_reconnects),
         cmocka_unit_test(explore_ends_on_the_recovered_messages),
         cmocka_unit_test(a_deleted_row_is_not_stored),
-        cmocka_unit_test(the_inspector_says_what_became_of_a_message),
+        cmocka_unit_test(the_inspector_shows_the_outcome_of_a_message),
         cmocka_unit_test(the_menu_offers_the_settings_that_have_an_effect),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

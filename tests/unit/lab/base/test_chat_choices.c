@@ -23,10 +23,10 @@ static void check_choices(const char *const *choices, unsigned count, const stru
     for (size_t i = 0; i < row_count; i++) {
         unsigned index = 0;
         enum chat_match match = chat_match_choice(rows[i].message, choices, count, &index);
-        int read = match == CHAT_UNCLEAR ? UNCLEAR : UNRELATED;
-        read = match == CHAT_MATCH ? (int)index : read;
-        if (read != rows[i].expected)
-            fail_msg("%s: %d instead of %d", rows[i].message, read, rows[i].expected);
+        int actual = match == CHAT_UNCLEAR ? UNCLEAR : UNRELATED;
+        actual = match == CHAT_MATCH ? (int)index : actual;
+        if (actual != rows[i].expected)
+            fail_msg("%s: %d instead of %d", rows[i].message, actual, rows[i].expected);
     }
 }
 
@@ -116,10 +116,10 @@ static void components_are_read_completely_or_not_at_all(void **state)
     for (size_t i = 0; i < COUNT_OF(rows); i++) {
         int64_t bits = 0;
         enum chat_match match = chat_match_components(rows[i].message, names, 5, &bits);
-        int read = match == CHAT_UNCLEAR ? UNCLEAR : UNRELATED;
-        read = match == CHAT_MATCH ? (int)bits : read;
-        if (read != rows[i].expected)
-            fail_msg("%s: %d instead of %d", rows[i].message, read, rows[i].expected);
+        int actual = match == CHAT_UNCLEAR ? UNCLEAR : UNRELATED;
+        actual = match == CHAT_MATCH ? (int)bits : actual;
+        if (actual != rows[i].expected)
+            fail_msg("%s: %d instead of %d", rows[i].message, actual, rows[i].expected);
     }
 }
 

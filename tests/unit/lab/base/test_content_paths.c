@@ -20,11 +20,11 @@ static int shell(const char *line)
     return shell_run(command, said, sizeof said);
 }
 
-static void assert_shell(int status, const char *line, const char *words)
+static void assert_shell(int status, const char *line, const char *expected)
 {
     int found = shell(line);
-    if (found != status || !strstr(said, words))
-        fail_msg("%s: status %d, wanted %d and `%s`:\n%s", line, found, status, words, said);
+    if (found != status || !strstr(said, expected))
+        fail_msg("%s: status %d, wanted %d and `%s`:\n%s", line, found, status, expected, said);
 }
 
 /* Creates two courses. Each has one lesson with the number of the first built-in lesson and one
@@ -51,14 +51,15 @@ static int teardown(void **state)
     return shell("rm -r a data");
 }
 
-static void where(const char *name, const char *folder)
+static void set_folder_variable(const char *name, const char *folder)
 {
     char path[200];
     snprintf(path, sizeof path, "%s/%s", root, folder);
     assert_int_equal(setenv(name, path, 1), 0);
 }
 
-static const struct content *find(const struct content *list, uint32_t count, const char *end)
+static const struct content *find_user_content(const struct content *list, uint32_t count,
+                                               const char *end)
 {
     for (uint32_t i = 0; i < count; i++)
         if (strstr(list[i].path, end) && list[i].own)
@@ -74,25 +75,26 @@ static void user_content_is_listed_after_built_in_content(void **state)
     assert_true(before >= 14);
     assert_false(list[before - 1].own);
     content_paths_free(list, before);
-    where("OUTAGE_LESSONS", "a/lessons");
-    where("XDG_DATA_HOME", "data");
+    set_folder_variable("OUTAGE_LESSONS", "a/lessons");
+    set_folder_variable("XDG_DATA_HOME", "data");
     list = content_paths_list(SHELF_LESSONS, &count);
     /* A copy of lesson 2 is also lesson 2, and a folder without a world is not a lesson. */
     assert_int_equal(count, before + 2);
-    const struct content *plug = find(list, count, "01-plug"), *mine = find(list, count, "01-mine");
+    const struct content *plug = find_user_content(list, count, "01-plug"),
+                         *mine = find_user_content(list, count, "01-mine");
     assert_non_null(plug);
     assert_non_null(mine);
     assert_int_equal(plug->number, 1); /* The user's lesson wins over the built-in one. */
     assert_int_equal(list[0].number, before + 1);
     assert_int_equal(mine->number, before + 2);
-    char *first = content_paths_named(SHELF_LESSONS, "1");
+    char *first = content_paths_find(SHELF_LESSONS, "1");
     assert_string_equal(first, plug->path);
     free(first);
     content_paths_free(list, count);
-    where("OUTAGE_WORLDS", "a/worlds");
+    set_folder_variable("OUTAGE_WORLDS", "a/worlds");
     list = content_paths_list(SHELF_WORLDS, &worlds);
-    assert_non_null(find(list, worlds, "two-redis.lab"));
-    assert_null(find(list, worlds, "one-redis.lab"));
+    assert_non_null(find_user_content(list, worlds, "two-redis.lab"));
+    assert_null(find_user_content(list, worlds, "one-redis.lab"));
     content_paths_free(list, worlds);
     unsetenv("OUTAGE_LESSONS");
     unsetenv("OUTAGE_WORLDS");
@@ -123,7 +125,7 @@ static void an_id_distinguishes_two_items_with_the_same_name(void **state)
 static void home_lists_user_lessons_separately(void **state)
 {
     (void)state;
-    where("OUTAGE_LESSONS", "a/lessons");
+    set_folder_variable("OUTAGE_LESSONS", "a/lessons");
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct home *home = home_of(&lab->model);
     assert_shows(lab, "Durability");
@@ -149,8 +151,8 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
                  "$n/world.lab; done && "
                  "printf 'Empty | 빈 주제: x\\nOne | 하나: c gone # d\\nb\\nTwo: a c\\n' > order",
                  "");
-    where("XDG_DATA_HOME", "nothing");
-    where("OUTAGE_DATA", "data");
+    set_folder_variable("XDG_DATA_HOME", "nothing");
+    set_folder_variable("OUTAGE_DATA", "data");
     struct content *list = content_paths_list(SHELF_LESSONS, &count);
     content_paths_order(SHELF_LESSONS, list, count, &topics);
     unsetenv("OUTAGE_DATA");
@@ -240,7 +242,7 @@ static void no_name_hides_another_silently(void **state)
 static void a_copied_binary_has_all_its_content(void **state)
 {
     (void)state;
-    where("XDG_DATA_HOME", "nothing");
+    set_folder_variable("XDG_DATA_HOME", "nothing");
     /* The program looks for its data up to four folders above itself. */
     assert_shell(0,
                  "mkdir -p x/1/2/3 && cp $o x/1/2/3 && cd x/1/2/3 && $o list > list && ./outage "

@@ -13,9 +13,9 @@
 #include "lab/base/errors.h"
 #include "sim/sim.h"
 
-static void sentence(const struct error *error, enum language language, char words[400])
+static void format_error(const struct error *error, enum language language, char message[400])
 {
-    struct text text = {words, 400, 0, false};
+    struct text text = {message, 400, 0, false};
     text_clear(&text);
     error_add(&text, error, language);
     assert_false(text.cut);
@@ -23,16 +23,17 @@ static void sentence(const struct error *error, enum language language, char wor
 
 /* Asserts that the message has no English, except for input and examples of it, which are the
  * same in both languages. */
-static void assert_korean(const char *words)
+static void assert_korean(const char *message)
 {
     bool quoted = false;
-    const char *example = strstr(words, "예:"), *end = example ? example : words + strlen(words);
-    for (const char *c = words; c < end; c++) {
+    const char *example = strstr(message, "예:"),
+               *end = example ? example : message + strlen(message);
+    for (const char *c = message; c < end; c++) {
         quoted = quoted != (*c == '`');
         bool word = !quoted && isalpha((unsigned char)c[0]) && isalpha((unsigned char)c[1]);
         if (word && strncmp(c, "yes", 3) != 0 && strncmp(c, "es", 2) != 0 &&
             strncmp(c, "no", 2) != 0)
-            fail_msg("English in a Korean sentence: %s", words);
+            fail_msg("English in a Korean sentence: %s", message);
     }
 }
 
@@ -46,8 +47,8 @@ static void an_invalid_value_error_says_what_to_write(void **state)
         if (unit == UNIT_CHOICE || unit == UNIT_TEXT ||
             value_parse("?!", (enum unit)unit, NULL, &number, &error))
             continue;
-        sentence(&error, LANGUAGE_EN, english);
-        sentence(&error, LANGUAGE_KO, korean);
+        format_error(&error, LANGUAGE_EN, english);
+        format_error(&error, LANGUAGE_KO, korean);
         assert_non_null(strstr(english, "; write "));
         assert_non_null(strstr(korean, "써 주세요"));
         assert_korean(korean);
@@ -58,12 +59,12 @@ static void a_missing_file_is_reported_in_both_languages(void **state)
 {
     (void)state;
     struct error error;
-    char words[400];
+    char message[400];
     error_set(&error, ERROR_NO_FILE, 0, "x.lab", strerror(2), NULL, NULL);
-    sentence(&error, LANGUAGE_EN, words);
-    assert_string_equal(words, "cannot read `x.lab`: no such file or directory");
-    sentence(&error, LANGUAGE_KO, words);
-    assert_korean(words);
+    format_error(&error, LANGUAGE_EN, message);
+    assert_string_equal(message, "cannot read `x.lab`: no such file or directory");
+    format_error(&error, LANGUAGE_KO, message);
+    assert_korean(message);
 }
 
 /* The user's input is never mistaken for one of the program's own terms. */
@@ -71,27 +72,27 @@ static void user_input_is_quoted_unchanged(void **state)
 {
     (void)state;
     struct error error;
-    char words[400];
+    char message[400];
     error_set(&error, ERROR_BAD_VALUE, 0, "number", "duration", "5ms", NULL);
-    sentence(&error, LANGUAGE_EN, words);
-    assert_string_equal(words, "invalid value `number`; write a duration with a unit, e.g. 5ms");
+    format_error(&error, LANGUAGE_EN, message);
+    assert_string_equal(message, "invalid value `number`; write a duration with a unit, e.g. 5ms");
 }
 
 static void the_article_matches_the_following_noun(void **state)
 {
     (void)state;
     struct error error;
-    char words[400];
+    char message[400];
     error_set(&error, ERROR_NO_METRICS, 0, "x", "alert", NULL, NULL);
-    sentence(&error, LANGUAGE_EN, words);
+    format_error(&error, LANGUAGE_EN, message);
     assert_string_equal(
-        words, "unknown metric `x`: an alert has no metrics; specify a host or a component");
+        message, "unknown metric `x`: an alert has no metrics; specify a host or a component");
     error_set(&error, ERROR_NO_PARAMETERS, 0, "alert", NULL, NULL, NULL);
-    sentence(&error, LANGUAGE_EN, words);
-    assert_memory_equal(words, "an alert has", 12);
+    format_error(&error, LANGUAGE_EN, message);
+    assert_memory_equal(message, "an alert has", 12);
     error_set(&error, ERROR_NO_METRICS, 0, "x", "monitor", NULL, NULL);
-    sentence(&error, LANGUAGE_EN, words);
-    assert_non_null(strstr(words, ": a monitor has"));
+    format_error(&error, LANGUAGE_EN, message);
+    assert_non_null(strstr(message, ": a monitor has"));
 }
 
 int main(void)

@@ -42,7 +42,7 @@ static const struct {
 /* One letter per target, in the order above: o works, w is accepted with a warning, r is refused.
  */
 static const struct {
-    const char *lines, *works, *outcomes;
+    const char *lines, *expectations, *outcomes;
 } callers[] = {
     {"add client u on a to=$t rate=20/s", SERVED, "orrwoooooooooo"},
     {"add client u on a to=$t rate=20/s op=get", SERVED, "orrwrworrrrrrr"},
@@ -74,10 +74,10 @@ static const struct {
 /* A message must say what to specify, use or set, or that the pairing is not supported yet. */
 static bool message_suggests_a_fix(void)
 {
-    static const char *const ways[] = {"specify", "use ",     "via=",  "no way", "only",
-                                       "must be", "can call", "takes", "e.g."};
-    for (size_t i = 0; i < sizeof ways / sizeof *ways; i++)
-        if (strstr(output, ways[i]))
+    static const char *const hints[] = {"specify", "use ",     "via=",  "no way", "only",
+                                        "must be", "can call", "takes", "e.g."};
+    for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
+        if (strstr(output, hints[i]))
             return true;
     return false;
 }
@@ -87,7 +87,7 @@ static char outcome(size_t caller, size_t target)
     int status = sh("t=%s; printf '%%s' \"machine a\nmachine b\nmachine c\nmachine d\nmachine e\n"
                     "%s%s\nrun 5s\n%s\" | $O run --quiet - 2>&1",
                     targets[target].names, targets[target].lines, callers[caller].lines,
-                    callers[caller].works);
+                    callers[caller].expectations);
     if (status == 0 && !output[0])
         return 'o';
     if ((status == 2 || strstr(output, "warning: ")) && message_suggests_a_fix())
@@ -99,7 +99,7 @@ static char outcome(size_t caller, size_t target)
 static void each_pairing_works_or_explains_itself(void **unused)
 {
     (void)unused;
-    unsigned wrong = 0;
+    unsigned mismatches = 0;
     for (size_t caller = 0; caller < sizeof callers / sizeof *callers; caller++) {
         char found[TARGETS + 1] = "";
         for (size_t target = 0; target < TARGETS; target++)
@@ -107,9 +107,9 @@ static void each_pairing_works_or_explains_itself(void **unused)
         if (strcmp(found, callers[caller].outcomes) == 0)
             continue;
         print_error("caller %zu: expected %s, found %s\n", caller, callers[caller].outcomes, found);
-        wrong++;
+        mismatches++;
     }
-    assert_int_equal(wrong, 0);
+    assert_int_equal(mismatches, 0);
 }
 
 int main(void)

@@ -5,9 +5,9 @@
 static void each_subcommand_has_its_help(void **unused)
 {
     (void)unused;
-    static const char *const asked[] = {"help serve", "serve -h", "serve --help"};
-    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
-        assert_int_equal(sh("$O %s --lang en", asked[i]), 0);
+    static const char *const commands[] = {"help serve", "serve -h", "serve --help"};
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        assert_int_equal(sh("$O %s --lang en", commands[i]), 0);
         assert_non_null(strstr(output, "outage serve [FILE]"));
     }
     assert_int_equal(sh("$O help run --lang en"), 0);
@@ -19,21 +19,21 @@ static void each_subcommand_has_its_help(void **unused)
 }
 
 /* Returns the width of the widest line in cells, treating a three-byte character as Korean. */
-static size_t widest(const char *words)
+static size_t max_line_width(const char *text)
 {
-    size_t cells = 0, most = 0;
-    for (; *words; words++) {
-        unsigned char c = (unsigned char)*words;
+    size_t cells = 0, max_cells = 0;
+    for (; *text; text++) {
+        unsigned char c = (unsigned char)*text;
         cells = c == '\n' ? 0 : cells + (c < 0x80 ? 1 : c >= 0xE0 ? 2 : 0);
-        most = cells > most ? cells : most;
+        max_cells = cells > max_cells ? cells : max_cells;
     }
-    return most;
+    return max_cells;
 }
 
-static size_t lines_of(const char *words)
+static size_t count_lines(const char *text)
 {
     size_t lines = 0;
-    for (; (words = strchr(words, '\n')); words++)
+    for (; (text = strchr(text, '\n')); text++)
         lines++;
     return lines;
 }
@@ -58,13 +58,13 @@ static void help_fits_on_a_screen(void **unused)
     static const char *const languages[] = {"en", "ko"};
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(sh("$O --help --lang %s", languages[i]), 0);
-        assert_in_range(widest(output), 40, 80);
-        assert_in_range(lines_of(output), 15, 23);
+        assert_in_range(max_line_width(output), 40, 80);
+        assert_in_range(count_lines(output), 15, 23);
         assert_int_equal(sh("$O help --options | grep -v ^- | cut -f1 | while read -r name; do "
                             "$O $name --help --lang %s || exit 1; done",
                             languages[i]),
                          0);
-        assert_in_range(widest(output), 40, 80);
+        assert_in_range(max_line_width(output), 40, 80);
         assert_non_null(strstr(output, "--settle"));
     }
 }
@@ -74,7 +74,7 @@ static void typical_newcomer_input_gets_guidance(void **unused)
 {
     (void)unused;
     static const struct {
-        const char *line, *says;
+        const char *line, *expected;
         int status;
     } rows[] = {
         {"printf 'machine a\\nadd xyzzy b on a' | $O run -", "the kinds are client store server",
@@ -99,7 +99,7 @@ static void typical_newcomer_input_gets_guidance(void **unused)
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         int status = sh("{ %s; } 2>&1", rows[i].line);
-        if (status != rows[i].status || !strstr(output, rows[i].says))
+        if (status != rows[i].status || !strstr(output, rows[i].expected))
             fail_msg("%s: status %d\n%s", rows[i].line, status, output);
     }
     assert_int_equal(sh("$O kinds 2>$T/said | head -1 >/dev/null; cat $T/said"), 0);
@@ -118,10 +118,10 @@ static void help_finds_the_topics_of_lessons(void **unused)
     assert_non_null(strstr(output, "there is no help on `splat brian`"));
 }
 
-static void a_missing_word_gets_a_whole_example(void **unused)
+static void a_missing_argument_gets_a_complete_example(void **unused)
 {
     (void)unused;
-    unsigned asked = 0;
+    unsigned checked = 0;
     for (const struct manual_row *row = manual; row->type != MANUAL_END; row++) {
         const struct manual_row *example = row;
         if (row->type != MANUAL_COMMAND || !row->argument[0] || row->argument[0] == '[')
@@ -131,9 +131,9 @@ static void a_missing_word_gets_a_whole_example(void **unused)
         assert_int_equal(sh("$O %s 2>&1", row->name), 2);
         if (!strstr(output, example->name))
             fail_msg("%s lacks: %s", output, example->name);
-        asked++;
+        checked++;
     }
-    assert_in_range(asked, 8, 30);
+    assert_in_range(checked, 8, 30);
 }
 
 static void kinds_and_help_come_from_the_tables(void **unused)
@@ -165,7 +165,7 @@ int main(void)
         cmocka_unit_test(help_fits_on_a_screen),
         cmocka_unit_test(typical_newcomer_input_gets_guidance),
         cmocka_unit_test(help_finds_the_topics_of_lessons),
-        cmocka_unit_test(a_missing_word_gets_a_whole_example),
+        cmocka_unit_test(a_missing_argument_gets_a_complete_example),
         cmocka_unit_test(kinds_and_help_come_from_the_tables),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);

@@ -8,13 +8,13 @@
     "machine m\nadd postgres pg on m\nadd mysql my on m\nadd store kv on m\n"                      \
     "add table seats on pg rows=4 value=9\nadd table sales on pg\nadd table audit on my\n"         \
     "add server web on m\n"
-#define ROUTE(steps) "route book\n  s = select seats 2\n  " steps "\n"
-#define TRAFFIC      "add client fans on m to=web route=book rate=10/s count=3\n"
-#define ROWS(table)  (sizeof(table) / sizeof *(table))
+#define ROUTE(steps)     "route book\n  s = select seats 2\n  " steps "\n"
+#define TRAFFIC          "add client fans on m to=web route=book rate=10/s count=3\n"
+#define ROW_COUNT(table) (sizeof(table) / sizeof *(table))
 
 /* Runs SYSTEM followed by `marked` without its ^, and stores the position of that mark in
  * `position`. */
-static int run_marked(const char *arguments, const char *marked, char place[32])
+static int run_marked(const char *arguments, const char *marked, char position[32])
 {
     char path[64];
     unsigned line = 9, column = 1;
@@ -24,7 +24,7 @@ static int run_marked(const char *arguments, const char *marked, char place[32])
     fputs(SYSTEM, file);
     for (const char *c = marked; *c; c++) {
         if (*c == '^') {
-            snprintf(place, 32, "w.lab:%u:%u: ", line, column);
+            snprintf(position, 32, "w.lab:%u:%u: ", line, column);
             continue;
         }
         fputc(*c, file);
@@ -35,13 +35,14 @@ static int run_marked(const char *arguments, const char *marked, char place[32])
     return sh("cd $T && $O %s w.lab 2>&1", arguments);
 }
 
-static void assert_message(const char *arguments, int status, const char *marked, const char *part)
+static void assert_message(const char *arguments, int status, const char *marked,
+                           const char *expected)
 {
-    char place[32] = "";
-    if (run_marked(arguments, marked, place) != status || !strstr(output, part) ||
-        strncmp(output, place, strlen(place)) != 0 || strstr(output + 1, "\nw.lab:9") ||
+    char position[32] = "";
+    if (run_marked(arguments, marked, position) != status || !strstr(output, expected) ||
+        strncmp(output, position, strlen(position)) != 0 || strstr(output + 1, "\nw.lab:9") ||
         strstr(output + 1, "\nw.lab:1"))
-        fail_msg("%s\nexpected only %s...%s in:\n%s", marked, place, part, output);
+        fail_msg("%s\nexpected only %s...%s in:\n%s", marked, position, expected, output);
 }
 
 /* Each row has the input, a part of the English message and a part of the Korean message. */
@@ -109,7 +110,7 @@ static const char *const errors[][3] = {
 static void errors_name_the_cause_and_its_position(void **unused)
 {
     (void)unused;
-    for (size_t i = 0; i < ROWS(errors); i++) {
+    for (size_t i = 0; i < ROW_COUNT(errors); i++) {
         assert_message("run --quiet", 2, errors[i][0], errors[i][1]);
         assert_message("run --quiet --lang ko", 2, errors[i][0], errors[i][2]);
     }
@@ -134,7 +135,7 @@ static const char *const warnings[][3] = {
 static void a_likely_mistake_runs_with_one_warning(void **unused)
 {
     (void)unused;
-    for (size_t i = 0; i < ROWS(warnings); i++) {
+    for (size_t i = 0; i < ROW_COUNT(warnings); i++) {
         assert_message("check", 0, warnings[i][0], warnings[i][1]);
         assert_message("run --quiet --lang ko", 0, warnings[i][0], warnings[i][2]);
     }
@@ -165,7 +166,7 @@ static const char *const accepted[] = {
 static void correct_worlds_run_without_a_message(void **unused)
 {
     (void)unused;
-    for (size_t i = 0; i < ROWS(accepted); i++)
+    for (size_t i = 0; i < ROW_COUNT(accepted); i++)
         if (run_marked("run --quiet", accepted[i], (char[32]){0}) != 0 || output[0] != 0)
             fail_msg("%s\n%s", accepted[i], output);
 }

@@ -8,16 +8,16 @@
 #define APP   "services:\n  app:\n    image: example/shop:1\n    ports: [\"8080:8080\"]\n"
 #define SWEEP " --seeds 1..2 --metric c.acked"
 
-static void assert_has(const char *part)
+static void assert_has(const char *expected)
 {
-    if (!strstr(output, part))
-        fail_msg("no `%s` in:\n%s", part, output);
+    if (!strstr(output, expected))
+        fail_msg("no `%s` in:\n%s", expected, output);
 }
 
-static void assert_lacks(const char *part)
+static void assert_output_omits(const char *unwanted)
 {
-    if (strstr(output, part))
-        fail_msg("`%s` in:\n%s", part, output);
+    if (strstr(output, unwanted))
+        fail_msg("`%s` in:\n%s", unwanted, output);
 }
 
 static void a_file_name_sends_no_escape_sequence(void **unused)
@@ -33,10 +33,10 @@ static void a_file_name_sends_no_escape_sequence(void **unused)
        "[eg]*31m.lab; do "
        "$O limit \"$f\" --until 'c.throughput > 10' </dev/null; $O limit \"$f.x\"; done");
     assert_has("e?[31m.lab:1:1");
-    assert_lacks("\033");
+    assert_output_omits("\033");
     sh("for c in run check spof; do $O $c h*31m.lab; done; $O sweep h*31m.lab" SWEEP);
     assert_has("outage run 'h'$'\\033''[31m.lab' --seed");
-    assert_lacks("\033");
+    assert_output_omits("\033");
 }
 
 static void json_is_valid_utf8(void **unused)
@@ -62,7 +62,7 @@ static void csv_has_no_formula_and_is_read_back(void **unused)
     assert_has("\n-1.5,");
 }
 
-static void a_link_out_of_the_folder_is_named_and_not_read(void **unused)
+static void a_symlink_out_of_the_folder_is_reported_but_not_read(void **unused)
 {
     (void)unused;
     assert_int_equal(sh("mkdir q && ln -s ../out.conf q/redis.conf"), 0);
@@ -73,8 +73,8 @@ static void a_link_out_of_the_folder_is_named_and_not_read(void **unused)
     for (int i = 0; i < 2; i++) {
         assert_int_equal(sh(i ? "$O import q" : "$O import q/compose.yml"), 0);
         assert_has("redis.conf is a symbolic link");
-        assert_lacks("77");
-        assert_lacks("not found");
+        assert_output_omits("77");
+        assert_output_omits("not found");
     }
     assert_int_equal(sh("$O import q/redis.conf"), 0);
     assert_has("maxmemory=77");
@@ -102,11 +102,11 @@ static void a_mistyped_option_shows_no_password(void **unused)
                  options[i]);
         import_as("compose.yml", text, "");
         assert_true(output[0] != 0);
-        assert_lacks("canary");
+        assert_output_omits("canary");
     }
 }
 
-static void yaml_mistakes_are_named_on_their_line(void **unused)
+static void yaml_errors_report_their_line(void **unused)
 {
     static const char *const rows[][2] = {
         {APP "    restart: ALWAYS\n", "compose.yml:5: `ALWAYS` is not a restart policy"},
@@ -124,13 +124,13 @@ static void yaml_mistakes_are_named_on_their_line(void **unused)
     }
 }
 
-static int folder_make(void **unused)
+static int create_folder(void **unused)
 {
     (void)unused;
     return mkdtemp(folder) ? 0 : 1;
 }
 
-static int folder_remove(void **unused)
+static int remove_folder(void **unused)
 {
     (void)unused;
     return sh("rm -r \"$PWD\"");
@@ -142,9 +142,9 @@ int main(void)
         cmocka_unit_test(a_file_name_sends_no_escape_sequence),
         cmocka_unit_test(json_is_valid_utf8),
         cmocka_unit_test(csv_has_no_formula_and_is_read_back),
-        cmocka_unit_test(a_link_out_of_the_folder_is_named_and_not_read),
+        cmocka_unit_test(a_symlink_out_of_the_folder_is_reported_but_not_read),
         cmocka_unit_test(a_markdown_command_is_one_code_span),
         cmocka_unit_test(a_mistyped_option_shows_no_password),
-        cmocka_unit_test(yaml_mistakes_are_named_on_their_line)};
-    return cmocka_run_group_tests(tests, folder_make, folder_remove);
+        cmocka_unit_test(yaml_errors_report_their_line)};
+    return cmocka_run_group_tests(tests, create_folder, remove_folder);
 }

@@ -20,23 +20,23 @@
 #define SCALED   BALANCED "add hpa h on b target=web\nadd client u on b to=lb rate=5/s\n"
 
 /* Returns the exit status.  `output` has standard output and standard error. */
-static int outage(const char *arguments, const char *world)
+static int run_outage(const char *arguments, const char *world)
 {
     return sh("printf '%%s' '%s' >$T/w.lab && cd $T && $O %s w.lab 2>&1", world, arguments);
 }
 
-static unsigned count_of(const char *words)
+static unsigned count_in_output(const char *needle)
 {
     unsigned count = 0;
-    for (const char *at = output; (at = strstr(at, words)); at++)
+    for (const char *at = output; (at = strstr(at, needle)); at++)
         count++;
     return count;
 }
 
-static void expect_output(const char *words)
+static void expect_output(const char *expected)
 {
-    if (!strstr(output, words))
-        fail_msg("expected \"%s\" in:\n%s", words, output);
+    if (!strstr(output, expected))
+        fail_msg("expected \"%s\" in:\n%s", expected, output);
 }
 
 /* Each world gets one warning on its last line, and none once that line also has the fix. */
@@ -99,20 +99,20 @@ static void the_suggested_value_works(void **unused)
         {BALANCED "add client u on b to=web\nset web replicas=2", NULL},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        char world[512], place[32];
+        char world[512], position[32];
         unsigned lines = 1;
         for (const char *c = rows[i][0]; *c; c++)
             lines += *c == '\n';
-        snprintf(place, sizeof place, "w.lab:%u:", lines);
-        if (outage("run --quiet --until 1ms", rows[i][0]) != 0)
+        snprintf(position, sizeof position, "w.lab:%u:", lines);
+        if (run_outage("run --quiet --until 1ms", rows[i][0]) != 0)
             fail_msg("%s", output);
-        expect_output(place);
-        assert_int_equal(count_of("warning: "), 1);
+        expect_output(position);
+        assert_int_equal(count_in_output("warning: "), 1);
         if (!rows[i][1])
             continue;
         expect_output(rows[i][1]);
         snprintf(world, sizeof world, "%s %s", rows[i][0], rows[i][1]);
-        outage("run --quiet --until 1ms", world);
+        run_outage("run --quiet --until 1ms", world);
         assert_string_equal(output, "");
     }
 }
@@ -120,9 +120,9 @@ static void the_suggested_value_works(void **unused)
 static void a_negative_clock_offset_suggests_the_other_hosts(void **unused)
 {
     (void)unused;
-    assert_int_not_equal(outage("run", "machine a clock_offset=-2s"), 0);
+    assert_int_not_equal(run_outage("run", "machine a clock_offset=-2s"), 0);
     expect_output("set clock_offset=2s on the other hosts");
-    assert_int_not_equal(outage("run", HOSTS "at 1s set b clock_offset=-150ms\nrun 2s"), 0);
+    assert_int_not_equal(run_outage("run", HOSTS "at 1s set b clock_offset=-150ms\nrun 2s"), 0);
     expect_output("set clock_offset=150ms on the other hosts");
 }
 
@@ -142,10 +142,10 @@ static void a_later_line_may_enable_the_feature(void **unused)
         "add client u on b to=web rate=5/s\nat 1s set u jitter=full\nat 1s set u retry=2\nrun 2s",
     };
     for (size_t i = 0; i < sizeof worlds / sizeof *worlds; i++) {
-        assert_int_equal(outage("run --quiet", worlds[i]), 0);
+        assert_int_equal(run_outage("run --quiet", worlds[i]), 0);
         assert_string_equal(output, "");
     }
-    assert_int_equal(outage("run --quiet --set u.breaker=yes", BREAKER "run 1s"), 0);
+    assert_int_equal(run_outage("run --quiet --set u.breaker=yes", BREAKER "run 1s"), 0);
     assert_string_equal(output, "");
 }
 
@@ -162,11 +162,11 @@ static void a_later_command_may_break_a_setting(void **unused)
          "w.lab:7:7: warning: e:"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_int_equal(outage("run --quiet", rows[i][0]), 0);
+        assert_int_equal(run_outage("run --quiet", rows[i][0]), 0);
         expect_output(rows[i][1]);
-        assert_int_equal(count_of("warning: "), 1);
+        assert_int_equal(count_in_output("warning: "), 1);
     }
-    outage("run", MONITOR "run 30s\nset m scrape_timeout=21s\nrestart m\nrun 5s");
+    run_outage("run", MONITOR "run 30s\nset m scrape_timeout=21s\nrestart m\nrun 5s");
     expect_output("m is down and cannot restart: Prometheus rejects");
 }
 
@@ -183,43 +183,44 @@ static void warnings_agree_with_the_run(void **unused)
                      "add client u on b to=lb rate=200/s keepalive=no\nkill two\nrun 1s\nexpect "
                      "u.failed %s 0",
                  i ? effective[i - 1] : "", i ? ">" : "==");
-        assert_int_equal(outage("run", world), 0);
-        assert_int_equal(count_of("warning: "), 0);
+        assert_int_equal(run_outage("run", world), 0);
+        assert_int_equal(count_in_output("warning: "), 0);
     }
-    assert_int_equal(outage("run", HOSTS
-                            "add kafka k on a min.insync.replicas=3\n"
-                            "add client c on b to=k rate=9/s acks=all\nrun 3s\nexpect c.acked > 0"),
-                     0);
+    assert_int_equal(
+        run_outage("run",
+                   HOSTS "add kafka k on a min.insync.replicas=3\n"
+                         "add client c on b to=k rate=9/s acks=all\nrun 3s\nexpect c.acked > 0"),
+        0);
     expect_output("acks=all succeeds");
     expect_output("applied more than once");
-    outage(
+    run_outage(
         "run", DATABASE
         "add server api on a calls=db calls_op=insert\nadd client u on b to=api rate=9/s\nrun 2s");
     expect_output("writes sent");
-    assert_int_equal(count_of("applied more than once"), 0);
+    assert_int_equal(count_in_output("applied more than once"), 0);
 }
 
 static void a_sweep_warns_once(void **unused)
 {
     (void)unused;
-    outage("sweep --seeds 2 --vary u.rate=1/s,2/s", BREAKER "run 1s");
-    assert_int_equal(count_of("warning: "), 1);
+    run_outage("sweep --seeds 2 --vary u.rate=1/s,2/s", BREAKER "run 1s");
+    assert_int_equal(count_in_output("warning: "), 1);
     expect_output("without breaker=yes\n");
-    outage("sweep --seeds 2 --vary m.scrape_timeout=9s,25s,30s",
-           MONITOR "add store r on a\nadd client u on b to=r rate=1/s\nrun 1s");
-    assert_int_equal(count_of("warning: "), 1);
+    run_outage("sweep --seeds 2 --vary m.scrape_timeout=9s,25s,30s",
+               MONITOR "add store r on a\nadd client u on b to=r rate=1/s\nrun 1s");
+    assert_int_equal(count_in_output("warning: "), 1);
     expect_output("[m.scrape_timeout=25s]");
 }
 
 static void a_repeated_line_warns_once(void **unused)
 {
     (void)unused;
-    outage("run --quiet", WEB "every 1s set web loops=3\nvariant x\nvariant y\nrun 5s");
+    run_outage("run --quiet", WEB "every 1s set web loops=3\nvariant x\nvariant y\nrun 5s");
     assert_string_equal(output,
                         "w.lab:4:18: warning: web: loops has no effect without model=eventloop\n");
-    outage("run --quiet", WEB "run 1s\nset web loops=3\nrun 1s\nrewind 0.5s\nrun 3s");
-    assert_int_equal(count_of("warning: "), 1);
-    outage("run --quiet --set web.loops=3", WEB "set web loops=4\nrun 1s");
+    run_outage("run --quiet", WEB "run 1s\nset web loops=3\nrun 1s\nrewind 0.5s\nrun 3s");
+    assert_int_equal(count_in_output("warning: "), 1);
+    run_outage("run --quiet --set web.loops=3", WEB "set web loops=4\nrun 1s");
     assert_string_equal(
         output, "outage: --set: warning: web: loops has no effect without model=eventloop\n");
 }
@@ -229,60 +230,63 @@ static void every_command_shows_warnings(void **unused)
     (void)unused;
     static const char *const commands[] = {"run", "run --csv", "check", "spof", "limit --seeds 1"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-        outage(commands[i], BREAKER "set web service=200ms\nrun 1s");
-        assert_int_equal(count_of("w.lab:4:35: warning: u: slidingWindowSize has no effect"), 1);
+        run_outage(commands[i], BREAKER "set web service=200ms\nrun 1s");
+        assert_int_equal(count_in_output("w.lab:4:35: warning: u: slidingWindowSize has no effect"),
+                         1);
     }
-    outage("run --lang ko", BREAKER "run 1s");
+    run_outage("run --lang ko", BREAKER "run 1s");
     expect_output("w.lab:4:35: 경고: u: slidingWindowSize 설정은 breaker=yes 없이는");
     assert_int_equal(sh("$O run --json $T/w.lab 2>/dev/null"), 0);
     assert_non_null(strstr(output, "\"warnings\""));
     expect_output("\"u: slidingWindowSize has no effect without breaker=yes\"");
     sh("printf 'set web loops=3\\nset web loops=3\\n' | OUTAGE_PROGRESS= $O --plain $T/w.lab 2>&1");
-    assert_int_equal(count_of("Warning (line 4): u: slidingWindowSize"), 1);
-    assert_int_equal(count_of("Warning: web: loops has no effect"), 2);
+    assert_int_equal(count_in_output("Warning (line 4): u: slidingWindowSize"), 1);
+    assert_int_equal(count_in_output("Warning: web: loops has no effect"), 2);
 }
 
 static void the_summary_names_what_never_started(void **unused)
 {
     (void)unused;
-    outage("run", KAFKA "add monitor m on b scrape_interval=2s scrape_timeout=3s\n"
-                        "add worker w on b from=k session-timeout=1s\n"
-                        "add client c on b to=k rate=5/s timeout=9s\n"
-                        "add store r on b\nkill r\nadd server api on b calls_at_start=r\nrun 3s");
+    run_outage("run",
+               KAFKA "add monitor m on b scrape_interval=2s scrape_timeout=3s\n"
+                     "add worker w on b from=k session-timeout=1s\n"
+                     "add client c on b to=k rate=5/s timeout=9s\n"
+                     "add store r on b\nkill r\nadd server api on b calls_at_start=r\nrun 3s");
     expect_output("m never started: Prometheus rejects");
     expect_output("w never started: the broker rejects");
     expect_output("c never started: the producer fails");
     expect_output("api never started: the process exited with status 1");
-    assert_int_equal(count_of("never started"), 4);
-    outage("run", KAFKA "add client c on b to=k rate=5/s\nrun 3s\nset c timeout=9s\nrun 1s");
-    assert_int_equal(count_of("warning: "), 1);
-    assert_int_equal(count_of("never started"), 0);
+    assert_int_equal(count_in_output("never started"), 4);
+    run_outage("run", KAFKA "add client c on b to=k rate=5/s\nrun 3s\nset c timeout=9s\nrun 1s");
+    assert_int_equal(count_in_output("warning: "), 1);
+    assert_int_equal(count_in_output("never started"), 0);
 }
 
 static void an_unmeasured_metric_has_no_value(void **unused)
 {
     (void)unused;
-    static const char *const blind[] = {"u.duplicated",      "u.stale",        "u.deadlocks",
-                                        "u.breaker_state",   "w.out_of_order", "api.stale",
-                                        "api.breaker_state", "api.bus_down"};
-    static const char *const known[] = {"q.duplicated", "q.stale", "q.breaker_state", "u.failed"};
-    outage("run --json",
-           DATABASE "add store r on a\nadd server api on a calls=db cache=r websocket=yes\n"
-                    "add client u on b to=api rate=5/s\n"
-                    "add client w on b to=api op=ws connections=2\n"
-                    "add client q on b to=db rate=5/s breaker=yes\nrun 1s");
+    static const char *const unmeasured[] = {"u.duplicated",      "u.stale",        "u.deadlocks",
+                                             "u.breaker_state",   "w.out_of_order", "api.stale",
+                                             "api.breaker_state", "api.bus_down"};
+    static const char *const measured[] = {"q.duplicated", "q.stale", "q.breaker_state",
+                                           "u.failed"};
+    run_outage("run --json",
+               DATABASE "add store r on a\nadd server api on a calls=db cache=r websocket=yes\n"
+                        "add client u on b to=api rate=5/s\n"
+                        "add client w on b to=api op=ws connections=2\n"
+                        "add client q on b to=db rate=5/s breaker=yes\nrun 1s");
     char pair[64];
-    for (size_t i = 0; i < sizeof blind / sizeof *blind; i++) {
-        text_printf(&TEXT(pair), "\"%s\":null", blind[i]);
+    for (size_t i = 0; i < sizeof unmeasured / sizeof *unmeasured; i++) {
+        text_printf(&TEXT(pair), "\"%s\":null", unmeasured[i]);
         expect_output(pair);
     }
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
-        expect_output(known[i]);
-        text_printf(&TEXT(pair), "\"%s\":null", known[i]);
-        assert_int_equal(count_of(pair), 0);
+    for (size_t i = 0; i < sizeof measured / sizeof *measured; i++) {
+        expect_output(measured[i]);
+        text_printf(&TEXT(pair), "\"%s\":null", measured[i]);
+        assert_int_equal(count_in_output(pair), 0);
     }
-    assert_int_equal(outage("run", BREAKER "run 1s\ngoal \"None\" u.duplicated == 0"), 1);
-    assert_int_equal(outage("run", BREAKER "run 1s\nexpect u.duplicated == 0"), 1);
+    assert_int_equal(run_outage("run", BREAKER "run 1s\ngoal \"None\" u.duplicated == 0"), 1);
+    assert_int_equal(run_outage("run", BREAKER "run 1s\nexpect u.duplicated == 0"), 1);
 }
 
 #define HTTP_USERS WEB "add client u on b to=web rate=5/s\n"
@@ -301,14 +305,14 @@ static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
         char world[400];
         char line[200];
         text_printf(&TEXT(world), HTTP_USERS "watch %s\nrun 1s\nprint %s\n", name, name);
-        assert_int_equal(outage("run --json", world), 0);
+        assert_int_equal(run_outage("run --json", world), 0);
         text_printf(&TEXT(line), "\"%s\":null", name);
         expect_output(line);
-        assert_int_equal(outage("run --csv", world), 0);
+        assert_int_equal(run_outage("run --csv", world), 0);
         text_printf(&TEXT(line), ",%s,\n", name);
         expect_output(line);
         text_printf(&TEXT(line), "sweep --seeds 1 --json --metric %s", name);
-        assert_int_equal(outage(line, world), 0);
+        assert_int_equal(run_outage(line, world), 0);
         text_printf(&TEXT(line), "\"%s\":null", name);
         expect_output(line);
         text_printf(&TEXT(line),
@@ -317,17 +321,17 @@ static void an_unmeasured_metric_keeps_its_name_in_every_output(void **unused)
                     name);
         expect_output(line);
         text_printf(&TEXT(line), "sweep --seeds 1 --csv --metric %s", name);
-        assert_int_equal(outage(line, world), 0);
+        assert_int_equal(run_outage(line, world), 0);
         expect_output(name);
     }
-    assert_int_equal(outage("run --openmetrics w.om", HTTP_USERS "run 1s"), 0);
+    assert_int_equal(run_outage("run --openmetrics w.om", HTTP_USERS "run 1s"), 0);
     assert_int_equal(sh("grep -q '^outage_server_bus_down{' $T/w.om"), 0);
 }
 
 static void printing_a_component_lists_its_metrics(void **unused)
 {
     (void)unused;
-    assert_int_equal(outage("run", HTTP_USERS "run 1s\nprint u a"), 0);
+    assert_int_equal(run_outage("run", HTTP_USERS "run 1s\nprint u a"), 0);
     expect_output("u.acked ");
     expect_output("a.cpu ");
 }
@@ -336,24 +340,24 @@ static void a_metric_without_a_value_yet_is_still_omitted(void **unused)
 {
     (void)unused;
     const char *idle = WEB "add client u on b to=web rate=0/s\nrun 1s\nexpect u.latency_p99 < 1s";
-    assert_int_equal(outage("run --json", idle), 1);
-    assert_int_equal(count_of("\"u.latency_p99\":"), 0);
+    assert_int_equal(run_outage("run --json", idle), 1);
+    assert_int_equal(count_in_output("\"u.latency_p99\":"), 0);
 }
 
 static void spring_properties_are_accepted(void **unused)
 {
     (void)unused;
     assert_int_equal(
-        outage("run --print api.up --print db.up",
-               DATABASE "add server api on b calls=db breaker=yes server.tomcat.threads.max=53 "
-                        "resilience4j.circuitbreaker.instances.backend.minimum-number-of-calls=61 "
-                        "sliding-window-type=time_based\nshow api\nrun 1s"),
+        run_outage("run --print api.up --print db.up", DATABASE
+                   "add server api on b calls=db breaker=yes server.tomcat.threads.max=53 "
+                   "resilience4j.circuitbreaker.instances.backend.minimum-number-of-calls=61 "
+                   "sliding-window-type=time_based\nshow api\nrun 1s"),
         0);
     expect_output("53");
     expect_output("TIME_BASED");
     expect_output("api.up");
     expect_output("db.up");
-    assert_int_equal(count_of("warning"), 0);
+    assert_int_equal(count_in_output("warning"), 0);
 }
 
 static void errors_suggest_a_working_alternative(void **unused)
@@ -370,7 +374,7 @@ static void errors_suggest_a_working_alternative(void **unused)
         {KAFKA "add store r on a\nadd worker w on b from=r", "Kafka"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_int_equal(outage("run", rows[i][0]), 2);
+        assert_int_equal(run_outage("run", rows[i][0]), 2);
         expect_output(rows[i][1]);
     }
 }
@@ -393,18 +397,18 @@ static void shipped_worlds_have_no_warnings(void **unused)
 static void reports_follow_the_routes_of_each_process(void **unused)
 {
     (void)unused;
-    assert_int_equal(outage("run", SHOP "add server idle on b maximumPoolSize=5\nrun 5s\n"), 0);
-    assert_int_equal(count_of("no effect"), 1);
+    assert_int_equal(run_outage("run", SHOP "add server idle on b maximumPoolSize=5\nrun 5s\n"), 0);
+    assert_int_equal(count_in_output("no effect"), 1);
     expect_output("idle: maximumPoolSize has no effect");
     expect_output("lost updates (lost_updates)");
-    outage("spof", SHOP "run 2s\n");
+    run_outage("spof", SHOP "run 2s\n");
     expect_output("requests for the route like fail");
-    outage("spof", SHOP "set u count=10\nrun 2s\n");
+    run_outage("spof", SHOP "set u count=10\nrun 2s\n");
     expect_output("The result is unknown");
-    outage("run --csv", SHOP "run 2s\n");
+    run_outage("run --csv", SHOP "run 2s\n");
     expect_output("likes.lost_updates");
-    outage("run",
-           BALANCED "route r \"call lb\"\nadd server front on b route=r\nset lb to=web,front\n");
+    run_outage("run", BALANCED
+               "route r \"call lb\"\nadd server front on b route=r\nset lb to=web,front\n");
     expect_output("`r` would call itself");
 }
 

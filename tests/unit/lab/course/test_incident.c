@@ -30,14 +30,14 @@ static const char world[] = "# the cause stands here\n"
                             "kill: restart cache\n"
                             "later: after 1s pause orders for 1s\n"
                             "run 2s\n";
-static const char words[] =
+static const char markdown[] =
     "---\nid: vanish\ntitle: Orders vanish.\n---\n"
     "## page\n\nThey vanish.\n\n## service\n\nOne store.\n\n"
     "## hints\n\n- One?\n- **Two**?\n- Three?\n\n"
     "## ways\n\n- wait: Do nothing\n- `kill`: Restart `cache`\n- later: Later\n\n"
     "## cause\n\nA plug.\n\n## changed\n\nIt.\n\n## sources\n\n- None\n";
 
-static char folder[64], why[1024];
+static char folder[64], error_text[1024];
 
 static void file_write(const char *name, const char *text)
 {
@@ -70,7 +70,7 @@ static int teardown(void **state)
 
 static struct incident *parse_incident(const char *script, const char *text)
 {
-    struct text reason = TEXT(why);
+    struct text reason = TEXT(error_text);
     file_write("world.lab", script);
     file_write("en.md", text);
     file_write("ko.md", text);
@@ -79,9 +79,9 @@ static struct incident *parse_incident(const char *script, const char *text)
 
 static struct incident *parse_valid_incident(void)
 {
-    struct incident *incident = parse_incident(world, words);
+    struct incident *incident = parse_incident(world, markdown);
     if (!incident)
-        fail_msg("%s", why);
+        fail_msg("%s", error_text);
     return incident;
 }
 
@@ -89,10 +89,10 @@ static void the_learners_script_does_not_reveal_the_cause(void **state)
 {
     (void)state;
     struct incident *incident = parse_valid_incident();
-    static const char *const told[] = {"cause", "told", "expect",  "fault", "goal",
-                                       "sign",  "plug", "variant", "takes"};
-    for (size_t i = 0; i < sizeof told / sizeof *told; i++)
-        assert_null(strstr(incident->script, told[i]));
+    static const char *const spoilers[] = {"cause", "told", "expect",  "fault", "goal",
+                                           "sign",  "plug", "variant", "takes"};
+    for (size_t i = 0; i < sizeof spoilers / sizeof *spoilers; i++)
+        assert_null(strstr(incident->script, spoilers[i]));
     const char *last = strstr(incident->script, "run 1s");
     assert_non_null(last);
     uint32_t line = 1;
@@ -106,14 +106,14 @@ static void the_authors_text_is_parsed(void **state)
 {
     (void)state;
     struct incident *incident = parse_valid_incident();
-    const struct incident_way *ways = incident->ways;
-    assert_int_equal(incident->way_count, 3);
-    assert_int_equal(incident->look_ns, 2 * SECOND_NS);
+    const struct incident_mitigation *responses = incident->mitigations;
+    assert_int_equal(incident->mitigation_count, 3);
+    assert_int_equal(incident->investigation_ns, 2 * SECOND_NS);
     assert_int_equal(incident->length_ns, 2 * SECOND_NS);
-    assert_int_equal(ways[1].acts[0].after_ns, 0);
-    assert_int_equal(ways[2].acts[0].after_ns, SECOND_NS);
-    assert_string_equal(ways[1].words[LANGUAGE_KO], "Restart cache");
-    assert_true(ways[0].right && !ways[1].right && ways[2].right);
+    assert_int_equal(responses[1].steps[0].after_ns, 0);
+    assert_int_equal(responses[2].steps[0].after_ns, SECOND_NS);
+    assert_string_equal(responses[1].description[LANGUAGE_KO], "Restart cache");
+    assert_true(responses[0].is_correct && !responses[1].is_correct && responses[2].is_correct);
     assert_string_equal(incident->hints[LANGUAGE_EN][1], "Two?");
     assert_string_equal(incident->signs[0].command, "tell cache INFO replication");
     assert_int_equal(incident->secret_count, 2);
@@ -131,21 +131,21 @@ static void an_error_names_its_position(void **state)
 {
     (void)state;
     static const struct {
-        const char *world, *text, *place;
+        const char *world, *text, *position;
     } rows[] = {
-        {"machine a\ngoal world.acked <= 5\n", words, "/world.lab:2:6: `world.acked`"},
-        {"goal world.failed >= 5\n", words, "/world.lab:1:19: "},
-        {"right home\n", words, "/world.lab:1:7: there is no variant `home`"},
-        {"variant a\nrun until a.b > 1\n", words, "/world.lab:2:5: "},
-        {"variant a\na: at 5s kill b\n", words, "/world.lab:2:4: "},
+        {"machine a\ngoal world.acked <= 5\n", markdown, "/world.lab:2:6: `world.acked`"},
+        {"goal world.failed >= 5\n", markdown, "/world.lab:1:19: "},
+        {"right home\n", markdown, "/world.lab:1:7: there is no variant `home`"},
+        {"variant a\nrun until a.b > 1\n", markdown, "/world.lab:2:5: "},
+        {"variant a\na: at 5s kill b\n", markdown, "/world.lab:2:4: "},
         {"", "---\nid: a\ntitle: b\n---\n## try\n", "/en.md:5:4: unknown heading `try`"},
         {"", "---\nid: a\ntitle: b\nasks: c\n---\n", "/en.md:4:1: "},
         {"", "---\nid: a\ntitle: b\n---\ntext\n", "/en.md:5:1: "},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_null(parse_incident(rows[i].world, rows[i].text));
-        if (!strstr(why, rows[i].place))
-            fail_msg("%s, not %s", why, rows[i].place);
+        if (!strstr(error_text, rows[i].position))
+            fail_msg("%s, not %s", error_text, rows[i].position);
     }
 }
 
@@ -175,19 +175,20 @@ static void each_response_is_evaluated_from_the_same_instant(void **state)
     assert_true(steps > 2); /* The trial returns between steps. */
     assert_int_equal(incident_trial_percent(trial), 100);
     assert_int_equal(session_digest(session), digest); /* The player's world is unchanged. */
-    const struct incident_row *wait = incident_trial_row(trial, 0);
-    const struct incident_row *kill = incident_trial_row(trial, 1);
-    assert_true(wait->met && wait->done && wait->losses.of[INCIDENT_LOST] == 0);
-    assert_false(kill->met);
-    assert_true(wait->losses.unmet == 0 && kill->losses.unmet == 2); /* It restarted empty. */
+    const struct incident_trial_result *wait = incident_trial_get_result(trial, 0);
+    const struct incident_trial_result *kill = incident_trial_get_result(trial, 1);
+    assert_true(wait->goals_met && wait->done && wait->losses.totals[INCIDENT_LOST] == 0);
+    assert_false(kill->goals_met);
+    assert_true(wait->losses.unmet_goals == 0 &&
+                kill->losses.unmet_goals == 2); /* It restarted empty. */
     /* The client writes 100/s for three seconds. */
-    assert_true(kill->losses.of[INCIDENT_LOST] > 200);
+    assert_true(kill->losses.totals[INCIDENT_LOST] > 200);
     incident_trial_close(trial);
     session_close(session);
     incident_close(incident);
 }
 
-static unsigned steps_of(struct incident_trial *trial)
+static unsigned run_and_count_steps(struct incident_trial *trial)
 {
     unsigned steps = 1;
     while (incident_trial_advance(trial, 100))
@@ -204,14 +205,14 @@ static void a_trial_stops_once_its_verdict_is_known(void **state)
     struct error error;
     incident->goals[0].loss = INCIDENT_FAILED;
     unsigned steps[2];
-    for (int64_t over = 0; over < 2; over++) {
-        struct incident_losses already = {.of = {0, incident->goals[0].most + over, 0}};
+    for (int64_t excess = 0; excess < 2; excess++) {
+        struct incident_losses prior_losses = {.totals = {0, incident->goals[0].max + excess, 0}};
         struct incident_trial *trial =
             incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
         assert_non_null(trial);
-        incident_trial_verdicts(trial, &already);
-        steps[over] = steps_of(trial);
-        assert_true(incident_trial_row(trial, 2)->done);
+        incident_trial_verdicts_only(trial, &prior_losses);
+        steps[excess] = run_and_count_steps(trial);
+        assert_true(incident_trial_get_result(trial, 2)->done);
         incident_trial_close(trial);
     }
     /* Only `kill` stops early. The correct responses still run to the end. */
@@ -231,8 +232,8 @@ static void a_trial_continues_after_a_command_without_effect(void **state)
     struct incident_trial *trial =
         incident_trial_open(incident, session, SECOND_NS * 3, LANGUAGE_EN, &error);
     incident_trial_advance(trial, 0);
-    assert_int_equal(incident_trial_row(trial, 2)->refused_line, incident->page_line + 13);
-    assert_true(incident_trial_row(trial, 2)->done);
+    assert_int_equal(incident_trial_get_result(trial, 2)->error_line, incident->page_line + 13);
+    assert_true(incident_trial_get_result(trial, 2)->done);
     incident_trial_close(trial);
     trial = incident_trial_open(incident, session, 0, LANGUAGE_EN, &error);
     incident_trial_advance(trial, 10);
@@ -241,7 +242,7 @@ static void a_trial_continues_after_a_command_without_effect(void **state)
     incident_close(incident);
 }
 
-static void a_command_takes_its_time(void **state)
+static void each_command_has_its_expected_delay(void **state)
 {
     (void)state;
     static const struct {
@@ -277,7 +278,7 @@ static void a_command_takes_its_time(void **state)
 static char *sealed_text(size_t *bytes)
 {
     struct incident *incident = parse_valid_incident();
-    struct incident_files files = {(char *)world, {(char *)words, (char *)words}};
+    struct incident_files files = {(char *)world, {(char *)markdown, (char *)markdown}};
     char *sealed = NULL;
     FILE *memory = open_memstream(&sealed, bytes);
     assert_non_null(memory);
@@ -295,17 +296,17 @@ static void a_sealed_file_reveals_only_its_header(void **state)
     assert_non_null(
         strstr(sealed, "outage sealed 1\nOrders vanish. / Orders vanish.\n1 min\nseed 7\n"));
     assert_non_null(strstr(sealed, "not encrypted"));
-    static const char *const told[] = {"plug", "fault", "restart", "redis"};
-    for (size_t i = 0; i < sizeof told / sizeof *told; i++)
-        assert_null(strstr(sealed, told[i]));
-    struct text reason = TEXT(why);
+    static const char *const spoilers[] = {"plug", "fault", "restart", "redis"};
+    for (size_t i = 0; i < sizeof spoilers / sizeof *spoilers; i++)
+        assert_null(strstr(sealed, spoilers[i]));
+    struct text reason = TEXT(error_text);
     file_write("world.lab", sealed);
     char path[128];
     snprintf(path, sizeof path, "%s/world.lab", folder);
     /* It opens like a folder. */
     struct incident *incident = incident_open(path, LANGUAGE_EN, &reason);
     if (!incident)
-        fail_msg("%s", why);
+        fail_msg("%s", error_text);
     assert_string_equal(incident->world, world);
     assert_string_equal(incident->text[LANGUAGE_KO].title, "Orders vanish.");
     incident_close(incident);
@@ -316,18 +317,18 @@ static void a_sealed_file_survives_crlf_conversion(void **state)
 {
     (void)state;
     size_t bytes, used = 0;
-    char *sealed = sealed_text(&bytes), *mailed = malloc(bytes * 2);
+    char *sealed = sealed_text(&bytes), *converted = malloc(bytes * 2);
     struct incident_files files;
-    assert_non_null(mailed);
+    assert_non_null(converted);
     for (size_t i = 0; i < bytes; i++) {
         if (sealed[i] == '\n')
-            mailed[used++] = '\r';
-        mailed[used++] = sealed[i];
+            converted[used++] = '\r';
+        converted[used++] = sealed[i];
     }
-    assert_int_equal(seal_read(mailed, used, &files), ERROR_NONE);
+    assert_int_equal(seal_read(converted, used, &files), ERROR_NONE);
     assert_string_equal(files.world, world);
     incident_files_release(&files);
-    free(mailed);
+    free(converted);
     free(sealed);
 }
 
@@ -340,10 +341,10 @@ static void a_damaged_sealed_file_is_rejected(void **state)
     for (size_t cut = strlen("outage sealed "); cut + 2 < bytes; cut += 97)
         assert_int_equal(seal_read(sealed, cut, &files), ERROR_SEAL_DAMAGED);
     for (size_t at = bytes - 400; at + 2 < bytes; at += 13) {
-        char was = sealed[at];
-        sealed[at] = "AB?"[was == 'A' ? 1 : was == '\n' ? 2 : 0];
+        char original = sealed[at];
+        sealed[at] = "AB?"[original == 'A' ? 1 : original == '\n' ? 2 : 0];
         assert_int_equal(seal_read(sealed, bytes, &files), ERROR_SEAL_DAMAGED);
-        sealed[at] = was;
+        sealed[at] = original;
     }
     sealed[strlen("outage sealed ")] = '2';
     assert_int_equal(seal_read(sealed, bytes, &files), ERROR_SEAL_NEWER);
@@ -368,7 +369,7 @@ int main(void)
         cmocka_unit_test(each_response_is_evaluated_from_the_same_instant),
         cmocka_unit_test(a_trial_stops_once_its_verdict_is_known),
         cmocka_unit_test(a_trial_continues_after_a_command_without_effect),
-        cmocka_unit_test(a_command_takes_its_time),
+        cmocka_unit_test(each_command_has_its_expected_delay),
         cmocka_unit_test(a_sealed_file_reveals_only_its_header),
         cmocka_unit_test(a_sealed_file_survives_crlf_conversion),
         cmocka_unit_test(a_damaged_sealed_file_is_rejected),

@@ -6,13 +6,13 @@
 
 #include "lab/course/incident/authoring.h"
 
-static char said[8000];
+static char check_output[8000];
 
 static void collect_check_output(void *user, const char *line)
 {
     (void)user;
-    size_t used = strlen(said);
-    snprintf(said + used, sizeof said - used, "%s\n", line);
+    size_t used = strlen(check_output);
+    snprintf(check_output + used, sizeof check_output - used, "%s\n", line);
 }
 
 /* Checks the incident skeleton with one change applied. */
@@ -22,7 +22,7 @@ static uint32_t check_modified_skeleton(const char *file, const char *from, cons
     struct folder folder = folder_copy("on-call/skeleton");
     if (file)
         folder_change(&folder, file, from, to);
-    said[0] = 0;
+    check_output[0] = 0;
     uint32_t failed = incident_check(folder.lesson, seeds, LANGUAGE_EN, collect_check_output, NULL);
     folder_close(&folder);
     return failed;
@@ -32,7 +32,7 @@ static void the_skeleton_passes(void **state)
 {
     (void)state;
     if (check_modified_skeleton(NULL, NULL, NULL, 1) != 0)
-        fail_msg("%s", said);
+        fail_msg("%s", check_output);
 }
 
 /* These mistakes are found without running the simulation. */
@@ -40,7 +40,7 @@ static void mistakes_in_the_files_are_reported(void **state)
 {
     (void)state;
     static const struct {
-        const char *file, *from, *to, *place;
+        const char *file, *from, *to, *expected;
     } rows[] = {
         {"en.md", "id: skeleton", "id: other", "/en.md:2:5: the id `other`"},
         {"en.md", "- wait: Wait", "- weight: Wait", "has no variant `weight`"},
@@ -56,9 +56,9 @@ static void mistakes_in_the_files_are_reported(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t failed = check_modified_skeleton(rows[i].file, rows[i].from, rows[i].to, 0);
-        bool passes = strcmp(rows[i].place, "passes") == 0;
-        if (passes ? failed != 0 : failed == 0 || !strstr(said, rows[i].place))
-            fail_msg("%s: wanted %s, found %s", rows[i].from, rows[i].place, said);
+        bool passes = strcmp(rows[i].expected, "passes") == 0;
+        if (passes ? failed != 0 : failed == 0 || !strstr(check_output, rows[i].expected))
+            fail_msg("%s: wanted %s, found %s", rows[i].from, rows[i].expected, check_output);
     }
 }
 
@@ -66,7 +66,7 @@ static void mistakes_that_need_a_run_are_reported(void **state)
 {
     (void)state;
     static const struct {
-        const char *from, *to, *place;
+        const char *from, *to, *expected;
     } rows[] = {
         {"sign \"DOWN\"", "sign \"MAINT\"", "does not contain `MAINT` when the page is sent"},
         {"right start more", "right start queue", "`queue` is listed under `right` but fails"},
@@ -74,8 +74,8 @@ static void mistakes_that_need_a_run_are_reported(void **state)
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         if (check_modified_skeleton("world.lab", rows[i].from, rows[i].to, 1) == 0 ||
-            !strstr(said, rows[i].place))
-            fail_msg("%s: wanted %s, found %s", rows[i].to, rows[i].place, said);
+            !strstr(check_output, rows[i].expected))
+            fail_msg("%s: wanted %s, found %s", rows[i].to, rows[i].expected, check_output);
 }
 
 int main(void)

@@ -22,10 +22,10 @@ static int remove_copy(void **state)
 
 static struct lesson *open_copy(void)
 {
-    char why[400] = "";
-    struct lesson *lesson = lesson_open(copy.folder, LANGUAGE_EN, &TEXT(why));
+    char error_text[400] = "";
+    struct lesson *lesson = lesson_open(copy.folder, LANGUAGE_EN, &TEXT(error_text));
     if (!lesson)
-        fail_msg("%s", why);
+        fail_msg("%s", error_text);
     return lesson;
 }
 
@@ -36,7 +36,7 @@ static void the_skeleton_passes_without_a_warning(void **state)
     assert_string_equal(copy.found, "");
 }
 
-static void the_accessors_return_what_the_file_says(void **state)
+static void the_accessors_return_the_parsed_values(void **state)
 {
     struct lesson *lesson = open_copy();
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
@@ -57,7 +57,7 @@ static void the_accessors_return_what_the_file_says(void **state)
     assert_int_equal(lesson_worst_moment(text, STEP_VARY, 0), 12 * SECOND_NS);
     assert_string_equal(text->questions[1].counter, "orders.failed");
     assert_string_equal(text->questions[1].hides[0], "orders.failed");
-    assert_string_equal(lesson_no_change_real(text), "appendonly no");
+    assert_string_equal(lesson_no_change_real_setting(text), "appendonly no");
     assert_string_equal(lesson_annotation(text, ANNOTATION_TERM, STEP_WORK, 0, 0)->text,
                         "Durability");
     assert_string_equal(lesson_column(text, &text->blocks[STEP_VARY][1]), "Orders lost");
@@ -78,12 +78,12 @@ static void an_option_has_a_label_commands_and_a_reason(void **state)
     assert_true(lesson_option(&lesson->text[LANGUAGE_KO], 2, &option));
     assert_false(lesson_option(&lesson->text[LANGUAGE_KO], 3, &option));
     assert_true(lesson_option(&lesson->text[LANGUAGE_EN], 1, &option));
-    assert_string_equal(option.real, "save 60 1");
+    assert_string_equal(option.real_setting, "save 60 1");
     assert_true(lesson_option(&lesson->text[LANGUAGE_EN], 2, &option));
-    assert_null(option.real);
+    assert_null(option.real_setting);
     assert_string_equal(option.label, "More memory");
     assert_string_equal(option.commands, "set redis-1 ram=8GiB && set cache maxmemory=6GiB");
-    assert_non_null(strstr(option.why, "any size"));
+    assert_non_null(strstr(option.rationale, "any size"));
     assert_false(lesson_option(&lesson->text[LANGUAGE_EN], 3, &option));
     assert_true(lesson_next_command(&line, TEXT(command)));
     assert_string_equal(command, "tell a SET k \"x && # y\"");
@@ -263,7 +263,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         WITH_SKELETON(the_skeleton_passes_without_a_warning),
-        WITH_SKELETON(the_accessors_return_what_the_file_says),
+        WITH_SKELETON(the_accessors_return_the_parsed_values),
         WITH_SKELETON(an_option_has_a_label_commands_and_a_reason),
         WITH_SKELETON(an_explanation_has_a_cause_callouts_and_a_concept),
         WITH_SKELETON(a_setting_without_effect_is_a_warning),

@@ -8,48 +8,48 @@
 
 #include <glob.h>
 
-static void assert_says(const char *answer, const char *words)
+static void assert_says(const char *output, const char *expected)
 {
-    if (!strstr(answer, words))
-        fail_msg("no `%s` in: %s", words, answer);
+    if (!strstr(output, expected))
+        fail_msg("no `%s` in: %s", expected, output);
 }
 
-static uint64_t seconds(const struct oncall *oncall)
+static uint64_t now_seconds(const struct oncall *oncall)
 {
     return oncall_now(oncall) / SECOND_NS;
 }
 
 /* --- Complete incidents ----------------------------------------------------------------------- */
 
-static const struct oncall_way *own_row(struct oncall *oncall, struct oncall_way ways[16],
-                                        uint32_t *count)
+static const struct oncall_response *
+find_player_row(struct oncall *oncall, struct oncall_response responses[16], uint32_t *count)
 {
-    *count = oncall_ways(oncall, ways, 16);
+    *count = oncall_list_responses(oncall, responses, 16);
     for (uint32_t i = 0; i < *count; i++)
-        if (ways[i].yours)
-            return &ways[i];
+        if (responses[i].is_player)
+            return &responses[i];
     fail_msg("no row is yours");
     return NULL;
 }
 
-static void write_three_lines(struct oncall *oncall)
+static void answer_retro_questions(struct oncall *oncall)
 {
-    struct oncall_way ways[16];
-    struct oncall_moment moments[64];
-    while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS) {
-        assert_true(oncall_moments(oncall, moments, 64) > 3);
+    struct oncall_response responses[16];
+    struct oncall_timeline_entry timeline[64];
+    while (oncall_retro_current_question(oncall) < ONCALL_QUESTIONS) {
+        assert_true(oncall_list_timeline(oncall, timeline, 64) > 3);
         /* The first entry is the fault, which is still hidden. */
-        assert_string_equal(moments[0].words, "");
-        oncall_retro_work(oncall, 1);
-        for (uint32_t i = 0, count = oncall_ways(oncall, ways, 16); i < count; i++)
-            assert_true(ways[i].yours || !ways[i].words[0]);
+        assert_string_equal(timeline[0].text, "");
+        oncall_retro_step(oncall, 1);
+        for (uint32_t i = 0, count = oncall_list_responses(oncall, responses, 16); i < count; i++)
+            assert_true(responses[i].is_player || !responses[i].description[0]);
         oncall_retro_write(oncall, "the list");
     }
-    assert_true(oncall_moments(oncall, moments, 64) > 3);
-    assert_string_equal(moments[0].words, "stop api-1");
+    assert_true(oncall_list_timeline(oncall, timeline, 64) > 3);
+    assert_string_equal(timeline[0].text, "stop api-1");
 }
 
-static bool take_line(void *user, const char *line)
+static bool append_line(void *user, const char *line)
 {
     struct text *text = user;
     text_add(text, line);
@@ -59,19 +59,19 @@ static bool take_line(void *user, const char *line)
 
 /* Asserts that the progress database and the exported text both contain the incident and its
  * page. */
-static void assert_call_is_saved(struct oncall *oncall)
+static void assert_incident_is_saved(struct oncall *oncall)
 {
     static char exported[1 << 16];
     char path[128];
     struct saved_call call;
     struct text text = TEXT(exported);
-    snprintf(path, sizeof path, "%s/progress.db", night_folder);
+    snprintf(path, sizeof path, "%s/progress.db", incident_folder);
     struct progress *progress = progress_open(path, 1000);
     assert_true(oncall_store_progress(oncall, progress, 1000, 2000));
     assert_int_equal(progress_calls(progress, NULL, &call, 1), 1);
     assert_int_equal(call.started_ms, 1000);
     text_clear(&text);
-    assert_true(progress_export(progress, take_line, &text));
+    assert_true(progress_export(progress, append_line, &text));
     assert_says(exported, "outage-progress 3\n");
     assert_says(exported, "\ncall incident=");
     assert_says(exported, "set lb-1 to=api-2");
@@ -81,72 +81,73 @@ static void assert_call_is_saved(struct oncall *oncall)
 
 static void a_correct_response_resolves_the_alert_and_is_ranked(void **state)
 {
-    struct oncall *oncall = night_open();
-    struct oncall_way ways[16];
+    struct oncall *oncall = open_test_oncall();
+    struct oncall_response responses[16];
     struct oncall_result result;
     uint32_t count;
     (void)state;
     /* The page has not been acknowledged. */
-    assert_false(oncall_type(oncall, "tell lb-1 show stat"));
+    assert_false(oncall_submit_line(oncall, "tell lb-1 show stat"));
     oncall_acknowledge(oncall);
-    assert_says(night_type(oncall, "tell lb-1 show stat"), "DOWN");
-    assert_says(night_type(oncall, "bed"), "still active");
-    night_type(oncall, "set lb-1 to=api-2");
-    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
-    night_type(oncall, "2");
-    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND);
-    assert_says(night_type(oncall, "wait"), "Alert cleared: errors-high");
-    assert_says(night_type(oncall, "wait"),
+    assert_says(run_oncall_command(oncall, "tell lb-1 show stat"), "DOWN");
+    assert_says(run_oncall_command(oncall, "bed"), "still active");
+    run_oncall_command(oncall, "set lb-1 to=api-2");
+    assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_PREDICTION);
+    run_oncall_command(oncall, "2");
+    assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_COMMAND);
+    assert_says(run_oncall_command(oncall, "wait"), "Alert cleared: errors-high");
+    assert_says(run_oncall_command(oncall, "wait"),
                 "Graph 2 (Throughput) one minute after the change: 0/s -> ");
-    assert_true(oncall_is_quiet(oncall));
-    night_type(oncall, "bed");
-    assert_int_equal(oncall_stage(oncall), ONCALL_OVER);
-    write_three_lines(oncall);
-    while (oncall_retro_work(oncall, 0))
+    assert_true(oncall_alerts_cleared(oncall));
+    run_oncall_command(oncall, "bed");
+    assert_int_equal(oncall_stage(oncall), ONCALL_RETROSPECTIVE);
+    answer_retro_questions(oncall);
+    while (oncall_retro_step(oncall, 0))
         ;
-    const struct oncall_way *own = own_row(oncall, ways, &count);
+    const struct oncall_response *player_row = find_player_row(oncall, responses, &count);
     assert_int_equal(count, 5);
-    assert_true(own->met);
-    assert_false(ways[count - 1].met);
-    assert_true(own->losses.of[INCIDENT_FAILED] < ways[count - 1].losses.of[INCIDENT_FAILED]);
+    assert_true(player_row->goals_met);
+    assert_false(responses[count - 1].goals_met);
+    assert_true(player_row->losses.totals[INCIDENT_FAILED] <
+                responses[count - 1].losses.totals[INCIDENT_FAILED]);
     oncall_result(oncall, &result);
     /* One inspection came before the repair. */
-    assert_int_equal(result.repaired_ns, 3 * SECOND_NS);
-    assert_true(result.looking.of[INCIDENT_FAILED] > 0);
+    assert_int_equal(result.first_change_ns, 3 * SECOND_NS);
+    assert_true(result.investigation.totals[INCIDENT_FAILED] > 0);
     assert_true(result.recovered_ns != TIME_NEVER);
-    assert_call_is_saved(oncall);
+    assert_incident_is_saved(oncall);
     oncall_close(oncall);
 }
 
 static void a_wrong_response_leaves_the_alert_firing(void **state)
 {
-    struct oncall *oncall = night_open();
-    struct oncall_way ways[16];
+    struct oncall *oncall = open_test_oncall();
+    struct oncall_response responses[16];
     uint32_t count;
     struct error error;
     (void)state;
     oncall_acknowledge(oncall);
-    night_type(oncall, "restart lb-1");
-    night_type(oncall, "1");
-    assert_says(night_type(oncall, "wait 61s"), "Graph 1 (Refused)");
-    assert_false(oncall_is_quiet(oncall));
-    night_type(oncall, "over");
-    write_three_lines(oncall);
-    while (oncall_retro_work(oncall, 0))
+    run_oncall_command(oncall, "restart lb-1");
+    run_oncall_command(oncall, "1");
+    assert_says(run_oncall_command(oncall, "wait 61s"), "Graph 1 (Refused)");
+    assert_false(oncall_alerts_cleared(oncall));
+    run_oncall_command(oncall, "over");
+    answer_retro_questions(oncall);
+    while (oncall_retro_step(oncall, 0))
         ;
-    assert_false(own_row(oncall, ways, &count)->met);
-    assert_true(ways[0].met);
+    assert_false(find_player_row(oncall, responses, &count)->goals_met);
+    assert_true(responses[0].goals_met);
     char page[8192];
     struct text text = TEXT(page);
     text_clear(&text);
     oncall_markdown(oncall, &text);
     assert_says(page, "restart lb-1");
     assert_says(page, "A plug.");
-    assert_true(oncall_again(oncall, 100, &error));
-    oncall_settle(oncall);
-    struct scraped points[64];
+    assert_true(oncall_replay(oncall, 100, &error));
+    oncall_advance_until_ready(oncall);
+    struct graph_point points[64];
     assert_int_equal(oncall_stage(oncall), ONCALL_RINGING);
-    assert_true(oncall_points_before(oncall, 0, 0, TIME_NEVER, points, 64) > 10);
+    assert_true(oncall_first_run_points(oncall, 0, 0, TIME_NEVER, points, 64) > 10);
     oncall_close(oncall);
 }
 
@@ -154,57 +155,58 @@ static void a_wrong_response_leaves_the_alert_firing(void **state)
 
 static void an_inspection_takes_seconds_and_a_dead_machine_times_out(void **state)
 {
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     (void)state;
     oncall_acknowledge(oncall);
-    uint64_t begin = seconds(oncall);
-    assert_says(night_type(oncall, "print users.throughput"), "s ago)");
-    assert_int_equal(seconds(oncall), begin + 2);
-    night_type(oncall, "restart api-2");
-    night_type(oncall, "");
-    assert_int_equal(seconds(oncall), begin + 2); /* A change takes effect immediately. */
-    night_type(oncall, "isolate host-2");
-    night_type(oncall, "0");
-    begin = seconds(oncall);
-    assert_says(night_type(oncall, "tell redis-1 PING"), "timed out");
-    assert_true(seconds(oncall) > begin + 60);
-    night_type(oncall, "heal host-2");
-    night_type(oncall, "");
-    assert_says(night_type(oncall, "tell redis-1 PING"), "PONG");
-    assert_says(night_type(oncall, "heal host-1"), "you disconnected");
+    uint64_t start_s = now_seconds(oncall);
+    assert_says(run_oncall_command(oncall, "print users.throughput"), "s ago)");
+    assert_int_equal(now_seconds(oncall), start_s + 2);
+    run_oncall_command(oncall, "restart api-2");
+    run_oncall_command(oncall, "");
+    assert_int_equal(now_seconds(oncall), start_s + 2); /* A change takes effect immediately. */
+    run_oncall_command(oncall, "isolate host-2");
+    run_oncall_command(oncall, "0");
+    start_s = now_seconds(oncall);
+    assert_says(run_oncall_command(oncall, "tell redis-1 PING"), "timed out");
+    assert_true(now_seconds(oncall) > start_s + 60);
+    run_oncall_command(oncall, "heal host-2");
+    run_oncall_command(oncall, "");
+    assert_says(run_oncall_command(oncall, "tell redis-1 PING"), "PONG");
+    assert_says(run_oncall_command(oncall, "heal host-1"), "you disconnected");
     oncall_close(oncall);
 }
 
 static void slow_commands_complete_later(void **state)
 {
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     (void)state;
     oncall_acknowledge(oncall);
-    assert_says(night_type(oncall, "add server api-3 on host-9"), "host-9");
-    uint64_t ordered = seconds(oncall);
-    night_type(oncall, "machine host-9");
-    night_type(oncall, "");
-    night_type(oncall, "add server api-3 on host-9"); /* The machine is being provisioned. */
-    night_type(oncall, "");
-    assert_says(night_type(oncall, "print api-3.requests"), "api-3");
-    night_type(oncall, "restart redis-1");
+    assert_says(run_oncall_command(oncall, "add server api-3 on host-9"), "host-9");
+    uint64_t ordered_at_s = now_seconds(oncall);
+    run_oncall_command(oncall, "machine host-9");
+    run_oncall_command(oncall, "");
+    run_oncall_command(oncall,
+                       "add server api-3 on host-9"); /* The machine is being provisioned. */
+    run_oncall_command(oncall, "");
+    assert_says(run_oncall_command(oncall, "print api-3.requests"), "api-3");
+    run_oncall_command(oncall, "restart redis-1");
     /* The world file gives this command a delay. */
-    assert_says(night_type(oncall, ""), "In progress");
-    assert_says(night_type(oncall, "wait 5min"), "Completed: restart redis-1");
-    assert_says(night_type(oncall, "wait 5min"), "Completed: add server api-3 on host-9");
-    assert_int_equal(seconds(oncall), ordered + 180);
-    assert_says(night_type(oncall, "show api-3"), "on host-9");
+    assert_says(run_oncall_command(oncall, ""), "In progress");
+    assert_says(run_oncall_command(oncall, "wait 5min"), "Completed: restart redis-1");
+    assert_says(run_oncall_command(oncall, "wait 5min"), "Completed: add server api-3 on host-9");
+    assert_int_equal(now_seconds(oncall), ordered_at_s + 180);
+    assert_says(run_oncall_command(oncall, "show api-3"), "on host-9");
     oncall_close(oncall);
 }
 
 /* --- The retrospective's numbers -------------------------------------------------------------- */
 
-static void end_and_count(struct oncall *oncall)
+static void end_and_evaluate(struct oncall *oncall)
 {
-    night_type(oncall, "over");
-    while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS)
+    run_oncall_command(oncall, "over");
+    while (oncall_retro_current_question(oncall) < ONCALL_QUESTIONS)
         oncall_retro_write(oncall, "x");
-    while (oncall_retro_work(oncall, 0))
+    while (oncall_retro_step(oncall, 0))
         ;
 }
 
@@ -212,25 +214,25 @@ static void end_and_count(struct oncall *oncall)
  * pending. */
 static void a_slow_command_is_credited_when_it_completes(void **state)
 {
-    struct oncall *oncall = night_open();
-    struct oncall_moment moments[64];
+    struct oncall *oncall = open_test_oncall();
+    struct oncall_timeline_entry timeline[64];
     unsigned found = 0;
     (void)state;
     oncall_acknowledge(oncall);
-    night_type(oncall, "restart redis-1"); /* This takes 20 s. */
-    night_type(oncall, "2");
-    night_type(oncall, "start api-1");
-    night_type(oncall, "2");
-    night_type(oncall, "wait 2min");
-    night_type(oncall, "wait 2min");
-    end_and_count(oncall);
-    for (uint32_t i = 0, count = oncall_moments(oncall, moments, 64); i < count; i++) {
-        bool turns = strstr(moments[i].found, " -> ") != NULL;
-        if (strcmp(moments[i].words, "restart redis-1") == 0)
-            found += !turns;
-        if (strcmp(moments[i].words, "Completed: restart redis-1") == 0 ||
-            strcmp(moments[i].words, "start api-1") == 0)
-            found += turns;
+    run_oncall_command(oncall, "restart redis-1"); /* This takes 20 s. */
+    run_oncall_command(oncall, "2");
+    run_oncall_command(oncall, "start api-1");
+    run_oncall_command(oncall, "2");
+    run_oncall_command(oncall, "wait 2min");
+    run_oncall_command(oncall, "wait 2min");
+    end_and_evaluate(oncall);
+    for (uint32_t i = 0, count = oncall_list_timeline(oncall, timeline, 64); i < count; i++) {
+        bool shows_change = strstr(timeline[i].graph_change, " -> ") != NULL;
+        if (strcmp(timeline[i].text, "restart redis-1") == 0)
+            found += !shows_change;
+        if (strcmp(timeline[i].text, "Completed: restart redis-1") == 0 ||
+            strcmp(timeline[i].text, "start api-1") == 0)
+            found += shows_change;
     }
     assert_int_equal(found, 3);
     oncall_close(oncall);
@@ -247,22 +249,22 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
                                         "wait 5min",
                                         "tell redis-2 REPLICAOF redis-1",
                                         "wait 5min"};
-    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/06-two-regions");
-    struct oncall_moment moments[64];
+    struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/06-two-regions");
+    struct oncall_timeline_entry timeline[64];
     struct oncall_result result;
     int64_t sum = 0;
     (void)state;
     oncall_acknowledge(oncall);
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        night_type(oncall, lines[i]);
-        if (oncall_asks(oncall) == ONCALL_ASKS_BET)
-            night_type(oncall, "");
+        run_oncall_command(oncall, lines[i]);
+        if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
+            run_oncall_command(oncall, "");
     }
-    end_and_count(oncall);
+    end_and_evaluate(oncall);
     oncall_result(oncall, &result);
-    for (uint32_t i = 0, count = oncall_moments(oncall, moments, 64); i < count; i++) {
+    for (uint32_t i = 0, count = oncall_list_timeline(oncall, timeline, 64); i < count; i++) {
         int64_t number = 0;
-        const char *at = moments[i].words;
+        const char *at = timeline[i].text;
         if (!strstr(at, "Acknowledged writes lost"))
             continue;
         for (at = strrchr(at, ' ') + 1; *at; at++)
@@ -270,27 +272,27 @@ static void the_timeline_and_the_table_report_the_same_loss(void **state)
         sum += number;
     }
     assert_true(sum > 0);
-    assert_int_equal(sum, result.all.of[INCIDENT_LOST]);
+    assert_int_equal(sum, result.total.totals[INCIDENT_LOST]);
     oncall_close(oncall);
 }
 
 /* Clients with persistent connections send few requests, so their failures are failed connects. */
 static void failed_connects_count_as_failures(void **state)
 {
-    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
+    struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/05-all-disconnected");
     struct oncall_result result;
     (void)state;
     oncall_acknowledge(oncall);
-    night_type(oncall, "wait 1min");
-    end_and_count(oncall);
+    run_oncall_command(oncall, "wait 1min");
+    end_and_evaluate(oncall);
     oncall_result(oncall, &result);
-    assert_true(result.all.of[INCIDENT_FAILED] > 1000);
+    assert_true(result.total.totals[INCIDENT_FAILED] > 1000);
     oncall_close(oncall);
 }
 
-static void a_pause_takes_notes_and_no_command(void **state)
+static void a_pause_accepts_notes_but_no_commands(void **state)
 {
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     struct oncall_result result;
     (void)state;
     assert_false(oncall_pause(oncall, 0)); /* The page is still unacknowledged. */
@@ -299,8 +301,8 @@ static void a_pause_takes_notes_and_no_command(void **state)
     assert_true(oncall_pause(oncall, 1000));
     oncall_advance(oncall, 60 * SECOND_NS, 0);
     assert_int_equal(oncall_now(oncall), now_ns);
-    assert_false(oncall_type(oncall, "start api-1"));
-    assert_true(oncall_type(oncall, "# the doorbell"));
+    assert_false(oncall_submit_line(oncall, "start api-1"));
+    assert_true(oncall_submit_line(oncall, "# the doorbell"));
     oncall_resume(oncall, 61000);
     oncall_advance(oncall, 2 * SECOND_NS, 0);
     assert_int_equal(oncall_now(oncall), now_ns + 2 * SECOND_NS);
@@ -313,7 +315,7 @@ static void a_pause_takes_notes_and_no_command(void **state)
 
 static void the_same_input_gives_the_same_output(void **state)
 {
-    static char first[1 << 16], again[1 << 16];
+    static char first[1 << 16], second[1 << 16];
     char line[600];
     (void)state;
     for (int korean = 0; korean < 2; korean++) {
@@ -321,10 +323,10 @@ static void the_same_input_gives_the_same_output(void **state)
             line, sizeof line,
             "printf '\\n\\ntell lb-1 show stat\\nstart api-1\\n2\\nwait\\nover\\nx\\n\\n\\n\\n' |"
             " \"$OUTAGE_PROGRAM\" on-call '%s' --plain --lang %s",
-            night_folder, korean ? "ko" : "en");
+            incident_folder, korean ? "ko" : "en");
         assert_int_equal(shell_run(line, first, sizeof first), 0);
-        assert_int_equal(shell_run(line, again, sizeof again), 0);
-        assert_string_equal(first, again);
+        assert_int_equal(shell_run(line, second, sizeof second), 0);
+        assert_string_equal(first, second);
         assert_says(first, korean ? "원인" : "Root cause");
         assert_says(first, "A plug.");
     }
@@ -334,25 +336,26 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
 {
     (void)state;
     /* Each pause leaves scrapes whose last second has no success, although their interval has. */
-    night_write("world.lab",
-                "world \"Stalls\"\nmachine a\nmachine b\nadd store redis-1 on a\n"
-                "add client users on b to=redis-1 op=get rate=20/s timeout=100ms\n"
-                "add monitor prom on b scrape_interval=5s\nwatch users.last_latency_p99\n"
-                "run 15s\nmark fault\nevery 4s pause redis-1 for 3s\nrun 1s\n");
-    struct oncall *oncall = night_open();
-    night_write("world.lab", night_world);
+    write_incident_file("world.lab",
+                        "world \"Stalls\"\nmachine a\nmachine b\nadd store redis-1 on a\n"
+                        "add client users on b to=redis-1 op=get rate=20/s timeout=100ms\n"
+                        "add monitor prom on b scrape_interval=5s\nwatch users.last_latency_p99\n"
+                        "run 15s\nmark fault\nevery 4s pause redis-1 for 3s\nrun 1s\n");
+    struct oncall *oncall = open_test_oncall();
+    write_incident_file("world.lab", incident_world);
     unsigned gaps = 0;
     oncall_acknowledge(oncall);
-    while (seconds(oncall) < 45) {
-        gaps += strstr(night_type(oncall, "print users.last_latency_p99"), "no data") != NULL;
+    while (now_seconds(oncall) < 45) {
+        gaps +=
+            strstr(run_oncall_command(oncall, "print users.last_latency_p99"), "no data") != NULL;
         const struct oncall_status status = oncall_status(oncall);
         assert_true(status.succeeded > 0);
         assert_in_range(status.latency_ns, 1, 100 * MS_NS);
     }
     assert_true(gaps > 0);
-    night_type(oncall, "isolate a");
-    night_type(oncall, "");
-    night_type(oncall, "wait 15s");
+    run_oncall_command(oncall, "isolate a");
+    run_oncall_command(oncall, "");
+    run_oncall_command(oncall, "wait 15s");
     assert_int_equal(oncall_status(oncall).succeeded, 0);
     assert_int_equal(oncall_status(oncall).latency_ns, -1);
     oncall_close(oncall);
@@ -361,20 +364,21 @@ static void p99_has_a_value_whenever_requests_succeed(void **state)
 static void a_flush_loses_every_queued_job(void **state)
 {
     (void)state;
-    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
+    struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     struct oncall_result result;
     oncall_acknowledge(oncall);
-    long queued = strtol(night_type(oncall, "tell redis-1 DBSIZE") + strlen("(integer)"), NULL, 10);
+    long queued =
+        strtol(run_oncall_command(oncall, "tell redis-1 DBSIZE") + strlen("(integer)"), NULL, 10);
     assert_true(queued > 2000);
-    night_type(oncall, "tell redis-1 FLUSHALL");
-    night_type(oncall, "0");
-    night_type(oncall, "escalate");
-    oncall_retro_work(oncall, 0); /* The first step counts only the player's response. */
+    run_oncall_command(oncall, "tell redis-1 FLUSHALL");
+    run_oncall_command(oncall, "0");
+    run_oncall_command(oncall, "escalate");
+    oncall_retro_step(oncall, 0); /* The first step counts only the player's response. */
     oncall_result(oncall, &result);
-    assert_int_equal(result.all.of[INCIDENT_LOST], queued);
+    assert_int_equal(result.total.totals[INCIDENT_LOST], queued);
     char missed[256];
     oncall_missed_goals_add(oncall, &TEXT_CLEARED(missed),
-                            &(struct oncall_way){.losses = result.all});
+                            &(struct oncall_response){.losses = result.total});
     assert_string_equal(missed, "Missed: No acknowledged writes lost; At most 2,000 failed "
                                 "requests; The workers are running at the end");
     oncall_close(oncall);
@@ -384,14 +388,16 @@ static void every_condition_has_a_description(void **state)
 {
     (void)state;
     glob_t folders;
-    char why[1024];
+    char error_text[1024];
     assert_int_equal(glob(OUTAGE_SOURCE_DIR "/on-call/[0-9]*", 0, NULL, &folders), 0);
     for (size_t i = 0; i < folders.gl_pathc; i++) {
-        struct incident *incident = incident_open(folders.gl_pathv[i], LANGUAGE_EN, &TEXT(why));
+        struct incident *incident =
+            incident_open(folders.gl_pathv[i], LANGUAGE_EN, &TEXT(error_text));
         assert_non_null(incident);
         for (uint32_t k = 0; k < incident->goal_count; k++) {
             const struct incident_goal *goal = &incident->goals[k];
-            assert_true(!goal->condition || (goal->words[LANGUAGE_EN] && goal->words[LANGUAGE_KO]));
+            assert_true(!goal->condition ||
+                        (goal->description[LANGUAGE_EN] && goal->description[LANGUAGE_KO]));
         }
         incident_close(incident);
     }
@@ -401,32 +407,33 @@ static void every_condition_has_a_description(void **state)
 static void the_result_agrees_with_the_console(void **state)
 {
     (void)state;
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     struct oncall_period periods[ONCALL_PERIODS];
-    struct oncall_moment moments[64];
+    struct oncall_timeline_entry timeline[64];
     struct oncall_result result;
     char page[8192];
     oncall_acknowledge(oncall);
-    assert_says(night_type(oncall, "show api-1"), "not running");
-    assert_null(strstr(night_type(oncall, "show api-2"), "not running"));
-    night_type(oncall, "start api-1");
-    night_type(oncall, "0");
-    night_type(oncall, "wait");
-    night_type(oncall, "wait 20s");
+    assert_says(run_oncall_command(oncall, "show api-1"), "not running");
+    assert_null(strstr(run_oncall_command(oncall, "show api-2"), "not running"));
+    run_oncall_command(oncall, "start api-1");
+    run_oncall_command(oncall, "0");
+    run_oncall_command(oncall, "wait");
+    run_oncall_command(oncall, "wait 20s");
     long failed =
-        strtol(night_type(oncall, "print users.failed") + strlen("users.failed"), NULL, 10);
-    uint64_t resolved_ns = oncall_now(oncall) - oncall_paged(oncall);
-    night_type(oncall, "resolve");
-    write_three_lines(oncall);
-    while (oncall_retro_work(oncall, 0))
+        strtol(run_oncall_command(oncall, "print users.failed") + strlen("users.failed"), NULL, 10);
+    uint64_t resolved_ns = oncall_now(oncall) - oncall_paged_ns(oncall);
+    run_oncall_command(oncall, "resolve");
+    answer_retro_questions(oncall);
+    while (oncall_retro_step(oncall, 0))
         ;
     oncall_result(oncall, &result);
     assert_int_equal(oncall_earlier_periods(oncall, periods), 2);
-    assert_int_equal(periods[0].losses.of[INCIDENT_FAILED] + periods[1].losses.of[INCIDENT_FAILED] +
-                         result.choosing.of[INCIDENT_FAILED],
+    assert_int_equal(periods[0].losses.totals[INCIDENT_FAILED] +
+                         periods[1].losses.totals[INCIDENT_FAILED] +
+                         result.mitigation.totals[INCIDENT_FAILED],
                      failed);
-    uint32_t count = oncall_moments(oncall, moments, 64);
-    assert_int_equal(moments[count - 1].from_page_ns, resolved_ns);
+    uint32_t count = oncall_list_timeline(oncall, timeline, 64);
+    assert_int_equal(timeline[count - 1].from_page_ns, resolved_ns);
     oncall_markdown(oncall, &TEXT_CLEARED(page));
     assert_says(page, "- Before you were paged: lost 0, failed ");
     assert_says(page, "| Missed: At most 200 failed requests |");
@@ -443,12 +450,12 @@ int main(void)
         cmocka_unit_test(a_slow_command_is_credited_when_it_completes),
         cmocka_unit_test(the_timeline_and_the_table_report_the_same_loss),
         cmocka_unit_test(failed_connects_count_as_failures),
-        cmocka_unit_test(a_pause_takes_notes_and_no_command),
+        cmocka_unit_test(a_pause_accepts_notes_but_no_commands),
         cmocka_unit_test(the_same_input_gives_the_same_output),
         cmocka_unit_test(p99_has_a_value_whenever_requests_succeed),
         cmocka_unit_test(a_flush_loses_every_queued_job),
         cmocka_unit_test(every_condition_has_a_description),
         cmocka_unit_test(the_result_agrees_with_the_console),
     };
-    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+    return cmocka_run_group_tests(tests, incident_setup, incident_teardown);
 }

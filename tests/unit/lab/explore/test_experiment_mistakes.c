@@ -21,10 +21,10 @@ static void write_experiment(const char *lines)
     assert_int_equal(fclose(file), 0);
 }
 
-static void assert_command_prints(const char *command, int status, const char *words)
+static void assert_command_prints(const char *command, int status, const char *expected)
 {
-    if (sh("%s", command) != status || !strstr(output, words))
-        fail_msg("expected status %d and `%s` from %s:\n%s", status, words, command, output);
+    if (sh("%s", command) != status || !strstr(output, expected))
+        fail_msg("expected status %d and `%s` from %s:\n%s", status, expected, command, output);
 }
 
 static void the_table_covers_scheduled_commands(void **state)

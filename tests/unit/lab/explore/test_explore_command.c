@@ -19,10 +19,10 @@ static void write_experiment(const char *lines)
     assert_int_equal(fclose(file), 0);
 }
 
-static void assert_output_contains(const char *words)
+static void assert_output_contains(const char *expected)
 {
-    if (!strstr(output, words))
-        fail_msg("`%s` is not in:\n%s", words, output);
+    if (!strstr(output, expected))
+        fail_msg("`%s` is not in:\n%s", expected, output);
 }
 
 static json_int_t get_metric(json_t *table, size_t row, const char *metric)
@@ -42,7 +42,7 @@ static void without_a_name_it_lists_the_experiments(void **state)
     assert_string_equal(output, "persistence replication keep-alive websocket spof\n");
 }
 
-static void the_json_of_a_row_has_a_script_that_gives_the_same_figures(void **state)
+static void a_json_row_has_a_script_that_reproduces_its_metrics(void **state)
 {
     (void)state;
     assert_int_equal(sh("$O explore persistence persistence=rdb p@88.4s --compare every --json"),
@@ -66,7 +66,7 @@ static void a_lesson_names_its_experiment_and_the_first_setting_is_compared(void
                                 "On, 1 s idle limit 600 ms 1\n");
 }
 
-static void played_orders_have_the_facts_for_a_replay(void **state)
+static void execution_orders_include_the_data_for_a_replay(void **state)
 {
     (void)state;
     assert_int_equal(sh("$O explore phantom-read database=postgres --orders | head -c 3000"), 0);
@@ -90,7 +90,7 @@ static void a_wrong_argument_names_the_valid_ones(void **state)
     assert_int_equal(sh("$O explore keep-alive --json > /dev/full 2>&1"), 2);
 }
 
-static void plain_offers_the_tour_and_the_table(void **state)
+static void plain_mode_offers_the_tour_and_the_table(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf '\\n\\ndisk=slow\\n' | $O 1 --plain | tr -s ' '"), 0);
@@ -103,7 +103,7 @@ static void plain_offers_the_tour_and_the_table(void **state)
     assert_output_contains("TLS 1.3 300 ms 1.5초\n");
 }
 
-static void plain_plays_the_stepper_and_names_an_impossible_move(void **state)
+static void plain_mode_runs_the_stepper_and_reports_an_impossible_move(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf '\\naaabbbb\\nab\\n' | $O 19 --plain | tr -s ' '"), 0);
@@ -118,7 +118,7 @@ static void plain_plays_the_stepper_and_names_an_impossible_move(void **state)
     assert_output_contains("데드락이 나서 재시도가 필요합니다");
 }
 
-static void plain_asks_with_the_facts_and_the_code_of_the_question(void **state)
+static void plain_mode_shows_the_facts_and_code_of_a_question(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf ']\\na\\n\\n\\na\\n\\n\\n' | $O 19 --plain"), 0);
@@ -130,10 +130,10 @@ static void plain_asks_with_the_facts_and_the_code_of_the_question(void **state)
 
 /* --- Mistakes --------------------------------------------------------------------------------- */
 
-static void each_mistake_has_its_line_and_its_cause(void **state)
+static void each_mistake_is_reported_with_its_line_and_cause(void **state)
 {
     static const struct {
-        const char *lines, *place, *cause;
+        const char *lines, *position, *cause;
     } cases[] = {
         {"value a \"A\"\n", ":5:", "must follow a `control` line"},
         {"control c \"C\"\n" MEASURE, ":5:", "has no values"},
@@ -169,7 +169,7 @@ static void each_mistake_has_its_line_and_its_cause(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         write_experiment(cases[i].lines);
         int status = sh("$O check $T/e.lab 2>&1");
-        if (status == 0 || !strstr(output, cases[i].place) || !strstr(output, cases[i].cause))
+        if (status == 0 || !strstr(output, cases[i].position) || !strstr(output, cases[i].cause))
             fail_msg("%s\ngave %d: %s", cases[i].lines, status, output);
     }
 }
@@ -211,14 +211,14 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(without_a_name_it_lists_the_experiments),
-        cmocka_unit_test(the_json_of_a_row_has_a_script_that_gives_the_same_figures),
+        cmocka_unit_test(a_json_row_has_a_script_that_reproduces_its_metrics),
         cmocka_unit_test(a_lesson_names_its_experiment_and_the_first_setting_is_compared),
-        cmocka_unit_test(played_orders_have_the_facts_for_a_replay),
+        cmocka_unit_test(execution_orders_include_the_data_for_a_replay),
         cmocka_unit_test(a_wrong_argument_names_the_valid_ones),
-        cmocka_unit_test(plain_offers_the_tour_and_the_table),
-        cmocka_unit_test(plain_plays_the_stepper_and_names_an_impossible_move),
-        cmocka_unit_test(plain_asks_with_the_facts_and_the_code_of_the_question),
-        cmocka_unit_test(each_mistake_has_its_line_and_its_cause),
+        cmocka_unit_test(plain_mode_offers_the_tour_and_the_table),
+        cmocka_unit_test(plain_mode_runs_the_stepper_and_reports_an_impossible_move),
+        cmocka_unit_test(plain_mode_shows_the_facts_and_code_of_a_question),
+        cmocka_unit_test(each_mistake_is_reported_with_its_line_and_cause),
         cmocka_unit_test(check_runs_each_value_with_each_fault),
         cmocka_unit_test(outage_run_ignores_the_lines_of_an_experiment),
         cmocka_unit_test(the_experiment_in_the_manual_has_15_lines_and_passes_the_check),

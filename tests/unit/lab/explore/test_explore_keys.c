@@ -150,7 +150,7 @@ static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(voi
     close_lab(lab);
 }
 
-static void off_the_tour_the_headline_describes_the_run_and_the_button_leads_back(void **state)
+static void leaving_the_tour_updates_the_headline_and_offers_a_return_button(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
@@ -249,7 +249,7 @@ static void a_link_opens_the_same_settings_and_faults(void **state)
     close_lab(lab);
 }
 
-static void a_bad_link_says_why_and_never_opens_a_file(void **state)
+static void a_bad_link_reports_an_error_and_never_opens_a_file(void **state)
 {
     static const char *const cases[][2] = {
         {"#explore=persistance", "no experiment"},
@@ -270,7 +270,7 @@ static void a_bad_link_says_why_and_never_opens_a_file(void **state)
     close_lab(lab);
 }
 
-static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
+static void the_sandbox_opens_the_same_run_and_returns_to_explore(void **state)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
     struct value lost;
@@ -280,7 +280,7 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
     press_and_wait(lab, KEY_CODE_DOWN);
     const struct experiment_plan plan = *get_plan(lab);
     int64_t expected =
-        explore_get_selected_row(explore_get_state(&lab->model))->result.figures[0].number;
+        explore_get_selected_row(explore_get_state(&lab->model))->result.values[0].number;
     uint64_t clock_ns = get_clock_ns(lab);
     type(lab, "s");
     page_wait(lab, SECOND_NS);
@@ -297,7 +297,7 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
 
 /* --- Long runs -------------------------------------------------------------------------------- */
 
-static long measure_peak_after_runs(struct lab *lab, int runs)
+static long measure_peak_rss_after_runs(struct lab *lab, int runs)
 {
     struct rusage usage;
     for (int run = 0; run < runs; run++) {
@@ -319,8 +319,8 @@ static void a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory(void
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    long peak = measure_peak_after_runs(lab, 2);
-    assert_in_range(measure_peak_after_runs(lab, 3), peak, peak + peak / 10);
+    long peak = measure_peak_rss_after_runs(lab, 2);
+    assert_in_range(measure_peak_rss_after_runs(lab, 3), peak, peak + peak / 10);
     close_lab(lab);
 }
 
@@ -335,13 +335,13 @@ int main(void)
         cmocka_unit_test(a_fault_after_the_last_request_still_gets_its_caption),
         cmocka_unit_test(downtime_that_has_not_ended_is_a_lower_bound),
         cmocka_unit_test(the_first_tour_compares_three_kinds_of_persistence_in_three_keys),
-        cmocka_unit_test(off_the_tour_the_headline_describes_the_run_and_the_button_leads_back),
+        cmocka_unit_test(leaving_the_tour_updates_the_headline_and_offers_a_return_button),
         cmocka_unit_test(a_lesson_with_its_own_lines_starts_with_its_tour),
         cmocka_unit_test(tabs_rows_and_buttons_can_be_clicked),
         cmocka_unit_test(a_phone_has_a_large_target_for_everything),
         cmocka_unit_test(a_link_opens_the_same_settings_and_faults),
-        cmocka_unit_test(a_bad_link_says_why_and_never_opens_a_file),
-        cmocka_unit_test(the_sandbox_opens_the_same_run_and_leads_back),
+        cmocka_unit_test(a_bad_link_reports_an_error_and_never_opens_a_file),
+        cmocka_unit_test(the_sandbox_opens_the_same_run_and_returns_to_explore),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -94,17 +94,17 @@ static void a_starved_run_plays_slowly_with_all_its_rows(void **state)
     close_lab(lab);
 }
 
-static void a_run_that_outgrows_its_memory_ends_early_and_says_so(void **state)
+static void a_run_over_its_memory_limit_ends_early_with_a_message(void **state)
 {
     (void)state;
-    for (int jumps = 0; jumps < 2; jumps++) {
+    for (int seeks_to_end = 0; seeks_to_end < 2; seeks_to_end++) {
         struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
         struct player *player = get_player(lab);
         player->max_bytes = 100000;
         for (int i = 0; i < player->row_count; i++)
             player->max_bytes +=
                 region_used(&session_variant(player->rows[i]->run.session, 0)->world->region);
-        if (jumps)
+        if (seeks_to_end)
             explore_seek(&lab->model, 300 * SECOND_NS);
         page_wait(lab, 80 * SECOND_NS);
         assert_in_range(player->shown_ns, 3 * SECOND_NS, 250 * SECOND_NS);
@@ -117,7 +117,7 @@ static void a_run_that_outgrows_its_memory_ends_early_and_says_so(void **state)
 
 /* --- Charts and captions ---------------------------------------------------------------------- */
 
-static void an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock(void **state)
+static void an_outage_is_drawn_as_crosses_that_stop_at_the_playhead(void **state)
 {
     struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
     (void)state;
@@ -144,18 +144,18 @@ static void an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock(void **sta
 static void a_second_fault_reports_only_its_own_loss(void **state)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 120, 40);
-    const struct value *lost = &get_player(lab)->rows[0]->shown.result.figures[0];
-    char words[128] = "";
+    const struct value *lost = &get_player(lab)->rows[0]->shown.result.values[0];
+    char expected[128] = "";
     (void)state;
     type_and_skip(lab, "p");
     int64_t first = lost->number;
     type_and_skip(lab, "p");
     assert_true(first > 0 && lost->number > first + 1);
-    text_printf(&TEXT(words), "After \"Power cut\", %d more orders were lost",
+    text_printf(&TEXT(expected), "After \"Power cut\", %d more orders were lost",
                 (int)(lost->number - first));
-    assert_shows(lab, words);
-    text_printf(&TEXT(words), "%d in total", (int)lost->number);
-    assert_shows(lab, words);
+    assert_shows(lab, expected);
+    text_printf(&TEXT(expected), "%d in total", (int)lost->number);
+    assert_shows(lab, expected);
     close_lab(lab);
 }
 
@@ -234,14 +234,14 @@ static void a_component_offers_its_own_fault_or_repair(void **state)
     page_click_on(lab, "─ a ─");
     page_click_on(lab, "r  Power on redis-1");
     finish_frame(lab);
-    assert_true(look_part(&get_player(lab)->snapshot->look, "redis-1")->up);
+    assert_true(look_part(&get_player(lab)->snapshot->current, "redis-1")->up);
     type_and_skip(lab, "r");
     assert_shows(lab, "50 of 50 a second");
     assert_shows(lab, "l  More load");
     close_lab(lab);
 }
 
-static void an_action_keeps_the_key_r(void **state)
+static void an_action_bound_to_r_moves_repair_to_another_key(void **state)
 {
     struct lab *lab = open_first_frame(SMALL_EXPERIMENT "action r \"Crash\" kill cache\n", 120, 40);
     (void)state;
@@ -291,7 +291,7 @@ static void assert_command_prints(const char *path, const char *arguments, const
         fail_msg("%s is missing:\n%s", texts[-1], output);
 }
 
-static void text_has_the_phases_the_three_figures_and_any_moment(void **state)
+static void text_output_shows_phases_and_metrics_at_any_time(void **state)
 {
     char path[] = TEMPORARY_PATH;
     (void)state;
@@ -313,16 +313,16 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_phase_lasts_a_second_and_the_result_comes_within_ten),
         cmocka_unit_test(a_starved_run_plays_slowly_with_all_its_rows),
-        cmocka_unit_test(a_run_that_outgrows_its_memory_ends_early_and_says_so),
-        cmocka_unit_test(an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock),
+        cmocka_unit_test(a_run_over_its_memory_limit_ends_early_with_a_message),
+        cmocka_unit_test(an_outage_is_drawn_as_crosses_that_stop_at_the_playhead),
         cmocka_unit_test(a_second_fault_reports_only_its_own_loss),
         cmocka_unit_test(a_replay_in_a_tour_does_not_begin_with_its_result),
         cmocka_unit_test(a_file_names_or_omits_its_charts),
         cmocka_unit_test(each_row_resolves_a_role_for_itself),
         cmocka_unit_test(a_component_offers_its_own_fault_or_repair),
-        cmocka_unit_test(an_action_keeps_the_key_r),
+        cmocka_unit_test(an_action_bound_to_r_moves_repair_to_another_key),
         cmocka_unit_test(a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone),
-        cmocka_unit_test(text_has_the_phases_the_three_figures_and_any_moment),
+        cmocka_unit_test(text_output_shows_phases_and_metrics_at_any_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

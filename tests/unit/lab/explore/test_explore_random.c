@@ -8,11 +8,11 @@
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 
-#define STEPS        40
-#define SCRIPT_BYTES 4096
-#define SCRIPTS_KEPT 2048
-#define WARM_UP_NS   (2 * SECOND_NS)
-#define POWER_OFF_NS (2 * SECOND_NS)
+#define STEPS             40
+#define SCRIPT_BYTES      4096
+#define SCRIPT_HASH_SLOTS 2048
+#define WARM_UP_NS        (2 * SECOND_NS)
+#define POWER_OFF_NS      (2 * SECOND_NS)
 
 enum { DISK, FSYNC, COPIES, RATE };
 enum { POWER_CUT, KILL_REPLICA };
@@ -56,9 +56,9 @@ static void append_expect(struct text *script, const struct explore_row *row, in
 {
     static const char *const metrics[] = {"orders.lost", "orders.acked.since",
                                           "orders.latency_p99"};
-    if (bitset_contains(row->result.known, probe))
+    if (bitset_contains(row->result.known_probes, probe))
         text_printf(script, "expect %s == %lld%s\n", metrics[probe],
-                    (long long)row->result.figures[probe].number, probe == P99 ? "ns" : "");
+                    (long long)row->result.values[probe].number, probe == P99 ? "ns" : "");
     else
         assert_int_equal(probe, P99); /* A fault at the very start comes before any response. */
 }
@@ -86,7 +86,7 @@ static uint32_t append_faults(struct text *script, const struct explore_row *row
             is_killed = false;
             seen.repairs++;
         } else {
-            skipped |= bitset_make_single(i);
+            skipped |= bitset_of(i);
         }
     }
     append_run_until(script, &now_ns, row->now_ns);
@@ -98,12 +98,12 @@ static uint32_t append_faults(struct text *script, const struct explore_row *row
 /* Most steps leave most rows as they were, so each distinct script is run only once. */
 static bool record_script_if_unseen(const char *script)
 {
-    static uint64_t hashes[SCRIPTS_KEPT];
+    static uint64_t hashes[SCRIPT_HASH_SLOTS];
     uint64_t hash = 1;
     for (; *script; script++)
         hash = (hash ^ (uint8_t)*script) * UINT64_C(0x100000001b3);
-    bool is_new = hashes[hash % SCRIPTS_KEPT] != hash;
-    hashes[hash % SCRIPTS_KEPT] = hash;
+    bool is_new = hashes[hash % SCRIPT_HASH_SLOTS] != hash;
+    hashes[hash % SCRIPT_HASH_SLOTS] = hash;
     return is_new;
 }
 
@@ -113,7 +113,7 @@ static void assert_row_equals_plain_run(const struct explore_row *row)
     struct text text = TEXT(script);
     assert_null(row->result.error.id);
     append_settings(&text, &row->plan);
-    assert_int_equal(row->result.skipped, append_faults(&text, row));
+    assert_int_equal(row->result.skipped_faults, append_faults(&text, row));
     append_expect(&text, row, LOST);
     append_expect(&text, row, ACKED);
     if (!record_script_if_unseen(script))
@@ -126,7 +126,7 @@ static void assert_row_equals_plain_run(const struct explore_row *row)
         fail_msg("%s\n%s", script, output);
     seen.scripts++;
     seen.second_faults += row->plan.fault_count > 1;
-    seen.skipped_faults += row->result.skipped != 0;
+    seen.skipped_faults += row->result.skipped_faults != 0;
 }
 
 /* --- What the screen shows -------------------------------------------------------------------- */
@@ -148,12 +148,12 @@ static void assert_picture_and_chart_equal_row(const struct explore *explore)
     const struct explore_row *row = explore_get_selected_row(explore);
     if (!explore_row_has_figures(row) || explore->player.is_seeking)
         return;
-    const struct look *look = &explore->player.snapshot->look;
-    assert_int_equal(look->now_ns, explore->player.shown_ns);
-    assert_int_equal(look_figure(look, "orders.lost")->value.number,
-                     row->result.figures[LOST].number);
-    assert_int_equal(explore->player.rows[0]->present.status[STATUS_LOST],
-                     row->result.figures[LOST].number);
+    const struct look *snapshot = &explore->player.snapshot->current;
+    assert_int_equal(snapshot->now_ns, explore->player.shown_ns);
+    assert_int_equal(look_figure(snapshot, "orders.lost")->value.number,
+                     row->result.values[LOST].number);
+    assert_int_equal(explore->player.rows[0]->latest.status[STATUS_LOST],
+                     row->result.values[LOST].number);
     seen.pictures++;
 }
 
@@ -164,7 +164,7 @@ static void assert_screen_matches_plain_runs(struct lab *lab)
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     page_assert_nothing_cut(lab);
     for (int i = 0; i < count; i++) {
-        const struct explore_row *row = explore_find_table_row_for_value(explore, values[i]);
+        const struct explore_row *row = explore_find_value_row(explore, values[i]);
         if (!row || row->state != EXPLORE_ROW_DONE)
             continue;
         /* The expected run is derived from Explore's position, not from the row's own plan and
@@ -188,32 +188,32 @@ static void assert_screen_matches_plain_runs(struct lab *lab)
 /* --- Random steps ----------------------------------------------------------------------------- */
 
 /* With few slices of work in a frame, the next key arrives while rows are still running. */
-static void pass_random_time(struct lab *lab, struct dice *dice)
+static void pass_random_time(struct lab *lab, struct dice *rng)
 {
-    bool is_starved = draw(dice, 2);
-    for (uint32_t frames = draw(dice, is_starved ? 4 : 70); frames > 0; frames--) {
+    bool is_starved = draw(rng, 2);
+    for (uint32_t frames = draw(rng, is_starved ? 4 : 70); frames > 0; frames--) {
         update_time(&lab->model, FRAME_NS);
-        for (uint32_t slices = is_starved ? draw(dice, 5) : UINT32_MAX; slices > 0; slices--)
+        for (uint32_t slices = is_starved ? draw(rng, 5) : UINT32_MAX; slices > 0; slices--)
             if (!update_work(&lab->model))
                 break;
     }
 }
 
-static void perform_random_action(struct lab *lab, struct dice *dice)
+static void perform_random_action(struct lab *lab, struct dice *rng)
 {
     static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_DOWN,  KEY_CODE_DOWN,
                                           KEY_CODE_UP,    KEY_CODE_RIGHT, KEY_CODE_LEFT};
     static const char *const letters[] = {"p", "p", "x", "x", "x", "r",
                                           "r", "r", " ", "R", "<", ">"};
     const struct explore *explore = explore_get_state(&lab->model);
-    uint32_t kind = draw(dice, 14);
+    uint32_t kind = draw(rng, 14);
     seen.interrupted_rows += player_has_work(&explore->player);
     if (kind < 4) {
-        press(lab, codes[draw(dice, sizeof codes / sizeof *codes)]);
+        press(lab, codes[draw(rng, sizeof codes / sizeof *codes)]);
     } else if (kind < 10) {
-        type(lab, letters[draw(dice, sizeof letters / sizeof *letters)]);
+        type(lab, letters[draw(rng, sizeof letters / sizeof *letters)]);
     } else if (kind < 12) {
-        uint64_t time_ns = draw(dice, (uint32_t)(explore->player.clock_ns / MS_NS) + 2000) * MS_NS;
+        uint64_t time_ns = draw(rng, (uint32_t)(explore->player.clock_ns / MS_NS) + 2000) * MS_NS;
         seen.rewinds += time_ns < plan_get_last_fault_ns(&explore->position.plan);
         explore_seek(&lab->model, time_ns);
     } else if (kind == 12 && explore->undo_count) {
@@ -222,11 +222,11 @@ static void perform_random_action(struct lab *lab, struct dice *dice)
         assert_true(plan_equals(explore->experiment, &previous, &explore->position.plan));
         seen.undos++;
     } else {
-        int columns = 40 + (int)draw(dice, 120);
-        page_resize(lab, columns, (columns < 80 ? 28 : 23) + (int)draw(dice, 25));
+        int columns = 40 + (int)draw(rng, 120);
+        page_resize(lab, columns, (columns < 80 ? 28 : 23) + (int)draw(rng, 25));
     }
     if (lab->model.asking) {
-        type(lab, GROUPED(1 + draw(dice, 90)));
+        type(lab, GROUPED(1 + draw(rng, 90)));
         press(lab, KEY_CODE_ENTER);
     }
 }
@@ -235,7 +235,7 @@ static void every_row_equals_a_plain_run(void **state)
 {
     (void)state;
     for (unsigned seed = first_seed; seed < first_seed + seed_count; seed++) {
-        struct dice dice = {seed};
+        struct dice rng = {seed};
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
         print_message("seed %u\n", seed);
         if (seed % 2) { /* These runs start with a replica, which the other row lacks. */
@@ -243,9 +243,9 @@ static void every_row_equals_a_plain_run(void **state)
             press(lab, KEY_CODE_DOWN);
         }
         for (int step = 0; step < STEPS; step++) {
-            perform_random_action(lab, &dice);
+            perform_random_action(lab, &rng);
             assert_screen_matches_plain_runs(lab);
-            pass_random_time(lab, &dice);
+            pass_random_time(lab, &rng);
             assert_screen_matches_plain_runs(lab);
         }
         close_lab(lab);

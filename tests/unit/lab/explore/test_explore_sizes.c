@@ -11,8 +11,8 @@
 #define CODE_WORDS 40 /* The stepper also lists the code of two requests. */
 #define LESSONS    30
 
-static struct dice dice = {1};
-static int most_words;
+static struct dice rng = {1};
+static int max_words_seen;
 
 /* A word has a letter, so figures and drawings do not count. */
 static int count_words(struct lab *lab)
@@ -20,28 +20,28 @@ static int count_words(struct lab *lab)
     int count = 0;
     for (int i = 0; i < lab->canvas.rows; i++) {
         char row[2048];
-        bool counted = false;
+        bool is_word_counted = false;
         canvas_row(&lab->canvas, i, row, sizeof row);
         for (const unsigned char *byte = (const unsigned char *)row; *byte; byte++) {
             bool is_letter = isalpha(*byte) || (*byte >= 0xEA && *byte <= 0xED);
-            count += is_letter && !counted;
-            counted = *byte != ' ' && (counted || is_letter);
+            count += is_letter && !is_word_counted;
+            is_word_counted = *byte != ' ' && (is_word_counted || is_letter);
         }
     }
     return count;
 }
 
-static void assert_or_print_screen(struct lab *lab, bool holds, const char *what)
+static void assert_or_print_screen(struct lab *lab, bool condition, const char *message)
 {
-    for (int row = 0; !holds && row < lab->canvas.rows; row++)
+    for (int row = 0; !condition && row < lab->canvas.rows; row++)
         print_message("|%s\n", page_row(lab, row));
-    if (!holds)
-        fail_msg("%s", what);
+    if (!condition)
+        fail_msg("%s", message);
 }
 
 /* The canvas does not detect text that is shortened with an ellipsis, or a caption that ends
  * early for lack of space. */
-static void assert_texts_are_whole(struct lab *lab)
+static void assert_no_text_truncated(struct lab *lab)
 {
     struct explore_caption caption;
     char text[EXPLORE_TEXT_BYTES] = "";
@@ -61,7 +61,7 @@ static void assert_screen_fits_size(struct lab *lab, int columns, int rows)
 {
     page_resize(lab, columns, rows);
     page_assert_nothing_cut(lab);
-    assert_texts_are_whole(lab);
+    assert_no_text_truncated(lab);
 }
 
 static void assert_screen_fits_all_sizes(struct lab *lab)
@@ -71,17 +71,17 @@ static void assert_screen_fits_all_sizes(struct lab *lab)
         assert_screen_fits_size(lab, PHONE_COLUMNS, PHONE_ROWS);
         assert_screen_fits_size(lab, COLUMNS_NEEDED, ROWS_NEEDED);
         assert_screen_fits_size(lab, CANVAS_LARGE_COLUMNS, CANVAS_LARGE_ROWS);
-        assert_screen_fits_size(lab, 40 + (int)draw(&dice, 40), 28 + (int)draw(&dice, 25));
-        assert_screen_fits_size(lab, 80 + (int)draw(&dice, 130), 23 + (int)draw(&dice, 40));
+        assert_screen_fits_size(lab, 40 + (int)draw(&rng, 40), 28 + (int)draw(&rng, 25));
+        assert_screen_fits_size(lab, 80 + (int)draw(&rng, 130), 23 + (int)draw(&rng, 40));
         assert_screen_fits_size(lab, 120, 40);
-        most_words = ui_max(most_words, count_words(lab));
+        max_words_seen = ui_max(max_words_seen, count_words(lab));
         int max_words = MAX_WORDS + (explore_get_state(&lab->model)->stepper ? CODE_WORDS : 0);
         assert_or_print_screen(lab, count_words(lab) <= max_words,
                                "The screen has too many words.");
     }
 }
 
-static void assert_screen_fits_during_and_after_run(struct lab *lab)
+static void assert_fits_during_and_after_run(struct lab *lab)
 {
     page_wait(lab, 300 * MS_NS);
     assert_screen_fits_all_sizes(lab);
@@ -102,20 +102,20 @@ static void every_stop_of_every_tour_fits(void **state)
         page_open_lesson(lab, number);
         for (; explore_is_shown(&lab->model); advance_tour(lab)) {
             stops = explore_get_state(&lab->model)->position.stop + 1;
-            assert_screen_fits_during_and_after_run(lab);
+            assert_fits_during_and_after_run(lab);
         }
         assert_in_range(stops, 2, EXPERIMENT_STOPS);
         assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
         close_lab(lab);
     }
-    print_message("at most %d words\n", most_words);
+    print_message("at most %d words\n", max_words_seen);
 }
 
 /* The main button leads through the first fault, and then through the values of every setting. */
-static void check_screens_behind_main_button(struct lab *lab)
+static void check_main_button_screens(struct lab *lab)
 {
     const struct explore *explore = explore_get_state(&lab->model);
-    assert_screen_fits_during_and_after_run(lab);
+    assert_fits_during_and_after_run(lab);
     for (bool is_last = false; !is_last;) {
         struct explore_step step = explore_get_next_step(explore);
         int tab = explore->position.tab;
@@ -124,7 +124,7 @@ static void check_screens_behind_main_button(struct lab *lab)
         is_last = step.kind == EXPLORE_REPLAY || (step.kind == EXPLORE_NEXT_VALUE &&
                                                   step.index < explore->position.plan.values[tab]);
         press(lab, step.kind == EXPLORE_NEXT_TAB ? KEY_CODE_RIGHT : KEY_CODE_ENTER);
-        assert_screen_fits_during_and_after_run(lab);
+        assert_fits_during_and_after_run(lab);
     }
 }
 
@@ -133,7 +133,7 @@ static void check_stepper_screens(struct lab *lab)
 {
     const struct explore *explore = explore_get_state(&lab->model);
     for (bool is_last = false; !is_last; press(lab, KEY_CODE_ENTER)) {
-        assert_screen_fits_during_and_after_run(lab);
+        assert_fits_during_and_after_run(lab);
         const struct stepper_step step = stepper_get_next_step(explore);
         is_last = step.kind == STEPPER_NEXT_ROW
                       ? step.index < stepper_get_selected_row(explore)
@@ -141,7 +141,7 @@ static void check_stepper_screens(struct lab *lab)
     }
 }
 
-static void every_screen_behind_the_main_button_fits(void **state)
+static void every_screen_reached_by_the_main_button_fits(void **state)
 {
     struct lab *home = open_lab(LANGUAGE_EN);
     (void)state;
@@ -155,18 +155,18 @@ static void every_screen_behind_the_main_button_fits(void **state)
         if (explore->stepper)
             check_stepper_screens(lab);
         else if (explore->tour == &explore->experiment->tours[0])
-            check_screens_behind_main_button(lab);
+            check_main_button_screens(lab);
         close_lab(lab);
     }
     close_lab(home);
-    print_message("at most %d words\n", most_words);
+    print_message("at most %d words\n", max_words_seen);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_stop_of_every_tour_fits),
-        cmocka_unit_test(every_screen_behind_the_main_button_fits),
+        cmocka_unit_test(every_screen_reached_by_the_main_button_fits),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -26,7 +26,7 @@ static void a_field_accepts_common_number_formats(void **state)
 {
     static const struct {
         int field;
-        const char *typed, *shown;
+        const char *typed, *formatted;
     } inputs[] = {{ONLINE, "30,000", "30,000"},  {ONLINE, "30k", "30,000"},
                   {ONLINE, "3만", "30,000"},     {ONLINE, " 1.5만 명 ", "15,000"},
                   {RAM, "8GB", "8 GB"},          {RAM, "8 GiB", "8 GiB"},
@@ -42,7 +42,7 @@ static void a_field_accepts_common_number_formats(void **state)
         if (!script_field_parse(&field, inputs[i].typed, LANGUAGE_EN, &(struct error){0}))
             fail_msg("`%s` was refused", inputs[i].typed);
         script_field_append_value(&TEXT(shown), &field, LANGUAGE_EN);
-        assert_string_equal(shown, inputs[i].shown);
+        assert_string_equal(shown, inputs[i].formatted);
     }
 }
 
@@ -69,15 +69,15 @@ static void any_value_survives_a_round_trip_through_a_link(void **state)
     (void)state;
     for (int round = 0; round < 2000; round++) {
         struct script_fields fields = read_fields();
-        struct script_field *field = &fields.items[round % fields.count], again = *field;
+        struct script_field *field = &fields.items[round % fields.count], parsed = *field;
         char link[128] = "";
         field->value =
             field->min + (int64_t)stream_below(&random, (uint64_t)(field->max - field->min));
         script_fields_append_changes(&TEXT(link), &fields, ',');
         if (link[0])
-            assert_true(
-                script_field_parse(&again, strchr(link, '=') + 1, LANGUAGE_EN, &(struct error){0}));
-        assert_int_equal(again.value, field->value);
+            assert_true(script_field_parse(&parsed, strchr(link, '=') + 1, LANGUAGE_EN,
+                                           &(struct error){0}));
+        assert_int_equal(parsed.value, field->value);
     }
 }
 
@@ -139,7 +139,7 @@ static void a_plain_run_uses_the_defaults(void **state)
     session_close(build_session("world \"A file without fields keeps its ${text}\"\n"));
 }
 
-static void a_second_peak_keeps_that_of_a_later_component(void **state)
+static void tracking_a_second_peak_keeps_the_peak_of_a_later_component(void **state)
 {
     struct session *session = build_session("machine a\n");
     struct value peak, now;
@@ -166,7 +166,7 @@ int main(void)
         cmocka_unit_test(an_expression_keeps_its_unit),
         cmocka_unit_test(an_invalid_expression_reports_its_position),
         cmocka_unit_test(a_plain_run_uses_the_defaults),
-        cmocka_unit_test(a_second_peak_keeps_that_of_a_later_component),
+        cmocka_unit_test(tracking_a_second_peak_keeps_the_peak_of_a_later_component),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,7 +3,7 @@
 
 struct expected_row {
     const char *code, *control, *value;
-    uint32_t orders, broken;
+    uint32_t orders, failing_orders;
 };
 
 static void choose_value(struct experiment_plan *plan, const struct experiment *experiment,
@@ -35,7 +35,7 @@ static void assert_order_counts_of_rows(const char *name, const struct expected_
         const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
         assert_true(counts.is_complete);
         assert_int_equal(counts.orders, row->orders);
-        assert_int_equal(counts.broken, row->broken);
+        assert_int_equal(counts.violations, row->failing_orders);
         session_close(file->race.start);
         free(file);
     }
@@ -63,7 +63,7 @@ static void only_the_database_stops_a_holder_that_lost_its_lock(void **state)
     assert_order_counts_of_rows("redis-lock", rows, sizeof rows / sizeof *rows);
 }
 
-static void only_a_key_at_the_card_company_survives_a_crash(void **state)
+static void only_an_idempotency_key_at_the_card_company_survives_a_crash(void **state)
 {
     (void)state;
     static const struct expected_row rows[] = {{"check", "fault", "none", 35, 34},
@@ -79,7 +79,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_java_lock_must_cover_the_commit_and_every_server),
         cmocka_unit_test(only_the_database_stops_a_holder_that_lost_its_lock),
-        cmocka_unit_test(only_a_key_at_the_card_company_survives_a_crash),
+        cmocka_unit_test(only_an_idempotency_key_at_the_card_company_survives_a_crash),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

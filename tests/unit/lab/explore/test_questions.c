@@ -119,7 +119,7 @@ static void a_phone_edits_the_tapped_field(void **state)
     close_lab(lab);
 }
 
-static void the_key_opens_the_fitting_question_and_then_the_next(void **state)
+static void the_key_opens_the_current_tabs_question_and_then_the_next(void **state)
 {
     struct lab *lab = open_two_questions(80, 24);
     (void)state;
@@ -201,7 +201,7 @@ int main(void)
         cmocka_unit_test(the_recommendation_waits_for_its_cells_and_follows_them),
         cmocka_unit_test(a_wrong_number_stays_in_its_field_and_escape_restores_all),
         cmocka_unit_test(a_phone_edits_the_tapped_field),
-        cmocka_unit_test(the_key_opens_the_fitting_question_and_then_the_next),
+        cmocka_unit_test(the_key_opens_the_current_tabs_question_and_then_the_next),
         cmocka_unit_test(an_included_question_carries_its_numbers_and_returns_to_its_parent),
         cmocka_unit_test(chat_verdicts_come_before_the_limits),
         cmocka_unit_test(released_links_open_the_released_table),

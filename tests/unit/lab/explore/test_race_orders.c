@@ -11,14 +11,14 @@
     "route b \"begin; update t 2 = value - 1; update t 1 = value + 1; commit\"\n" TWO_REQUESTS     \
     "invariant t.sum == 200\n"
 
-static void assert_order_counts(const char *text, uint32_t orders, uint32_t broken,
+static void assert_order_counts(const char *text, uint32_t orders, uint32_t failing_orders,
                                 uint32_t deadlocks)
 {
     struct race_file *file = open_race_file(text);
     const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
     assert_true(counts.is_complete);
     assert_int_equal(counts.orders, orders);
-    assert_int_equal(counts.broken, broken);
+    assert_int_equal(counts.violations, failing_orders);
     assert_int_equal(counts.deadlocks, deadlocks);
     close_race_file(file);
 }
@@ -48,31 +48,30 @@ static void a_line_that_waits_ends_when_the_lock_is_released(void **state)
     assert_true(run->steps[5].has_waited);
     assert_int_equal(run->steps[5].ended_at, 6);
     assert_int_equal(run->steps[4].result, 100);
-    assert_int_equal(run->outcome, ORDER_BROKEN);
-    assert_string_equal(count_all_execution_orders(file, ORDER_SEARCH_LIMIT).shortest_broken,
+    assert_int_equal(run->outcome, ORDER_VIOLATION);
+    assert_string_equal(count_all_execution_orders(file, ORDER_SEARCH_LIMIT).shortest_violation,
                         "aabbbbaa");
     close_race_file(file);
 }
 
 /* Both statements end at the same point, but only one of them started before the commit. */
-static void a_wait_that_changes_a_result_is_another_order(void **state)
+static void a_wait_that_changes_a_result_counts_as_a_distinct_order(void **state)
 {
     (void)state;
     struct race_file *file = open_race_file(RACE_WORLD(
         "postgres") "set db transaction_isolation=repeatable-read\n"
                     "route a \"begin; update t 1 = value - 1; commit\"\nroute b \"begin; update t "
                     "1 = value - 1; commit\"\n" TWO_REQUESTS "invariant t.sum == 198\n");
-    uint64_t without_wait = race_hash_execution_order(play_whole_execution_order(file, "aababb"));
+    uint64_t without_wait = race_hash_order(play_whole_execution_order(file, "aababb"));
     assert_int_equal(file->run.outcome, ORDER_SAFE);
-    assert_int_not_equal(race_hash_execution_order(play_whole_execution_order(file, "aabbab")),
-                         without_wait);
+    assert_int_not_equal(race_hash_order(play_whole_execution_order(file, "aabbab")), without_wait);
     assert_string_equal(file->run.steps[3].error, "conflict");
     assert_true(file->run.steps[5].is_rollback);
-    assert_int_equal(file->run.outcome, ORDER_BROKEN);
+    assert_int_equal(file->run.outcome, ORDER_VIOLATION);
     close_race_file(file);
 }
 
-static void a_deadlock_is_an_outcome_of_its_own(void **state)
+static void a_deadlock_is_a_separate_outcome(void **state)
 {
     static const char *const files[] = {
         RACE_WORLD("mysql") OPPOSITE_ROWS, RACE_WORLD("postgres") OPPOSITE_ROWS,
@@ -84,10 +83,10 @@ static void a_deadlock_is_an_outcome_of_its_own(void **state)
         struct race_file *file = open_race_file(files[i]);
         const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
         assert_in_range(counts.deadlocks, 1, counts.orders - 1);
-        assert_int_equal(counts.broken, 0);
+        assert_int_equal(counts.violations, 0);
         assert_int_equal(play_whole_execution_order(file, counts.shortest_deadlock)->outcome,
                          ORDER_DEADLOCK);
-        assert_int_equal(file->run.met_deadlock, i < 2);
+        assert_int_equal(file->run.had_deadlock, i < 2);
         close_race_file(file);
     }
 }
@@ -130,7 +129,7 @@ static void a_lease_ends_only_when_time_passes(void **state)
     assert_false(race_allows_move(&file->run, 'x'));
     assert_int_equal(play_whole_execution_order(file, "abx")->sides[1].state, SIDE_BLOCKED);
     assert_int_equal(play_whole_execution_order(file, "abxwbbb")->outcome, ORDER_SAFE);
-    assert_int_equal(play_whole_execution_order(file, "aawbbbbaa")->outcome, ORDER_BROKEN);
+    assert_int_equal(play_whole_execution_order(file, "aawbbbbaa")->outcome, ORDER_VIOLATION);
     close_race_file(file);
 }
 
@@ -144,7 +143,7 @@ static void a_consumer_starts_when_its_message_arrives(void **state)
                  "add worker mailer on app-2 from=mq route=b\nrequest A shop a\nrequest B mailer "
                  "b\ninvariant b.missing == 0\n");
     assert_false(race_allows_move(play_whole_execution_order(file, "aa"), 'b'));
-    assert_int_equal(play_whole_execution_order(file, "aaabba")->outcome, ORDER_BROKEN);
+    assert_int_equal(play_whole_execution_order(file, "aaabba")->outcome, ORDER_VIOLATION);
     assert_int_equal(play_whole_execution_order(file, "aaaabb")->outcome, ORDER_SAFE);
     close_race_file(file);
 }
@@ -225,8 +224,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(orders_that_differ_only_in_a_wait_count_once),
         cmocka_unit_test(a_line_that_waits_ends_when_the_lock_is_released),
-        cmocka_unit_test(a_wait_that_changes_a_result_is_another_order),
-        cmocka_unit_test(a_deadlock_is_an_outcome_of_its_own),
+        cmocka_unit_test(a_wait_that_changes_a_result_counts_as_a_distinct_order),
+        cmocka_unit_test(a_deadlock_is_a_separate_outcome),
         cmocka_unit_test(each_iteration_and_each_remote_handler_is_a_move),
         cmocka_unit_test(a_retry_follows_its_first_attempt_and_has_its_id),
         cmocka_unit_test(a_lease_ends_only_when_time_passes),

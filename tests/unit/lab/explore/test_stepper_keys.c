@@ -23,7 +23,7 @@ static const struct order_counts *wait_for_counts(struct lab *lab, int row)
     return &stepper_find_row(explore_get_state(&lab->model), row)->counts;
 }
 
-static void a_line_that_waits_says_so_and_undo_takes_back_one_move(void **state)
+static void a_blocked_line_is_labeled_and_undo_reverts_one_move(void **state)
 {
     struct lab *lab = open_experiment_text(TWO_VERSIONS, 80, 24);
     (void)state;
@@ -32,7 +32,7 @@ static void a_line_that_waits_says_so_and_undo_takes_back_one_move(void **state)
     type(lab, "b");
     assert_string_equal(get_run(lab)->order, "aaabbb");
     type(lab, "ab");
-    assert_int_equal(get_run(lab)->outcome, ORDER_BROKEN);
+    assert_int_equal(get_run(lab)->outcome, ORDER_VIOLATION);
     type(lab, "uu");
     assert_shows(lab, "waits for A");
     type(lab, "x");
@@ -63,33 +63,33 @@ static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution
     assert_int_equal(get_run(lab)->move_count, 0);
     type(lab, "h");
     wait_for_result(lab);
-    assert_int_equal(get_run(lab)->outcome, ORDER_BROKEN);
+    assert_int_equal(get_run(lab)->outcome, ORDER_VIOLATION);
     assert_false(stepper_has_challenge(explore));
     assert_shows(lab, "20 of 30");
     close_lab(lab);
 }
 
-static void an_edit_becomes_a_row_that_the_search_judges(void **state)
+static void an_edit_becomes_a_row_that_the_search_evaluates(void **state)
 {
     struct lab *lab = open_experiment_text(TWO_VERSIONS, 120, 40);
     const struct explore *explore = explore_get_state(&lab->model);
     (void)state;
     press(lab, KEY_CODE_DOWN);
-    assert_int_equal(wait_for_counts(lab, 1)->broken, 0);
+    assert_int_equal(wait_for_counts(lab, 1)->violations, 0);
     type(lab, "e");
     press(lab, KEY_CODE_DELETE); /* Without its transaction, the lock ends with the SELECT. */
     page_assert_nothing_cut(lab);
-    assert_true(wait_for_counts(lab, STEPPER_EDITED_ROW)->broken > 0);
+    assert_true(wait_for_counts(lab, STEPPER_EDITED_ROW)->violations > 0);
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "p");
     wait_for_result(lab);
-    assert_int_equal(get_run(lab)->outcome, ORDER_BROKEN);
+    assert_int_equal(get_run(lab)->outcome, ORDER_VIOLATION);
     type(lab, "y");
     assert_non_null(strstr(lab->model.answer, "edit a"));
     press(lab, KEY_CODE_ESCAPE);
     press(lab, KEY_CODE_UP);
     assert_int_equal(stepper_get_selected_row(explore), 1);
-    assert_int_equal(wait_for_counts(lab, 1)->broken, 0);
+    assert_int_equal(wait_for_counts(lab, 1)->violations, 0);
     close_lab(lab);
 }
 
@@ -120,7 +120,7 @@ static void a_phone_has_a_large_target_for_each_move_and_row(void **state)
         page_assert_nothing_cut(lab);
         for (const char *move = "aabbaabb"; *move; move++)
             tap(lab, spot_key(*move == 'a' ? "<-" : "->"));
-        assert_int_equal(get_run(lab)->outcome, ORDER_BROKEN);
+        assert_int_equal(get_run(lab)->outcome, ORDER_VIOLATION);
         for (const char *const *key =
                  (const char *[]){"M", "R", "<-", "M", "x", "M", "u", "M", "O", NULL};
              *key; key++)
@@ -140,9 +140,9 @@ static void a_phone_has_a_large_target_for_each_move_and_row(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_line_that_waits_says_so_and_undo_takes_back_one_move),
+        cmocka_unit_test(a_blocked_line_is_labeled_and_undo_reverts_one_move),
         cmocka_unit_test(the_challenge_hides_the_table_and_gives_its_hint_before_the_solution),
-        cmocka_unit_test(an_edit_becomes_a_row_that_the_search_judges),
+        cmocka_unit_test(an_edit_becomes_a_row_that_the_search_evaluates),
         cmocka_unit_test(a_link_opens_the_same_code_and_order),
         cmocka_unit_test(a_phone_has_a_large_target_for_each_move_and_row),
     };

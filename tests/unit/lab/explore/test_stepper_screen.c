@@ -47,7 +47,7 @@ static void a_phone_has_a_button_for_a_crash(void **state)
     close_lab(lab);
 }
 
-static void a_short_row_has_a_dot_for_each_order_beside_a_long_one(void **state)
+static void a_short_row_keeps_one_mark_per_order_next_to_a_long_row(void **state)
 {
     (void)state;
     struct lab *lab = open_experiment_text(
@@ -68,7 +68,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_refused_set_and_a_taken_return_show_their_result),
         cmocka_unit_test(a_phone_has_a_button_for_a_crash),
-        cmocka_unit_test(a_short_row_has_a_dot_for_each_order_beside_a_long_one),
+        cmocka_unit_test(a_short_row_keeps_one_mark_per_order_next_to_a_long_row),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -31,15 +31,16 @@ static void press_and_wait(struct lab *lab, enum key_code code)
 
 /* Appends threads.lab to `out`, with the first `original` replaced. Returns the number of the
  * changed line. */
-static int edit_threads_file(struct text *to, const char *words, const char *replacement)
+static int edit_threads_file(struct text *out, const char *original, const char *replacement)
 {
     char *source = reading_file(THREADS_FILE, NULL, &(struct error){0});
-    const char *found = strstr(source, words);
+    const char *found = strstr(source, original);
     int line = 1;
     assert_non_null(found);
     for (const char *at = source; at < found; at++)
         line += *at == '\n';
-    text_printf(to, "%.*s%s%s", (int)(found - source), source, replacement, found + strlen(words));
+    text_printf(out, "%.*s%s%s", (int)(found - source), source, replacement,
+                found + strlen(original));
     free(source);
     return line;
 }
@@ -146,13 +147,13 @@ static void enter_walks_through_the_scenes_to_the_table(void **state)
     close_lab(lab);
 }
 
-static void a_fault_hits_the_frame_on_the_screen(void **state)
+static void a_fault_gets_the_time_of_the_displayed_frame(void **state)
 {
     (void)state;
     for (uint64_t frames = 20; frames < 25; frames++) {
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
         page_wait(lab, frames * FRAME_NS);
-        uint64_t shown_ns = get_explore(lab)->player.snapshot->look.now_ns;
+        uint64_t shown_ns = get_explore(lab)->player.snapshot->current.now_ns;
         type(lab, "p");
         assert_int_equal(get_explore(lab)->position.plan.faults[0].time_ns, shown_ns);
         close_lab(lab);
@@ -174,7 +175,7 @@ static void a_link_and_home_open_the_table(void **state)
     close_lab(lab);
 }
 
-static void a_lesson_shows_the_table_only_at_work(void **state)
+static void a_lesson_shows_the_table_only_in_the_at_work_step(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
@@ -207,10 +208,10 @@ static void collect_mistake(void *mistakes, const char *line)
     text_add(mistakes, line);
 }
 
-static void a_mistake_gets_its_line_and_cause(void **state)
+static void a_mistake_is_reported_with_its_line_and_cause(void **state)
 {
     static const struct {
-        const char *words, *replacement, *cause;
+        const char *original, *replacement, *cause;
     } mistakes[] = {
         {"tradeoffs question", "tradeoffs conditions", "must follow a `tradeoffs question`"},
         {"tradeoffs note", "tradeoffs remark", "`remark`"},
@@ -242,14 +243,15 @@ static void a_mistake_gets_its_line_and_cause(void **state)
         {"after=x", "after=z", "no fault with the key `z`"}};
     (void)state;
     for (size_t i = 0; i < sizeof mistakes / sizeof *mistakes; i++) {
-        char source[FILE_BYTES] = "", path[] = TEMPORARY_PATH, found[FILE_BYTES] = "", place[32];
-        text_printf(&TEXT(place), ".lab:%d:",
-                    edit_threads_file(&TEXT(source), mistakes[i].words, mistakes[i].replacement));
+        char source[FILE_BYTES] = "", path[] = TEMPORARY_PATH, found[FILE_BYTES] = "", position[32];
+        text_printf(
+            &TEXT(position), ".lab:%d:",
+            edit_threads_file(&TEXT(source), mistakes[i].original, mistakes[i].replacement));
         write_temporary_file(path, source);
         uint32_t count = experiment_check_file(path, 0, LANGUAGE_EN, collect_mistake, &TEXT(found));
         assert_int_equal(unlink(path), 0);
-        if (count != 1 || !strstr(found, place) || !strstr(found, mistakes[i].cause))
-            fail_msg("%s at %s gave: %s", mistakes[i].replacement, place, found);
+        if (count != 1 || !strstr(found, position) || !strstr(found, mistakes[i].cause))
+            fail_msg("%s at %s gave: %s", mistakes[i].replacement, position, found);
     }
 }
 
@@ -261,10 +263,10 @@ int main(void)
         cmocka_unit_test(a_phone_shows_one_column_for_all_options),
         cmocka_unit_test(the_longest_labels_are_never_cut),
         cmocka_unit_test(enter_walks_through_the_scenes_to_the_table),
-        cmocka_unit_test(a_fault_hits_the_frame_on_the_screen),
+        cmocka_unit_test(a_fault_gets_the_time_of_the_displayed_frame),
         cmocka_unit_test(a_link_and_home_open_the_table),
-        cmocka_unit_test(a_lesson_shows_the_table_only_at_work),
-        cmocka_unit_test(a_mistake_gets_its_line_and_cause),
+        cmocka_unit_test(a_lesson_shows_the_table_only_in_the_at_work_step),
+        cmocka_unit_test(a_mistake_is_reported_with_its_line_and_cause),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

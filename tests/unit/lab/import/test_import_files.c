@@ -7,32 +7,32 @@
 /* --- haproxy.cfg --------------------------------------------------------------------------------
  */
 
-static const char shop[] = "global\n"
-                           "    maxconn 4000\n"
-                           "defaults\n"
-                           "    mode http\n"
-                           "    timeout connect 5000\n"
-                           "    timeout server 1m\n"
-                           "    default-server inter 3s\n"
-                           "frontend www\n"
-                           "    bind *:80\n"
-                           "    acl is_api path_beg /api\n"
-                           "    use_backend api if is_api\n"
-                           "    default_backend web\n"
-                           "backend web\n"
-                           "    balance leastconn\n"
-                           "    option httpchk GET /health\n"
-                           "    server web1 10.0.0.1:80 check fall 2 weight 3\n"
-                           "    server web2 10.0.0.2:80 check fall 2 maxconn 32\n"
-                           "    server old 10.0.0.9:80 backup # kept for a while\n"
-                           "backend api\n"
-                           "    option redispatch\n"
-                           "    server api1 10.0.0.3:8080 check ssl verify none\n";
+static const char haproxy_cfg[] = "global\n"
+                                  "    maxconn 4000\n"
+                                  "defaults\n"
+                                  "    mode http\n"
+                                  "    timeout connect 5000\n"
+                                  "    timeout server 1m\n"
+                                  "    default-server inter 3s\n"
+                                  "frontend www\n"
+                                  "    bind *:80\n"
+                                  "    acl is_api path_beg /api\n"
+                                  "    use_backend api if is_api\n"
+                                  "    default_backend web\n"
+                                  "backend web\n"
+                                  "    balance leastconn\n"
+                                  "    option httpchk GET /health\n"
+                                  "    server web1 10.0.0.1:80 check fall 2 weight 3\n"
+                                  "    server web2 10.0.0.2:80 check fall 2 maxconn 32\n"
+                                  "    server old 10.0.0.9:80 backup # kept for a while\n"
+                                  "backend api\n"
+                                  "    option redispatch\n"
+                                  "    server api1 10.0.0.3:8080 check ssl verify none\n";
 
 static void a_haproxy_cfg_keeps_its_values(void **unused)
 {
     (void)unused;
-    assert_int_equal(import_as("haproxy.cfg", shop, "--with-client"), 0);
+    assert_int_equal(import_as("haproxy.cfg", haproxy_cfg, "--with-client"), 0);
     assert_line("add server web1 on web1-host");
     assert_line("add balancer www on haproxy-1 to=web1,web2,old weights=3,1,1 backup=old "
                 "policy=leastconn inter=3s "
@@ -50,7 +50,7 @@ static void a_haproxy_cfg_keeps_its_values(void **unused)
 static void the_client_is_served_until_all_servers_are_down(void **unused)
 {
     (void)unused;
-    assert_int_equal(import_as("haproxy.cfg", shop, "--with-client --lang ko > my.lab"), 0);
+    assert_int_equal(import_as("haproxy.cfg", haproxy_cfg, "--with-client --lang ko > my.lab"), 0);
     assert_int_equal(sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.failed == 0';"
                         "echo 'expect visitors.acked > 300'; echo 'kill web1'; echo 'kill web2'; "
                         "echo 'kill old';"
@@ -91,7 +91,7 @@ static void invalid_haproxy_lines_are_reported_with_their_position(void **unused
 }
 
 /* The import explains how a simulated retry behaves where the file asks for something else. */
-static void retries_of_haproxy_are_explained(void **unused)
+static void differences_in_haproxy_retries_are_explained(void **unused)
 {
     (void)unused;
     assert_int_equal(import_as("haproxy.cfg",
@@ -106,7 +106,7 @@ static void retries_of_haproxy_are_explained(void **unused)
                 "cookie, the last retry goes to another server");
 }
 
-static void the_ring_of_haproxy_follows_the_server_ids(void **unused)
+static void the_haproxy_hash_ring_uses_the_server_ids(void **unused)
 {
     (void)unused;
     static const char *const cases[][3] = {{"id 1", "id 2", "server_ids=fixed"},
@@ -129,7 +129,7 @@ static void the_ring_of_haproxy_follows_the_server_ids(void **unused)
 
 /* --- Compose files ---------------------------------------------------------------------------- */
 
-static const char site[] =
+static const char compose_yaml[] =
     "x-env: &env\n"
     "  environment: {REDIS_URL: \"redis://cache:6379/0\"}\n"
     "services:\n"
@@ -153,7 +153,7 @@ static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
 {
     (void)unused;
     write_file("redis.conf", "appendonly yes\n");
-    assert_int_equal(import_as("compose.yaml", site, "--with-client"), 0);
+    assert_int_equal(import_as("compose.yaml", compose_yaml, "--with-client"), 0);
     assert_line(
         "add store cache on cache-host save=\"\" appendonly=yes maxmemory=256mb restart_by=docker");
     assert_line("add store copy on copy-host replicaof=cache restart_by=docker");
@@ -168,14 +168,15 @@ static void a_compose_file_keeps_its_flags_files_and_calls(void **unused)
 static void requests_fail_when_the_imported_redis_is_killed(void **unused)
 {
     (void)unused;
-    assert_int_equal(import_as("compose.yaml", site, "--with-client --lang ko > my.lab"), 0);
+    assert_int_equal(import_as("compose.yaml", compose_yaml, "--with-client --lang ko > my.lab"),
+                     0);
     assert_int_equal(sh("(cat my.lab; echo 'run 2s'; echo 'expect visitors.failed == 0';"
                         "echo 'expect visitors.acked > 300'; echo 'kill cache';"
                         "echo 'run 2s'; echo 'expect visitors.failed > 300') | $O run -"),
                      0);
 }
 
-static void sentinels_and_queues_have_their_clients(void **unused)
+static void sentinels_and_queues_get_suggested_clients(void **unused)
 {
     (void)unused;
     assert_int_equal(
@@ -200,7 +201,7 @@ static void sentinels_and_queues_have_their_clients(void **unused)
 }
 
 /* A missing line means the real program's default, which differs from the simulated monitor's. */
-static void a_monitor_has_the_intervals_of_its_files(void **unused)
+static void a_monitor_uses_the_intervals_from_its_config_files(void **unused)
 {
     (void)unused;
     static const char text[] =
@@ -328,7 +329,7 @@ static void a_mounted_redis_conf_applies_only_if_it_is_read(void **unused)
 
 /* A service's address expands to each replica once, and targets that cannot be balanced are
  * omitted. */
-static void a_mounted_haproxy_cfg_leads_to_the_services(void **unused)
+static void a_mounted_haproxy_cfg_resolves_to_compose_services(void **unused)
 {
     (void)unused;
     write_file("haproxy.cfg", "defaults\n"
@@ -404,16 +405,16 @@ int main(void)
         cmocka_unit_test(the_client_is_served_until_all_servers_are_down),
         cmocka_unit_test(a_tcp_backend_is_imported_as_redis),
         cmocka_unit_test(invalid_haproxy_lines_are_reported_with_their_position),
-        cmocka_unit_test(retries_of_haproxy_are_explained),
-        cmocka_unit_test(the_ring_of_haproxy_follows_the_server_ids),
+        cmocka_unit_test(differences_in_haproxy_retries_are_explained),
+        cmocka_unit_test(the_haproxy_hash_ring_uses_the_server_ids),
         cmocka_unit_test(a_compose_file_keeps_its_flags_files_and_calls),
         cmocka_unit_test(requests_fail_when_the_imported_redis_is_killed),
-        cmocka_unit_test(sentinels_and_queues_have_their_clients),
-        cmocka_unit_test(a_monitor_has_the_intervals_of_its_files),
+        cmocka_unit_test(sentinels_and_queues_get_suggested_clients),
+        cmocka_unit_test(a_monitor_uses_the_intervals_from_its_config_files),
         cmocka_unit_test(variables_come_from_the_shell_and_from_files),
         cmocka_unit_test(other_compose_files_are_read_with_their_own_positions),
         cmocka_unit_test(a_mounted_redis_conf_applies_only_if_it_is_read),
-        cmocka_unit_test(a_mounted_haproxy_cfg_leads_to_the_services),
+        cmocka_unit_test(a_mounted_haproxy_cfg_resolves_to_compose_services),
         cmocka_unit_test(invalid_yaml_is_rejected_with_its_position),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);

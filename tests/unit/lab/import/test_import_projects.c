@@ -384,6 +384,6 @@ int main(void)
     struct CMUnitTest tests[sizeof examples / sizeof *examples];
     for (size_t i = 0; i < sizeof tests / sizeof *tests; i++)
         tests[i] = (struct CMUnitTest){
-            .name = examples[i].name, .test_func = example_check, .initial_state = &examples[i]};
+            .name = examples[i].name, .test_func = check_example, .initial_state = &examples[i]};
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

@@ -105,17 +105,17 @@ static void included_lines_apply_at_the_position_of_the_include(void **unused)
         "includes itself");
 }
 
-static void text_is_read_in_the_encodings_of_windows(void **unused)
+static void windows_text_encodings_are_accepted(void **unused)
 {
     (void)unused;
-    static const char *const codes[] = {"UTF-16", "UTF-16BE"};
+    static const char *const encodings[] = {"UTF-16", "UTF-16BE"};
     for (size_t i = 0; i < 2; i++) {
         char line[200];
         snprintf(line, sizeof line,
                  "printf '# \\352\\260\\200\\r\\nappendonly yes\\r\\nsave 60 1' | iconv -f UTF-8 "
                  "-t %s | "
                  "$O import -",
-                 codes[i]);
+                 encodings[i]);
         assert_int_equal(sh(line), 0);
         assert_line("add store cache on redis-1 save=\"60 1\" appendonly=yes");
     }
@@ -167,7 +167,7 @@ static void a_command_line_is_imported_like_a_file(void **unused)
 static void config_get_output_is_imported_as_settings(void **unused)
 {
     (void)unused;
-    static const char *const forms[] = {
+    static const char *const formats[] = {
         "bind\n\nmaxmemory\n1048576\nnotify-keyspace-events\nxE\nslave-priority\n7\n",
         "bind\n\nmaxmemory \n1048576\n\nnotify-keyspace-events\nxE\nslave-priority\n7\n\n \n",
         "127.0.0.1:6379> CONFIG GET *\n 1) \"bind\"\n 2) \"\"\n 3) \"maxmemory\"\n 4) \"1048576\"\n"
@@ -176,8 +176,8 @@ static void config_get_output_is_imported_as_settings(void **unused)
         "3# \"notify-keyspace-events\" => \"xE\"\n4# \"slave-priority\" => \"7\"\n",
         "{\"bind\":\"\",\"maxmemory\":\"1048576\",\"notify-keyspace-events\":\"xE\","
         "\"slave-priority\":\"7\"}"};
-    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
-        assert_int_equal(import_as("redis.conf", forms[i], ""), 0);
+    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++) {
+        assert_int_equal(import_as("redis.conf", formats[i], ""), 0);
         assert_line("add store cache on redis-1 maxmemory=1mb replica-priority=7 "
                     "notify-keyspace-events=\"xE\"");
         assert_line("# Other settings that are at their default or not simulated: 1");
@@ -251,7 +251,7 @@ int main(void)
         cmocka_unit_test(a_template_variable_gets_its_default),
         cmocka_unit_test(limits_of_all_classes_may_share_one_line),
         cmocka_unit_test(included_lines_apply_at_the_position_of_the_include),
-        cmocka_unit_test(text_is_read_in_the_encodings_of_windows),
+        cmocka_unit_test(windows_text_encodings_are_accepted),
         cmocka_unit_test(endless_input_is_rejected),
         cmocka_unit_test(a_command_line_is_imported_like_a_file),
         cmocka_unit_test(config_get_output_is_imported_as_settings),

@@ -1,6 +1,6 @@
 /*
  * Tests that the files in tests/import become the systems that they describe, by checking the
- * values, a run and the output of `spof`.
+ * values, a run and the output of `run_spof`.
  */
 #include "tests/unit/fixtures/import_fixture.h"
 
@@ -22,20 +22,20 @@ static void assert_run_passes(const char *lines)
         fail_msg("%s", output);
 }
 
-static void assert_output_has(const char *words)
+static void assert_output_has(const char *expected)
 {
-    if (!strstr(output, words))
-        fail_msg("no `%s` in:\n%s", words, output);
+    if (!strstr(output, expected))
+        fail_msg("no `%s` in:\n%s", expected, output);
 }
 
-static void assert_output_lacks(const char *words)
+static void assert_output_lacks(const char *unwanted)
 {
-    if (strstr(output, words))
-        fail_msg("`%s` in:\n%s", words, output);
+    if (strstr(output, unwanted))
+        fail_msg("`%s` in:\n%s", unwanted, output);
 }
 
-/* Runs `spof` and reduces the spacing in its table to one space between columns. */
-static void spof(void)
+/* Runs `run_spof` and reduces the spacing in its table to one space between columns. */
+static void run_spof(void)
 {
     assert_int_equal(sh("(cat my.lab; echo 'run 2s') > more.lab; $O spof more.lab --settle 2s "
                         "--set visitors.rate=20/s | tr -s ' '"),
@@ -57,7 +57,7 @@ static void a_service_calls_all_its_dependencies(void **unused)
     import_sample("02-database-and-cache.yml");
     assert_line(
         "add server shop on shop-host calls=db,cache calls_op=update,get restart_by=docker");
-    spof();
+    run_spof();
     assert_line("3 single points of failure: db, cache, shop");
 }
 
@@ -67,7 +67,7 @@ static void the_client_uses_the_published_port(void **unused)
     import_sample("03-front-door.yml");
     assert_line("add client visitors on users to=shop op=http rate=200/s");
     assert_output_lacks("visitors-2");
-    spof();
+    run_spof();
     assert_line("helper - kill -9 100% 0 0 receives no requests in this run");
     assert_output_lacks("nobody noticed");
 }
@@ -119,7 +119,7 @@ static void idle_websockets_stay_open_for_timeout_tunnel(void **unused)
         "add balancer three on haproxy-1 to=a,b policy=source check=no retries=3 redispatch=yes");
 }
 
-static void nginx_has_the_values_of_its_file(void **unused)
+static void nginx_uses_the_values_from_its_config_file(void **unused)
 {
     (void)unused;
     static const char values[] =
@@ -198,11 +198,11 @@ static void a_config_server_is_called_at_startup(void **unused)
     (void)unused;
     import_sample("11-config-server.yml");
     assert_line("add server shop on shop-host calls_at_start=config restart_by=docker");
-    spof();
+    run_spof();
     assert_line("config - kill -9 100% 0 0 only needed at startup");
 }
 
-static void prometheus_has_its_rules(void **unused)
+static void prometheus_rules_are_imported(void **unused)
 {
     (void)unused;
     import_sample("12-prometheus/docker-compose.yml");
@@ -219,7 +219,7 @@ static void prometheus_has_its_rules(void **unused)
     assert_output_has("import the Compose file that mounts it");
 }
 
-static void rules_get_the_names_of_the_lab(void **unused)
+static void rules_are_translated_to_the_simulators_metric_names(void **unused)
 {
     (void)unused;
     write_file(
@@ -295,7 +295,7 @@ static void a_spring_service_has_its_pool_cache_and_database(void **unused)
         "kill app-1\nrun 1s\nexpect app-1.up == 1\n");
 }
 
-static void mysql_has_its_file_and_its_replica(void **unused)
+static void mysql_is_imported_with_its_config_file_and_replica(void **unused)
 {
     (void)unused;
     import_sample("shop/mysql.yaml");
@@ -328,8 +328,8 @@ static void database_configuration_files_can_be_imported_alone(void **unused)
     assert_output_has("#     3  max_connections              the value is out of range");
 }
 
-/* `spof` tests what happens without a component, not how soon Docker restarts it. */
-static void a_restart_policy_hides_no_single_point(void **unused)
+/* `run_spof` tests what happens without a component, not how soon Docker restarts it. */
+static void a_restart_policy_does_not_hide_a_spof(void **unused)
 {
     (void)unused;
     assert_int_equal(
@@ -340,7 +340,7 @@ static void a_restart_policy_hides_no_single_point(void **unused)
             "--with-client > my.lab"),
         0);
     assert_run_passes("run 1s\nkill db\nrun 10s\nexpect db.up == 1\n");
-    spof();
+    run_spof();
     assert_line("2 single points of failure: db, blog");
 }
 
@@ -358,7 +358,7 @@ static void containers_follow_docker_at_boot_and_stop(void **unused)
         "pause cache\nstop cache\nrun 89s\nexpect cache.up == 1\nrun 2s\nexpect cache.up == 0\n");
 }
 
-static void odd_services_make_a_world_that_runs(void **unused)
+static void unusual_services_still_import_as_a_runnable_world(void **unused)
 {
     (void)unused;
     write_file("compose.override.yaml", "services: {}\n");
@@ -404,7 +404,7 @@ static int folder_remove(void **unused)
                : -1;
 }
 
-static void without_a_client_nothing_is_a_single_point(void **unused)
+static void without_a_client_no_spof_is_reported(void **unused)
 {
     (void)unused;
     write_file("my.lab", "machine a\nadd postgres db on a\nadd server shop on a calls=db\n");
@@ -422,22 +422,22 @@ int main(void)
         cmocka_unit_test(only_nodes_that_the_file_joins_form_a_cluster),
         cmocka_unit_test(a_redis_cluster_has_one_client),
         cmocka_unit_test(idle_websockets_stay_open_for_timeout_tunnel),
-        cmocka_unit_test(nginx_has_the_values_of_its_file),
+        cmocka_unit_test(nginx_uses_the_values_from_its_config_file),
         cmocka_unit_test(nginx_keeps_its_limits),
         cmocka_unit_test(nginx_follows_includes_and_its_dockerfile),
         cmocka_unit_test(invalid_nginx_lines_are_reported_with_their_position),
         cmocka_unit_test(kafka_keeps_its_settings),
         cmocka_unit_test(a_config_server_is_called_at_startup),
-        cmocka_unit_test(prometheus_has_its_rules),
-        cmocka_unit_test(rules_get_the_names_of_the_lab),
+        cmocka_unit_test(prometheus_rules_are_imported),
+        cmocka_unit_test(rules_are_translated_to_the_simulators_metric_names),
         cmocka_unit_test(images_and_folders_are_recognized_under_other_names),
         cmocka_unit_test(a_spring_service_has_its_pool_cache_and_database),
-        cmocka_unit_test(mysql_has_its_file_and_its_replica),
+        cmocka_unit_test(mysql_is_imported_with_its_config_file_and_replica),
         cmocka_unit_test(database_configuration_files_can_be_imported_alone),
-        cmocka_unit_test(a_restart_policy_hides_no_single_point),
+        cmocka_unit_test(a_restart_policy_does_not_hide_a_spof),
         cmocka_unit_test(containers_follow_docker_at_boot_and_stop),
-        cmocka_unit_test(without_a_client_nothing_is_a_single_point),
-        cmocka_unit_test(odd_services_make_a_world_that_runs),
+        cmocka_unit_test(without_a_client_no_spof_is_reported),
+        cmocka_unit_test(unusual_services_still_import_as_a_runnable_world),
         cmocka_unit_test(empty_and_oversized_files_are_reported_as_such),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);

@@ -17,57 +17,59 @@
 #define AT_LINE_1 " script: SHA, on @user_script:1.\r\n"
 
 /* A fake Redis that replies to every command with its last argument. */
-static struct script_bytes echo(void *user, const struct script_bytes *words, uint32_t count,
-                                int protocol)
+static struct script_bytes echo_last_argument(void *user, const struct script_bytes *argv,
+                                              uint32_t count, int protocol)
 {
     (void)user, (void)protocol;
-    return words[count - 1];
+    return argv[count - 1];
 }
 
 struct result {
-    char answer[1024];
+    char reply[1024];
     struct script_job job;
-    enum script_end end;
+    enum script_outcome status;
 };
 
-static void keep(void *user, const char *at, uint32_t bytes)
+static void store_reply(void *user, const char *data, uint32_t length)
 {
     struct result *result = user;
-    snprintf(result->answer, sizeof result->answer, "%.*s", (int)bytes, at);
+    snprintf(result->reply, sizeof result->reply, "%.*s", (int)length, data);
 }
 
-static struct result run_with(const char *text, int protocol, uint64_t limit, uint64_t random)
+static struct result run_script_with(const char *text, int protocol, uint64_t instruction_limit,
+                                     uint64_t random_state)
 {
-    static const struct script_bytes words[] = {{"key", 3}, {"a", 1}, {"b", 1}};
+    static const struct script_bytes argv[] = {{"key", 3}, {"a", 1}, {"b", 1}};
     struct result result = {.job = {.text = {text, (uint32_t)strlen(text)},
                                     .sha = "SHA",
-                                    .words = words,
-                                    .keys = 1,
-                                    .arguments = 2,
+                                    .args = argv,
+                                    .key_count = 1,
+                                    .arg_count = 2,
                                     .protocol = protocol,
-                                    .instruction_limit = limit,
-                                    .random = random}};
-    struct script_host host = {.user = &result, .call = echo, .sha1 = sha1_hex, .answer = keep};
-    result.end = script_engine()->run(&result.job, &host);
+                                    .instruction_limit = instruction_limit,
+                                    .random = random_state}};
+    struct script_host host = {
+        .user = &result, .call = echo_last_argument, .sha1 = sha1_hex, .reply = store_reply};
+    result.status = script_engine()->run(&result.job, &host);
     return result;
 }
 
 static struct result run(const char *text)
 {
-    return run_with(text, 2, 50000000, 0);
+    return run_script_with(text, 2, 50000000, 0);
 }
 
 static void assert_reply(const char *text, const char *expected)
 {
     struct result result = run(text);
-    assert_string_equal(result.answer, expected);
+    assert_string_equal(result.reply, expected);
 }
 
-static void fails_with(const char *text, const char *words)
+static void assert_fails_with(const char *text, const char *expected)
 {
     struct result result = run(text);
-    if (result.end != SCRIPT_FAILED || !strstr(result.answer, words))
-        fail_msg("%s: %s", text, result.answer);
+    if (result.status != SCRIPT_FAILED || !strstr(result.reply, expected))
+        fail_msg("%s: %s", text, result.reply);
 }
 
 static void lua_values_are_converted_to_replies(void **state)
@@ -76,16 +78,16 @@ static void lua_values_are_converted_to_replies(void **state)
     assert_ptr_equal(script_engine(), &lua_script_engine);
     assert_reply("return {KEYS[1],#ARGV,-3.9,true,false,{ok='x\\ny'},nil,4}",
                  "*6\r\n$3\r\nkey\r\n:2\r\n:-3\r\n:1\r\n$-1\r\n+x y\r\n");
-    const char *rich =
+    const char *resp3_script =
         "redis.setresp(3) return {false,{double=3.5},{map={a=1}},{set={b=1}},{big_number='12'}}";
-    assert_reply(rich,
+    assert_reply(resp3_script,
                  "*5\r\n:0\r\n$3\r\n3.5\r\n*2\r\n$1\r\na\r\n:1\r\n*1\r\n$1\r\nb\r\n$2\r\n12\r\n");
-    struct result third = run_with(rich, 3, 1000, 0);
-    assert_string_equal(third.answer,
+    struct result resp3_result = run_script_with(resp3_script, 3, 1000, 0);
+    assert_string_equal(resp3_result.reply,
                         "*5\r\n#f\r\n,3.5\r\n%1\r\n$1\r\na\r\n:1\r\n~1\r\n$1\r\nb\r\n(12\r\n");
 }
 
-static void each_reply_comes_back_as_it_was(void **state)
+static void each_reply_type_survives_a_round_trip(void **state)
 {
     static const char *const replies[] = {"+OK\r\n",
                                           "-WRONGTYPE no\r\n",
@@ -104,8 +106,8 @@ static void each_reply_comes_back_as_it_was(void **state)
         snprintf(text, sizeof text,
                  "redis.setresp(3) return redis.pcall((([[%s]]):gsub('\\n','\\r\\n')))",
                  replies[i]);
-        struct result result = run_with(text, 3, 10000, 0);
-        assert_string_equal(result.answer, replies[i]);
+        struct result result = run_script_with(text, 3, 10000, 0);
+        assert_string_equal(result.reply, replies[i]);
     }
 }
 
@@ -122,7 +124,7 @@ static void errors_name_script_and_line(void **state)
     assert_reply("return os", "-ERR user_script:1: Script attempted to access nonexistent global "
                               "variable 'os'" AT_LINE_1);
     assert_reply("return loadstring(string.dump(function() end))", "$-1\r\n");
-    fails_with("\033Lua", "unexpected symbol near 'char(27)'");
+    assert_fails_with("\033Lua", "unexpected symbol near 'char(27)'");
     static const char *const writes[] = {"a=1",
                                          "redis=1",
                                          "redis.call=1",
@@ -131,7 +133,7 @@ static void errors_name_script_and_line(void **state)
                                          "getmetatable(_G).__index={}",
                                          "getmetatable('').__index.x=1"};
     for (size_t i = 0; i < sizeof writes / sizeof *writes; i++)
-        fails_with(writes[i], "Attempt to modify a readonly table");
+        assert_fails_with(writes[i], "Attempt to modify a readonly table");
 }
 
 static void libraries_return_the_same_bytes_as_redis(void **state)
@@ -185,9 +187,9 @@ static void the_random_sequence_continues_between_calls(void **state)
 {
     (void)state;
     struct result first = run("return math.random(1000)");
-    assert_string_equal(first.answer, ":397\r\n");
-    struct result second = run_with("return math.random(1000)", 2, 1000, first.job.random);
-    assert_string_equal(second.answer, ":841\r\n");
+    assert_string_equal(first.reply, ":397\r\n");
+    struct result second = run_script_with("return math.random(1000)", 2, 1000, first.job.random);
+    assert_string_equal(second.reply, ":841\r\n");
 }
 
 static void endless_scripts_stop(void **state)
@@ -206,46 +208,46 @@ static void endless_scripts_stop(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof endless / sizeof *endless; i++) {
-        struct result result = run_with(endless[i], 2, 100000, 0);
-        if (result.end != SCRIPT_ENDLESS || *result.answer)
-            fail_msg("%s: %s", endless[i], result.answer);
+        struct result result = run_script_with(endless[i], 2, 100000, 0);
+        if (result.status != SCRIPT_ENDLESS || *result.reply)
+            fail_msg("%s: %s", endless[i], result.reply);
     }
-    assert_int_equal(run_with("\n\nwhile true do end", 2, 1000, 0).job.line, 3);
+    assert_int_equal(run_script_with("\n\nwhile true do end", 2, 1000, 0).job.line, 3);
 }
 
 static void oversized_and_deeply_nested_values_raise_errors(void **state)
 {
     (void)state;
-    fails_with("return pcall(string.rep,'x',2^30)", "a script may use 64 MB");
-    fails_with("local s='x' while true do s=s..s end", "a script may use 64 MB");
-    fails_with("local function f() return 1+f() end f()", "stack overflow");
-    fails_with("return ('a'):rep(1e4):find(('a?'):rep(1e4))", "pattern too complex");
-    fails_with("return cmsgpack.unpack(('\\145'):rep(1e5))", "stack overflow");
-    fails_with("local t={} t[1]=t return cjson.encode(t)", "excessive nesting (1001)");
-    fails_with("return unpack({},-2,2^31-1)", "too many results to unpack");
-    assert_int_equal(run("local t={} t[1]=t return t").end, SCRIPT_DONE);
+    assert_fails_with("return pcall(string.rep,'x',2^30)", "a script may use 64 MB");
+    assert_fails_with("local s='x' while true do s=s..s end", "a script may use 64 MB");
+    assert_fails_with("local function f() return 1+f() end f()", "stack overflow");
+    assert_fails_with("return ('a'):rep(1e4):find(('a?'):rep(1e4))", "pattern too complex");
+    assert_fails_with("return cmsgpack.unpack(('\\145'):rep(1e5))", "stack overflow");
+    assert_fails_with("local t={} t[1]=t return cjson.encode(t)", "excessive nesting (1001)");
+    assert_fails_with("return unpack({},-2,2^31-1)", "too many results to unpack");
+    assert_int_equal(run("local t={} t[1]=t return t").status, SCRIPT_DONE);
     /* This allocates 200 MB in total. */
     assert_reply(
         "local s,t=('x'):rep(1e5),{} for i=1,2000 do t[i%7]=s:sub(i*13)..i end return t[0]:sub(-5)",
         "$5\r\nx1995\r\n");
 }
 
-static void *run_often(void *into)
+static void *run_repeatedly(void *out)
 {
     for (int i = 0; i < 50; i++)
-        *(struct result *)into =
+        *(struct result *)out =
             run("local t,o={},tostring({})..gcinfo()..cjson.encode_max_depth() "
                 "cjson.encode_max_depth(5) "
                 "for i=1,20 do t[{}]=i end for _,v in pairs(t) do o=o..' '..v end return o");
     return NULL;
 }
 
-static void calls_share_nothing(void **state)
+static void calls_share_no_state(void **state)
 {
     struct result results[3];
     pthread_t threads[2];
     (void)state;
-    run_often(&results[2]);
+    run_repeatedly(&results[2]);
     for (int i = 0; i < 200; i++) { /* More scripts than the compiled cache holds. */
         char text[32], expected[32];
         snprintf(text, sizeof text, "return %d", i);
@@ -253,28 +255,28 @@ static void calls_share_nothing(void **state)
         assert_reply(text, expected);
     }
     for (int i = 0; i < 2; i++)
-        assert_int_equal(pthread_create(&threads[i], NULL, run_often, &results[i]), 0);
+        assert_int_equal(pthread_create(&threads[i], NULL, run_repeatedly, &results[i]), 0);
     for (int i = 0; i < 2; i++) {
         pthread_join(threads[i], NULL);
-        assert_string_equal(results[i].answer, results[2].answer);
+        assert_string_equal(results[i].reply, results[2].reply);
         assert_int_equal(results[i].job.instructions, results[2].job.instructions);
     }
-    assert_non_null(strstr(results[2].answer, "table: 0x00000001"));
-    assert_non_null(strstr(results[2].answer, "1000 "));
+    assert_non_null(strstr(results[2].reply, "table: 0x00000001"));
+    assert_non_null(strstr(results[2].reply, "1000 "));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lua_values_are_converted_to_replies),
-        cmocka_unit_test(each_reply_comes_back_as_it_was),
+        cmocka_unit_test(each_reply_type_survives_a_round_trip),
         cmocka_unit_test(errors_name_script_and_line),
         cmocka_unit_test(libraries_return_the_same_bytes_as_redis),
         cmocka_unit_test(random_input_gives_the_same_checksums_as_redis),
         cmocka_unit_test(the_random_sequence_continues_between_calls),
         cmocka_unit_test(endless_scripts_stop),
         cmocka_unit_test(oversized_and_deeply_nested_values_raise_errors),
-        cmocka_unit_test(calls_share_nothing),
+        cmocka_unit_test(calls_share_no_state),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,10 +9,10 @@
 static struct prices prices;
 static char said[1 << 16];
 
-static void assert_has(const char *all, const char *words)
+static void assert_has_text(const char *text, const char *expected)
 {
-    if (!strstr(all, words))
-        fail_msg("not said: %s\n%s", words, all);
+    if (!strstr(text, expected))
+        fail_msg("not said: %s\n%s", expected, text);
 }
 
 /* --- The price table -------------------------------------------------------------------------- */
@@ -26,16 +26,16 @@ static void a_machine_costs_the_cheapest_row_that_fits_it(void **state)
                             "price 3.5 USD 5000 KRW ram=1GiB cores=1 # the smallest\n"
                             "price cores=2 ram=16GiB 40.25 USD 56,000 KRW"));
     assert_string_equal(prices.source[LANGUAGE_KO], "our cloud, 2027-01-02");
-    assert_int_equal(price_of(&prices, 1, GIB)->month.cents, 350);
-    assert_int_equal(price_of(&prices, 1, GIB + 1)->month.cents, 4025);
-    assert_int_equal(price_of(&prices, 3, GIB)->month.won, 70000);
+    assert_int_equal(price_of(&prices, 1, GIB)->monthly.cents, 350);
+    assert_int_equal(price_of(&prices, 1, GIB + 1)->monthly.cents, 4025);
+    assert_int_equal(price_of(&prices, 3, GIB)->monthly.won, 70000);
     assert_null(price_of(&prices, 3, 5 * GIB));
 }
 
 static void an_invalid_table_reports_the_position_and_gives_no_price(void **state)
 {
     (void)state;
-    static const char *const wrong[][2] = {
+    static const char *const invalid_tables[][2] = {
         {"# nothing\n", "p.lab:1:1: the price table is empty"},
         {"price cores=2 ram=1GiB 7 USD 9 KRW\n prize",
          "p.lab:2:2: a price entry must start with `price`, not `prize`"},
@@ -47,57 +47,61 @@ static void an_invalid_table_reports_the_position_and_gives_no_price(void **stat
         {"price cores=2 ram=1GiB 7 USD -9 KRW", "p.lab:1:30: `-9` is not an amount"},
         {"price 99999999999999999999 USD", "p.lab:1:7: `99999999999999999999` is not an amount"},
         {"price \"cores=2", "p.lab:1:7: "}};
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
-        assert_false(prices_read(&prices, "p.lab", wrong[i][0]));
-        assert_has(prices.trouble[LANGUAGE_EN], wrong[i][1]);
-        assert_memory_equal(prices.trouble[LANGUAGE_KO], wrong[i][1], 9);
+    for (size_t i = 0; i < sizeof invalid_tables / sizeof *invalid_tables; i++) {
+        assert_false(prices_read(&prices, "p.lab", invalid_tables[i][0]));
+        assert_has_text(prices.error_message[LANGUAGE_EN], invalid_tables[i][1]);
+        assert_memory_equal(prices.error_message[LANGUAGE_KO], invalid_tables[i][1], 9);
         assert_null(price_of(&prices, 1, 1));
     }
-    struct text many = TEXT(said);
+    struct text large_table = TEXT(said);
     for (int i = 0; i <= PRICES_MOST; i++)
-        text_add(&many, "price cores=2 ram=1GiB 7 USD 9 KRW\n");
+        text_add(&large_table, "price cores=2 ram=1GiB 7 USD 9 KRW\n");
     assert_false(prices_read(&prices, "p.lab", said));
-    assert_has(prices.trouble[LANGUAGE_EN], "p.lab:257:1: a table can have at most 256 prices");
+    assert_has_text(prices.error_message[LANGUAGE_EN],
+                    "p.lab:257:1: a table can have at most 256 prices");
 }
 
 /* --- report cost ------------------------------------------------------------------------------ */
 
-static void file_write(const struct where *place, const char *name, const char *words)
+static void write_test_file(const struct where *location, const char *name, const char *contents)
 {
     char path[PATH_OF + 64];
-    snprintf(path, sizeof path, "%s/%s", place->folder, name);
+    snprintf(path, sizeof path, "%s/%s", location->folder, name);
     FILE *file = fopen(path, "w");
     assert_non_null(file);
-    fputs(words, file);
+    fputs(contents, file);
     fclose(file);
 }
 
-static const char *report(const struct where *place)
+static const char *run_report(const struct where *location)
 {
-    assert_int_equal(place_outage(place, "run w.lab --until 1ms --lang en", said, sizeof said), 0);
+    assert_int_equal(place_outage(location, "run w.lab --until 1ms --lang en", said, sizeof said),
+                     0);
     return said;
 }
 
 static void the_report_names_each_machine_and_the_source(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    file_write(&place, "w.lab",
-               "machine both ram=1GiB\nmachine empty ram=3GiB\nmachine huge cores=64\n"
-               "machine phones\nadd store s on both\nadd client near on both to=s\n"
-               "add client far on phones to=s\nreport cost\n");
-    assert_has(report(&place), "3 hosts: over $31 (44,000 won) a month\nhuge is larger than");
-    assert_has(said, "phones          2 cores, 4GiB      clients only, not billed\n");
-    assert_has(said, "$24 (34,000 won)  billed as 2 cores, 4GiB\n");
-    assert_has(said, "list of 2026-09-17");
-    file_write(&place, "prices.lab", "# Source: ours\nprice cores=64 ram=4GiB 0.5 USD 700 KRW\n");
-    assert_int_equal(setenv("OUTAGE_BRIEFS", place.folder, 1), 0);
-    assert_has(report(&place), "3 hosts: $1.50 (2,100 won) a month\nSource: ours\n");
+    struct where location = place_make();
+    write_test_file(&location, "w.lab",
+                    "machine both ram=1GiB\nmachine empty ram=3GiB\nmachine huge cores=64\n"
+                    "machine phones\nadd store s on both\nadd client near on both to=s\n"
+                    "add client far on phones to=s\nreport cost\n");
+    assert_has_text(run_report(&location),
+                    "3 hosts: over $31 (44,000 won) a month\nhuge is larger than");
+    assert_has_text(said, "phones          2 cores, 4GiB      clients only, not billed\n");
+    assert_has_text(said, "$24 (34,000 won)  billed as 2 cores, 4GiB\n");
+    assert_has_text(said, "list of 2026-09-17");
+    write_test_file(&location, "prices.lab",
+                    "# Source: ours\nprice cores=64 ram=4GiB 0.5 USD 700 KRW\n");
+    assert_int_equal(setenv("OUTAGE_BRIEFS", location.folder, 1), 0);
+    assert_has_text(run_report(&location), "3 hosts: $1.50 (2,100 won) a month\nSource: ours\n");
     assert_int_equal(setenv("OUTAGE_PRICES", "w.lab", 1), 0);
-    assert_has(report(&place), "w.lab:1:1: a price entry must start with");
+    assert_has_text(run_report(&location), "w.lab:1:1: a price entry must start with");
     unsetenv("OUTAGE_PRICES");
     unsetenv("OUTAGE_BRIEFS");
-    place_remove(&place);
+    place_remove(&location);
 }
 
 /* --- The diagram ------------------------------------------------------------------------------ */
@@ -109,7 +113,7 @@ static void command(struct lab *lab, const char *line)
     press(lab, KEY_CODE_ENTER);
 }
 
-static struct lab *open_empty(enum language language)
+static struct lab *open_sandbox_with_redis(enum language language)
 {
     struct lab *lab = open_lab(language);
     type(lab, "s");
@@ -120,10 +124,10 @@ static struct lab *open_empty(enum language language)
     return lab;
 }
 
-static void the_map_follows_what_is_built(void **state)
+static void the_cost_in_the_diagram_follows_each_edit(void **state)
 {
     (void)state;
-    struct lab *lab = open_empty(LANGUAGE_EN);
+    struct lab *lab = open_sandbox_with_redis(LANGUAGE_EN);
     assert_shows(lab, "$7/month");
     command(lab, "set m ram=2GiB");
     assert_shows(lab, "$12/month");
@@ -138,30 +142,30 @@ static void the_map_follows_what_is_built(void **state)
     assert_shows(lab, "$12/month");
     tab_to(lab, "cache");
     menu_run(lab, "a", "Replica");
-    assert_int_equal(cost_of_look(prices_used(), &lab->model.look).machines, 2);
+    assert_int_equal(cost_of_snapshot(prices_get(), &lab->model.look).machine_count, 2);
     assert_hides(lab, "$12/month");
     press(lab, KEY_CODE_DELETE);
-    assert_int_equal(cost_of_look(prices_used(), &lab->model.look).month.won,
-                     cost_of_world(prices_used(), model_world(&lab->model)).month.won);
+    assert_int_equal(cost_of_snapshot(prices_get(), &lab->model.look).monthly.won,
+                     cost_of_world(prices_get(), model_world(&lab->model)).monthly.won);
     close_lab(lab);
-    lab = open_empty(LANGUAGE_KO);
+    lab = open_sandbox_with_redis(LANGUAGE_KO);
     assert_shows(lab, "10,000원");
     close_lab(lab);
 }
 
-static void without_a_table_nothing_looks_free(void **state)
+static void without_a_price_table_no_cost_is_shown(void **state)
 {
     (void)state;
     assert_int_equal(setenv("OUTAGE_PRICES", "/dev/null", 1), 0);
-    prices_forget();
-    struct lab *lab = open_empty(LANGUAGE_EN);
+    prices_reset();
+    struct lab *lab = open_sandbox_with_redis(LANGUAGE_EN);
     assert_hides(lab, "$");
     type(lab, "a7");
     assert_hides(lab, "extra cost");
     assert_hides(lab, "$");
     close_lab(lab);
     unsetenv("OUTAGE_PRICES");
-    prices_forget();
+    prices_reset();
 }
 
 int main(void)
@@ -170,8 +174,8 @@ int main(void)
         cmocka_unit_test(a_machine_costs_the_cheapest_row_that_fits_it),
         cmocka_unit_test(an_invalid_table_reports_the_position_and_gives_no_price),
         cmocka_unit_test(the_report_names_each_machine_and_the_source),
-        cmocka_unit_test(the_map_follows_what_is_built),
-        cmocka_unit_test(without_a_table_nothing_looks_free),
+        cmocka_unit_test(the_cost_in_the_diagram_follows_each_edit),
+        cmocka_unit_test(without_a_price_table_no_cost_is_shown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

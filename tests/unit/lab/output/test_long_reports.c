@@ -5,20 +5,21 @@
 #include "lab/session/session_state.h"
 #include "tests/unit/fixtures/session_fixture.h"
 
-static char answer[ANSWER_BYTES];
+static char report_text[ANSWER_BYTES];
 
-static void keep_answer(void *user, int variant, const char *words)
+static void capture_report(void *user, int variant, const char *text)
 {
     (void)user;
     (void)variant;
-    snprintf(answer, sizeof answer, "%s", words);
+    snprintf(report_text, sizeof report_text, "%s", text);
 }
 
 /* Every row must be either printed or counted in the last line. */
-static void assert_cut(const char *script, const char *report, const char *heading, unsigned rows)
+static void assert_report_truncated(const char *script, const char *report, const char *heading,
+                                    unsigned rows)
 {
     for (enum language language = LANGUAGE_EN; language < LANGUAGES; language++) {
-        struct session_options options = {.language = language, .output = {.text = keep_answer}};
+        struct session_options options = {.language = language, .output = {.text = capture_report}};
         struct error error;
         struct session *session = session_open(script, strlen(script), &options, &error);
         assert_non_null(session);
@@ -28,7 +29,7 @@ static void assert_cut(const char *script, const char *report, const char *headi
         session_close(session);
 
         unsigned missing = rows;
-        const char *at = answer;
+        const char *at = report_text;
         /* A heading starts with its English title or with a Korean letter. */
         for (; *at && strncmp(at, "...", 3) != 0; at += strcspn(at, "\n") + 1)
             missing -= strncmp(at, heading, strlen(heading)) != 0 && (unsigned char)*at < 0x80;
@@ -49,7 +50,7 @@ static void a_report_on_thousands_of_machines_is_truncated(void **state)
     struct text text = TEXT(script);
     for (unsigned i = 0; i < 3200; i++)
         text_printf(&text, "machine host-%u\n", i);
-    assert_cut(script, "report machines", "machine ", 3200);
+    assert_report_truncated(script, "report machines", "machine ", 3200);
 }
 
 static void a_report_on_thousands_of_partitions_is_truncated(void **state)
@@ -60,7 +61,7 @@ static void a_report_on_thousands_of_partitions_is_truncated(void **state)
     text_add(&text, "machine kafka-1\n");
     for (unsigned i = 0; i < 7; i++)
         text_printf(&text, "add kafka log-%u on kafka-1 partitions=1000\n", i);
-    assert_cut(script, "report partitions", "partition ", 7000);
+    assert_report_truncated(script, "report partitions", "partition ", 7000);
 }
 
 int main(void)

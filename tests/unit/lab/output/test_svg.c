@@ -14,17 +14,17 @@
 
 /* --- Documents -------------------------------------------------------------------------------- */
 
-static char *drawn;
-static size_t drawn_bytes;
+static char *svg_output;
+static size_t svg_output_bytes;
 
-static void draw_open(struct svg *svg, const char *title)
+static void open_document(struct svg *svg, const char *title)
 {
-    FILE *file = open_memstream(&drawn, &drawn_bytes);
+    FILE *file = open_memstream(&svg_output, &svg_output_bytes);
     assert_non_null(file);
     svg_open(svg, file, 1280, 720, title);
 }
 
-static void draw_close(struct svg *svg)
+static void close_document(struct svg *svg)
 {
     svg_close(svg);
     fclose(svg->file);
@@ -34,14 +34,15 @@ static void test_markup_is_escaped(void **state)
 {
     struct svg svg;
     (void)state;
-    draw_open(&svg, "a < b & \"c\" > d");
-    svg_text(&svg, 1, 2.25, SVG_END, 24, SVG_INK, "전원 <b>\x01\xff");
-    draw_close(&svg);
-    assert_non_null(strstr(drawn, "<title>a &lt; b &amp; &quot;c&quot; &gt; d</title>"));
-    assert_non_null(strstr(drawn, "<text x=\"1\" y=\"2.3\" text-anchor=\"end\" font-size=\"24\" "
-                                  "fill=\"" SVG_INK "\">전원 &lt;b&gt;?"
-                                  "?</text>"));
-    free(drawn);
+    open_document(&svg, "a < b & \"c\" > d");
+    svg_text(&svg, 1, 2.25, SVG_END, 24, SVG_TEXT_COLOUR, "전원 <b>\x01\xff");
+    close_document(&svg);
+    assert_non_null(strstr(svg_output, "<title>a &lt; b &amp; &quot;c&quot; &gt; d</title>"));
+    assert_non_null(strstr(svg_output,
+                           "<text x=\"1\" y=\"2.3\" text-anchor=\"end\" font-size=\"24\" "
+                           "fill=\"" SVG_TEXT_COLOUR "\">전원 &lt;b&gt;?"
+                           "?</text>"));
+    free(svg_output);
 }
 
 /* --- Axes ------------------------------------------------------------------------------------- */
@@ -79,32 +80,32 @@ static void test_values_are_drawn_at_their_position(void **state)
     const struct svg_point points[] = {{0, 0}, {1, SVG_GAP}, {5 * (int64_t)SECOND_NS, 40}};
     struct svg svg;
     (void)state;
-    draw_open(&svg, NULL);
+    open_document(&svg, NULL);
     svg_curve(&svg, &plot, 1, points, 3, SVG_LINE);
-    draw_close(&svg);
-    assert_non_null(strstr(drawn, "<path d=\"M100,450h4M600,50h4\""));
-    assert_non_null(strstr(drawn, "stroke-dasharray"));
-    free(drawn);
+    close_document(&svg);
+    assert_non_null(strstr(svg_output, "<path d=\"M100,450h4M600,50h4\""));
+    assert_non_null(strstr(svg_output, "stroke-dasharray"));
+    free(svg_output);
 }
 
 /* --- Charts of a run -------------------------------------------------------------------------- */
 
-static void chart(const char *script, enum language language)
+static void render_chart(const char *script, enum language language)
 {
     struct error error = {0};
-    FILE *file = open_memstream(&drawn, &drawn_bytes);
+    FILE *file = open_memstream(&svg_output, &svg_output_bytes);
     assert_non_null(file);
     assert_true(run_chart_again(script, strlen(script), language, NULL, file, &error));
     fclose(file);
 }
 
-static void check_has(const char *words)
+static void assert_svg_contains(const char *expected)
 {
-    if (!strstr(drawn, words))
-        fail_msg("no %s in:\n%s", words, drawn);
+    if (!strstr(svg_output, expected))
+        fail_msg("no %s in:\n%s", expected, svg_output);
 }
 
-#define TINY "world \"One <machine> & its power\"\nmachine redis-1\nwatch redis-1.up\n"
+#define TINY_WORLD "world \"One <machine> & its power\"\nmachine redis-1\nwatch redis-1.up\n"
 
 /* Matches a point of the curve that lies on the time axis. */
 #define AT_ZERO ",636"
@@ -116,75 +117,78 @@ static void test_a_tiny_world_matches_the_golden_file(void **state)
     const char *path = OUTAGE_SOURCE_DIR "/tests/golden/chart.svg";
     static char golden[16384];
     (void)state;
-    chart(TINY "at 4s power-cut redis-1\nat 6s power-on redis-1\nrun 10s\n", LANGUAGE_EN);
+    render_chart(TINY_WORLD "at 4s power-cut redis-1\nat 6s power-on redis-1\nrun 10s\n",
+                 LANGUAGE_EN);
     FILE *file = fopen(path, update && strcmp(update, "update") == 0 ? "w+" : "r");
     assert_non_null(file);
     if (update && strcmp(update, "update") == 0)
-        fwrite(drawn, 1, drawn_bytes, file);
+        fwrite(svg_output, 1, svg_output_bytes, file);
     rewind(file);
     golden[fread(golden, 1, sizeof golden - 1, file)] = 0;
     fclose(file);
-    assert_string_equal(drawn, golden);
-    free(drawn);
+    assert_string_equal(svg_output, golden);
+    free(svg_output);
 }
 
 /* The time axis runs from pixel 66.9 to 1220, so 4.5 s is at 585.8. */
 static void test_marks_are_drawn_at_their_time(void **state)
 {
     (void)state;
-    chart(TINY "at 4500ms power-cut redis-1\nrun 10s\n", LANGUAGE_KO);
-    check_has("<line x1=\"585.8\"");
-    check_has(">power-cut redis-1</text>");
-    check_has(">시뮬레이션 시간</text>");
-    free(drawn);
+    render_chart(TINY_WORLD "at 4500ms power-cut redis-1\nrun 10s\n", LANGUAGE_KO);
+    assert_svg_contains("<line x1=\"585.8\"");
+    assert_svg_contains(">power-cut redis-1</text>");
+    assert_svg_contains(">시뮬레이션 시간</text>");
+    free(svg_output);
 }
 
 /* 150 ms of an hour is far less than a pixel. */
 static void test_short_dip_is_kept(void **state)
 {
     (void)state;
-    chart(TINY "at 30min power-cut redis-1\nat 1800150ms power-on redis-1\nrun 1h\n", LANGUAGE_EN);
-    check_has(AT_ZERO);
-    free(drawn);
+    render_chart(TINY_WORLD "at 30min power-cut redis-1\nat 1800150ms power-on redis-1\nrun 1h\n",
+                 LANGUAGE_EN);
+    assert_svg_contains(AT_ZERO);
+    free(svg_output);
 }
 
 static void test_rewound_data_is_omitted(void **state)
 {
     (void)state;
-    chart(TINY "run 2s\npower-cut redis-1\nrun 3s\nrewind 1s\nrun 3s\n", LANGUAGE_EN);
-    assert_null(strstr(drawn, "power-cut"));
-    assert_null(strstr(drawn, AT_ZERO));
-    free(drawn);
+    render_chart(TINY_WORLD "run 2s\npower-cut redis-1\nrun 3s\nrewind 1s\nrun 3s\n", LANGUAGE_EN);
+    assert_null(strstr(svg_output, "power-cut"));
+    assert_null(strstr(svg_output, AT_ZERO));
+    free(svg_output);
 }
 
-static void test_variants_have_their_names(void **state)
+static void test_variants_are_labeled(void **state)
 {
     (void)state;
-    chart(TINY "variant a\nvariant b\nat 1s b: power-cut redis-1\nrun 2s\n", LANGUAGE_EN);
-    check_has(">a</text>");
-    check_has(">b</text>");
-    check_has(">b: power-cut redis-1</text>");
-    free(drawn);
+    render_chart(TINY_WORLD "variant a\nvariant b\nat 1s b: power-cut redis-1\nrun 2s\n",
+                 LANGUAGE_EN);
+    assert_svg_contains(">a</text>");
+    assert_svg_contains(">b</text>");
+    assert_svg_contains(">b: power-cut redis-1</text>");
+    free(svg_output);
 }
 
 /* Lost data is red and data at risk is amber. The text below the curves matches the screen's. */
 static void test_colors_and_text_match_the_screen(void **state)
 {
     (void)state;
-    chart("machine app-1\nmachine redis-1\nadd store cache on redis-1 save=\"\"\n"
-          "add server web on app-1 calls=cache calls_op=set calls_keys=unique\n"
-          "add client users on app-1 to=web op=http rate=100/s arrival=constant\n"
-          "watch users.failed cache.at_risk\nat 2005ms kill cache\nrun 5s\n",
-          LANGUAGE_EN);
-    check_has("fill=\"" SVG_LOST "\">kill cache</text>");
-    check_has("fill=\"none\" stroke=\"" SVG_LOST "\"");
-    check_has("fill=\"none\" stroke=\"" SVG_WAITS "\"");
-    check_has(">lost</text>");
-    check_has("fill=\"" SVG_LOST "\">201 writes</text>");
-    check_has(">0/s (100 sent)</text>");
-    check_has("fill=\"" SVG_LOST "\">cannot reach cache</text>");
-    check_has(">DOWN</text>");
-    free(drawn);
+    render_chart("machine app-1\nmachine redis-1\nadd store cache on redis-1 save=\"\"\n"
+                 "add server web on app-1 calls=cache calls_op=set calls_keys=unique\n"
+                 "add client users on app-1 to=web op=http rate=100/s arrival=constant\n"
+                 "watch users.failed cache.at_risk\nat 2005ms kill cache\nrun 5s\n",
+                 LANGUAGE_EN);
+    assert_svg_contains("fill=\"" SVG_LOST "\">kill cache</text>");
+    assert_svg_contains("fill=\"none\" stroke=\"" SVG_LOST "\"");
+    assert_svg_contains("fill=\"none\" stroke=\"" SVG_WAITING "\"");
+    assert_svg_contains(">lost</text>");
+    assert_svg_contains("fill=\"" SVG_LOST "\">201 writes</text>");
+    assert_svg_contains(">0/s (100 sent)</text>");
+    assert_svg_contains("fill=\"" SVG_LOST "\">cannot reach cache</text>");
+    assert_svg_contains(">DOWN</text>");
+    free(svg_output);
 }
 
 int main(void)
@@ -198,7 +202,7 @@ int main(void)
         cmocka_unit_test(test_short_dip_is_kept),
         cmocka_unit_test(test_rewound_data_is_omitted),
         cmocka_unit_test(test_colors_and_text_match_the_screen),
-        cmocka_unit_test(test_variants_have_their_names),
+        cmocka_unit_test(test_variants_are_labeled),
     };
     charts_show_worlds();
     return cmocka_run_group_tests(tests, NULL, NULL);

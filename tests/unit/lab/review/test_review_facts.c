@@ -5,7 +5,7 @@
 #include "lab/review/report.h"
 #include "tests/unit/fixtures/import_fixture.h"
 
-static const struct source_line code = {"src/main/Demo.java", 7};
+static const struct source_line code_line = {"src/main/Demo.java", 7};
 static struct review *review;
 static struct import import;
 
@@ -18,20 +18,20 @@ static int project_open(void **state)
     return 0;
 }
 
-static int project_close(void **state)
+static int close_review(void **state)
 {
     (void)state;
     review_close(review);
     return 0;
 }
 
-static void search(void)
+static void run_review(void)
 {
     review->facts = import.facts;
     assert_true(review_run(review, NULL, NULL));
 }
 
-static const struct review_finding *finding_of(enum finding_kind kind, const char *component)
+static const struct review_finding *find_finding(enum finding_kind kind, const char *component)
 {
     for (uint32_t i = 0; i < review->finding_count; i++)
         if (review->findings[i].kind == kind &&
@@ -43,9 +43,10 @@ static const struct review_finding *finding_of(enum finding_kind kind, const cha
 static void an_unread_configuration_leaves_only_questions(void **state)
 {
     (void)state;
-    import_unknown_fact(&import, FACT_ANY_PROPERTY, NULL, code, "a config server was not read");
-    search();
-    const struct review_finding *finding = finding_of(FINDING_LONG_TIMEOUT, "redis");
+    import_unknown_fact(&import, FACT_ANY_PROPERTY, NULL, code_line,
+                        "a config server was not read");
+    run_review();
+    const struct review_finding *finding = find_finding(FINDING_LONG_TIMEOUT, "redis");
     assert_true(finding->is_question);
     assert_null(strpbrk(finding->consequence, "0123456789"));
     assert_string_equal(finding->evidence[0].text, "a config server was not read");
@@ -58,9 +59,10 @@ static void an_unread_configuration_leaves_only_questions(void **state)
 static void a_timeout_stays_above_a_blocking_read(void **state)
 {
     (void)state;
-    import_fact(&import, FACT_BLOCKING_READ, "redis", code, "XREAD blocks for 2 s")->number = 2000;
-    search();
-    const struct review_finding *finding = finding_of(FINDING_LONG_TIMEOUT, "redis");
+    import_fact(&import, FACT_BLOCKING_READ, "redis", code_line, "XREAD blocks for 2 s")->number =
+        2000;
+    run_review();
+    const struct review_finding *finding = find_finding(FINDING_LONG_TIMEOUT, "redis");
     assert_string_equal(finding->evidence[1].text, "XREAD blocks for 2 s");
     assert_string_equal(finding->fixes[0].change, "spring.data.redis.timeout: 3000ms");
     assert_non_null(finding_main_fix(finding));
@@ -71,9 +73,9 @@ static void a_timeout_stays_above_a_blocking_read(void **state)
 static void a_blocking_read_of_unknown_length_gets_no_number(void **state)
 {
     (void)state;
-    import_fact(&import, FACT_BLOCKING_READ, "redis", code, "BLPOP blocks");
-    search();
-    const struct review_finding *finding = finding_of(FINDING_LONG_TIMEOUT, "redis");
+    import_fact(&import, FACT_BLOCKING_READ, "redis", code_line, "BLPOP blocks");
+    run_review();
+    const struct review_finding *finding = find_finding(FINDING_LONG_TIMEOUT, "redis");
     assert_int_equal(finding->fix_count, 1);
     assert_null(strpbrk(finding->fixes[0].change, "0123456789"));
 }
@@ -81,10 +83,10 @@ static void a_blocking_read_of_unknown_length_gets_no_number(void **state)
 static void a_background_call_and_a_cache_are_only_notes(void **state)
 {
     (void)state;
-    import_fact(&import, FACT_BACKGROUND_CALL, "redis", code, "@Async");
-    import_fact(&import, FACT_CACHE_ONLY, "redis", code, "only @Cacheable");
-    search();
-    assert_non_null(finding_of(FINDING_BACKGROUND_CALL, "redis"));
+    import_fact(&import, FACT_BACKGROUND_CALL, "redis", code_line, "@Async");
+    import_fact(&import, FACT_CACHE_ONLY, "redis", code_line, "only @Cacheable");
+    run_review();
+    assert_non_null(find_finding(FINDING_BACKGROUND_CALL, "redis"));
     for (uint32_t i = 0; i < review->finding_count; i++)
         if (strcmp(review->findings[i].component, "redis") == 0)
             assert_int_equal(review->findings[i].severity, SEVERITY_NOTE);
@@ -98,32 +100,32 @@ static void findings_are_ordered_by_severity(void **state)
         fact_explain(
             &import,
             import_fact(&import, FACT_NO_EFFECT, "redis", setting, "spring.redis.timeout: 1s"),
-            code, "Write spring.data.redis.timeout instead.");
+            code_line, "Write spring.data.redis.timeout instead.");
     import.component = "redis";
-    fact_explain(&import, import_fact(&import, FACT_NO_VOLUME, NULL, code, "no volume"),
+    fact_explain(&import, import_fact(&import, FACT_NO_VOLUME, NULL, code_line, "no volume"),
                  (struct source_line){0}, "/data");
     variables_add(&import.facts.deployment, "prod.yml", "");
     variables_add(&import.facts.other_deployments, "dev.yml", "");
-    search();
+    run_review();
     const struct review_finding *second = &review->findings[1];
     assert_int_equal(second->kind, FINDING_NO_EFFECT);
     assert_null(second->script);
-    assert_int_equal(second->evidence[1].line, code.line);
+    assert_int_equal(second->evidence[1].line, code_line.line);
     assert_string_equal(review->findings[0].evidence[1].text,
                         "spring.redis.timeout: 1s has no effect");
-    assert_true(finding_of(FINDING_DATA_LOSS, "redis")->is_question);
+    assert_true(find_finding(FINDING_DATA_LOSS, "redis")->is_question);
     assert_int_equal(review->findings[review->finding_count - 1].kind, FINDING_NO_VOLUME);
     for (uint32_t i = 1; i < review->finding_count; i++)
         assert_true(review->findings[i - 1].severity <= review->findings[i].severity);
-    FILE *to = fmemopen(output, sizeof output, "w");
-    review_write_text(review, to, false);
-    assert_int_equal(fclose(to), 0);
+    FILE *stream = fmemopen(output, sizeof output, "w");
+    review_write_text(review, stream, false);
+    assert_int_equal(fclose(stream), 0);
     assert_non_null(strstr(output, "prod.yml"));
     assert_non_null(strstr(output, "(select with --file): "));
     assert_non_null(strstr(output, "dev.yml"));
 }
 
-static int project_write(void **state)
+static int write_project(void **state)
 {
     (void)state;
     assert_non_null(mkdtemp(folder));
@@ -142,13 +144,13 @@ static int project_write(void **state)
     return 0;
 }
 
-static int project_remove(void **state)
+static int remove_project(void **state)
 {
     (void)state;
     return sh("rm -r src compose.yml Dockerfile build.gradle") | rmdir(folder);
 }
 
-#define REVIEW_TEST(test) cmocka_unit_test_setup_teardown(test, project_open, project_close)
+#define REVIEW_TEST(test) cmocka_unit_test_setup_teardown(test, project_open, close_review)
 
 int main(void)
 {
@@ -158,5 +160,5 @@ int main(void)
         REVIEW_TEST(a_blocking_read_of_unknown_length_gets_no_number),
         REVIEW_TEST(a_background_call_and_a_cache_are_only_notes),
         REVIEW_TEST(findings_are_ordered_by_severity)};
-    return cmocka_run_group_tests(tests, project_write, project_remove);
+    return cmocka_run_group_tests(tests, write_project, remove_project);
 }

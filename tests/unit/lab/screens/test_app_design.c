@@ -21,31 +21,31 @@ static void assert_passes(struct lab *lab)
     assert_shows(lab, "Your design passes");
 }
 
-static void assert_saved_file_has_same_result(struct lab *lab)
+static void assert_saved_design_passes(struct lab *lab)
 {
     static struct brief_result result;
     const struct design *design = design_of(&lab->model);
-    char why[LINE_BYTES] = "";
+    char error_text[LINE_BYTES] = "";
     struct error error;
     size_t bytes;
     type(lab, "w");
     assert_shows(lab, "outage brief shop-sessions");
     char *file = text_file_read(design->saved_path, &bytes, &error);
     assert_non_null(file);
-    assert_true(
-        brief_try(design->brief, file, &(struct brief_options){.jobs = 1}, &result, &TEXT(why)));
+    assert_true(brief_evaluate(design->brief, file, &(struct brief_options){.jobs = 1}, &result,
+                               &TEXT(error_text)));
     assert_true(result.passed);
     assert_int_equal(result.cost, design->result.cost);
     free(file);
 }
 
-static void a_newcomer_keeps_everybody_logged_in(void **state)
+static void a_new_user_solves_the_sessions_brief(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct progress *progress = open_good(&place);
+    struct where location = place_make();
+    struct progress *progress = open_good(&location);
     struct lab *lab = open_lab(LANGUAGE_EN);
-    assert_int_equal(setenv("XDG_DATA_HOME", place.folder, 1), 0);
+    assert_int_equal(setenv("XDG_DATA_HOME", location.folder, 1), 0);
     save_open(&lab->model, progress, clock_ms);
     assert_shows(lab, "d System design");
     open_brief(lab, "shop-sessions");
@@ -70,12 +70,12 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
     assert_shows(lab, "Resume");
     assert_shows(lab, "Replay again");
     const struct design *design = design_of(&lab->model);
-    assert_int_equal(now_ns(lab), design->result.needs[design->cursor - 1].since_ns);
+    assert_int_equal(now_ns(lab), design->result.requirements[design->cursor - 1].since_ns);
     assert_true(now_ns(lab) >= 30 * SECOND_NS);
     change(lab, "hub", "Persistence", "AOF");
     assert_passes(lab);
     assert_shows(lab, "40,000 won");
-    assert_saved_file_has_same_result(lab);
+    assert_saved_design_passes(lab);
     enter(lab);
     assert_shows(lab, "20,000 won");
     assert_shows(lab, "Sticky sessions");
@@ -93,9 +93,9 @@ static void a_newcomer_keeps_everybody_logged_in(void **state)
         strstr(design_of(&lab->model)->text, "add store hub on redis-1 appendonly=yes"));
     close_lab(lab);
     progress_close(progress);
-    char line[PATH_OF + 32], said[80];
-    snprintf(line, sizeof line, "rm -r '%s'", place.folder);
-    assert_int_equal(shell_run(line, said, sizeof said), 0);
+    char line[PATH_OF + 32], output[80];
+    snprintf(line, sizeof line, "rm -r '%s'", location.folder);
+    assert_int_equal(shell_run(line, output, sizeof output), 0);
 }
 
 static void fixed_components_stay_and_a_change_can_be_undone(void **state)
@@ -104,13 +104,13 @@ static void fixed_components_stay_and_a_change_can_be_undone(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_brief(lab, "shop-sessions");
     const struct design *design = design_of(&lab->model);
-    char *first = strdup(design->text);
+    char *original_text = strdup(design->text);
     press(lab, KEY_CODE_DELETE);
     type(lab, ":set people connections=100");
     enter(lab);
     assert_shows(lab, "the brief requires people.connections");
     press(lab, KEY_CODE_ESCAPE);
-    assert_string_equal(design->text, first);
+    assert_string_equal(design->text, original_text);
     add(lab, "Redis", "web-1");
     change(lab, "hub", "Move", "New host");
     change(lab, "hub", "Size", "2 cores, 8");
@@ -123,8 +123,8 @@ static void fixed_components_stay_and_a_change_can_be_undone(void **state)
     assert_int_equal(now_ns(lab), 0);
     assert_non_null(look_part(&lab->model.look, "more"));
     type(lab, "uuuu");
-    assert_string_equal(design->text, first);
-    free(first);
+    assert_string_equal(design->text, original_text);
+    free(original_text);
     close_lab(lab);
 }
 
@@ -159,12 +159,12 @@ static void all_requirements_are_visible(void **state)
             assert_no_flaw(lab);
             enter(lab);
             const struct brief *brief = design_of(&lab->model)->brief;
-            for (uint32_t take = 0; take < 2; take++) {
-                uint32_t size = take * (1 + (i + (uint32_t)language) % 3);
+            for (uint32_t round = 0; round < 2; round++) {
+                uint32_t size = round * (1 + (i + (uint32_t)language) % 3);
                 set_size(lab, (int[]){23, 33, 40, 60}[size], (int[]){80, 101, 120, 200}[size]);
-                for (uint32_t k = 0; k < brief->need_count; k++) {
-                    assert_shows(lab, brief->needs[k].words[language]);
-                    assert_shows(lab, brief->trials[brief->needs[k].trial].title[language]);
+                for (uint32_t k = 0; k < brief->requirement_count; k++) {
+                    assert_shows(lab, brief->requirements[k].description[language]);
+                    assert_shows(lab, brief->trials[brief->requirements[k].trial].title[language]);
                 }
                 assert_no_flaw(lab);
             }
@@ -175,7 +175,7 @@ static void all_requirements_are_visible(void **state)
     }
 }
 
-static void a_long_plan_is_shown_whole(void **state)
+static void a_long_plan_is_shown_in_full(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -239,21 +239,22 @@ static void a_typed_error_has_no_column(void **state)
     close_lab(lab);
 }
 
-static void a_near_miss_has_only_the_digits_that_it_needs(void **state)
+static void a_near_miss_is_shown_with_just_enough_digits(void **state)
 {
     (void)state;
     static char limit[] = "1s";
-    static struct brief brief = {.needs = {{.value = limit}}};
-    static struct brief_result result = {.needs = {{.known = true, .found.unit = UNIT_DURATION}}};
+    static struct brief brief = {.requirements = {{.threshold = limit}}};
+    static struct brief_result result = {
+        .requirements = {{.known = true, .measured.unit = UNIT_DURATION}}};
     static const struct {
         int64_t ns;
-        const char *shown;
+        const char *formatted;
     } cases[] = {{1079393885, "1.08 s"}, {1000412345, "1.0004 s"}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char shown[40] = "";
-        result.needs[0].found.number = cases[i].ns;
+        result.requirements[0].measured.number = cases[i].ns;
         brief_measured_add(&TEXT(shown), &brief, &result, 0, LANGUAGE_EN);
-        assert_string_equal(shown, cases[i].shown);
+        assert_string_equal(shown, cases[i].formatted);
     }
 }
 
@@ -285,15 +286,15 @@ static void a_server_keeps_the_size_of_its_host(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_newcomer_keeps_everybody_logged_in),
+        cmocka_unit_test(a_new_user_solves_the_sessions_brief),
         cmocka_unit_test(fixed_components_stay_and_a_change_can_be_undone),
         cmocka_unit_test(the_check_runs_in_slices_and_can_be_stopped),
-        cmocka_unit_test(a_long_plan_is_shown_whole),
+        cmocka_unit_test(a_long_plan_is_shown_in_full),
         cmocka_unit_test(each_primary_has_its_own_replica_row),
         cmocka_unit_test(all_requirements_are_visible),
         cmocka_unit_test(edits_in_the_code_tab_change_the_design),
         cmocka_unit_test(a_typed_error_has_no_column),
-        cmocka_unit_test(a_near_miss_has_only_the_digits_that_it_needs),
+        cmocka_unit_test(a_near_miss_is_shown_with_just_enough_digits),
         cmocka_unit_test(sessions_follow_sentinel),
         cmocka_unit_test(a_server_keeps_the_size_of_its_host),
     };

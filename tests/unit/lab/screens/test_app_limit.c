@@ -11,11 +11,12 @@
 #include "lab/screens/limit/bottleneck_rounds.h"
 
 /* Two threads that wait 100 ms each can do 20 requests a second. */
-static const char shop[] = "machine web-1\n"
-                           "machine app-1\n"
-                           "add server web on web-1 maxThreads=2 external=100ms\n"
-                           "add client users on app-1 to=web op=http rate=6/s arrival=constant "
-                           "connections=50\n";
+static const char shop_world[] =
+    "machine web-1\n"
+    "machine app-1\n"
+    "add server web on web-1 maxThreads=2 external=100ms\n"
+    "add client users on app-1 to=web op=http rate=6/s arrival=constant "
+    "connections=50\n";
 
 /* The connection limit comes first, and the heap runs out at a few thousand users. */
 static const char rooms[] =
@@ -34,7 +35,7 @@ static struct lab *open_world(enum language language, const char *script)
     return lab;
 }
 
-static void frame(struct lab *lab)
+static void advance_frame(struct lab *lab)
 {
     update_time(&lab->model, 5 * FRAME_NS);
     for (int i = 0; i < 20 && update_work(&lab->model); i++)
@@ -43,34 +44,36 @@ static void frame(struct lab *lab)
 
 static const struct limit_result *result_of(const struct lab *lab)
 {
-    return limit_result(walk_of(&lab->model)->search);
+    return limit_result(finder_of(&lab->model)->search);
 }
 
 static void finish_search(struct lab *lab)
 {
-    const struct walk *walk = walk_of(&lab->model);
-    while (!walk_is_answered(walk) ||
-           result_of(lab)->stage < (walk->fix_lifts ? LIMIT_TESTING_FIXES : LIMIT_DONE)) {
+    const struct finder *walk = finder_of(&lab->model);
+    while (!finder_has_result(walk) ||
+           result_of(lab)->stage < (walk->fix_removes_limit ? LIMIT_TESTING_FIXES : LIMIT_DONE)) {
         assert_true(update_wants_frames(&lab->model));
-        frame(lab);
+        advance_frame(lab);
     }
     for (int i = 0; i < 4; i++) /* Let the picture catch up. */
-        frame(lab);
+        advance_frame(lab);
 }
 
 static uint64_t limit_of(struct lab *lab)
 {
     press(lab, KEY_CODE_ENTER);
     finish_search(lab);
-    return walk_limit(walk_of(&lab->model));
+    return finder_limit(finder_of(&lab->model));
 }
 
-static void assert_whole(struct lab *lab)
+static void assert_fits_all_sizes(struct lab *lab)
 {
-    static uint32_t turn; /* Each call also tries another size in between. */
-    turn++;
-    const int sizes[][2] = {
-        {60, 200}, {40, 120}, {23 + (int)(turn * 7 % 30), 80 + (int)(turn * 13 % 70)}, {23, 80}};
+    static uint32_t call_count; /* Each call also tries another size in between. */
+    call_count++;
+    const int sizes[][2] = {{60, 200},
+                            {40, 120},
+                            {23 + (int)(call_count * 7 % 30), 80 + (int)(call_count * 13 % 70)},
+                            {23, 80}};
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         assert_true(canvas_resize(&lab->canvas, sizes[i][0], sizes[i][1]));
         update_size(&lab->model, sizes[i][0], sizes[i][1]);
@@ -84,8 +87,8 @@ static void assert_whole(struct lab *lab)
 static void escape_goes_back_one_level(void **state)
 {
     (void)state;
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
-    const struct walk *walk = walk_of(&lab->model);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
+    const struct finder *walk = finder_of(&lab->model);
     type(lab, "m30");
     uint64_t limit = limit_of(lab);
     for (const char *key = "vi\n"; *key; key++) { /* the replay, the details, and the next guess */
@@ -93,12 +96,12 @@ static void escape_goes_back_one_level(void **state)
             press(lab, KEY_CODE_ENTER);
         else
             type(lab, (char[]){*key, 0});
-        assert_true(walk->phase != WALK_RUNS || lab->model.overlay == OVERLAY_ANSWER);
+        assert_true(walk->phase != FINDER_RUNS || lab->model.overlay == OVERLAY_ANSWER);
         press(lab, KEY_CODE_ESCAPE);
         assert_shows(lab, "You guessed 30/s.");
         assert_shows(lab, "Too high");
         assert_shows(lab, "web CPU"); /* A guess hides no resource. */
-        assert_int_equal(walk_limit(walk), limit);
+        assert_int_equal(finder_limit(walk), limit);
     }
     press(lab, KEY_CODE_ESCAPE);
     assert_ptr_equal(lab->model.screen, PLACE_WORLD);
@@ -108,7 +111,7 @@ static void escape_goes_back_one_level(void **state)
 static void an_edited_goal_is_searched_again(void **state)
 {
     (void)state;
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     type(lab, "m");
     limit_of(lab);
     type(lab, "e");
@@ -120,11 +123,11 @@ static void an_edited_goal_is_searched_again(void **state)
     field_set(&lab->model.field, "users.speed \"high");
     press(lab, KEY_CODE_ENTER);
     assert_non_null(lab->model.asking);
-    assert_in_range(walk_limit(walk_of(&lab->model)), 18, 20);
+    assert_in_range(finder_limit(finder_of(&lab->model)), 18, 20);
     field_set(&lab->model.field, "users.latency_p99 < 50ms");
     assert_int_equal(limit_of(lab), 0);
     assert_shows(lab, "even at 1 request/s");
-    assert_whole(lab);
+    assert_fits_all_sizes(lab);
     close_lab(lab);
 }
 
@@ -132,8 +135,8 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
 {
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
-        struct lab *lab = open_world(language, shop);
-        const struct walk *walk = walk_of(&lab->model);
+        struct lab *lab = open_world(language, shop_world);
+        const struct finder *walk = finder_of(&lab->model);
         type(lab, "mAnn 40k");
         press(lab, KEY_CODE_TAB);
         type(lab, "30");
@@ -143,42 +146,42 @@ static void runs_appear_one_by_one_and_the_closest_guess_is_named(void **state)
         press(lab, KEY_CODE_TAB);
         assert_shows(lab, "C 10,000");
         for (int i = 0; i < 10; i++) /* The search is already running, but shows nothing yet. */
-            frame(lab);
-        assert_whole(lab);
-        assert_int_equal(walk->seen, 0);
+            advance_frame(lab);
+        assert_fits_all_sizes(lab);
+        assert_int_equal(walk->shown_count, 0);
         assert_hides(lab, "maxThreads");
         press(lab, KEY_CODE_ENTER);
-        for (uint32_t seen = 0; !walk_is_answered(walk); seen = walk->seen) {
+        for (uint32_t seen = 0; !finder_has_result(walk); seen = walk->shown_count) {
             assert_hides(lab, "maxThreads");
-            frame(lab);
-            assert_in_range(walk->seen, seen, seen + 1);
-            if (walk->seen != seen)
-                assert_whole(lab);
+            advance_frame(lab);
+            assert_in_range(walk->shown_count, seen, seen + 1);
+            if (walk->shown_count != seen)
+                assert_fits_all_sizes(lab);
         }
         finish_search(lab);
-        assert_in_range(walk_limit(walk), 18, 20);
+        assert_in_range(finder_limit(walk), 18, 20);
         assert_shows(lab, tr(lab->model.language, "Closest guess: B", "가장 가까운 예측: B"));
         assert_shows(lab, "Ann 40,000");
         assert_shows(lab, tr(language, "from 2 to 4", "maxThreads: 2 → 4"));
-        assert_whole(lab);
+        assert_fits_all_sizes(lab);
         press(lab, KEY_CODE_RIGHT);
         type(lab, "v");
         finish_search(lab);
-        assert_int_equal(walk->specimen.load, result_of(lab)->breaks_at);
-        assert_whole(lab);
+        assert_int_equal(walk->preview.load, result_of(lab)->failing_load);
+        assert_fits_all_sizes(lab);
         press(lab, KEY_CODE_ESCAPE);
         press(lab, KEY_CODE_ENTER); /* The players who guessed are asked again. */
         assert_ptr_equal(lab->model.asking, FIELD_LOAD);
         for (int i = 0; i < 10; i++)
-            frame(lab);
-        assert_whole(lab);
+            advance_frame(lab);
+        assert_fits_all_sizes(lab);
         close_lab(lab);
     }
 }
 
 static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct look *look = &lab->model.look;
     (void)state;
     type(lab, "m");
@@ -191,10 +194,10 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
         .code = KEY_CODE_CLICK, .row = lab->canvas.rows - 2, .column = lab->canvas.columns / 2 + 6};
     while (!spot_is(canvas_spot_at(&lab->canvas, click.row, click.column), spot_key("Enter")))
         assert_true(--click.row > 0);
-    mouse_or_key(&lab->model, &lab->canvas, &click);
+    mouse_handle_input(&lab->model, &lab->canvas, &click);
     assert_shows(lab, "after 1 fix");
     finish_search(lab);
-    assert_in_range(walk_limit(walk_of(&lab->model)), 37, 40);
+    assert_in_range(finder_limit(finder_of(&lab->model)), 37, 40);
     assert_int_equal(look_setting(look, look_part(look, "web"), "maxThreads"), 2);
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "or Esc again to discard them");
@@ -206,32 +209,33 @@ static void a_fix_changes_the_system_only_when_it_is_kept(void **state)
     close_lab(lab);
 }
 
-static void escape_returns_to_the_world_as_it_was(void **state)
+static void escape_returns_to_the_unchanged_world(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     (void)state;
     type(lab, " ");
     pass(lab, 2 * SECOND_NS);
-    uint64_t digest = session_digest(lab->model.session), was_ns = now_ns(lab);
+    uint64_t digest = session_digest(lab->model.session), before_ns = now_ns(lab);
     type(lab, ":limit 25");
     press(lab, KEY_CODE_ENTER);
     for (int i = 0; i < 5; i++)
-        frame(lab);
+        advance_frame(lab);
     assert_shows(lab, "your guess 25/s");
     assert_shows(lab, " s elapsed");
     press(lab, KEY_CODE_ESCAPE);
     assert_ptr_equal(lab->model.screen, PLACE_WORLD);
     assert_true(lab->model.drive.playing);
-    assert_int_equal(now_ns(lab), was_ns);
+    assert_int_equal(now_ns(lab), before_ns);
     assert_int_equal(session_digest(lab->model.session), digest);
     close_lab(lab);
 }
 
 static void the_goals_of_the_file_are_used(void **state)
 {
-    char script[sizeof shop + 80];
+    char script[sizeof shop_world + 80];
     (void)state;
-    snprintf(script, sizeof script, "%srun 1s\ngoal \"Quick\" users.latency_p99 < 50ms\n", shop);
+    snprintf(script, sizeof script, "%srun 1s\ngoal \"Quick\" users.latency_p99 < 50ms\n",
+             shop_world);
     struct lab *lab = open_world(LANGUAGE_EN, script);
     type(lab, "m");
     assert_int_equal(limit_of(lab), 0);
@@ -249,11 +253,11 @@ static void a_world_that_cannot_be_searched_gets_an_explanation(void **state)
     assert_ptr_equal(lab->model.screen, PLACE_WORLD);
     close_lab(lab);
 
-    lab = open_world(LANGUAGE_EN, shop);
+    lab = open_world(LANGUAGE_EN, shop_world);
     type(lab, "mmany");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "Enter a number above 0");
-    assert_int_equal(walk_of(&lab->model)->phase, WALK_GUESS);
+    assert_int_equal(finder_of(&lab->model)->phase, FINDER_GUESS);
     close_lab(lab);
 
     lab = open_lab(LANGUAGE_EN);
@@ -281,25 +285,25 @@ static void a_lesson_offers_the_search_after_its_questions(void **state)
     close_lab(lab);
 }
 
-static void plain_prints_the_whole_result_at_once(void **state)
+static void plain_mode_prints_the_whole_result_at_once(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     struct app_answer answer;
-    char words[ANSWER_BYTES] = "";
+    char text[ANSWER_BYTES] = "";
     (void)state;
     lab->model.slices = false;
     app_answer(&lab->model, "limit Ann 5, Bo 25", &answer);
-    lab->model.screen->tell(&lab->model, &TEXT(words));
-    assert_non_null(strstr(words, "Closest guess: Bo"));
-    assert_non_null(strstr(words, "set web maxThreads=4"));
-    assert_non_null(strstr(words, "new limit"));
+    lab->model.screen->tell(&lab->model, &TEXT(text));
+    assert_non_null(strstr(text, "Closest guess: Bo"));
+    assert_non_null(strstr(text, "set web maxThreads=4"));
+    assert_non_null(strstr(text, "new limit"));
     close_lab(lab);
 }
 
 static void tab_completes_the_command(void **state)
 {
     (void)state;
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     const struct screen *world = lab->model.screen;
     type(lab, ":lim");
     press(lab, KEY_CODE_TAB);
@@ -314,32 +318,32 @@ static void tab_completes_the_command(void **state)
 
 static void guesses_come_from_the_chat(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
-    const struct limit_guesses *bets = &walk_of(&lab->model)->draft;
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
+    const struct limit_guesses *guesses = &finder_of(&lab->model)->draft;
     (void)state;
     type(lab, "m");
-    for (size_t form = 0; form < FORMS; form++) {
-        paste_three(lab, form, "4만2천", "한 30?", "500/s");
+    for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
+        paste_three(lab, format, "4만2천", "한 30?", "500/s");
         assert_shows(lab, "3 used");
-        press(lab, form + 1 < FORMS ? KEY_CODE_ESCAPE : KEY_CODE_ENTER);
+        press(lab, format + 1 < CHAT_FORMAT_COUNT ? KEY_CODE_ESCAPE : KEY_CODE_ENTER);
     }
-    assert_int_equal(bets->count, 3);
-    assert_true(bets->at[0].number == 42000 && bets->at[2].number == 500);
+    assert_int_equal(guesses->count, 3);
+    assert_true(guesses->items[0].number == 42000 && guesses->items[2].number == 500);
     assert_shows(lab, "지연 30");
     for (int minute = 0; minute < 2; minute++) { /* A truncated name is still the same player. */
         paste(lab, minute ? "Alexandria Kim — Today at 3:31 PM\nq\n21"
                           : "Alexandria Kim — Today at 3:30 PM\n90");
         press(lab, KEY_CODE_ENTER);
-        assert_int_equal(bets->count, 4);
+        assert_int_equal(guesses->count, 4);
     }
     for (int i = 0; i < 10; i++)
-        frame(lab);
+        advance_frame(lab);
     assert_shows(lab, "Alexandr 21");
-    assert_whole(lab);
-    assert_false(walk_of(&lab->model)->phase != WALK_GUESS || lab->model.quit);
+    assert_fits_all_sizes(lab);
+    assert_false(finder_of(&lab->model)->phase != FINDER_GUESS || lab->model.quit);
     assert_in_range(limit_of(lab), 18, 20);
     assert_shows(lab, "Closest guess: Alexandr");
-    assert_whole(lab);
+    assert_fits_all_sizes(lab);
     close_lab(lab);
 }
 
@@ -354,18 +358,18 @@ static void a_connection_limit_is_lifted_with_one_enter(void **state)
         assert_shows(lab, tr(language, "Utilization of connections", "부하별 연결 수 사용률"));
         assert_shows(lab, "30%"); /* The first run is below what the status bar would list. */
         assert_shows(lab, tr(language, "unlimited on chat", "unlimited"));
-        assert_whole(lab);
+        assert_fits_all_sizes(lab);
         type(lab, "i");
         assert_shows(lab, "maxConnections=unlimited");
         press(lab, KEY_CODE_ESCAPE);
         press(lab, KEY_CODE_ENTER);
         assert_shows(lab, tr(language, "passed before the fix", "변경 전에는"));
-        assert_whole(lab);
+        assert_fits_all_sizes(lab);
         finish_search(lab);
-        assert_true(walk_limit(walk_of(&lab->model)) > 4 * 100);
-        assert_string_equal(walk_of(&lab->model)->fix.list[0].key, "heap");
+        assert_true(finder_limit(finder_of(&lab->model)) > 4 * 100);
+        assert_string_equal(finder_of(&lab->model)->fix.list[0].key, "heap");
         assert_shows(lab, tr(language, "Utilization of heap", "부하별 힙 사용률"));
-        assert_whole(lab);
+        assert_fits_all_sizes(lab);
         type(lab, "a");
         assert_int_equal(look_setting(look, look_part(look, "chat"), "maxConnections"), UINT64_MAX);
         close_lab(lab);
@@ -393,31 +397,32 @@ static void a_slow_search_shows_its_bounds_and_every_activity(void **state)
     (void)state;
     for (enum language language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_world(language, rooms);
-        const struct walk *walk = walk_of(&lab->model);
-        bool seen[LIMIT_MEASURING + 1] = {false};
+        const struct finder *walk = finder_of(&lab->model);
+        bool activity_seen[LIMIT_MEASURING + 1] = {false};
         type(lab, "m");
         press(lab, KEY_CODE_ENTER);
-        while (!walk_is_answered(walk)) {
+        while (!finder_has_result(walk)) {
             limit_work(walk->search, 200);
             lab->model.redraw = false;
             update_time(&lab->model, SECOND_NS / DRAWS_PER_SECOND);
             assert_true(lab->model.redraw);
             assert_true(walk->progress.done_ns <= walk->progress.planned_ns);
-            if (walk_is_finding_bottleneck(walk))
+            if (finder_is_diagnosing(walk))
                 break;
-            if (walk_has_unseen_run(walk))
+            if (finder_has_unseen_run(walk))
                 continue;
-            if (!seen[walk->progress.activity])
-                assert_whole(lab);
-            seen[walk->progress.activity] = true;
-            if (walk->seen == 1)
+            if (!activity_seen[walk->progress.activity])
+                assert_fits_all_sizes(lab);
+            activity_seen[walk->progress.activity] = true;
+            if (walk->shown_count == 1)
                 assert_shows(lab, tr(language, "is at least 30.", "한계는 30 이상입니다."));
-            if (walk->seen == 1 && walk->progress.activity == LIMIT_CONNECTING)
+            if (walk->shown_count == 1 && walk->progress.activity == LIMIT_CONNECTING)
                 assert_shows(lab, tr(language, " connected", "명 접속"));
-            if (walk->seen && !walk_selected(walk)->held)
+            if (walk->shown_count && !finder_selected_run(walk)->has_passed)
                 assert_shows(lab, tr(language, "The limit is between", " 미만입니다."));
         }
-        assert_true(seen[LIMIT_CONNECTING] && seen[LIMIT_WARMING_UP] && seen[LIMIT_MEASURING]);
+        assert_true(activity_seen[LIMIT_CONNECTING] && activity_seen[LIMIT_WARMING_UP] &&
+                    activity_seen[LIMIT_MEASURING]);
         close_lab(lab);
     }
 }
@@ -430,9 +435,9 @@ static void the_progress_fits_beside_a_large_load(void **state)
                                                "add client users on b to=cache rate=1000000/s\n");
         type(lab, "m");
         press(lab, KEY_CODE_ENTER);
-        walk_of(&lab->model)->progress = (struct limit_progress){LIMIT_CONNECTING, 1500 * SECOND_NS,
-                                                                 2005 * SECOND_NS, 750000, 1000000};
-        assert_whole(lab);
+        finder_of(&lab->model)->progress = (struct limit_progress){
+            LIMIT_CONNECTING, 1500 * SECOND_NS, 2005 * SECOND_NS, 750000, 1000000};
+        assert_fits_all_sizes(lab);
         assert_shows(lab, "750,000");
         assert_shows(lab, "1500.00");
         close_lab(lab);
@@ -441,7 +446,7 @@ static void the_progress_fits_beside_a_large_load(void **state)
 
 static void the_chart_keeps_a_latency_that_rises(void **state)
 {
-    struct lab *lab = open_world(LANGUAGE_EN, shop);
+    struct lab *lab = open_world(LANGUAGE_EN, shop_world);
     (void)state;
     type(lab, "m");
     limit_of(lab);
@@ -466,7 +471,7 @@ int main(void)
         cmocka_unit_test(runs_appear_one_by_one_and_the_closest_guess_is_named),
         cmocka_unit_test(a_fix_changes_the_system_only_when_it_is_kept),
         cmocka_unit_test(guesses_come_from_the_chat),
-        cmocka_unit_test(escape_returns_to_the_world_as_it_was),
+        cmocka_unit_test(escape_returns_to_the_unchanged_world),
         cmocka_unit_test(tab_completes_the_command),
         cmocka_unit_test(the_goals_of_the_file_are_used),
         cmocka_unit_test(a_world_that_cannot_be_searched_gets_an_explanation),
@@ -476,6 +481,6 @@ int main(void)
         cmocka_unit_test(a_slow_search_shows_its_bounds_and_every_activity),
         cmocka_unit_test(the_chart_keeps_a_latency_that_rises),
         cmocka_unit_test(the_progress_fits_beside_a_large_load),
-        cmocka_unit_test(plain_prints_the_whole_result_at_once)};
+        cmocka_unit_test(plain_mode_prints_the_whole_result_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -37,16 +37,16 @@ static void pass_seconds(struct lab *lab, unsigned seconds)
     }
 }
 
-static void line_type(struct lab *lab, const char *words)
+static void enter_line(struct lab *lab, const char *line)
 {
-    type(lab, words);
+    type(lab, line);
     press(lab, KEY_CODE_ENTER);
 }
 
 static struct lab *open_acknowledged_incident(void)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    if (!on_call_open(&lab->model, night_folder))
+    if (!on_call_open(&lab->model, incident_folder))
         fail_msg("%s", lab->model.message);
     assert_shows(lab, "No alerts yet.");
     assert_reveals_nothing(lab);
@@ -55,7 +55,7 @@ static struct lab *open_acknowledged_incident(void)
     assert_shows(lab, "errors-high");
     assert_reveals_nothing(lab);
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(lab->model.screen, PLACE_CALL);
+    assert_int_equal(lab->model.screen, PLACE_CONSOLE);
     return lab;
 }
 
@@ -63,28 +63,28 @@ static void an_incident_can_be_played_by_keys(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    line_type(lab, "tell lb-1 show stat");
+    enter_line(lab, "tell lb-1 show stat");
     pass_seconds(lab, 10);
     assert_shows(lab, "DOWN");
     assert_reveals_nothing(lab);
-    line_type(lab, "set lb-1 to=api-2");
+    enter_line(lab, "set lb-1 to=api-2");
     assert_shows(lab, "Which graph will return to normal");
     assert_shows(lab, "(Throughput),");
     assert_hides(lab, "0-4");
     type(lab, "1"); /* One key is enough, without Enter. */
     pass_seconds(lab, 1);
     assert_hides(lab, "Which graph");
-    line_type(lab, "wait");
+    enter_line(lab, "wait");
     pass_seconds(lab, 30);
     assert_shows(lab, "Alert cleared: errors-high");
-    line_type(lab, "resolve");
+    enter_line(lab, "resolve");
     pass_seconds(lab, 60);
     assert_int_equal(lab->model.screen, PLACE_RETRO);
     assert_reveals_nothing(lab);
-    line_type(lab, "its server was DOWN");
-    line_type(lab, "");
+    enter_line(lab, "its server was DOWN");
+    enter_line(lab, "");
     assert_reveals_nothing(lab);
-    line_type(lab, "");
+    enter_line(lab, "");
     pass_seconds(lab, 10);
     assert_shows(lab, "Start it again");
     assert_shows(lab, "Resolved within 1 min. Your response m");
@@ -99,38 +99,38 @@ static void an_incident_can_be_played_by_keys(void **state)
     assert_shows(lab, "api-2");
     type(lab, "R");
     assert_shows(lab, "How many requests will fail this time?");
-    line_type(lab, "20");
+    enter_line(lab, "20");
     pass_seconds(lab, 10);
     assert_shows(lab, "You have been paged.");
     close_lab(lab);
 }
 
-static void no_typed_command_goes_unanswered(void **state)
+static void every_typed_command_gets_a_response(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    line_type(lab, "print api-2");
+    enter_line(lab, "print api-2");
     pass_seconds(lab, 3);
     assert_shows(lab, " s ago)");
     assert_hides(lab, "has no");
-    line_type(lab, "wait 30s");
-    line_type(lab, "print api-2.up");
+    enter_line(lab, "wait 30s");
+    enter_line(lab, "print api-2.up");
     assert_string_equal(lab->model.field.text, "");
     pass_seconds(lab, 30);
     assert_shows(lab, "› print api-2.up");
-    line_type(lab, "stop api-2");
-    if (oncall_asks(on_call_of(&lab->model)->oncall) == ONCALL_ASKS_BET)
-        line_type(lab, "");
+    enter_line(lab, "stop api-2");
+    if (oncall_prompt_state(on_call_of(&lab->model)->oncall) == ONCALL_PROMPT_PREDICTION)
+        enter_line(lab, "");
     assert_shows(lab, "Done.");
     close_lab(lab);
 }
 
-static void a_pause_covers_all_but_the_notes(void **state)
+static void a_pause_hides_everything_but_the_notes(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
     uint64_t at_ns;
-    line_type(lab, "# errors, no slow answers");
+    enter_line(lab, "# errors, no slow answers");
     assert_shows(lab, "Refused");
     type(lab, " "); /* On an empty line, Space is a shortcut. */
     at_ns = oncall_now(on_call_of(&lab->model)->oncall);
@@ -155,21 +155,22 @@ static void the_screen_shows_only_what_the_output_has_revealed(void **state)
     assert_shows(lab, "Click to inspect: lb-1");
     assert_hides(lab, "api-1");
     assert_hides(lab, "DOWN");
-    line_type(lab, "show lb-1");
+    enter_line(lab, "show lb-1");
     pass_seconds(lab, 10);
     assert_shows(lab, "balancer, host-3");
     assert_shows(lab, "to api-1");
     assert_hides(lab, "─ api-1 "); /* It has been named, but not inspected. */
     assert_hides(lab, "api-2");    /* It runs, but no output has named it. */
-    line_type(lab, "tell redis-1 INFO replication");
+    enter_line(lab, "tell redis-1 INFO replication");
     const struct on_call *call = on_call_of(&lab->model);
-    struct oncall_said typed = oncall_said(call->oncall, oncall_said_count(call->oncall) - 1);
+    struct oncall_entry typed = oncall_entry(call->oncall, oncall_entry_count(call->oncall) - 1);
     assert_int_equal(typed.kind, ONCALL_TYPED);
     pass_seconds(lab, 4);
     uint32_t redis = 0;
-    while (redis + 1 < call->known_count && strcmp(call->known[redis].name, "redis-1") != 0)
+    while (redis + 1 < call->component_count &&
+           strcmp(call->components[redis].name, "redis-1") != 0)
         redis++;
-    assert_int_equal(call->known[redis].inspected_ns, typed.at_ns); /* as in the timeline */
+    assert_int_equal(call->components[redis].inspected_ns, typed.at_ns); /* as in the timeline */
     assert_shows(lab, "│ role:master   ");
     assert_shows(lab, "─ redis-1 ");
     close_lab(lab);
@@ -183,8 +184,8 @@ static void commands_and_names_can_be_clicked(void **state)
     page_resize(lab, 120, 40);
     page_click_on(lab, "lb-1 and"); /* The baseline is prose, not a link. */
     assert_false(oncall_busy(oncall));
-    struct key place = page_find(lab, "inspect: lb-1");
-    page_click(lab, place.row, place.column + 10);
+    struct key position = page_find(lab, "inspect: lb-1");
+    page_click(lab, position.row, position.column + 10);
     pass_seconds(lab, 6);
     assert_shows(lab, "› show lb-1");
     page_click_on(lab, "restart  a process");
@@ -207,8 +208,8 @@ static void choose(struct lab *lab, const char *word)
     for (int pages = 0; pages < 10 && !shows(lab, padded); pages++)
         page_click_on(lab, "more  erase");
     page_assert_nothing_cut(lab);
-    struct key place = page_find(lab, padded);
-    page_click(lab, place.row, place.column + 1);
+    struct key position = page_find(lab, padded);
+    page_click(lab, position.row, position.column + 1);
 }
 
 static void an_incident_is_resolved_by_mouse_alone(void **state)
@@ -230,9 +231,10 @@ static void an_incident_is_resolved_by_mouse_alone(void **state)
     choose(lab, "start");
     choose(lab, "api-1");
     page_click_on(lab, "run the command");
-    assert_int_equal(oncall_asks(on_call_of(&lab->model)->oncall), ONCALL_ASKS_BET);
+    assert_int_equal(oncall_prompt_state(on_call_of(&lab->model)->oncall),
+                     ONCALL_PROMPT_PREDICTION);
     page_click_on(lab, "0 (");
-    assert_int_equal(oncall_asks(on_call_of(&lab->model)->oncall), ONCALL_ASKS_COMMAND);
+    assert_int_equal(oncall_prompt_state(on_call_of(&lab->model)->oncall), ONCALL_PROMPT_COMMAND);
     for (int i = 0; i < 5 && !shows(lab, "The alert has cleared."); i++) {
         choose(lab, "wait");
         pass_seconds(lab, 20);
@@ -266,31 +268,31 @@ static void a_click_keeps_the_line_that_is_being_typed(void **state)
     close_lab(lab);
 }
 
-static void korean_input_is_pointed_out(void **state)
+static void korean_input_mode_gets_a_notice(void **state)
 {
     (void)state;
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     oncall_acknowledge(oncall);
-    assert_non_null(strstr(night_type(oncall, "노ㅙ lb-1"), "Korean input is on"));
-    assert_non_null(strstr(night_type(oncall, "힌트"), "colleague"));
+    assert_non_null(strstr(run_oncall_command(oncall, "노ㅙ lb-1"), "Korean input is on"));
+    assert_non_null(strstr(run_oncall_command(oncall, "힌트"), "colleague"));
     oncall_close(oncall);
 }
 
 static void the_stored_retrospective_has_the_outcome(void **state)
 {
-    static const char *const ends[] = {"escalate", "over", "resolve", "bed"};
+    static const char *const end_commands[] = {"escalate", "over", "resolve", "bed"};
     (void)state;
     for (unsigned i = 0; i < 4; i++) {
         char page[8192];
-        struct oncall *oncall = night_open();
-        oncall_language(oncall, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
+        struct oncall *oncall = open_test_oncall();
+        oncall_set_language(oncall, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
         oncall_acknowledge(oncall);
-        night_type(oncall, "start api-1");
-        night_type(oncall, "wait");
-        night_type(oncall, ends[i]);
+        run_oncall_command(oncall, "start api-1");
+        run_oncall_command(oncall, "wait");
+        run_oncall_command(oncall, end_commands[i]);
         for (int question = 0; question < ONCALL_QUESTIONS; question++)
             oncall_retro_write(oncall, "");
-        while (oncall_retro_work(oncall, 0))
+        while (oncall_retro_step(oncall, 0))
             ;
         oncall_markdown(oncall, &TEXT(page));
         assert_int_equal(oncall_outcome_read(page), i < 2 ? ONCALL_ESCALATED : 1);
@@ -314,7 +316,7 @@ static void assert_fits(struct lab *lab)
     }
 }
 
-static void nothing_is_cut(void **state)
+static void no_text_is_truncated(void **state)
 {
     static const char *const lines[] = {
         "show lb-1", "help", "start api-1", "", "wait", "escalate", "", "", "", "", ""};
@@ -323,7 +325,7 @@ static void nothing_is_cut(void **state)
         struct lab *lab = open_lab(language);
         type(lab, "c");
         assert_fits(lab);
-        assert_true(on_call_open(&lab->model, night_folder));
+        assert_true(on_call_open(&lab->model, incident_folder));
         assert_fits(lab);
         pass_seconds(lab, 1);
         assert_fits(lab);
@@ -331,7 +333,7 @@ static void nothing_is_cut(void **state)
         oncall_group_join(oncall_group(on_call_of(&lab->model)->oncall), "minsu");
         oncall_group_join(oncall_group(on_call_of(&lab->model)->oncall), "지연");
         for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-            line_type(lab, lines[i]);
+            enter_line(lab, lines[i]);
             assert_fits(lab);
             pass_seconds(lab, 6);
             assert_fits(lab);
@@ -349,10 +351,10 @@ static void leaving_asks_for_confirmation_once(void **state)
     press(lab, KEY_CODE_ESCAPE);
     assert_int_equal(lab->model.field.used, 0);
     press(lab, KEY_CODE_ESCAPE);
-    assert_int_equal(lab->model.screen, PLACE_CALL);
+    assert_int_equal(lab->model.screen, PLACE_CONSOLE);
     assert_shows(lab, "Esc again to abandon");
     press(lab, KEY_CODE_ESCAPE);
-    assert_int_equal(lab->model.screen, PLACE_CALLS);
+    assert_int_equal(lab->model.screen, PLACE_INCIDENT_LIST);
     assert_null(on_call_of(&lab->model)->oncall);
     close_lab(lab);
 }
@@ -382,15 +384,15 @@ static void two_digits_choose_an_incident(void **state)
     close_lab(lab);
 }
 
-static void escape_ends_the_three_questions(void **state)
+static void escape_cancels_the_three_questions(void **state)
 {
     (void)state;
     struct lab *lab = open_acknowledged_incident();
-    line_type(lab, "#");
+    enter_line(lab, "#");
     assert_shows(lab, "Enter next");
     assert_shows(lab, "Esc cancel");
     press(lab, KEY_CODE_ESCAPE);
-    line_type(lab, "help add");
+    enter_line(lab, "help add");
     assert_shows(lab, "more lines");
     press(lab, KEY_CODE_ENTER); /* On an empty line, it expands the output. */
     assert_non_null(strstr(lab->model.answer, "takes effect after 3 min"));
@@ -405,7 +407,7 @@ static void an_alert_shows_its_threshold(void **state)
     pass_seconds(lab, 10);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "error rate of lb-1 is above 5%");
-    line_type(lab, "wait");
+    enter_line(lab, "wait");
     assert_shows(lab, "Fast-forwarding to the next event.");
     close_lab(lab);
 }
@@ -414,20 +416,20 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_incident_can_be_played_by_keys),
-        cmocka_unit_test(no_typed_command_goes_unanswered),
-        cmocka_unit_test(a_pause_covers_all_but_the_notes),
+        cmocka_unit_test(every_typed_command_gets_a_response),
+        cmocka_unit_test(a_pause_hides_everything_but_the_notes),
         cmocka_unit_test(the_screen_shows_only_what_the_output_has_revealed),
         cmocka_unit_test(two_digits_choose_an_incident),
-        cmocka_unit_test(escape_ends_the_three_questions),
+        cmocka_unit_test(escape_cancels_the_three_questions),
         cmocka_unit_test(commands_and_names_can_be_clicked),
         cmocka_unit_test(an_incident_is_resolved_by_mouse_alone),
         cmocka_unit_test(a_click_keeps_the_line_that_is_being_typed),
-        cmocka_unit_test(korean_input_is_pointed_out),
+        cmocka_unit_test(korean_input_mode_gets_a_notice),
         cmocka_unit_test(the_stored_retrospective_has_the_outcome),
-        cmocka_unit_test(nothing_is_cut),
+        cmocka_unit_test(no_text_is_truncated),
         cmocka_unit_test(leaving_asks_for_confirmation_once),
         cmocka_unit_test(the_list_shows_only_symptoms),
         cmocka_unit_test(an_alert_shows_its_threshold),
     };
-    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+    return cmocka_run_group_tests(tests, incident_setup, incident_teardown);
 }

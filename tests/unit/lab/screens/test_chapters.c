@@ -9,7 +9,7 @@
 
 static char output[16384];
 
-static const char *selected(struct lab *lab)
+static const char *selected_lesson_id(struct lab *lab)
 {
     return home_of(&lab->model)->lessons[home_of(&lab->model)->cursor]->id;
 }
@@ -40,22 +40,22 @@ static int restore_book(void **unused)
 static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     assert_shows(lab, "Durability");
     press(lab, KEY_CODE_TAB);
     assert_shows(lab, "6 Key-value store");
     assert_hides(lab, "Durability");
-    assert_string_equal(selected(lab), "01-plug");
+    assert_string_equal(selected_lesson_id(lab), "01-plug");
     kill_lab(lab);
-    lab = start_with_progress(&place, LANGUAGE_KO);
+    lab = start_with_progress(&location, LANGUAGE_KO);
     assert_shows(lab, "6 키-값 저장소");
     page_click_on(lab, "주제별");
     kill_lab(lab);
-    lab = start_with_progress(&place, LANGUAGE_EN);
+    lab = start_with_progress(&location, LANGUAGE_EN);
     assert_shows(lab, "Durability");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static bool is_on_experiments(struct lab *lab)
@@ -77,10 +77,10 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     while (is_on_experiments(lab))
         press(lab, KEY_CODE_DOWN);
     for (int i = 0; i < COUNT; i++, press(lab, KEY_CODE_DOWN))
-        assert_string_equal(selected(lab), ids[i]);
+        assert_string_equal(selected_lesson_id(lab), ids[i]);
     for (int i = COUNT; i-- > 0;) {
         press(lab, KEY_CODE_UP);
-        assert_string_equal(selected(lab), ids[i]);
+        assert_string_equal(selected_lesson_id(lab), ids[i]);
     }
     home_of(&lab->model)->half_done = true;
     do
@@ -90,9 +90,9 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     do
         press(lab, KEY_CODE_DOWN);
     while (is_on_experiments(lab));
-    assert_string_equal(selected(lab), ids[0]);
+    assert_string_equal(selected_lesson_id(lab), ids[0]);
     press(lab, KEY_CODE_END);
-    assert_string_equal(selected(lab), "30-news-feed");
+    assert_string_equal(selected_lesson_id(lab), "30-news-feed");
     assert_shows(lab, "Other lessons");
     close_lab(lab);
 }
@@ -131,8 +131,8 @@ static void a_phone_switches_with_a_tap(void **state)
 static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gpj");
     press(lab, KEY_CODE_ESCAPE);
     assert_plan(lab, "01-plug 02-save-point 03-log 04-copy");
@@ -144,7 +144,7 @@ static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_plan(lab, "04-copy 03-log 05-referees 01-plug");
     kill_lab(lab);
-    lab = start_with_progress(&place, LANGUAGE_EN);
+    lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
     assert_plan(lab, "04-copy 03-log 05-referees 01-plug");
     page_click_on(lab, "plan by chapter");
@@ -155,7 +155,7 @@ static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
     assert_ptr_equal(lab->model.screen, &group_guess_screen);
     assert_int_equal(flow_of(&lab->model)->lesson->number, 6);
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void without_a_book_the_keys_do_nothing(void **state)
@@ -171,7 +171,7 @@ static void without_a_book_the_keys_do_nothing(void **state)
     close_lab(lab);
 }
 
-static void an_untidy_book_and_a_broken_lesson_are_harmless(void **state)
+static void a_malformed_book_and_a_broken_lesson_are_harmless(void **state)
 {
     (void)state;
     assert_int_equal(book_shell("mkdir lessons/00-broken && touch lessons/00-broken/world.lab"), 0);
@@ -246,7 +246,7 @@ int main(void)
         cmocka_unit_test(a_phone_switches_with_a_tap),
         cmocka_unit_test(a_meeting_is_planned_by_choosing_a_chapter),
         cmocka_unit_test_teardown(without_a_book_the_keys_do_nothing, restore_book),
-        cmocka_unit_test_teardown(an_untidy_book_and_a_broken_lesson_are_harmless, restore_book),
+        cmocka_unit_test_teardown(a_malformed_book_and_a_broken_lesson_are_harmless, restore_book),
         cmocka_unit_test(line_mode_and_the_list_command_have_chapters),
         cmocka_unit_test_teardown(the_shipped_book_fits_at_every_size, restore_book),
     };

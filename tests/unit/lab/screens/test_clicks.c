@@ -12,7 +12,7 @@ static void paste_text(struct lab *lab, const char *text)
     send_key(lab, &(struct key){.code = KEY_CODE_PASTE, .text = text, .length = strlen(text)});
 }
 
-static void no_click_outside_a_button_discards_a_paste(void **state)
+static void a_click_outside_a_button_keeps_a_paste(void **state)
 {
     (void)state;
     struct lab *lab = begin_meeting(NULL, "01-plug");
@@ -23,7 +23,7 @@ static void no_click_outside_a_button_discards_a_paste(void **state)
         for (int column = 0; column < 80; column++) {
             const struct key click = {.code = KEY_CODE_CLICK, .row = row, .column = column};
             if (canvas_spot_at(&lab->canvas, row, column).kind != SPOT_KEY)
-                mouse_or_key(&lab->model, &lab->canvas, &click);
+                mouse_handle_input(&lab->model, &lab->canvas, &click);
             assert_int_equal(lab->model.overlay, OVERLAY_CHAT);
         }
     page_click_on(lab, "Use these guesses");
@@ -82,7 +82,7 @@ static void one_click_opens_a_row(void **state)
 }
 
 /* Checks each target from its top left cell, in both languages and at several heights. */
-static void assert_fits_fingers(struct lab *lab)
+static void assert_tap_targets_large(struct lab *lab)
 {
     const struct canvas *canvas = &lab->canvas;
     for (int i = 0; i < 6; i++) {
@@ -112,28 +112,28 @@ static void a_guest_plays_by_touch(void **state)
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, PHONE_ROWS);
     lab->model.slices = true;
-    assert_true(go_to(lab, "#meeting=01-plug,03-log,09-connections"));
+    assert_true(open_url(lab, "#meeting=01-plug,03-log,09-connections"));
     page_click_on(lab, "See the first question");
     assert_shows(lab, "Type your name first.");
     type(lab, "Minsu");
-    assert_fits_fingers(lab);
+    assert_tap_targets_large(lab);
     page_click_on(lab, "See the first question");
     type(lab, "40000");
-    assert_fits_fingers(lab);
+    assert_tap_targets_large(lab);
     page_click_on(lab, "Create my chat");
-    assert_fits_fingers(lab);
+    assert_tap_targets_large(lab);
     page_click_on(lab, "Copy the line");
     assert_non_null(strstr(host.copied, "| 40000 |"));
-    assert_fits_fingers(lab); /* The message about copying covers no button. */
+    assert_tap_targets_large(lab); /* The message about copying covers no button. */
     page_click_on(lab, "Next question");
     press(lab, KEY_CODE_ESCAPE);
-    assert_fits_fingers(lab);
+    assert_tap_targets_large(lab);
     page_click_on(lab, "Previous");
     assert_string_equal(flow_of(&lab->model)->lesson->id, "01-plug");
     close_lab(lab);
 }
 
-static void every_question_of_a_guest_fits_fingers(void **state)
+static void every_guest_question_has_large_tap_targets(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 40, PHONE_ROWS);
@@ -144,10 +144,10 @@ static void every_question_of_a_guest_fits_fingers(void **state)
         assert_true(lesson_read(lesson, LANGUAGE_EN, &TEXT(link)));
         snprintf(link, sizeof link, "#meeting=%s:%s", lesson->id,
                  act_name(lesson, act_default(lesson)));
-        assert_true(go_to(lab, link));
+        assert_true(open_url(lab, link));
         submit_words(lab, "A");
         assert_string_equal(lab->model.screen->name, "guest-guess");
-        assert_fits_fingers(lab);
+        assert_tap_targets_large(lab);
         page_resize(lab, 40, PHONE_ROWS);
         for (int taps = 0; taps < 3 && shows(lab, "Read on"); taps++)
             page_click_on(lab, "Read on");
@@ -177,12 +177,12 @@ static void the_released_note_key_works_but_is_not_listed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_click_outside_a_button_discards_a_paste),
+        cmocka_unit_test(a_click_outside_a_button_keeps_a_paste),
         cmocka_unit_test(a_click_on_a_takeaway_keeps_its_text),
         cmocka_unit_test(each_arrow_of_a_label_presses_its_own_key),
         cmocka_unit_test(one_click_opens_a_row),
         cmocka_unit_test(a_guest_plays_by_touch),
-        cmocka_unit_test(every_question_of_a_guest_fits_fingers),
+        cmocka_unit_test(every_guest_question_has_large_tap_targets),
         cmocka_unit_test(the_released_note_key_works_but_is_not_listed)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/inspector_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
-enum { COUPONS = 19, REDIS_LOCK = 20, STALE_CACHE = 22, OUTBOX = 23 };
+enum { COUPONS_LESSON = 19, REDIS_LOCK_LESSON = 20, STALE_CACHE_LESSON = 22, OUTBOX_LESSON = 23 };
 
 #define SHOP                                                                                       \
     "machine phones\nmachine app-1\nmachine db-1\n"                                                \
@@ -21,7 +21,7 @@ static void press_times(struct lab *lab, enum key_code code, int times)
 static void assert_fits_everywhere(struct lab *lab)
 {
     static const int sizes[][2] = {{40, 33}, {80, 23}, {200, 60}, {120, 40}};
-    for (int turn = 0; turn < LANGUAGES; turn++) {
+    for (int language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, (enum language) !lab->model.language);
         for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
             page_resize(lab, sizes[i][0], sizes[i][1]);
@@ -30,9 +30,9 @@ static void assert_fits_everywhere(struct lab *lab)
     }
 }
 
-static void keys_alone_fix_the_coupons(void **state)
+static void the_coupon_lesson_can_be_fixed_with_keys_alone(void **state)
 {
-    struct lab *lab = open_fix(COUPONS, 120, 40);
+    struct lab *lab = open_fix(COUPONS_LESSON, 120, 40);
     (void)state;
     assert_row(lab, "update coupons 1", " lost updates");
     type(lab, "e");
@@ -65,14 +65,15 @@ static void keys_alone_fix_the_coupons(void **state)
 
 static bool is_bold(struct lab *lab, const char *text)
 {
-    struct key place = page_find(lab, text);
-    const struct cell *cell = &lab->canvas.cells[place.row * lab->canvas.columns + place.column];
+    struct key position = page_find(lab, text);
+    const struct cell *cell =
+        &lab->canvas.cells[position.row * lab->canvas.columns + position.column];
     return cell->bold || cell->style == STYLE_STRONG;
 }
 
 static void fix_shows_the_resulting_code_and_its_locks(void **state)
 {
-    struct lab *lab = open_fix(COUPONS, 120, 40);
+    struct lab *lab = open_fix(COUPONS_LESSON, 120, 40);
     (void)state;
     assert_shows(lab, "│ ┃ unlock coupon");
     assert_shows(lab, "╰   commit"); /* The lock ends too early. */
@@ -89,7 +90,7 @@ static void fix_shows_the_resulting_code_and_its_locks(void **state)
 
 static void fix_compares_each_line_with_its_own_count(void **state)
 {
-    struct lab *lab = open_fix(STALE_CACHE, 120, 40);
+    struct lab *lab = open_fix(STALE_CACHE_LESSON, 120, 40);
     (void)state;
     type(lab, "1");
     assert_row(lab, "price = get cache", "→");
@@ -99,7 +100,7 @@ static void fix_compares_each_line_with_its_own_count(void **state)
 
 static void fix_drops_the_notes_of_a_removed_lock(void **state)
 {
-    struct lab *lab = open_fix(REDIS_LOCK, 120, 40);
+    struct lab *lab = open_fix(REDIS_LOCK_LESSON, 120, 40);
     (void)state;
     assert_shows(lab, "┃ holds the lock");
     type(lab, "2");
@@ -110,7 +111,7 @@ static void fix_drops_the_notes_of_a_removed_lock(void **state)
 
 static void fix_counts_duplicate_events_once(void **state)
 {
-    struct lab *lab = open_fix(OUTBOX, 120, 40);
+    struct lab *lab = open_fix(OUTBOX_LESSON, 120, 40);
     (void)state;
     type(lab, "1");
     assert_row(lab, "insert emails key", " duplicates");
@@ -122,7 +123,7 @@ static void before_the_guess_a_synchronized_method_hides_its_unlock(void **state
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     (void)state;
-    open_lesson_at_guess(lab, lesson_numbered(lab, COUPONS));
+    open_lesson_at_guess(lab, lesson_numbered(lab, COUPONS_LESSON));
     skip_to_question(lab, 2);
     assert_shows(lab, "│  @Transactional");
     assert_shows(lab, "│  synchronized issue() {");
@@ -131,7 +132,7 @@ static void before_the_guess_a_synchronized_method_hides_its_unlock(void **state
     assert_hides(lab, "unlock");
     assert_hides(lab, "proxy commits");
     assert_fits_everywhere(lab);
-    open_lesson_at_guess(lab, lesson_numbered(lab, COUPONS + 1)); /* Its lock is explicit. */
+    open_lesson_at_guess(lab, lesson_numbered(lab, COUPONS_LESSON + 1)); /* Its lock is explicit. */
     assert_row(lab, "DEL ", "unlock");
     close_lab(lab);
 }
@@ -155,7 +156,7 @@ static void a_lookup_without_an_index_is_not_called_find_by_id(void **state)
     close_lab(lab);
 }
 
-static void a_spring_label_appears_only_where_it_is_true(void **state)
+static void a_spring_label_appears_only_where_it_applies(void **state)
 {
     static const char *const labels[][2] = {{"n = get redis likes:1", "@Cacheable"},
                                             {"set redis likes:1 = 5", "cache put"},
@@ -198,7 +199,7 @@ static void every_offered_choice_applies(void **state)
             struct code_choices choices;
             code_editor_of(&lab->model)->line = line;
             struct code_subject subject = code_subject(&lab->model);
-            code_choices_take(&choices, &subject, mode);
+            code_choices_build(&choices, &subject, mode);
             for (uint32_t i = 0; i < choices.count && choices.items[i].commands[0];
                  i++, applied++) {
                 code_editor_of(&lab->model)->line = line;
@@ -351,7 +352,7 @@ static void the_collision_tab_appears_and_steps_through_pairs(void **state)
 }
 
 /* Returns a bit for each height of the screen at which the Collision tab shows the assignment. */
-static uint32_t heights_that_show(const char *variable)
+static uint32_t heights_showing_assignment(const char *variable)
 {
     char script[1024], assignment[32];
     uint32_t heights = 0;
@@ -375,17 +376,17 @@ static uint32_t heights_that_show(const char *variable)
 
 static void a_variable_named_like_a_step_is_omitted_like_any_other(void **state)
 {
-    const uint32_t heights = heights_that_show("amount");
+    const uint32_t heights = heights_showing_assignment("amount");
     (void)state;
     assert_in_range(heights, 1, UINT32_MAX - 1); /* Only the taller screens have room for it. */
-    assert_int_equal(heights_that_show("locked"), heights);
-    assert_int_equal(heights_that_show("publisher"), heights);
+    assert_int_equal(heights_showing_assignment("locked"), heights);
+    assert_int_equal(heights_showing_assignment("publisher"), heights);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(keys_alone_fix_the_coupons),
+        cmocka_unit_test(the_coupon_lesson_can_be_fixed_with_keys_alone),
         cmocka_unit_test(the_collision_tab_appears_and_steps_through_pairs),
         cmocka_unit_test(a_variable_named_like_a_step_is_omitted_like_any_other),
         cmocka_unit_test(fix_shows_the_resulting_code_and_its_locks),
@@ -394,7 +395,7 @@ int main(void)
         cmocka_unit_test(fix_counts_duplicate_events_once),
         cmocka_unit_test(before_the_guess_a_synchronized_method_hides_its_unlock),
         cmocka_unit_test(a_lookup_without_an_index_is_not_called_find_by_id),
-        cmocka_unit_test(a_spring_label_appears_only_where_it_is_true),
+        cmocka_unit_test(a_spring_label_appears_only_where_it_applies),
         cmocka_unit_test(every_offered_choice_applies),
         cmocka_unit_test(a_typed_line_is_checked_and_applies_while_running),
         cmocka_unit_test(the_first_edit_of_shorthand_writes_a_route),

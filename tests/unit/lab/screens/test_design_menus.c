@@ -28,7 +28,7 @@ static void assert_rows_are_accepted(struct lab *lab)
 {
     const struct menu *menu = menu_of(&lab->model);
     for (uint32_t i = 0; i < menu->count; i++) {
-        menu_plan(&lab->model, &menu->rows[i]);
+        menu_build_plan(&lab->model, &menu->rows[i]);
         if (menu->plan.refusal || !menu_brief_allows(&lab->model))
             fail_msg("%s refuses:\n%s", menu->design.brief->id, menu->plan.lines);
     }
@@ -55,19 +55,19 @@ static void check_submenus(struct lab *lab, const char *key)
 
 static void apply_each_addition(struct lab *lab, const char *keys)
 {
-    static struct menu filled;
+    static struct menu saved_menu;
     struct menu *menu = menu_of(&lab->model);
     type(lab, keys);
     const struct screen *screen = lab->model.screen;
-    filled = *menu;
+    saved_menu = *menu;
     type(lab, "q");
-    for (uint32_t row = 0; row < filled.count; row++) {
-        if (filled.rows[row].disabled) {
-            assert_string_equal(filled.rows[row].label, "None");
+    for (uint32_t row = 0; row < saved_menu.count; row++) {
+        if (saved_menu.rows[row].disabled) {
+            assert_string_equal(saved_menu.rows[row].label, "None");
             continue;
         }
         model_show(&lab->model, screen);
-        *menu = filled;
+        *menu = saved_menu;
         menu->cursor = row;
         enter(lab);
         if (menu->parent) {
@@ -75,7 +75,7 @@ static void apply_each_addition(struct lab *lab, const char *keys)
             enter(lab);
             check_submenus(lab, "a");
         }
-        assert_int_equal(design_of(&lab->model)->before_count, 1);
+        assert_int_equal(design_of(&lab->model)->undo_count, 1);
         type(lab, "u");
     }
 }
@@ -124,18 +124,18 @@ static void reconnect_gradually(struct lab *lab, const char *client)
     change(lab, client, "jitter", "full");
 }
 
-static void build_sessions(struct lab *lab, int number)
+static void build_sessions(struct lab *lab, int design_number)
 {
     add(lab, "Another web", "New host");
-    add(lab, "Redis for sessions", number == 1 ? "New host" : "web-1");
+    add(lab, "Redis for sessions", design_number == 1 ? "New host" : "web-1");
     change(lab, "hub", "Persistence", "RDB and AOF");
-    if (number == 2)
+    if (design_number == 2)
         change(lab, "lb", "Move", "web-1");
 }
 
-static void build_orders(struct lab *lab, int number)
+static void build_orders(struct lab *lab, int design_number)
 {
-    if (number == 1) {
+    if (design_number == 1) {
         change(lab, "db", "Persistence", "RDB and AOF");
         change(lab, "db", "appendfsync", "always");
         add(lab, "Redis Sentinel", "New host");
@@ -143,7 +143,7 @@ static void build_orders(struct lab *lab, int number)
         change(lab, "s2", "Move", "db-2-host");
         change(lab, "s3", "Size", "2 cores, 512");
         change(lab, "orders", "timeout", "2s");
-    } else if (number == 2) {
+    } else if (design_number == 2) {
         add(lab, "Kafka", "New host");
         change(lab, "k1", "min.insync.replicas", "2");
     } else {
@@ -151,30 +151,30 @@ static void build_orders(struct lab *lab, int number)
         change(lab, "q2", "Heartbeat", "5s");
         change(lab, "orders", "confirms", "yes");
     }
-    if (number > 1) {
+    if (design_number > 1) {
         remove_component(lab, "db");
         for (int i = 1; i <= 3; i++)
-            change(lab, (char[]){number == 2 ? 'k' : 'q', (char)('0' + i), 0}, "Size",
+            change(lab, (char[]){design_number == 2 ? 'k' : 'q', (char)('0' + i), 0}, "Size",
                    "2 cores, 2");
     }
     retry_forever(lab, "orders", "500ms");
 }
 
-static void build_notifications(struct lab *lab, int number)
+static void build_notifications(struct lab *lab, int design_number)
 {
-    if (number == 1)
+    if (design_number == 1)
         add(lab, "Worker", "New host");
     else
         change(lab, "sender", "Move", "mq-1");
-    change(lab, "sender", "threads", number == 1 ? "50" : "100");
+    change(lab, "sender", "threads", design_number == 1 ? "50" : "100");
     change(lab, "sender", "ack", "after");
     change(lab, "events", "confirms", "yes");
     retry_forever(lab, "events", "1s");
 }
 
-static void build_taxis(struct lab *lab, int number)
+static void build_taxis(struct lab *lab, int design_number)
 {
-    if (number == 1) {
+    if (design_number == 1) {
         change(lab, "map", "permessage-deflate", "no");
     } else {
         change(lab, "map", "stack", "webflux");
@@ -182,20 +182,20 @@ static void build_taxis(struct lab *lab, int number)
         change(lab, "map", "Size", "2 cores, 512");
     }
     add(lab, "Another web", "New host");
-    if (number == 2)
+    if (design_number == 2)
         change(lab, "lb", "Move", "map-1");
     change(lab, "riders", "mode", "ws");
     retry_forever(lab, "riders", "1s");
     reconnect_gradually(lab, "riders");
 }
 
-static void build_sale(struct lab *lab, int number)
+static void build_sale(struct lab *lab, int design_number)
 {
-    if (number == 2)
+    if (design_number == 2)
         change(lab, "db", "Size", "2 cores, 1");
     add(lab, "Replica of db", "New host");
     change(lab, "db", "synchronous_standby_names", "db-2");
-    if (number == 1) {
+    if (design_number == 1) {
         add(lab, "Redis cache", "New host");
         change(lab, "cache", "Persistence", "None");
     } else {
@@ -203,11 +203,11 @@ static void build_sale(struct lab *lab, int number)
     }
 }
 
-static void build_coupons(struct lab *lab, int number)
+static void build_coupons(struct lab *lab, int design_number)
 {
     type(lab, "c");
     press(lab, KEY_CODE_DELETE);
-    if (number == 1) {
+    if (design_number == 1) {
         edit_code(lab, "begin", "Retry up to 3 times");
         edit_code(lab, "insert", "Add a unique key");
         edit_code(lab, "update", "Atomic UPDATE");
@@ -218,15 +218,15 @@ static void build_coupons(struct lab *lab, int number)
     press(lab, KEY_CODE_ESCAPE);
 }
 
-static void build_chat(struct lab *lab, int number)
+static void build_chat(struct lab *lab, int design_number)
 {
     change(lab, "chat", "stack", "webflux");
     change(lab, "chat", "heap", "1g");
     change(lab, "chat", "Size", "2 cores, 2");
     add(lab, "Another web", "New host");
-    add(lab, "Redis Pub/Sub", number == 1 ? "New host" : "edge-1");
+    add(lab, "Redis Pub/Sub", design_number == 1 ? "New host" : "edge-1");
     change(lab, "lb", "Size", "2 cores, 2");
-    if (number == 1)
+    if (design_number == 1)
         add(lab, "Another web", "New host");
     else
         change(lab, "lb", "ip_local_port_range", "1024");
@@ -235,7 +235,7 @@ static void build_chat(struct lab *lab, int number)
 
 static const struct {
     const char *brief;
-    void (*build)(struct lab *lab, int number); /* Builds pass-NUMBER.lab. */
+    void (*build)(struct lab *lab, int design_number); /* Builds pass-NUMBER.lab. */
 } builders[] = {{"shop-sessions", build_sessions},
                 {"orders-never-lost", build_orders},
                 {"notifications", build_notifications},
@@ -247,28 +247,29 @@ static const struct {
 enum { MAX_COMPONENTS = 32, DESCRIPTION_BYTES = 8192 };
 
 /* The menus choose their own names, so a component's kind stands for its name. */
-static void describe_settings(struct text *to, const struct world *world, uint32_t id)
+static void describe_settings(struct text *out, const struct world *world, uint32_t id)
 {
     const struct kind *kind = component_kind(world, id);
-    text_printf(to, " %s", kind->name);
+    text_printf(out, " %s", kind->name);
     for (unsigned i = 0; i < kind->parameter_count; i++) {
         char value[COMMAND_BYTES] = "", item[COMMAND_BYTES];
-        setting_add(&TEXT(value), world, id, kind->parameters[i].name);
-        text_printf(to, " %s=", kind->parameters[i].name);
+        setting_append(&TEXT(value), world, id, kind->parameters[i].name);
+        text_printf(out, " %s=", kind->parameters[i].name);
         for (const char *list = value; text_list_next(&list, item, sizeof item);) {
-            uint32_t named = component_find(world, item);
-            text_printf(to, "%s,", named ? component_kind(world, named)->name : item);
+            uint32_t referenced_id = component_find(world, item);
+            text_printf(out, "%s,",
+                        referenced_id ? component_kind(world, referenced_id)->name : item);
         }
     }
 }
 
-static void describe_host(struct text *to, const struct world *world, uint32_t host)
+static void describe_host(struct text *out, const struct world *world, uint32_t host)
 {
-    describe_settings(to, world, host);
+    describe_settings(out, world, host);
     for (int kind = 1; kind < KIND_COUNT; kind++)
         for (uint32_t id = 0; (id = component_next(world, id, (enum kind_id)kind)) != 0;)
             if (component_at(world, id)->machine == host)
-                text_printf(to, " runs %s", catalog[kind]->name);
+                text_printf(out, " runs %s", catalog[kind]->name);
 }
 
 static int compare_lines(const void *a, const void *b)
@@ -277,7 +278,7 @@ static int compare_lines(const void *a, const void *b)
 }
 
 /* Writes one line for each component, with its settings, its host and its code, in sorted order. */
-static void describe(char lines[MAX_COMPONENTS][DESCRIPTION_BYTES], const struct world *world)
+static void describe_world(char lines[MAX_COMPONENTS][DESCRIPTION_BYTES], const struct world *world)
 {
     size_t count = 0;
     memset(lines, 0, MAX_COMPONENTS * sizeof *lines);
@@ -297,29 +298,30 @@ static void describe(char lines[MAX_COMPONENTS][DESCRIPTION_BYTES], const struct
 
 static void check_passing_designs(struct lab *lab)
 {
-    static char built[MAX_COMPONENTS][DESCRIPTION_BYTES], known[MAX_COMPONENTS][DESCRIPTION_BYTES];
+    static char built[MAX_COMPONENTS][DESCRIPTION_BYTES],
+        reference[MAX_COMPONENTS][DESCRIPTION_BYTES];
     const struct design *design = design_of(&lab->model);
     size_t builder = 0;
     while (strcmp(builders[builder].brief, design->brief->id) != 0)
         assert_true(++builder < sizeof builders / sizeof *builders);
-    for (int number = 1;; number++) {
+    for (int design_number = 1;; design_number++) {
         char name[32];
-        snprintf(name, sizeof name, "pass-%d.lab", number);
+        snprintf(name, sizeof name, "pass-%d.lab", design_number);
         char *file = brief_read_reference_design(design->brief, name);
         if (!file) {
-            assert_true(number > 1);
+            assert_true(design_number > 1);
             return;
         }
-        builders[builder].build(lab, number);
-        describe(built, model_world(&lab->model));
+        builders[builder].build(lab, design_number);
+        describe_world(built, model_world(&lab->model));
         assert_true(design_show(&lab->model, file));
-        describe(known, model_world(&lab->model));
+        describe_world(reference, model_world(&lab->model));
         free(file);
         for (int i = 0; i < MAX_COMPONENTS; i++)
-            if (strcmp(built[i], known[i]) != 0)
+            if (strcmp(built[i], reference[i]) != 0)
                 fail_msg("%s/%s has\n%s\nbut the menus built\n%s\n", design->brief->id, name,
-                         known[i], built[i]);
-        while (design->before_count)
+                         reference[i], built[i]);
+        while (design->undo_count)
             type(lab, "u");
     }
 }

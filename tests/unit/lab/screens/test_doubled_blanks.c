@@ -14,35 +14,35 @@
 enum { SCREENS_BYTES = 1 << 18 };
 
 /* Doubles the spaces, except in quotes, comments and route blocks. The caller frees the result. */
-static char *with_doubled_blanks(const char *script)
+static char *double_spaces(const char *script)
 {
     size_t bytes = 3 * strlen(script) + 2;
-    struct text to = {.at = calloc(1, bytes), .bytes = bytes};
+    struct text out = {.at = calloc(1, bytes), .bytes = bytes};
     struct script_line line;
-    assert_non_null(to.at);
+    assert_non_null(out.at);
     for (struct script_cursor cursor = {.rest = script}; script_next_line(&cursor, &line);) {
         bool quoted = false, is_block = memchr(line.text, '\n', line.bytes) != NULL;
         for (size_t i = 0; i < line.bytes; i++) {
             quoted ^= line.text[i] == '"' && (i == 0 || line.text[i - 1] != '\\');
             if (!is_block && !quoted && i < line.comment && line.text[i] == ' ')
-                text_add_char(&to, ' ');
-            text_add_char(&to, line.text[i]);
+                text_add_char(&out, ' ');
+            text_add_char(&out, line.text[i]);
         }
-        text_add_char(&to, '\n');
+        text_add_char(&out, '\n');
     }
-    assert_false(to.cut);
-    return to.at;
+    assert_false(out.cut);
+    return out.at;
 }
 
-static void record_screen(struct text *to, struct lab *lab)
+static void record_screen(struct text *out, struct lab *lab)
 {
     char row[1024];
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
-        text_printf(to, "%s\n", row);
+        text_printf(out, "%s\n", row);
     }
-    assert_false(to->cut);
+    assert_false(out->cut);
 }
 
 static void assert_same_screens(const char *name, const char *original, const char *doubled)
@@ -56,18 +56,18 @@ static void assert_same_screens(const char *name, const char *original, const ch
 }
 
 /* Records the first questions, and the run up to its result or its next question. */
-static void record_lesson(struct text *to, struct lab *lab, uint32_t index, bool doubled)
+static void record_lesson(struct text *out, struct lab *lab, uint32_t index, bool doubled)
 {
     const struct flow *flow = flow_of(&lab->model);
     open_lesson_at_guess(lab, index);
     model_home(&lab->model);
     struct lesson *lesson = home_of(&lab->model)->lessons[index];
-    char *original = lesson->world, *changed = with_doubled_blanks(original);
+    char *original = lesson->world, *changed = double_spaces(original);
     lesson->world = doubled ? changed : original;
     open_lesson_at_guess(lab, index);
     assert_ptr_equal(flow->lesson->world, doubled ? changed : original);
     for (int i = 0; i < 20 && flow->step < STEP_WATCH; i++) {
-        record_screen(to, lab);
+        record_screen(out, lab);
         if (flow_open_question(&lab->model))
             guess_wrong(lab);
         else
@@ -77,7 +77,7 @@ static void record_lesson(struct text *to, struct lab *lab, uint32_t index, bool
     flow_finish(&lab->model);
     pass_all(lab);
     assert_true(flow->ended || flow_open_question(&lab->model));
-    record_screen(to, lab);
+    record_screen(out, lab);
     model_home(&lab->model);
     lesson->world = original;
     free(changed);
@@ -101,36 +101,36 @@ static void lessons_look_the_same(void **state)
     }
 }
 
-static void record_world(struct text *to, const char *path, const char *script)
+static void record_world(struct text *out, const char *path, const char *script)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 36);
     assert_true(model_open_script(&lab->model, path, script, strlen(script)));
     model_show(&lab->model, PLACE_WORLD);
     assert_true(model_command(&lab->model, "run 200ms"));
-    record_screen(to, lab);
+    record_screen(out, lab);
     type(lab, "a"); /* The add menu prices its plan from the script. */
-    record_screen(to, lab);
+    record_screen(out, lab);
     close_lab(lab);
 }
 
 static void worlds_look_the_same(void **state)
 {
     static char shown[2][SCREENS_BYTES];
-    glob_t found;
+    glob_t files;
     (void)state;
-    assert_int_equal(glob(OUTAGE_SOURCE_DIR "/worlds/*.lab", 0, NULL, &found), 0);
-    for (size_t i = 0; i < found.gl_pathc; i++) {
-        const char *path = found.gl_pathv[i];
+    assert_int_equal(glob(OUTAGE_SOURCE_DIR "/worlds/*.lab", 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        const char *path = files.gl_pathv[i];
         char *script = text_file_read(path, &(size_t){0}, &(struct error){0});
         assert_non_null(script);
-        char *doubled = with_doubled_blanks(script);
+        char *doubled = double_spaces(script);
         record_world(&TEXT(shown[0]), path, script);
         record_world(&TEXT(shown[1]), path, doubled);
         assert_same_screens(path, shown[0], shown[1]);
         free(doubled);
         free(script);
     }
-    globfree(&found);
+    globfree(&files);
 }
 
 int main(void)

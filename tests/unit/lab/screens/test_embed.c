@@ -2,11 +2,11 @@
 #include "lab/app/input/mouse.h"
 #include "tests/unit/fixtures/host_fixture.h"
 
-static struct lab *embedded(const char *word)
+static struct lab *embedded(const char *link)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
-    go_to(lab, word);
+    open_url(lab, link);
     resize(lab, 12, 60);
     assert_int_equal(lab->model.screen, PLACE_EMBED);
     return lab;
@@ -15,25 +15,25 @@ static struct lab *embedded(const char *word)
 /* Runs until the picture restarts, and returns the time that it had reached. */
 static uint64_t run_until_restart(struct lab *lab)
 {
-    uint64_t was_ns = 0;
-    for (unsigned i = 0; now_ns(lab) >= was_ns; i++) {
+    uint64_t previous_ns = 0;
+    for (unsigned i = 0; now_ns(lab) >= previous_ns; i++) {
         assert_true(i < 200);
-        was_ns = now_ns(lab);
-        frames(lab, SECOND_NS);
+        previous_ns = now_ns(lab);
+        run_frames(lab, SECOND_NS);
         assert_int_equal(lab->model.screen, PLACE_EMBED);
         assert_null(lab->model.asking);
     }
-    return was_ns;
+    return previous_ns;
 }
 
 static void test_each_lesson_plays_in_a_small_frame(void **state)
 {
-    char word[32];
+    char link[32];
     (void)state;
     for (unsigned number = 1; number <= 14; number++) {
-        snprintf(word, sizeof word, "#%u&embed", number);
-        struct lab *lab = embedded(word);
-        frames(lab, 2 * FRAME_NS);
+        snprintf(link, sizeof link, "#%u&embed", number);
+        struct lab *lab = embedded(link);
+        run_frames(lab, 2 * FRAME_NS);
         assert_true(now_ns(lab) > 0);
         assert_shows(lab, "▶ ");
         resize(lab, 12, 80);
@@ -48,11 +48,11 @@ static void test_a_lesson_pauses_and_restarts(void **state)
 {
     struct lab *lab = embedded("#handshake&embed");
     (void)state;
-    frames(lab, SECOND_NS);
+    run_frames(lab, SECOND_NS);
     type(lab, " 1:?");
     assert_false(update_wants_frames(&lab->model));
     assert_shows(lab, "paused");
-    mouse_or_key(&lab->model, &lab->canvas, &(struct key){.code = KEY_CODE_CLICK, .row = 5});
+    mouse_handle_input(&lab->model, &lab->canvas, &(struct key){.code = KEY_CODE_CLICK, .row = 5});
     uint64_t end_ns = run_until_restart(lab);
     assert_int_equal(run_until_restart(lab), end_ns);
     close_lab(lab);
@@ -62,14 +62,14 @@ static void test_a_shared_run_repeats_its_actions(void **state)
 {
     static const char lines[] = "made-with 0.1.0 end 2s\nmachine a\nadd store cache on a\n"
                                 "add client orders on a to=cache rate=5/s\nact 2s 0 kill cache\n";
-    char word[400], *letters = link_pack(lines, strlen(lines));
+    char link[400], *encoded = link_pack(lines, strlen(lines));
     (void)state;
-    snprintf(word, sizeof word, "#run=%s&embed", letters);
-    free(letters);
-    struct lab *lab = embedded(word);
+    snprintf(link, sizeof link, "#run=%s&embed", encoded);
+    free(encoded);
+    struct lab *lab = embedded(link);
     for (int round = 0; round < 2; round++) {
         assert_hides(lab, "DOWN");
-        frames(lab, 3 * SECOND_NS);
+        run_frames(lab, 3 * SECOND_NS);
         assert_shows(lab, "DOWN");
         assert_int_equal(run_until_restart(lab), 12 * SECOND_NS);
     }

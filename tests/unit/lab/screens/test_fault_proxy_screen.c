@@ -10,7 +10,7 @@
 static struct lab *open_proxy_lab(struct rig *rig, enum language language)
 {
     struct lab *lab = calloc(1, sizeof *lab);
-    model_init(&lab->model, through_screens, language);
+    model_init(&lab->model, fault_proxy_screens, language);
     lab->model.wall_ns = test_clock;
     assert_true(canvas_init(&lab->canvas, 24, 80));
     rig_open(rig, true);
@@ -18,27 +18,28 @@ static struct lab *open_proxy_lab(struct rig *rig, enum language language)
     return lab;
 }
 
-static void frame_after(struct lab *lab, struct rig *rig, uint64_t ms)
+static void draw_frame_after(struct lab *lab, struct rig *rig, uint64_t ms)
 {
-    time_goes(rig, ms);
+    advance_time(rig, ms);
     update_time(&lab->model, FRAME_NS);
 }
 
-static void a_cut_shows_each_wait_and_never_the_bytes(void **state)
+static void a_partition_shows_each_wait_but_never_the_payload(void **state)
 {
     static struct rig rig;
     struct lab *lab = open_proxy_lab(&rig, LANGUAGE_EN);
-    char words[80];
+    char expected[80];
     (void)state;
-    snprintf(words, sizeof words, "Point your app at 127.0.0.1:%u instead of 127.0.0.1:%u.",
+    snprintf(expected, sizeof expected, "Point your app at 127.0.0.1:%u instead of 127.0.0.1:%u.",
              rig.port, rig.server_port);
-    assert_shows(lab, words);
-    struct ends first = ends_open(&rig), second = ends_open(&rig), idle = ends_open(&rig);
+    assert_shows(lab, expected);
+    struct socket_pair first = socket_pair_open(&rig), second = socket_pair_open(&rig),
+                       idle = socket_pair_open(&rig);
     type(lab, "n");
     put(&rig, first.app, "secret");
-    frame_after(lab, &rig, 3000);
+    draw_frame_after(lab, &rig, 3000);
     put(&rig, second.app, "secret");
-    frame_after(lab, &rig, 1500);
+    draw_frame_after(lab, &rig, 1500);
     assert_shows(lab, "neither responses nor errors");
     assert_shows(lab, "waiting 4.5 s");
     assert_shows(lab, "waiting 1.5 s");
@@ -53,9 +54,9 @@ static void a_cut_shows_each_wait_and_never_the_bytes(void **state)
     assert_shows(lab, "delayed by 200 ms");
     type(lab, "q");
     assert_true(lab->model.quit);
-    ends_close(first);
-    ends_close(second);
-    ends_close(idle);
+    socket_pair_close(first);
+    socket_pair_close(second);
+    socket_pair_close(idle);
     close_lab(lab);
     rig_close(&rig);
 }
@@ -66,14 +67,14 @@ static void every_key_works_at_every_size(void **state)
     static const int sizes[][2] = {{23, 80}, {40, 120}, {60, 200}, {10, 30}};
     static struct rig rig;
     struct lab *lab = open_proxy_lab(&rig, LANGUAGE_KO);
-    struct ends all[FAULT_PROXY_ROWS + 5];
+    struct socket_pair connections[FAULT_PROXY_ROWS + 5];
     (void)state;
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        all[i] = ends_open(&rig);
+    for (size_t i = 0; i < sizeof connections / sizeof *connections; i++)
+        connections[i] = socket_pair_open(&rig);
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         assert_true(canvas_resize(&lab->canvas, sizes[i][0], sizes[i][1]));
         update_size(&lab->model, sizes[i][0], sizes[i][1]);
-        frame_after(lab, &rig, 250);
+        draw_frame_after(lab, &rig, 250);
         assert_true(shows(lab, "유휴 45개") == (sizes[i][1] >= COLUMNS_NEEDED));
     }
     assert_true(canvas_resize(&lab->canvas, 24, 80));
@@ -82,17 +83,18 @@ static void every_key_works_at_every_size(void **state)
         type(lab, key);
         press(lab, KEY_CODE_DOWN);
         press(lab, KEY_CODE_ENTER);
-        assert_ptr_equal(lab->model.screen, through_screens[0]);
+        assert_ptr_equal(lab->model.screen, fault_proxy_screens[0]);
     }
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        ends_close(all[i]);
+    for (size_t i = 0; i < sizeof connections / sizeof *connections; i++)
+        socket_pair_close(connections[i]);
     close_lab(lab);
     rig_close(&rig);
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_cut_shows_each_wait_and_never_the_bytes),
-                                       cmocka_unit_test(every_key_works_at_every_size)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_partition_shows_each_wait_but_never_the_payload),
+        cmocka_unit_test(every_key_works_at_every_size)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

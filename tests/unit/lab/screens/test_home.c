@@ -17,19 +17,19 @@ static const char *title_of(struct lab *lab, uint32_t number)
         .title;
 }
 
-static const struct model *previewed(struct lab *lab)
+static const struct model *preview_model(struct lab *lab)
 {
     return preview_of(&lab->model)->model;
 }
 
-static const struct look *previewed_look(struct lab *lab)
+static const struct look *preview_snapshot(struct lab *lab)
 {
-    return &explore_get_state(previewed(lab))->player.snapshot->look;
+    return &explore_get_state(preview_model(lab))->player.snapshot->current;
 }
 
-static int64_t previewed_figure(struct lab *lab, const char *name)
+static int64_t preview_metric(struct lab *lab, const char *name)
 {
-    return look_figure(previewed_look(lab), name)->value.number;
+    return look_figure(preview_snapshot(lab), name)->value.number;
 }
 
 static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
@@ -37,22 +37,22 @@ static void the_card_runs_the_selected_lesson_with_its_guess_open(void **state)
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     assert_shows(lab, "Enter  Cut the power");
-    assert_null(previewed(lab)); /* The first frame does not wait for the preview. */
+    assert_null(preview_model(lab)); /* The first frame does not wait for the preview. */
     page_wait(lab, 3 * SECOND_NS);
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
     assert_null(lab->model.session);
-    assert_true(guide_asks(previewed(lab)));
-    assert_true(previewed_figure(lab, "orders.acked") > 400);
-    assert_shows(lab, GROUPED((uint64_t)previewed_figure(lab, "orders.acked")));
+    assert_true(guide_is_asking(preview_model(lab)));
+    assert_true(preview_metric(lab, "orders.acked") > 400);
+    assert_shows(lab, GROUPED((uint64_t)preview_metric(lab, "orders.acked")));
     assert_false(home_of(&lab->model)->begun[0]);
     press(lab, KEY_CODE_DOWN);
     page_wait(lab, SECOND_NS);
-    assert_int_equal(flow_of(previewed(lab))->lesson->number, 2);
+    assert_int_equal(flow_of(preview_model(lab))->lesson->number, 2);
     assert_non_null(strstr(page_row(lab, 3), title_of(lab, 2)));
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
-    assert_null(previewed(lab));
+    assert_null(preview_model(lab));
     close_lab(lab);
 }
 
@@ -64,12 +64,13 @@ static void without_a_tour_the_preview_starts_over_before_the_fault(void **state
     uint64_t latest_ns = 0;
     for (int second = 0; second < 50; second++) {
         page_wait(lab, SECOND_NS);
-        assert_true(look_part(&previewed(lab)->look, "cache")->up);
-        if (previewed(lab)->look.now_ns < latest_ns)
+        assert_true(look_part(&preview_model(lab)->look, "cache")->up);
+        if (preview_model(lab)->look.now_ns < latest_ns)
             break;
-        latest_ns = previewed(lab)->look.now_ns;
+        latest_ns = preview_model(lab)->look.now_ns;
     }
-    assert_in_range(latest_ns, previewed(lab)->look.now_ns + 1, flow_of(previewed(lab))->fault_ns);
+    assert_in_range(latest_ns, preview_model(lab)->look.now_ns + 1,
+                    flow_of(preview_model(lab))->fault_ns);
     assert_true(update_wants_frames(&lab->model));
     close_lab(lab);
     folder_close(&folder);
@@ -108,7 +109,7 @@ static void lessons_are_listed_under_their_topics(void **state)
     close_lab(lab);
 }
 
-static void progress_has_marks_words_and_its_own_button(void **state)
+static void each_progress_state_has_its_own_mark_label_and_button(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
@@ -127,8 +128,8 @@ static void progress_has_marks_words_and_its_own_button(void **state)
     type(lab, "k");
     assert_shows(lab, "Enter  Review");
     type(lab, "R");
-    const struct question *asked = flow_of(&lab->model)->lesson->text[LANGUAGE_EN].questions;
-    assert_string_equal(flow_question(&lab->model)->name, asked->name);
+    const struct question *question = flow_of(&lab->model)->lesson->text[LANGUAGE_EN].questions;
+    assert_string_equal(flow_question(&lab->model)->name, question->name);
     close_lab(lab);
 }
 
@@ -148,7 +149,7 @@ static void an_unfinished_meeting_is_the_first_row(void **state)
     close_lab(lab);
 }
 
-static int selection_bars(struct lab *lab)
+static int count_selection_bars(struct lab *lab)
 {
     int bars = 0;
     view_render(&lab->model, &lab->canvas);
@@ -164,7 +165,7 @@ static void the_selected_row_is_visible_in_the_longest_list(void **state)
     static const int sizes[][2] = {{40, 33}, {80, 23}, {120, 23}, {120, 40}};
     struct lab *lab = open_lab(LANGUAGE_KO);
     struct home *home = home_of(&lab->model);
-    uint32_t real = home->lesson_count;
+    uint32_t original_count = home->lesson_count;
     while (home->lesson_count < HOME_LESSONS)
         home->lessons[home->lesson_count++] = home->lessons[1];
     home->half_done = true;
@@ -172,14 +173,14 @@ static void the_selected_row_is_visible_in_the_longest_list(void **state)
         page_resize(lab, sizes[i][0], sizes[i][1]);
         press(lab, KEY_CODE_HOME);
         for (int step = 0; step <= HOME_ROWS; step++) {
-            assert_int_equal(selection_bars(lab), 1);
+            assert_int_equal(count_selection_bars(lab), 1);
             update_key(&lab->model, &(struct key){.code = KEY_CODE_DOWN});
         }
         assert_int_equal(home->cursor, HOME_LESSONS - 1);
         assert_shows(lab, "내 강의");
         assert_shows(lab, lab->canvas.phone ? "↑" : "↑ 강의");
     }
-    home->lesson_count = real;
+    home->lesson_count = original_count;
     close_lab(lab);
 }
 
@@ -191,8 +192,8 @@ static void no_card_is_cut_at_any_size(void **state)
         const int sizes[][2] = {
             {40, 33}, {80, 23}, {120, 40}, {41 + i * 2, 33 + i}, {81 + i * 7, 23 + i * 11 % 38}};
         page_wait(lab, 4 * FRAME_NS);
-        assert_non_null(previewed(lab)->guide);
-        if (previewed(lab)->drive.halt_ns < 3 * SECOND_NS)
+        assert_non_null(preview_model(lab)->guide);
+        if (preview_model(lab)->drive.halt_ns < 3 * SECOND_NS)
             fail_msg("the preview of %s is too short to loop",
                      home_of(&lab->model)->lessons[i]->id);
         assert_hides(lab, "`");
@@ -221,7 +222,7 @@ static void one_click_opens_a_row_or_a_tab(void **state)
     close_lab(lab);
 }
 
-static void a_phone_has_a_menu_and_a_way_back_from_wide_screens(void **state)
+static void a_phone_has_a_menu_and_a_back_button_on_wide_screens(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_KO, 40, 33);
@@ -262,9 +263,9 @@ static void the_preview_of_a_tour_never_reaches_the_fault(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int second = 0; second < 50; second++) {
         page_wait(lab, SECOND_NS);
-        assert_true(look_part(previewed_look(lab), "cache")->up);
+        assert_true(look_part(preview_snapshot(lab), "cache")->up);
     }
-    assert_true(previewed_look(lab)->now_ns > 0);
+    assert_true(preview_snapshot(lab)->now_ns > 0);
     close_lab(lab);
 }
 
@@ -275,12 +276,12 @@ int main(void)
         cmocka_unit_test(without_a_tour_the_preview_starts_over_before_the_fault),
         cmocka_unit_test(nothing_runs_behind_another_screen),
         cmocka_unit_test(lessons_are_listed_under_their_topics),
-        cmocka_unit_test(progress_has_marks_words_and_its_own_button),
+        cmocka_unit_test(each_progress_state_has_its_own_mark_label_and_button),
         cmocka_unit_test(an_unfinished_meeting_is_the_first_row),
         cmocka_unit_test(the_selected_row_is_visible_in_the_longest_list),
         cmocka_unit_test(no_card_is_cut_at_any_size),
         cmocka_unit_test(one_click_opens_a_row_or_a_tab),
-        cmocka_unit_test(a_phone_has_a_menu_and_a_way_back_from_wide_screens),
+        cmocka_unit_test(a_phone_has_a_menu_and_a_back_button_on_wide_screens),
         cmocka_unit_test(one_click_opens_a_search_result),
         cmocka_unit_test(the_preview_of_a_tour_never_reaches_the_fault),
     };

@@ -10,10 +10,10 @@
 #include "lab/screens/home/preview.h"
 #include "tests/unit/fixtures/shell.h"
 
-#define EXPERIMENTS 5
+#define EXPERIMENT_COUNT 5
 
-static const char *const names[EXPERIMENTS] = {"persistence", "replication", "keep-alive",
-                                               "websocket", "spof"};
+static const char *const names[EXPERIMENT_COUNT] = {"persistence", "replication", "keep-alive",
+                                                    "websocket", "spof"};
 
 static const char *get_question(struct lab *lab, int index)
 {
@@ -27,7 +27,7 @@ static const struct explore *get_preview(struct lab *lab)
     return explore_get_state(preview_of(&lab->model)->model);
 }
 
-static void assert_experiment_is_open_without_lesson(struct lab *lab, const char *name)
+static void assert_only_experiment_open(struct lab *lab, const char *name)
 {
     assert_string_equal(lab->model.screen->name, "experiment");
     assert_string_equal(explore_get_state(&lab->model)->experiment->name, name);
@@ -57,7 +57,7 @@ static void one_enter_cuts_the_power_on_a_first_start(void **state)
     }
 }
 
-static void any_progress_ends_the_first_start(void **state)
+static void any_progress_removes_the_first_start_card(void **state)
 {
     (void)state;
     for (int is_done = 0; is_done < 2; is_done++) {
@@ -91,17 +91,17 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
     static const int sizes[][2] = {{40, 28},  {40, 38},  {60, 33},  {80, 23}, {80, 24},
                                    {100, 30}, {120, 23}, {120, 40}, {200, 60}};
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (int i = EXPERIMENTS; i >= 0; i--) { /* The first round is the first start's card. */
+    for (int i = EXPERIMENT_COUNT; i >= 0; i--) { /* The first round is the first start's card. */
         page_wait(lab, 4 * FRAME_NS);
         uint64_t clock_ns = get_preview(lab)->player.shown_ns;
         page_wait(lab, 4 * FRAME_NS);
         /* The first card runs up to its power cut, which then loses the orders that it shows. */
-        if (i == EXPERIMENTS) {
+        if (i == EXPERIMENT_COUNT) {
             page_wait(lab, 3 * SECOND_NS);
             assert_shows(lab, "8,520 orders");
         } else if (get_preview(lab)->player.shown_ns <= clock_ns)
-            fail_msg("The card of %s stands still.", names[i % EXPERIMENTS]);
-        assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENTS]);
+            fail_msg("The card of %s stands still.", names[i % EXPERIMENT_COUNT]);
+        assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENT_COUNT]);
         assert_null(explore_get_state(&lab->model)->experiment);
         for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
             page_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1]);
@@ -110,7 +110,7 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
             type(lab, "L");
         }
         press(lab, KEY_CODE_UP);
-        if (i == EXPERIMENTS)
+        if (i == EXPERIMENT_COUNT)
             press(lab, KEY_CODE_UP); /* "All questions" has no picture. */
     }
     type(lab, " ");
@@ -126,10 +126,11 @@ static void the_experiments_and_the_first_lesson_need_no_scrolling(void **state)
     for (int i = 0; i < 2 * LANGUAGES; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
         const struct lesson *first = home_of(&lab->model)->lessons[0];
-        assert_int_equal(home_get_experiments(&lab->model)->count, EXPERIMENTS);
+        assert_int_equal(home_get_experiments(&lab->model)->count, EXPERIMENT_COUNT);
         int end = page_find(lab, first->text[lab->model.language].title).row;
-        for (int k = 0; k < EXPERIMENTS; k++)
-            assert_int_equal(page_find(lab, get_question(lab, k)).row, end - 2 - EXPERIMENTS + k);
+        for (int k = 0; k < EXPERIMENT_COUNT; k++)
+            assert_int_equal(page_find(lab, get_question(lab, k)).row,
+                             end - 2 - EXPERIMENT_COUNT + k);
         close_lab(lab);
     }
 }
@@ -140,11 +141,11 @@ static void keys_select_and_open_each_experiment_in_both_views(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int view = 0; view < 2; view++) {
         press(lab, KEY_CODE_HOME);
-        for (int i = 0; i < EXPERIMENTS; i++) {
+        for (int i = 0; i < EXPERIMENT_COUNT; i++) {
             page_wait(lab, FRAME_NS);
             assert_shows(lab, "Enter  Open");
             press(lab, KEY_CODE_ENTER);
-            assert_experiment_is_open_without_lesson(lab, names[i]);
+            assert_only_experiment_open(lab, names[i]);
             press(lab, KEY_CODE_ESCAPE);
             press(lab, KEY_CODE_DOWN);
         }
@@ -184,7 +185,7 @@ static void an_unfinished_meeting_is_above_the_experiments(void **state)
     press(lab, KEY_CODE_DOWN);
     assert_int_equal(home->cursor, HOME_FIRST_EXPERIMENT);
     press(lab, KEY_CODE_PAGE_DOWN);
-    assert_int_equal(home->cursor, 9 - EXPERIMENTS);
+    assert_int_equal(home->cursor, 9 - EXPERIMENT_COUNT);
     press(lab, KEY_CODE_END);
     assert_int_equal(home->cursor, home->lesson_count - 1);
     close_lab(lab);
@@ -194,9 +195,9 @@ static void one_click_opens_an_experiment_or_a_lesson(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
-    for (int i = 0; i < EXPERIMENTS; i++) {
+    for (int i = 0; i < EXPERIMENT_COUNT; i++) {
         page_click_on(lab, get_question(lab, i));
-        assert_experiment_is_open_without_lesson(lab, names[i]);
+        assert_only_experiment_open(lab, names[i]);
         press(lab, KEY_CODE_ESCAPE);
     }
     page_click_on(lab, home_of(&lab->model)->lessons[0]->text[LANGUAGE_KO].title);
@@ -208,8 +209,8 @@ static int get_selected_row(struct lab *lab)
 {
     uint32_t cursor = home_of(&lab->model)->cursor;
     if (cursor == HOME_ALL_QUESTIONS)
-        return EXPERIMENTS;
-    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENTS + 1
+        return EXPERIMENT_COUNT;
+    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENT_COUNT + 1
                                                 : cursor - HOME_FIRST_EXPERIMENT);
 }
 
@@ -219,15 +220,15 @@ static void a_phone_reaches_every_row_by_taps(void **state)
     for (int i = 0; i < LANGUAGES * 16; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 40, 28 + i / LANGUAGES);
         assert_shows(lab, tr(lab->model.language, "Experiments", "실험"));
-        for (int row = EXPERIMENTS - 1; row >= 0; row--)
+        for (int row = EXPERIMENT_COUNT - 1; row >= 0; row--)
             while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
                 tap(lab, spot_key("PgUp"));
         tap(lab, spot_row(-get_selected_row(lab)));
-        assert_experiment_is_open_without_lesson(lab, names[0]);
+        assert_only_experiment_open(lab, names[0]);
         tap(lab, spot_key("Esc"));
         home_of(&lab->model)->cursor = i % 4 < 2 ? HOME_FIRST_EXPERIMENT : 0;
         page_assert_nothing_cut(lab);
-        int end = EXPERIMENTS + 1 + (int)home_of(&lab->model)->lesson_count;
+        int end = EXPERIMENT_COUNT + 1 + (int)home_of(&lab->model)->lesson_count;
         for (int row = get_selected_row(lab); row < end; row++)
             while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
                 tap(lab, spot_key("PgDn"));
@@ -251,7 +252,7 @@ static bool has_name(const struct lesson *lesson, const char *name)
     return strcmp(lesson->id + strlen("01-"), name) == 0;
 }
 
-static void lessons_with_a_tour_come_first_and_follow_what_they_need(void **state)
+static void lessons_with_a_tour_come_first_and_follow_their_prerequisites(void **state)
 {
     (void)state;
     static const uint32_t first[] = {1, 2, 3, 4, 5, 7, 8, 9, 12};
@@ -260,9 +261,9 @@ static void lessons_with_a_tour_come_first_and_follow_what_they_need(void **stat
     for (uint32_t i = 0; i < sizeof first / sizeof *first; i++)
         assert_int_equal(home->lessons[i]->number, first[i]);
     for (uint32_t i = 0; i < home->lesson_count; i++) {
-        const char *needs = home->lessons[i]->text[LANGUAGE_EN].front[FRONT_NEEDS].words;
+        const char *prerequisites = home->lessons[i]->text[LANGUAGE_EN].front[FRONT_NEEDS].words;
         assert_int_not_equal(home->topic[i], 0);
-        for (char name[64]; needs && text_list_next(&needs, name, sizeof name);) {
+        for (char name[64]; prerequisites && text_list_next(&prerequisites, name, sizeof name);) {
             uint32_t earlier = 0;
             while (earlier < i && !has_name(home->lessons[earlier], name))
                 earlier++;
@@ -273,7 +274,7 @@ static void lessons_with_a_tour_come_first_and_follow_what_they_need(void **stat
     close_lab(lab);
 }
 
-static void lessons_without_experiments_have_no_such_rows(void **state)
+static void without_experiments_home_has_no_experiment_rows(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -289,25 +290,25 @@ static void lessons_without_experiments_have_no_such_rows(void **state)
 static void search_finds_and_opens_each_experiment(void **state)
 {
     (void)state;
-    static const char *const queries[][EXPERIMENTS] = {
+    static const char *const queries[][EXPERIMENT_COUNT] = {
         {"persistence", "replication", "keep-alive", "websocket", "spof"},
         {"RDB", "Sentinel", "HTTP/3", "maxConnections", "load balancer"}};
     struct lab *lab = open_lab(LANGUAGE_EN);
     const struct found *found = found_of(&lab->model);
-    for (int i = 0; i < 2 * EXPERIMENTS; i++) {
+    for (int i = 0; i < 2 * EXPERIMENT_COUNT; i++) {
         page_open_lesson(lab, 19);
         type(lab, "/");
-        type(lab, queries[i / EXPERIMENTS][i % EXPERIMENTS]);
+        type(lab, queries[i / EXPERIMENT_COUNT][i % EXPERIMENT_COUNT]);
         press(lab, KEY_CODE_ENTER);
         struct experiment *const *items = home_get_experiments(&lab->model)->items;
         while (found->rows[found->cursor].kind != FOUND_EXPERIMENT ||
-               strcmp(items[found->rows[found->cursor].experiment]->name, names[i % EXPERIMENTS]) !=
-                   0) {
+               strcmp(items[found->rows[found->cursor].experiment]->name,
+                      names[i % EXPERIMENT_COUNT]) != 0) {
             assert_in_range(found->cursor + 1, 0, ui_min(12, (int)found->count - 1));
             press(lab, KEY_CODE_DOWN);
         }
         page_click_on(lab, "Open the experiment");
-        assert_experiment_is_open_without_lesson(lab, names[i % EXPERIMENTS]);
+        assert_only_experiment_open(lab, names[i % EXPERIMENT_COUNT]);
         press(lab, KEY_CODE_ESCAPE);
     }
     close_lab(lab);
@@ -322,11 +323,11 @@ static const char *run_shell(const char *line)
     return output;
 }
 
-static void assert_command_prints(const char *line, const char *words)
+static void assert_command_prints(const char *line, const char *expected)
 {
     const char *output = run_shell(line);
-    if (!strstr(output, words))
-        fail_msg("`%s` did not print `%s`:\n%s", line, words, output);
+    if (!strstr(output, expected))
+        fail_msg("`%s` did not print `%s`:\n%s", line, expected, output);
 }
 
 static void plain_home_opens_an_experiment_by_name(void **state)
@@ -373,7 +374,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_enter_cuts_the_power_on_a_first_start),
-        cmocka_unit_test(any_progress_ends_the_first_start),
+        cmocka_unit_test(any_progress_removes_the_first_start_card),
         cmocka_unit_test(only_a_lesson_that_starts_at_guess_asks_for_one),
         cmocka_unit_test(each_experiment_runs_in_the_card_at_every_size),
         cmocka_unit_test(the_experiments_and_the_first_lesson_need_no_scrolling),
@@ -383,8 +384,8 @@ int main(void)
         cmocka_unit_test(one_click_opens_an_experiment_or_a_lesson),
         cmocka_unit_test(a_phone_reaches_every_row_by_taps),
         cmocka_unit_test(a_meeting_plans_only_lessons),
-        cmocka_unit_test(lessons_with_a_tour_come_first_and_follow_what_they_need),
-        released_lessons_test(lessons_without_experiments_have_no_such_rows),
+        cmocka_unit_test(lessons_with_a_tour_come_first_and_follow_their_prerequisites),
+        released_lessons_test(without_experiments_home_has_no_experiment_rows),
         cmocka_unit_test(search_finds_and_opens_each_experiment),
         cmocka_unit_test(plain_home_opens_an_experiment_by_name),
         cmocka_unit_test(the_list_starts_with_the_experiments),

@@ -8,14 +8,14 @@
 
 #define WORLD(name) OUTAGE_SOURCE_DIR "/tests/term/" name ".lab"
 
-static const char redis[] =
+static const char redis_world[] =
     "seed 7\nmachine redis-1\nmachine app-1\n"
     "add store cache on redis-1 appendonly=yes appendfsync=always maxclients=50\n"
     "add client orders on app-1 to=cache rate=10/s arrival=constant connections=1\n";
 
 static struct lab *open_redis(void)
 {
-    struct lab *lab = open_script(LANGUAGE_EN, redis);
+    struct lab *lab = open_script(LANGUAGE_EN, redis_world);
     run(lab, "run 2.05s");
     inspect(lab, "cache", INSPECT_OVERVIEW);
     return lab;
@@ -27,7 +27,7 @@ static void resize(struct lab *lab, int rows, int columns)
     update_size(&lab->model, rows, columns);
 }
 
-static void click(struct lab *lab, int row, const char *text)
+static void click_in_row(struct lab *lab, int row, const char *text)
 {
     char line[1024];
     view_render(&lab->model, &lab->canvas);
@@ -35,8 +35,9 @@ static void click(struct lab *lab, int row, const char *text)
     char *found = strstr(line, text);
     assert_non_null(found);
     *found = 0;
-    mouse_or_key(&lab->model, &lab->canvas,
-                 &(struct key){.code = KEY_CODE_CLICK, .row = row, .column = canvas_width(line)});
+    mouse_handle_input(
+        &lab->model, &lab->canvas,
+        &(struct key){.code = KEY_CODE_CLICK, .row = row, .column = canvas_width(line)});
 }
 
 static void only_the_tabs_that_apply_are_offered(void **state)
@@ -48,7 +49,7 @@ static void only_the_tabs_that_apply_are_offered(void **state)
     assert_tab(lab, INSPECT_PACKETS);
     type(lab, "[");
     assert_tab(lab, INSPECT_OVERVIEW);
-    click(lab, 0, "Write trace");
+    click_in_row(lab, 0, "Write trace");
     assert_tab(lab, INSPECT_TRACE);
     press(lab, KEY_CODE_TAB);
     assert_string_equal(lab->model.selected, "orders");
@@ -187,9 +188,9 @@ static void a_lesson_is_inspected_without_changing_it(void **state)
 }
 
 static const struct example {
-    const char *world, *until, *part;
+    const char *path, *run_command, *component;
     enum inspector_tab tab;
-    const char *fact[LANGUAGES];
+    const char *expected[LANGUAGES];
 } examples[] = {
     {WORLD("queue"),
      "run 20.6s",
@@ -223,7 +224,7 @@ static const struct example {
      INSPECT_REPLICATION,
      {"5461-10922", "5461-10922"}}};
 
-static void assert_nothing_is_cut(struct lab *lab)
+static void assert_nothing_truncated(struct lab *lab)
 {
     assert_shows(lab, lab->model.language == LANGUAGE_EN ? "capacity" : "사용률");
     for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
@@ -242,18 +243,18 @@ static void every_tab_fits_every_size(void **state)
     for (const struct example *example = examples;
          example < examples + sizeof examples / sizeof *examples; example++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
-        assert_true(model_open_file(&lab->model, example->world));
-        run(lab, example->until);
-        inspect(lab, example->part, example->tab);
+        assert_true(model_open_file(&lab->model, example->path));
+        run(lab, example->run_command);
+        inspect(lab, example->component, example->tab);
         do {
             for (unsigned i = 0; i < 8; i++) {
                 random = random * 1664525 + 1013904223;
                 model_set_language(&lab->model, i % 2 ? LANGUAGE_KO : LANGUAGE_EN);
                 resize(lab, i < 5 ? sizes[i / 2][0] : 23 + (int)(random >> 8) % 38,
                        i < 5 ? sizes[i / 2][1] : 80 + (int)(random >> 16) % 121);
-                assert_nothing_is_cut(lab);
+                assert_nothing_truncated(lab);
                 if (inspector_tab(&lab->model) == example->tab)
-                    assert_shows(lab, example->fact[lab->model.language]);
+                    assert_shows(lab, example->expected[lab->model.language]);
             }
             type(lab, "]");
         } while (inspector_tab(&lab->model) != example->tab);

@@ -60,10 +60,11 @@ static void the_screen_shows_how_long_partitions_go_unconsumed(void **state)
 static void many_partitions_scroll(void **state)
 {
     (void)state;
-    char many[sizeof script + 10];
-    const char *six = strstr(script, "partitions=6");
-    snprintf(many, sizeof many, "%.*spartitions=30%s", (int)(six - script), script, six + 12);
-    struct lab *lab = open_script(LANGUAGE_EN, many);
+    char large_script[sizeof script + 10];
+    const char *setting = strstr(script, "partitions=6");
+    snprintf(large_script, sizeof large_script, "%.*spartitions=30%s", (int)(setting - script),
+             script, setting + 12);
+    struct lab *lab = open_script(LANGUAGE_EN, large_script);
     run(lab, "run 10s");
     inspect(lab, "k1", INSPECT_PARTITIONS);
     assert_shows(lab, " 0    k1");

@@ -12,27 +12,27 @@ enum form { KAKAO, ZOOM, DISCORD, NO_NAMES };
 
 /* Pastes a chat. `lines` alternates authors and texts and ends with NULL. Each paste has a later
  * minute. */
-static void chat(struct lab *lab, enum form form, const char *const *lines)
+static void chat(struct lab *lab, enum form format, const char *const *lines)
 {
     static unsigned minute;
-    char words[4096] = "";
+    char text[4096] = "";
     minute = (minute + 1) % 60;
     for (; *lines; lines += 2) {
-        char *end = words + strlen(words);
-        size_t room = sizeof words - strlen(words);
-        if (form == KAKAO)
-            snprintf(end, room, "[%s] [오후 3:%02u] %s\n", lines[0], minute, lines[1]);
-        else if (form == ZOOM)
-            snprintf(end, room, "19:%02u:11 From  %s  to  Everyone : %s\n", minute, lines[0],
+        char *end = text + strlen(text);
+        size_t space_left = sizeof text - strlen(text);
+        if (format == KAKAO)
+            snprintf(end, space_left, "[%s] [오후 3:%02u] %s\n", lines[0], minute, lines[1]);
+        else if (format == ZOOM)
+            snprintf(end, space_left, "19:%02u:11 From  %s  to  Everyone : %s\n", minute, lines[0],
                      lines[1]);
-        else if (form == DISCORD)
-            snprintf(end, room, "%s — Today at 3:%02u PM\n%s\n", lines[0], minute, lines[1]);
+        else if (format == DISCORD)
+            snprintf(end, space_left, "%s — Today at 3:%02u PM\n%s\n", lines[0], minute, lines[1]);
         else
-            snprintf(end, room, "%s\n", lines[1]);
+            snprintf(end, space_left, "%s\n", lines[1]);
     }
-    paste(lab, words);
+    paste(lab, text);
 }
-#define CHAT(lab, form, ...) chat(lab, form, (const char *const[]){__VA_ARGS__, NULL})
+#define PASTE_CHAT(lab, form, ...) chat(lab, form, (const char *const[]){__VA_ARGS__, NULL})
 
 static void pass_seconds(struct lab *lab, unsigned seconds)
 {
@@ -43,7 +43,7 @@ static void pass_seconds(struct lab *lab, unsigned seconds)
     }
 }
 
-static struct oncall *night(struct lab *lab)
+static struct oncall *oncall_of(struct lab *lab)
 {
     return on_call_of(&lab->model)->oncall;
 }
@@ -52,7 +52,7 @@ static struct lab *start_incident_in(struct lab *lab)
 {
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
-    assert_true(on_call_open(&lab->model, night_folder));
+    assert_true(on_call_open(&lab->model, incident_folder));
     pass_seconds(lab, 1);
     assert_shows(lab, "You have been paged.");
     return lab;
@@ -63,34 +63,34 @@ static struct lab *open_paged_incident(void)
     return start_incident_in(open_lab(LANGUAGE_EN));
 }
 
-static uint32_t changes(struct lab *lab)
+static uint32_t count_changes(struct lab *lab)
 {
     struct oncall_result result;
-    oncall_result(night(lab), &result);
+    oncall_result(oncall_of(lab), &result);
     return result.changes;
 }
 
-static void assert_page_has(struct lab *lab, const char *words)
+static void assert_page_has(struct lab *lab, const char *expected)
 {
     static char page[65536];
     struct text text = TEXT(page);
     text_clear(&text);
-    oncall_markdown(night(lab), &text);
-    if (!strstr(page, words))
-        fail_msg("no `%s` in\n%s", words, page);
+    oncall_markdown(oncall_of(lab), &text);
+    if (!strstr(page, expected))
+        fail_msg("no `%s` in\n%s", expected, page);
 }
 
-static void repair(struct lab *lab, enum form form)
+static void repair_via_chat(struct lab *lab, enum form format)
 {
-    CHAT(lab, form, "minsu", "# here", "jiyeon", "show lb-1", "현우", "the balancer looks odd",
-         "minsu", "ㅋㅋ");
+    PASTE_CHAT(lab, format, "minsu", "# here", "jiyeon", "show lb-1", "현우",
+               "the balancer looks odd", "minsu", "ㅋㅋ");
     assert_shows(lab, "jiyeon › show lb-1");
     assert_shows(lab, "minsu: reads the alert aloud");
     pass_seconds(lab, 6);
     assert_shows(lab, "현우 # the balancer looks odd");
     assert_hides(lab, "ㅋㅋ");
-    CHAT(lab, form, "현우", "tell lb-1 show stat", "minsu", "restart lb-1", "minsu", "2", "jiyeon",
-         "set lb-1 to=api-2", "jiyeon", "2", "현우", "0");
+    PASTE_CHAT(lab, format, "현우", "tell lb-1 show stat", "minsu", "restart lb-1", "minsu", "2",
+               "jiyeon", "set lb-1 to=api-2", "jiyeon", "2", "현우", "0");
     pass_seconds(lab, 10);
     assert_shows(lab, "Predictions: minsu → 2");
     assert_shows(lab, "Paste votes such as \"Ann: 0\", then press Enter to run the command.");
@@ -98,28 +98,28 @@ static void repair(struct lab *lab, enum form form)
     assert_shows(lab, "Esc cancel");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "jiyeon → 2, 현우 → 0");
-    CHAT(lab, form, "현우", "2번", "minsu", "somebody pulled a plug");
+    PASTE_CHAT(lab, format, "현우", "2번", "minsu", "somebody pulled a plug");
     assert_shows(lab, "jiyeon → 2, 현우 → 2");
-    assert_int_equal(changes(lab), 0);
+    assert_int_equal(count_changes(lab), 0);
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(changes(lab), 1);
+    assert_int_equal(count_changes(lab), 1);
     pass_seconds(lab, 62);
     assert_shows(lab, "correctly: jiyeon, 현우");
-    CHAT(lab, form, "minsu", "resolve");
-    assert_int_equal(oncall_stage(night(lab)), ONCALL_WORKING);
+    PASTE_CHAT(lab, format, "minsu", "resolve");
+    assert_int_equal(oncall_stage(oncall_of(lab)), ONCALL_WORKING);
     press(lab, KEY_CODE_ENTER);
     pass_seconds(lab, 10);
 }
 
-static void play_retrospective(struct lab *lab, enum form form)
+static void play_retrospective(struct lab *lab, enum form format)
 {
     assert_shows(lab, "현우: What helped?");
-    CHAT(lab, form, "minsu",
-         "outage night | minsu | a | changed nothing | v0.6.0 | seed 1 | check 0000");
+    PASTE_CHAT(lab, format, "minsu",
+               "outage night | minsu | a | changed nothing | v0.6.0 | seed 1 | check 0000");
     assert_shows(lab, "paste it after the questions");
     press(lab, KEY_CODE_ESCAPE);
-    CHAT(lab, form, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",
-         "one server was gone");
+    PASTE_CHAT(lab, format, "minsu", "an alert on the list", "현우", "the stats page", "jiyeon",
+               "one server was gone");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "Meanwhile: which of these");
     pass_seconds(lab, 10);
@@ -134,7 +134,7 @@ static void play_retrospective(struct lab *lab, enum form form)
     assert_page_has(lab, "sooner?** minsu: an alert on the list");
     assert_page_has(lab, "The ticket disk-host-2 was unrelated");
     type(lab, "R");
-    CHAT(lab, form, "minsu", "about 300", "jiyeon", "20");
+    PASTE_CHAT(lab, format, "minsu", "about 300", "jiyeon", "20");
     press(lab, KEY_CODE_ENTER);
     pass_seconds(lab, 1);
     assert_int_equal(on_call_of(&lab->model)->guess_count, 2);
@@ -145,10 +145,10 @@ static void play_retrospective(struct lab *lab, enum form form)
 static void an_incident_can_be_played_from_each_chat_format(void **state)
 {
     (void)state;
-    for (int form = KAKAO; form <= DISCORD; form++) {
+    for (int format = KAKAO; format <= DISCORD; format++) {
         struct lab *lab = open_paged_incident();
-        repair(lab, (enum form)form);
-        play_retrospective(lab, (enum form)form);
+        repair_via_chat(lab, (enum form)format);
+        play_retrospective(lab, (enum form)format);
         close_lab(lab);
     }
 }
@@ -158,34 +158,34 @@ static void two_pasted_commands_both_run(void **state)
     (void)state;
     struct lab *lab = open_paged_incident();
     press(lab, KEY_CODE_ENTER);
-    CHAT(lab, NO_NAMES, "", "show api-2", "", "tell redis-1 PING", "", "start api-1");
+    PASTE_CHAT(lab, NO_NAMES, "", "show api-2", "", "tell redis-1 PING", "", "start api-1");
     pass_seconds(lab, 12);
-    assert_non_null(strstr(night_said(night(lab), 0), "host-2"));
+    assert_non_null(strstr(console_output_since(oncall_of(lab), 0), "host-2"));
     assert_shows(lab, "PONG");
     assert_hides(lab, "reads the alert");
-    assert_int_equal(changes(lab), 0);
+    assert_int_equal(count_changes(lab), 0);
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(changes(lab), 1);
+    assert_int_equal(count_changes(lab), 1);
     close_lab(lab);
 }
 
 static void the_questions_of_a_note_accept_a_pasted_chat(void **state)
 {
     (void)state;
-    for (int form = KAKAO; form <= NO_NAMES; form++) {
+    for (int format = KAKAO; format <= NO_NAMES; format++) {
         struct lab *lab = open_paged_incident();
         press(lab, KEY_CODE_ENTER);
         type(lab, "#");
         press(lab, KEY_CODE_ENTER);
-        CHAT(lab, (enum form)form, "minsu", "half of the pages fail", "현우", "ㅋㅋ", "jiyeon",
-             "stop, it is one server");
-        assert_int_equal(oncall_asks(night(lab)), ONCALL_ASKS_DISPROVES);
+        PASTE_CHAT(lab, (enum form)format, "minsu", "half of the pages fail", "현우", "ㅋㅋ",
+                   "jiyeon", "stop, it is one server");
+        assert_int_equal(oncall_prompt_state(oncall_of(lab)), ONCALL_PROMPT_DISPROOF);
         assert_shows(lab, ": half of the pages fail");
-        CHAT(lab, (enum form)form, "현우", "both answer a ping", "minsu", "stop api-2");
+        PASTE_CHAT(lab, (enum form)format, "현우", "both answer a ping", "minsu", "stop api-2");
         assert_shows(lab, ": stop, it is one server");
         assert_shows(lab, ": both answer a ping");
         assert_shows(lab, "Esc cancel");
-        assert_int_equal(changes(lab), 0);
+        assert_int_equal(count_changes(lab), 0);
         close_lab(lab);
     }
 }
@@ -193,37 +193,37 @@ static void the_questions_of_a_note_accept_a_pasted_chat(void **state)
 static void the_meetings_participants_carry_over_to_on_call(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g");
-    CHAT(lab, KAKAO, "민수", "hi", "지연", "hi", "Hyunwoo Park", "hi");
+    PASTE_CHAT(lab, KAKAO, "민수", "hi", "지연", "hi", "Hyunwoo Park", "hi");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     kill_lab(lab);
-    lab = start_incident_in(start_with_progress(&place, LANGUAGE_EN));
+    lab = start_incident_in(start_with_progress(&location, LANGUAGE_EN));
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "민수: reads the alert aloud");
-    CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
+    PASTE_CHAT(lab, ZOOM, "Hyunwoo Park", "the balancer looks odd", "iPhone", "show lb-1");
     assert_shows(lab, "Who is iPhone?");
     assert_hides(lab, "› show lb-1");
     type(lab, "2");
     assert_shows(lab, "Hyunwoo # the balancer looks odd");
     assert_shows(lab, "지연 › show lb-1");
-    assert_int_equal(oncall_group(night(lab))->count, 3);
+    assert_int_equal(oncall_group(oncall_of(lab))->count, 3);
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void a_chat_waits_out_a_pause(void **state)
+static void a_pasted_command_is_queued_during_a_pause(void **state)
 {
     (void)state;
     struct lab *lab = open_paged_incident();
     press(lab, KEY_CODE_ENTER);
     type(lab, " ");
-    CHAT(lab, DISCORD, "minsu", "it may be a server", "jiyeon", "tell redis-1 PING");
-    assert_int_equal(oncall_stage(night(lab)), ONCALL_PAUSED);
+    PASTE_CHAT(lab, DISCORD, "minsu", "it may be a server", "jiyeon", "tell redis-1 PING");
+    assert_int_equal(oncall_stage(oncall_of(lab)), ONCALL_PAUSED);
     assert_shows(lab, "it may be a server");
-    assert_int_equal(oncall_chat_queued_count(night(lab)), 1);
+    assert_int_equal(oncall_chat_queued_count(oncall_of(lab)), 1);
     type(lab, " ");
     pass_seconds(lab, 6);
     assert_shows(lab, "PONG");
@@ -238,7 +238,7 @@ static void conversation_is_not_treated_as_a_command(void **state)
     static const char *const commands[] = {"show api-9", "wait 2m", "ping host-2",
                                            "add store r on host-1"};
     (void)state;
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     for (size_t i = 0; i < sizeof notes / sizeof *notes; i++)
         assert_int_equal(oncall_classify_line(oncall, "minsu", notes[i]), ONCALL_LINE_NOTE);
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
@@ -249,61 +249,61 @@ static void conversation_is_not_treated_as_a_command(void **state)
 static void no_prediction_is_requested_for_normal_graphs(void **state)
 {
     (void)state;
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     oncall_acknowledge(oncall);
-    night_type(oncall, "start api-1");
-    assert_true(oncall_bet_graphs(oncall) & 2);
-    night_type(oncall, "");
+    run_oncall_command(oncall, "start api-1");
+    assert_true(oncall_predictable_graphs(oncall) & 2);
+    run_oncall_command(oncall, "");
     oncall_advance(oncall, 30 * SECOND_NS, 0);
-    night_type(oncall, "stop api-2");
-    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_COMMAND);
+    run_oncall_command(oncall, "stop api-2");
+    assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_COMMAND);
     oncall_close(oncall);
 }
 
 static void an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend(void **state)
 {
-    char why[512];
+    char error_text[512];
     struct error error;
-    struct oncall_moment moments[16];
+    struct oncall_timeline_entry timeline[16];
     (void)state;
     struct incident *incident =
-        incident_open(OUTAGE_SOURCE_DIR "/on-call/02-now-and-then", LANGUAGE_EN, &TEXT(why));
+        incident_open(OUTAGE_SOURCE_DIR "/on-call/02-now-and-then", LANGUAGE_EN, &TEXT(error_text));
     assert_non_null(incident);
     struct oncall *oncall = oncall_open(incident, &(struct oncall_options){0}, &error);
     assert_non_null(oncall);
     for (int i = 0; i < 600 && oncall_stage(oncall) != ONCALL_RINGING; i++)
         oncall_advance(oncall, SECOND_NS, 0);
     oncall_acknowledge(oncall);
-    night_type(oncall, "stop worker");
-    assert_int_equal(oncall_bet_graphs(oncall), 1);
-    night_type(oncall, "");
-    night_type(oncall, "escalate");
-    uint32_t count = oncall_moments(oncall, moments, 16);
+    run_oncall_command(oncall, "stop worker");
+    assert_int_equal(oncall_predictable_graphs(oncall), 1);
+    run_oncall_command(oncall, "");
+    run_oncall_command(oncall, "escalate");
+    uint32_t count = oncall_list_timeline(oncall, timeline, 16);
     assert_true(count > 1);
-    assert_string_equal(moments[count - 1].words, "Escalated");
-    assert_string_equal(moments[count - 2].words, "stop worker");
-    assert_string_equal(moments[count - 2].found, "");
+    assert_string_equal(timeline[count - 1].text, "Escalated");
+    assert_string_equal(timeline[count - 2].text, "stop worker");
+    assert_string_equal(timeline[count - 2].graph_change, "");
     oncall_close(oncall);
 }
 
 static void the_retrospective_can_share_the_incident(void **state)
 {
-    char folder[4096], name[ONCALL_FILE_BYTES], words[8192] = "";
+    char folder[4096], name[ONCALL_FILE_BYTES], contents[8192] = "";
     struct error error;
     (void)state;
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     oncall_acknowledge(oncall);
-    night_type(oncall, "set lb-1 to=api-2");
-    night_type(oncall, "");
-    night_type(oncall, "over");
+    run_oncall_command(oncall, "set lb-1 to=api-2");
+    run_oncall_command(oncall, "");
+    run_oncall_command(oncall, "over");
     assert_non_null(getcwd(folder, sizeof folder));
-    assert_int_equal(chdir(night_folder), 0);
+    assert_int_equal(chdir(incident_folder), 0);
     assert_true(oncall_share(oncall, name, &error));
     FILE *file = fopen(name, "r");
     assert_non_null(file);
-    assert_true(fread(words, 1, sizeof words - 1, file) > 0);
+    assert_true(fread(contents, 1, sizeof contents - 1, file) > 0);
     assert_int_equal(fclose(file) | unlink(name) | chdir(folder), 0);
-    assert_non_null(strstr(words, "set lb-1 to=api-2"));
+    assert_non_null(strstr(contents, "set lb-1 to=api-2"));
     oncall_close(oncall);
 }
 
@@ -314,11 +314,11 @@ int main(void)
         cmocka_unit_test(two_pasted_commands_both_run),
         cmocka_unit_test(the_questions_of_a_note_accept_a_pasted_chat),
         cmocka_unit_test(the_meetings_participants_carry_over_to_on_call),
-        cmocka_unit_test(a_chat_waits_out_a_pause),
+        cmocka_unit_test(a_pasted_command_is_queued_during_a_pause),
         cmocka_unit_test(conversation_is_not_treated_as_a_command),
         cmocka_unit_test(no_prediction_is_requested_for_normal_graphs),
         cmocka_unit_test(an_idle_cpu_is_not_offered_and_one_scrape_is_no_trend),
         cmocka_unit_test(the_retrospective_can_share_the_incident),
     };
-    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+    return cmocka_run_group_tests(tests, incident_setup, incident_teardown);
 }

@@ -59,12 +59,12 @@ static void a_replay_ends_on_the_count_of_its_finding(void **state)
     assert_true(counts.failed > 0 && counts.unrelated_failed > 0);
     press(lab, KEY_CODE_ENTER);
     finish_work(lab);
-    frames(lab, 40 * SECOND_NS);
+    run_frames(lab, 40 * SECOND_NS);
     assert_false(model->drive.playing);
     assert_int_equal(model->look.status.values[STATUS_FAILURES],
                      counts.failed + counts.unrelated_failed);
     type(lab, " ");
-    frames(lab, SECOND_NS);
+    run_frames(lab, SECOND_NS);
     assert_true(now_ns(lab) > REVIEW_FAULT_AT_NS + REVIEW_FAULT_NS);
     close_lab(lab);
 }

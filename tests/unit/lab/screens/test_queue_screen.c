@@ -11,10 +11,10 @@
 #define ORDERS                                                                                     \
     "add client orders on shop-1 to=mq op=publish rate=200/s arrival=constant persistent=yes\n"
 
-static struct lab *open_queue(enum language language, const char *script, const char *until)
+static struct lab *open_queue(enum language language, const char *script, const char *run_command)
 {
     struct lab *lab = open_script(language, script);
-    run(lab, until);
+    run(lab, run_command);
     return lab;
 }
 
@@ -22,11 +22,11 @@ static const char two_workers[] = START
     "add rabbitmq mq on mq-1\n" ORDERS "add worker mail-1 on work-1 from=mq work=12ms prefetch=10\n"
     "add worker mail-2 on work-2 from=mq work=12ms prefetch=10\n";
 
-static struct queue_left left_by(const struct lab *lab, const char *worker)
+static struct stopped_worker_messages messages_left_by(const struct lab *lab, const char *worker)
 {
     const struct world *world = model_world(&lab->model);
-    return queue_left_by(world, queue_home(world, component_find(world, "mq")),
-                         component_find(world, worker));
+    return queue_stopped_worker_messages(world, queue_leader(world, component_find(world, "mq")),
+                                         component_find(world, worker));
 }
 
 /* rabbit.consumer-dies.1: the dead worker's ten messages are requeued at once, behind those that
@@ -41,20 +41,20 @@ static void a_dead_workers_messages_are_redelivered(void **state)
     assert_hides(lab, "지금까지");
     run(lab, "kill mail-2");
     run(lab, "run 100ms");
-    const struct queue_left left = left_by(lab, "mail-2");
-    assert_int_equal(left.back, 10);
-    assert_int_equal(left.begun, 1);
-    assert_int_equal(left.held, 0);
+    const struct stopped_worker_messages leftover = messages_left_by(lab, "mail-2");
+    assert_int_equal(leftover.requeued, 10);
+    assert_int_equal(leftover.in_progress, 1);
+    assert_int_equal(leftover.unacked, 0);
     assert_shows(lab, "mail-2 워커가 중단되어 ack하지 않은 메시지 10건이");
     assert_shows(lab, "[3,434*] 3,435");
     assert_shows(lab, "재전달은 9건");
     assert_shows(lab, "재전달로 순서가 바뀌어");
     run(lab, "start mail-2");
     run(lab, "run 10s");
-    assert_int_equal(left_by(lab, "mail-2").back, 0);
+    assert_int_equal(messages_left_by(lab, "mail-2").requeued, 0);
     run(lab, "stop mail-2");
     run(lab, "run 1s");
-    assert_int_equal(left_by(lab, "mail-2").back, 10);
+    assert_int_equal(messages_left_by(lab, "mail-2").requeued, 10);
     assert_shows(lab, "종료하기 전에 메시지 10건을");
     close_lab(lab);
 }
@@ -63,7 +63,7 @@ static void enter_follows_the_message_at_the_cursor(void **state)
 {
     (void)state;
     struct queue_message rows[3];
-    char words[60];
+    char expected[60];
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
     const struct world *world = model_world(&lab->model);
     inspect(lab, "mq", INSPECT_QUEUE);
@@ -72,18 +72,18 @@ static void enter_follows_the_message_at_the_cursor(void **state)
     press(lab, KEY_CODE_RIGHT);
     press(lab, KEY_CODE_ENTER);
     assert_tab(lab, INSPECT_TRACE);
-    snprintf(words, sizeof words, "Write %s ", GROUPED(rows[2].write));
-    assert_shows(lab, words);
+    snprintf(expected, sizeof expected, "Write %s ", GROUPED(rows[2].write));
+    assert_shows(lab, expected);
     press(lab, KEY_CODE_ESCAPE);
     press(lab, KEY_CODE_DOWN);
     assert_string_equal(lab->model.selected, "mail-1");
     assert_shows(lab, "▌ mail-1");
     assert_int_equal(queue_read_worker_messages(world, component_find(world, "mail-1"), rows, 3),
                      10);
-    assert_true(rows[0].works && !rows[1].works);
+    assert_true(rows[0].in_progress && !rows[1].in_progress);
     press(lab, KEY_CODE_ENTER);
-    snprintf(words, sizeof words, "Write %s ", GROUPED(rows[0].write));
-    assert_shows(lab, words);
+    snprintf(expected, sizeof expected, "Write %s ", GROUPED(rows[0].write));
+    assert_shows(lab, expected);
     assert_shows(lab, "Counted the message as sent without waiting for");
     assert_shows(lab, "  the broker."); /* The event wraps at 80 columns. */
     assert_hides(lab, "acknowledg");
@@ -95,18 +95,18 @@ static void enter_follows_the_message_at_the_cursor(void **state)
 }
 
 /* A host without power sends nothing, so the broker waits for two heartbeats. */
-static void a_broker_notices_a_power_cut_only_by_heartbeats(void **state)
+static void a_broker_detects_a_power_cut_only_by_heartbeats(void **state)
 {
     (void)state;
     struct lab *lab = open_queue(LANGUAGE_EN, two_workers, "run 20.5s");
     inspect(lab, "mail-2", INSPECT_QUEUE);
     run(lab, "power-cut work-2");
     run(lab, "run 60s");
-    assert_int_equal(left_by(lab, "mail-2").held, 10);
+    assert_int_equal(messages_left_by(lab, "mail-2").unacked, 10);
     assert_shows(lab, "and is waiting for 10 acks");
     run(lab, "run 130s");
-    assert_int_equal(left_by(lab, "mail-2").held, 0);
-    assert_int_equal(left_by(lab, "mail-2").back, 10);
+    assert_int_equal(messages_left_by(lab, "mail-2").unacked, 0);
+    assert_int_equal(messages_left_by(lab, "mail-2").requeued, 10);
     assert_shows(lab, "mail-2 stopped with 10 unacked messages");
     close_lab(lab);
 }
@@ -123,9 +123,9 @@ static void acknowledged_messages_are_lost_with_their_worker(void **state)
     assert_shows(lab, "✓ 1,0");
     run(lab, "kill mail-1");
     run(lab, "run 100ms");
-    const struct queue_left left = left_by(lab, "mail-1");
-    assert_in_range(left.lost, 980, 1010);
-    assert_int_equal(left.back, 0);
+    const struct stopped_worker_messages leftover = messages_left_by(lab, "mail-1");
+    assert_in_range(leftover.lost, 980, 1010);
+    assert_int_equal(leftover.requeued, 0);
     assert_shows(lab, "before processing them, so they are lost");
     close_lab(lab);
 }
@@ -147,20 +147,20 @@ static void a_quorum_queue_is_shown_on_its_leader(void **state)
     assert_shows(lab, "follower");
     run(lab, "power-cut work-2");
     run(lab, "run 1s");
-    assert_int_equal(left_by(lab, "mail-2").held, 10);
+    assert_int_equal(messages_left_by(lab, "mail-2").unacked, 10);
     run(lab, "kill mq");
     run(lab, "run 3s");
-    uint32_t home = queue_home(world, component_find(world, "mq"));
-    assert_true(home != 0 && home != component_find(world, "mq"));
+    uint32_t leader = queue_leader(world, component_find(world, "mq"));
+    assert_true(leader != 0 && leader != component_find(world, "mq"));
     assert_shows(lab, "leader");
     run(lab, "kill mq2");
     run(lab, "run 3s");
-    assert_int_equal(queue_home(world, component_find(world, "mq")), 0);
+    assert_int_equal(queue_leader(world, component_find(world, "mq")), 0);
     assert_shows(lab, "until a majority of its brokers elects a leader");
     close_lab(lab);
 }
 
-static void a_guess_hides_its_messages(void **state)
+static void an_open_guess_hides_the_queues_messages(void **state)
 {
     (void)state;
     static const char *const hidden[] = {"mail-2.done_twice", NULL};
@@ -210,10 +210,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_dead_workers_messages_are_redelivered),
         cmocka_unit_test(enter_follows_the_message_at_the_cursor),
-        cmocka_unit_test(a_broker_notices_a_power_cut_only_by_heartbeats),
+        cmocka_unit_test(a_broker_detects_a_power_cut_only_by_heartbeats),
         cmocka_unit_test(acknowledged_messages_are_lost_with_their_worker),
         cmocka_unit_test(a_quorum_queue_is_shown_on_its_leader),
-        cmocka_unit_test(a_guess_hides_its_messages),
+        cmocka_unit_test(an_open_guess_hides_the_queues_messages),
         cmocka_unit_test(a_queue_may_be_removed),
         cmocka_unit_test(a_bus_has_no_queue_screen),
     };

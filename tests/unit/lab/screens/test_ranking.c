@@ -8,7 +8,7 @@
 #include "lab/app/search/search.h"
 #include "lab/course/experiment/questions.h"
 
-#define MIN_FITTING_PERCENT 90
+#define MIN_RELEVANT_PERCENT 90
 
 static struct found found;
 
@@ -22,7 +22,7 @@ static bool is_row_of_lesson(const struct model *model, const struct found_row *
                                          home_of(model)->lessons[lesson]);
 }
 
-static bool is_row_fitting(const struct model *model, const struct found_row *row, const char *ids)
+static bool is_row_relevant(const struct model *model, const struct found_row *row, const char *ids)
 {
     for (char id[64]; text_list_next(&ids, id, sizeof id);)
         for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
@@ -37,7 +37,7 @@ static void most_questions_find_their_topic_first(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     char *table = read_whole(OUTAGE_SOURCE_DIR "/tests/search/questions.tsv"), *rest = NULL;
-    unsigned count = 0, fitting = 0;
+    unsigned count = 0, relevant = 0;
     for (char *ids = strtok_r(table, "\n", &rest); ids; ids = strtok_r(NULL, "\n", &rest)) {
         char *question = strchr(ids, '\t');
         if (!question)
@@ -45,13 +45,13 @@ static void most_questions_find_their_topic_first(void **state)
         *question++ = 0;
         count++;
         search_lessons_and_answers(&lab->model, question, &found);
-        if (found.count && is_row_fitting(&lab->model, &found.rows[0], ids))
-            fitting++;
+        if (found.count && is_row_relevant(&lab->model, &found.rows[0], ids))
+            relevant++;
         else
             print_message("%s: %s -> %s\n", ids, question, found.rows[0].name);
     }
-    print_message("%u of %u questions found their topic first.\n", fitting, count);
-    assert_true(count > 0 && 100 * fitting >= MIN_FITTING_PERCENT * count);
+    print_message("%u of %u questions found their topic first.\n", relevant, count);
+    assert_true(count > 0 && 100 * relevant >= MIN_RELEVANT_PERCENT * count);
     free(table);
     close_lab(lab);
 }
@@ -75,7 +75,7 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
     };
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
-    unsigned wrong = 0;
+    unsigned mismatches = 0;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct found_row *row = &found.rows[0];
         search(&lab->model, cases[i][0], &found);
@@ -85,9 +85,9 @@ static void a_question_that_has_an_answer_finds_it_first(void **state)
             strcmp(questions_get_name(experiment, row->question), cases[i][1]) == 0)
             continue;
         print_message("%s -> %s\n", cases[i][0], row->name);
-        wrong++;
+        mismatches++;
     }
-    assert_int_equal(wrong, 0);
+    assert_int_equal(mismatches, 0);
     close_lab(lab);
 }
 

@@ -207,13 +207,13 @@ static void a_copied_link_replays_the_run(void **state)
     const char *run = strstr(linked_run_in_answer(&lab->model), "#run=") + strlen("#run=");
     assert_true(linked_run_open(&other->model,
                                 &(struct address){.run = run, .run_bytes = strcspn(run, "&")}));
-    linked_run_follow(&other->model);
+    linked_run_replay(&other->model);
     assert_int_equal(session_digest(other->model.session), session_digest(lab->model.session));
     close_lab(lab);
     close_lab(other);
 }
 
-static void a_lesson_keeps_its_suggestions_and_is_returned_to(void **state)
+static void the_sandbox_keeps_a_lessons_suggestions_and_returns_to_it(void **state)
 {
     (void)state;
     struct panel_row rows[PANEL_MAX];
@@ -294,7 +294,7 @@ static void a_locked_database_is_explained(void **state)
     close_lab(lab);
 }
 
-static void nothing_is_cut_at_any_size(void **state)
+static void no_text_is_truncated_at_any_size(void **state)
 {
     (void)state;
     static const char *const steps[] = {
@@ -333,11 +333,11 @@ int main(void)
         cmocka_unit_test(the_event_log_rewinds_and_switches_branches),
         cmocka_unit_test(the_right_arrow_skips_ahead_and_keeps_playing),
         cmocka_unit_test(a_copied_link_replays_the_run),
-        cmocka_unit_test(a_lesson_keeps_its_suggestions_and_is_returned_to),
+        cmocka_unit_test(the_sandbox_keeps_a_lessons_suggestions_and_returns_to_it),
         cmocka_unit_test(the_suggested_command_helps),
         cmocka_unit_test(a_replica_is_promoted_by_hand),
         cmocka_unit_test(a_locked_database_is_explained),
-        cmocka_unit_test(nothing_is_cut_at_any_size),
+        cmocka_unit_test(no_text_is_truncated_at_any_size),
     };
     unsetenv("OUTAGE_PAGE");
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -93,7 +93,7 @@ static void a_result_follows_rewind_and_undo(void **state)
     close_lab(lab);
 }
 
-static void faults_share_a_result_only_while_clients_suffer(void **state)
+static void faults_share_a_result_only_while_clients_are_affected(void **state)
 {
     (void)state;
     struct lab *lab = open_script(TWO_SERVERS);
@@ -126,7 +126,7 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
     close_lab(lab);
 }
 
-static void repeated_events_fold_and_do_not_displace_a_fault(void **state)
+static void repeated_events_collapse_and_do_not_displace_a_fault(void **state)
 {
     (void)state;
     struct lab *lab = open_script(ORDERS);
@@ -138,7 +138,7 @@ static void repeated_events_fold_and_do_not_displace_a_fault(void **state)
     close_lab(lab);
 }
 
-static void a_repeat_of_the_status_bar_appears_only_on_request(void **state)
+static void a_metric_that_repeats_the_status_bar_appears_only_on_request(void **state)
 {
     (void)state;
     struct lab *lab = open_script(ORDERS "watch orders.throughput cache.used_memory\n");
@@ -150,20 +150,20 @@ static void a_repeat_of_the_status_bar_appears_only_on_request(void **state)
     close_lab(lab);
 }
 
-static bool find_label(const struct metric_name *metric, enum language language)
+static bool has_label(const struct metric_name *metric, enum language language)
 {
-    static struct look look = {.part_count = 1};
+    static struct look snapshot = {.part_count = 1};
     char label[LINE_BYTES];
-    memcpy(look.parts[0].name, metric->owner, NAME_BYTES);
+    memcpy(snapshot.parts[0].name, metric->owner, NAME_BYTES);
     for (unsigned kind = KIND_WORLD; kind < KIND_COUNT; kind++) {
-        look.parts[0].kind = (uint16_t)kind;
+        snapshot.parts[0].kind = (uint16_t)kind;
         if (catalog[kind] && metric_find(catalog[kind], metric->name) >= 0)
-            return append_metric_label(&TEXT(label), &look, metric, language);
+            return append_metric_label(&TEXT(label), &snapshot, metric, language);
     }
     /* No kind has this metric, so it is a route's outcome, and routes are not in the snapshot's
      * components. */
-    look.parts[0].name[0] = 0;
-    return append_metric_label(&TEXT(label), &look, metric, language);
+    snapshot.parts[0].name[0] = 0;
+    return append_metric_label(&TEXT(label), &snapshot, metric, language);
 }
 
 static void every_built_in_watch_has_a_label(void **state)
@@ -183,7 +183,7 @@ static void every_built_in_watch_has_a_label(void **state)
                 continue;
             for (; (word = strtok(NULL, " \n")) && word[0] != '#'; checked++) {
                 const struct metric_name metric = metric_name_of(word);
-                if (!find_label(&metric, LANGUAGE_EN) || !find_label(&metric, LANGUAGE_KO))
+                if (!has_label(&metric, LANGUAGE_EN) || !has_label(&metric, LANGUAGE_KO))
                     fail_msg("%s: %s has no label", files.gl_pathv[i], word);
             }
         }
@@ -198,11 +198,11 @@ static int count_words(struct lab *lab)
 {
     int count = 0;
     for (int row = 0; row < lab->canvas.rows; row++) {
-        bool counted = false;
+        bool is_word_counted = false;
         for (const char *at = page_row(lab, row); *at; at++) {
-            bool is_letter = (unsigned char)*at < 128 && isalnum((unsigned char)*at);
-            count += is_letter && !counted;
-            counted = *at != ' ' && (counted || is_letter);
+            bool is_alphanumeric = (unsigned char)*at < 128 && isalnum((unsigned char)*at);
+            count += is_alphanumeric && !is_word_counted;
+            is_word_counted = *at != ' ' && (is_word_counted || is_alphanumeric);
         }
     }
     return count;
@@ -248,10 +248,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_fault_has_its_own_result),
         cmocka_unit_test(a_result_follows_rewind_and_undo),
-        cmocka_unit_test(faults_share_a_result_only_while_clients_suffer),
+        cmocka_unit_test(faults_share_a_result_only_while_clients_are_affected),
         cmocka_unit_test(a_loss_that_shows_after_recovery_belongs_to_its_fault),
-        cmocka_unit_test(repeated_events_fold_and_do_not_displace_a_fault),
-        cmocka_unit_test(a_repeat_of_the_status_bar_appears_only_on_request),
+        cmocka_unit_test(repeated_events_collapse_and_do_not_displace_a_fault),
+        cmocka_unit_test(a_metric_that_repeats_the_status_bar_appears_only_on_request),
         cmocka_unit_test(every_built_in_watch_has_a_label),
         cmocka_unit_test(the_first_screen_is_short_and_has_no_identifiers),
         cmocka_unit_test(compare_and_share_are_on_the_key_line),

@@ -27,7 +27,7 @@ static void run_command(struct lab *lab, const char *line)
     finish_background_work(lab);
 }
 
-static void a_system_runs_when_it_opens_except_in_plain(void **state)
+static void a_system_runs_when_it_opens_except_in_plain_mode(void **state)
 {
     (void)state;
     struct lab *lab = open_system_by_name("two-web");
@@ -154,7 +154,7 @@ static void escape_returns_to_the_row_of_the_list(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_system_runs_when_it_opens_except_in_plain),
+        cmocka_unit_test(a_system_runs_when_it_opens_except_in_plain_mode),
         cmocka_unit_test(the_redis_box_shows_its_persistence),
         cmocka_unit_test(a_failover_moves_the_role_and_names_the_dead_target),
         cmocka_unit_test(spof_marks_follow_an_edit_but_not_a_fault),

@@ -10,7 +10,7 @@
 
 static struct found found;
 
-static void words_match_whole(void **state)
+static void only_whole_words_match(void **state)
 {
     (void)state;
     static const struct {
@@ -63,7 +63,7 @@ static uint32_t find_first_lesson(void)
     return UINT32_MAX;
 }
 
-static void usual_terms_find_their_lesson_or_page(void **state)
+static void common_terms_find_their_lesson_or_page(void **state)
 {
     (void)state;
     static const struct {
@@ -127,7 +127,7 @@ static void usual_terms_find_their_lesson_or_page(void **state)
     close_lab(lab);
 }
 
-static void a_topic_that_is_not_simulated_says_so(void **state)
+static void a_topic_that_is_not_simulated_gets_a_note(void **state)
 {
     (void)state;
     static const char *const terms[] = {
@@ -235,7 +235,7 @@ static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
         char list[200], page[200], *rest;
         snprintf(list, sizeof list, "%s", targets[i / 2][i % 2]);
         for (char *name = strtok_r(list, " ", &rest); name; name = strtok_r(NULL, " ", &rest)) {
-            char *path = i % 2 ? NULL : content_paths_named(SHELF_LESSONS, name);
+            char *path = i % 2 ? NULL : content_paths_find(SHELF_LESSONS, name);
             if (i % 2 ? !manual_find(name) && !help_page_add(&TEXT(page), name, LANGUAGE_EN)
                       : !path)
                 fail_msg("there is no `%s`", name);
@@ -244,7 +244,7 @@ static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
     }
 }
 
-static void submit(struct lab *lab, const char *query)
+static void submit_search(struct lab *lab, const char *query)
 {
     type(lab, "/");
     field_set(&lab->model.field, query);
@@ -268,18 +268,18 @@ static void results_open_with_one_click(void **state)
 {
     (void)state;
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    submit(lab, "appendonly");
+    submit_search(lab, "appendonly");
     page_click_on(lab, "setting     appendonly");
     assert_shows(lab, "Default: no");
     assert_shows(lab, "Values: yes|no");
     press(lab, KEY_CODE_ESCAPE);
-    submit(lab, "qqqq");
+    submit_search(lab, "qqqq");
     assert_shows(lab, "No results");
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "/ appendonly");
-    submit(lab, "unterminated quote");
+    submit_search(lab, "unterminated quote");
     assert_shows(lab, "add the closing");
-    submit(lab, "CDN");
+    submit_search(lab, "CDN");
     assert_shows(lab, "CDNs are not simulated");
     type(lab, "L");
     assert_shows(lab, "CDN은 시뮬레이션하지 않습니다");
@@ -295,7 +295,7 @@ static void nothing_is_cut(void **state)
     for (int language = 0; language < LANGUAGES; language++) {
         struct lab *lab = open_lab((enum language)language);
         for (int query = 0; query < 2; query++) {
-            submit(lab, query ? "distributed lock" : "timeout");
+            submit_search(lab, query ? "distributed lock" : "timeout");
             for (size_t i = 0; i < 3 * (sizeof sizes / sizeof *sizes); i++) {
                 page_resize(lab, sizes[i / 3][0], sizes[i / 3][1]);
                 press(lab, i % 3 == 0   ? KEY_CODE_HOME
@@ -312,9 +312,9 @@ static void nothing_is_cut(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(words_match_whole),
-        cmocka_unit_test(usual_terms_find_their_lesson_or_page),
-        cmocka_unit_test(a_topic_that_is_not_simulated_says_so),
+        cmocka_unit_test(only_whole_words_match),
+        cmocka_unit_test(common_terms_find_their_lesson_or_page),
+        cmocka_unit_test(a_topic_that_is_not_simulated_gets_a_note),
         cmocka_unit_test(a_question_leads_to_its_answer_or_scene),
         cmocka_unit_test(an_isolation_anomaly_leads_to_its_experiment),
         cmocka_unit_test(the_terms_of_system_design_lead_to_a_world_or_a_lesson),

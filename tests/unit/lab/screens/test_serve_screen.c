@@ -6,7 +6,7 @@
 #include "tests/unit/fixtures/lab_fixture.h"
 #include "lab/app/commands/command.h"
 
-static const char world_of_one[] =
+static const char single_redis_world[] =
     "seed 7\nmachine redis-1\nadd store cache on redis-1 save=\"60 1000\"\nmachine laptop\n"
     "add guest app on laptop\n";
 
@@ -16,47 +16,49 @@ static void run(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-static void enter(struct lab *lab, struct external_app_input input)
+static void send_input(struct lab *lab, struct external_app_input input)
 {
     assert_true(session_input(lab->model.session, &input));
 }
 
 /* Sends a request from the app and waits for its response, if there is one. */
-static void app_sends(struct lab *lab, const char *first, ...)
+static void send_from_app(struct lab *lab, const char *first, ...)
 {
-    char packed[400], *to = packed;
+    char packed[400], *end = packed;
     va_list list;
-    uint32_t wire = 4;
+    uint32_t wire_bytes = 4;
     va_start(list, first);
     for (const char *word = first; word; word = va_arg(list, const char *)) {
-        to = string_pack(to, string_of(word));
-        wire += (uint32_t)strlen(word) + 9;
+        end = string_pack(end, string_of(word));
+        wire_bytes += (uint32_t)strlen(word) + 9;
     }
     va_end(list);
-    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_SENDS,
-                                           .number = 1,
-                                           .words = packed,
-                                           .bytes = (uint32_t)(to - packed),
-                                           .wire_bytes = wire});
+    send_input(lab, (struct external_app_input){.kind = EXTERNAL_APP_SEND,
+                                                .number = 1,
+                                                .packed_args = packed,
+                                                .bytes = (uint32_t)(end - packed),
+                                                .wire_bytes = wire_bytes});
     run(lab, "run 10ms");
 }
 
 static struct lab *open_served(enum language language)
 {
     struct lab *lab = open_lab(language);
-    assert_true(model_open_script(&lab->model, "app.lab", world_of_one, strlen(world_of_one)));
+    assert_true(
+        model_open_script(&lab->model, "app.lab", single_redis_world, strlen(single_redis_world)));
     model_show(&lab->model, PLACE_WORLD);
     run(lab, "run 1s");
-    uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab,
-          (struct external_app_input){.kind = EXTERNAL_APP_SERVES, .to = store, .port = 16379});
+    uint32_t redis = component_find(model_world(&lab->model), "cache");
+    send_input(lab, (struct external_app_input){
+                        .kind = EXTERNAL_APP_EXPOSE_PORT, .to = redis, .port = 16379});
     lab->model.ports_open = true;
     select_part(lab, "app");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(lab->model.screen, PLACE_SERVED);
     assert_shows(lab, "redis-cli -p 16379");
     lab->model.ports_open = false;
-    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
+    send_input(lab,
+               (struct external_app_input){.kind = EXTERNAL_APP_CONNECT, .number = 1, .to = redis});
     return lab;
 }
 
@@ -64,10 +66,10 @@ static void the_first_fault_waits_for_a_guess(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "CLIENT", "SETNAME", "shop", NULL);
-    app_sends(lab, "SET", "order:1", "tea", NULL);
-    app_sends(lab, "SET", "order:2", "coffee", NULL);
-    app_sends(lab, "RPUSH", "cart:8", "tea", "milk", NULL);
+    send_from_app(lab, "CLIENT", "SETNAME", "shop", NULL);
+    send_from_app(lab, "SET", "order:1", "tea", NULL);
+    send_from_app(lab, "SET", "order:2", "coffee", NULL);
+    send_from_app(lab, "RPUSH", "cart:8", "tea", "milk", NULL);
     assert_shows(lab, "shop");
     assert_shows(lab, "1 connection");
     assert_shows(lab, "● ● ● ·");
@@ -90,7 +92,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     assert_shows(lab, "memory wiped");
     assert_shows(lab, "3 writes");
     assert_hides(lab, "3 keys");
-    app_sends(lab, "GET", "order:1", NULL);
+    send_from_app(lab, "GET", "order:1", NULL);
     run(lab, "run 2s");
     assert_shows(lab, "waiting for 2");
     type(lab, "r");
@@ -100,7 +102,7 @@ static void the_first_fault_waits_for_a_guess(void **state)
     assert_shows(lab, "coffee");
     assert_shows(lab, "Too low");
     assert_shows(lab, "You guessed 0. Keys lost: 3 of 3.");
-    app_sends(lab, "SET", "order:3", "cake", NULL);
+    send_from_app(lab, "SET", "order:3", "cake", NULL);
     assert_shows(lab, "Keys lost: 3 of 3.");
     press(lab, KEY_CODE_ESCAPE);
     assert_hides(lab, "× lost");
@@ -114,7 +116,7 @@ static void the_picture_waits_for_the_guess_too(void **state)
     struct lab *lab = open_served(LANGUAGE_EN);
     assert_true(canvas_resize(&lab->canvas, 40, 120));
     update_size(&lab->model, 40, 120);
-    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
+    send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
     assert_shows(lab, "2 keys");
     assert_hides(lab, "would lose");
     serving_of(&lab->model)->guessed = true;
@@ -123,13 +125,13 @@ static void the_picture_waits_for_the_guess_too(void **state)
 }
 
 /* A user who had logged out is logged in again. */
-static void a_deleted_key_comes_back(void **state)
+static void a_deleted_key_reappears_after_a_power_cut(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "MSET", "cart", "tea", "session:ann", "x7", NULL);
-    app_sends(lab, "SAVE", NULL);
-    app_sends(lab, "DEL", "session:ann", NULL);
+    send_from_app(lab, "MSET", "cart", "tea", "session:ann", "x7", NULL);
+    send_from_app(lab, "SAVE", NULL);
+    send_from_app(lab, "DEL", "session:ann", NULL);
     type(lab, "p");
     assert_shows(lab, "acknowledged 1 key. How many");
     type(lab, "1");
@@ -150,9 +152,9 @@ static void a_flush_by_the_app_loses_no_key(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
-    app_sends(lab, "FLUSHALL", NULL);
-    app_sends(lab, "SET", "c", "3", NULL);
+    send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
+    send_from_app(lab, "FLUSHALL", NULL);
+    send_from_app(lab, "SET", "c", "3", NULL);
     type(lab, "z");
     assert_shows(lab, "acknowledged 1 key. How many");
     close_lab(lab);
@@ -163,8 +165,8 @@ static void a_pause_loses_no_key(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
-    app_sends(lab, "SET", "c", "3", NULL);
+    send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
+    send_from_app(lab, "SET", "c", "3", NULL);
     type(lab, "z0");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "FROZEN");
@@ -189,17 +191,18 @@ static void cut_and_restore_power(struct lab *lab)
     run(lab, "run 1s");
     run(lab, "power-on redis-1");
     run(lab, "run 1s");
-    uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
+    uint32_t redis = component_find(model_world(&lab->model), "cache");
+    send_input(lab,
+               (struct external_app_input){.kind = EXTERNAL_APP_CONNECT, .number = 1, .to = redis});
 }
 
 static void each_fault_has_its_own_losses(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "SET", "order:1", "ann", NULL);
+    send_from_app(lab, "SET", "order:1", "ann", NULL);
     cut_and_restore_power(lab);
-    app_sends(lab, "MSET", "order:1", "bob", "order:2", "eve", NULL);
+    send_from_app(lab, "MSET", "order:1", "bob", "order:2", "eve", NULL);
     assert_shows(lab, "ann");
     assert_shows(lab, "× lost, rewritten");
     assert_shows(lab, "excludes 2 keys that your app wrote after the fault");
@@ -226,9 +229,10 @@ static void a_fault_before_the_first_write_has_no_result(void **state)
     assert_shows(lab, "cache is not serving your app");
     run(lab, "power-on redis-1");
     run(lab, "run 1s");
-    uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
-    app_sends(lab, "MSET", "a", "1", "b", "2", NULL);
+    uint32_t redis = component_find(model_world(&lab->model), "cache");
+    send_input(lab,
+               (struct external_app_input){.kind = EXTERNAL_APP_CONNECT, .number = 1, .to = redis});
+    send_from_app(lab, "MSET", "a", "1", "b", "2", NULL);
     assert_shows(lab, "2 keys");
     assert_hides(lab, "keys intact");
     assert_hides(lab, "Keys lost");
@@ -242,7 +246,7 @@ static void only_other_settings_are_offered(void **state)
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
     run(lab, "set cache appendonly=yes");
-    app_sends(lab, "SET", "a", "1", NULL);
+    send_from_app(lab, "SET", "a", "1", NULL);
     cut_and_restore_power(lab);
     assert_hides(lab, "with AOF  ");
     assert_shows(lab, "Rerun with AOF + appendfsync always");
@@ -256,17 +260,17 @@ static void unsupported_commands_are_named(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
-    app_sends(lab, "AUTH", "secret", NULL);
+    send_from_app(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
+    send_from_app(lab, "AUTH", "secret", NULL);
     assert_shows(lab, "0 errors");
     assert_shows(lab, "This Redis has no password");
-    app_sends(lab, "NOSUCH", NULL);
+    send_from_app(lab, "NOSUCH", NULL);
     assert_hides(lab, "not simulated");
-    app_sends(lab, "function", "load", "x", NULL);
-    app_sends(lab, "ACL", "WHOAMI", NULL);
-    app_sends(lab, "FUNCTION", "LOAD", "y", NULL);
+    send_from_app(lab, "function", "load", "x", NULL);
+    send_from_app(lab, "ACL", "WHOAMI", NULL);
+    send_from_app(lab, "FUNCTION", "LOAD", "y", NULL);
     /* This time it is not sent at connect. */
-    app_sends(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
+    send_from_app(lab, "CLIENT", "MAINT_NOTIFICATIONS", "ON", NULL);
     assert_shows(lab, "not simulated: FUNCTION LOAD, ACL");
     assert_shows(lab, "5 errors");
     run(lab, "fill-disk redis-1");
@@ -278,9 +282,9 @@ static void half_open_connections_are_counted(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "SUBSCRIBE", "chat", NULL);
-    serving_of(&lab->model)->deaf =
-        (struct serve_half_open){.listen = 4, .timed = 3, .unseen = 1, .timer_ns = 27500 * MS_NS};
+    send_from_app(lab, "SUBSCRIBE", "chat", NULL);
+    serving_of(&lab->model)->deaf = (struct serve_half_open){
+        .subscribers = 4, .keepalive_on = 3, .keepalive_unknown = 1, .timer_ns = 27500 * MS_NS};
     assert_shows(lab, "4 idle connections have been half-open");
     assert_shows(lab, "28 s");
     assert_shows(lab, "container");
@@ -291,13 +295,13 @@ static void a_blocking_pop_is_not_reported_as_a_missing_response(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "BLPOP", "jobs", "5", NULL);
+    send_from_app(lab, "BLPOP", "jobs", "5", NULL);
     run(lab, "run 3s");
     assert_hides(lab, "no response");
     run(lab, "run 3s");
     assert_shows(lab, "(nil)");
     run(lab, "pause cache");
-    app_sends(lab, "GET", "a", NULL);
+    send_from_app(lab, "GET", "a", NULL);
     run(lab, "run 2s");
     assert_shows(lab, "waiting for 2");
     close_lab(lab);
@@ -307,7 +311,7 @@ static void enter_reruns_with_the_aof(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "SET", "a", "1", NULL);
+    send_from_app(lab, "SET", "a", "1", NULL);
     run(lab, "run 3s");
     cut_and_restore_power(lab);
     assert_shows(lab, "Keys lost: 1 of 1.");
@@ -323,8 +327,8 @@ static void control_characters_from_an_app_are_not_interpreted(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "SET", "k\016H%s", "\001tea", NULL);
-    app_sends(lab, "GET", "k\016H%s", NULL);
+    send_from_app(lab, "SET", "k\016H%s", "\001tea", NULL);
+    send_from_app(lab, "GET", "k\016H%s", NULL);
     assert_shows(lab, "H%s");
     assert_shows(lab, "tea");
     type(lab, "P");
@@ -349,7 +353,7 @@ static void every_state_fits_every_size(void **state)
 {
     (void)state;
     struct lab *lab = open_served(LANGUAGE_EN);
-    app_sends(lab, "SET", "order:1", "tea", NULL);
+    send_from_app(lab, "SET", "order:1", "tea", NULL);
     assert_nothing_is_cut(lab);
     type(lab, "p0");
     assert_nothing_is_cut(lab);
@@ -370,7 +374,7 @@ int main(void)
         cmocka_unit_test(enter_reruns_with_the_aof),
         cmocka_unit_test(control_characters_from_an_app_are_not_interpreted),
         cmocka_unit_test(every_state_fits_every_size),
-        cmocka_unit_test(a_deleted_key_comes_back),
+        cmocka_unit_test(a_deleted_key_reappears_after_a_power_cut),
         cmocka_unit_test(a_flush_by_the_app_loses_no_key),
         cmocka_unit_test(a_pause_loses_no_key),
         cmocka_unit_test(each_fault_has_its_own_losses),

@@ -25,35 +25,39 @@ static struct lab *open_link(const char *link)
 static void a_result_line_is_found_in_any_chat_and_checked_against_the_run(void **state)
 {
     struct result_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
-    char own[200] = "", chat[300], why[400] = "";
+    char own_line[200] = "", chat[300], error_text[400] = "";
     (void)state;
-    result_line_add(&TEXT(own), &line, LANGUAGE_KO);
-    snprintf(chat, sizeof chat, "[민수] [오후 3:25] %s ㅋㅋ\n", own);
+    result_line_append(&TEXT(own_line), &line, LANGUAGE_KO);
+    snprintf(chat, sizeof chat, "[민수] [오후 3:25] %s ㅋㅋ\n", own_line);
     strstr(chat, " seed")[0] = '\n';
     const char *at = chat;
     assert_non_null(result_line_next(&at, &line));
     assert_string_equal(line.name, "민 수");
     assert_string_equal(line.cells[0], "4만");
-    assert_true(result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
-    assert_false(result_line_matches(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
-    assert_non_null(strstr(why, "seed 7 instead of 8"));
-    assert_false(result_line_matches(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
-    assert_non_null(strstr(why, "for 01-plug, not for 03-log"));
+    assert_true(
+        result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(error_text)));
+    assert_false(
+        result_line_matches(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(error_text)));
+    assert_non_null(strstr(error_text, "seed 7 instead of 8"));
+    assert_false(
+        result_line_matches(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(error_text)));
+    assert_non_null(strstr(error_text, "for 01-plug, not for 03-log"));
     strcpy(line.version, "0.0.1");
-    assert_false(result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
-    assert_non_null(strstr(why, "version 0.0.1"));
+    assert_false(
+        result_line_matches(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(error_text)));
+    assert_non_null(strstr(error_text, "version 0.0.1"));
     strstr(chat, "4만")[0] = '5';
     at = chat;
-    assert_true(result_line_next(&at, &line) && !line.whole);
-    for (size_t bytes = strlen(own); bytes--;) {
-        own[bytes] = 0;
-        at = own;
-        assert_false(result_line_next(&at, &line) && line.whole);
+    assert_true(result_line_next(&at, &line) && !line.is_intact);
+    for (size_t bytes = strlen(own_line); bytes--;) {
+        own_line[bytes] = 0;
+        at = own_line;
+        assert_false(result_line_next(&at, &line) && line.is_intact);
     }
 }
 
 /* Returns the line that the guest copies. */
-static const char *guest_line(struct lab *guest, const char *guess)
+static const char *submit_guest_guess(struct lab *guest, const char *guess)
 {
     assert_fits_everywhere(guest);
     submit_words(guest, guess);
@@ -70,37 +74,38 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
                                           {"09-connections,01-plug", "2", "b"}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct lab *shared = open_link("#");
+        struct lab *host_lab = open_link("#");
         char chat[1100];
-        plan_lessons(shared, rows[i][0]);
-        strcpy(meeting_of(&shared->model)->plan.names[0], "Minsu");
-        type(shared, "y");
+        plan_lessons(host_lab, rows[i][0]);
+        strcpy(meeting_of(&host_lab->model)->plan.names[0], "Minsu");
+        type(host_lab, "y");
         struct lab *guest = open_link(host.copied);
-        press(shared, KEY_CODE_ESCAPE);
-        press(shared, KEY_CODE_ENTER);
-        skip_tour(shared);
+        press(host_lab, KEY_CODE_ESCAPE);
+        press(host_lab, KEY_CODE_ENTER);
+        skip_tour(host_lab);
         assert_fits_everywhere(guest);
         submit_words(guest, "Minsu");
-        const char *line = guest_line(guest, rows[i][1]);
-        for (size_t form = 0; form < FORMS - 1; form++) { /* The last format needs known names. */
-            paste_three(shared, form, "ㅋㅋ", line, "ok");
-            assert_shows(shared, "1 used");
-            assert_hides(shared, "Who is");
-            press(shared, KEY_CODE_ESCAPE);
+        const char *line = submit_guest_guess(guest, rows[i][1]);
+        for (size_t format = 0; format < CHAT_FORMAT_COUNT - 1;
+             format++) { /* The last format needs known names. */
+            paste_three(host_lab, format, "ㅋㅋ", line, "ok");
+            assert_shows(host_lab, "1 used");
+            assert_hides(host_lab, "Who is");
+            press(host_lab, KEY_CODE_ESCAPE);
         }
         snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %.400s", line);
         strstr(chat, " seed")[0] = '\n';
-        paste(shared, chat);
-        press(shared, KEY_CODE_ENTER);
-        assert_string_equal(rounds_guess(&shared->model, 0)->field.text, rows[i][2]);
+        paste(host_lab, chat);
+        press(host_lab, KEY_CODE_ENTER);
+        assert_string_equal(rounds_guess(&host_lab->model, 0)->field.text, rows[i][2]);
         type(guest, "2");
-        paste(shared, guest_line(guest, ""));
-        assert_shows(shared, "a second guess, not a first");
+        paste(host_lab, submit_guest_guess(guest, ""));
+        assert_shows(host_lab, "a second guess, not a first");
         press(guest, KEY_CODE_ENTER);
         assert_int_equal(rounds_field(&guest->model)->used, 0);
         assert_non_null(guest->model.asking);
         close_lab(guest);
-        close_lab(shared);
+        close_lab(host_lab);
     }
 }
 
@@ -113,14 +118,14 @@ static void a_line_for_a_replaced_question_is_skipped(void **state)
                               .seed = lab->model.look.seed};
     char line[200] = "";
     (void)state;
-    result_line_add(&TEXT(line), &old, LANGUAGE_EN);
+    result_line_append(&TEXT(line), &old, LANGUAGE_EN);
     paste(lab, line);
     assert_shows(lab, "0 used");
     assert_shows(lab, "\"kept\"");
     close_lab(lab);
 }
 
-static void a_link_says_what_is_wrong_with_it(void **state)
+static void an_invalid_link_reports_its_problem(void **state)
 {
     (void)state;
     struct lab *lab = open_link("#meeting=01-plug,02-sa");
@@ -134,16 +139,16 @@ static void a_link_says_what_is_wrong_with_it(void **state)
 static void pasted_results_are_listed_beside_the_known_responses(void **state)
 {
     static char page[65536];
-    char own[600] = "", other[600] = "", why[400] = "";
+    char own_line[600] = "", other_line[600] = "", error_text[400] = "";
     struct result_line line;
-    struct night night;
+    struct shared_result result;
     struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
     (void)state;
-    oncall_settle(oncall);
+    oncall_advance_until_ready(oncall);
     oncall_acknowledge(oncall);
-    oncall_type(oncall, "over");
-    on_call_follow(&lab->model);
+    oncall_submit_line(oncall, "over");
+    on_call_sync_screen(&lab->model);
     for (int i = 0; i < ONCALL_QUESTIONS; i++)
         press(lab, KEY_CODE_ENTER);
     while (update_work(&lab->model))
@@ -153,22 +158,24 @@ static void pasted_results_are_listed_beside_the_known_responses(void **state)
     assert_shows(lab, "outage night | Minsu | 01-error-pages | changed nothing | lost ");
     assert_true(share_text_is_shown(&lab->model));
     press(lab, KEY_CODE_ESCAPE);
-    night_line_add(oncall, &TEXT(own));
-    const char *at = own;
+    shared_result_line_add(oncall, &TEXT(own_line));
+    const char *at = own_line;
     assert_true(result_line_next(&at, &line) && line.seed == 9);
     strcpy(line.name, "<b>Jiyeon");
     strcpy(line.cells[0], "+0:40 kill web-1");
     strcpy(line.cells[2], "failed 1,234");
-    result_line_add(&TEXT(other), &line, LANGUAGE_KO);
-    assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_add(oncall, &night));
-    for (size_t form = 0; form < FORMS - 1; form++) { /* The last format needs known names. */
-        paste_three(lab, form, "ㅋㅋ", other, "s");
+    result_line_append(&TEXT(other_line), &line, LANGUAGE_KO);
+    assert_true(shared_result_parse(oncall, own_line, &result, &TEXT(error_text)) &&
+                shared_results_add(oncall, &result));
+    for (size_t format = 0; format < CHAT_FORMAT_COUNT - 1;
+         format++) { /* The last format needs known names. */
+        paste_three(lab, format, "ㅋㅋ", other_line, "s");
         assert_shows(lab, "1 used");
         press(lab, KEY_CODE_ESCAPE);
     }
-    paste(lab, other);
+    paste(lab, other_line);
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(oncall_nights(oncall)->count, 1);
+    assert_int_equal(oncall_shared_results(oncall)->count, 1);
     assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");
     assert_shows(lab, "1,234");
     oncall_markdown(oncall, &TEXT(page));
@@ -183,7 +190,7 @@ int main(void)
         cmocka_unit_test(a_result_line_is_found_in_any_chat_and_checked_against_the_run),
         cmocka_unit_test(a_guest_answers_the_question_of_the_meeting),
         cmocka_unit_test(a_line_for_a_replaced_question_is_skipped),
-        cmocka_unit_test(a_link_says_what_is_wrong_with_it),
+        cmocka_unit_test(an_invalid_link_reports_its_problem),
         cmocka_unit_test(pasted_results_are_listed_beside_the_known_responses)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

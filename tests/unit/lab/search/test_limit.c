@@ -26,53 +26,53 @@ static char words[4096];
 
 static const struct limit_result *open_search(const char *script, struct limit_options options)
 {
-    struct limit_trouble trouble;
+    struct limit_error error;
     limit_close(search);
     options.file = "my.lab";
-    if (!(search = limit_open(script, strlen(script), &options, &trouble)))
-        fail_msg("%s", trouble.words);
+    if (!(search = limit_open(script, strlen(script), &options, &error)))
+        fail_msg("%s", error.message);
     return limit_result(search);
 }
 
 static const struct limit_result *found(const char *script, struct limit_options options)
 {
     struct text text = TEXT(words);
-    options.no_way_back = true;
+    options.skip_recovery = true;
     const struct limit_result *result = open_search(script, options);
     while (limit_work(search, 2000))
         continue;
     assert_int_equal(result->stage, LIMIT_DONE);
     text_clear(&text);
-    limit_answer_add(&text, result, LANGUAGE_EN);
+    limit_append_conclusion(&text, result, LANGUAGE_EN);
     return result;
 }
 
-static void assert_contains(const char *said, const char *part)
+static void assert_contains(const char *text, const char *expected)
 {
-    if (!strstr(said, part))
-        fail_msg("`%s` is not in `%s`", part, said);
+    if (!strstr(text, expected))
+        fail_msg("`%s` is not in `%s`", expected, text);
 }
 
 static void slices_and_threads_find_the_same_limit(void **state)
 {
     static struct limit_result sliced;
-    const struct limit_options options = {.walls = 2, .seeds = 3};
+    const struct limit_options options = {.max_bottlenecks = 2, .seeds = 3};
     (void)state;
     open_search(WEB, options);
     while (limit_work(search, 7))
         continue;
     sliced = *limit_result(search);
     assert_in_range(sliced.limit, 5, 19);
-    assert_int_equal(sliced.breaks_at, sliced.highest + 1);
-    assert_true(sliced.walls[0].limit > sliced.limit && sliced.went_back);
+    assert_int_equal(sliced.failing_load, sliced.highest + 1);
+    assert_true(sliced.bottlenecks[0].limit > sliced.limit && sliced.recovery_tested);
     for (unsigned jobs = 1; jobs <= 5; jobs += 4) {
         const struct limit_result *result = open_search(WEB, options);
         assert_true(limit_work_all(search, jobs, NULL, NULL));
         assert_int_equal(result->limit, sliced.limit);
-        assert_int_equal(result->held.p99_ns, sliced.held.p99_ns);
+        assert_int_equal(result->at_limit.p99_ns, sliced.at_limit.p99_ns);
         assert_int_equal(result->lowest, sliced.lowest);
         assert_int_equal(result->highest, sliced.highest);
-        assert_int_equal(result->walls[0].limit, sliced.walls[0].limit);
+        assert_int_equal(result->bottlenecks[0].limit, sliced.bottlenecks[0].limit);
         assert_int_equal(result->recovers_after_ns, sliced.recovers_after_ns);
         assert_int_equal(result->runs, sliced.runs);
     }
@@ -80,12 +80,12 @@ static void slices_and_threads_find_the_same_limit(void **state)
 
 static void only_the_commands_that_build_the_world_are_used(void **state)
 {
-    const struct limit_options plain = {0};
+    const struct limit_options defaults = {0};
     (void)state;
-    uint64_t usual = found(WEB, plain)->limit;
+    uint64_t baseline = found(WEB, defaults)->limit;
     assert_int_equal(
-        found(WEB "at 6s kill web\nrun 9s\nkill web\nexpect users.acked == 1\n", plain)->limit,
-        usual);
+        found(WEB "at 6s kill web\nrun 9s\nkill web\nexpect users.acked == 1\n", defaults)->limit,
+        baseline);
 }
 
 /* If the file's own load ran in the world that the steps are copied from, each step would start
@@ -93,11 +93,11 @@ static void only_the_commands_that_build_the_world_are_used(void **state)
 static void an_overload_in_the_file_leaves_no_queue(void **state)
 {
     (void)state;
-    uint64_t usual = found(WEB, (struct limit_options){0})->limit;
+    uint64_t baseline = found(WEB, (struct limit_options){0})->limit;
     const struct limit_result *result =
         found(WEB, (struct limit_options){.sets = LIST("users.rate=256/s")});
-    assert_false(result->tried[0].held);
-    assert_int_equal(result->limit, usual);
+    assert_false(result->trials[0].has_passed);
+    assert_int_equal(result->limit, baseline);
 }
 
 /* The database can serve 20 reads/s, and the cache holds all 30 keys once they have been read. */
@@ -107,7 +107,7 @@ static void an_overload_in_the_file_leaves_no_queue(void **state)
     "calls_op=select calls_keys=30 cache=cache\n"                                                  \
     "add client users on b to=web op=http rate=8/s arrival=constant\n"
 
-static void a_cache_is_as_warm_as_in_service(void **state)
+static void each_step_starts_with_a_warm_cache(void **state)
 {
     (void)state;
     uint64_t warm = found(CACHED, (struct limit_options){0})->limit;
@@ -117,10 +117,10 @@ static void a_cache_is_as_warm_as_in_service(void **state)
     assert_in_range(cold, 10, 40);
     /* Even if the file's load is above the limit, the steps start equally warm and without a
      * queue. */
-    const struct limit_result *over =
+    const struct limit_result *overloaded =
         found(CACHED, (struct limit_options){.sets = LIST("users.rate=512/s")});
-    assert_false(over->tried[0].held);
-    assert_int_equal(over->limit, warm);
+    assert_false(overloaded->trials[0].has_passed);
+    assert_int_equal(overloaded->limit, warm);
 }
 
 /* Some of the file's own 60 requests/s are rejected, but no step below that load sees those
@@ -151,7 +151,7 @@ static void custom_goals_see_only_the_step(void **state)
         77, 82);
     const struct limit_result *result =
         found(WEB, (struct limit_options){.untils = LIST("users.latency_p99 > 900ms")});
-    assert_int_equal(result->broke.broken[0].value.number, result->broke.p99_ns);
+    assert_int_equal(result->at_failure.violations[0].value.number, result->at_failure.p99_ns);
 }
 
 /* A custom goal that equals the default one is evaluated only when the step's time is over. */
@@ -163,30 +163,30 @@ static void a_step_ends_early_only_if_it_would_fail(void **state)
     static struct limit_result early;
     (void)state;
     early = *found(script, (struct limit_options){0});
-    const struct limit_result *whole =
+    const struct limit_result *full_run =
         found(script, (struct limit_options){.untils = LIST("users.latency_p99 > 200ms")});
-    assert_int_equal(early.tried_count, whole->tried_count);
-    for (uint32_t i = 0; i < early.tried_count; i++) {
-        assert_int_equal(early.tried[i].load, whole->tried[i].load);
-        assert_int_equal(early.tried[i].held, whole->tried[i].held);
+    assert_int_equal(early.trial_count, full_run->trial_count);
+    for (uint32_t i = 0; i < early.trial_count; i++) {
+        assert_int_equal(early.trials[i].load, full_run->trials[i].load);
+        assert_int_equal(early.trials[i].has_passed, full_run->trials[i].has_passed);
     }
-    assert_int_equal(early.broke.broken[0].kind, GOAL_SLOW);
-    assert_true(early.broke.asked < whole->broke.asked);
-    assert_int_equal(early.held.asked, whole->held.asked);
+    assert_int_equal(early.at_failure.violations[0].kind, GOAL_SLOW);
+    assert_true(early.at_failure.requests < full_run->at_failure.requests);
+    assert_int_equal(early.at_limit.requests, full_run->at_limit.requests);
 }
 
 static void custom_goals_replace_the_default_ones(void **state)
 {
     (void)state;
-    uint64_t usual = found(WEB, (struct limit_options){0})->limit;
-    uint64_t patient =
+    uint64_t baseline = found(WEB, (struct limit_options){0})->limit;
+    uint64_t relaxed =
         found(WEB "run 1s\ngoal \"Soon\" users.latency_p99 < 900ms\n", (struct limit_options){0})
             ->limit;
-    assert_true(patient > usual);
+    assert_true(relaxed > baseline);
     assert_int_equal(found(WEB "goal \"Never\" users.latency_p99 < 1ms\n",
                            (struct limit_options){.untils = LIST("users.latency_p99 >= 900ms")})
                          ->limit,
-                     patient);
+                     relaxed);
 }
 
 static void users_who_cannot_connect_set_the_limit(void **state)
@@ -194,8 +194,8 @@ static void users_who_cannot_connect_set_the_limit(void **state)
     (void)state;
     const struct limit_result *result = found(CHAT, (struct limit_options){0});
     assert_in_range(result->limit, 49, 50);
-    assert_int_equal(result->broke.broken[0].kind, GOAL_LEFT_OUT);
-    assert_int_equal(result->broke.broken[0].found, 50);
+    assert_int_equal(result->at_failure.violations[0].kind, GOAL_NOT_CONNECTED);
+    assert_int_equal(result->at_failure.violations[0].actual, 50);
     assert_contains(words, " users.");
 }
 
@@ -208,12 +208,12 @@ static void a_growing_queue_sets_the_limit(void **state)
               (struct limit_options){0});
     assert_in_range(result->limit, 48, 49);
     /* Constant arrivals at exactly the capacity leave neither a backlog nor any headroom. */
-    assert_int_equal(result->broke.broken[0].kind, GOAL_SATURATED);
+    assert_int_equal(result->at_failure.violations[0].kind, GOAL_SATURATED);
     result = found("machine a\nadd rabbitmq mq on a\nadd worker mail on a from=mq work=210ms\n"
                    "add client shop on a to=mq op=publish rate=2/s arrival=constant\n",
                    (struct limit_options){0});
     assert_int_equal(result->limit, 4); /* At 5/s, the backlog grows by only 14 a minute. */
-    assert_int_equal(result->broke.broken[0].kind, GOAL_GROWS);
+    assert_int_equal(result->at_failure.violations[0].kind, GOAL_BACKLOG_GROWS);
 }
 
 #define KAFKA(worker)                                                                              \
@@ -250,9 +250,9 @@ static void messages_in_front_of_a_broker_count_as_backlog(void **state)
     const struct limit_result *result = found(
         "machine a\nmachine b\nmachine c\nadd rabbitmq k on a\n"
         "add worker j on b from=k work=100us\nadd client o on c to=k confirms=no rate=9000/s\n",
-        (struct limit_options){.walls = 1, .seeds = 1});
+        (struct limit_options){.max_bottlenecks = 1, .seeds = 1});
     assert_in_range(result->limit, 9000, 9999);
-    assert_int_equal(result->broke.broken[0].kind, GOAL_UNPROCESSED);
+    assert_int_equal(result->at_failure.violations[0].kind, GOAL_UNPROCESSED);
 }
 
 static void a_backlog_drains_after_an_overload(void **state)
@@ -260,7 +260,7 @@ static void a_backlog_drains_after_an_overload(void **state)
     (void)state;
     const struct limit_result *result = open_search(KAFKA("work=20ms"), (struct limit_options){0});
     assert_true(limit_work_all(search, 1, NULL, NULL));
-    assert_true(result->went_back && result->cured);
+    assert_true(result->recovery_tested && result->recovers_easily);
 }
 
 static void the_rounded_limit_never_exceeds_the_load_that_passed(void **state)
@@ -313,7 +313,7 @@ static void an_invalid_search_is_rejected_at_once(void **state)
     const struct {
         const char *script;
         struct limit_options options;
-        const char *said;
+        const char *message;
     } rows[] = {{"machine a\n", {.file = "my.lab"}, "my.lab has no client to generate load"},
                 {WEB "machin c\n", {.file = "my.lab"}, "my.lab:5:1: "},
                 {WEB "goal \"x\" users.p99 < 1s\n", {.file = "my.lab"}, "my.lab:5: "},
@@ -322,11 +322,11 @@ static void an_invalid_search_is_rejected_at_once(void **state)
                 {WEB, {.raise = "users.op"}, "cannot raise"},
                 {WEB, {.withs = LIST("run 1s")}, "is not a fault"},
                 {WEB, {.sets = LIST("web.maxThreads=many")}, "--set: "}};
-    struct limit_trouble trouble;
+    struct limit_error error;
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_null(limit_open(rows[i].script, strlen(rows[i].script), &rows[i].options, &trouble));
-        assert_contains(trouble.words, rows[i].said);
+        assert_null(limit_open(rows[i].script, strlen(rows[i].script), &rows[i].options, &error));
+        assert_contains(error.message, rows[i].message);
     }
 }
 
@@ -336,7 +336,7 @@ int main(void)
         cmocka_unit_test(slices_and_threads_find_the_same_limit),
         cmocka_unit_test(only_the_commands_that_build_the_world_are_used),
         cmocka_unit_test(an_overload_in_the_file_leaves_no_queue),
-        cmocka_unit_test(a_cache_is_as_warm_as_in_service),
+        cmocka_unit_test(each_step_starts_with_a_warm_cache),
         cmocka_unit_test(failures_at_the_files_load_are_excluded),
         cmocka_unit_test(custom_goals_see_only_the_step),
         cmocka_unit_test(a_step_ends_early_only_if_it_would_fail),

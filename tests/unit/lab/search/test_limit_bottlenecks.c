@@ -14,21 +14,24 @@
 
 static struct limit_search *search;
 
-static const struct limit_result *found(const char *script, uint32_t walls, bool checks_recovery)
+static const struct limit_result *found(const char *script, uint32_t max_bottlenecks,
+                                        bool checks_recovery)
 {
-    const struct limit_options options = {
-        .file = "test.lab", .walls = walls, .seeds = 1, .no_way_back = !checks_recovery};
-    struct limit_trouble trouble;
-    search = limit_open(script, strlen(script), &options, &trouble);
+    const struct limit_options options = {.file = "test.lab",
+                                          .max_bottlenecks = max_bottlenecks,
+                                          .seeds = 1,
+                                          .skip_recovery = !checks_recovery};
+    struct limit_error error;
+    search = limit_open(script, strlen(script), &options, &error);
     if (search == NULL)
-        fail_msg("%s", trouble.words);
+        fail_msg("%s", error.message);
     while (limit_work(search, 100000))
         ;
     assert_int_equal(limit_result(search)->outcome, LIMIT_FOUND);
     return limit_result(search);
 }
 
-static int search_close(void **unused)
+static int close_search(void **unused)
 {
     (void)unused;
     limit_close(search);
@@ -37,19 +40,21 @@ static int search_close(void **unused)
 }
 
 /* Checks a bottleneck. `raised` lists the raised settings, such as "web.maxThreads=6 ...". */
-static void assert_bottleneck(const struct limit_wall *wall, const char *moved, const char *words)
+static void assert_bottleneck(const struct limit_bottleneck *bottleneck, const char *raised,
+                              const char *description)
 {
-    char said[512];
-    struct text text = TEXT(said);
+    char buffer[512];
+    struct text text = TEXT(buffer);
     text_clear(&text);
-    for (const struct limit_change *change = wall->moved.list;
-         change < wall->moved.list + wall->moved.count; change++)
+    for (const struct limit_change *change = bottleneck->fix.list;
+         change < bottleneck->fix.list + bottleneck->fix.count; change++)
         text_add_template(&text, text.used ? " {0}.{1}={2}" : "{0}.{1}={2}",
-                          (const char *const[4]){change->part, change->key, change->value});
-    assert_string_equal(said, moved);
-    assert_string_equal(wall->words[LANGUAGE_EN], words);
-    assert_true(wall->words[LANGUAGE_KO][0]);
-    assert_string_not_equal(wall->words[LANGUAGE_KO], wall->words[LANGUAGE_EN]);
+                          (const char *const[4]){change->component, change->key, change->value});
+    assert_string_equal(buffer, raised);
+    assert_string_equal(bottleneck->description[LANGUAGE_EN], description);
+    assert_true(bottleneck->description[LANGUAGE_KO][0]);
+    assert_string_not_equal(bottleneck->description[LANGUAGE_KO],
+                            bottleneck->description[LANGUAGE_EN]);
 }
 
 #define MACHINES "machine u\nmachine m1\nmachine m2\nmachine m3\n"
@@ -63,12 +68,13 @@ static void threads_are_the_first_bottleneck_and_cores_the_next(void **unused)
                        "to=web rate=40/s\n",
               2, false);
     assert_in_range(result->limit, 44, 47);
-    assert_bottleneck(&result->walls[0], "web.maxThreads=6",
+    assert_bottleneck(&result->bottlenecks[0], "web.maxThreads=6",
                       "the thread pool of web (maxThreads=3)");
-    assert_string_equal(result->walls[0].words[LANGUAGE_KO], "web의 스레드 풀(maxThreads=3)");
-    assert_in_range(result->walls[0].limit, 75, 81);
-    assert_non_null(
-        strstr(result->walls[1].words[LANGUAGE_EN], "CPU on m1 (cores=2; hosting web)"));
+    assert_string_equal(result->bottlenecks[0].description[LANGUAGE_KO],
+                        "web의 스레드 풀(maxThreads=3)");
+    assert_in_range(result->bottlenecks[0].limit, 75, 81);
+    assert_non_null(strstr(result->bottlenecks[1].description[LANGUAGE_EN],
+                           "CPU on m1 (cores=2; hosting web)"));
 }
 
 static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void **unused)
@@ -80,11 +86,11 @@ static void peers_are_raised_together_and_their_busy_threads_are_not_blamed(void
                        "add balancer lb on m3 to=w1,w2\n" USERS "to=lb rate=80/s\n",
               1, false);
     assert_in_range(result->limit, 95, 101);
-    assert_bottleneck(&result->walls[0], "m1.cores=4 m2.cores=4",
+    assert_bottleneck(&result->bottlenecks[0], "m1.cores=4 m2.cores=4",
                       "CPU on m1 and m2 (cores=2; hosting w1 and w2)");
 }
 
-static void a_lock_is_named_and_so_is_the_path_that_was_measured(void **unused)
+static void lock_contention_is_reported_with_the_measured_code_path(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -93,7 +99,7 @@ static void a_lock_is_named_and_so_is_the_path_that_was_measured(void **unused)
                        "to=web route=buy rate=40/s connections=500\n",
               1, false);
     assert_in_range(result->limit, 47, 51);
-    assert_bottleneck(&result->walls[0], "", "lock contention in the route buy");
+    assert_bottleneck(&result->bottlenecks[0], "", "lock contention in the route buy");
     assert_int_equal(result->outcomes.count, 1);
     assert_string_equal(result->outcomes.list[0].name, "sold-out");
     assert_true(result->outcomes.list[0].runs > 200);
@@ -106,7 +112,7 @@ static void an_idle_peer_is_not_blamed(void **unused)
         MACHINES "add server idle on m1 service=40ms\nadd server web on m2 service=40ms\n" USERS
                  "to=web rate=40/s\n",
         1, false);
-    assert_bottleneck(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
+    assert_bottleneck(&result->bottlenecks[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
 }
 
 static void a_lightly_loaded_peer_is_not_blamed(void **unused)
@@ -116,11 +122,11 @@ static void a_lightly_loaded_peer_is_not_blamed(void **unused)
         found(MACHINES "add server w1 on m1 service=40ms\nadd server w2 on m2 service=40ms\n"
                        "add balancer lb on m3 to=w1,w2 weights=1,9\n" USERS "to=lb rate=40/s\n",
               1, false);
-    assert_bottleneck(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting w2)");
+    assert_bottleneck(&result->bottlenecks[0], "m2.cores=4", "CPU on m2 (cores=2; hosting w2)");
 }
 
 /* One thread completes 100 messages a second, whenever it commits their offsets. */
-static void auto_commit_is_no_growing_backlog(void **unused)
+static void auto_commit_lag_is_not_a_growing_backlog(void **unused)
 {
     (void)unused;
     const struct limit_result *result =
@@ -128,7 +134,7 @@ static void auto_commit_is_no_growing_backlog(void **unused)
                        "add client orders on u to=k op=produce arrival=constant rate=20/s\n",
               1, true);
     assert_in_range(result->limit, 90, 102);
-    assert_true(result->cured);
+    assert_true(result->recovers_easily);
 }
 
 static void two_bottlenecks_at_the_same_load_are_both_named(void **unused)
@@ -138,7 +144,7 @@ static void two_bottlenecks_at_the_same_load_are_both_named(void **unused)
         MACHINES "add server web on m1 service=40ms maxThreads=2\n" USERS "to=web rate=40/s\n", 1,
         false);
     assert_bottleneck(
-        &result->walls[0], "web.maxThreads=4 m1.cores=4",
+        &result->bottlenecks[0], "web.maxThreads=4 m1.cores=4",
         "the thread pool of web (maxThreads=2), and CPU on m1 (cores=2; hosting web)");
 }
 
@@ -151,10 +157,10 @@ static void a_pool_is_named_before_the_connection_limit_of_its_database(void **u
                        "to=web rate=50/s\n",
               2, false);
     assert_in_range(result->limit, 55, 60);
-    assert_bottleneck(&result->walls[0], "web.maximumPoolSize=6",
+    assert_bottleneck(&result->bottlenecks[0], "web.maximumPoolSize=6",
                       "the connection pool of web (maximumPoolSize=3)");
     assert_bottleneck(
-        &result->walls[1], "db.max_connections=36 web.maximumPoolSize=12",
+        &result->bottlenecks[1], "db.max_connections=36 web.maximumPoolSize=12",
         "the connection limit of db (max_connections=9), and the connection pool of web "
         "(maximumPoolSize=6)");
 }
@@ -167,7 +173,7 @@ static void a_network_card_can_be_the_bottleneck(void **unused)
                        "to=web rate=40/s\n",
               1, false);
     assert_in_range(result->limit, 44, 50);
-    assert_bottleneck(&result->walls[0], "m1.bandwidth=8Mbit",
+    assert_bottleneck(&result->bottlenecks[0], "m1.bandwidth=8Mbit",
                       "network bandwidth on m1 (bandwidth=4Mbit; hosting web)");
 }
 
@@ -180,7 +186,7 @@ static void a_network_link_can_be_the_bottleneck(void **unused)
         found(MACHINES "network bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
                        "to=web rate=40/s\n",
               1, false);
-    assert_bottleneck(&result->walls[0], "network.bandwidth=8Mbit",
+    assert_bottleneck(&result->bottlenecks[0], "network.bandwidth=8Mbit",
                       "the network between the hosts (bandwidth=4Mbit)");
 }
 
@@ -192,7 +198,7 @@ static void the_ports_of_a_balancer_can_be_the_bottleneck(void **unused)
                  "add balancer lb on m3 to=web\nadd client crowd on u to=lb op=ws connections=50\n",
         1, false);
     assert_in_range(result->limit, 96, 100);
-    assert_bottleneck(&result->walls[0], "m3.ip_local_port_range=1024 65535",
+    assert_bottleneck(&result->bottlenecks[0], "m3.ip_local_port_range=1024 65535",
                       "ephemeral ports on m3 (ip_local_port_range=\"5000 5099\"; hosting lb)");
 }
 
@@ -205,7 +211,7 @@ static void a_disk_can_be_the_bottleneck(void **unused)
                        "add client users on u to=cache value=4KB arrival=constant rate=40/s\n",
               1, false);
     assert_in_range(result->limit, 30, 50);
-    assert_bottleneck(&result->walls[0], "m1.disk-bandwidth=800KB",
+    assert_bottleneck(&result->bottlenecks[0], "m1.disk-bandwidth=800KB",
                       "disk throughput on m1 (disk-bandwidth=200KB; hosting cache)");
 }
 
@@ -218,8 +224,8 @@ static void a_hot_row_has_no_setting(void **unused)
                        "in_transaction=20ms\n" USERS "to=web rate=40/s\n",
               2, false);
     assert_in_range(result->limit, 40, 48);
-    assert_int_equal(result->wall_count, 1);
-    assert_bottleneck(&result->walls[0], "", "row lock contention in db");
+    assert_int_equal(result->bottleneck_count, 1);
+    assert_bottleneck(&result->bottlenecks[0], "", "row lock contention in db");
 }
 
 static void a_hot_row_waits_for_each_fsync(void **unused)
@@ -231,17 +237,17 @@ static void a_hot_row_waits_for_each_fsync(void **unused)
                        "to=web rate=40/s\n",
               1, false);
     assert_bottleneck(
-        &result->walls[0], "m2.fsync=5ms",
+        &result->bottlenecks[0], "m2.fsync=5ms",
         "row lock contention in db, and fsync latency on m2 (fsync=20ms; hosting db)");
 }
 
 static const char *describe_recovery(const struct limit_result *result)
 {
-    static char said[512];
-    struct text text = TEXT(said);
+    static char buffer[512];
+    struct text text = TEXT(buffer);
     text_clear(&text);
     limit_recovery_append(&text, result, LANGUAGE_EN);
-    return said;
+    return buffer;
 }
 
 #define SHOP                                                                                       \
@@ -252,7 +258,7 @@ static void without_retries_the_system_recovers_when_the_load_drops(void **unuse
 {
     (void)unused;
     const struct limit_result *result = found(SHOP " connections=50\n", 1, true);
-    assert_true(result->cured);
+    assert_true(result->recovers_easily);
     assert_in_range(result->recovers_at, result->limit * 79 / 100, result->limit * 81 / 100 + 1);
     assert_null(strstr(describe_recovery(result), "keeps failing"));
 }
@@ -261,7 +267,7 @@ static void retries_prevent_recovery(void **unused)
 {
     (void)unused;
     const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
-    assert_false(result->cured);
+    assert_false(result->recovers_easily);
     assert_in_range(result->recovers_at, 9, 21);
     assert_non_null(strstr(describe_recovery(result), "keeps failing"));
 }
@@ -270,26 +276,26 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(threads_are_the_first_bottleneck_and_cores_the_next,
-                                  search_close),
+                                  close_search),
         cmocka_unit_test_teardown(peers_are_raised_together_and_their_busy_threads_are_not_blamed,
-                                  search_close),
-        cmocka_unit_test_teardown(a_lock_is_named_and_so_is_the_path_that_was_measured,
-                                  search_close),
-        cmocka_unit_test_teardown(an_idle_peer_is_not_blamed, search_close),
-        cmocka_unit_test_teardown(a_lightly_loaded_peer_is_not_blamed, search_close),
-        cmocka_unit_test_teardown(auto_commit_is_no_growing_backlog, search_close),
-        cmocka_unit_test_teardown(two_bottlenecks_at_the_same_load_are_both_named, search_close),
+                                  close_search),
+        cmocka_unit_test_teardown(lock_contention_is_reported_with_the_measured_code_path,
+                                  close_search),
+        cmocka_unit_test_teardown(an_idle_peer_is_not_blamed, close_search),
+        cmocka_unit_test_teardown(a_lightly_loaded_peer_is_not_blamed, close_search),
+        cmocka_unit_test_teardown(auto_commit_lag_is_not_a_growing_backlog, close_search),
+        cmocka_unit_test_teardown(two_bottlenecks_at_the_same_load_are_both_named, close_search),
         cmocka_unit_test_teardown(a_pool_is_named_before_the_connection_limit_of_its_database,
-                                  search_close),
-        cmocka_unit_test_teardown(a_network_card_can_be_the_bottleneck, search_close),
-        cmocka_unit_test_teardown(a_network_link_can_be_the_bottleneck, search_close),
-        cmocka_unit_test_teardown(the_ports_of_a_balancer_can_be_the_bottleneck, search_close),
-        cmocka_unit_test_teardown(a_disk_can_be_the_bottleneck, search_close),
-        cmocka_unit_test_teardown(a_hot_row_has_no_setting, search_close),
-        cmocka_unit_test_teardown(a_hot_row_waits_for_each_fsync, search_close),
+                                  close_search),
+        cmocka_unit_test_teardown(a_network_card_can_be_the_bottleneck, close_search),
+        cmocka_unit_test_teardown(a_network_link_can_be_the_bottleneck, close_search),
+        cmocka_unit_test_teardown(the_ports_of_a_balancer_can_be_the_bottleneck, close_search),
+        cmocka_unit_test_teardown(a_disk_can_be_the_bottleneck, close_search),
+        cmocka_unit_test_teardown(a_hot_row_has_no_setting, close_search),
+        cmocka_unit_test_teardown(a_hot_row_waits_for_each_fsync, close_search),
         cmocka_unit_test_teardown(without_retries_the_system_recovers_when_the_load_drops,
-                                  search_close),
-        cmocka_unit_test_teardown(retries_prevent_recovery, search_close),
+                                  close_search),
+        cmocka_unit_test_teardown(retries_prevent_recovery, close_search),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

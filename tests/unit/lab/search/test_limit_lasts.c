@@ -19,16 +19,17 @@ static char answer[1024];
 
 static const struct limit_result *run_search(const char *script, uint32_t seeds)
 {
-    const struct limit_options options = {.seeds = seeds, .walls = 1, .no_way_back = true};
-    struct limit_trouble trouble;
+    const struct limit_options options = {
+        .seeds = seeds, .max_bottlenecks = 1, .skip_recovery = true};
+    struct limit_error error;
     limit_close(search);
-    search = limit_open(script, strlen(script), &options, &trouble);
+    search = limit_open(script, strlen(script), &options, &error);
     if (!search)
-        fail_msg("%s", trouble.words);
+        fail_msg("%s", error.message);
     /* A later stage would search again without the rate limiters that keep these systems small. */
     while (limit_result(search)->stage <= LIMIT_VERIFYING)
         limit_work(search, 1000);
-    limit_answer_add(&TEXT_CLEARED(answer), limit_result(search), LANGUAGE_EN);
+    limit_append_conclusion(&TEXT_CLEARED(answer), limit_result(search), LANGUAGE_EN);
     return limit_result(search);
 }
 
@@ -58,9 +59,9 @@ static void a_seed_that_fails_lowers_the_limit(void **state)
     static const char script[] = "machine a\nmachine b\nadd server api on b\n"
                                  "add client load on a to=api op=http rate=20/s rate_limit=50/s\n";
     (void)state;
-    uint64_t lucky = find_limit(script, 1)->limit;
+    uint64_t single_seed_limit = find_limit(script, 1)->limit;
     const struct limit_result *result = find_limit(script, 20);
-    assert_true(result->limit < lucky);
+    assert_true(result->limit < single_seed_limit);
     assert_true(result->retest.seed > LIMIT_SEED_FIRST);
     assert_non_null(strstr(answer, "All 20 runs of 20 "));
 }
@@ -132,11 +133,11 @@ static void a_snapshot_that_exhausts_memory_lowers_the_limit(void **state)
     assert_true(result->limit < result->highest * 3 / 4);
     assert_int_equal(result->max_run_ns, LIMIT_SOAK_NS);
     assert_non_null(strstr(answer, "no memory for a second copy"));
-    assert_non_null(strstr(result->walls[0].words[LANGUAGE_EN], "ram=64MiB"));
+    assert_non_null(strstr(result->bottlenecks[0].description[LANGUAGE_EN], "ram=64MiB"));
 }
 
 /* With an even number of users, round robin can return each one to the server with its session. */
-static void a_count_that_passes_by_coincidence_is_no_limit(void **state)
+static void a_load_that_passes_by_coincidence_is_not_the_limit(void **state)
 {
     (void)state;
     const struct limit_result *result =
@@ -148,7 +149,7 @@ static void a_count_that_passes_by_coincidence_is_no_limit(void **state)
     assert_int_equal(result->outcome, LIMIT_NEVER_PASSES);
 }
 
-static void a_limit_of_websockets_says_that_connecting_was_not_measured(void **state)
+static void a_websocket_limit_notes_that_reconnects_were_not_tested(void **state)
 {
     (void)state;
     find_limit("machine a\nmachine b\nadd server chat on b websocket=yes maxConnections=20\n"
@@ -163,8 +164,8 @@ int main(void)
         cmocka_unit_test(a_slowly_growing_queue_lowers_the_limit),
         cmocka_unit_test(a_seed_that_fails_lowers_the_limit),
         cmocka_unit_test(a_snapshot_that_exhausts_memory_lowers_the_limit),
-        cmocka_unit_test(a_count_that_passes_by_coincidence_is_no_limit),
-        cmocka_unit_test(a_limit_of_websockets_says_that_connecting_was_not_measured),
+        cmocka_unit_test(a_load_that_passes_by_coincidence_is_not_the_limit),
+        cmocka_unit_test(a_websocket_limit_notes_that_reconnects_were_not_tested),
         cmocka_unit_test(a_steady_system_gets_no_longer_run_and_no_warning),
         cmocka_unit_test(ports_run_out_unless_they_are_reused),
         cmocka_unit_test(memory_runs_out_unless_keys_are_evicted),

@@ -18,43 +18,43 @@ static struct limit_search *search;
 static const struct limit_result *find_limit(const char *script, struct limit_options options,
                                              unsigned jobs)
 {
-    struct limit_trouble trouble;
+    struct limit_error error;
     limit_close(search);
-    if (!(search = limit_open(script, strlen(script), &options, &trouble)))
-        fail_msg("%s", trouble.words);
+    if (!(search = limit_open(script, strlen(script), &options, &error)))
+        fail_msg("%s", error.message);
     assert_true(limit_work_all(search, jobs, NULL, NULL));
     assert_int_equal(limit_result(search)->outcome, LIMIT_FOUND);
     return limit_result(search);
 }
 
 /* Searches a system that passes up to `capacity`, and returns the number of runs. */
-static unsigned count_runs_to_find_capacity(struct bisection *gap, uint64_t capacity,
+static unsigned count_runs_to_find_capacity(struct bisection *bisection, uint64_t capacity,
                                             uint64_t estimate)
 {
-    static struct limit_verdict passed = {.held = true}, failed;
+    static struct limit_verdict passed = {.has_passed = true}, failed;
     unsigned runs = 0;
     failed.estimate = estimate;
-    *gap = (struct bisection){0};
-    for (uint64_t load; (load = bisection_choose_next_load(gap, 8000, 64511)); runs++)
-        bisection_record_load_verdict(gap, load, load <= capacity ? &passed : &failed);
+    *bisection = (struct bisection){0};
+    for (uint64_t load; (load = bisection_choose_next_load(bisection, 8000, 64511)); runs++)
+        bisection_record(bisection, load, load <= capacity ? &passed : &failed);
     return runs;
 }
 
 static void an_estimate_changes_only_the_number_of_runs(void **state)
 {
-    struct bisection plain, aimed;
+    struct bisection without_estimate, with_estimate;
     (void)state;
     for (uint64_t capacity = 3000; capacity < 66000; capacity += 97) {
-        unsigned runs = count_runs_to_find_capacity(&plain, capacity, 0);
+        unsigned runs = count_runs_to_find_capacity(&without_estimate, capacity, 0);
         for (uint64_t percent = 50; percent <= 150; percent += 2) {
-            unsigned aimed_runs =
-                count_runs_to_find_capacity(&aimed, capacity, capacity * percent / 100);
-            assert_int_equal(aimed.low, plain.low);
-            assert_int_equal(aimed.high, plain.high);
-            assert_in_range(aimed_runs, 1, percent == 100 ? runs : runs + 3);
+            unsigned runs_with_estimate =
+                count_runs_to_find_capacity(&with_estimate, capacity, capacity * percent / 100);
+            assert_int_equal(with_estimate.low, without_estimate.low);
+            assert_int_equal(with_estimate.high, without_estimate.high);
+            assert_in_range(runs_with_estimate, 1, percent == 100 ? runs : runs + 3);
         }
     }
-    assert_int_equal(count_runs_to_find_capacity(&aimed, 11100, 11100), 4);
+    assert_int_equal(count_runs_to_find_capacity(&with_estimate, 11100, 11100), 4);
 }
 
 static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void **state)
@@ -62,20 +62,20 @@ static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void
     static const char script[] =
         "machine a\nmachine b\nadd server chat on a websocket=yes maxConnections=5200\n"
         "add client crowd on b to=chat op=ws connections=5000 connect_rate=500/s send=0.2/s\n";
-    const struct limit_options options = {.walls = 1, .seeds = 2};
+    const struct limit_options options = {.max_bottlenecks = 1, .seeds = 2};
     uint32_t runs = 0;
     (void)state;
     for (unsigned jobs = 1; jobs <= 3; jobs += 2) {
         const struct limit_result *result = find_limit(script, options, jobs);
         assert_int_equal(result->limit, 5156);
-        assert_int_equal(result->breaks_at, 5312);
-        assert_int_equal(result->tried_count, 4);
+        assert_int_equal(result->failing_load, 5312);
+        assert_int_equal(result->trial_count, 4);
         /* The run with 10,000 users ended before it sent a message. */
-        assert_int_equal(result->tried[1].judged.asked, 0);
-        assert_int_equal(result->tried[1].judged.broken[0].found, 5200);
-        assert_true(result->tried[0].judged.asked < 11000);
-        assert_true(result->held.asked > 20000);
-        assert_string_equal(result->walls[0].moved.list[0].key, "maxConnections");
+        assert_int_equal(result->trials[1].judgment.requests, 0);
+        assert_int_equal(result->trials[1].judgment.violations[0].actual, 5200);
+        assert_true(result->trials[0].judgment.requests < 11000);
+        assert_true(result->at_limit.requests > 20000);
+        assert_string_equal(result->bottlenecks[0].fix.list[0].key, "maxConnections");
         assert_int_equal(result->seeds, 2);
         runs = runs ? runs : result->runs;
         assert_int_equal(result->runs, runs);
@@ -88,12 +88,12 @@ static void a_late_failure_is_not_missed(void **state)
     static const char script[] = "machine a\nmachine b\nadd store cache on a maxmemory=24MiB\n"
                                  "add client shop on b to=cache op=set keys=unique rate=5000/s\n";
     (void)state;
-    uint64_t limit = find_limit(script, (struct limit_options){.no_way_back = true}, 1)->limit;
+    uint64_t limit = find_limit(script, (struct limit_options){.skip_recovery = true}, 1)->limit;
     assert_true(limit >= 5000);
     /* A custom goal rules out short runs. */
-    const struct limit_options in_full = {
-        .no_way_back = true, .untils = (const char *const[]){"shop.availability <= 99.9%", NULL}};
-    assert_int_equal(find_limit(script, in_full, 1)->limit, limit);
+    const struct limit_options full_run_options = {
+        .skip_recovery = true, .untils = (const char *const[]){"shop.availability <= 99.9%", NULL}};
+    assert_int_equal(find_limit(script, full_run_options, 1)->limit, limit);
 }
 
 int main(void)

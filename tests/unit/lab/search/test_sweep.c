@@ -13,7 +13,7 @@ static char output[65536];
 static char folder[] = "/tmp/outage-test-XXXXXX";
 
 /* Runs a shell command with $O as the program and $S as a sweep of a small world. */
-static int sh(const char *words)
+static int sh(const char *command)
 {
     char line[4096];
     const char *program = getenv("OUTAGE_PROGRAM");
@@ -21,14 +21,14 @@ static int sh(const char *words)
     snprintf(line, sizeof line,
              "cd '%s' && O='%s' && S=\"$O sweep w.lab --vary cache.appendfsync=everysec,always "
              "--seeds 1..3,5\" && { %s; }",
-             folder, program, words);
+             folder, program, command);
     return shell_run(line, output, sizeof output);
 }
 
-static void assert_output_has(const char *words)
+static void assert_output_has(const char *expected)
 {
-    if (!strstr(output, words))
-        fail_msg("no `%s` in: %s", words, output);
+    if (!strstr(output, expected))
+        fail_msg("no `%s` in: %s", expected, output);
 }
 
 static void the_lines_are_the_same_on_any_number_of_threads(void **state)
@@ -41,7 +41,7 @@ static void the_lines_are_the_same_on_any_number_of_threads(void **state)
                                 "1,5,everysec\n2,5,always\n");
 }
 
-static void a_line_is_the_run_that_it_names(void **state)
+static void a_csv_row_has_the_digest_of_the_equivalent_run(void **state)
 {
     (void)state;
     assert_int_equal(sh("D=$(sed -n 7p one | cut -d, -f12); test ${#D} = 16 && "
@@ -107,7 +107,7 @@ static void the_worst_run_has_the_lowest_hit_rate(void **state)
 }
 
 /* More `replicas` are a benefit to a database but a cost to an autoscaler. */
-static void a_merge_keeps_the_sense_of_an_ambiguous_name(void **state)
+static void a_merge_keeps_which_direction_is_worse_for_an_ambiguous_metric(void **state)
 {
     (void)state;
     assert_int_equal(
@@ -188,7 +188,7 @@ static void invalid_arguments_are_reported_before_any_run(void **state)
 
 /* If one value causes an error, the runs with the other value are still printed, and the exit
  * status reports the failure. */
-static void a_run_that_ends_early_names_itself(void **state)
+static void a_failed_run_prints_the_command_that_reproduces_it(void **state)
 {
     (void)state;
     assert_int_equal(sh("{ grep -v run w.lab; echo 'at 1s remove orders'; echo 'run 1s';"
@@ -207,7 +207,7 @@ static void a_run_that_ends_early_names_itself(void **state)
 }
 
 /* The values are chosen so that their ranks can be counted by hand. */
-static void statistics_are_values_that_a_run_had(void **state)
+static void statistics_are_values_from_actual_runs(void **state)
 {
     struct sweep_results results = {
         .columns = {.metric_count = 2,
@@ -223,16 +223,16 @@ static void statistics_are_values_that_a_run_had(void **state)
         sweep_add_run(&results, run);
     }
     assert_null(sweep_sort_runs(&results));
-    struct sweep_statistics found = sweep_statistics(results.groups[0], &results.columns, 0);
-    assert_int_equal(found.runs, 40);
-    assert_int_equal(found.low, 2);
-    assert_int_equal(found.median, 20);
-    assert_int_equal(found.high, 38);
-    assert_int_equal(found.worst, 40);
-    assert_int_equal(found.at->values[0], 40);
-    found = sweep_statistics(results.groups[0], &results.columns, 1);
-    assert_int_equal(found.worst, 1); /* For this metric, fewer responses are worse. */
-    assert_int_equal(found.at->seed, 40);
+    struct sweep_statistics statistics = sweep_statistics(results.groups[0], &results.columns, 0);
+    assert_int_equal(statistics.runs, 40);
+    assert_int_equal(statistics.p5, 2);
+    assert_int_equal(statistics.median, 20);
+    assert_int_equal(statistics.p95, 38);
+    assert_int_equal(statistics.worst, 40);
+    assert_int_equal(statistics.worst_run->values[0], 40);
+    statistics = sweep_statistics(results.groups[0], &results.columns, 1);
+    assert_int_equal(statistics.worst, 1); /* For this metric, fewer responses are worse. */
+    assert_int_equal(statistics.worst_run->seed, 40);
     sweep_close(&results);
 }
 
@@ -257,16 +257,16 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_lines_are_the_same_on_any_number_of_threads),
-        cmocka_unit_test(a_line_is_the_run_that_it_names),
+        cmocka_unit_test(a_csv_row_has_the_digest_of_the_equivalent_run),
         cmocka_unit_test(each_setting_has_a_run_of_its_own),
         cmocka_unit_test(a_timed_setting_applies_at_its_time),
         cmocka_unit_test(the_worst_run_has_the_lowest_hit_rate),
-        cmocka_unit_test(a_merge_keeps_the_sense_of_an_ambiguous_name),
+        cmocka_unit_test(a_merge_keeps_which_direction_is_worse_for_an_ambiguous_metric),
         cmocka_unit_test(shards_can_be_merged_in_any_order),
         cmocka_unit_test(an_invalid_line_is_reported_with_its_position),
         cmocka_unit_test(invalid_arguments_are_reported_before_any_run),
-        cmocka_unit_test(a_run_that_ends_early_names_itself),
-        cmocka_unit_test(statistics_are_values_that_a_run_had),
+        cmocka_unit_test(a_failed_run_prints_the_command_that_reproduces_it),
+        cmocka_unit_test(statistics_are_values_from_actual_runs),
     };
     return cmocka_run_group_tests(tests, folder_make, folder_remove);
 }

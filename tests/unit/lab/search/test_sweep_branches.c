@@ -49,7 +49,7 @@ static const char *const rare_lines[] = {
 };
 
 /* %u is a time in seconds. */
-static const char *const varied[] = {
+static const char *const setting_formats[] = {
     "cache.appendfsync=everysec,always",
     "web.maxThreads=1,4",
     "cache.appendfsync@%us=no,always",
@@ -63,17 +63,17 @@ static const char *const varied[] = {
     "@%u.00s=set app-1~web-1 loss=9%",
 };
 
-static uint64_t chance;
+static uint64_t rng_state;
 
 static unsigned below(size_t count)
 {
-    chance = chance * 6364136223846793005u + 1442695040888963407u;
-    return (unsigned)((chance >> 33) % count);
+    rng_state = rng_state * 6364136223846793005u + 1442695040888963407u;
+    return (unsigned)((rng_state >> 33) % count);
 }
 
-static void plan_make(struct sweep_plan *plan, struct sweep_columns *columns)
+static void make_random_plan(struct sweep_plan *plan, struct sweep_columns *columns)
 {
-    char script[2048], words[128];
+    char script[2048], setting[128];
     struct text text = TEXT(script);
     struct error error;
     *plan = (struct sweep_plan){
@@ -93,10 +93,11 @@ static void plan_make(struct sweep_plan *plan, struct sweep_columns *columns)
     plan->script = sweep_copy_string(script, text.used);
     plan->bytes = text.used;
     for (unsigned i = 1 + below(3); i > 0; i--) {
-        const char *form = ONE_OF(varied), *time = strstr(form, "%u");
-        snprintf(words, sizeof words, "%.*s%u%s", time ? (int)(time - form) : 0, form, below(4),
-                 time ? time + 2 : "");
-        sweep_parse_setting(plan, time ? words : form, true, &error); /* A duplicate is rejected. */
+        const char *format = ONE_OF(setting_formats), *time = strstr(format, "%u");
+        snprintf(setting, sizeof setting, "%.*s%u%s", time ? (int)(time - format) : 0, format,
+                 below(4), time ? time + 2 : "");
+        sweep_parse_setting(plan, time ? setting : format, true,
+                            &error); /* A duplicate is rejected. */
     }
     assert_true(sweep_parse_seeds(plan, below(3) ? "7" : "1..2", &error));
     uint64_t shards = below(4) ? 1 : 2 + below(2);
@@ -108,43 +109,43 @@ struct tally {
     uint64_t next, runs, copied, copied_failed, copied_variants;
 };
 
-static void assert_same_words(const char *a, const char *b)
+static void assert_same_text(const char *a, const char *b)
 {
     assert_string_equal(a ? a : "(none)", b ? b : "(none)");
 }
 
-static void outcome_free(struct sweep_outcome *outcome)
+static void free_outcome(struct sweep_outcome *outcome)
 {
     for (uint32_t i = 0; i < outcome->count; i++)
         sweep_run_free(outcome->runs[i]);
-    free(outcome->said);
+    free(outcome->error_message);
     free(outcome);
 }
 
-static bool compare(void *user, uint64_t run, struct sweep_outcome *found)
+static bool compare_with_separate_run(void *user, uint64_t run, struct sweep_outcome *actual)
 {
-    struct tally *tally = user;
-    struct sweep_outcome *alone = sweep_run_end(sweep_run_begin(tally->plan, run, NULL));
-    assert_int_equal(run, tally->next++);
-    assert_int_equal(found->count, alone->count);
-    assert_int_equal(found->expects_left, alone->expects_left);
-    assert_same_words(found->said, alone->said);
-    for (uint32_t i = 0; i < alone->count; i++) {
-        const struct sweep_run *a = found->runs[i], *b = alone->runs[i];
-        assert_string_equal(found->variants[i], alone->variants[i]);
+    struct tally *comparison = user;
+    struct sweep_outcome *expected = sweep_run_end(sweep_run_begin(comparison->plan, run, NULL));
+    assert_int_equal(run, comparison->next++);
+    assert_int_equal(actual->count, expected->count);
+    assert_int_equal(actual->expects_left, expected->expects_left);
+    assert_same_text(actual->error_message, expected->error_message);
+    for (uint32_t i = 0; i < expected->count; i++) {
+        const struct sweep_run *a = actual->runs[i], *b = expected->runs[i];
+        assert_string_equal(actual->variants[i], expected->variants[i]);
         assert_int_equal(a->seed, b->seed);
         assert_int_equal(a->digest, b->digest);
         assert_int_equal(a->expects_failed, b->expects_failed);
-        assert_same_words(a->error, b->error);
+        assert_same_text(a->error, b->error);
         assert_memory_equal(a->values, b->values,
-                            tally->plan->columns->metric_count * sizeof *a->values);
+                            comparison->plan->columns->metric_count * sizeof *a->values);
     }
-    tally->runs++;
-    tally->copied += found->shared_ns > 0;
-    tally->copied_failed += found->shared_ns > 0 && found->said;
-    tally->copied_variants += found->shared_ns > 0 && found->count > 1;
-    outcome_free(found);
-    outcome_free(alone);
+    comparison->runs++;
+    comparison->copied += actual->shared_ns > 0;
+    comparison->copied_failed += actual->shared_ns > 0 && actual->error_message;
+    comparison->copied_variants += actual->shared_ns > 0 && actual->count > 1;
+    free_outcome(actual);
+    free_outcome(expected);
     return true;
 }
 
@@ -156,47 +157,48 @@ static struct sweep_columns columns = {
                 {"users.sent.since", UNIT_COUNT, SENSE_NEUTRAL},
                 {"orders.in_flight.peak", UNIT_COUNT, SENSE_NEUTRAL}}};
 
-static void sweep_compare(struct sweep_plan *plan, struct tally *tally)
+static void run_and_compare(struct sweep_plan *plan, struct tally *comparison)
 {
-    tally->plan = plan;
-    tally->next = plan->first;
-    assert_true(sweep_run_all(plan, compare, tally));
-    assert_int_equal(tally->next, plan->end);
+    comparison->plan = plan;
+    comparison->next = plan->first;
+    assert_true(sweep_run_all(plan, compare_with_separate_run, comparison));
+    assert_int_equal(comparison->next, plan->end);
     sweep_plan_close(plan);
 }
 
 static void a_run_from_a_copy_equals_a_separate_run(void **state)
 {
-    struct tally tally = {0};
+    struct tally comparison = {0};
     struct sweep_plan plan;
     (void)state;
     for (uint64_t seed = 1; seed <= CASES; seed++) {
-        chance = seed;
-        plan_make(&plan, &columns);
-        sweep_compare(&plan, &tally);
+        rng_state = seed;
+        make_random_plan(&plan, &columns);
+        run_and_compare(&plan, &comparison);
     }
     print_message("%u runs, %u from a copy: %u ended early, %u with variants\n",
-                  (unsigned)tally.runs, (unsigned)tally.copied, (unsigned)tally.copied_failed,
-                  (unsigned)tally.copied_variants);
-    assert_true(tally.copied * 3 > tally.runs);
-    assert_true(tally.copied_failed > 10 && tally.copied_variants > 10);
+                  (unsigned)comparison.runs, (unsigned)comparison.copied,
+                  (unsigned)comparison.copied_failed, (unsigned)comparison.copied_variants);
+    assert_true(comparison.copied * 3 > comparison.runs);
+    assert_true(comparison.copied_failed > 10 && comparison.copied_variants > 10);
 }
 
 /* Returns how many runs of the sweep continue from a copy. */
-static uint64_t copied_in(const char *end, const char *first, const char *second, uint32_t jobs)
+static uint64_t count_copied_runs(const char *script_tail, const char *first_setting,
+                                  const char *second_setting, uint32_t jobs)
 {
     char script[1024];
-    struct tally tally = {0};
+    struct tally comparison = {0};
     struct error error;
     struct sweep_plan plan = {
         .file = "w.lab", .until_ns = TIME_NEVER, .jobs = jobs, .columns = &columns};
-    plan.bytes = (size_t)snprintf(script, sizeof script, "%s%s", world, end);
+    plan.bytes = (size_t)snprintf(script, sizeof script, "%s%s", world, script_tail);
     plan.script = sweep_copy_string(script, plan.bytes);
-    assert_true(sweep_parse_setting(&plan, first, true, &error) &&
-                sweep_parse_setting(&plan, second, true, &error) &&
+    assert_true(sweep_parse_setting(&plan, first_setting, true, &error) &&
+                sweep_parse_setting(&plan, second_setting, true, &error) &&
                 sweep_parse_seeds(&plan, "1..3", &error) && sweep_plan_count(&plan, 1, 1, &error));
-    sweep_compare(&plan, &tally);
-    return tally.copied;
+    run_and_compare(&plan, &comparison);
+    return comparison.copied;
 }
 
 static void each_common_prefix_is_simulated_once(void **state)
@@ -204,11 +206,14 @@ static void each_common_prefix_is_simulated_once(void **state)
     static const char faults[] = "@2s=,kill cache,kill web";
     (void)state;
     for (uint32_t jobs = 1; jobs <= 16; jobs *= 4) {
-        assert_int_equal(copied_in("run 3s\n", faults, "orders.rate@1s=5/s,9/s", jobs), 18 - 3);
-        assert_int_equal(copied_in("run 3s\n", faults, "orders.rate=5/s,9/s", jobs), 18 - 6);
+        assert_int_equal(count_copied_runs("run 3s\n", faults, "orders.rate@1s=5/s,9/s", jobs),
+                         18 - 3);
+        assert_int_equal(count_copied_runs("run 3s\n", faults, "orders.rate=5/s,9/s", jobs),
+                         18 - 6);
     }
-    assert_int_equal(copied_in("run 3s\n", "users.rate=5/s,9/s", "orders.rate=5/s,9/s", 2), 0);
-    assert_int_equal(copied_in("run 3s\nrewind 1s\n", faults, "orders.rate=5/s,9/s", 2), 0);
+    assert_int_equal(count_copied_runs("run 3s\n", "users.rate=5/s,9/s", "orders.rate=5/s,9/s", 2),
+                     0);
+    assert_int_equal(count_copied_runs("run 3s\nrewind 1s\n", faults, "orders.rate=5/s,9/s", 2), 0);
 }
 
 int main(void)

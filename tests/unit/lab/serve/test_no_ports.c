@@ -19,8 +19,8 @@ static void help_lists_all_but_serve(void **state)
     for (enum language language = LANGUAGE_EN; language <= LANGUAGE_KO; language++) {
         struct text text = TEXT(page);
         text_clear(&text);
-        manual_front(&text, language);
-        manual_list(&text, NULL, language);
+        manual_append_overview(&text, language);
+        manual_append_list(&text, NULL, language);
         assert_null(strstr(page, "serve"));
         assert_non_null(strstr(page, "outage explore persistence"));
         assert_non_null(strstr(page, " list "));
@@ -30,43 +30,44 @@ static void help_lists_all_but_serve(void **state)
         assert_non_null(strstr(page, "Linux"));
         assert_null(strstr(page, "--port"));
     }
-    const char *near = manual_nearest("serv");
-    assert_true(!near || strcmp(near, "serve") != 0);
+    const char *suggestion = manual_nearest("serv");
+    assert_true(!suggestion || strcmp(suggestion, "serve") != 0);
 }
 
-static void the_subcommand_says_why(void **state)
+static void the_serve_subcommand_explains_why_it_is_unavailable(void **state)
 {
     (void)state;
-    char name[] = "serve", *argv[] = {name, NULL}, said[200] = "";
+    char name[] = "serve", *argv[] = {name, NULL}, message[200] = "";
     FILE *errors = tmpfile();
-    int before = dup(STDERR_FILENO);
+    int saved_stderr = dup(STDERR_FILENO);
     assert_non_null(errors);
     dup2(fileno(errors), STDERR_FILENO);
     int status = lab_serve_command(1, argv, LANGUAGE_EN);
-    dup2(before, STDERR_FILENO);
-    close(before);
-    assert_true(pread(fileno(errors), said, sizeof said - 1, 0) > 0);
+    dup2(saved_stderr, STDERR_FILENO);
+    close(saved_stderr);
+    assert_true(pread(fileno(errors), message, sizeof message - 1, 0) > 0);
     fclose(errors);
     assert_int_equal(status, STATUS_WRONG);
-    assert_non_null(strstr(said, "available only on Linux"));
+    assert_non_null(strstr(message, "available only on Linux"));
 }
 
-static void hear(void *user, const struct external_app_output *output)
+static void ignore_app_output(void *user, const struct external_app_output *output)
 {
     (void)user, (void)output;
 }
 
-static void a_world_has_no_key_for_it_and_the_prompt_says_why(void **state)
+static void the_sandbox_has_no_serve_key_and_the_prompt_explains_why(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct actions actions;
-    lab->model.hear = hear; /* As in a terminal, where this command would open ports. */
+    lab->model.hear =
+        ignore_app_output; /* As in a terminal, where this command would open ports. */
     open_sandbox(lab);
     actions_take(&actions, &lab->model);
     for (unsigned i = 0; i < actions.count; i++) {
-        const char *words = actions.rows[i].words[LANGUAGE_EN];
-        assert_true(!words || !strstr(words, "your app"));
+        const char *label = actions.rows[i].words[LANGUAGE_EN];
+        assert_true(!label || !strstr(label, "your app"));
     }
     type(lab, ":serve");
     press(lab, KEY_CODE_ENTER);
@@ -78,7 +79,8 @@ static void a_world_has_no_key_for_it_and_the_prompt_says_why(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(help_lists_all_but_serve), cmocka_unit_test(the_subcommand_says_why),
-        cmocka_unit_test(a_world_has_no_key_for_it_and_the_prompt_says_why)};
+        cmocka_unit_test(help_lists_all_but_serve),
+        cmocka_unit_test(the_serve_subcommand_explains_why_it_is_unavailable),
+        cmocka_unit_test(the_sandbox_has_no_serve_key_and_the_prompt_explains_why)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

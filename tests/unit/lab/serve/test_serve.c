@@ -19,44 +19,46 @@
 /* --- Parsing requests ------------------------------------------------------------------------- */
 
 /* Appends one line for a parser result: the arguments separated by bars, an error, or "foreign". */
-static void found_add(struct text *text, const struct resp_parser *split,
-                      enum resp_parser_found found)
+static void append_parse_result(struct text *text, const struct resp_parser *parser,
+                                enum resp_parser_result result)
 {
-    const char *at = split->words;
-    struct string word;
-    if (found == RESP_PARSER_FOREIGN)
+    const char *at = parser->packed_args;
+    struct string argument;
+    if (result == RESP_PARSER_HTTP)
         text_add(text, "foreign");
-    else if (found == RESP_PARSER_ERROR)
-        text_add(text, split->error);
-    while (found == RESP_PARSER_REQUEST && string_next(&at, split->words + split->bytes, &word)) {
-        text_add(text, at - word.bytes - 1 == word.at ? "|" : "?");
-        text_add_bytes(text, word.at, word.bytes);
-        assert_int_equal(word.at[word.bytes], 0);
+    else if (result == RESP_PARSER_ERROR)
+        text_add(text, parser->error);
+    while (result == RESP_PARSER_REQUEST &&
+           string_next(&at, parser->packed_args + parser->bytes, &argument)) {
+        text_add(text, at - argument.bytes - 1 == argument.at ? "|" : "?");
+        text_add_bytes(text, argument.at, argument.bytes);
+        assert_int_equal(argument.at[argument.bytes], 0);
     }
     text_add_char(text, '\n');
 }
 
 /* Parses the input as a first chunk of `first_chunk_bytes`, followed by chunks of `chunk_bytes`. */
-static void parse_in_chunks(struct text *text, struct string said, size_t cut, size_t step)
+static void parse_in_chunks(struct text *text, struct string input, size_t first_chunk_bytes,
+                            size_t chunk_bytes)
 {
-    struct resp_parser split = {0};
-    enum resp_parser_found found = RESP_PARSER_MORE;
+    struct resp_parser parser = {0};
+    enum resp_parser_result result = RESP_PARSER_MORE;
     text_clear(text);
-    for (size_t from = 0; from < said.bytes && found < RESP_PARSER_ERROR;) {
-        size_t to = from < cut ? cut : from + step;
-        to = to < said.bytes ? to : said.bytes;
-        char *piece = malloc(to - from); /* An exact size lets a sanitizer catch overreads. */
-        memcpy(piece, said.at + from, to - from);
-        const char *at = piece, *end = piece + (to - from);
-        while ((found = resp_parser_next(&split, &at, end)) != RESP_PARSER_MORE) {
-            found_add(text, &split, found);
-            if (found != RESP_PARSER_REQUEST)
+    for (size_t from = 0; from < input.bytes && result < RESP_PARSER_ERROR;) {
+        size_t to = from < first_chunk_bytes ? first_chunk_bytes : from + chunk_bytes;
+        to = to < input.bytes ? to : input.bytes;
+        char *chunk = malloc(to - from); /* An exact size lets a sanitizer catch overreads. */
+        memcpy(chunk, input.at + from, to - from);
+        const char *at = chunk, *end = chunk + (to - from);
+        while ((result = resp_parser_next(&parser, &at, end)) != RESP_PARSER_MORE) {
+            append_parse_result(text, &parser, result);
+            if (result != RESP_PARSER_REQUEST)
                 break;
         }
-        free(piece);
+        free(chunk);
         from = to;
     }
-    resp_parser_release(&split);
+    resp_parser_release(&parser);
 }
 
 #define SAID(words)                                                                                \
@@ -66,8 +68,8 @@ static void parse_in_chunks(struct text *text, struct string said, size_t cut, s
 
 /* The expected results are those of Redis 7.0.15. */
 static const struct {
-    struct string said;
-    const char *found;
+    struct string input;
+    const char *result;
 } requests[] = {
     {SAID("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$4\r\n\r\n\r\n\r\n*1\r\n$4\r\nPING\r\n"),
      "|SET|a|\r\n\r\n\n|PING\n"},
@@ -94,21 +96,21 @@ static const struct {
 static void test_input_can_be_split_at_any_byte(void **state)
 {
     (void)state;
-    char words[1000];
-    struct text text = TEXT(words);
+    char output[1000];
+    struct text text = TEXT(output);
     for (size_t i = 0; i < sizeof requests / sizeof *requests; i++) {
-        struct string said = requests[i].said;
-        parse_in_chunks(&text, said, 0, 1);
-        assert_string_equal(words, requests[i].found);
-        for (size_t cut = 1; cut <= said.bytes; cut++) {
-            parse_in_chunks(&text, said, cut, said.bytes);
-            assert_string_equal(words, requests[i].found);
+        struct string input = requests[i].input;
+        parse_in_chunks(&text, input, 0, 1);
+        assert_string_equal(output, requests[i].result);
+        for (size_t first_chunk_bytes = 1; first_chunk_bytes <= input.bytes; first_chunk_bytes++) {
+            parse_in_chunks(&text, input, first_chunk_bytes, input.bytes);
+            assert_string_equal(output, requests[i].result);
         }
     }
 }
 
 /* Returns a SET with a value of `bytes` bytes, followed by a PING. */
-static struct string large_set(uint32_t bytes)
+static struct string make_large_set(uint32_t bytes)
 {
     char head[64];
     int used = snprintf(head, sizeof head, "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$%u\r\n", bytes);
@@ -124,16 +126,17 @@ static struct string large_set(uint32_t bytes)
 static void test_an_oversized_request_gets_its_error_in_order(void **state)
 {
     (void)state;
-    static char words[REQUEST_BYTES_MAX + 100];
-    struct text text = TEXT(words);
-    struct string fits = large_set(REQUEST_BYTES_MAX - 20), longer = large_set(REQUEST_BYTES_MAX);
+    static char output[REQUEST_BYTES_MAX + 100];
+    struct text text = TEXT(output);
+    struct string fits = make_large_set(REQUEST_BYTES_MAX - 20),
+                  oversized = make_large_set(REQUEST_BYTES_MAX);
     parse_in_chunks(&text, fits, 0, 1000);
-    assert_memory_equal(words, "|SET|a|xxx", 10);
-    assert_string_equal(words + text.used - 8, "x\n|PING\n");
-    parse_in_chunks(&text, longer, 0, 1000);
-    assert_string_equal(words, "|SET of more than 1 MiB\n|PING\n");
+    assert_memory_equal(output, "|SET|a|xxx", 10);
+    assert_string_equal(output + text.used - 8, "x\n|PING\n");
+    parse_in_chunks(&text, oversized, 0, 1000);
+    assert_string_equal(output, "|SET of more than 1 MiB\n|PING\n");
     free((char *)fits.at);
-    free((char *)longer.at);
+    free((char *)oversized.at);
 }
 
 /* An unterminated line, and arguments that are announced but never sent, must not exhaust
@@ -142,17 +145,18 @@ static void test_announced_sizes_do_not_allocate_memory(void **state)
 {
     (void)state;
     static char line[70000];
-    static const char promise[] = "*2147483647\r\n$536870912\r\nabc";
-    const char *at = promise;
-    struct resp_parser split = {0};
+    static const char announcement[] = "*2147483647\r\n$536870912\r\nabc";
+    const char *at = announcement;
+    struct resp_parser parser = {0};
     memset(line, 'a', sizeof line);
-    assert_int_equal(resp_parser_next(&split, &at, promise + sizeof promise - 1), RESP_PARSER_MORE);
-    assert_true(split.room < 1000);
-    resp_parser_release(&split);
+    assert_int_equal(resp_parser_next(&parser, &at, announcement + sizeof announcement - 1),
+                     RESP_PARSER_MORE);
+    assert_true(parser.capacity < 1000);
+    resp_parser_release(&parser);
     at = line;
-    assert_int_equal(resp_parser_next(&split, &at, line + sizeof line), RESP_PARSER_ERROR);
-    assert_string_equal(split.error, "Protocol error: too big inline request");
-    resp_parser_release(&split);
+    assert_int_equal(resp_parser_next(&parser, &at, line + sizeof line), RESP_PARSER_ERROR);
+    assert_string_equal(parser.error, "Protocol error: too big inline request");
+    resp_parser_release(&parser);
 }
 
 /* --- Pacing ----------------------------------------------------------------------------------- */
@@ -165,9 +169,9 @@ static void test_simulated_time_follows_the_wall_clock(void **state)
     struct pace pace;
     pace_begin(&pace, 5000 * MS, 70 * MS);
     for (uint64_t ms = 0; ms <= 3000; ms += 100)
-        assert_int_equal(pace_due(&pace, (5000 + ms) * MS), (70 + ms) * MS);
+        assert_int_equal(pace_due_ns(&pace, (5000 + ms) * MS), (70 + ms) * MS);
     assert_int_equal(pace_speed(&pace), 100);
-    assert_int_equal(pace_wall(&pace, 4070 * MS), 9000 * MS);
+    assert_int_equal(pace_wall_ns(&pace, 4070 * MS), 9000 * MS);
 }
 
 /* A program that was suspended for a minute continues where it was. */
@@ -176,9 +180,9 @@ static void test_a_suspended_program_does_not_skip_time(void **state)
     (void)state;
     struct pace pace;
     pace_begin(&pace, 1000 * MS, 0);
-    assert_int_equal(pace_due(&pace, 1100 * MS), 100 * MS);
-    assert_int_equal(pace_due(&pace, 61100 * MS), 100 * MS + PACE_MAX_GAP_NS);
-    assert_int_equal(pace_due(&pace, 61150 * MS), 150 * MS + PACE_MAX_GAP_NS);
+    assert_int_equal(pace_due_ns(&pace, 1100 * MS), 100 * MS);
+    assert_int_equal(pace_due_ns(&pace, 61100 * MS), 100 * MS + PACE_MAX_GAP_NS);
+    assert_int_equal(pace_due_ns(&pace, 61150 * MS), 150 * MS + PACE_MAX_GAP_NS);
 }
 
 /* The computer can simulate only 40 ms in every 100 ms. */
@@ -189,7 +193,7 @@ static void test_a_slow_computer_falls_behind(void **state)
     uint64_t world_ns = 0;
     pace_begin(&pace, 0, 0);
     for (uint64_t ms = 100; ms <= 3000; ms += 100) {
-        uint64_t due_ns = pace_due(&pace, ms * MS);
+        uint64_t due_ns = pace_due_ns(&pace, ms * MS);
         assert_int_equal(due_ns, world_ns + 100 * MS);
         world_ns += 40 * MS;
         pace_fell_behind(&pace, world_ns);

@@ -8,11 +8,11 @@
 #include "sim/net/external_ports.h"
 
 /* Runs for a while, and compares everything received since the connection's last request. */
-static void assert_received(struct world *world, uint32_t number, const char *expected)
+static void assert_received(struct world *world, uint32_t connection, const char *expected)
 {
     run_more_ms(world, 5);
-    if (strcmp(guest_heard[number].at, expected) != 0)
-        fail_msg("%u heard %s\nnot %s", number, guest_heard[number].at, expected);
+    if (strcmp(app_connections[connection].at, expected) != 0)
+        fail_msg("%u heard %s\nnot %s", connection, app_connections[connection].at, expected);
 }
 
 #define SUBSCRIBED "*3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n"
@@ -20,12 +20,12 @@ static void assert_received(struct world *world, uint32_t number, const char *ex
 static void a_message_reaches_its_subscribers(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    gets(world, 2, "PSUBSCRIBE n* x",
-         "*3\r\n$10\r\npsubscribe\r\n$2\r\nn*\r\n:1\r\n"
-         "*3\r\n$10\r\npsubscribe\r\n$1\r\nx\r\n:2\r\n");
-    gets(world, 3, "PUBLISH news hello", ":2\r\n");
+    struct world *world = external_app_world("save=");
+    assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    assert_app_reply(world, 2, "PSUBSCRIBE n* x",
+                     "*3\r\n$10\r\npsubscribe\r\n$2\r\nn*\r\n:1\r\n"
+                     "*3\r\n$10\r\npsubscribe\r\n$1\r\nx\r\n:2\r\n");
+    assert_app_reply(world, 3, "PUBLISH news hello", ":2\r\n");
     assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     answers(world, "PUBLISH news told", "(integer) 2"); /* `tell` can publish too. */
     assert_received(world, 1,
@@ -38,13 +38,14 @@ static void a_message_reaches_its_subscribers(void **unused)
             "1) \"subscribe\"\n2) \"a\"\n3) (integer) 1\n"
             "1) \"subscribe\"\n2) \"b\"\n3) (integer) 2");
     answers(world, "PUBSUB CHANNELS", "1) \"news\"");
-    gets(world, 1, "GET a",
-         "-ERR Can't execute 'get': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET "
-         "are allowed in this context\r\n");
-    gets(world, 1, "PING", "*2\r\n$4\r\npong\r\n$0\r\n\r\n");
-    gets(world, 1, "UNSUBSCRIBE", "*3\r\n$11\r\nunsubscribe\r\n$4\r\nnews\r\n:0\r\n");
-    gets(world, 1, "UNSUBSCRIBE", "*3\r\n$11\r\nunsubscribe\r\n$-1\r\n:0\r\n");
-    gets(world, 1, "GET a", "$-1\r\n");
+    assert_app_reply(
+        world, 1, "GET a",
+        "-ERR Can't execute 'get': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET "
+        "are allowed in this context\r\n");
+    assert_app_reply(world, 1, "PING", "*2\r\n$4\r\npong\r\n$0\r\n\r\n");
+    assert_app_reply(world, 1, "UNSUBSCRIBE", "*3\r\n$11\r\nunsubscribe\r\n$4\r\nnews\r\n:0\r\n");
+    assert_app_reply(world, 1, "UNSUBSCRIBE", "*3\r\n$11\r\nunsubscribe\r\n$-1\r\n:0\r\n");
+    assert_app_reply(world, 1, "GET a", "$-1\r\n");
     plain_check(world);
     plain_close(world);
 }
@@ -53,11 +54,11 @@ static void a_message_reaches_its_subscribers(void **unused)
 static void resp3_pushes_messages(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    says(world, 1, "HELLO 3");
-    gets(world, 1, "SUBSCRIBE news", ">3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n");
-    gets(world, 1, "GET a", "_\r\n");
-    sends(world, 1, "PUBLISH news me");
+    struct world *world = external_app_world("save=");
+    app_request(world, 1, "HELLO 3");
+    assert_app_reply(world, 1, "SUBSCRIBE news", ">3\r\n$9\r\nsubscribe\r\n$4\r\nnews\r\n:1\r\n");
+    assert_app_reply(world, 1, "GET a", "_\r\n");
+    app_send(world, 1, "PUBLISH news me");
     assert_received(world, 1, ">3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nme\r\n:1\r\n");
     plain_close(world);
 }
@@ -65,13 +66,13 @@ static void resp3_pushes_messages(void **unused)
 static void replicas_receive_their_masters_messages(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save= repl-diskless-sync-delay=0");
+    struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 save= replicaof=cache");
     run_more_ms(world, 3000);
-    guest_connects(world, 1, "copy");
-    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    gets(world, 2, "PUBLISH news hello", ":0\r\n");
+    app_open_connection(world, 1, "copy");
+    assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    assert_app_reply(world, 2, "PUBLISH news hello", ":0\r\n");
     assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     plain_check(world);
     plain_close(world);
@@ -81,14 +82,14 @@ static void all_nodes_of_a_cluster_receive_a_message(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(1, "");
-    memset(guest_heard, 0, sizeof guest_heard);
-    world->outside->guest = guest_hears;
+    memset(app_connections, 0, sizeof app_connections);
+    world->outside->guest = on_app_output;
     plain_say(world, "machine laptop");
     plain_say(world, "add guest app on laptop");
-    guest_connects(world, 1, "n5");
-    guest_connects(world, 2, "n1");
-    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    gets(world, 2, "PUBLISH news hello", ":0\r\n");
+    app_open_connection(world, 1, "n5");
+    app_open_connection(world, 2, "n1");
+    assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    assert_app_reply(world, 2, "PUBLISH news hello", ":0\r\n");
     assert_received(world, 1, SUBSCRIBED "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$5\r\nhello\r\n");
     plain_check(world);
     plain_close(world);
@@ -98,18 +99,19 @@ static void all_nodes_of_a_cluster_receive_a_message(void **unused)
 static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
+    struct world *world = external_app_world("save=");
     plain_say(world, "add server a on app-1 stack=netty websocket=yes bus=cache");
     plain_say(world, "add client c on app-1 to=a op=ws connections=2 room=2 send=10/s");
     run_more_ms(world, 200);
-    gets(world, 1, "PSUBSCRIBE room:*", "*3\r\n$10\r\npsubscribe\r\n$6\r\nroom:*\r\n:1\r\n");
+    assert_app_reply(world, 1, "PSUBSCRIBE room:*",
+                     "*3\r\n$10\r\npsubscribe\r\n$6\r\nroom:*\r\n:1\r\n");
     run_more_ms(world, 1000);
     const char *message =
-        strstr(guest_heard[1].at, "*4\r\n$8\r\npmessage\r\n$6\r\nroom:*\r\n$6\r\nroom:");
+        strstr(app_connections[1].at, "*4\r\n$8\r\npmessage\r\n$6\r\nroom:*\r\n$6\r\nroom:");
     assert_non_null(message);
-    gets(world, 2, "PUBLISH room:1 hi", ":2\r\n");
+    assert_app_reply(world, 2, "PUBLISH room:1 hi", ":2\r\n");
     run_more_ms(world, 100);
-    assert_non_null(strstr(guest_heard[1].at, "$6\r\nroom:1\r\n$2\r\nhi\r\n"));
+    assert_non_null(strstr(app_connections[1].at, "$6\r\nroom:1\r\n$2\r\nhi\r\n"));
     answers(world, "PUBSUB NUMPAT", "(integer) 1");
     plain_check(world);
     plain_close(world);
@@ -118,20 +120,20 @@ static void an_app_can_subscribe_to_the_rooms_of_a_chat(void **unused)
 static void a_subscriber_that_does_not_read_is_disconnected(void **unused)
 {
     (void)unused;
-    static char letters[100001];
-    struct world *world = guest_world("save=");
-    memset(letters, 'x', sizeof letters - 1);
-    const struct string words[] = {string_of("PUBLISH"), string_of("news"), string_of(letters)};
+    static char payload[100001];
+    struct world *world = external_app_world("save=");
+    memset(payload, 'x', sizeof payload - 1);
+    const struct string arguments[] = {string_of("PUBLISH"), string_of("news"), string_of(payload)};
     ask(world, "CONFIG SET client-output-buffer-limit \"pubsub 1mb 0 0\"");
-    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
     assert_true(world_input(
-        world, &(struct external_app_input){.kind = EXTERNAL_APP_STOPS_READING, .number = 1}));
+        world, &(struct external_app_input){.kind = EXTERNAL_APP_STOP_READING, .number = 1}));
     for (unsigned i = 0; i < 200 && !logged(world, "output buffer limits"); i++) {
-        sends_words(world, 2, words, 3);
-        hears(world, 2, 1000);
+        app_send_arguments(world, 2, arguments, 3);
+        app_receive(world, 2, 1000);
     }
     assert_true(logged(world, "overcoming of output buffer limits"));
-    gets(world, 2, "PUBLISH news a", ":0\r\n");
+    assert_app_reply(world, 2, "PUBLISH news a", ":0\r\n");
     plain_check(world);
     plain_close(world);
 }
@@ -140,16 +142,16 @@ static void a_subscriber_that_does_not_read_is_disconnected(void **unused)
 static void one_message_above_the_limit_drops_its_subscriber(void **unused)
 {
     (void)unused;
-    static char letters[100001];
-    struct world *world = guest_world("save=");
-    memset(letters, 'x', sizeof letters - 1);
-    const struct string words[] = {string_of("PUBLISH"), string_of("news"), string_of(letters)};
+    static char payload[100001];
+    struct world *world = external_app_world("save=");
+    memset(payload, 'x', sizeof payload - 1);
+    const struct string arguments[] = {string_of("PUBLISH"), string_of("news"), string_of(payload)};
     ask(world, "CONFIG SET client-output-buffer-limit \"pubsub 64kb 0 0\"");
-    gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    sends_words(world, 2, words, 3);
-    hears(world, 2, 1000);
+    assert_app_reply(world, 1, "SUBSCRIBE news", SUBSCRIBED);
+    app_send_arguments(world, 2, arguments, 3);
+    app_receive(world, 2, 1000);
     assert_true(logged(world, "overcoming of output buffer limits"));
-    gets(world, 2, "PUBLISH news a", ":0\r\n");
+    assert_app_reply(world, 2, "PUBLISH news a", ":0\r\n");
     plain_check(world);
     plain_close(world);
 }
@@ -158,14 +160,14 @@ static void one_message_above_the_limit_drops_its_subscriber(void **unused)
 static void keyspace_notifications_are_published(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    gets(world, 1, "SUBSCRIBE __keyevent@0__:expired",
-         "*3\r\n$9\r\nsubscribe\r\n$22\r\n__keyevent@0__:expired\r\n:1\r\n");
-    gets(world, 2, "PSUBSCRIBE __keyspace@0__:*",
-         "*3\r\n$10\r\npsubscribe\r\n$16\r\n__keyspace@0__:*\r\n:1\r\n");
+    struct world *world = external_app_world("save=");
+    assert_app_reply(world, 1, "SUBSCRIBE __keyevent@0__:expired",
+                     "*3\r\n$9\r\nsubscribe\r\n$22\r\n__keyevent@0__:expired\r\n:1\r\n");
+    assert_app_reply(world, 2, "PSUBSCRIBE __keyspace@0__:*",
+                     "*3\r\n$10\r\npsubscribe\r\n$16\r\n__keyspace@0__:*\r\n:1\r\n");
     answers(world, "SET a 1", "OK");
     run_more_ms(world, 10);
-    assert_null(strstr(guest_heard[2].at, "pmessage"));
+    assert_null(strstr(app_connections[2].at, "pmessage"));
     answers(world, "CONFIG SET notify-keyspace-events q",
             "(error) ERR CONFIG SET failed (possibly related to argument "
             "'notify-keyspace-events') - Invalid event class character. Use "
@@ -180,18 +182,18 @@ static void keyspace_notifications_are_published(void **unused)
     answers(world, "SET d 1", "OK");
     answers(world, "RENAME c d", "OK");
     run_more_ms(world, 500);
-    const char *heard = guest_heard[2].at;
+    const char *received = app_connections[2].at;
     static const char *const events[] = {"a\r\n$3\r\nset",   "a\r\n$6\r\nexpire",
                                          "l\r\n$5\r\nrpush", "l\r\n$4\r\nlpop",
                                          "l\r\n$3\r\ndel",   "a\r\n$7\r\nexpired"};
     for (unsigned i = 0; i < sizeof events / sizeof *events; i++) {
-        heard = strstr(heard, events[i]);
-        if (heard == NULL)
+        received = strstr(received, events[i]);
+        if (received == NULL)
             fail_msg("no %s behind the others", events[i]);
     }
-    assert_non_null(strstr(guest_heard[2].at, "c\r\n$11\r\nrename_from"));
-    assert_null(strstr(guest_heard[2].at, "d\r\n$11\r\nrename_from"));
-    assert_non_null(strstr(guest_heard[1].at, "$22\r\n__keyevent@0__:expired\r\n$1\r\na\r\n"));
+    assert_non_null(strstr(app_connections[2].at, "c\r\n$11\r\nrename_from"));
+    assert_null(strstr(app_connections[2].at, "d\r\n$11\r\nrename_from"));
+    assert_non_null(strstr(app_connections[1].at, "$22\r\n__keyevent@0__:expired\r\n$1\r\na\r\n"));
     plain_check(world);
     plain_close(world);
 }
@@ -202,28 +204,29 @@ static void keyspace_notifications_are_published(void **unused)
 static void monitor_shows_commands_and_no_passwords(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    gets(world, 1, "MONITOR", "+OK\r\n");
-    says(world, 2, "SET a b\"c");
-    says(world, 2, "AUTH default secret");
-    says(world, 2, "HELLO 2 AUTH default secret");
-    says(world, 2, "CONFIG GET save");
-    says(world, 2, "NOPE");
+    struct world *world = external_app_world("save=");
+    assert_app_reply(world, 1, "MONITOR", "+OK\r\n");
+    app_request(world, 2, "SET a b\"c");
+    app_request(world, 2, "AUTH default secret");
+    app_request(world, 2, "HELLO 2 AUTH default secret");
+    app_request(world, 2, "CONFIG GET save");
+    app_request(world, 2, "NOPE");
     run_more_ms(world, 5);
-    const char *heard = guest_heard[1].at;
-    assert_non_null(strstr(heard, "] \"SET\" \"a\" \"b\\\"c\"\r\n+"));
-    assert_non_null(strstr(heard, "] \"AUTH\" \"(redacted)\" \"(redacted)\"\r\n"));
-    assert_non_null(strstr(heard, "] \"HELLO\" \"2\" \"AUTH\" \"(redacted)\" \"(redacted)\"\r\n"));
-    assert_null(strstr(heard, "secret"));
-    assert_null(strstr(heard, "CONFIG"));
-    assert_null(strstr(heard, "NOPE"));
-    assert_non_null(strstr(heard, "[0 127.0.0.1:"));
-    gets(world, 1, "GET a", "-ERR Replica can't interact with the keyspace\r\n");
+    const char *received = app_connections[1].at;
+    assert_non_null(strstr(received, "] \"SET\" \"a\" \"b\\\"c\"\r\n+"));
+    assert_non_null(strstr(received, "] \"AUTH\" \"(redacted)\" \"(redacted)\"\r\n"));
+    assert_non_null(
+        strstr(received, "] \"HELLO\" \"2\" \"AUTH\" \"(redacted)\" \"(redacted)\"\r\n"));
+    assert_null(strstr(received, "secret"));
+    assert_null(strstr(received, "CONFIG"));
+    assert_null(strstr(received, "NOPE"));
+    assert_non_null(strstr(received, "[0 127.0.0.1:"));
+    assert_app_reply(world, 1, "GET a", "-ERR Replica can't interact with the keyspace\r\n");
     plain_say(world, "add client c on app-1 to=cache rate=100/s keys=1 count=1 value=5B");
     run_more_ms(world, 100);
     char line[80];
     snprintf(line, sizeof line, "\"SET\" \"k:0\" %s\r\n", ask(world, "GET k:0"));
-    assert_non_null(strstr(guest_heard[1].at, line));
+    assert_non_null(strstr(app_connections[1].at, line));
     plain_check(world);
     plain_close(world);
 }
@@ -233,31 +236,33 @@ static void monitor_shows_commands_and_no_passwords(void **unused)
 static void an_app_finds_the_new_master_through_sentinel(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save= repl-diskless-sync-delay=0");
+    struct world *world = external_app_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 save= replicaof=cache");
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1 down-after-milliseconds=1000");
     external_ports_put(world, component_find(world, "cache"), 16379);
     external_ports_put(world, component_find(world, "copy"), 16380);
     run_more_ms(world, 15000);
-    guest_connects(world, 1, "s1");
-    guest_connects(world, 2, "s1");
-    gets(world, 1, "SENTINEL GET-MASTER-ADDR-BY-NAME cache",
-         "*2\r\n$9\r\n127.0.0.1\r\n$5\r\n16379\r\n");
-    gets(world, 1, "SENTINEL get-master-addr-by-name other", "*-1\r\n");
-    assert_non_null(strstr(says(world, 1, "SENTINEL REPLICAS cache"),
+    app_open_connection(world, 1, "s1");
+    app_open_connection(world, 2, "s1");
+    assert_app_reply(world, 1, "SENTINEL GET-MASTER-ADDR-BY-NAME cache",
+                     "*2\r\n$9\r\n127.0.0.1\r\n$5\r\n16379\r\n");
+    assert_app_reply(world, 1, "SENTINEL get-master-addr-by-name other", "*-1\r\n");
+    assert_non_null(strstr(app_request(world, 1, "SENTINEL REPLICAS cache"),
                            "$4\r\nname\r\n$15\r\n127.0.0.1:16380\r\n$2\r\nip\r\n$9\r\n127.0.0.1\r\n"
                            "$4\r\nport\r\n$5\r\n16380\r\n"));
-    assert_non_null(strstr(says(world, 1, "SENTINEL MASTERS"), "*1\r\n*40\r\n$4\r\nname\r\n"));
-    gets(world, 1, "ROLE", "*2\r\n$8\r\nsentinel\r\n*1\r\n$5\r\ncache\r\n");
-    gets(world, 2, "SUBSCRIBE +switch-master",
-         "*3\r\n$9\r\nsubscribe\r\n$14\r\n+switch-master\r\n:1\r\n");
+    assert_non_null(
+        strstr(app_request(world, 1, "SENTINEL MASTERS"), "*1\r\n*40\r\n$4\r\nname\r\n"));
+    assert_app_reply(world, 1, "ROLE", "*2\r\n$8\r\nsentinel\r\n*1\r\n$5\r\ncache\r\n");
+    assert_app_reply(world, 2, "SUBSCRIBE +switch-master",
+                     "*3\r\n$9\r\nsubscribe\r\n$14\r\n+switch-master\r\n:1\r\n");
     plain_say(world, "kill cache");
     run_more_ms(world, 10000);
-    assert_non_null(strstr(guest_heard[2].at, "$7\r\nmessage\r\n$14\r\n+switch-master\r\n$37\r\n"
-                                              "cache 127.0.0.1 16379 127.0.0.1 16380\r\n"));
-    gets(world, 1, "SENTINEL GET-MASTER-ADDR-BY-NAME cache",
-         "*2\r\n$9\r\n127.0.0.1\r\n$5\r\n16380\r\n");
+    assert_non_null(strstr(app_connections[2].at,
+                           "$7\r\nmessage\r\n$14\r\n+switch-master\r\n$37\r\n"
+                           "cache 127.0.0.1 16379 127.0.0.1 16380\r\n"));
+    assert_app_reply(world, 1, "SENTINEL GET-MASTER-ADDR-BY-NAME cache",
+                     "*2\r\n$9\r\n127.0.0.1\r\n$5\r\n16380\r\n");
     plain_check(world);
     plain_close(world);
 }

@@ -1,8 +1,8 @@
 /* Tests that control characters from a world file are masked wherever they would be printed. */
 #include "tests/unit/fixtures/session_fixture.h"
 
-#define CONTROLS "\033]0;x\a\r\xc2\x9b"
-#define MASKED   "?]0;x????"
+#define CONTROL_CHARACTERS "\033]0;x\a\r\xc2\x9b"
+#define MASKED             "?]0;x????"
 
 static void texts_are_masked(void **state)
 {
@@ -11,9 +11,9 @@ static void texts_are_masked(void **state)
     char title[100] = "";
     session_title_add(session, LANGUAGE_KO, &TEXT(title));
     assert_string_equal(title, "한글 ?");
-    line(session, "world \"한글 " CONTROLS "\"");
+    line(session, "world \"한글 " CONTROL_CHARACTERS "\"");
     assert_string_equal(session_variant(session, 0)->world->title, "한글 " MASKED);
-    line(session, "print \"" CONTROLS "\"");
+    line(session, "print \"" CONTROL_CHARACTERS "\"");
     assert_non_null(strstr(said, MASKED));
     session_close(session);
 }
@@ -33,11 +33,11 @@ static void data_stays_exact_and_is_masked_when_printed(void **state)
 static void errors_are_masked(void **state)
 {
     (void)state;
-    char words[400] = "";
+    char message[400] = "";
     struct error error;
-    error_set(&error, ERROR_BAD_NAME, 0, CONTROLS, NULL, NULL, NULL);
-    error_add(&TEXT(words), &error, LANGUAGE_EN);
-    assert_non_null(strstr(words, MASKED));
+    error_set(&error, ERROR_BAD_NAME, 0, CONTROL_CHARACTERS, NULL, NULL, NULL);
+    error_add(&TEXT(message), &error, LANGUAGE_EN);
+    assert_non_null(strstr(message, MASKED));
 }
 
 int main(void)

@@ -28,13 +28,13 @@ static int leave(void **state)
     return chdir("/") || rmdir(folder);
 }
 
-static bool open_lines(struct lab *lab, const char *lines)
+static bool open_script_link(struct lab *lab, const char *lines)
 {
-    char *letters = link_pack(lines, strlen(lines)), *word = NULL;
-    assert_true(asprintf(&word, "#run=%s", letters) > 0);
-    bool opened = go_to(lab, word);
-    free(word);
-    free(letters);
+    char *encoded = link_pack(lines, strlen(lines)), *link = NULL;
+    assert_true(asprintf(&link, "#run=%s", encoded) > 0);
+    bool opened = open_url(lab, link);
+    free(link);
+    free(encoded);
     return opened;
 }
 
@@ -44,15 +44,15 @@ static void run(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-static void assert_link_repeats(struct lab *first)
+static void assert_link_replays(struct lab *first)
 {
     struct lab *second = open_lab(LANGUAGE_KO);
     run(first, "share");
     assert_memory_equal(host.link, PAGE "#run=", strlen(PAGE "#run="));
     assert_non_null(strstr(first->model.answer, host.link));
     second->model.slices = true;
-    assert_true(go_to(second, host.link));
-    frames(second, SECOND_NS);
+    assert_true(open_url(second, host.link));
+    run_frames(second, SECOND_NS);
     assert_shows(second, "공유된 실행 기록입니다");
     for (int round = 0; round < 2; round++) {
         assert_int_equal(now_ns(second), now_ns(first));
@@ -64,23 +64,23 @@ static void assert_link_repeats(struct lab *first)
     close_lab(second);
 }
 
-static void test_each_world_and_lesson_fits_and_repeats(void **state)
+static void test_each_world_and_lesson_fits_in_a_link_and_replays(void **state)
 {
     (void)state;
     for (enum shelf shelf = SHELF_LESSONS; shelf <= SHELF_WORLDS; shelf += SHELF_WORLDS) {
         uint32_t count;
-        struct content *places = content_paths_list(shelf, &count);
+        struct content *contents = content_paths_list(shelf, &count);
         assert_true(count > 10);
         for (uint32_t i = 0; i < count; i++) {
             struct lab *lab = open_lab(LANGUAGE_EN);
-            char *path = content_paths_world(places[i].path, &(struct error){0});
+            char *path = content_paths_world(contents[i].path, &(struct error){0});
             assert_true(model_open_file(&lab->model, path));
             run(lab, "run 200ms");
-            assert_link_repeats(lab);
+            assert_link_replays(lab);
             close_lab(lab);
             free(path);
         }
-        content_paths_free(places, count);
+        content_paths_free(contents, count);
     }
 }
 
@@ -88,33 +88,34 @@ static void test_a_link_preserves_actions_and_variants(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
-    assert_true(go_to(lab, "#one-redis"));
+    assert_true(open_url(lab, "#one-redis"));
     run(lab, "run 1s");
     run(lab, "tell cache SET files \"a # b\"");
     run(lab, "kill cache");
-    assert_link_repeats(lab);
-    say(lab, "& start cache");
+    assert_link_replays(lab);
+    enter_command(lab, "& start cache");
     run(lab, "run 1s");
-    assert_link_repeats(lab);
+    assert_link_replays(lab);
     close_lab(lab);
 }
 
 static void test_the_link_on_the_screen_is_not_truncated(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_KO);
-    char seen[4096] = "", line[400];
+    char screen_text[4096] = "", line[400];
     (void)state;
-    assert_true(go_to(lab, "#chat"));
+    assert_true(open_url(lab, "#chat"));
     for (unsigned long long i = 1; i < 20; i++) {
         snprintf(line, sizeof line, "tell cache SET k %llx", i * i * 0x9E3779B97F4A7C15ull);
         run(lab, line);
     }
-    say(lab, "share");
+    enter_command(lab, "share");
     assert_shows(lab, PAGE);
     for (int row = 0; row < lab->canvas.rows; row++)
-        canvas_row(&lab->canvas, row, seen + strlen(seen), sizeof seen - strlen(seen));
+        canvas_row(&lab->canvas, row, screen_text + strlen(screen_text),
+                   sizeof screen_text - strlen(screen_text));
     assert_true(strlen(host.link) > 700);
-    assert_non_null(strstr(seen, host.link));
+    assert_non_null(strstr(screen_text, host.link));
     close_lab(lab);
 }
 
@@ -125,10 +126,10 @@ static void test_a_command_for_a_terminal_has_no_comments(void **state)
     enum link_verdict verdict;
     (void)state;
     unsetenv("OUTAGE_PAGE");
-    assert_true(go_to(lab, "#chat"));
+    assert_true(open_url(lab, "#chat"));
     type(lab, "y");
-    const char *letters = strstr(host.copied, "#run=") + strlen("#run=");
-    char *script = link_unpack(letters, strlen(letters), &verdict);
+    const char *encoded = strstr(host.copied, "#run=") + strlen("#run=");
+    char *script = link_unpack(encoded, strlen(encoded), &verdict);
     assert_non_null(strstr(script, "\nadd balancer lb "));
     assert_null(strstr(script, "\n#"));
     free(script);
@@ -140,7 +141,7 @@ static void test_without_a_page_share_needs_a_file(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
     unsetenv("OUTAGE_PAGE");
-    assert_true(go_to(lab, "#one-redis"));
+    assert_true(open_url(lab, "#one-redis"));
     assert_false(model_command(&lab->model, "share"));
     run(lab, "share mine.lab");
     assert_shows(lab, "Saved mine.lab");
@@ -154,7 +155,7 @@ static void test_a_long_run_becomes_a_file(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     char line[80];
     (void)state;
-    assert_true(go_to(lab, "#one-redis"));
+    assert_true(open_url(lab, "#one-redis"));
     for (unsigned long long i = 1; i < 150; i++) {
         snprintf(line, sizeof line, "tell cache SET k %llx", i * i * 0x9E3779B97F4A7C15ull);
         run(lab, line);
@@ -183,20 +184,20 @@ static void test_bad_links_are_refused(void **state)
     char *huge = calloc(1, LINK_RUN_MAX_BYTES + 2);
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_false(open_lines(lab, rows[i][0]));
+        assert_false(open_script_link(lab, rows[i][0]));
         assert_int_equal(lab->model.screen, PLACE_HOME);
         assert_shows(lab, rows[i][1]);
     }
-    assert_false(open_lines(lab, memset(huge, '\n', LINK_RUN_MAX_BYTES + 1)));
+    assert_false(open_script_link(lab, memset(huge, '\n', LINK_RUN_MAX_BYTES + 1)));
     assert_shows(lab, "more than 2 MB");
-    assert_false(go_to(lab, "#run=y00sKkkt"));
+    assert_false(open_url(lab, "#run=y00sKkkt"));
     assert_shows(lab, "truncated");
     free(huge);
     close_lab(lab);
 }
 
 /* This also applies when the link's lines have not been validated. */
-static void test_a_session_of_a_link_writes_only_what_is_typed(void **state)
+static void test_a_link_session_writes_files_only_for_typed_commands(void **state)
 {
     static const char lines[] = HEAD WORLD "share a.lab\nat 1s chart a.svg\nact 1s 0 share b.lab\n";
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -209,48 +210,50 @@ static void test_a_session_of_a_link_writes_only_what_is_typed(void **state)
     close_lab(lab);
 }
 
-static void test_run_prints_a_link_that_plain_opens(void **state)
+static void test_run_prints_a_link_that_plain_mode_opens(void **state)
 {
-    char said[8192] = "";
+    char output[8192] = "";
     (void)state;
-    FILE *from = popen("link=$(\"$OUTAGE_PROGRAM\" run one-redis --until 2s --share a.lab "
-                       "--no-values | tail -n 1) && echo \"$link\" && "
-                       "echo 'print world.time' | \"$OUTAGE_PROGRAM\" --plain \"$link\"",
-                       "r");
-    assert_true(from && fread(said, 1, sizeof said - 1, from) > 0);
-    assert_int_equal(pclose(from), 0);
-    assert_memory_equal(said, PAGE "#run=", strlen(PAGE "#run="));
-    assert_non_null(strstr(said, "world.time 2"));
+    FILE *pipe_stream = popen("link=$(\"$OUTAGE_PROGRAM\" run one-redis --until 2s --share a.lab "
+                              "--no-values | tail -n 1) && echo \"$link\" && "
+                              "echo 'print world.time' | \"$OUTAGE_PROGRAM\" --plain \"$link\"",
+                              "r");
+    assert_true(pipe_stream && fread(output, 1, sizeof output - 1, pipe_stream) > 0);
+    assert_int_equal(pclose(pipe_stream), 0);
+    assert_memory_equal(output, PAGE "#run=", strlen(PAGE "#run="));
+    assert_non_null(strstr(output, "world.time 2"));
     assert_int_equal(unlink("a.lab"), 0);
 }
 
 static void test_urls_open_only_known_content(void **state)
 {
-    static const char *const same[] = {"#connections", "#9", "#09-connections", "#%43onnections",
-                                       "https://example.org/?a=b#connections&utm=x%26lang=ko"};
-    static const char *const none[] = {"#../lessons/01-plug", "#%2Fetc%2Fpasswd", "#plug%00", "#."};
+    static const char *const equivalent[] = {
+        "#connections", "#9", "#09-connections", "#%43onnections",
+        "https://example.org/?a=b#connections&utm=x%26lang=ko"};
+    static const char *const rejected[] = {"#../lessons/01-plug", "#%2Fetc%2Fpasswd", "#plug%00",
+                                           "#."};
     struct address address;
     (void)state;
-    for (size_t i = 0; i < sizeof same / sizeof *same; i++) {
+    for (size_t i = 0; i < sizeof equivalent / sizeof *equivalent; i++) {
         struct lab *lab = open_lab(LANGUAGE_EN);
-        assert_true(go_to(lab, same[i]));
+        assert_true(open_url(lab, equivalent[i]));
         assert_int_equal(flow_of(&lab->model)->lesson->number, 9);
         close_lab(lab);
     }
-    address_read(same[4], &address);
+    address_read(equivalent[4], &address);
     assert_true(address.language_told && address.language == LANGUAGE_KO && !address.embed);
     struct lab *lab = open_lab(LANGUAGE_EN);
-    for (size_t i = 0; i < sizeof none / sizeof *none; i++)
-        assert_false(go_to(lab, none[i]));
-    assert_false(go_to(lab, "#conections"));
+    for (size_t i = 0; i < sizeof rejected / sizeof *rejected; i++)
+        assert_false(open_url(lab, rejected[i]));
+    assert_false(open_url(lab, "#conections"));
     assert_int_equal(lab->model.screen, PLACE_HOME);
     assert_shows(lab, "#connections?");
-    assert_true(go_to(lab, "#no-login"));
+    assert_true(open_url(lab, "#no-login"));
     assert_int_equal(lab->model.screen, screen_named(&lab->model, "phone"));
     close_lab(lab);
 }
 
-static void test_in_a_page_files_are_downloads(void **state)
+static void test_files_are_downloads_in_a_browser(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -258,7 +261,7 @@ static void test_in_a_page_files_are_downloads(void **state)
     type(lab, "o");
     assert_shows(lab, "Drop a file");
     press(lab, KEY_CODE_ESCAPE);
-    assert_true(go_to(lab, "#one-redis"));
+    assert_true(open_url(lab, "#one-redis"));
     run(lab, "run 1s");
     run(lab, "share");
     assert_shows(lab, "The page's URL");
@@ -279,16 +282,17 @@ static void test_in_a_page_files_are_downloads(void **state)
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, enter, leave)
-    const struct CMUnitTest tests[] = {TEST(test_each_world_and_lesson_fits_and_repeats),
-                                       TEST(test_a_link_preserves_actions_and_variants),
-                                       TEST(test_the_link_on_the_screen_is_not_truncated),
-                                       TEST(test_a_command_for_a_terminal_has_no_comments),
-                                       TEST(test_without_a_page_share_needs_a_file),
-                                       TEST(test_a_long_run_becomes_a_file),
-                                       TEST(test_bad_links_are_refused),
-                                       TEST(test_a_session_of_a_link_writes_only_what_is_typed),
-                                       TEST(test_run_prints_a_link_that_plain_opens),
-                                       TEST(test_urls_open_only_known_content),
-                                       TEST(test_in_a_page_files_are_downloads)};
+    const struct CMUnitTest tests[] = {
+        TEST(test_each_world_and_lesson_fits_in_a_link_and_replays),
+        TEST(test_a_link_preserves_actions_and_variants),
+        TEST(test_the_link_on_the_screen_is_not_truncated),
+        TEST(test_a_command_for_a_terminal_has_no_comments),
+        TEST(test_without_a_page_share_needs_a_file),
+        TEST(test_a_long_run_becomes_a_file),
+        TEST(test_bad_links_are_refused),
+        TEST(test_a_link_session_writes_files_only_for_typed_commands),
+        TEST(test_run_prints_a_link_that_plain_mode_opens),
+        TEST(test_urls_open_only_known_content),
+        TEST(test_files_are_downloads_in_a_browser)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

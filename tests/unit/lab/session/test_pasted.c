@@ -10,7 +10,7 @@
 #define ZERO_WIDTH "\u200B"
 #define NO_BREAK   "\u00A0"
 
-static void assert_world_error(const char *script, const char *place, const char *cause)
+static void assert_world_error(const char *script, const char *position, const char *cause)
 {
     char message[600];
     struct error error;
@@ -23,8 +23,8 @@ static void assert_world_error(const char *script, const char *place, const char
     language_error(&TEXT(message), "w", session ? session_failed_command(session) : NULL, &error,
                    LANGUAGE_EN);
     session_close(session);
-    if (strncmp(message, place, strlen(place)) != 0 || !strstr(message, cause))
-        fail_msg("expected %s and %s in: %s", place, cause, message);
+    if (strncmp(message, position, strlen(position)) != 0 || !strstr(message, cause))
+        fail_msg("expected %s and %s in: %s", position, cause, message);
 }
 
 static void a_world_names_the_pasted_character(void **state)
@@ -67,11 +67,12 @@ static void errors_in_commands_and_arguments_name_the_pasted_character(void **st
 
 static void assert_markdown_error(const char *source, const char *expected)
 {
-    char why[1000];
+    char error_text[1000];
     struct lesson_text text = {0};
-    assert_false(lesson_text_read(&text, "en.md", source, NULL, LANGUAGE_EN, &TEXT_CLEARED(why)));
+    assert_false(
+        lesson_text_read(&text, "en.md", source, NULL, LANGUAGE_EN, &TEXT_CLEARED(error_text)));
     lesson_text_release(&text);
-    assert_string_equal(why, expected);
+    assert_string_equal(error_text, expected);
 }
 
 #define FRONT "---\ntitle: t\nasks: a\n---\n"

@@ -6,30 +6,30 @@
 #include "tests/unit/fixtures/session_fixture.h"
 
 static void assert_reachability_message(struct session *session, const char *name,
-                                        enum reachability_end end, const char *expected)
+                                        enum reachability_status result, const char *expected)
 {
     const struct world *world = session_variant(session, 0)->world;
     uint32_t id = component_find(world, name);
-    char words[200] = "";
-    assert_int_equal(world_reach(world, id).end, end);
-    reachability_append_error(&TEXT(words), world, id, end);
-    assert_string_equal(words, expected);
+    char message[200] = "";
+    assert_int_equal(reachability_check(world, id).status, result);
+    reachability_append_error(&TEXT(message), world, id, result);
+    assert_string_equal(message, expected);
 }
 
 static void an_unreachable_component_gives_its_client_programs_error(void **unused)
 {
     static const struct {
-        const char *before;
-        enum reachability_end end;
-        const char *says;
+        const char *command;
+        enum reachability_status result;
+        const char *expected;
     } rows[] = {{"kill cache", REACHABILITY_REFUSED,
                  "Could not connect to Redis at cache:6379: Connection refused\n"},
-                {"start cache", REACHABILITY_ANSWERS, ""},
-                {"pause cache", REACHABILITY_SILENT, ""},
-                {"resume cache", REACHABILITY_ANSWERS, ""},
+                {"start cache", REACHABILITY_OK, ""},
+                {"pause cache", REACHABILITY_NO_RESPONSE, ""},
+                {"resume cache", REACHABILITY_OK, ""},
                 {"isolate redis-1", REACHABILITY_TIMED_OUT,
                  "Could not connect to Redis at cache:6379: Connection timed out\n"},
-                {"heal redis-1", REACHABILITY_ANSWERS, ""},
+                {"heal redis-1", REACHABILITY_OK, ""},
                 {"power-cut redis-1", REACHABILITY_NO_ROUTE,
                  "Could not connect to Redis at cache:6379: No route to host\n"}};
     (void)unused;
@@ -37,16 +37,16 @@ static void an_unreachable_component_gives_its_client_programs_error(void **unus
     refused(session, "tell nobody PING", ERROR_NOTHING_NAMED, 6);
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         line(session, "run 100ms");
-        line(session, rows[i].before);
+        line(session, rows[i].command);
         line(session, "run 100ms");
-        assert_reachability_message(session, "cache", rows[i].end, rows[i].says);
+        assert_reachability_message(session, "cache", rows[i].result, rows[i].expected);
     }
     assert_reachability_message(session, "redis-1", REACHABILITY_NO_ROUTE,
                                 "ssh: connect to host redis-1 port 22: No route to host\n");
     session_close(session);
 }
 
-static void tell_to_a_stopped_component_says_how_to_start_it(void **unused)
+static void tell_to_a_stopped_component_is_refused(void **unused)
 {
     (void)unused;
     struct session *session = opened(WORLD "kill cache\n");
@@ -55,7 +55,7 @@ static void tell_to_a_stopped_component_says_how_to_start_it(void **unused)
     session_close(session);
 }
 
-static void show_says_where_the_file_differs_from_the_process(void **unused)
+static void show_marks_settings_that_differ_from_the_config_file(void **unused)
 {
     (void)unused;
     struct session *session = opened(WORLD);
@@ -76,8 +76,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unreachable_component_gives_its_client_programs_error),
-        cmocka_unit_test(tell_to_a_stopped_component_says_how_to_start_it),
-        cmocka_unit_test(show_says_where_the_file_differs_from_the_process),
+        cmocka_unit_test(tell_to_a_stopped_component_is_refused),
+        cmocka_unit_test(show_marks_settings_that_differ_from_the_config_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -55,7 +55,7 @@ static uint64_t region_hash(const struct world *world)
 }
 
 /* In `marked`, ^ precedes the character that the error must point at. */
-static void assert_refused(struct session *session, const char *marked, const char *part)
+static void assert_refused(struct session *session, const char *marked, const char *expected)
 {
     char typed[COMMAND_BYTES], message[1024];
     struct command command;
@@ -67,13 +67,13 @@ static void assert_refused(struct session *session, const char *marked, const ch
     if (world_command(world_of(session), &command, &TEXT(message), &error))
         fail_msg("accepted: %s", typed);
     language_error(&TEXT(message), NULL, &command, &error, LANGUAGE_EN);
-    if (!strstr(message, part) || language_column(&command, &error) != (uint32_t)column + 1)
+    if (!strstr(message, expected) || language_column(&command, &error) != (uint32_t)column + 1)
         fail_msg("%s gave %s", marked, message);
     if (strncmp(typed, "set ", 4) != 0) /* `set` allocates and frees its value. */
         assert_int_equal(region_hash(world_of(session)), before);
 }
 
-static void every_form_prints_back_from_its_steps(void **state)
+static void every_step_form_survives_parsing_and_printing(void **state)
 {
     static const char *const routes[] = {
         "begin isolation=serializable retry=3 retry_delay=5ms; a = select t key for update; "
@@ -97,22 +97,22 @@ static void every_form_prints_back_from_its_steps(void **state)
         "publish broker t:id confirms=yes; call card; r = call lb charge retry=2 catch declined "
         "return"};
     struct session *session = built(SYSTEM);
-    char words[COMMAND_BYTES];
+    char buffer[COMMAND_BYTES];
     struct route_definition steps;
     struct error error;
     (void)state;
     for (size_t i = 0; i < sizeof routes / sizeof *routes; i++) {
-        text_printf(&TEXT(words), "route r \"%s\"", routes[i]);
-        line(session, words);
+        text_printf(&TEXT(buffer), "route r \"%s\"", routes[i]);
+        line(session, buffer);
         assert_lines(session, "r", routes[i]);
         assert_true(route_preview(world_of(session), 0, routes[i], &steps, &error));
-        route_print(&TEXT(words), world_of(session), &steps, "; ");
-        assert_string_equal(words, routes[i]);
+        route_print(&TEXT(buffer), world_of(session), &steps, "; ");
+        assert_string_equal(buffer, routes[i]);
     }
     session_close(session);
 }
 
-static const char *const refusals[][2] = {
+static const char *const invalid_routes[][2] = {
     {"^selct t 1", "did you mean `select`"},
     {"n = ^selct t 1", "did you mean `select`"},
     {"select t 1 ^where value == 1", "only `select count`"},
@@ -246,22 +246,22 @@ static void a_pipeline_on_redis_cluster_is_refused(void **state)
 static void bad_routes_are_refused_at_their_column(void **state)
 {
     struct session *session = built(SYSTEM);
-    char words[COMMAND_BYTES];
+    char buffer[COMMAND_BYTES];
     (void)state;
-    for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++) {
-        text_printf(&TEXT(words), "route r \"work 1ms; %s\"", refusals[i][0]);
-        assert_refused(session, words, refusals[i][1]);
+    for (size_t i = 0; i < sizeof invalid_routes / sizeof *invalid_routes; i++) {
+        text_printf(&TEXT(buffer), "route r \"work 1ms; %s\"", invalid_routes[i][0]);
+        assert_refused(session, buffer, invalid_routes[i][1]);
     }
-    struct text text = TEXT(words);
+    struct text text = TEXT(buffer);
     text_add(&text, "route r \"");
     for (unsigned i = 1; i < ROUTE_LINES_MAX; i++)
         text_add(&text, "work 1ms; ");
     size_t lines = text.used;
     text_add(&text, "^lock c\"");
-    assert_refused(session, words, "1 to 32 steps");
+    assert_refused(session, buffer, "1 to 32 steps");
     text.used = lines;
     text_add(&text, "work 1ms; ^work 1ms\"");
-    assert_refused(session, words, "1 to 32 steps");
+    assert_refused(session, buffer, "1 to 32 steps");
     assert_refused(session, "route r ^\" ; \"", "1 to 32 steps");
     assert_refused(session, "set u value=^-1", "from 0 to");
     assert_refused(session, "route ^db \"work 1ms\"", "already in use");
@@ -310,7 +310,7 @@ static void edits_change_the_lines(void **state)
     line(session, "break r update kill");
     line(session, "edit r remove begin");
     assert_int_equal(
-        route_of(world_of(session), component_find(world_of(session), "r"))->pending.fault,
+        route_of(world_of(session), component_find(world_of(session), "r"))->pending_break.fault,
         ROUTE_FAULT_NONE);
     line(session, "edit r remove lock");
     line(session, "edit r add \"lock d:key; begin\" before insert");
@@ -321,7 +321,7 @@ static void edits_change_the_lines(void **state)
     session_close(session);
 }
 
-static void calls_cannot_form_a_cycle_and_used_components_stay(void **state)
+static void calls_cannot_form_a_cycle_and_used_components_cannot_be_removed(void **state)
 {
     struct session *session =
         built(SYSTEM "route pay \"call lb charge; insert u\"\n"
@@ -361,7 +361,7 @@ static void assert_file_error(const char *script, const char *expected)
     session_close(session);
 }
 
-static void blocks_fold_and_errors_point_into_them(void **state)
+static void blocks_are_joined_and_errors_point_at_their_lines(void **state)
 {
     struct session *session = built(" route r # \"comment\r\n\t lock  c # one\r\n# two\n\n"
                                     "\xC2\xA0 work 1ms; sleep 2s\n\n machine m\n");
@@ -383,12 +383,12 @@ static void on_candidate(void *user, const char *word, const char *help)
 
 static void assert_completes(struct session *session, const char *typed, const char *expected)
 {
-    char words[1024] = "";
-    session_complete(session, typed, on_candidate, &TEXT(words));
-    assert_string_equal(words, expected);
+    char buffer[1024] = "";
+    session_complete(session, typed, on_candidate, &TEXT(buffer));
+    assert_string_equal(buffer, expected);
 }
 
-static void outcomes_and_lines_reach_the_prompt(void **state)
+static void outcomes_and_lines_are_available_at_the_prompt(void **state)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");
     (void)state;
@@ -413,7 +413,7 @@ static void outcomes_and_lines_reach_the_prompt(void **state)
 
 static void a_saved_world_defines_routes_before_their_users(void **state)
 {
-    char *saved = world_writer_fold(
+    char *saved = world_writer_merge(
         "machine m\nadd server a on m\nadd balancer lb on m to=a\nroute gone\n  work 1ms\n"
         "route r\n  call lb\n  # note\n  work 1ms\nadd server b on m route=r\n",
         "route s \"work 1ms\"\nedit s add \"sleep 1s\"\nset a route=s\nremove gone\n");
@@ -429,11 +429,11 @@ static void a_saved_world_defines_routes_before_their_users(void **state)
 
 /* Mutates a valid route word by word. Each result must be refused or survive a round trip
  * through printing. */
-static void mutated_routes_are_refused_or_print_back(void **state)
+static void mutated_routes_are_refused_or_survive_printing(void **state)
 {
     struct session *session = built(SYSTEM "route r \"" COUPONS "\"\n");
     const struct world *world = world_of(session);
-    struct dice dice = {48};
+    struct dice rng = {48};
     char source[COMMAND_BYTES], printed[COMMAND_BYTES], word[80];
     struct route_definition first, second;
     struct error error;
@@ -443,9 +443,10 @@ static void mutated_routes_are_refused_or_print_back(void **state)
         struct text text = TEXT(source);
         text_clear(&text);
         for (const char *rest = COUPONS; text_list_next(&rest, word, sizeof word);) {
-            const char *other = refusals[draw(&dice, sizeof refusals / sizeof *refusals)][0];
-            if (draw(&dice, 20) == 0)
-                for (unsigned skip = 1 + draw(&dice, 4);
+            const char *other =
+                invalid_routes[draw(&rng, sizeof invalid_routes / sizeof *invalid_routes)][0];
+            if (draw(&rng, 20) == 0)
+                for (unsigned skip = 1 + draw(&rng, 4);
                      skip > 0 && text_list_next(&other, word, sizeof word);)
                     skip--;
             text_printf(&text, "%s ", word + (word[0] == '^'));
@@ -472,16 +473,16 @@ static void mutated_routes_are_refused_or_print_back(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_form_prints_back_from_its_steps),
+        cmocka_unit_test(every_step_form_survives_parsing_and_printing),
         cmocka_unit_test(a_pipeline_on_redis_cluster_is_refused),
         cmocka_unit_test(bad_routes_are_refused_at_their_column),
         cmocka_unit_test(typed_commands_can_be_joined),
         cmocka_unit_test(edits_change_the_lines),
-        cmocka_unit_test(calls_cannot_form_a_cycle_and_used_components_stay),
-        cmocka_unit_test(blocks_fold_and_errors_point_into_them),
-        cmocka_unit_test(outcomes_and_lines_reach_the_prompt),
+        cmocka_unit_test(calls_cannot_form_a_cycle_and_used_components_cannot_be_removed),
+        cmocka_unit_test(blocks_are_joined_and_errors_point_at_their_lines),
+        cmocka_unit_test(outcomes_and_lines_are_available_at_the_prompt),
         cmocka_unit_test(a_saved_world_defines_routes_before_their_users),
-        cmocka_unit_test(mutated_routes_are_refused_or_print_back),
+        cmocka_unit_test(mutated_routes_are_refused_or_survive_printing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

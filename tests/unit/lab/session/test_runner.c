@@ -23,14 +23,14 @@ struct search {
     pthread_t caller;
     atomic_uint steps[RUNS];
     uint64_t order[RUNS], started, finished, polled, failure;
-    bool polled_elsewhere;
+    bool polled_on_other_thread;
 };
 
 struct worker {
     uint64_t index, steps;
 };
 
-static unsigned released;
+static unsigned release_count;
 
 static bool start(void *user, void *state, uint64_t index)
 {
@@ -64,13 +64,13 @@ static bool finish(void *user, void *state)
 
 static void release(void *state)
 {
-    released += state != NULL;
+    release_count += state != NULL;
 }
 
 static bool on_poll(void *user)
 {
     struct search *search = user;
-    search->polled_elsewhere |= !pthread_equal(search->caller, pthread_self());
+    search->polled_on_other_thread |= !pthread_equal(search->caller, pthread_self());
     search->polled = search->finished;
     return !search->cancel_after || search->finished < search->cancel_after;
 }
@@ -81,15 +81,15 @@ static const struct runner_ops ops = {.worker_bytes = sizeof(struct worker),
                                       .finish = finish,
                                       .release = release};
 
-static bool run(const struct runner_ops *with, struct search *search, unsigned jobs)
+static bool run(const struct runner_ops *callbacks, struct search *search, unsigned jobs)
 {
     search->caller = pthread_self();
-    released = 0;
-    struct runner *runner = runner_open(with, search, jobs);
+    release_count = 0;
+    struct runner *runner = runner_open(callbacks, search, jobs);
     bool complete = runner_run(runner, on_poll);
     runner_close(runner);
-    assert_int_equal(released, jobs);
-    assert_false(search->polled_elsewhere);
+    assert_int_equal(release_count, jobs);
+    assert_false(search->polled_on_other_thread);
     return complete;
 }
 
@@ -117,7 +117,7 @@ static void threads_execute_every_run_once(void **state)
 
 /* An address space limit of 0 leaves no room for a stack.  This test comes first, because the C
  * library reuses the stacks of threads that have ended. */
-static void the_caller_works_if_no_thread_starts(void **state)
+static void the_calling_thread_does_the_work_if_no_thread_starts(void **state)
 {
     (void)state;
 #if defined(SANITIZED) || !defined(__linux__)
@@ -125,31 +125,31 @@ static void the_caller_works_if_no_thread_starts(void **state)
 #else
     struct search search = {.runs = 3, .length = {3, 2, 1}, .window = 2, .caller = pthread_self()};
     struct runner *runner = runner_open(&ops, &search, 4);
-    struct rlimit usual;
-    assert_int_equal(getrlimit(RLIMIT_AS, &usual), 0);
-    assert_int_equal(setrlimit(RLIMIT_AS, &(struct rlimit){0, usual.rlim_max}), 0);
+    struct rlimit original_limit;
+    assert_int_equal(getrlimit(RLIMIT_AS, &original_limit), 0);
+    assert_int_equal(setrlimit(RLIMIT_AS, &(struct rlimit){0, original_limit.rlim_max}), 0);
     bool complete = runner_run(runner, on_poll);
-    assert_int_equal(setrlimit(RLIMIT_AS, &usual), 0);
+    assert_int_equal(setrlimit(RLIMIT_AS, &original_limit), 0);
     runner_close(runner);
     assert_true(complete);
     assert_memory_equal(search.order, ((uint64_t[]){0, 1, 2}), 3 * sizeof(uint64_t));
 #endif
 }
 
-static void slices_take_turns_among_the_workers(void **state)
+static void slices_rotate_among_the_workers(void **state)
 {
     static const uint64_t orders[][3] = {{0, 1, 2}, {2, 1, 0}};
     (void)state;
-    for (unsigned side_by_side = 0; side_by_side < 2; side_by_side++) {
+    for (unsigned is_interleaved = 0; is_interleaved < 2; is_interleaved++) {
         struct search search = {.runs = 3, .length = {4, 3, 2}};
-        struct runner *runner = runner_open(&ops, &search, side_by_side ? 3 : 1);
+        struct runner *runner = runner_open(&ops, &search, is_interleaved ? 3 : 1);
         unsigned slices = 0;
         while (runner_slice(runner, 1))
             if (++slices == 3)
-                assert_int_equal(search.steps[0], side_by_side ? 1 : 3);
+                assert_int_equal(search.steps[0], is_interleaved ? 1 : 3);
         runner_close(runner);
         assert_int_equal(slices, 9);
-        assert_memory_equal(search.order, orders[side_by_side], sizeof orders[0]);
+        assert_memory_equal(search.order, orders[is_interleaved], sizeof orders[0]);
     }
 }
 
@@ -211,9 +211,9 @@ static void sync_abandons_a_run(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_caller_works_if_no_thread_starts),
+        cmocka_unit_test(the_calling_thread_does_the_work_if_no_thread_starts),
         cmocka_unit_test(threads_execute_every_run_once),
-        cmocka_unit_test(slices_take_turns_among_the_workers),
+        cmocka_unit_test(slices_rotate_among_the_workers),
         cmocka_unit_test(a_parallel_slice_advances_the_run_of_every_worker_once),
         cmocka_unit_test(the_first_failure_in_order_wins),
         cmocka_unit_test(poll_cancels_runs_in_progress),

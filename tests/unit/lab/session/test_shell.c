@@ -9,16 +9,16 @@
 
 static struct oncall *open_acknowledged_incident(void)
 {
-    struct oncall *oncall = night_open();
+    struct oncall *oncall = open_test_oncall();
     oncall_acknowledge(oncall);
     return oncall;
 }
 
-static void assert_output_has(struct oncall *oncall, const char *line, const char *part)
+static void assert_output_has(struct oncall *oncall, const char *line, const char *expected)
 {
-    const char *answer = night_type(oncall, line);
-    if (!strstr(answer, part))
-        fail_msg("`%s` said, without `%s`:\n%s", line, part, answer);
+    const char *output = run_oncall_command(oncall, line);
+    if (!strstr(output, expected))
+        fail_msg("`%s` said, without `%s`:\n%s", line, expected, output);
 }
 
 static struct session *built(const char *script)
@@ -97,20 +97,21 @@ static void lines_become_commands(void **state)
     struct shell shell = {0};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        const char *wanted = rows[i][1];
-        enum shell_end end = *wanted == '='   ? SHELL_PRINTS
-                             : *wanted == '!' ? SHELL_REFUSES
-                                              : SHELL_RUNS;
-        shell_read(&shell, session_variant(session, 0)->world, rows[i][0], LANGUAGE_EN);
-        bool same = end == SHELL_RUNS ? strcmp(shell.line, wanted) == 0
-                                      : strstr(shell.said, wanted + 1) == shell.said;
-        if (shell.end != end || !same)
-            fail_msg("`%s` became `%s`, and said `%s`", rows[i][0], shell.line, shell.said);
+        const char *expected = rows[i][1];
+        enum shell_action expected_result = *expected == '='   ? SHELL_PRINT
+                                            : *expected == '!' ? SHELL_REJECT
+                                                               : SHELL_EXECUTE;
+        shell_translate(&shell, session_variant(session, 0)->world, rows[i][0], LANGUAGE_EN);
+        bool same = expected_result == SHELL_EXECUTE
+                        ? strcmp(shell.line, expected) == 0
+                        : strstr(shell.output, expected + 1) == shell.output;
+        if (shell.action != expected_result || !same)
+            fail_msg("`%s` became `%s`, and said `%s`", rows[i][0], shell.line, shell.output);
     }
     session_close(session);
 }
 
-static void pipes_filter_as_the_real_programs(void **state)
+static void pipes_filter_like_the_real_programs(void **state)
 {
     static const char *const rows[][2] = {
         {"grep e", "one\nthree\nfive\n"},
@@ -135,15 +136,15 @@ static void pipes_filter_as_the_real_programs(void **state)
     struct shell shell = {0};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        char line[100], words[100];
-        struct text text = TEXT(words);
+        char line[100], output[100];
+        struct text text = TEXT(output);
         snprintf(line, sizeof line, "show api log | %s", rows[i][0]);
-        shell_read(&shell, session_variant(session, 0)->world, line, LANGUAGE_EN);
+        shell_translate(&shell, session_variant(session, 0)->world, line, LANGUAGE_EN);
         assert_string_equal(shell.line, "show api log ");
         text_clear(&text);
         text_add(&text, "one\nTwo\nthree\nfour\nfive");
         shell_filter(&shell, &text);
-        assert_string_equal(words, rows[i][1]);
+        assert_string_equal(output, rows[i][1]);
     }
     session_close(session);
 }
@@ -165,7 +166,7 @@ static void print_queries_the_monitor(void **state)
     oncall_close(oncall);
 }
 
-static void ssh_stays_until_exit(void **state)
+static void an_ssh_session_lasts_until_exit(void **state)
 {
     struct oncall *oncall = open_acknowledged_incident();
     (void)state;
@@ -175,8 +176,8 @@ static void ssh_stays_until_exit(void **state)
     assert_output_has(oncall, "top | grep -c redis-server", "1\n");
     assert_output_has(oncall, "redis-cli INFO replication | grep role", "role:master");
     assert_output_has(oncall, "exit", "Connection to host-2 closed.");
-    night_type(oncall, "isolate host-2");
-    night_type(oncall, "0");
+    run_oncall_command(oncall, "isolate host-2");
+    run_oncall_command(oncall, "0");
     uint64_t before_ns = oncall_now(oncall);
     assert_output_has(oncall, "ssh host-2",
                       "ssh: connect to host host-2 port 22: Connection timed out");
@@ -200,42 +201,42 @@ static void a_shell_command_that_changes_something_counts_as_a_change(void **sta
     struct oncall *oncall = open_acknowledged_incident();
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        uint32_t typed = oncall_said_count(oncall);
-        night_type(oncall, rows[i].line);
-        if (oncall_asks(oncall) == ONCALL_ASKS_BET)
-            night_type(oncall, "0");
-        if (oncall_said(oncall, typed).changes != rows[i].changes)
-            fail_msg("`%s`: %s", rows[i].line, night_said(oncall, typed));
+        uint32_t first_entry = oncall_entry_count(oncall);
+        run_oncall_command(oncall, rows[i].line);
+        if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
+            run_oncall_command(oncall, "0");
+        if (oncall_entry(oncall, first_entry).is_change != rows[i].changes)
+            fail_msg("`%s`: %s", rows[i].line, console_output_since(oncall, first_entry));
     }
     assert_output_has(oncall, "ssh host-1 top", "api-1");
     oncall_close(oncall);
 }
 
-static void a_chain_runs_one_by_one(void **state)
+static void chained_commands_run_one_at_a_time(void **state)
 {
     struct oncall *oncall = open_acknowledged_incident();
     (void)state;
     assert_output_has(oncall, "ssh host-2 'hostname; df -h | wc -l' && echo done", "2\n");
     assert_output_has(oncall, "ssh host-2 'cd /var/log && ls'", "redis\n");
     assert_output_has(oncall, "ssh host-2 pwd", "/root");
-    assert_null(strstr(night_type(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
-    uint32_t typed = oncall_said_count(oncall), changes = 0;
-    night_type(oncall, "ssh host-2 uptime; systemctl restart redis-1; logs redis-1");
-    if (oncall_asks(oncall) == ONCALL_ASKS_BET)
-        night_type(oncall, "0");
-    for (uint32_t i = typed; i < oncall_said_count(oncall); i++)
-        changes += oncall_said(oncall, i).changes;
+    assert_null(strstr(run_oncall_command(oncall, "ssh nowhere && ssh host-2 df"), "1K-blocks"));
+    uint32_t first_entry = oncall_entry_count(oncall), changes = 0;
+    run_oncall_command(oncall, "ssh host-2 uptime; systemctl restart redis-1; logs redis-1");
+    if (oncall_prompt_state(oncall) == ONCALL_PROMPT_PREDICTION)
+        run_oncall_command(oncall, "0");
+    for (uint32_t i = first_entry; i < oncall_entry_count(oncall); i++)
+        changes += oncall_entry(oncall, i).is_change;
     assert_int_equal(changes, 1);
-    night_type(oncall, "wait 20s"); /* A restart takes this long in this incident. */
+    run_oncall_command(oncall, "wait 20s"); /* A restart takes this long in this incident. */
     assert_output_has(oncall, "logs redis-1", "Received SIGTERM");
     assert_output_has(oncall, "redis-cli -h redis-1 ping", "PONG");
-    night_type(oncall, "systemctl stop api-2 && systemctl stop lb-1");
+    run_oncall_command(oncall, "systemctl stop api-2 && systemctl stop lb-1");
     assert_output_has(oncall, "systemctl is-active lb-1",
                       "inactive"); /* typed at the prediction prompt */
     oncall_close(oncall);
 }
 
-static void a_pasted_change_in_a_chain_waits(void **state)
+static void a_pasted_change_in_a_chain_waits_for_a_prediction(void **state)
 {
     static const char *const commands[] = {
         "docker logs api-1", "kubectl logs api-1", "nc -zv api-1 80",   "top",
@@ -250,8 +251,8 @@ static void a_pasted_change_in_a_chain_waits(void **state)
     assert_int_equal(oncall_classify_line(oncall, "Mina", "watch -n1 free"), ONCALL_LINE_COMMAND);
     oncall_chat_enqueue(oncall, "Mina", "ssh host-2 uptime && systemctl stop redis-1");
     oncall_chat_run_queued(oncall);
-    oncall_settle(oncall);
-    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
+    oncall_advance_until_ready(oncall);
+    assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_PREDICTION);
     oncall_close(oncall);
 }
 
@@ -369,7 +370,7 @@ static void three_incidents_respond_to_a_new_users_commands(void **state)
             continue;
         }
         oncall_close(oncall);
-        oncall = night_open_at(rows[i][0]);
+        oncall = open_oncall_at(rows[i][0]);
         oncall_acknowledge(oncall);
     }
     oncall_close(oncall);
@@ -377,18 +378,18 @@ static void three_incidents_respond_to_a_new_users_commands(void **state)
 
 static void a_stopped_process_can_be_resumed(void **state)
 {
-    struct oncall *oncall = night_open_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
+    struct oncall *oncall = open_oncall_at(OUTAGE_SOURCE_DIR "/on-call/08-no-notifications");
     (void)state;
     oncall_acknowledge(oncall);
-    assert_null(strstr(night_type(oncall, "ssh worker"), "configuration file"));
+    assert_null(strstr(run_oncall_command(oncall, "ssh worker"), "configuration file"));
     assert_output_has(oncall, "ps -eo stat,cmd | grep worker", "T");
-    night_type(oncall, "kill -CONT $(pgrep worker)");
-    assert_int_equal(oncall_asks(oncall), ONCALL_ASKS_BET);
-    night_type(oncall, "0");
+    run_oncall_command(oncall, "kill -CONT $(pgrep worker)");
+    assert_int_equal(oncall_prompt_state(oncall), ONCALL_PROMPT_PREDICTION);
+    run_oncall_command(oncall, "0");
     assert_output_has(oncall, "history | grep -v history | tail -1",
                       "    3  kill -CONT $(pgrep worker)\n");
     uint64_t before_ns = oncall_now(oncall);
-    night_type(oncall, "sleep 5");
+    run_oncall_command(oncall, "sleep 5");
     assert_int_equal(oncall_now(oncall) - before_ns, 5 * SECOND_NS);
     assert_output_has(oncall, "ps -eo stat,cmd | grep worker | grep -c T", "0\n");
     assert_output_has(oncall, "pkill -CONT worker && echo runs", "runs");
@@ -399,13 +400,13 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lines_become_commands),
-        cmocka_unit_test(pipes_filter_as_the_real_programs),
+        cmocka_unit_test(pipes_filter_like_the_real_programs),
         cmocka_unit_test(print_queries_the_monitor),
-        cmocka_unit_test(ssh_stays_until_exit),
+        cmocka_unit_test(an_ssh_session_lasts_until_exit),
         cmocka_unit_test(a_shell_command_that_changes_something_counts_as_a_change),
-        cmocka_unit_test(a_chain_runs_one_by_one),
-        cmocka_unit_test(a_pasted_change_in_a_chain_waits),
+        cmocka_unit_test(chained_commands_run_one_at_a_time),
+        cmocka_unit_test(a_pasted_change_in_a_chain_waits_for_a_prediction),
         cmocka_unit_test(a_stopped_process_can_be_resumed),
         cmocka_unit_test(three_incidents_respond_to_a_new_users_commands)};
-    return cmocka_run_group_tests(tests, night_setup, night_teardown);
+    return cmocka_run_group_tests(tests, incident_setup, incident_teardown);
 }

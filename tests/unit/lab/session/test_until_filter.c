@@ -19,12 +19,12 @@ static void expect_same_event(const char *condition)
     const uint64_t events = session_variant(session, 0)->world->events;
     session_close(session);
 
-    struct value found;
+    struct value value;
     bool known;
     session = opened(slowdown);
     session_finish(session, SECOND_NS);
     assert_true(session_variant(session, 0)->world->events < events);
-    while (!session_holds_in(session, 0, condition, &found, &known)) {
+    while (!session_holds_in(session, 0, condition, &value, &known)) {
         assert_true(session_variant(session, 0)->world->events < events);
         session_advance(session, 10 * SECOND_NS, 1);
     }

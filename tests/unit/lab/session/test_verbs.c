@@ -11,7 +11,7 @@
 #include "lab/session/language/script.h"
 #include "sim/monitor/promql.h"
 
-static struct scheduled_event event_of(const char *text)
+static struct scheduled_event parse_event(const char *text)
 {
     struct script_line line;
     assert_true(script_parse_line(&line, text));
@@ -26,19 +26,19 @@ static void every_fault_and_recovery_is_named_on_the_timeline(void **state)
             assert_non_null(verb_find(verb->undone_by));
         if (verb->effect != EFFECT_FAULT && verb->effect != EFFECT_RECOVERY)
             continue;
-        const struct verb_words *words = verb_event_words(verb->name);
-        if (!words) {
+        const struct verb_words *labels = verb_event_words(verb->name);
+        if (!labels) {
             fail_msg("%s has no row in verb_words.def", verb->name);
             return;
         }
-        struct scheduled_event event = event_of(verb->name);
+        struct scheduled_event event = parse_event(verb->name);
         assert_int_equal(event_kind(&event),
                          verb->effect == EFFECT_FAULT ? EVENT_FAULT : EVENT_RECOVERY);
         for (enum language language = 0; language < LANGUAGES; language++) {
             char label[128] = "";
             event_label_add(&TEXT(label), &event, language);
-            assert_string_equal(label, words->label.in[language]);
-            assert_non_null(words->past.in[language]);
+            assert_string_equal(label, labels->label.in[language]);
+            assert_non_null(labels->past_tense.in[language]);
             assert_non_null(event_button(&event, language));
             assert_non_null(word_verb(language, verb->name));
         }
@@ -48,11 +48,11 @@ static void every_fault_and_recovery_is_named_on_the_timeline(void **state)
 static void every_row_of_the_faults_menu_is_a_verb(void **state)
 {
     (void)state;
-    for (const struct verb_words *words = verb_words; words->verb; words++)
-        if (words->summary.in[LANGUAGE_EN]) {
-            assert_non_null(verb_find(words->verb));
-            assert_non_null(words->summary.in[LANGUAGE_KO]);
-            assert_non_null(verb_event_words(words->verb));
+    for (const struct verb_words *labels = verb_words; labels->verb; labels++)
+        if (labels->summary.in[LANGUAGE_EN]) {
+            assert_non_null(verb_find(labels->verb));
+            assert_non_null(labels->summary.in[LANGUAGE_KO]);
+            assert_non_null(verb_event_words(labels->verb));
         }
 }
 
@@ -72,10 +72,10 @@ static void restart_is_a_fault_and_a_neutral_amount_is_a_recovery(void **state)
                 {"tell  b  REPLICAOF  NO  ONE", EVENT_RECOVERY}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct scheduled_event event = event_of(rows[i].line);
+        struct scheduled_event event = parse_event(rows[i].line);
         assert_int_equal(event_kind(&event), rows[i].kind);
     }
-    assert_true(verb_has("restart", VERB_STARTS));
+    assert_true(verb_has_flags("restart", VERB_STARTS));
 }
 
 static void a_script_yields_variants_times_and_comments(void **state)

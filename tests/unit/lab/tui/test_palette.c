@@ -14,7 +14,7 @@ static struct pen pen_for(enum theme theme, int colors, enum style style, enum s
 }
 
 /* The sRGB curve is x^2.4, which is x^2 times the fifth root of x^2. */
-static double linear(int value)
+static double srgb_to_linear(int value)
 {
     double x = (value / 255.0 + 0.055) / 1.055, root = 1;
     for (int i = 0; i < 60; i++)
@@ -27,10 +27,11 @@ static double luminance(int color)
     static const int levels[] = {0, 95, 135, 175, 215, 255};
     assert_in_range(color, 16, 255); /* The first 16 depend on the terminal. */
     if (color >= 232)
-        return linear(8 + 10 * (color - 232));
+        return srgb_to_linear(8 + 10 * (color - 232));
     color -= 16;
-    return 0.2126 * linear(levels[color / 36]) + 0.7152 * linear(levels[color / 6 % 6]) +
-           0.0722 * linear(levels[color % 6]);
+    return 0.2126 * srgb_to_linear(levels[color / 36]) +
+           0.7152 * srgb_to_linear(levels[color / 6 % 6]) +
+           0.0722 * srgb_to_linear(levels[color % 6]);
 }
 
 /* Returns the contrast ratio as WCAG defines it. */

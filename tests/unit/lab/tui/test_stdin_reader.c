@@ -19,13 +19,13 @@ static void send_text(int descriptor, const char *text)
 /* Returns the end of the pipe that the test writes to. */
 static int open_input(const char *text)
 {
-    int ends[2];
-    assert_int_equal(pipe(ends), 0);
-    assert_int_equal(dup2(ends[0], STDIN_FILENO), STDIN_FILENO);
-    close(ends[0]);
+    int pipe_fds[2];
+    assert_int_equal(pipe(pipe_fds), 0);
+    assert_int_equal(dup2(pipe_fds[0], STDIN_FILENO), STDIN_FILENO);
+    close(pipe_fds[0]);
     clearerr(stdin);
-    send_text(ends[1], text);
-    return ends[1];
+    send_text(pipe_fds[1], text);
+    return pipe_fds[1];
 }
 
 static void assert_line(struct stdin_reader *reader, const char *expected)

@@ -13,7 +13,7 @@
 
 static struct canvas canvas;
 
-static void begin(int rows, int columns)
+static void reset_canvas(int rows, int columns)
 {
     canvas_release(&canvas);
     assert_true(canvas_init(&canvas, rows, columns));
@@ -50,7 +50,7 @@ static void styles_nest_and_last_across_lines(void **state)
 {
     (void)state;
     const char *text = "a " UI_BAD("bb " UI_STRONG("cc") " dd") " e";
-    begin(2, 7);
+    reset_canvas(2, 7);
     assert_int_equal(ui_width(text), 12);
     assert_int_equal(ui_paragraph(&canvas, ui_whole(&canvas), 0, STYLE_MUTED, text), 2);
     assert_string_equal(row_text(0), "a bb cc");
@@ -63,7 +63,7 @@ static void styles_nest_and_last_across_lines(void **state)
 static void an_ellipsis_never_splits_a_number(void **state)
 {
     (void)state;
-    begin(1, 10);
+    reset_canvas(1, 10);
     ui_text_ellipsis(&canvas, 0, 0, 0, STYLE_TEXT, "lost 42,274 orders");
     assert_string_equal(row_text(0), "lost ..");
 }
@@ -71,7 +71,7 @@ static void an_ellipsis_never_splits_a_number(void **state)
 static void a_pool_has_one_dot_for_each_connection(void **state)
 {
     (void)state;
-    begin(3, 30);
+    reset_canvas(3, 30);
     const struct ui_dots pool = {{{3, STYLE_FLOW}, {2, STYLE_BAD}}, .capacity = 10};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &pool), 1);
     assert_int_equal(count_glyph("●"), 3);
@@ -82,7 +82,7 @@ static void a_pool_has_one_dot_for_each_connection(void **state)
 static void a_full_pool_has_no_free_dot(void **state)
 {
     (void)state;
-    begin(5, 15);
+    reset_canvas(5, 15);
     const struct ui_dots pool = {{{100, STYLE_FLOW}}, .capacity = 100, .is_limit = true};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &pool), 5);
     assert_int_equal(count_glyph("●"), 20);
@@ -92,7 +92,7 @@ static void a_full_pool_has_no_free_dot(void **state)
 static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **state)
 {
     (void)state;
-    begin(5, 39);
+    reset_canvas(5, 39);
     const struct ui_dots orders = {{{49999, STYLE_FLOW}, {1, STYLE_BAD}}, .capacity = 50000};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &orders), 500);
     assert_int_equal(count_glyph("●"), 99);
@@ -103,7 +103,7 @@ static void a_small_loss_gets_a_dot_even_in_a_full_grid(void **state)
 static void a_single_row_of_dots_becomes_a_bar(void **state)
 {
     (void)state;
-    begin(1, 20);
+    reset_canvas(1, 20);
     const struct ui_dots orders = {{{42274, STYLE_BAD}}, .capacity = 50000};
     assert_int_equal(ui_dots(&canvas, ui_whole(&canvas), &orders), 0);
     assert_int_equal(count_glyph("○"), 0);
@@ -114,7 +114,7 @@ static void a_single_row_of_dots_becomes_a_bar(void **state)
 static void a_hidden_meter_reveals_nothing(void **state)
 {
     (void)state;
-    begin(1, 20);
+    reset_canvas(1, 20);
     ui_meter(&canvas, 0, 0, 20, &(struct ui_meter){"CPU", "99%", 99, 100, .hidden = true});
     assert_null(strstr(row_text(0), "99"));
     assert_string_equal(cell(0, 19)->bytes, "?");
@@ -127,7 +127,7 @@ static void a_hidden_meter_reveals_nothing(void **state)
 static void a_button_is_clickable_and_gets_brackets_without_greys(void **state)
 {
     (void)state;
-    begin(1, 80);
+    reset_canvas(1, 80);
     canvas.flat = true;
     int end = ui_button(&canvas, 0, 0, &(struct ui_button){.key = "v", .label = "Replay"});
     assert_string_equal(row_text(0), "[v  Replay]");
@@ -139,7 +139,7 @@ static void a_button_is_clickable_and_gets_brackets_without_greys(void **state)
 static void the_timeline_maps_columns_to_times(void **state)
 {
     (void)state;
-    begin(3, 61);
+    reset_canvas(3, 61);
     ui_timeline(&canvas, ui_whole(&canvas),
                 &(struct ui_timeline){.now_ns = 20 * SECOND, .end_ns = 60 * SECOND});
     assert_string_equal(cell(1, 20)->bytes, "●");
@@ -150,7 +150,7 @@ static void a_guess_is_drawn_at_its_value_or_at_the_end(void **state)
 {
     (void)state;
     const struct ui_marker guesses[] = {{.at = 20000, .label = "A"}, {.at = 900000, .label = "B"}};
-    begin(3, 61);
+    reset_canvas(3, 61);
     ui_guess_bar(&canvas, 0, 0, 61,
                  &(struct ui_guess_bar){40000, 50000, STYLE_BAD, " orders", guesses, 2});
     assert_string_equal(cell(0, 24)->bytes, "▼");
@@ -165,7 +165,7 @@ static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **state)
 {
     (void)state;
     const int64_t values[] = {250, 250};
-    begin(4, 24);
+    reset_canvas(4, 24);
     struct rect plot =
         ui_chart(&canvas, ui_whole(&canvas),
                  &(struct ui_chart){
@@ -178,7 +178,7 @@ static void a_low_chart_ends_its_tallest_bar_at_the_top_gridline(void **state)
     const int64_t round[] = {600, 600};
     const struct ui_marker restart = {10 * SECOND, "Restart", "Restart", STYLE_BAD};
     for (int rows = 4; rows < 13; rows++) {
-        begin(rows, 40);
+        reset_canvas(rows, 40);
         ui_chart(&canvas, ui_whole(&canvas),
                  &(struct ui_chart){{round, .count = 2},
                                     .end_ns = 20 * SECOND,
@@ -264,7 +264,7 @@ static void draw_paragraph(struct rect area)
         "You guessed " UI_STRONG("20,000") ", but 주문 42,274건이 유실되었습니다 after 44.3 s.");
 }
 
-static void assert_clean(struct rect area, size_t widget)
+static void assert_within_area(struct rect area, size_t widget)
 {
     for (int row = 0; row < canvas.rows; row++)
         for (int column = 0; column < canvas.columns; column++) {
@@ -280,7 +280,7 @@ static void assert_clean(struct rect area, size_t widget)
         }
 }
 
-static void at_any_size_widgets_stay_inside_and_cut_nothing(void **state)
+static void widgets_stay_in_bounds_and_truncate_nothing_at_any_size(void **state)
 {
     (void)state;
     static void (*const widgets[])(struct rect) = {draw_chain,     draw_chart, draw_timeline,
@@ -288,12 +288,12 @@ static void at_any_size_widgets_stay_inside_and_cut_nothing(void **state)
     for (int round = 0; round < 400; round++)
         for (size_t i = 0; i < sizeof widgets / sizeof *widgets; i++) {
             struct rect area = {1, 2, random_in(3, 12), random_in(18, round % 2 ? 40 : 194)};
-            begin(area.rows + 2, area.columns + 4);
+            reset_canvas(area.rows + 2, area.columns + 4);
             canvas.large = random_in(0, 1);
             canvas.flat = random_in(0, 1);
             canvas.ascii = random_in(0, 3) == 0;
             widgets[i](area);
-            assert_clean(area, i);
+            assert_within_area(area, i);
         }
 }
 
@@ -301,7 +301,7 @@ static void no_word_is_left_alone_on_the_last_line(void **state)
 {
     static const char text[] = "Keep the p99 latency under the goal";
     (void)state;
-    begin(3, 32);
+    reset_canvas(3, 32);
     assert_int_equal(ui_paragraph(&canvas, ui_whole(&canvas), 0, STYLE_TEXT, text),
                      ui_paragraph_rows(32, text));
     assert_string_equal(row_text(1), "the goal");
@@ -322,7 +322,7 @@ int main(void)
         cmocka_unit_test(the_timeline_maps_columns_to_times),
         cmocka_unit_test(a_guess_is_drawn_at_its_value_or_at_the_end),
         cmocka_unit_test(a_low_chart_ends_its_tallest_bar_at_the_top_gridline),
-        cmocka_unit_test(at_any_size_widgets_stay_inside_and_cut_nothing),
+        cmocka_unit_test(widgets_stay_in_bounds_and_truncate_nothing_at_any_size),
     };
     return cmocka_run_group_tests(tests, NULL, release);
 }

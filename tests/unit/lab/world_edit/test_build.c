@@ -8,26 +8,26 @@
 #include "lab/world_edit/edit_labels.h"
 #include "lab/world_edit/spring.h"
 
-static void each_addition_works_at_once(void **state)
+static void each_addition_works_immediately(void **state)
 {
     static const char *const chosen[] = {"", "users", "web", "cache"};
     (void)state;
-    for (unsigned what = 0; what < ADDITIONS; what++)
-        for (unsigned at = 0; at < sizeof chosen / sizeof *chosen; at++) {
-            struct session *session = opened("");
-            story[0] = 0;
-            if (at > 0)
+    for (unsigned addition = 0; addition < ADDITION_COUNT; addition++)
+        for (unsigned selection = 0; selection < sizeof chosen / sizeof *chosen; selection++) {
+            struct session *session = open_built_session("");
+            step_log[0] = 0;
+            if (selection > 0)
                 add(session, ADD_USERS, "");
-            if (at == 3 || what == ADD_SENTINELS)
+            if (selection == 3 || addition == ADD_SENTINELS)
                 add(session, ADD_CACHE, "web");
-            if (at > 0)
+            if (selection > 0)
                 type(session, "run 500ms");
-            if (what == ADD_PUBSUB) {
+            if (addition == ADD_PUBSUB) {
                 add(session, ADD_CHAT, "");
                 type(session, "set chat bus=\"\"");
             }
-            add(session, what, chosen[at]);
-            type(session, what == ADD_KAFKA ? "run 4s" : "run 500ms");
+            add(session, addition, chosen[selection]);
+            type(session, addition == ADD_KAFKA ? "run 4s" : "run 500ms");
             assert_all_are_served(session);
             assert_file_builds_the_same(session);
             session_close(session);
@@ -37,10 +37,10 @@ static void each_addition_works_at_once(void **state)
 static void a_second_server_takes_its_share(void **state)
 {
     (void)state;
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     type(session, "run 1s");
-    add(session, ADD_SECOND, "web");
+    add(session, ADD_SECOND_SERVER, "web");
     type(session, "run 1s");
     assert_in_range(figure(session, "web-2.requests"), 70, 130);
     take_out(session, "lb");
@@ -53,12 +53,13 @@ static void a_second_server_takes_its_share(void **state)
 static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **state)
 {
     (void)state;
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     add(session, ADD_CACHE, "web");
     add(session, ADD_SENTINELS, "cache");
     type(session, "set web calls_timeout=200ms lettuce.read-from=upstream");
-    char *built = parts_of(world_of(session)), *before = world_writer_write(session, 0, true);
+    char *built = describe_components(world_of(session)),
+         *before = world_writer_write(session, 0, true);
     type(session, "set users rate=20/s");
     type(session, "run 12s");
     type(session, "power-cut redis-1");
@@ -68,17 +69,17 @@ static void callers_follow_the_sentinels_and_the_file_omits_the_failover(void **
     char *after = world_writer_write(session, 0, true);
     assert_string_equal(before, after);
     start_over(session);
-    assert_parts(world_of(session), built);
+    assert_components(world_of(session), built);
     assert_true(component_at(world_of(session), component_find(world_of(session), "cache"))->up);
     free(before);
     free(after);
     session_close(session);
 }
 
-static void the_replica_takes_the_place_of_a_master_that_is_removed(void **state)
+static void the_replica_replaces_a_removed_master(void **state)
 {
     (void)state;
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     add(session, ADD_WEB, "");
     add(session, ADD_CACHE, "web");
     add(session, ADD_SENTINELS, "cache");
@@ -101,9 +102,9 @@ static void the_replica_takes_the_place_of_a_master_that_is_removed(void **state
 static void either_redis_can_be_removed_after_a_failover(void **state)
 {
     (void)state;
-    for (unsigned way = 0; way < 4; way++) {
-        struct session *session = opened("");
-        story[0] = 0;
+    for (unsigned scenario = 0; scenario < 4; scenario++) {
+        struct session *session = open_built_session("");
+        step_log[0] = 0;
         add(session, ADD_WEB, "");
         add(session, ADD_CACHE, "web");
         add(session, ADD_SENTINELS, "cache");
@@ -111,11 +112,11 @@ static void either_redis_can_be_removed_after_a_failover(void **state)
         type(session, "run 2s");
         type(session, "kill cache");
         type(session, "run 9s");
-        if (way & 1)
+        if (scenario & 1)
             type(session, "start cache");
         type(session, "run 20s");
-        take_out(session, way & 2 ? "cache-2" : "cache");
-        if (way == 2)
+        take_out(session, scenario & 2 ? "cache-2" : "cache");
+        if (scenario == 2)
             type(session, "start cache");
         type(session, "run 2s");
         assert_all_are_served(session);
@@ -127,18 +128,19 @@ static void either_redis_can_be_removed_after_a_failover(void **state)
     }
 }
 
-static uint32_t dice(uint64_t *seed, uint32_t sides)
+static uint32_t dice(uint64_t *seed, uint32_t bound)
 {
     *seed = *seed * 6364136223846793005u + 1442695040888963407u;
-    return (uint32_t)(*seed >> 33) % sides;
+    return (uint32_t)(*seed >> 33) % bound;
 }
 
 static uint32_t random_component(const struct world *world, uint64_t *seed)
 {
-    uint32_t chosen = 0, seen = 0;
+    uint32_t chosen = 0, candidates = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
-        bool seldom = is_kind(world, id, KIND_MACHINE) && dice(seed, 4) != 0;
-        if (id != world->self && id != world->network && !seldom && dice(seed, ++seen) == 0)
+        bool is_skipped = is_kind(world, id, KIND_MACHINE) && dice(seed, 4) != 0;
+        if (id != world->self && id != world->network && !is_skipped &&
+            dice(seed, ++candidates) == 0)
             chosen = id;
     }
     return chosen;
@@ -148,11 +150,11 @@ static void press_random_key(struct session *session, uint64_t *seed)
 {
     const struct world *world = world_of(session);
     const struct edit *edits;
-    char what[200] = "";
+    char description[200] = "";
     uint32_t id = random_component(world, seed), key = dice(seed, 10);
     const char *name = id ? name_of(world, id) : "";
     if (key < 5) {
-        plan_add(&plan, world, dice(seed, ADDITIONS), name);
+        plan_add(&plan, world, dice(seed, ADDITION_COUNT), name);
     } else if (key < 7 && edits_of(world, id, &edits)) {
         const struct edit *edit = &edits[dice(seed, edits_of(world, id, &edits))];
         const char *value = edit->values[dice(seed, 2)];
@@ -160,28 +162,28 @@ static void press_random_key(struct session *session, uint64_t *seed)
     } else if (key < 9) {
         plan_remove(&plan, world, name);
     } else {
-        char *before = parts_of(world);
+        char *before = describe_components(world);
         start_over(session);
-        assert_parts(world, before);
+        assert_components(world, before);
         return;
     }
-    char *before = parts_of(world);
-    carry_out(session);
+    char *before = describe_components(world);
+    execute_plan(session);
     if (plan.refusal || dice(seed, 5) != 0) {
         free(before);
         return;
     }
     type(session, "run 20ms");
-    note("# 0");
-    assert_true(input_history_undo(session, &TEXT(what)));
-    assert_parts(world, before);
+    log_step("# 0");
+    assert_true(input_history_undo(session, &TEXT(description)));
+    assert_components(world, before);
 }
 
-static void play(const char *script, uint64_t seed, unsigned keys)
+static void play_random_keys(const char *script, uint64_t seed, unsigned key_count)
 {
-    char why[400] = "";
-    struct session *session = opened(script);
-    snprintf(story, sizeof story, "# seed %u\n%s", (unsigned)seed, script);
+    char error_text[400] = "";
+    struct session *session = open_built_session(script);
+    snprintf(step_log, sizeof step_log, "# seed %u\n%s", (unsigned)seed, script);
     if (session_forked(session)) {
         /* A plan is made for one variant, and the others may have other kinds of components. */
         char keep[64];
@@ -189,24 +191,25 @@ static void play(const char *script, uint64_t seed, unsigned keys)
                  session_variant(session, dice(&seed, session_variants(session)))->name);
         type(session, keep);
     }
-    for (unsigned i = 0; i < keys; i++) {
+    for (unsigned i = 0; i < key_count; i++) {
         press_random_key(session, &seed);
         if (dice(&seed, 2))
             type(session, "run 30ms");
     }
     type(session, "run 100ms");
-    if (!world_check(world_of(session), &TEXT(why)))
-        fail_msg("%s\n%s", story, why);
+    if (!world_check(world_of(session), &TEXT(error_text)))
+        fail_msg("%s\n%s", step_log, error_text);
     assert_file_builds_the_same(session);
     session_close(session);
 }
 
 static void random_keys_leave_a_world_that_runs_and_can_be_saved(void **state)
 {
-    const char *more = getenv("OUTAGE_SEEDS");
+    const char *seed_count_text = getenv("OUTAGE_SEEDS");
     (void)state;
-    for (uint64_t seed = 1; seed <= (more ? strtoull(more, NULL, 10) : 25); seed++)
-        play("", seed, 16);
+    for (uint64_t seed = 1; seed <= (seed_count_text ? strtoull(seed_count_text, NULL, 10) : 25);
+         seed++)
+        play_random_keys("", seed, 16);
 }
 
 static void random_keys_work_in_each_world_of_the_sandbox(void **state)
@@ -220,7 +223,7 @@ static void random_keys_work_in_each_world_of_the_sandbox(void **state)
         struct error error;
         char *script = text_file_read(worlds[i].path, &bytes, &error);
         for (uint64_t seed = 0; seed < 2 && !worlds[i].own; seed++)
-            play(script, 100 + 2 * i + seed, 6);
+            play_random_keys(script, 100 + 2 * i + seed, 6);
         free(script);
     }
     content_paths_free(worlds, count);
@@ -229,11 +232,11 @@ static void random_keys_work_in_each_world_of_the_sandbox(void **state)
 static void the_file_keeps_the_changes_of_its_variant(void **state)
 {
     (void)state;
-    struct session *session = opened("machine m\nadd mysql db on m\n"
-                                     "variant small set db max_connections=10\n"
-                                     "variant other remove db && add postgres db on m\n"
-                                     "other: set db max_connections=20\n"
-                                     "at 9s stop db\n");
+    struct session *session = open_built_session("machine m\nadd mysql db on m\n"
+                                                 "variant small set db max_connections=10\n"
+                                                 "variant other remove db && add postgres db on m\n"
+                                                 "other: set db max_connections=20\n"
+                                                 "at 9s stop db\n");
     assert_file_builds_the_same(session);
     type(session, "keep other");
     assert_file_builds_the_same(session);
@@ -244,18 +247,19 @@ static void random_keys_work_in_a_world_with_routes(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 12; seed++)
-        play("machine u\nmachine a\nmachine d\nadd postgres db on d\nadd table likes on db rows=1\n"
-             "route like \"update likes 1 = value + 1\"\nadd server shop on a stack=tomcat\n"
-             "add client people on u to=shop route=like rate=50/s\n",
-             seed, 8);
+        play_random_keys(
+            "machine u\nmachine a\nmachine d\nadd postgres db on d\nadd table likes on db rows=1\n"
+            "route like \"update likes 1 = value + 1\"\nadd server shop on a stack=tomcat\n"
+            "add client people on u to=shop route=like rate=50/s\n",
+            seed, 8);
 }
 
 static void assert_edits_have_labels(const struct world *world, uint32_t id)
 {
-    struct edit edits[2 * DESIGN_EDITS];
-    const struct edit *usual;
-    unsigned count = edits_of(world, id, &usual);
-    memcpy(edits, usual, count * sizeof *usual);
+    struct edit edits[2 * DESIGN_EDITS_MAX];
+    const struct edit *basic_edits;
+    unsigned count = edits_of(world, id, &basic_edits);
+    memcpy(edits, basic_edits, count * sizeof *basic_edits);
     count += history_edits(world, id, edits + count);
     count += spring_edits(world, id, edits + count);
     count += design_edits(world, id, edits + count);
@@ -267,11 +271,11 @@ static void assert_edits_have_labels(const struct world *world, uint32_t id)
         if (!name || strchr(name, '_'))
             fail_msg("%s has no plain label", edit->key);
         assert_null(strstr(edit_get_description(world, id, edit->key, language), "op="));
-        edit_add_value(&TEXT(current), world, id, edit->key);
-        if (!edit_add_value_label(&TEXT(label), world, id, edit->key, current, language))
+        edit_append_value(&TEXT(current), world, id, edit->key);
+        if (!edit_append_value_label(&TEXT(label), world, id, edit->key, current, language))
             fail_msg("the current %s=%s has no label", edit->key, current);
         for (const char *const *value = edit->values; *value; value++) {
-            if (!edit_add_value_label(&TEXT(label), world, id, edit->key, *value, language) ||
+            if (!edit_append_value_label(&TEXT(label), world, id, edit->key, *value, language) ||
                 !*label)
                 fail_msg("%s=%s has no label", edit->key, *value);
         }
@@ -280,15 +284,15 @@ static void assert_edits_have_labels(const struct world *world, uint32_t id)
 
 static void each_value_has_a_label_and_can_be_set(void **state)
 {
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     const struct world *world = world_of(session);
     bool seen[KIND_COUNT] = {false};
     (void)state;
     add(session, ADD_CACHE, "");
-    for (unsigned what = 0; what < ADDITIONS; what++) {
-        if (what == ADD_PUBSUB)
+    for (unsigned addition = 0; addition < ADDITION_COUNT; addition++) {
+        if (addition == ADD_PUBSUB)
             type(session, "set chat bus=\"\"");
-        add(session, what, "");
+        add(session, addition, "");
     }
     type(session, "add client taxis on users-1 to=chat op=location");
     type(session, "add mariadb maria on users-1");
@@ -305,8 +309,8 @@ static void each_value_has_a_label_and_can_be_set(void **state)
                                             {"taxis", "connections", "1000", "1,000 users"}};
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++) {
         char label[100] = "";
-        edit_add_value_label(&TEXT(label), world, component_find(world, labels[i][0]), labels[i][1],
-                             labels[i][2], LANGUAGE_EN);
+        edit_append_value_label(&TEXT(label), world, component_find(world, labels[i][0]),
+                                labels[i][1], labels[i][2], LANGUAGE_EN);
         assert_string_equal(label, labels[i][3]);
     }
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
@@ -314,9 +318,9 @@ static void each_value_has_a_label_and_can_be_set(void **state)
         assert_edits_have_labels(world, id);
         for (unsigned i = 0, count = edits_of(world, id, &edits); i < count; i++)
             for (const char *const *value = edits[i].values; *value; value++) {
-                story[0] = 0;
+                step_log[0] = 0;
                 plan_edit(&plan, world, id, edits[i].key, *value);
-                carry_out(session);
+                execute_plan(session);
                 seen[component_at(world, id)->kind] = true;
             }
     }
@@ -345,7 +349,7 @@ static void the_file_keeps_what_was_typed_by_hand(void **state)
                                         "set web calls=z",
                                         "remove z",
                                         "network latency=2ms"};
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         type(session, lines[i]);
@@ -355,19 +359,20 @@ static void the_file_keeps_what_was_typed_by_hand(void **state)
 
 static void a_client_gets_the_operation_of_its_target(void **state)
 {
-    static const char *const wanted[][2] = {{"web", "http"}, {"lb", "http"},    {"cache", "set"},
-                                            {"tcp", "set"},  {"mq", "publish"}, {"k1", "produce"}};
+    static const char *const expected[][2] = {{"web", "http"},   {"lb", "http"},
+                                              {"cache", "set"},  {"tcp", "set"},
+                                              {"mq", "publish"}, {"k1", "produce"}};
     struct session *session =
-        opened("machine m\nadd server web on m\nadd balancer lb on m to=web\n"
-               "add store cache on m\nadd balancer tcp on m mode=tcp to=cache\n"
-               "add rabbitmq mq on m\nadd kafka k1 on m\n");
+        open_built_session("machine m\nadd server web on m\nadd balancer lb on m to=web\n"
+                           "add store cache on m\nadd balancer tcp on m mode=tcp to=cache\n"
+                           "add rabbitmq mq on m\nadd kafka k1 on m\n");
     const struct world *world = world_of(session);
     (void)state;
-    for (size_t i = 0; i < sizeof wanted / sizeof *wanted; i++) {
+    for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         char line[100];
-        snprintf(line, sizeof line, "add client c on m to=%s", wanted[i][0]);
+        snprintf(line, sizeof line, "add client c on m to=%s", expected[i][0]);
         type(session, line);
-        assert_true(setting_is(world, component_find(world, "c"), "op", wanted[i][1]));
+        assert_true(setting_is(world, component_find(world, "c"), "op", expected[i][1]));
         type(session, "remove c");
     }
     session_close(session);
@@ -379,8 +384,8 @@ static void web_queue_worker_and_database_connect_in_any_order(void **state)
                                          "dqw", "wdk", "kwd", "wdu"};
     (void)state;
     for (size_t i = 0; i < sizeof orders / sizeof *orders; i++) {
-        struct session *session = opened("");
-        story[0] = plan.chosen[0] = 0;
+        struct session *session = open_built_session("");
+        step_log[0] = plan.chosen[0] = 0;
         for (const char *key = orders[i]; *key; key++) {
             char chosen[NAME_BYTES];
             memcpy(chosen, plan.chosen, sizeof chosen);
@@ -405,39 +410,41 @@ static void web_queue_worker_and_database_connect_in_any_order(void **state)
     }
 }
 
-static bool exists(struct session *session, const char *name)
+static bool has_component(struct session *session, const char *name)
 {
     return component_find(world_of(session), name) != 0;
 }
 
-static struct session *reopened(struct session *session)
+static struct session *save_and_reopen(struct session *session)
 {
     char *file = world_writer_write(session, 0, true);
-    struct session *again = opened(file);
+    struct session *reloaded = open_built_session(file);
     free(file);
     session_close(session);
-    return again;
+    return reloaded;
 }
 
 static void a_server_replaces_only_the_client_that_the_editor_generated(void **state)
 {
     (void)state;
     for (int saved = 0; saved < 2; saved++) {
-        struct session *own = opened("machine redis-1\nmachine shop-1\nadd store cache on redis-1\n"
-                                     "add client orders on shop-1 to=cache op=set rate=100/s\n");
-        own = saved ? reopened(own) : own;
-        add(own, ADD_WEB, "cache");
-        assert_true(exists(own, "web") && exists(own, "orders") && exists(own, "shop-1"));
-        session_close(own);
+        struct session *handwritten =
+            open_built_session("machine redis-1\nmachine shop-1\nadd store cache on redis-1\n"
+                               "add client orders on shop-1 to=cache op=set rate=100/s\n");
+        handwritten = saved ? save_and_reopen(handwritten) : handwritten;
+        add(handwritten, ADD_WEB, "cache");
+        assert_true(has_component(handwritten, "web") && has_component(handwritten, "orders") &&
+                    has_component(handwritten, "shop-1"));
+        session_close(handwritten);
 
-        struct session *generated = opened("");
+        struct session *generated = open_built_session("");
         add(generated, ADD_CACHE, "");
         add(generated, ADD_USERS, "orders"); /* The user asked for this copy. */
-        generated = saved ? reopened(generated) : generated;
-        assert_true(exists(generated, "orders"));
+        generated = saved ? save_and_reopen(generated) : generated;
+        assert_true(has_component(generated, "orders"));
         add(generated, ADD_WEB, "cache");
-        assert_false(exists(generated, "orders") || exists(generated, "shop-1"));
-        assert_true(exists(generated, "orders-2"));
+        assert_false(has_component(generated, "orders") || has_component(generated, "shop-1"));
+        assert_true(has_component(generated, "orders-2"));
         session_close(generated);
     }
 }
@@ -447,12 +454,12 @@ static void a_generated_client_stays_once_the_user_has_adopted_it(void **state)
     static const char *const changes[] = {"set orders rate=50/s", "set orders placeholder=no"};
     (void)state;
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
-        struct session *session = opened("");
+        struct session *session = open_built_session("");
         add(session, ADD_CACHE, "");
         type(session, changes[i]);
-        session = reopened(session);
+        session = save_and_reopen(session);
         add(session, ADD_WEB, "cache");
-        assert_true(exists(session, "orders"));
+        assert_true(has_component(session, "orders"));
         session_close(session);
     }
 }
@@ -478,14 +485,14 @@ static void a_plan_records_its_changes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_addition_works_at_once),
+        cmocka_unit_test(each_addition_works_immediately),
         cmocka_unit_test(a_server_replaces_only_the_client_that_the_editor_generated),
         cmocka_unit_test(a_generated_client_stays_once_the_user_has_adopted_it),
         cmocka_unit_test(a_plan_records_its_changes),
         cmocka_unit_test(a_second_server_takes_its_share),
         cmocka_unit_test(web_queue_worker_and_database_connect_in_any_order),
         cmocka_unit_test(callers_follow_the_sentinels_and_the_file_omits_the_failover),
-        cmocka_unit_test(the_replica_takes_the_place_of_a_master_that_is_removed),
+        cmocka_unit_test(the_replica_replaces_a_removed_master),
         cmocka_unit_test(either_redis_can_be_removed_after_a_failover),
         cmocka_unit_test(random_keys_leave_a_world_that_runs_and_can_be_saved),
         cmocka_unit_test(random_keys_work_in_each_world_of_the_sandbox),

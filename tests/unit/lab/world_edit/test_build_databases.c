@@ -1,24 +1,25 @@
 /* Tests adding, connecting and removing databases with the editor's keys. */
 #include "tests/unit/fixtures/build_fixture.h"
 
-static void assert_setting(struct session *session, const char *part, const char *key,
+static void assert_setting(struct session *session, const char *component, const char *key,
                            const char *value)
 {
-    char now[200] = "";
-    setting_add(&TEXT(now), world_of(session), component_find(world_of(session), part), key);
-    assert_string_equal(now, value);
+    char actual[200] = "";
+    setting_append(&TEXT(actual), world_of(session), component_find(world_of(session), component),
+                   key);
+    assert_string_equal(actual, value);
 }
 
-static void a_database_gets_a_cache_a_pooler_and_a_replica_and_loses_them(void **state)
+static void a_cache_a_pooler_and_a_replica_can_be_added_and_removed(void **state)
 {
     static const char *const order[] = {"bouncer", "cache", "db-2", "db"};
-    struct session *session = opened("");
+    struct session *session = open_built_session("");
     (void)state;
-    story[0] = 0;
+    step_log[0] = 0;
     add(session, ADD_WEB, "");
     add(session, ADD_POSTGRES, "web");
     add(session, ADD_CACHE, "db");
-    add(session, ADD_BOUNCER, "db");
+    add(session, ADD_PGBOUNCER, "db");
     add(session, ADD_REPLICA, "db");
     assert_setting(session, "web", "calls", "bouncer,bouncer,bouncer");
     assert_setting(session, "web", "calls_op", "select,select,insert");
@@ -40,13 +41,13 @@ static void a_database_gets_a_cache_a_pooler_and_a_replica_and_loses_them(void *
 static void an_endpoint_goes_between_the_pooler_and_the_database(void **state)
 {
     (void)state;
-    for (unsigned first = 0; first < 2; first++) {
-        struct session *session = opened("");
-        story[0] = 0;
+    for (unsigned endpoint_first = 0; endpoint_first < 2; endpoint_first++) {
+        struct session *session = open_built_session("");
+        step_log[0] = 0;
         add(session, ADD_WEB, "");
         add(session, ADD_POSTGRES, "web");
-        add(session, first ? ADD_ENDPOINT : ADD_BOUNCER, "db");
-        add(session, first ? ADD_BOUNCER : ADD_ENDPOINT, "db");
+        add(session, endpoint_first ? ADD_ENDPOINT : ADD_PGBOUNCER, "db");
+        add(session, endpoint_first ? ADD_PGBOUNCER : ADD_ENDPOINT, "db");
         assert_setting(session, "web", "calls", "bouncer,bouncer,bouncer");
         assert_setting(session, "bouncer", "to", "writer");
         type(session, "run 2s");
@@ -61,16 +62,16 @@ static void an_endpoint_goes_between_the_pooler_and_the_database(void **state)
     }
 }
 
-static void a_replica_takes_the_place_of_a_database_that_is_removed(void **state)
+static void a_replica_replaces_a_removed_database(void **state)
 {
     (void)state;
-    for (enum addition_id what = ADD_MYSQL; what <= ADD_POSTGRES; what++) {
-        struct session *session = opened("");
-        story[0] = 0;
+    for (enum addition_id database = ADD_MYSQL; database <= ADD_POSTGRES; database++) {
+        struct session *session = open_built_session("");
+        step_log[0] = 0;
         add(session, ADD_WEB, "");
         add(session, ADD_CACHE, "web");
         add(session, ADD_SENTINELS, "cache");
-        add(session, what, "web");
+        add(session, database, "web");
         add(session, ADD_REPLICA, "db");
         type(session, "run 1s");
         take_out(session, "db");
@@ -125,9 +126,9 @@ static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void *
     for (enum addition_id database = ADD_MYSQL; database <= ADD_POSTGRES; database++) {
         char *first = NULL;
         for (unsigned i = 0; i < 6; i++) {
-            struct session *session = opened("");
+            struct session *session = open_built_session("");
             char selected[NAME_BYTES] = "";
-            story[0] = 0;
+            step_log[0] = 0;
             for (const char *step = orders[i]; *step; step++) {
                 add(session,
                     *step == 'W'   ? ADD_WEB
@@ -137,8 +138,8 @@ static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void *
                 memcpy(selected, plan.chosen, sizeof selected);
                 type(session, "run 300ms");
             }
-            first = first ? first : parts_of(world_of(session));
-            assert_parts(world_of(session), strdup(first));
+            first = first ? first : describe_components(world_of(session));
+            assert_components(world_of(session), strdup(first));
             assert_file_builds_the_same(session);
             assert_cache_helps(session);
             session_close(session);
@@ -149,7 +150,7 @@ static void web_cache_and_database_give_the_same_cache_aside_in_any_order(void *
 
 static void a_replica_and_its_host_have_matching_names(void **state)
 {
-    struct session *session = opened("machine db-1\nadd mysql db on db-1\n");
+    struct session *session = open_built_session("machine db-1\nadd mysql db on db-1\n");
     (void)state;
     add(session, ADD_REPLICA, "db");
     assert_non_null(strstr(plan.lines, "add mysql db-2 on db-2-host replicaof=db"));
@@ -159,9 +160,9 @@ static void a_replica_and_its_host_have_matching_names(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_database_gets_a_cache_a_pooler_and_a_replica_and_loses_them),
+        cmocka_unit_test(a_cache_a_pooler_and_a_replica_can_be_added_and_removed),
         cmocka_unit_test(an_endpoint_goes_between_the_pooler_and_the_database),
-        cmocka_unit_test(a_replica_takes_the_place_of_a_database_that_is_removed),
+        cmocka_unit_test(a_replica_replaces_a_removed_database),
         cmocka_unit_test(web_cache_and_database_give_the_same_cache_aside_in_any_order),
         cmocka_unit_test(a_replica_and_its_host_have_matching_names),
     };

@@ -9,16 +9,16 @@
 static void assert_value(struct session *session, const char *name, const char *key,
                          const char *value)
 {
-    char now[200] = "";
-    setting_add(&TEXT(now), world_of(session), component_find(world_of(session), name), key);
-    if (strcmp(now, value) != 0)
-        fail_msg("%s has %s=%s instead of %s after:\n%s", name, key, now, value, story);
+    char actual[200] = "";
+    setting_append(&TEXT(actual), world_of(session), component_find(world_of(session), name), key);
+    if (strcmp(actual, value) != 0)
+        fail_msg("%s has %s=%s instead of %s after:\n%s", name, key, actual, value, step_log);
 }
 
 static void fail_on_warning(void *user, const struct warning *warning)
 {
     (void)user;
-    fail_msg("%s after:\n%s", warning->text, story);
+    fail_msg("%s after:\n%s", warning->text, step_log);
 }
 
 static void assert_script_has_no_warning(const char *script)
@@ -38,25 +38,25 @@ static void assert_no_warning(struct session *session)
     char *file = world_writer_write(session, 0, true);
     assert_null(strstr(file, "unset"));
     assert_script_has_no_warning(file);
-    assert_script_has_no_warning(story);
+    assert_script_has_no_warning(step_log);
     free(file);
 }
 
-static struct session *empty_sandbox(void)
+static struct session *open_empty_sandbox(void)
 {
-    story[0] = 0;
-    return opened("");
+    step_log[0] = 0;
+    return open_built_session("");
 }
 
 static void mitigate(struct session *session, const char *name)
 {
-    const struct cure *cure = cures;
-    while (strcmp(cure->name[LANGUAGE_EN], name) != 0)
-        cure++;
-    assert_true(mitigation_is_offered(cure, world_of(session)));
-    plan_standard_mitigation(&plan, world_of(session), cure, "cache");
+    const struct mitigation *mitigation = mitigations;
+    while (strcmp(mitigation->name[LANGUAGE_EN], name) != 0)
+        mitigation++;
+    assert_true(mitigation_is_offered(mitigation, world_of(session)));
+    plan_standard_mitigation(&plan, world_of(session), mitigation, "cache");
     assert_null(plan.refusal);
-    carry_out(session);
+    execute_plan(session);
 }
 
 static void the_order_does_not_matter(void **state)
@@ -64,10 +64,10 @@ static void the_order_does_not_matter(void **state)
     static const enum addition_id parts[] = {ADD_WEB, ADD_CACHE, ADD_MYSQL};
     (void)state;
     for (unsigned order = 0; order < 6; order++) {
-        struct session *session = empty_sandbox();
+        struct session *session = open_empty_sandbox();
         for (unsigned i = 0; i < 3; i++)
             add(session, parts[(order + i * (1 + order / 3)) % 3], "");
-        add(session, ADD_SECOND, "web");
+        add(session, ADD_SECOND_SERVER, "web");
         assert_value(session, "web", "redis_client", "lettuce");
         assert_value(session, "web", "open-in-view", "yes");
         assert_value(session, "web-2", "redis_client", "lettuce");
@@ -84,9 +84,9 @@ static void the_order_does_not_matter(void **state)
     }
 }
 
-static void the_users_settings_stay(void **state)
+static void the_users_own_settings_are_kept(void **state)
 {
-    struct session *session = empty_sandbox();
+    struct session *session = open_empty_sandbox();
     (void)state;
     add(session, ADD_WEB, "");
     type(session, "set web spring.data.redis.client-type=jedis open-in-view=no");
@@ -101,12 +101,12 @@ static void the_users_settings_stay(void **state)
     session_close(session);
 }
 
-static void a_copy_is_like_its_original(void **state)
+static void a_second_server_copies_the_settings_of_the_first(void **state)
 {
-    struct session *session = opened(
+    struct session *session = open_built_session(
         "machine a\nadd store r on a\nadd server web on a calls=r\nadd client c on a to=web\n");
     (void)state;
-    add(session, ADD_SECOND, "web");
+    add(session, ADD_SECOND_SERVER, "web");
     assert_value(session, "web-2", "redis_client", "pool");
     session_close(session);
 }
@@ -114,14 +114,14 @@ static void a_copy_is_like_its_original(void **state)
 static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **state)
 {
     (void)state;
-    for (unsigned way = 0; way < 4; way++) {
-        struct session *session = empty_sandbox();
-        add(session, way == 1 ? ADD_MYSQL : ADD_WEB, "");
-        if (way >= 2)
-            type(session, way == 2 ? "set web stack=netty" : "set web stack=webflux");
-        add(session, way == 1 ? ADD_REPLICA : ADD_MYSQL, way == 1 ? "db" : "");
-        if (way < 2) {
-            add(session, way == 1 ? ADD_WEB : ADD_REPLICA, "db");
+    for (unsigned scenario = 0; scenario < 4; scenario++) {
+        struct session *session = open_empty_sandbox();
+        add(session, scenario == 1 ? ADD_MYSQL : ADD_WEB, "");
+        if (scenario >= 2)
+            type(session, scenario == 2 ? "set web stack=netty" : "set web stack=webflux");
+        add(session, scenario == 1 ? ADD_REPLICA : ADD_MYSQL, scenario == 1 ? "db" : "");
+        if (scenario < 2) {
+            add(session, scenario == 1 ? ADD_WEB : ADD_REPLICA, "db");
             type(session, "set web read_from=db-2");
             assert_no_warning(session);
         }
@@ -132,7 +132,7 @@ static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **state)
 
 static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **state)
 {
-    struct session *session = empty_sandbox();
+    struct session *session = open_empty_sandbox();
     (void)state;
     add(session, ADD_CHAT, "");
     assert_no_warning(session);
@@ -144,7 +144,7 @@ static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **state)
 
 static void a_second_tier_takes_the_settings_with_the_calls(void **state)
 {
-    struct session *session = empty_sandbox();
+    struct session *session = open_empty_sandbox();
     (void)state;
     add(session, ADD_WEB, "");
     add(session, ADD_MYSQL, "web");
@@ -161,7 +161,7 @@ static void a_worker_is_a_spring_listener(void **state)
 {
     (void)state;
     for (unsigned is_kafka = 0; is_kafka < 2; is_kafka++) {
-        struct session *session = empty_sandbox();
+        struct session *session = open_empty_sandbox();
         add(session, ADD_WEB, "");
         add(session, is_kafka ? ADD_KAFKA : ADD_QUEUE, "web");
         assert_no_warning(session);
@@ -169,7 +169,7 @@ static void a_worker_is_a_spring_listener(void **state)
         assert_value(session, "mail", "redis_client", "lettuce");
         assert_value(session, "mail", "max-failures", is_kafka ? "10" : "no");
         assert_value(session, "mail", is_kafka ? "commit" : "prefetch", is_kafka ? "batch" : "250");
-        assert_true(is_kafka || strstr(story, "default-requeue-rejected=yes"));
+        assert_true(is_kafka || strstr(step_log, "default-requeue-rejected=yes"));
         assert_no_warning(session);
         take_out(session, "cache");
         assert_no_warning(session);
@@ -181,9 +181,9 @@ static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
 {
     (void)state;
     for (unsigned is_fixed = 0; is_fixed < 2; is_fixed++) {
-        struct session *session = empty_sandbox();
+        struct session *session = open_empty_sandbox();
         add(session, ADD_WEB, "");
-        assert_false(mitigation_is_offered(cures, world_of(session)));
+        assert_false(mitigation_is_offered(mitigations, world_of(session)));
         add(session, ADD_CACHE, "web");
         add(session, ADD_SENTINELS, "cache");
         mitigate(session, "Redis timeout");
@@ -201,9 +201,9 @@ static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
     }
 }
 
-static void set_accepts_the_names_of_spring(void **state)
+static void set_accepts_spring_property_names(void **state)
 {
-    struct session *session = empty_sandbox();
+    struct session *session = open_empty_sandbox();
     (void)state;
     add(session, ADD_WEB, "");
     add(session, ADD_KAFKA, "web");
@@ -226,14 +226,14 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_order_does_not_matter),
-        cmocka_unit_test(the_users_settings_stay),
-        cmocka_unit_test(a_copy_is_like_its_original),
+        cmocka_unit_test(the_users_own_settings_are_kept),
+        cmocka_unit_test(a_second_server_copies_the_settings_of_the_first),
         cmocka_unit_test(a_read_replica_or_an_event_loop_rules_out_open_in_view),
         cmocka_unit_test(a_second_tier_takes_the_settings_with_the_calls),
         cmocka_unit_test(a_worker_is_a_spring_listener),
         cmocka_unit_test(lettuce_misses_a_failover_until_it_is_mitigated),
         cmocka_unit_test(an_added_chat_compresses_as_tomcat_does_with_browsers),
-        cmocka_unit_test(set_accepts_the_names_of_spring),
+        cmocka_unit_test(set_accepts_spring_property_names),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,16 +3,16 @@
 
 #include "tests/unit/fixtures/balancer_fixture.h"
 
-static bool log_has(struct world *world, const char *words)
+static bool log_has(struct world *world, const char *text)
 {
     struct log_line line;
     for (uint32_t i = 0; component_log_line(world, component_find(world, "lb"), i, &line); i++)
-        if (strstr(line.words, words) != NULL)
+        if (strstr(line.words, text) != NULL)
             return true;
     return false;
 }
 
-static struct world *roomy_world(uint32_t clients)
+static struct world *open_large_world(uint32_t clients)
 {
     struct world_limits limits = plain_limits;
     struct error error;
@@ -51,7 +51,7 @@ static void the_same_requests_are_refused_as_by_nginx(void **unused)
     }
     fclose(file);
     assert_int_equal(rows, ROWS);
-    struct world *world = roomy_world(ROWS);
+    struct world *world = open_large_world(ROWS);
     plain_say(world, "add balancer lb on edge-1 to=a limit_req=\"rate=10r/s burst=5 nodelay\"");
     for (unsigned i = 0; i < ROWS; i++) {
         run_more_ms(world, at_ms[i] - at_ms[i > 0 ? i - 1 : 0]);
@@ -59,11 +59,11 @@ static void the_same_requests_are_refused_as_by_nginx(void **unused)
         plain_say(world, line);
     }
     run_more_ms(world, 1000);
-    int64_t more = 0;
+    int64_t extra_accepted = 0;
     for (unsigned i = 0; i < ROWS; i++) {
         snprintf(line, sizeof line, "c%u.acked", i);
-        more += plain_metric(world, line) - passed[i];
-        if (more != 0 && at_ms[i + 1] != at_ms[i])
+        extra_accepted += plain_metric(world, line) - passed[i];
+        if (extra_accepted != 0 && at_ms[i + 1] != at_ms[i])
             fail_msg("the request at %lu ms", at_ms[i]);
     }
     assert_true(log_has(world, "limiting requests, excess: 5."));
@@ -95,7 +95,7 @@ static void a_refusal_has_its_status_and_keeps_the_connection(void **unused)
     plain_close(world);
 }
 
-static void a_client_that_gives_up_frees_its_slot(void **unused)
+static void a_client_that_times_out_frees_its_slot(void **unused)
 {
     static const char *const clients[] = {"http=1.1", "http=2"};
     (void)unused;
@@ -124,36 +124,36 @@ static void a_client_that_gives_up_frees_its_slot(void **unused)
 static void the_next_server_is_tried_as_configured(void **unused)
 {
     static const struct {
-        const char *words, *fault, *method;
+        const char *conditions, *fault, *method;
         int64_t acked, retries;
-    } trials[] = {{"error", "kill", "POST", 1, 2},
-                  {"off", "kill", "GET", 0, 0},
-                  {"timeout", "kill", "GET", 0, 0},
-                  {"error proxy_next_upstream_tries=2", "kill", "GET", 0, 1},
-                  {"error", "pause", "GET", 0, 0},
-                  {"timeout", "pause", "GET", 1, 2},
-                  {"timeout", "pause", "POST", 0, 0},
-                  {"timeout,non_idempotent", "pause", "POST", 1, 2}};
+    } cases[] = {{"error", "kill", "POST", 1, 2},
+                 {"off", "kill", "GET", 0, 0},
+                 {"timeout", "kill", "GET", 0, 0},
+                 {"error proxy_next_upstream_tries=2", "kill", "GET", 0, 1},
+                 {"error", "pause", "GET", 0, 0},
+                 {"timeout", "pause", "GET", 1, 2},
+                 {"timeout", "pause", "POST", 0, 0},
+                 {"timeout,non_idempotent", "pause", "POST", 1, 2}};
     (void)unused;
-    for (unsigned i = 0; i < sizeof trials / sizeof *trials; i++) {
+    for (unsigned i = 0; i < sizeof cases / sizeof *cases; i++) {
         char line[160];
         snprintf(line, sizeof line, "check=no proxy_read_timeout=1s proxy_next_upstream=%s",
-                 trials[i].words);
+                 cases[i].conditions);
         struct world *world = balanced(line, "");
         for (int name = 'a'; name <= 'b'; name++) {
-            snprintf(line, sizeof line, "%s %c", trials[i].fault, name);
+            snprintf(line, sizeof line, "%s %c", cases[i].fault, name);
             plain_say(world, line);
         }
         snprintf(line, sizeof line,
                  "add client users on users-1 to=lb op=http rate=max count=1 timeout=9s method=%s",
-                 trials[i].method);
+                 cases[i].method);
         plain_say(world, line);
         run_more_ms(world, 4000);
-        assert_int_equal(plain_metric(world, "users.acked"), trials[i].acked);
-        assert_int_equal(plain_metric(world, "users.refused"), 1 - trials[i].acked);
-        assert_int_equal(plain_metric(world, "lb.retries"), trials[i].retries);
-        assert_true(log_has(world, trials[i].fault[0] == 'k' ? "connect() failed (111"
-                                                             : "upstream timed out (110"));
+        assert_int_equal(plain_metric(world, "users.acked"), cases[i].acked);
+        assert_int_equal(plain_metric(world, "users.refused"), 1 - cases[i].acked);
+        assert_int_equal(plain_metric(world, "lb.retries"), cases[i].retries);
+        assert_true(log_has(world, cases[i].fault[0] == 'k' ? "connect() failed (111"
+                                                            : "upstream timed out (110"));
         plain_close(world);
     }
 }
@@ -179,7 +179,7 @@ int main(void)
         cmocka_unit_test(the_same_requests_are_refused_as_by_nginx),
         cmocka_unit_test(each_user_has_a_separate_limit),
         cmocka_unit_test(a_refusal_has_its_status_and_keeps_the_connection),
-        cmocka_unit_test(a_client_that_gives_up_frees_its_slot),
+        cmocka_unit_test(a_client_that_times_out_frees_its_slot),
         cmocka_unit_test(the_next_server_is_tried_as_configured),
         cmocka_unit_test(idle_connections_make_room_for_new_ones),
     };

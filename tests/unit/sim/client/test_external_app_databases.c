@@ -7,37 +7,37 @@
 
 #define OK "+OK\r\n"
 
-static void assert_contains(const char *said, const char *part)
+static void assert_contains(const char *text, const char *expected)
 {
-    if (strstr(said, part) == NULL)
-        fail_msg("%s\nhas not %s", said, part);
+    if (strstr(text, expected) == NULL)
+        fail_msg("%s\nhas not %s", text, expected);
 }
 
 /* Returns what a connection has received since the last call, without the RESP framing. */
-static const char *received_text(struct world *world, uint32_t number)
+static const char *received_text(struct world *world, uint32_t connection)
 {
-    static char words[4096];
-    struct text text = TEXT(words);
+    static char buffer[4096];
+    struct text text = TEXT(buffer);
     text_clear(&text);
     run_more_ms(world, 20);
-    for (const char *at = guest_heard[number].at; *at != '\0'; at = strchr(at, '\n') + 1) {
+    for (const char *at = app_connections[connection].at; *at != '\0'; at = strchr(at, '\n') + 1) {
         if (strchr("*$>", *at) != NULL)
             continue;
         text_add(&text, text.used == 0 ? "" : " ");
         text_add_bytes(&text, at, strcspn(at, "\r"));
     }
-    guest_heard[number].used = 0;
-    guest_heard[number].at[0] = '\0';
-    return words;
+    app_connections[connection].used = 0;
+    app_connections[connection].at[0] = '\0';
+    return buffer;
 }
 
 /* Opens a world in which connections 1 and 2 have selected database 3. */
 static struct world *open_with_database_three(const char *parameters)
 {
     script_engine_set(&lua_script_engine);
-    struct world *world = guest_world(parameters);
-    gets(world, 1, "SELECT 3", OK);
-    gets(world, 2, "SELECT 3", OK);
+    struct world *world = external_app_world(parameters);
+    assert_app_reply(world, 1, "SELECT 3", OK);
+    assert_app_reply(world, 2, "SELECT 3", OK);
     return world;
 }
 
@@ -47,41 +47,42 @@ static void replica_joins(struct world *world)
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
     run_more_ms(world, 7000);
-    guest_connects(world, 9, "copy");
-    gets(world, 9, "SELECT 3", OK);
+    app_open_connection(world, 9, "copy");
+    assert_app_reply(world, 9, "SELECT 3", OK);
 }
 
 static void a_key_that_moves_has_one_event_at_each_end(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save= notify-keyspace-events=KA");
-    says(world, 1, "XADD a 1-1 f v");
-    says(world, 1, "EXPIRE a 100");
-    says(world, 1, "SET b old");
-    says(world, 2, "PSUBSCRIBE __key*");
+    app_request(world, 1, "XADD a 1-1 f v");
+    app_request(world, 1, "EXPIRE a 100");
+    app_request(world, 1, "SET b old");
+    app_request(world, 2, "PSUBSCRIBE __key*");
     received_text(world, 2);
-    gets(world, 1, "RENAME a b", OK);
+    assert_app_reply(world, 1, "RENAME a b", OK);
     assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@3__:a rename_from "
                                                  "pmessage __key* __keyspace@3__:b rename_to");
-    gets(world, 1, "COPY b c DB 4", ":1\r\n");
+    assert_app_reply(world, 1, "COPY b c DB 4", ":1\r\n");
     assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@4__:c copy_to");
-    gets(world, 1, "MOVE b 12", ":1\r\n");
+    assert_app_reply(world, 1, "MOVE b 12", ":1\r\n");
     assert_string_equal(received_text(world, 2), "pmessage __key* __keyspace@3__:b move_from "
                                                  "pmessage __key* __keyspace@12__:b move_to");
     plain_close(world);
 }
 
-static void a_script_selects_for_itself_and_monitor_shows_it(void **unused)
+static void select_in_a_script_is_local_and_monitor_shows_it(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save=");
-    assert_contains(says(world, 1, "CLIENT INFO"), " db=3 ");
-    gets(world, 2, "MONITOR", OK);
-    gets(world, 1, "EVAL \"redis.call('select', 7) return redis.call('incr', 'n')\" 0", ":1\r\n");
-    gets(world, 1, "EXISTS n", ":0\r\n");
-    const char *heard = received_text(world, 2);
-    assert_contains(heard, "[7 lua] \"incr\"");
-    assert_contains(strstr(heard, "[7 lua]"), "[3 ");
+    assert_contains(app_request(world, 1, "CLIENT INFO"), " db=3 ");
+    assert_app_reply(world, 2, "MONITOR", OK);
+    assert_app_reply(world, 1, "EVAL \"redis.call('select', 7) return redis.call('incr', 'n')\" 0",
+                     ":1\r\n");
+    assert_app_reply(world, 1, "EXISTS n", ":0\r\n");
+    const char *received = received_text(world, 2);
+    assert_contains(received, "[7 lua] \"incr\"");
+    assert_contains(strstr(received, "[7 lua]"), "[3 ");
     answers(world, "-n 7 GET n", "\"1\"");
     plain_close(world);
 }
@@ -90,25 +91,25 @@ static void watches_and_blocking_commands_are_per_database(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save=");
-    gets(world, 1, "WATCH w", OK);
-    says(world, 3, "SET w other");
-    says(world, 1, "MULTI");
-    gets(world, 1, "EXEC", "*0\r\n");
-    says(world, 1, "WATCH w");
-    says(world, 1, "SELECT 0");
-    gets(world, 3, "MOVE w 3", ":1\r\n");
-    says(world, 1, "MULTI");
-    gets(world, 1, "EXEC", "*-1\r\n");
+    assert_app_reply(world, 1, "WATCH w", OK);
+    app_request(world, 3, "SET w other");
+    app_request(world, 1, "MULTI");
+    assert_app_reply(world, 1, "EXEC", "*0\r\n");
+    app_request(world, 1, "WATCH w");
+    app_request(world, 1, "SELECT 0");
+    assert_app_reply(world, 3, "MOVE w 3", ":1\r\n");
+    app_request(world, 1, "MULTI");
+    assert_app_reply(world, 1, "EXEC", "*-1\r\n");
 
-    sends(world, 2, "BLPOP l 0");
-    says(world, 3, "RPUSH l x");
+    app_send(world, 2, "BLPOP l 0");
+    app_request(world, 3, "RPUSH l x");
     assert_string_equal(received_text(world, 2), "");
-    says(world, 3, "MOVE l 3");
+    app_request(world, 3, "MOVE l 3");
     assert_string_equal(received_text(world, 2), "l x");
-    sends(world, 2, "XREAD BLOCK 0 STREAMS s 0");
-    says(world, 3, "XADD s 1-1 f v");
+    app_send(world, 2, "XREAD BLOCK 0 STREAMS s 0");
+    app_request(world, 3, "XADD s 1-1 f v");
     assert_string_equal(received_text(world, 2), "");
-    says(world, 3, "COPY s s DB 3");
+    app_request(world, 3, "COPY s s DB 3");
     assert_string_equal(received_text(world, 2), "s 1-1 f v");
     plain_close(world);
 }
@@ -117,31 +118,31 @@ static void a_consumer_group_does_not_trigger_watch_or_tracking(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save=");
-    says(world, 1, "XADD s 1-1 f v");
-    says(world, 2, "HELLO 3");
-    says(world, 2, "CLIENT TRACKING ON");
-    says(world, 2, "XLEN s");
-    says(world, 2, "WATCH s");
-    says(world, 1, "XGROUP CREATE s g 0");
-    says(world, 1, "XREADGROUP GROUP g c STREAMS s >");
-    gets(world, 1, "XACK s g 1-1", ":1\r\n");
+    app_request(world, 1, "XADD s 1-1 f v");
+    app_request(world, 2, "HELLO 3");
+    app_request(world, 2, "CLIENT TRACKING ON");
+    app_request(world, 2, "XLEN s");
+    app_request(world, 2, "WATCH s");
+    app_request(world, 1, "XGROUP CREATE s g 0");
+    app_request(world, 1, "XREADGROUP GROUP g c STREAMS s >");
+    assert_app_reply(world, 1, "XACK s g 1-1", ":1\r\n");
     assert_string_equal(received_text(world, 2), "+OK");
-    says(world, 2, "MULTI");
-    gets(world, 2, "EXEC", "*0\r\n");
-    says(world, 1, "XDEL s 1-1");
+    app_request(world, 2, "MULTI");
+    assert_app_reply(world, 2, "EXEC", "*0\r\n");
+    app_request(world, 1, "XDEL s 1-1");
     assert_string_equal(received_text(world, 2), "invalidate s");
     plain_close(world);
 }
 
-static void a_flush_ends_the_wait_of_a_group(void **unused)
+static void a_flush_unblocks_xreadgroup(void **unused)
 {
     (void)unused;
     static const char *const flushes[] = {"FLUSHALL", "-n 3 FLUSHDB"};
     struct world *world = open_with_database_three("save=");
-    sends(world, 3, "XREAD BLOCK 0 STREAMS s 0");
+    app_send(world, 3, "XREAD BLOCK 0 STREAMS s 0");
     for (unsigned i = 0; i < 2; i++) {
-        gets(world, 1, "XGROUP CREATE s g 0 MKSTREAM", OK);
-        sends(world, 2, "XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
+        assert_app_reply(world, 1, "XGROUP CREATE s g 0 MKSTREAM", OK);
+        app_send(world, 2, "XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
         assert_string_equal(received_text(world, 2), "");
         answers(world, flushes[i], "OK");
         assert_contains(received_text(world, 2), "-UNBLOCKED");
@@ -150,35 +151,35 @@ static void a_flush_ends_the_wait_of_a_group(void **unused)
     plain_close(world);
 }
 
-static void an_evicted_stream_ends_waits_and_invalidates_at_a_replica(void **unused)
+static void evicting_a_stream_unblocks_readers_and_invalidates_on_a_replica(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save= maxmemory-policy=allkeys-lru");
     replica_joins(world);
-    says(world, 1, "XGROUP CREATE s g 0 MKSTREAM");
-    guest_connects(world, 8, "cache");
-    sends(world, 2, "XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
+    app_request(world, 1, "XGROUP CREATE s g 0 MKSTREAM");
+    app_open_connection(world, 8, "cache");
+    app_send(world, 2, "XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
     for (uint32_t reader = 8; reader <= 9; reader++) {
-        says(world, reader, "HELLO 3");
-        says(world, reader, "SELECT 3");
-        says(world, reader, "CLIENT TRACKING ON");
-        gets(world, reader, "EXISTS s", ":1\r\n");
+        app_request(world, reader, "HELLO 3");
+        app_request(world, reader, "SELECT 3");
+        app_request(world, reader, "CLIENT TRACKING ON");
+        assert_app_reply(world, reader, "EXISTS s", ":1\r\n");
         received_text(world, reader);
     }
-    says(world, 1, "CONFIG SET maxmemory 1");
-    gets(world, 1, "EXISTS s", ":0\r\n");
+    app_request(world, 1, "CONFIG SET maxmemory 1");
+    assert_app_reply(world, 1, "EXISTS s", ":0\r\n");
     assert_contains(received_text(world, 2), "-UNBLOCKED");
     assert_string_equal(received_text(world, 8), "invalidate s");
     assert_string_equal(received_text(world, 9), "invalidate s");
     plain_close(world);
 }
 
-static void simulated_clients_invalidate(void **unused)
+static void writes_by_simulated_clients_send_invalidations(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database_three("save=");
-    says(world, 1, "HELLO 3");
-    gets(world, 1, "CLIENT TRACKING ON BCAST", OK);
+    app_request(world, 1, "HELLO 3");
+    assert_app_reply(world, 1, "CLIENT TRACKING ON BCAST", OK);
     plain_say(world, "add client orders on laptop to=cache op=set rate=100/s arrival=constant");
     run_more_ms(world, 100);
     assert_contains(received_text(world, 1), "invalidate ");
@@ -190,33 +191,33 @@ static void a_script_is_refused_as_its_write_would_be(void **unused)
     (void)unused;
     static const char writes[] = "EVAL \"return redis.call('set', 'a', 1)\" 0";
     struct world *world = open_with_database_three("min-replicas-to-write=1");
-    assert_contains(says(world, 1, writes), "-NOREPLICAS");
-    gets(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":0\r\n");
-    says(world, 1, "CONFIG SET min-replicas-to-write 0");
-    gets(world, 1, writes, OK);
+    assert_contains(app_request(world, 1, writes), "-NOREPLICAS");
+    assert_app_reply(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":0\r\n");
+    app_request(world, 1, "CONFIG SET min-replicas-to-write 0");
+    assert_app_reply(world, 1, writes, OK);
     plain_say(world, "fill-disk redis-1");
-    says(world, 1, "BGSAVE");
+    app_request(world, 1, "BGSAVE");
     run_more_ms(world, 2000);
-    assert_contains(says(world, 1, writes), "-MISCONF");
-    gets(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":1\r\n");
+    assert_contains(app_request(world, 1, writes), "-MISCONF");
+    assert_app_reply(world, 1, "EVAL \"return redis.call('exists', 'a')\" 0", ":1\r\n");
     plain_close(world);
 }
 
-static void assert_all_types_present(struct world *world, uint32_t number, const char *store)
+static void assert_all_types_present(struct world *world, uint32_t connection, const char *redis)
 {
-    guest_connects(world, number, store);
-    gets(world, number, "DBSIZE", ":0\r\n");
-    gets(world, number, "SELECT 3", OK);
-    gets(world, number, "XLEN s", ":2\r\n");
-    assert_contains(says(world, number, "XPENDING s g"), ":1\r\n$3\r\n1-1\r\n");
-    gets(world, number, "BITCOUNT bits", ":2\r\n");
-    gets(world, number, "PFCOUNT seen", ":3\r\n");
-    gets(world, number, "GEODIST places p q km", "$8\r\n208.6010\r\n");
-    gets(world, number, "SELECT 7", OK);
-    gets(world, number, "GET n", "$1\r\n2\r\n");
+    app_open_connection(world, connection, redis);
+    assert_app_reply(world, connection, "DBSIZE", ":0\r\n");
+    assert_app_reply(world, connection, "SELECT 3", OK);
+    assert_app_reply(world, connection, "XLEN s", ":2\r\n");
+    assert_contains(app_request(world, connection, "XPENDING s g"), ":1\r\n$3\r\n1-1\r\n");
+    assert_app_reply(world, connection, "BITCOUNT bits", ":2\r\n");
+    assert_app_reply(world, connection, "PFCOUNT seen", ":3\r\n");
+    assert_app_reply(world, connection, "GEODIST places p q km", "$8\r\n208.6010\r\n");
+    assert_app_reply(world, connection, "SELECT 7", OK);
+    assert_app_reply(world, connection, "GET n", "$1\r\n2\r\n");
 }
 
-static void every_type_outlives_a_rewrite_a_kill_a_power_cut_and_a_failover(void **unused)
+static void every_type_survives_a_rewrite_a_kill_a_power_cut_and_a_failover(void **unused)
 {
     (void)unused;
     static const char script[] =
@@ -226,18 +227,18 @@ static void every_type_outlives_a_rewrite_a_kill_a_power_cut_and_a_failover(void
     struct world *world = open_with_database_three("save= appendonly=yes appendfsync=always");
     replica_joins(world);
     snprintf(line, sizeof line, "%s 1-1 5", script);
-    gets(world, 1, line, ":1\r\n");
-    says(world, 1, "XGROUP CREATE s g 0");
-    says(world, 1, "PFADD seen a b");
-    says(world, 1, "GEOADD places 13 38 p");
-    says(world, 1, "BGREWRITEAOF");
-    says(world, 1, "XREADGROUP GROUP g c STREAMS s >");
+    assert_app_reply(world, 1, line, ":1\r\n");
+    app_request(world, 1, "XGROUP CREATE s g 0");
+    app_request(world, 1, "PFADD seen a b");
+    app_request(world, 1, "GEOADD places 13 38 p");
+    app_request(world, 1, "BGREWRITEAOF");
+    app_request(world, 1, "XREADGROUP GROUP g c STREAMS s >");
     run_more_ms(world, 2000);
     assert_contains(ask(world, "INFO persistence"), "aof_rewrites:1");
     snprintf(line, sizeof line, "%s 2-1 900", script);
-    gets(world, 1, line, ":2\r\n");
-    says(world, 1, "PFADD seen c");
-    says(world, 1, "GEOADD places 15 37 q");
+    assert_app_reply(world, 1, line, ":2\r\n");
+    app_request(world, 1, "PFADD seen c");
+    app_request(world, 1, "GEOADD places 15 37 q");
     assert_all_types_present(world, 3, "copy");
     plain_say(world, "kill cache");
     plain_say(world, "start cache");
@@ -256,14 +257,14 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_that_moves_has_one_event_at_each_end),
-        cmocka_unit_test(a_script_selects_for_itself_and_monitor_shows_it),
+        cmocka_unit_test(select_in_a_script_is_local_and_monitor_shows_it),
         cmocka_unit_test(watches_and_blocking_commands_are_per_database),
         cmocka_unit_test(a_consumer_group_does_not_trigger_watch_or_tracking),
-        cmocka_unit_test(a_flush_ends_the_wait_of_a_group),
-        cmocka_unit_test(an_evicted_stream_ends_waits_and_invalidates_at_a_replica),
-        cmocka_unit_test(simulated_clients_invalidate),
+        cmocka_unit_test(a_flush_unblocks_xreadgroup),
+        cmocka_unit_test(evicting_a_stream_unblocks_readers_and_invalidates_on_a_replica),
+        cmocka_unit_test(writes_by_simulated_clients_send_invalidations),
         cmocka_unit_test(a_script_is_refused_as_its_write_would_be),
-        cmocka_unit_test(every_type_outlives_a_rewrite_a_kill_a_power_cut_and_a_failover),
+        cmocka_unit_test(every_type_survives_a_rewrite_a_kill_a_power_cut_and_a_failover),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

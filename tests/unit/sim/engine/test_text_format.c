@@ -55,7 +55,7 @@ static void widths_count_cells(void **state)
     assert_int_equal(text_cells("\xed\xff", 2), 2);
 }
 
-static void a_full_buffer_is_cut_and_stays_terminated(void **state)
+static void a_full_buffer_is_truncated_and_stays_terminated(void **state)
 {
     (void)state;
     char line[8];
@@ -81,7 +81,7 @@ int main(void)
         cmocka_unit_test(numbers_match_the_c_library),
         cmocka_unit_test(ascii_strings_match_the_c_library),
         cmocka_unit_test(widths_count_cells),
-        cmocka_unit_test(a_full_buffer_is_cut_and_stays_terminated),
+        cmocka_unit_test(a_full_buffer_is_truncated_and_stays_terminated),
         cmocka_unit_test(tr_selects_the_format),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

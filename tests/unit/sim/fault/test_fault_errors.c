@@ -5,7 +5,7 @@ static const struct {
     const char *line;
     const struct error_code *id;
     unsigned word;
-} wrong[] = {
+} invalid_uses[] = {
     {"kill", ERROR_MISSING_WORD, 0},
     {"kill down", ERROR_NOT_UP, 1},
     {"kill cache now", ERROR_EXTRA_WORD, 2},
@@ -66,14 +66,14 @@ static void invalid_uses_are_reported_with_their_position(void **unused)
     plain_say(world, "add client far on away to=cache");
     plain_say(world, "power-cut away");
     plain_say(world, "set app-1~redis-1 latency=1ms");
-    for (unsigned i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+    for (unsigned i = 0; i < sizeof invalid_uses / sizeof invalid_uses[0]; i++) {
         uint64_t digest = trace_digest(world), pending = world->queue.pending;
-        struct error error = plain_try(world, wrong[i].line);
-        if (error.id != wrong[i].id || error.word != wrong[i].word) {
-            char words[512];
-            struct text text = TEXT(words);
+        struct error error = plain_try(world, invalid_uses[i].line);
+        if (error.id != invalid_uses[i].id || error.word != invalid_uses[i].word) {
+            char message[512];
+            struct text text = TEXT(message);
             error_add(&text, &error, LANGUAGE_EN);
-            fail_msg("%s: at word %u: %s", wrong[i].line, error.word, words);
+            fail_msg("%s: at word %u: %s", invalid_uses[i].line, error.word, message);
         }
         assert_true(trace_digest(world) == digest && world->queue.pending == pending);
     }

@@ -9,7 +9,7 @@
 
 /* Opens three brokers, a producer and machines for consumers. `topic` has the settings of the
  * first broker. */
-static struct world *open_three(const char *topic, const char *client)
+static struct world *open_three_brokers(const char *topic, const char *client)
 {
     static const char *const lines[] = {
         "seed 5",         "network latency=0.5ms", "machine shop-1",  "machine work-1",
@@ -30,14 +30,14 @@ static struct world *open_three(const char *topic, const char *client)
 }
 
 /* Asserts that the component's log has a line with this text. */
-static void assert_logged(struct world *world, const char *part, const char *words)
+static void assert_logged(struct world *world, const char *component, const char *expected)
 {
     char lines[16384];
     struct text text = TEXT(lines);
     text_clear(&text);
-    component_log_add(world, component_find(world, part), &text, COMPONENT_LOG_LINES);
-    if (strstr(lines, words) == NULL)
-        fail_msg("the log of %s does not say \"%s\":\n%s", part, words, lines);
+    component_log_add(world, component_find(world, component), &text, COMPONENT_LOG_LINES);
+    if (strstr(lines, expected) == NULL)
+        fail_msg("the log of %s does not say \"%s\":\n%s", component, expected, lines);
 }
 
 /* The expected values come from another implementation, which agrees with the vectors in Kafka's
@@ -56,7 +56,7 @@ static void a_key_maps_to_the_same_partition_as_in_kafka(void **unused)
 static void settings_apply_to_all_brokers(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3 replication.factor=2", "rate=30/s");
+    struct world *world = open_three_brokers("partitions=3 replication.factor=2", "rate=30/s");
     plain_run_ms(world, 1000);
     same(world, "k1.leads", 1);
     same(world, "k3.leads", 1);
@@ -86,7 +86,7 @@ static void settings_apply_to_all_brokers(void **unused)
 static void a_topic_needs_enough_brokers(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=2 replication.factor=4", "rate=30/s");
+    struct world *world = open_three_brokers("partitions=2 replication.factor=4", "rate=30/s");
     plain_run_ms(world, 5000);
     same(world, "k1.offline", 2);
     same(world, "orders.acked", 0);
@@ -105,7 +105,8 @@ static void a_topic_needs_enough_brokers(void **unused)
 static void large_records_are_refused(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=2 replication.factor=2", "rate=20/s value=1100KB");
+    struct world *world =
+        open_three_brokers("partitions=2 replication.factor=2", "rate=20/s value=1100KB");
     plain_say(world, "add client small on shop-1 to=k2 op=produce rate=50/s keys=10");
     plain_run_ms(world, 5000);
     same(world, "orders.acked", 0);
@@ -136,7 +137,7 @@ static void large_records_are_refused(void **unused)
 static void a_batch_may_be_too_large(void **unused)
 {
     (void)unused;
-    struct world *world = open_three(
+    struct world *world = open_three_brokers(
         "message.max.bytes=2000", "rate=50/s value=500B linger=100ms timeout=40s idempotence=no");
     plain_run_ms(world, 39000);
     same(world, "orders.acked", 0);
@@ -153,7 +154,7 @@ static void a_batch_may_be_too_large(void **unused)
 static void refused_records_take_time(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("", "rate=max connections=3 value=2MB");
+    struct world *world = open_three_brokers("", "rate=max connections=3 value=2MB");
     plain_say(world, "add client again on shop-1 to=k1 op=produce rate=10/s value=2MB "
                      "retry=unlimited retry_delay=0s");
     plain_run_ms(world, 1000);
@@ -168,7 +169,7 @@ static void refused_records_take_time(void **unused)
 static void session_timeouts_have_limits(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=6", "rate=20/s");
+    struct world *world = open_three_brokers("partitions=6", "rate=20/s");
     plain_say(world, "add worker never on work-1 from=k1 group=mail session-timeout=2500ms");
     plain_say(world, "add worker short on work-1 from=k1 group=mail session.timeout.ms=5999");
     plain_say(world, "add worker long on work-2 from=k1 group=mail session-timeout=31min");
@@ -196,10 +197,10 @@ static void session_timeouts_have_limits(void **unused)
 
 /* delivery.timeout.ms must cover one request plus linger.ms. Otherwise the producer is not
  * created and every send() fails. The app keeps running, and a valid value fixes it. */
-static void a_producer_needs_time_for_a_request(void **unused)
+static void the_delivery_timeout_must_cover_one_request(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("", "rate=40/s linger=500ms timeout=30s");
+    struct world *world = open_three_brokers("", "rate=40/s linger=500ms timeout=30s");
     plain_say(world, "add client just on shop-1 to=k1 op=produce rate=40/s linger=500ms "
                      "timeout=30500ms");
     plain_say(world, "add client usual on shop-1 to=k1 op=produce rate=40/s linger=95s");
@@ -227,7 +228,7 @@ static void a_producer_needs_time_for_a_request(void **unused)
 static void clients_discover_new_partitions_late(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3 replication.factor=2", "rate=50/s");
+    struct world *world = open_three_brokers("partitions=3 replication.factor=2", "rate=50/s");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms");
     plain_run_ms(world, 60000);
     plain_say(world, "set k1 partitions=8");
@@ -248,7 +249,7 @@ static void clients_discover_new_partitions_late(void **unused)
 static void an_error_refreshes_the_partition_metadata(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3 replication.factor=3", "rate=50/s");
+    struct world *world = open_three_brokers("partitions=3 replication.factor=3", "rate=50/s");
     plain_say(world, "add worker mail on work-1 from=k1,k2,k3 work=1ms");
     plain_run_ms(world, 20000);
     plain_say(world, "set k1 partitions=6");
@@ -260,10 +261,10 @@ static void an_error_refreshes_the_partition_metadata(void **unused)
     plain_close(world);
 }
 
-static void a_partition_without_a_leader_holds_up_no_other(void **unused)
+static void a_partition_without_a_leader_blocks_no_other(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3", "rate=300/s keys=3000");
+    struct world *world = open_three_brokers("partitions=3", "rate=300/s keys=3000");
     plain_run_ms(world, 5000);
     plain_say(world, "kill k2");
     plain_run_ms(world, 20000);
@@ -282,7 +283,8 @@ static void a_partition_without_a_leader_holds_up_no_other(void **unused)
 static void each_group_reads_all_records(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=4 replication.factor=3", "rate=200/s count=4000");
+    struct world *world =
+        open_three_brokers("partitions=4 replication.factor=3", "rate=200/s count=4000");
     plain_say(world, "add worker mail on work-1 from=k1,k2 group=mail work=1ms commit=after "
                      "auto-offset-reset=earliest");
     plain_say(world, "add worker stats on work-2 from=k3 work=1ms auto-offset-reset=earliest");
@@ -296,10 +298,10 @@ static void each_group_reads_all_records(void **unused)
 }
 
 /* Offsets and members are stored as records, so another broker can take over the group. */
-static void a_group_outlives_its_coordinator(void **unused)
+static void a_group_survives_the_loss_of_its_coordinator(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=4 replication.factor=3", "rate=200/s");
+    struct world *world = open_three_brokers("partitions=4 replication.factor=3", "rate=200/s");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms commit=after "
                      "auto-offset-reset=earliest");
     plain_say(world, "add worker two on work-2 from=k1,k2,k3 group=mail work=1ms commit=after "
@@ -323,7 +325,7 @@ static void a_group_outlives_its_coordinator(void **unused)
 static void a_restarted_consumer_waits_for_its_old_member_id(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=4", "rate=100/s");
+    struct world *world = open_three_brokers("partitions=4", "rate=100/s");
     plain_say(world, "add worker mail on work-1 from=k1,k2,k3 work=1ms commit=after "
                      "auto-offset-reset=earliest");
     plain_run_ms(world, 10000);
@@ -340,7 +342,7 @@ static void a_restarted_consumer_waits_for_its_old_member_id(void **unused)
 static void a_full_disk_stops_the_broker(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3 replication.factor=3", "rate=300/s");
+    struct world *world = open_three_brokers("partitions=3 replication.factor=3", "rate=300/s");
     plain_run_ms(world, 5000);
     plain_say(world, "fill-disk kafka-3");
     plain_run_ms(world, 20000);
@@ -356,7 +358,8 @@ static void a_full_disk_stops_the_broker(void **unused)
 static void a_broker_can_be_removed(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=3 replication.factor=3", "rate=300/s keys=100");
+    struct world *world =
+        open_three_brokers("partitions=3 replication.factor=3", "rate=300/s keys=100");
     plain_run_ms(world, 5000);
     plain_say(world, "remove k1");
     plain_run_ms(world, 15000);
@@ -373,7 +376,8 @@ static void a_broker_can_be_removed(void **unused)
 static void a_thousand_partitions_survive_a_broker_restart(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("partitions=1000 replication.factor=3", "rate=200/s keys=40");
+    struct world *world =
+        open_three_brokers("partitions=1000 replication.factor=3", "rate=200/s keys=40");
     plain_say(world, "add worker one on work-1 from=k1,k2,k3 group=mail work=1ms commit=after "
                      "auto-offset-reset=earliest");
     plain_run_ms(world, 8000);
@@ -394,13 +398,14 @@ static void kafka_topics_filters_partitions(void **unused)
 {
     (void)unused;
     struct world *world =
-        open_three("partitions=3 replication.factor=2 min.insync.replicas=2", "rate=30/s");
-    const char *under = "tell k1 kafka-topics --describe --under-replicated-partitions";
+        open_three_brokers("partitions=3 replication.factor=2 min.insync.replicas=2", "rate=30/s");
+    const char *under_replicated_command =
+        "tell k1 kafka-topics --describe --under-replicated-partitions";
     plain_run_ms(world, 1000);
-    assert_string_equal(plain_answer(world, under), "");
+    assert_string_equal(plain_answer(world, under_replicated_command), "");
     plain_say(world, "stop k3");
     plain_run_ms(world, 5000);
-    assert_string_equal(plain_answer(world, under),
+    assert_string_equal(plain_answer(world, under_replicated_command),
                         "\tTopic: topic\tPartition: 1\tLeader: k2\tReplicas: k2,k3\tIsr: k2\n"
                         "\tTopic: topic\tPartition: 2\tLeader: k1\tReplicas: k3,k1\tIsr: k1");
     assert_string_equal(
@@ -416,7 +421,7 @@ static void kafka_topics_filters_partitions(void **unused)
 static void the_error_report_lists_a_producers_exceptions(void **unused)
 {
     (void)unused;
-    struct world *world = open_three("message.max.bytes=2000", "rate=10/s value=5KiB");
+    struct world *world = open_three_brokers("message.max.bytes=2000", "rate=10/s value=5KiB");
     struct text report = TEXT((char[1024]){0});
     plain_run_ms(world, 1000);
     plain_say(world, "set orders timeout=5s");
@@ -440,12 +445,12 @@ int main(void)
         cmocka_unit_test(a_batch_may_be_too_large),
         cmocka_unit_test(refused_records_take_time),
         cmocka_unit_test(session_timeouts_have_limits),
-        cmocka_unit_test(a_producer_needs_time_for_a_request),
+        cmocka_unit_test(the_delivery_timeout_must_cover_one_request),
         cmocka_unit_test(clients_discover_new_partitions_late),
         cmocka_unit_test(an_error_refreshes_the_partition_metadata),
-        cmocka_unit_test(a_partition_without_a_leader_holds_up_no_other),
+        cmocka_unit_test(a_partition_without_a_leader_blocks_no_other),
         cmocka_unit_test(each_group_reads_all_records),
-        cmocka_unit_test(a_group_outlives_its_coordinator),
+        cmocka_unit_test(a_group_survives_the_loss_of_its_coordinator),
         cmocka_unit_test(a_restarted_consumer_waits_for_its_old_member_id),
         cmocka_unit_test(a_full_disk_stops_the_broker),
         cmocka_unit_test(a_broker_can_be_removed),

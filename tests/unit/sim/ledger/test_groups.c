@@ -6,7 +6,7 @@
 
 /* Opens a world with the Redis servers `x` and `y` on their own machines, plus machines for a
  * balancer and a client. */
-static struct world *pair_world(const char *of_y)
+static struct world *open_redis_pair(const char *y_settings)
 {
     char line[200];
     struct world *world = plain_open();
@@ -16,23 +16,23 @@ static struct world *pair_world(const char *of_y)
         plain_say(world, line);
     }
     plain_say(world, "add store x on r1 save=");
-    snprintf(line, sizeof line, "add store y on r2 save= %s", of_y);
+    snprintf(line, sizeof line, "add store y on r2 save= %s", y_settings);
     plain_say(world, line);
     return world;
 }
 
-static void run_on_ms(struct world *world, uint64_t ms)
+static void run_and_check_ms(struct world *world, uint64_t ms)
 {
     run_more_ms(world, ms);
     plain_check(world);
 }
 
-static void restart_store(struct world *world, const char *store)
+static void restart_redis(struct world *world, const char *name)
 {
     char line[64];
-    snprintf(line, sizeof line, "restart %s", store);
+    snprintf(line, sizeof line, "restart %s", name);
     plain_say(world, line);
-    run_on_ms(world, 500);
+    run_and_check_ms(world, 500);
 }
 
 /* --- Behind a balancer ------------------------------------------------------------------------ */
@@ -40,16 +40,16 @@ static void restart_store(struct world *world, const char *store)
 static void writes_through_a_balancer_are_attributed_to_redis(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add balancer lb on lb1 to=x mode=tcp");
     plain_say(world, "add client c on a1 to=lb rate=100/s arrival=constant count=300");
-    run_on_ms(world, 3500);
+    run_and_check_ms(world, 3500);
     same(world, "c.acked", 300);
     same(world, "c.acked_lost", 0);
     same(world, "x.keys", 300);
     plain_say(world, "kill x");
     same(world, "c.unreachable", 300);
-    restart_store(world, "x");
+    restart_redis(world, "x");
     same(world, "c.unreachable", 0);
     same(world, "c.acked_lost", 300);
     plain_close(world);
@@ -58,22 +58,22 @@ static void writes_through_a_balancer_are_attributed_to_redis(void **unused)
 static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add balancer lb on lb1 to=x,y mode=tcp");
     plain_say(world, "add client c on a1 to=lb rate=200/s connections=4 count=400");
-    run_on_ms(world, 4000);
-    int64_t of_x = plain_metric(world, "x.keys"), of_y = plain_metric(world, "y.keys");
-    assert_true(of_x > 50 && of_y > 50);
-    assert_int_equal(of_x + of_y, 400);
+    run_and_check_ms(world, 4000);
+    int64_t x_keys = plain_metric(world, "x.keys"), y_keys = plain_metric(world, "y.keys");
+    assert_true(x_keys > 50 && y_keys > 50);
+    assert_int_equal(x_keys + y_keys, 400);
     same(world, "c.acked", 400);
     same(world, "c.acked_lost", 0);
     plain_say(world, "kill y");
-    run_on_ms(world, 5000); /* The balancer now sends everything to x. */
+    run_and_check_ms(world, 5000); /* The balancer now sends everything to x. */
     same(world, "c.acked_lost", 0);
-    same(world, "c.unreachable", of_y);
-    restart_store(world, "y");
-    same(world, "c.acked_lost", of_y);
-    same(world, "world.acked_lost", of_y);
+    same(world, "c.unreachable", y_keys);
+    restart_redis(world, "y");
+    same(world, "c.acked_lost", y_keys);
+    same(world, "world.acked_lost", y_keys);
     plain_close(world);
 }
 
@@ -81,14 +81,14 @@ static void two_servers_behind_a_balancer_each_keep_their_own_writes(void **unus
 static void the_server_that_accepts_writes_is_responsible_for_them(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
+    struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
     plain_say(world, "add balancer lb on lb1 to=x,y mode=tcp check=no");
-    run_on_ms(world, 8000);
+    run_and_check_ms(world, 8000);
     plain_say(world, "add client c on a1 to=x rate=100/s count=200");
-    run_on_ms(world, 8000);
+    run_and_check_ms(world, 8000);
     plain_say(world, "cut r1 r2");
     plain_say(world, "add client d on a1 to=lb rate=100/s connections=1 count=50");
-    run_on_ms(world, 2000);
+    run_and_check_ms(world, 2000);
     int64_t acked = plain_metric(world, "d.acked");
     assert_true(acked > 0);
     same(world, "d.acked_lost", 0);
@@ -106,19 +106,19 @@ static void the_server_that_accepts_writes_is_responsible_for_them(void **unused
 static void a_client_can_switch_servers_and_back_without_loss(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s keepalive=no");
     for (unsigned i = 0; i < 3; i++) {
         plain_say(world, i % 2 == 0 ? "set c to=x" : "set c to=y");
-        run_on_ms(world, 2000);
+        run_and_check_ms(world, 2000);
         same(world, "c.acked_lost", 0);
     }
     plain_say(world, "set c rate=0/s");
-    run_on_ms(world, 500);
-    int64_t of_y = plain_metric(world, "y.keys");
-    assert_true(of_y > 100);
-    restart_store(world, "y"); /* The client no longer writes to y. */
-    same(world, "c.acked_lost", of_y);
+    run_and_check_ms(world, 500);
+    int64_t y_keys = plain_metric(world, "y.keys");
+    assert_true(y_keys > 100);
+    restart_redis(world, "y"); /* The client no longer writes to y. */
+    same(world, "c.acked_lost", y_keys);
     plain_close(world);
 }
 
@@ -127,18 +127,18 @@ static void a_client_can_switch_servers_and_back_without_loss(void **unused)
 static void a_promoted_replica_becomes_responsible_for_all_writes(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
-    run_on_ms(world, 8000);
+    struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
+    run_and_check_ms(world, 8000);
     plain_say(world, "add client c on a1 to=x rate=100/s arrival=constant");
-    run_on_ms(world, 2000);
+    run_and_check_ms(world, 2000);
     plain_say(world, "cut r1 r2");
-    run_on_ms(world, 1000);
+    run_and_check_ms(world, 1000);
     int64_t missing = plain_metric(world, "x.keys") - plain_metric(world, "y.keys");
     assert_true(missing > 50);
     plain_say(world, "tell y REPLICAOF NO ONE"); /* y stays in the replication group of x. */
     same(world, "c.acked_lost", 0);
     plain_say(world, "set c to=y rate=0/s");
-    run_on_ms(world, 100);
+    run_and_check_ms(world, 100);
     same(world, "c.acked_lost", 0); /* The writes still exist on x, where they were made. */
     uint64_t last = (uint64_t)plain_metric(world, "x.keys");
     plain_say(world, "kill x");
@@ -150,17 +150,17 @@ static void a_promoted_replica_becomes_responsible_for_all_writes(void **unused)
 static void a_demoted_master_loses_the_writes_that_it_accepted(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("replicaof=x repl-diskless-sync-delay=0");
-    run_on_ms(world, 8000);
+    struct world *world = open_redis_pair("replicaof=x repl-diskless-sync-delay=0");
+    run_and_check_ms(world, 8000);
     plain_say(world, "add client c on a1 to=x rate=100/s count=100");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     plain_say(world, "tell y REPLICAOF NO ONE");
     plain_say(world, "add client d on a1 to=y rate=100/s count=70");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     same(world, "y.keys", 170);
     same(world, "d.acked_lost", 0);
     plain_say(world, "tell y REPLICAOF x 6379");
-    run_on_ms(world, 8000);
+    run_and_check_ms(world, 8000);
     same(world, "y.keys", 100);
     same(world, "c.acked_lost", 0);
     same(world, "d.acked_lost", 70);
@@ -173,20 +173,20 @@ static void a_demoted_master_loses_the_writes_that_it_accepted(void **unused)
 static void a_new_replica_joins_its_masters_group(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s count=100");
     plain_say(world, "add client d on a1 to=y rate=100/s count=60");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     plain_say(world, "set c to=y"); /* y is in another group, so x remains responsible. */
     plain_say(world, "kill x");
     same(world, "c.unreachable", 100);
     plain_say(world, "start x");
-    run_on_ms(world, 500);
+    run_and_check_ms(world, 500);
     same(world, "c.acked_lost", 100);
     plain_say(world, "add client e on a1 to=x rate=100/s count=50");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     plain_say(world, "tell y REPLICAOF x 6379");
-    run_on_ms(world, 8000);
+    run_and_check_ms(world, 8000);
     same(world, "y.keys", 50);
     same(world, "d.acked_lost", 60);
     plain_say(world, "tell y REPLICAOF NO ONE");
@@ -202,18 +202,18 @@ static void a_new_replica_joins_its_masters_group(void **unused)
 static void a_newer_value_supersedes_both_histories(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add client c on a1 to=x rate=100/s keys=1 count=30");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     plain_say(world, "add client d on a1 to=y rate=100/s keys=1 count=40");
-    run_on_ms(world, 1500);
+    run_and_check_ms(world, 1500);
     plain_say(world, "tell y REPLICAOF x 6379");
-    run_on_ms(world, 8000);
+    run_and_check_ms(world, 8000);
     same(world, "d.acked_lost", 40);
     same(world, "c.acked_lost", 0);
     plain_say(world, "tell y REPLICAOF NO ONE");
     plain_say(world, "add client e on a1 to=y keys=1 rate=100/s count=1");
-    run_on_ms(world, 500);
+    run_and_check_ms(world, 500);
     same(world, "d.acked_lost", 0);
     plain_close(world);
 }
@@ -221,11 +221,11 @@ static void a_newer_value_supersedes_both_histories(void **unused)
 /* --- Many servers ----------------------------------------------------------------------------- */
 
 /* Returns the bytes used for the writes of this many Redis servers, each with its own client. */
-static uint64_t bytes_of(unsigned stores, const char *keys)
+static uint64_t measure_write_memory(unsigned server_count, const char *keys)
 {
     char line[160];
     struct world *world = plain_open();
-    for (unsigned i = 0; i < stores; i++) {
+    for (unsigned i = 0; i < server_count; i++) {
         snprintf(line, sizeof line, "machine m%u", i);
         plain_say(world, line);
         snprintf(line, sizeof line, "add store s%u on m%u", i, i);
@@ -235,7 +235,7 @@ static uint64_t bytes_of(unsigned stores, const char *keys)
         plain_say(world, line);
     }
     uint64_t before = world->region.arena_live;
-    run_on_ms(world, 4000);
+    run_and_check_ms(world, 4000);
     uint64_t bytes = world->region.arena_live - before;
     plain_close(world);
     return bytes;
@@ -244,8 +244,8 @@ static uint64_t bytes_of(unsigned stores, const char *keys)
 static void memory_grows_with_the_writes_of_each_server(void **unused)
 {
     (void)unused;
-    assert_true(bytes_of(20, "unique") < 10 * 2 * bytes_of(2, "unique"));
-    assert_true(bytes_of(20, "100") < 10 * 2 * bytes_of(2, "100"));
+    assert_true(measure_write_memory(20, "unique") < 10 * 2 * measure_write_memory(2, "unique"));
+    assert_true(measure_write_memory(20, "100") < 10 * 2 * measure_write_memory(2, "100"));
 }
 
 /* --- Writes through an application server ----------------------------------------------------- */
@@ -253,19 +253,19 @@ static void memory_grows_with_the_writes_of_each_server(void **unused)
 static void writes_lost_behind_a_server_count_for_its_clients(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add server shop on r2 calls=x calls_op=set service=1ms");
     plain_say(world, "add server front on lb1 calls=shop service=1ms");
     plain_say(world, "add balancer lb on lb1 to=front check=no");
     plain_say(world, "add client users on a1 to=shop op=http rate=100/s count=100");
     plain_say(world, "add client far on a1 to=lb op=http rate=100/s count=80");
-    run_on_ms(world, 3000);
+    run_and_check_ms(world, 3000);
     same(world, "shop.acked_lost", 0);
     same(world, "users.acked_lost", 0);
     plain_say(world, "kill x");
     same(world, "users.unreachable", 100);
     same(world, "far.unreachable", 80);
-    restart_store(world, "x");
+    restart_redis(world, "x");
     same(world, "users.acked_lost", 100);
     same(world, "far.acked_lost", 80);
     same(world, "front.acked_lost", 0); /* It wrote nothing itself. */
@@ -279,13 +279,13 @@ static void writes_lost_behind_a_server_count_for_its_clients(void **unused)
 static void a_request_without_a_response_loses_nothing(void **unused)
 {
     (void)unused;
-    struct world *world = pair_world("");
+    struct world *world = open_redis_pair("");
     plain_say(world, "add server shop on r2 calls=x calls_op=set service=1ms external=300ms");
     plain_say(world, "add client users on a1 to=shop op=http rate=100/s count=50 timeout=100ms");
-    run_on_ms(world, 3000);
+    run_and_check_ms(world, 3000);
     same(world, "users.acked", 0);
     assert_true(plain_metric(world, "x.keys") > 0);
-    restart_store(world, "x");
+    restart_redis(world, "x");
     same(world, "users.acked_lost", 0);
     assert_true(plain_metric(world, "shop.acked_lost") > 0);
     plain_close(world);
@@ -293,7 +293,7 @@ static void a_request_without_a_response_loses_nothing(void **unused)
 
 /* --- The state of a single write -------------------------------------------------------------- */
 
-static void a_newer_value_is_no_loss(void **unused)
+static void an_overwritten_value_is_not_a_loss(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=");
@@ -320,7 +320,7 @@ static void a_new_client_has_no_old_writes(void **unused)
     plain_say(world, "remove c");
     plain_say(world, "add client d on app-1 to=cache rate=0/s");
     plain_say(world, "restart cache");
-    run_on_ms(world, 500);
+    run_and_check_ms(world, 500);
     same(world, "d.acked_lost", 0);
     plain_close(world);
 }
@@ -339,7 +339,7 @@ int main(void)
         cmocka_unit_test(memory_grows_with_the_writes_of_each_server),
         cmocka_unit_test(writes_lost_behind_a_server_count_for_its_clients),
         cmocka_unit_test(a_request_without_a_response_loses_nothing),
-        cmocka_unit_test(a_newer_value_is_no_loss),
+        cmocka_unit_test(an_overwritten_value_is_not_a_loss),
         cmocka_unit_test(a_new_client_has_no_old_writes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -97,11 +97,11 @@ static int64_t count_resurrected_writes(const struct world *before, const struct
 {
     int64_t count = 0;
     for (uint64_t write = 1; write <= before->writes; write++) {
-        struct ledger_life was;
-        struct ledger_life is;
-        assert_true(ledger_of(before, write, &was) && ledger_of(after, write, &is));
-        count += was.outcome == LEDGER_ACKED && was.lost && !is.lost &&
-                 (strcmp(owner, "world") == 0 || was.client == component_find(before, owner));
+        struct ledger_life old_state;
+        struct ledger_life new_state;
+        assert_true(ledger_of(before, write, &old_state) && ledger_of(after, write, &new_state));
+        count += old_state.outcome == LEDGER_ACKED && old_state.lost && !new_state.lost &&
+                 (strcmp(owner, "world") == 0 || old_state.client == component_find(before, owner));
     }
     return count;
 }
@@ -110,7 +110,7 @@ static int64_t count_resurrected_writes(const struct world *before, const struct
 static int64_t check_loss_against_restart(struct world *world, struct world *copy, unsigned history)
 {
     static const char *const owners[] = {"orders", "carts", "world"};
-    char before[4096] = "";
+    char report[4096] = "";
     char name[40];
     int64_t lost[COUNT(owners)];
     world_copy(copy, world);
@@ -122,7 +122,7 @@ static int64_t check_loss_against_restart(struct world *world, struct world *cop
         snprintf(name, sizeof name, "%s.lost", owners[i]);
         lost[i] = plain_metric(copy, name);
     }
-    ledger_report(copy, &TEXT(before), LANGUAGE_EN);
+    ledger_report(copy, &TEXT(report), LANGUAGE_EN);
     plain_try(copy, "power-on a");
     plain_try(copy, "start db");
     for (unsigned i = 0; i < 200 && (i < 2 || ledger_of_all(copy).unreachable != 0); i++) {
@@ -135,7 +135,7 @@ static int64_t check_loss_against_restart(struct world *world, struct world *cop
         snprintf(name, sizeof name, "%s.acked_lost", owners[i]);
         if (plain_metric(copy, name) != lost[i] - count_resurrected_writes(world, copy, owners[i]))
             fail_msg("history %u: %s is %" PRId64 ", but the report said:\n%s", history, name,
-                     plain_metric(copy, name), before);
+                     plain_metric(copy, name), report);
     }
     return lost[COUNT(owners) - 1];
 }
@@ -152,7 +152,8 @@ static void check_random_fault_histories(const struct store_type *type)
             run_more_ms(world, stream_below(&stream, 3000));
             run_command(world, pick_line(&stream, type->events), false);
             run_more_ms(world, stream_below(&stream, 3000));
-            for (uint64_t left = 1 + stream_below(&stream, 2); left != 0; left--) {
+            for (uint64_t faults_left = 1 + stream_below(&stream, 2); faults_left != 0;
+                 faults_left--) {
                 run_command(world, pick_line(&stream, faults), false);
                 run_more_ms(world, stream_below(&stream, 500));
                 with_loss += check_loss_against_restart(world, copy, history) != 0;

@@ -4,11 +4,11 @@
  */
 #include "tests/unit/fixtures/external_app_fixture.h"
 
-static int64_t number_after(const char *text, const char *words)
+static int64_t number_after(const char *text, const char *prefix)
 {
-    const char *at = strstr(text, words);
+    const char *at = strstr(text, prefix);
     assert_non_null(at);
-    return strtoll(at + strlen(words), NULL, 10);
+    return strtoll(at + strlen(prefix), NULL, 10);
 }
 
 static void set_cpu_speed(struct world *world, const char *machine, unsigned percent)
@@ -18,9 +18,9 @@ static void set_cpu_speed(struct world *world, const char *machine, unsigned per
     plain_say(world, line);
 }
 
-static void assert_near(int64_t found, int64_t expected, int64_t percent)
+static void assert_near(int64_t actual, int64_t expected, int64_t percent)
 {
-    assert_in_range(found, expected - expected * percent / 100,
+    assert_in_range(actual, expected - expected * percent / 100,
                     expected + expected * percent / 100);
 }
 
@@ -30,21 +30,22 @@ struct work_done {
 
 /* Measures one second of traffic to a server on the machine `host`. The two commands add the
  * server and its client. */
-static struct work_done second_of(const char *part, const char *users, unsigned percent)
+static struct work_done measure_one_second(const char *server_command, const char *client_command,
+                                           unsigned percent)
 {
     struct world *world = plain_open();
     plain_say(world, "network latency=10us");
     plain_say(world, "machine host cores=1");
     plain_say(world, "machine app-1");
     set_cpu_speed(world, "host", percent);
-    plain_say(world, part);
-    plain_say(world, users);
+    plain_say(world, server_command);
+    plain_say(world, client_command);
     plain_run_ms(world, 1000);
-    struct work_done done = {plain_metric(world, "users.acked"),
-                             (int64_t)component_at(world, component_find(world, "it"))->cpu_ns};
+    struct work_done result = {plain_metric(world, "users.acked"),
+                               (int64_t)component_at(world, component_find(world, "it"))->cpu_ns};
     plain_check(world);
     plain_close(world);
-    return done;
+    return result;
 }
 
 static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
@@ -56,13 +57,13 @@ static void half_the_speed_doubles_cpu_time_and_halves_capacity(void **state)
          "add client users on app-1 to=it op=http rate=max connections=4"}};
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct work_done light = second_of(rows[i][0], rows[i][1], 100);
-        struct work_done full = second_of(rows[i][0], rows[i][2], 100);
-        assert_true(light.cpu_ns > 0 && full.acked > 900);
-        assert_near(second_of(rows[i][0], rows[i][1], 50).cpu_ns, light.cpu_ns * 2, 3);
-        assert_near(second_of(rows[i][0], rows[i][1], 200).cpu_ns, light.cpu_ns / 2, 3);
-        assert_near(second_of(rows[i][0], rows[i][2], 50).acked, full.acked / 2, 3);
-        assert_near(second_of(rows[i][0], rows[i][2], 200).acked, full.acked * 2, 3);
+        struct work_done light = measure_one_second(rows[i][0], rows[i][1], 100);
+        struct work_done saturated = measure_one_second(rows[i][0], rows[i][2], 100);
+        assert_true(light.cpu_ns > 0 && saturated.acked > 900);
+        assert_near(measure_one_second(rows[i][0], rows[i][1], 50).cpu_ns, light.cpu_ns * 2, 3);
+        assert_near(measure_one_second(rows[i][0], rows[i][1], 200).cpu_ns, light.cpu_ns / 2, 3);
+        assert_near(measure_one_second(rows[i][0], rows[i][2], 50).acked, saturated.acked / 2, 3);
+        assert_near(measure_one_second(rows[i][0], rows[i][2], 200).acked, saturated.acked * 2, 3);
     }
 }
 
@@ -89,56 +90,56 @@ static void the_cpu_metric_follows_a_change(void **state)
 static void commandstats_keep_the_time_of_each_speed(void **state)
 {
     (void)state;
-    struct world *world = guest_world("save=\"\"");
+    struct world *world = external_app_world("save=\"\"");
     set_cpu_speed(world, "redis-1", 50);
     write_some(world, "first", "100", 100, "op=set");
     for (unsigned i = 0; i < 10; i++)
-        gets(world, 1, "GET a", "$-1\r\n");
+        assert_app_reply(world, 1, "GET a", "$-1\r\n");
     set_cpu_speed(world, "redis-1", 10);
     run_more_ms(world, 200);
     write_some(world, "second", "100", 100, "op=set");
     for (unsigned i = 0; i < 10; i++)
-        gets(world, 1, "GET a", "$-1\r\n");
+        assert_app_reply(world, 1, "GET a", "$-1\r\n");
     const char *stats = ask(world, "INFO commandstats");
     assert_int_equal(number_after(stats, "cmdstat_set:calls=200,usec="), 100 * 2 + 100 * 10);
     assert_int_equal(number_after(stats, "cmdstat_get:calls=20,usec="), 10 * 2 + 10 * 10);
     plain_close(world);
 }
 
-static void slowlog_has_the_time_on_this_core(void **state)
+static void slowlog_reports_the_time_at_the_current_speed(void **state)
 {
     (void)state;
-    struct world *world = guest_world("save=\"\" slowlog-log-slower-than=15");
+    struct world *world = external_app_world("save=\"\" slowlog-log-slower-than=15");
     write_some(world, "first", "100", 5, "op=set");
-    gets(world, 1, "GET a", "$-1\r\n");
-    gets(world, 1, "SLOWLOG LEN", ":0\r\n");
+    assert_app_reply(world, 1, "GET a", "$-1\r\n");
+    assert_app_reply(world, 1, "SLOWLOG LEN", ":0\r\n");
     set_cpu_speed(world, "redis-1", 5);
     write_some(world, "second", "100", 5, "op=set");
-    gets(world, 1, "GET a", "$-1\r\n");
-    assert_non_null(strstr(says(world, 1, "SLOWLOG GET 1"), ":20\r\n*2\r\n$3\r\nGET\r\n"));
-    gets(world, 1, "SLOWLOG LEN", ":7\r\n");
+    assert_app_reply(world, 1, "GET a", "$-1\r\n");
+    assert_non_null(strstr(app_request(world, 1, "SLOWLOG GET 1"), ":20\r\n*2\r\n$3\r\nGET\r\n"));
+    assert_app_reply(world, 1, "SLOWLOG LEN", ":7\r\n");
     plain_close(world);
 }
 
 static void a_fork_follows_the_speed_and_a_sleep_does_not(void **state)
 {
     static const unsigned speeds[] = {100, 25, 230};
-    int64_t usual_us = 0;
+    int64_t baseline_us = 0;
     (void)state;
     for (size_t i = 0; i < sizeof speeds / sizeof *speeds; i++) {
-        struct world *world = guest_world("save=\"\" enable-debug-command=yes");
+        struct world *world = external_app_world("save=\"\" enable-debug-command=yes");
         set_cpu_speed(world, "redis-1", speeds[i]);
-        gets(world, 1, "PING", "+PONG\r\n");
-        uint64_t begun_ns = world->now_ns;
-        gets(world, 1, "DEBUG SLEEP 0.2", "+OK\r\n");
-        assert_in_range(world->now_ns - begun_ns, 200 * MS_NS, 203 * MS_NS);
-        assert_non_null(strstr(says(world, 1, "SLOWLOG GET 1"), ":20000"));
-        says(world, 1, "BGSAVE");
+        assert_app_reply(world, 1, "PING", "+PONG\r\n");
+        uint64_t start_ns = world->now_ns;
+        assert_app_reply(world, 1, "DEBUG SLEEP 0.2", "+OK\r\n");
+        assert_in_range(world->now_ns - start_ns, 200 * MS_NS, 203 * MS_NS);
+        assert_non_null(strstr(app_request(world, 1, "SLOWLOG GET 1"), ":20000"));
+        app_request(world, 1, "BGSAVE");
         run_more_ms(world, 200);
         int64_t fork_us = plain_metric(world, "cache.latest_fork_usec");
-        usual_us = i == 0 ? fork_us : usual_us;
+        baseline_us = i == 0 ? fork_us : baseline_us;
         assert_true(fork_us > 0);
-        assert_near(fork_us, usual_us * 100 / speeds[i], 2);
+        assert_near(fork_us, baseline_us * 100 / speeds[i], 2);
         plain_close(world);
     }
 }
@@ -163,7 +164,7 @@ int main(void)
         cmocka_unit_test(half_the_speed_doubles_cpu_time_and_halves_capacity),
         cmocka_unit_test(the_cpu_metric_follows_a_change),
         cmocka_unit_test(commandstats_keep_the_time_of_each_speed),
-        cmocka_unit_test(slowlog_has_the_time_on_this_core),
+        cmocka_unit_test(slowlog_reports_the_time_at_the_current_speed),
         cmocka_unit_test(a_fork_follows_the_speed_and_a_sleep_does_not),
         cmocka_unit_test(speeds_out_of_range_are_refused),
     };

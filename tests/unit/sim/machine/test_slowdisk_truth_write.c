@@ -5,26 +5,26 @@
  */
 #include "tests/unit/fixtures/machine_fixture.h"
 
-enum { WROTE = 1, SYNCED };
+enum { WRITE_READY = 1, SYNCED };
 
 struct probe {
     uint32_t component, file;
     uint64_t fsyncs, blocked, longest_ns;
     uint64_t blocked_since_ns; /* 0 if not blocked. */
     uint64_t next_sync_ns;
-    bool syncs;
+    bool is_syncing;
 };
 
 static struct probe probe;
 
-static void on_disk_answer(struct fixture *all, const struct answer *answer)
+static void on_disk_completion(struct fixture *context, const struct answer *completion)
 {
-    if (answer->what == SYNCED) {
-        probe.syncs = false;
+    if (completion->what == SYNCED) {
+        probe.is_syncing = false;
         probe.fsyncs++;
         return;
     }
-    const uint64_t waited_ns = all->world->now_ns - probe.blocked_since_ns;
+    const uint64_t waited_ns = context->world->now_ns - probe.blocked_since_ns;
     probe.longest_ns = waited_ns > probe.longest_ns ? waited_ns : probe.longest_ns;
     probe.blocked_since_ns = 0;
     append(probe.file, 60);
@@ -34,7 +34,7 @@ static void probe_write(void)
 {
     if (probe.blocked_since_ns != 0)
         return;
-    if (!file_write_waits(fixture.world, probe.component, probe.file, WROTE)) {
+    if (!file_write_waits(fixture.world, probe.component, probe.file, WRITE_READY)) {
         append(probe.file, 60);
         return;
     }
@@ -48,12 +48,12 @@ static void probe_run(const char *fsync, const char *flush)
     const uint32_t component = tenant("probe");
     probe = (struct probe){
         .component = component, .file = file_of(component, "log", 60), .next_sync_ns = SECOND_NS};
-    fixture.then = on_disk_answer;
+    fixture.then = on_disk_completion;
     for (uint64_t tick = 1; tick <= 3000; tick++) {
         run_until(tick * 10 * MS_NS);
         probe_write();
-        if (fixture.world->now_ns >= probe.next_sync_ns && !probe.syncs) {
-            probe.syncs = true;
+        if (fixture.world->now_ns >= probe.next_sync_ns && !probe.is_syncing) {
+            probe.is_syncing = true;
             probe.next_sync_ns = fixture.world->now_ns + SECOND_NS;
             file_fsync(fixture.world, component, probe.file, SYNCED, 0);
         }
@@ -84,7 +84,7 @@ static void a_write_waits_once_for_each_fsync(void **state)
     assert_blocks_once_per_fsync(7, 8, 1000 * MS_NS);
 }
 
-static void a_slow_flush_holds_up_no_write(void **state)
+static void a_slow_flush_blocks_no_write(void **state)
 {
     (void)state;
     probe_run("fsync=1500ms", "flush=100%");
@@ -97,7 +97,7 @@ int main(void)
     /* "redis.slowdisk.write2" */
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(a_write_waits_once_for_each_fsync, fixture_close),
-        cmocka_unit_test_teardown(a_slow_flush_holds_up_no_write, fixture_close),
+        cmocka_unit_test_teardown(a_slow_flush_blocks_no_write, fixture_close),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

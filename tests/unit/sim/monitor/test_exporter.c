@@ -7,29 +7,30 @@
 
 #include "sim/monitor/exporter.h"
 
-struct scraped {
-    uint32_t values;
+struct scrape_result {
+    uint32_t value_count;
     int64_t bytes;
 };
 
-static struct scraped scrape(const char *store_parameters)
+static struct scrape_result scrape(const char *redis_parameters)
 {
-    struct exported values[EXPORTED_VALUES_MAX];
-    struct world *world = store_world(store_parameters);
+    struct exported_value values[EXPORTED_VALUES_MAX];
+    struct world *world = store_world(redis_parameters);
     plain_say(world, "machine ops");
     plain_say(world, "add monitor prom on ops");
     run_more_ms(world, 40000);
-    struct scraped scraped = {exporter_values(world, component_find(world, "cache"), values),
-                              plain_metric(world, "ops.network_receive_bytes")};
+    struct scrape_result scrape_result = {
+        exporter_values(world, component_find(world, "cache"), values),
+        plain_metric(world, "ops.network_receive_bytes")};
     plain_close(world);
-    return scraped;
+    return scrape_result;
 }
 
 static void more_metrics_do_not_make_the_page_larger(void **state)
 {
     (void)state;
-    struct scraped plain = scrape(""), with_restarts = scrape("restart=always");
-    assert_true(with_restarts.values > plain.values);
+    struct scrape_result plain = scrape(""), with_restarts = scrape("restart=always");
+    assert_true(with_restarts.value_count > plain.value_count);
     assert_true(plain.bytes > 2 * HTTP_METRICS_BYTES);
     assert_int_equal(with_restarts.bytes, plain.bytes);
 }

@@ -4,7 +4,7 @@
  */
 #include "tests/unit/fixtures/store_fixture.h"
 
-static struct world *watched(const char *settings)
+static struct world *open_monitored_world(const char *settings)
 {
     struct world *world = store_world("");
     char line[200];
@@ -16,13 +16,13 @@ static struct world *watched(const char *settings)
     return world;
 }
 
-static bool log_contains(struct world *world, const char *words)
+static bool log_contains(struct world *world, const char *expected)
 {
     static char lines[65536];
     struct text text = TEXT(lines);
     text_clear(&text);
     component_log_add(world, component_find(world, "prom"), &text, COMPONENT_LOG_LINES);
-    return strstr(lines, words) != NULL;
+    return strstr(lines, expected) != NULL;
 }
 
 static bool is_up(struct world *world)
@@ -40,7 +40,7 @@ static uint64_t effective_setting(struct world *world, const char *parameter)
 static void a_timeout_above_the_interval_is_refused(void **unused)
 {
     (void)unused;
-    struct world *world = watched("");
+    struct world *world = open_monitored_world("");
     /* The timeout was not set explicitly, so it is shortened. */
     plain_say(world, "set prom scrape_interval=6s");
     run_more_ms(world, 100);
@@ -64,7 +64,7 @@ static void a_timeout_above_the_interval_is_refused(void **unused)
 static void a_command_is_validated_only_after_all_its_settings(void **unused)
 {
     (void)unused;
-    struct world *world = watched("scrape_interval=20s scrape_timeout=10s");
+    struct world *world = open_monitored_world("scrape_interval=20s scrape_timeout=10s");
     plain_say(world, "set prom scrape_interval=5s scrape_timeout=4s");
     run_more_ms(world, 100);
     assert_false(log_contains(world, "err="));
@@ -76,7 +76,7 @@ static void a_command_is_validated_only_after_all_its_settings(void **unused)
 static void prometheus_does_not_start_with_invalid_settings(void **unused)
 {
     (void)unused;
-    struct world *world = watched("scrape_interval=5s scrape_timeout=10s");
+    struct world *world = open_monitored_world("scrape_interval=5s scrape_timeout=10s");
     assert_false(is_up(world));
     assert_true(log_contains(world, "msg=\"Error loading config (--config.file=prometheus.yml)\""));
     plain_say(world, "set prom scrape_timeout=5s");
@@ -97,7 +97,7 @@ static void alertmanager_rejects_its_settings_independently(void **unused)
         {"group_by=...,name", "cannot have wildcard group_by (`...`) and other"},
     };
     (void)unused;
-    struct world *world = watched("group_wait=0s");
+    struct world *world = open_monitored_world("group_wait=0s");
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
         snprintf(line, sizeof line, "set prom %s", rows[i].setting);
@@ -114,7 +114,7 @@ static void alertmanager_rejects_its_settings_independently(void **unused)
     assert_true(is_up(world));
     assert_int_equal(effective_setting(world, "repeat_interval"), 4 * 3600 * SECOND_NS);
     plain_close(world);
-    world = watched("group_wait=0s repeat_interval=0s");
+    world = open_monitored_world("group_wait=0s repeat_interval=0s");
     plain_say(world, "kill cache");
     run_more_ms(world, 60000);
     same(world, "prom.firing", 1);
@@ -123,10 +123,10 @@ static void alertmanager_rejects_its_settings_independently(void **unused)
 }
 
 /* As without a group_by line: the second alert waits for group_interval. */
-static void no_label_makes_one_group(void **unused)
+static void an_empty_group_by_makes_one_group(void **unused)
 {
     (void)unused;
-    struct world *world = watched("group_by=\"\" group_wait=5s group_interval=2min");
+    struct world *world = open_monitored_world("group_by=\"\" group_wait=5s group_interval=2min");
     plain_say(world, "alert full \"redis-1.up == 0\"");
     plain_say(world, "kill cache");
     run_more_ms(world, 45000);
@@ -147,7 +147,7 @@ int main(void)
         cmocka_unit_test(a_command_is_validated_only_after_all_its_settings),
         cmocka_unit_test(prometheus_does_not_start_with_invalid_settings),
         cmocka_unit_test(alertmanager_rejects_its_settings_independently),
-        cmocka_unit_test(no_label_makes_one_group),
+        cmocka_unit_test(an_empty_group_by_makes_one_group),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,71 +13,72 @@ static int open_shop(void **state)
     return 0;
 }
 
-static void a_selector_is_the_newest_sample_of_five_minutes(void **state)
+static void a_selector_returns_the_newest_sample_within_five_minutes(void **state)
 {
     (void)state;
-    series_fill("cache.keys", "7x4");
-    series_fill("cache-2.keys", "1+1x3 stale");
-    answers("cache.keys", 0, 7);
-    answers("cache.keys", 360, 7);
-    is_silent("cache.keys", 361);
-    answers("cache-2.keys", 59, 4);
-    is_silent("cache-2.keys", 60);
-    answers("cache-2.keys offset 1m", 60, 1);
-    answers("cache-2.keys offset 1m", 119, 4);
-    assert_int_equal(ask_at("*.keys", 30000).count, 2);
-    assert_int_equal(ask_at("keys{name!=\"cache\"}", 30000).count, 1);
-    answers("keys{name='cache-2'}", 30, 3);
+    fill_series("cache.keys", "7x4");
+    fill_series("cache-2.keys", "1+1x3 stale");
+    assert_query_value("cache.keys", 0, 7);
+    assert_query_value("cache.keys", 360, 7);
+    assert_query_empty("cache.keys", 361);
+    assert_query_value("cache-2.keys", 59, 4);
+    assert_query_empty("cache-2.keys", 60);
+    assert_query_value("cache-2.keys offset 1m", 60, 1);
+    assert_query_value("cache-2.keys offset 1m", 119, 4);
+    assert_int_equal(query_at("*.keys", 30000).count, 2);
+    assert_int_equal(query_at("keys{name!=\"cache\"}", 30000).count, 1);
+    assert_query_value("keys{name='cache-2'}", 30, 3);
 }
 
 static void series_of_different_components_can_be_combined(void **state)
 {
     (void)state;
-    series_fill("cache.keys", "10x4");
-    series_fill("cache-2.keys", "4x4");
-    series_fill("users.sent", "2x4");
-    answers("cache.keys / cache-2.keys", 0, 2.5);
-    answers("cache.keys - cache-2.keys * users.sent", 0, 2);
-    answers("(cache.keys - cache-2.keys) * users.sent", 0, 12);
-    answers("-cache.keys + 1", 0, -9);
-    answers("2 + 3 * 4 - 10 / 4", 0, 11.5);
-    struct answer answer = ask_at("*.keys > cache-2.keys", 0);
-    assert_int_equal(answer.count, 1);
-    assert_string_equal(samples_target_name(lab, &scraped, answer.rows[0].target), "cache");
-    answers("sum(*.keys) / users.sent", 0, 7);
-    answers("count(keys)", 0, 2);
-    answers("max(*.keys)", 0, 10);
-    answers("min by () (*.keys)", 0, 4);
-    answers("avg(*.keys)", 0, 7);
-    assert_int_equal(ask_at("sum(*.keys) by (name)", 0).count, 2);
-    answers("count(*.keys > bool 5)", 0, 2);
-    answers("sum(*.keys > bool 5)", 0, 1);
-    answers("4 < cache.keys", 0, 10);
+    fill_series("cache.keys", "10x4");
+    fill_series("cache-2.keys", "4x4");
+    fill_series("users.sent", "2x4");
+    assert_query_value("cache.keys / cache-2.keys", 0, 2.5);
+    assert_query_value("cache.keys - cache-2.keys * users.sent", 0, 2);
+    assert_query_value("(cache.keys - cache-2.keys) * users.sent", 0, 12);
+    assert_query_value("-cache.keys + 1", 0, -9);
+    assert_query_value("2 + 3 * 4 - 10 / 4", 0, 11.5);
+    struct query_result result = query_at("*.keys > cache-2.keys", 0);
+    assert_int_equal(result.count, 1);
+    assert_string_equal(samples_target_name(lab, &scraped, result.rows[0].target), "cache");
+    assert_query_value("sum(*.keys) / users.sent", 0, 7);
+    assert_query_value("count(keys)", 0, 2);
+    assert_query_value("max(*.keys)", 0, 10);
+    assert_query_value("min by () (*.keys)", 0, 4);
+    assert_query_value("avg(*.keys)", 0, 7);
+    assert_int_equal(query_at("sum(*.keys) by (name)", 0).count, 2);
+    assert_query_value("count(*.keys > bool 5)", 0, 2);
+    assert_query_value("sum(*.keys > bool 5)", 0, 1);
+    assert_query_value("4 < cache.keys", 0, 10);
 }
 
-static void conditions_are_joined(void **state)
+static void set_operators_combine_conditions(void **state)
 {
     (void)state;
-    series_fill("cache.up", "1x2 0x4");
-    series_fill("cache-2.up", "1x4 0x4");
-    series_fill("users.up", "1x8");
-    is_silent("cache.up == 0 or cache-2.up == 0", 0);
-    assert_int_equal(ask_at("cache.up == 0 or cache-2.up == 0", 45000).count, 1);
-    assert_int_equal(ask_at("cache.up == 0 or cache-2.up == 0", 75000).count, 2);
-    is_silent("cache.up == 0 and cache-2.up == 0", 45);
-    answers("cache.up == 0 and cache-2.up == 0", 75, 0);
-    answers("cache.up == 0 unless cache-2.up == 0", 45, 0);
-    is_silent("cache.up == 0 unless cache-2.up == 0", 75);
-    answers("sum(up) < 3", 45, 2);
-    answers("count(up == 0) or vector(0)", 0, 0);
-    answers("count(up == 0) or vector(0)", 75, 2);
-    answers("cache.up or vector(7)", 75, 0);
-    answers("cache.up offset 10m or vector(7)", 75, 7);
+    fill_series("cache.up", "1x2 0x4");
+    fill_series("cache-2.up", "1x4 0x4");
+    fill_series("users.up", "1x8");
+    assert_query_empty("cache.up == 0 or cache-2.up == 0", 0);
+    assert_int_equal(query_at("cache.up == 0 or cache-2.up == 0", 45000).count, 1);
+    assert_int_equal(query_at("cache.up == 0 or cache-2.up == 0", 75000).count, 2);
+    assert_query_empty("cache.up == 0 and cache-2.up == 0", 45);
+    assert_query_value("cache.up == 0 and cache-2.up == 0", 75, 0);
+    assert_query_value("cache.up == 0 unless cache-2.up == 0", 45, 0);
+    assert_query_empty("cache.up == 0 unless cache-2.up == 0", 75);
+    assert_query_value("sum(up) < 3", 45, 2);
+    assert_query_value("count(up == 0) or vector(0)", 0, 0);
+    assert_query_value("count(up == 0) or vector(0)", 75, 2);
+    assert_query_value("cache.up or vector(7)", 75, 0);
+    assert_query_value("cache.up offset 10m or vector(7)", 75, 7);
     /* `and` has higher precedence than `or`. */
-    assert_int_equal(ask_at("users.up == 1 or cache.up == 0 and cache-2.up == 0", 45000).count, 1);
-    is_silent("absent(cache.up)", 45);
-    answers("absent(cache.up)", 900, 1);
-    answers("absent(up{name=\"cache\"})", 900, 1);
+    assert_int_equal(query_at("users.up == 1 or cache.up == 0 and cache-2.up == 0", 45000).count,
+                     1);
+    assert_query_empty("absent(cache.up)", 45);
+    assert_query_value("absent(cache.up)", 900, 1);
+    assert_query_value("absent(up{name=\"cache\"})", 900, 1);
 }
 
 static void a_text_metric_can_be_compared_with_a_word(void **state)
@@ -88,9 +89,9 @@ static void a_text_metric_can_be_compared_with_a_word(void **state)
     int row = metric_find(catalog[KIND_STORE], "master_link_status");
     assert_true(sample_value(catalog[KIND_STORE], (unsigned)row, &value, &number));
     samples_add(lab, &scraped, series_of("cache-2.master_link_status", 0), 0, number);
-    answers("cache-2.master_link_status == down", 0, 1);
-    is_silent("cache-2.master_link_status == up", 0);
-    answers("count(*.master_link_status != up)", 0, 1);
+    assert_query_value("cache-2.master_link_status == down", 0, 1);
+    assert_query_empty("cache-2.master_link_status == up", 0);
+    assert_query_value("count(*.master_link_status != up)", 0, 1);
 }
 
 static void exporters_report_seconds_and_bytes(void **state)
@@ -99,7 +100,7 @@ static void exporters_report_seconds_and_bytes(void **state)
     static const struct {
         enum unit unit;
         int64_t number;
-        double told;
+        double exported;
     } cases[] = {{UNIT_DURATION, 1500000000, 1.5},
                  {UNIT_SIZE, 4096, 4096},
                  {UNIT_PERCENT, 12500, 12.5},
@@ -110,7 +111,7 @@ static void exporters_report_seconds_and_bytes(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct value value = {.unit = cases[i].unit, .number = cases[i].number};
         assert_true(sample_value(catalog[KIND_STORE], 0, &value, &number));
-        assert_true(number == cases[i].told);
+        assert_true(number == cases[i].exported);
     }
     assert_false(sample_value(catalog[KIND_STORE], 0, &(struct value){.unit = UNIT_TEXT}, &number));
 }
@@ -120,7 +121,7 @@ static void unsupported_expressions_are_rejected(void **state)
 {
     (void)state;
     static const struct {
-        const char *words;
+        const char *expression;
         const struct error_code *error;
         unsigned byte;
     } cases[] = {
@@ -165,30 +166,30 @@ static void unsupported_expressions_are_rejected(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct error error = {.id = ERROR_NONE};
-        bool taken = promql_check(lab, cases[i].words, &error);
-        if (taken || error.id != cases[i].error || error.byte != cases[i].byte)
-            fail_msg("%s: %s, error `%s` at %u, not `%s` at %u", cases[i].words,
-                     taken ? "taken" : "refused", error_template(error.id, LANGUAGE_EN), error.byte,
-                     error_template(cases[i].error, LANGUAGE_EN), cases[i].byte);
+        bool is_accepted = promql_check(lab, cases[i].expression, &error);
+        if (is_accepted || error.id != cases[i].error || error.byte != cases[i].byte)
+            fail_msg("%s: %s, error `%s` at %u, not `%s` at %u", cases[i].expression,
+                     is_accepted ? "taken" : "refused", error_template(error.id, LANGUAGE_EN),
+                     error.byte, error_template(cases[i].error, LANGUAGE_EN), cases[i].byte);
     }
 }
 
 static void an_oversized_expression_is_rejected_at_once(void **state)
 {
     (void)state;
-    static const char *const pieces[] = {"(", "-", "sum(", "1+", "up or ", "up == "};
-    static char words[70000];
+    static const char *const tokens[] = {"(", "-", "sum(", "1+", "up or ", "up == "};
+    static char expression[70000];
     struct error error;
-    for (size_t i = 0; i < sizeof pieces / sizeof *pieces; i++)
-        for (unsigned times = 30; times <= 10000; times *= 3) {
-            struct text text = TEXT(words);
+    for (size_t i = 0; i < sizeof tokens / sizeof *tokens; i++)
+        for (unsigned repeats = 30; repeats <= 10000; repeats *= 3) {
+            struct text text = TEXT(expression);
             text_clear(&text);
-            for (unsigned n = 0; n < times; n++)
-                text_add(&text, pieces[i]);
+            for (unsigned n = 0; n < repeats; n++)
+                text_add(&text, tokens[i]);
             text_add(&text, "up");
             error.id = ERROR_NONE;
-            promql_check(lab, words, &error);
-            assert_int_equal(error.id == ERROR_PROMQL_TOO_LONG, times > PROMQL_DEPTH);
+            promql_check(lab, expression, &error);
+            assert_int_equal(error.id == ERROR_PROMQL_TOO_LONG, repeats > PROMQL_DEPTH);
         }
 }
 
@@ -197,7 +198,7 @@ static void an_oversized_expression_is_rejected_at_once(void **state)
 static void random_tokens_are_evaluated_or_rejected(void **state)
 {
     (void)state;
-    static const char *const pieces[] = {"cache.keys",
+    static const char *const tokens[] = {"cache.keys",
                                          "*.keys",
                                          "up",
                                          "latency_bucket",
@@ -237,46 +238,46 @@ static void random_tokens_are_evaluated_or_rejected(void **state)
                                          "\xed\x95\x9c",
                                          " ",
                                          "vector("};
-    uint64_t draws = 7;
-    char words[400];
+    uint64_t rng_state = 7;
+    char expression[400];
     struct error error;
-    unsigned taken = 0;
-    series_fill("cache.keys", "1+1x8");
+    unsigned accepted = 0;
+    fill_series("cache.keys", "1+1x8");
     for (unsigned i = 0; i < 4000; i++) {
-        struct text text = TEXT(words);
+        struct text text = TEXT(expression);
         text_clear(&text);
-        for (uint64_t left = 1 + draws_next(&draws, 9); left > 0; left--)
-            text_add(&text, pieces[draws_next(&draws, sizeof pieces / sizeof *pieces)]);
+        for (uint64_t tokens_left = 1 + draws_next(&rng_state, 9); tokens_left > 0; tokens_left--)
+            text_add(&text, tokens[draws_next(&rng_state, sizeof tokens / sizeof *tokens)]);
         error.id = ERROR_NONE;
-        if (promql_check(lab, words, &error)) {
-            promql_evaluate(lab, &scraped, words, 90 * SECOND_NS, NULL, NULL);
-            taken++;
+        if (promql_check(lab, expression, &error)) {
+            promql_evaluate(lab, &scraped, expression, 90 * SECOND_NS, NULL, NULL);
+            accepted++;
         } else {
             assert_true(error.id != ERROR_NONE && error.byte <= text.used);
         }
     }
-    assert_in_range(taken, 50, 2000);
+    assert_in_range(accepted, 50, 2000);
 }
 
 static void numbers_are_read_exactly(void **state)
 {
     (void)state;
     static const struct {
-        const char *words;
+        const char *expression;
         double number;
     } cases[] = {{"0.05", 0.05},     {"0.1", 0.1},
                  {"1e9", 1e9},       {"1.5e-7", 1.5e-7},
                  {".5", .5},         {"123456789012345", 123456789012345},
                  {"0.0144", 0.0144}, {"1.23456789012345e22", 1.23456789012345e22}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-        answers(cases[i].words, 0, cases[i].number);
+        assert_query_value(cases[i].expression, 0, cases[i].number);
 }
 
 /* Equal consecutive samples are stored as one run, and old samples are freed. */
 static void old_samples_are_freed(void **state)
 {
     (void)state;
-    scraped.keep_ns = 60 * SECOND_NS;
+    scraped.retention_ns = 60 * SECOND_NS;
     struct series_name keys = series_of("cache.keys", 0), up = series_of("cache.up", 0);
     uint64_t before = 0;
     for (uint64_t i = 0; i < 20000; i++) {
@@ -301,41 +302,43 @@ static void old_samples_are_freed(void **state)
 static void a_removed_components_series_resume_when_it_returns(void **state)
 {
     (void)state;
-    series_fill("cache-2.keys", "0+30x8");
-    series_fill("cache-2.up", "1x8");
+    fill_series("cache-2.keys", "0+30x8");
+    fill_series("cache-2.up", "1x8");
     uint32_t target = series_of("cache-2.up", 0).target;
     samples_end_target(lab, &scraped, target, 135 * SECOND_NS, false);
-    is_silent("cache-2.keys", 135);
-    answers("cache-2.up", 135, 1);
+    assert_query_empty("cache-2.keys", 135);
+    assert_query_value("cache-2.up", 135, 1);
     samples_end_target(lab, &scraped, target, 135 * SECOND_NS, true);
     plain_say(lab, "remove cache-2");
-    struct answer none = {0};
-    assert_int_equal(promql_evaluate(lab, &scraped, "cache-2.up", 136 * SECOND_NS, row_keep, &none),
-                     0);
+    struct query_result result = {0};
     assert_int_equal(
-        promql_evaluate(lab, &scraped, "absent(cache-2.up)", 136 * SECOND_NS, row_keep, &none), 1);
+        promql_evaluate(lab, &scraped, "cache-2.up", 136 * SECOND_NS, collect_row, &result), 0);
+    assert_int_equal(
+        promql_evaluate(lab, &scraped, "absent(cache-2.up)", 136 * SECOND_NS, collect_row, &result),
+        1);
     plain_say(lab, "add store cache-2 on redis-2");
     samples_add(lab, &scraped, series_of("cache-2.keys", 0), 150 * SECOND_NS, 5);
     assert_int_equal(series_of("cache-2.up", 0).target, target);
-    answers("increase(cache-2.keys[1m])", 150, 5 - 180 + 240);
+    assert_query_value("increase(cache-2.keys[1m])", 150, 5 - 180 + 240);
 }
 
 static void the_compared_value_is_available(void **state)
 {
     (void)state;
     double value;
-    series_fill("cache.keys", "10x4");
-    series_fill("cache-2.keys", "40x4");
-    assert_true(promql_compared(lab, &scraped, "*.keys > 100 and up", 0, &value) && value == 40);
-    assert_true(promql_compared(lab, &scraped, "*.keys < 1", 0, &value) && value == 10);
-    assert_true(promql_compared(lab, &scraped, "100 < cache.keys", 0, &value) && value == 10);
-    assert_false(promql_compared(lab, &scraped, "users.sent > 1", 0, &value));
-    assert_true(promql_reach_ns("rate(cache.keys[1h] offset 1h30m) > up") == 9000 * SECOND_NS);
-    assert_true(promql_reach_ns("cache.keys") == LOOK_BACK_NS);
+    fill_series("cache.keys", "10x4");
+    fill_series("cache-2.keys", "40x4");
+    assert_true(promql_compared_value(lab, &scraped, "*.keys > 100 and up", 0, &value) &&
+                value == 40);
+    assert_true(promql_compared_value(lab, &scraped, "*.keys < 1", 0, &value) && value == 10);
+    assert_true(promql_compared_value(lab, &scraped, "100 < cache.keys", 0, &value) && value == 10);
+    assert_false(promql_compared_value(lab, &scraped, "users.sent > 1", 0, &value));
+    assert_true(promql_lookback_ns("rate(cache.keys[1h] offset 1h30m) > up") == 9000 * SECOND_NS);
+    assert_true(promql_lookback_ns("cache.keys") == LOOK_BACK_NS);
 }
 
-static const char *name_write(void *user, struct text *text, const struct kind *kind,
-                              unsigned metric)
+static const char *append_metric_name(void *user, struct text *text, const struct kind *kind,
+                                      unsigned metric)
 {
     (void)user;
     text_add(text, "redis_");
@@ -344,7 +347,7 @@ static const char *name_write(void *user, struct text *text, const struct kind *
 }
 
 /* An expression is translated for a real Prometheus. */
-static void an_expression_is_written_for_prometheus(void **state)
+static void an_expression_is_translated_for_prometheus(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
@@ -361,13 +364,13 @@ static void an_expression_is_written_for_prometheus(void **state)
         {"count by (name) (*.role == replica) unless cache.up == 1",
          "count by (name) (redis_role == 1) unless on() up{name=\"cache\"} == 1"},
     };
-    char words[400];
+    char expression[400];
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct text text = TEXT(words);
+        struct text text = TEXT(expression);
         text_clear(&text);
-        assert_true(
-            promql_write(lab, cases[i][0], &(struct promql_names){.metric = name_write}, &text));
-        assert_string_equal(words, cases[i][1]);
+        assert_true(promql_write(lab, cases[i][0],
+                                 &(struct promql_names){.metric = append_metric_name}, &text));
+        assert_string_equal(expression, cases[i][1]);
     }
 }
 
@@ -376,9 +379,9 @@ static void an_expression_is_written_for_prometheus(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        SHOP_TEST(a_selector_is_the_newest_sample_of_five_minutes),
+        SHOP_TEST(a_selector_returns_the_newest_sample_within_five_minutes),
         SHOP_TEST(series_of_different_components_can_be_combined),
-        SHOP_TEST(conditions_are_joined),
+        SHOP_TEST(set_operators_combine_conditions),
         SHOP_TEST(a_text_metric_can_be_compared_with_a_word),
         SHOP_TEST(exporters_report_seconds_and_bytes),
         SHOP_TEST(unsupported_expressions_are_rejected),
@@ -388,7 +391,7 @@ int main(void)
         SHOP_TEST(old_samples_are_freed),
         SHOP_TEST(a_removed_components_series_resume_when_it_returns),
         SHOP_TEST(the_compared_value_is_available),
-        SHOP_TEST(an_expression_is_written_for_prometheus),
+        SHOP_TEST(an_expression_is_translated_for_prometheus),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -12,11 +12,11 @@
 
 #define NOT_RUN 77 /* The skip code in tests/CMakeLists.txt. */
 
-enum { GROUPS = 8, SCRAPES = 40, QUESTIONS = 32, TIMES = 3, RULES = 16, SUMS = 10 };
+enum { GROUPS = 8, SCRAPES = 40, QUERIES = 32, TIMES_PER_QUERY = 3, RULES = 16, SUMS = 10 };
 
 static uint64_t draws = 2042;
-static FILE *tests, *rules;
-static unsigned compared;
+static FILE *tests_file, *rules_file;
+static unsigned comparison_count;
 
 static unsigned draw(unsigned bound)
 {
@@ -27,7 +27,7 @@ static unsigned draw(unsigned bound)
 
 /* --- The world and its series ----------------------------------------------------------------- */
 
-static const char *const parts[] = {"a", "b", "c", "users", "app"};
+static const char *const components[] = {"a", "b", "c", "users", "app"};
 /* Gauges are whole numbers, so that a sum does not depend on its order. */
 static const char *const gauges[] = {"keys", "connected_clients"};
 static const char *const counters[] = {"total_commands_processed", "expired_keys"};
@@ -44,158 +44,160 @@ static void open_world(void)
 }
 
 /* Generates a series scrape by scrape. Both implementations get the same notation. */
-static void series_draw(const char *part, const char *metric, unsigned bucket, bool counter)
+static void generate_series(const char *component, const char *metric, unsigned bucket,
+                            bool is_counter)
 {
     char name[80], le[32] = "";
-    snprintf(name, sizeof name, "%s.%s", part, metric);
+    snprintf(name, sizeof name, "%s.%s", component, metric);
     if (bucket)
         snprintf(le, sizeof le, ",le=\"%s\"", bucket_bound(bucket));
-    bool up = strcmp(metric, "up") == 0, gone = false;
-    fprintf(tests, "  - series: '%s%s{name=\"%s\"%s}'\n    values: '", up ? "" : "lab_", metric,
-            part, le);
+    bool is_up_metric = strcmp(metric, "up") == 0, is_stale = false;
+    fprintf(tests_file, "  - series: '%s%s{name=\"%s\"%s}'\n    values: '",
+            is_up_metric ? "" : "lab_", metric, component, le);
     struct series_name series = series_of(name, bucket);
     double value = draw(3) ? draw(5) : draw(100000);
     for (unsigned i = 0; i < SCRAPES; i++) {
-        unsigned what = draw(30);
+        unsigned choice = draw(30);
         uint64_t at_ns = i * 15 * SECOND_NS;
-        if (what == 0 || gone) {
-            gone = draw(4) != 0;
+        if (choice == 0 || is_stale) {
+            is_stale = draw(4) != 0;
             samples_add_stale(lab, &scraped, series, at_ns);
-            fputs("stale ", tests);
+            fputs("stale ", tests_file);
             continue;
         }
-        if (what == 1) {
-            fputs("_ ", tests);
+        if (choice == 1) {
+            fputs("_ ", tests_file);
             continue;
         }
-        if (up)
+        if (is_up_metric)
             value = draw(4) != 0;
-        else if (counter && what == 2)
+        else if (is_counter && choice == 2)
             value = draw(20);
-        else if (counter)
+        else if (is_counter)
             value += draw(3) ? draw(200) : 0;
         else if (draw(2))
             value = draw(2) ? draw(10) : draw(2000);
         samples_add(lab, &scraped, series, at_ns, value);
-        fprintf(tests, "%.17g ", value);
+        fprintf(tests_file, "%.17g ", value);
     }
-    fputs("'\n", tests);
+    fputs("'\n", tests_file);
 }
 
-static void world_draw(void)
+static void generate_all_series(void)
 {
     samples_clear(lab, &scraped);
-    fputs("- interval: 15s\n  input_series:\n", tests);
+    fputs("- interval: 15s\n  input_series:\n", tests_file);
     for (unsigned i = 0; i < 5; i++)
-        series_draw(parts[i], "up", 0, false);
+        generate_series(components[i], "up", 0, false);
     for (unsigned i = 0; i < 3; i++)
         for (unsigned j = 0; j < 2; j++) {
-            series_draw(parts[i], gauges[j], 0, false);
-            series_draw(parts[i], counters[j], 0, true);
+            generate_series(components[i], gauges[j], 0, false);
+            generate_series(components[i], counters[j], 0, true);
         }
     for (unsigned i = 3; i < 5; i++)
-        for (unsigned bucket = 1; bucket <= BUCKETS; bucket++)
-            series_draw(parts[i], "latency_bucket", bucket, true);
+        for (unsigned bucket = 1; bucket <= BUCKET_COUNT; bucket++)
+            generate_series(components[i], "latency_bucket", bucket, true);
 }
 
 /* --- Expressions ------------------------------------------------------------------------------ */
 
-static void add(struct text *to, const char *words)
+static void append_text(struct text *out, const char *text)
 {
-    text_add(to, words);
+    text_add(out, text);
 }
 
-static void selector_draw(struct text *to, const char *metric, bool window)
+static void generate_selector(struct text *out, const char *metric, bool window)
 {
     static const char *const windows[] = {"[15s]", "[40s]", "[1m]", "[90s]", "[5m]", "[20m]"};
     static const char *const offsets[] = {" offset 30s", " offset 2m", " offset 50s"};
     static const char *const owners[] = {"a.", "b.", "c.", "*.", "", "*."};
-    add(to, PICK(owners));
-    add(to, metric);
+    append_text(out, PICK(owners));
+    append_text(out, metric);
     if (window)
-        add(to, PICK(windows));
+        append_text(out, PICK(windows));
     if (draw(8) == 0)
-        add(to, PICK(offsets));
+        append_text(out, PICK(offsets));
 }
 
-static void number_draw(struct text *to)
+static void generate_number(struct text *out)
 {
     static const char *const numbers[] = {"0", "1", "2", "0.5", "3.25", "100", "1e3", "0.3"};
-    add(to, PICK(numbers));
+    append_text(out, PICK(numbers));
 }
 
-static void vector_draw(struct text *to, unsigned depth);
+static void generate_vector(struct text *out, unsigned depth);
 
-static void binary_draw(struct text *to, unsigned depth)
+static void generate_binary(struct text *out, unsigned depth)
 {
-    static const char *const signs[] = {" + ",      " - ",  " * ",   " / ",      " > ",
-                                        " < ",      " >= ", " == ",  " != ",     " <= bool ",
-                                        " > bool ", " or ", " and ", " unless ", " or "};
-    const char *sign = PICK(signs);
-    bool set = strchr("oau", sign[1]) != NULL, number = !set && draw(2);
-    bool left = number && draw(2), parentheses = draw(2);
-    add(to, parentheses ? "(" : "");
-    if (left)
-        number_draw(to);
+    static const char *const operators[] = {" + ",      " - ",  " * ",   " / ",      " > ",
+                                            " < ",      " >= ", " == ",  " != ",     " <= bool ",
+                                            " > bool ", " or ", " and ", " unless ", " or "};
+    const char *op = PICK(operators);
+    bool is_set_operator = strchr("oau", op[1]) != NULL, has_number = !is_set_operator && draw(2);
+    bool is_number_on_left = has_number && draw(2), parentheses = draw(2);
+    append_text(out, parentheses ? "(" : "");
+    if (is_number_on_left)
+        generate_number(out);
     else
-        vector_draw(to, depth);
-    add(to, sign);
-    if (number && !left)
-        number_draw(to);
+        generate_vector(out, depth);
+    append_text(out, op);
+    if (has_number && !is_number_on_left)
+        generate_number(out);
     else
-        vector_draw(to, depth);
-    add(to, parentheses ? ")" : "");
+        generate_vector(out, depth);
+    append_text(out, parentheses ? ")" : "");
 }
 
 /* Generates only expressions that do not depend on the order of the series, which promtool
  * shuffles. */
-static void vector_draw(struct text *to, unsigned depth)
+static void generate_vector(struct text *out, unsigned depth)
 {
-    static const char *const windows[] = {"rate(", "increase(", "avg_over_time(", "max_over_time("};
-    static const char *const picks[] = {"max(", "min(", "count(", "max by (name) (",
-                                        "count by (name) ("};
-    unsigned what = depth ? draw(14) : draw(5);
-    if (what < 2) {
-        selector_draw(to, draw(4) ? PICK(gauges) : "up", false);
-    } else if (what < 5) {
-        const char *function = PICK(windows);
-        add(to, function);
-        selector_draw(to, function[0] == 'r' || function[0] == 'i' ? PICK(counters) : PICK(gauges),
-                      true);
-        add(to, ")");
-    } else if (what < 7) {
-        add(to, PICK(picks));
-        vector_draw(to, depth - 1);
-        add(to, ")");
-    } else if (what == 7) {
-        add(to, "sum(");
-        selector_draw(to, PICK(gauges), false);
-        add(to, ")");
-    } else if (what == 8) {
-        add(to, draw(2) ? "absent(" : "-(");
-        vector_draw(to, depth - 1);
-        add(to, ")");
-    } else if (what == 9) {
-        add(to, draw(3) ? "histogram_quantile(0.9, latency_bucket)"
-                        : "histogram_quantile(0.5, rate(app.latency_bucket[2m]))");
+    static const char *const range_functions[] = {"rate(", "increase(", "avg_over_time(",
+                                                  "max_over_time("};
+    static const char *const aggregations[] = {"max(", "min(", "count(", "max by (name) (",
+                                               "count by (name) ("};
+    unsigned choice = depth ? draw(14) : draw(5);
+    if (choice < 2) {
+        generate_selector(out, draw(4) ? PICK(gauges) : "up", false);
+    } else if (choice < 5) {
+        const char *function = PICK(range_functions);
+        append_text(out, function);
+        generate_selector(
+            out, function[0] == 'r' || function[0] == 'i' ? PICK(counters) : PICK(gauges), true);
+        append_text(out, ")");
+    } else if (choice < 7) {
+        append_text(out, PICK(aggregations));
+        generate_vector(out, depth - 1);
+        append_text(out, ")");
+    } else if (choice == 7) {
+        append_text(out, "sum(");
+        generate_selector(out, PICK(gauges), false);
+        append_text(out, ")");
+    } else if (choice == 8) {
+        append_text(out, draw(2) ? "absent(" : "-(");
+        generate_vector(out, depth - 1);
+        append_text(out, ")");
+    } else if (choice == 9) {
+        append_text(out, draw(3) ? "histogram_quantile(0.9, latency_bucket)"
+                                 : "histogram_quantile(0.5, rate(app.latency_bucket[2m]))");
     } else {
-        binary_draw(to, depth - 1);
+        generate_binary(out, depth - 1);
     }
 }
 
 /* Generates an expression that the simulator accepts. For an alert, it is usually a comparison. */
-static void expression_draw(char *words, size_t room, bool alert)
+static void generate_expression(char *expression, size_t capacity, bool is_alert)
 {
     static const char *const conditions[] = {" == 0", " > 5", " > 100", " < 3", " < 1000", ""};
     struct error error;
     do {
-        struct text text = {words, room, 0, false};
+        struct text text = {expression, capacity, 0, false};
         text_clear(&text);
-        vector_draw(&text, alert ? draw(3) : 3);
-        add(&text, alert ? PICK(conditions) : "");
+        generate_vector(&text, is_alert ? draw(3) : 3);
+        append_text(&text, is_alert ? PICK(conditions) : "");
         if (text.cut)
-            words[0] = 0;
-    } while (!promql_check(lab, words, &error));
+            expression[0] = 0;
+    } while (!promql_check(lab, expression, &error));
 }
 
 static const char *name_add(void *user, struct text *text, const struct kind *kind, unsigned metric)
@@ -206,81 +208,84 @@ static const char *name_add(void *user, struct text *text, const struct kind *ki
     return NULL;
 }
 
-/* Translates an expression for promtool, in which `up` is also one of the test's series. */
-static const char *translated(const char *words)
+/* Translates an expression for promtool, in which `is_up_metric` is also one of the test's series.
+ */
+static const char *translate_expression(const char *expression)
 {
-    static char to[4096];
-    struct text text = TEXT(to);
+    static char buffer[4096];
+    struct text text = TEXT(buffer);
     text_clear(&text);
-    assert_true(promql_write(lab, words, &(struct promql_names){.metric = name_add}, &text));
+    assert_true(promql_write(lab, expression, &(struct promql_names){.metric = name_add}, &text));
     assert_false(text.cut);
-    return to;
+    return buffer;
 }
 
 /* --- Expected results ------------------------------------------------------------------------- */
 
-static void labels_write(const struct promql_row *row, const char *more)
+static void write_labels(const struct promql_row *row, const char *extra_labels)
 {
-    fprintf(tests, "{labels: '{%s", more);
+    fprintf(tests_file, "{labels: '{%s", extra_labels);
     if (row->target)
-        fprintf(tests, "%sname=\"%s\"", more[0] ? "," : "",
+        fprintf(tests_file, "%sname=\"%s\"", extra_labels[0] ? "," : "",
                 samples_target_name(lab, &scraped, row->target));
     if (row->bucket)
-        fprintf(tests, "%sle=\"%s\"", more[0] || row->target ? "," : "", bucket_bound(row->bucket));
-    fputs("}', value: ", tests);
+        fprintf(tests_file, "%sle=\"%s\"", extra_labels[0] || row->target ? "," : "",
+                bucket_bound(row->bucket));
+    fputs("}', value: ", tests_file);
 }
 
-static void value_write(double value)
+static void write_value(double value)
 {
     if (value == value && value - value != 0)
-        fputs(value > 0 ? ".inf}, " : "-.inf}, ", tests);
+        fputs(value > 0 ? ".inf}, " : "-.inf}, ", tests_file);
     else
-        fprintf(tests, "%.17g}, ", value);
+        fprintf(tests_file, "%.17g}, ", value);
 }
 
 /* Adding 0 drops the metric's name. A NaN row equals nothing, so such rows are only counted. */
-static void question_write(const char *words, uint64_t at_s)
+static void write_query_test(const char *expression, uint64_t at_s)
 {
-    struct answer answer = ask_at(words, at_s * 1000);
-    const char *real = translated(words);
-    uint32_t numbers = 0;
-    fprintf(tests, "  - eval_time: %us\n    expr: '(%s) + 0 == (%s) + 0'\n    exp_samples: [",
-            (unsigned)at_s, real, real);
-    for (uint32_t i = 0; i < answer.count; i++) {
-        if (answer.rows[i].value != answer.rows[i].value)
+    struct query_result result = query_at(expression, at_s * 1000);
+    const char *real_expression = translate_expression(expression);
+    uint32_t non_nan_count = 0;
+    fprintf(tests_file, "  - eval_time: %us\n    expr: '(%s) + 0 == (%s) + 0'\n    exp_samples: [",
+            (unsigned)at_s, real_expression, real_expression);
+    for (uint32_t i = 0; i < result.count; i++) {
+        if (result.rows[i].value != result.rows[i].value)
             continue;
-        labels_write(&answer.rows[i], "");
-        value_write(answer.rows[i].value);
-        numbers++;
+        write_labels(&result.rows[i], "");
+        write_value(result.rows[i].value);
+        non_nan_count++;
     }
-    fputs("]\n", tests);
-    compared++;
-    if (numbers == answer.count)
+    fputs("]\n", tests_file);
+    comparison_count++;
+    if (non_nan_count == result.count)
         return;
-    fprintf(tests,
+    fprintf(tests_file,
             "  - eval_time: %us\n    expr: 'count((%s) + 0)'\n    exp_samples: [{labels: '{}', "
             "value: %u}]\n",
-            (unsigned)at_s, real, answer.count);
+            (unsigned)at_s, real_expression, result.count);
 }
 
 /* A sum of non-integers depends on the order of addition, so its last digits may differ. */
-static void sum_write(const char *words, uint64_t at_s)
+static void write_sum_test(const char *expression, uint64_t at_s)
 {
-    struct answer answer = ask_at(words, at_s * 1000);
-    double value = answer.rows[0].value, slack = value < 0 ? -value * 1e-13 : value * 1e-13;
-    const char *real = translated(words);
-    if (answer.count == 0 || value != value || value - value != 0)
-        fprintf(tests, "  - eval_time: %us\n    expr: '(%s) - (%s) == 0'\n    exp_samples: []\n",
-                (unsigned)at_s, real, real);
+    struct query_result result = query_at(expression, at_s * 1000);
+    double value = result.rows[0].value, tolerance = value < 0 ? -value * 1e-13 : value * 1e-13;
+    const char *real_expression = translate_expression(expression);
+    if (result.count == 0 || value != value || value - value != 0)
+        fprintf(tests_file,
+                "  - eval_time: %us\n    expr: '(%s) - (%s) == 0'\n    exp_samples: []\n",
+                (unsigned)at_s, real_expression, real_expression);
     else
-        fprintf(tests,
+        fprintf(tests_file,
                 "  - eval_time: %us\n    expr: 'count((%s) >= %.17g <= %.17g)'\n    exp_samples: "
                 "[{labels: '{}', value: 1}]\n",
-                (unsigned)at_s, real, value - slack, value + slack);
-    compared++;
+                (unsigned)at_s, real_expression, value - tolerance, value + tolerance);
+    comparison_count++;
 }
 
-static void questions_write(void)
+static void write_query_tests(void)
 {
     static const char *const sums[] = {
         "sum(rate(total_commands_processed[90s]))",
@@ -290,47 +295,48 @@ static void questions_write(void)
         "histogram_quantile(0.99, sum by (le) (rate(latency_bucket[2m])))",
         "histogram_quantile(0.5, sum by (le) (latency_bucket))",
         "sum(avg_over_time(keys[3m])) - a.keys"};
-    char words[PROMQL_BYTES + 1];
-    for (unsigned i = 0; i < QUESTIONS; i++) {
-        expression_draw(words, 400, false);
-        for (unsigned t = 0; t < TIMES; t++)
-            question_write(words, draw(2) ? draw(SCRAPES) * 15 : draw(SCRAPES * 15 + 400));
+    char expression[PROMQL_BYTES + 1];
+    for (unsigned i = 0; i < QUERIES; i++) {
+        generate_expression(expression, 400, false);
+        for (unsigned t = 0; t < TIMES_PER_QUERY; t++)
+            write_query_test(expression, draw(2) ? draw(SCRAPES) * 15 : draw(SCRAPES * 15 + 400));
     }
     for (unsigned i = 0; i < SUMS; i++)
-        sum_write(PICK(sums), draw(SCRAPES * 15));
+        write_sum_test(PICK(sums), draw(SCRAPES * 15));
 }
 
 /* --- Rules ------------------------------------------------------------------------------------ */
 
-struct drawn_rule {
-    char words[PROMQL_BYTES + 1];
+struct random_rule {
+    char expression[PROMQL_BYTES + 1];
     struct rule_times times;
 };
 
-static struct drawn_rule drawn[RULES];
+static struct random_rule random_rules[RULES];
 
-static void rules_draw(void)
+static void generate_rules(void)
 {
-    static const unsigned keeps[] = {0, 0, 30, 60, 100};
-    fputs("groups:\n- name: lab\n  rules:\n", rules);
+    static const unsigned keep_firing_choices[] = {0, 0, 30, 60, 100};
+    fputs("groups:\n- name: lab\n  rules:\n", rules_file);
     for (unsigned i = 0; i < RULES; i++) {
-        struct drawn_rule *rule = &drawn[i];
-        unsigned wait = draw(5) * 15 + draw(2) * 5, keep = PICK(keeps);
-        expression_draw(rule->words, 200, true);
-        rule->times = (struct rule_times){wait * SECOND_NS, keep * SECOND_NS};
-        fprintf(rules, "  - {alert: r%u, expr: '%s', for: %us, keep_firing_for: %us}\n", i,
-                translated(rule->words), wait, keep);
+        struct random_rule *rule = &random_rules[i];
+        unsigned for_s = draw(5) * 15 + draw(2) * 5, keep_firing_s = PICK(keep_firing_choices);
+        generate_expression(rule->expression, 200, true);
+        rule->times = (struct rule_times){for_s * SECOND_NS, keep_firing_s * SECOND_NS};
+        fprintf(rules_file, "  - {alert: r%u, expr: '%s', for: %us, keep_firing_for: %us}\n", i,
+                translate_expression(rule->expression), for_s, keep_firing_s);
     }
 }
 
-static void rules_compare(void)
+static void write_rule_tests(void)
 {
     char label[64];
     for (unsigned i = 0; i < RULES; i++) {
         struct rule rule = {0};
         for (uint64_t at_s = 0; at_s < SCRAPES * 15; at_s += 15) {
-            rule_evaluate(lab, &scraped, drawn[i].words, &drawn[i].times, at_s * SECOND_NS, &rule);
-            fprintf(tests,
+            rule_evaluate(lab, &scraped, random_rules[i].expression, &random_rules[i].times,
+                          at_s * SECOND_NS, &rule);
+            fprintf(tests_file,
                     "  - eval_time: %us\n    expr: 'ALERTS{alertname=\"r%u\"} + 0'\n    "
                     "exp_samples: [",
                     (unsigned)at_s, i);
@@ -338,11 +344,11 @@ static void rules_compare(void)
                 const struct rule_row *at = vector_at(&lab->region, &rule.rows, row);
                 snprintf(label, sizeof label, "alertname=\"r%u\",alertstate=\"%s\"", i,
                          at->fired_ns == TIME_NEVER ? "pending" : "firing");
-                labels_write(&at->row, label);
-                fputs("1}, ", tests);
+                write_labels(&at->row, label);
+                fputs("1}, ", tests_file);
             }
-            fputs("]\n", tests);
-            compared++;
+            fputs("]\n", tests_file);
+            comparison_count++;
         }
         rule_clear(lab, &rule);
     }
@@ -350,7 +356,7 @@ static void rules_compare(void)
 
 /* --- Running promtool ------------------------------------------------------------------------- */
 
-static int promtool_run(const char *promtool, const char *folder)
+static int run_promtool(const char *promtool, const char *folder)
 {
     char command[1024];
     fflush(NULL);
@@ -373,23 +379,24 @@ int main(int argc, char **argv)
     if (!mkdtemp(folder))
         return 1;
     snprintf(path, sizeof path, "%s/tests.yml", folder);
-    tests = fopen(path, "w");
+    tests_file = fopen(path, "w");
     snprintf(path, sizeof path, "%s/rules.yml", folder);
-    rules = fopen(path, "w");
-    if (!tests || !rules)
+    rules_file = fopen(path, "w");
+    if (!tests_file || !rules_file)
         return 1;
     open_world();
-    rules_draw();
-    fputs("rule_files: [rules.yml]\nevaluation_interval: 15s\ntests:\n", tests);
+    generate_rules();
+    fputs("rule_files: [rules.yml]\nevaluation_interval: 15s\ntests:\n", tests_file);
     for (unsigned i = 0; i < GROUPS; i++) {
-        world_draw();
-        fputs("  promql_expr_test:\n", tests);
-        questions_write();
-        rules_compare();
+        generate_all_series();
+        fputs("  promql_expr_test:\n", tests_file);
+        write_query_tests();
+        write_rule_tests();
     }
     close_monitor(NULL);
-    int status = promtool_run(promtool, folder);
-    printf("%u answers beside promtool's: %s\n", compared, status ? "they differ" : "the same");
+    int status = run_promtool(promtool, folder);
+    printf("%u answers beside promtool's: %s\n", comparison_count,
+           status ? "they differ" : "the same");
     if (status) {
         printf("see %s\n", folder);
         return 1;

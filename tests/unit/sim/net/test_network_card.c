@@ -29,7 +29,8 @@ static int close_world(void **state)
     return 0;
 }
 
-static void limit(uint32_t machine, uint64_t bandwidth, uint64_t baseline, uint64_t credit_bytes)
+static void set_card_limits(uint32_t machine, uint64_t bandwidth, uint64_t baseline,
+                            uint64_t credit_bytes)
 {
     parameter_put(world, machine, MACHINE_BANDWIDTH, bandwidth);
     parameter_put(world, machine, MACHINE_BASELINE_BANDWIDTH, baseline);
@@ -38,7 +39,7 @@ static void limit(uint32_t machine, uint64_t bandwidth, uint64_t baseline, uint6
 }
 
 /* Returns when a packet sent now arrives, excluding latency, or 0 if it is dropped. */
-static uint64_t sent(uint32_t from, uint32_t to, uint32_t bytes)
+static uint64_t send_packet(uint32_t from, uint32_t to, uint32_t bytes)
 {
     struct trip trip;
     return packet_leaves(world, from, to, bytes, PACKET_DATA, &trip) ? trip.arrival_ns - LATENCY_NS
@@ -49,12 +50,12 @@ static uint64_t sent(uint32_t from, uint32_t to, uint32_t bytes)
 static void test_all_links_share_the_card(void **state)
 {
     (void)state;
-    limit(a, 100 * MBIT, 0, 0);
-    assert_int_equal(sent(a, b, PACKET_BYTES), 120 * US_NS);
-    assert_int_equal(sent(a, c, PACKET_BYTES), 240 * US_NS);
-    assert_int_equal(sent(a, b, PACKET_BYTES), 360 * US_NS);
-    assert_int_equal(sent(b, c, PACKET_BYTES), 12 * US_NS);
-    assert_int_equal(sent(a, a, PACKET_BYTES) + LATENCY_NS, LOOPBACK_LATENCY_NS);
+    set_card_limits(a, 100 * MBIT, 0, 0);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), 120 * US_NS);
+    assert_int_equal(send_packet(a, c, PACKET_BYTES), 240 * US_NS);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), 360 * US_NS);
+    assert_int_equal(send_packet(b, c, PACKET_BYTES), 12 * US_NS);
+    assert_int_equal(send_packet(a, a, PACKET_BYTES) + LATENCY_NS, LOOPBACK_LATENCY_NS);
     const struct machine_state *machine = component_state(world, a);
     assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].packets, 3);
     assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].bytes, 3 * PACKET_BYTES);
@@ -64,14 +65,14 @@ static void test_all_links_share_the_card(void **state)
 static void test_the_slower_of_card_and_link_decides(void **state)
 {
     (void)state;
-    limit(a, 100 * MBIT, 0, 0);
+    set_card_limits(a, 100 * MBIT, 0, 0);
     link_set(world, a, b, LINK_BANDWIDTH, 10 * MBIT, true);
-    assert_int_equal(sent(a, b, PACKET_BYTES), 1200 * US_NS);
-    assert_int_equal(sent(a, b, PACKET_BYTES), 2400 * US_NS);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), 1200 * US_NS);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), 2400 * US_NS);
     world->now_ns = SECOND_NS;
-    limit(a, 5 * MBIT, 0, 0);
-    assert_int_equal(sent(a, b, PACKET_BYTES), SECOND_NS + 2400 * US_NS);
-    assert_int_equal(sent(a, b, PACKET_BYTES), SECOND_NS + 4800 * US_NS);
+    set_card_limits(a, 5 * MBIT, 0, 0);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), SECOND_NS + 2400 * US_NS);
+    assert_int_equal(send_packet(a, b, PACKET_BYTES), SECOND_NS + 4800 * US_NS);
 }
 
 /* One packet leaves, ten wait and the others are dropped. Packets that wait for the card do not
@@ -79,13 +80,13 @@ static void test_the_slower_of_card_and_link_decides(void **state)
 static void test_a_full_queue_drops_packets(void **state)
 {
     (void)state;
-    unsigned left = 0;
+    unsigned delivered = 0;
     parameter_put(world, a, MACHINE_NETWORK_QUEUE, 10);
-    limit(a, 100 * MBIT, 0, 0);
+    set_card_limits(a, 100 * MBIT, 0, 0);
     link_set(world, a, b, LINK_QUEUE, 0, true);
     for (unsigned i = 0; i < 30; i++)
-        left += sent(a, b, PACKET_BYTES) != 0;
-    assert_int_equal(left, 11);
+        delivered += send_packet(a, b, PACKET_BYTES) != 0;
+    assert_int_equal(delivered, 11);
     const struct machine_state *machine = component_state(world, a);
     assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].dropped, 19);
     assert_int_equal(way_at(world, way_find(world, a, b))->dropped, 19);
@@ -97,7 +98,7 @@ static uint64_t flood(void)
 {
     uint64_t bytes = 0, end_ns = world->now_ns + SECOND_NS;
     while (world->now_ns < end_ns) {
-        world->now_ns = sent(a, bytes / PACKET_BYTES % 2 == 0 ? b : c, PACKET_BYTES);
+        world->now_ns = send_packet(a, bytes / PACKET_BYTES % 2 == 0 ? b : c, PACKET_BYTES);
         bytes += PACKET_BYTES;
     }
     return bytes;
@@ -108,7 +109,7 @@ static uint64_t flood(void)
 static void test_burst_credit_is_spent_and_refilled(void **state)
 {
     (void)state;
-    limit(a, 100 * MBIT, 10 * MBIT, 500000);
+    set_card_limits(a, 100 * MBIT, 10 * MBIT, 500000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 500000);
     assert_in_range(flood(), 1750000 - 2 * PACKET_BYTES, 1750000 + 2 * PACKET_BYTES);
     assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).credit, 0, PACKET_BYTES);
@@ -124,7 +125,7 @@ static void test_burst_credit_is_spent_and_refilled(void **state)
                     51 * PERCENT_ONE);
     /* The remaining credit survives a change of settings, and a full bucket stays full when the
      * credit is raised. */
-    limit(a, 100 * MBIT, 20 * MBIT, 900000);
+    set_card_limits(a, 100 * MBIT, 20 * MBIT, 900000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 900000);
     assert_int_equal(network_card_use(world, a, NETWORK_CARD_IN).credit, 900000);
 }
@@ -133,32 +134,33 @@ static void test_burst_credit_is_spent_and_refilled(void **state)
  * both get their share, and every byte arrives. */
 static void check_receiver_limit(uint64_t seed)
 {
-    struct stream dice = stream_of(seed, "card", "receiver");
-    uint64_t bandwidth = 5 * MBIT + stream_below(&dice, 20 * MBIT);
-    uint32_t from[2] = {b, c}, clients[2], ends[2];
+    struct stream rng = stream_of(seed, "card", "receiver");
+    uint64_t bandwidth = 5 * MBIT + stream_below(&rng, 20 * MBIT);
+    uint32_t from[2] = {b, c}, clients[2], connections[2];
     uint32_t server = net_peer(world, "server", a);
-    limit(a, bandwidth, 0, 0);
+    set_card_limits(a, bandwidth, 0, 0);
     tcp_listen(world, server, 511);
     for (unsigned i = 0; i < 2; i++) {
-        link_set(world, a, from[i], LINK_LATENCY, 1 + stream_below(&dice, 5 * MS_NS), true);
+        link_set(world, a, from[i], LINK_LATENCY, 1 + stream_below(&rng, 5 * MS_NS), true);
         clients[i] = net_peer(world, i == 0 ? "one" : "two", from[i]);
-        ends[i] = tcp_connect(world, clients[i], server, NULL);
+        connections[i] = tcp_connect(world, clients[i], server, NULL);
     }
     net_run(world, 100 * MS_NS);
     for (unsigned i = 0; i < 2; i++)
         for (unsigned n = 0; n < 30; n++)
-            assert_true(tcp_send(world, ends[i], clients[i], &(struct message){.bytes = 20000}));
+            assert_true(
+                tcp_send(world, connections[i], clients[i], &(struct message){.bytes = 20000}));
     const struct network_card_traffic *in =
         &((struct machine_state *)component_state(world, a))->card.traffic[NETWORK_CARD_IN];
-    uint64_t before = in->bytes, began_ns = world->now_ns;
+    uint64_t before = in->bytes, start_ns = world->now_ns;
     while (peers[server].received < 60) {
         net_run(world, world->now_ns + 20 * MS_NS);
-        uint64_t most = (world->now_ns - began_ns) * bandwidth / 8 / SECOND_NS;
-        assert_true(in->bytes - before <= most + PACKET_BYTES);
+        uint64_t max_bytes = (world->now_ns - start_ns) * bandwidth / 8 / SECOND_NS;
+        assert_true(in->bytes - before <= max_bytes + PACKET_BYTES);
         assert_true(world->now_ns < 20 * SECOND_NS);
     }
     /* The time covers 1.2 MB plus headers, with less than a tenth of it idle. */
-    assert_true((world->now_ns - began_ns) * bandwidth / 8 / SECOND_NS < 1500000 + bandwidth / 80);
+    assert_true((world->now_ns - start_ns) * bandwidth / 8 / SECOND_NS < 1500000 + bandwidth / 80);
     assert_true(network_card_use(world, a, NETWORK_CARD_IN).delayed > 0);
 }
 

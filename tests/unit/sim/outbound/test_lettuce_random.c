@@ -80,15 +80,15 @@ static const char *const events[] = {
 
 static void assert_consistent(struct world *world, uint64_t seed)
 {
-    char words[400] = "";
-    struct text why = TEXT(words);
-    if (!world_check(world, &why))
-        fail_msg("seed %llu: %s", (unsigned long long)seed, words);
+    char message[400] = "";
+    struct text reason = TEXT(message);
+    if (!world_check(world, &reason))
+        fail_msg("seed %llu: %s", (unsigned long long)seed, message);
 }
 
-static void one_world(uint64_t seed)
+static void check_random_world(uint64_t seed)
 {
-    struct dice dice = {seed};
+    struct dice rng = {seed};
     struct world *world = plain_open();
     for (size_t i = 0; i < sizeof setup / sizeof *setup; i++)
         plain_say(world, setup[i]);
@@ -96,8 +96,8 @@ static void one_world(uint64_t seed)
         plain_say(world, "set shop model=eventloop");
     run_more_ms(world, 2500);
     for (int i = 0; i < 40; i++) {
-        plain_try(world, events[draw(&dice, sizeof events / sizeof *events)]);
-        run_more_ms(world, draw(&dice, 900));
+        plain_try(world, events[draw(&rng, sizeof events / sizeof *events)]);
+        run_more_ms(world, draw(&rng, 900));
         assert_consistent(world, seed);
     }
     run_more_ms(world, 4000);
@@ -120,7 +120,7 @@ static void nothing_is_left_waiting(void **unused)
 {
     (void)unused;
     for (uint64_t seed = 1; seed <= 30; seed++)
-        one_world(seed);
+        check_random_world(seed);
 }
 
 int main(void)

@@ -10,7 +10,7 @@
 static void build(struct world *world, uint64_t seed)
 {
     static const char *const modes[] = {"transaction", "transaction", "session", "statement"};
-    draws = seed;
+    random_state = seed;
     say(world, "seed %u", (unsigned)seed);
     say(world, "machine app-1");
     say(world, "machine pooler-1");
@@ -94,6 +94,6 @@ static void every_connection_is_returned(void **unused)
 int main(int count, char **words)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(every_connection_is_returned)};
-    seeds_read(count, words);
+    parse_seed_arguments(count, words);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -24,26 +24,26 @@ static void close_pool_world(struct world *world)
     plain_close(world);
 }
 
-static void assert_contains(const char *text, const char *words)
+static void assert_contains(const char *text, const char *expected)
 {
-    if (strstr(text, words) == NULL)
-        fail_msg("no \"%s\" in:\n%s", words, text);
+    if (strstr(text, expected) == NULL)
+        fail_msg("no \"%s\" in:\n%s", expected, text);
 }
 
-static void logged(struct world *world, const char *name, const char *words)
+static void logged(struct world *world, const char *name, const char *expected)
 {
-    static char all[32768];
-    struct text text = TEXT(all);
+    static char log_text[32768];
+    struct text text = TEXT(log_text);
     text_clear(&text);
     component_log_add(world, component_find(world, name), &text, COMPONENT_LOG_LINES);
-    assert_contains(all, words);
+    assert_contains(log_text, expected);
 }
 
-static void reported(struct world *world, const char *name, const char *words)
+static void assert_reported(struct world *world, const char *name, const char *expected)
 {
     struct text text = TEXT((char[4096]){0});
     pools_report_errors(world, component_find(world, name), &text, LANGUAGE_EN);
-    assert_contains(text.at, words);
+    assert_contains(text.at, expected);
 }
 
 /* --- The driver ------------------------------------------------------------------------------- */
@@ -91,8 +91,8 @@ static void transfers_deadlock_and_continue(void **unused)
     same(world, "c.refused", plain_metric(world, "c.deadlocks"));
     same(world, "c.acked", 200 - plain_metric(world, "c.refused"));
     same(world, "db.idle_in_transaction", 0);
-    reported(world, "c", "1213   Deadlock found when trying to get lock");
-    reported(world, "db", "1213");
+    assert_reported(world, "c", "1213   Deadlock found when trying to get lock");
+    assert_reported(world, "db", "1213");
     close_pool_world(world);
 }
 
@@ -107,14 +107,14 @@ static void the_report_agrees_with_the_counters(void **unused)
     plain_say(world, "kill db");
     run_more_ms(world, 500);
     same(world, "api.sql_errors", 3);
-    reported(world, "api", "3  2013");
-    reported(world, "api", "3  db: timed out");
-    reported(world, "web", "3  api: HTTP 504");
-    reported(world, "web", "3  api: HTTP 502");
+    assert_reported(world, "api", "3  2013");
+    assert_reported(world, "api", "3  db: timed out");
+    assert_reported(world, "web", "3  api: HTTP 504");
+    assert_reported(world, "web", "3  api: HTTP 502");
     close_pool_world(world);
 }
 
-static void only_libpq_extends_the_reason_of_pgbouncer(void **unused)
+static void only_libpq_appends_to_a_pgbouncer_error_message(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
@@ -124,8 +124,8 @@ static void only_libpq_extends_the_reason_of_pgbouncer(void **unused)
     plain_say(world, "add client java on app-1 to=b rate=max count=1 timeout=9s pool=plain");
     plain_say(world, "add client own on app-1 to=b rate=max count=1 timeout=9s");
     run_more_ms(world, 3000);
-    reported(world, "java", "query_wait_timeout\n");
-    reported(world, "own", "query_wait_timeout server closed the connection unexpectedly");
+    assert_reported(world, "java", "query_wait_timeout\n");
+    assert_reported(world, "own", "query_wait_timeout server closed the connection unexpectedly");
     close_pool_world(world);
 }
 
@@ -137,9 +137,10 @@ static void idling_beyond_wait_timeout_is_reported(void **unused)
     plain_say(world, "add client plain on app-1 to=db rate=max think=5s count=2 pool=plain");
     plain_say(world, "add client tests on app-1 to=db rate=max think=5s count=2 pool=hikari");
     run_more_ms(world, 6000);
-    reported(world, "own", "4031   The client was disconnected by the server because of inact");
+    assert_reported(world, "own",
+                    "4031   The client was disconnected by the server because of inact");
     logged(world, "plain", "CommunicationsException: The client was disconnected by the server");
-    reported(world, "tests", "No failed calls or database errors.");
+    assert_reported(world, "tests", "No failed calls or database errors.");
     logged(world, "tests", "Possibly consider using a shorter maxLifetime value.");
     close_pool_world(world);
 }
@@ -193,8 +194,8 @@ static void an_idle_timeout_must_fit_between_its_limits(void **unused)
 {
     (void)unused;
     static const struct {
-        const char *set;
-        int64_t left;
+        const char *command;
+        int64_t idle_count;
     } cases[] = {{"set c idleTimeout=10s", 2},
                  {"set c idleTimeout=9s", 10},
                  {"set c idleTimeout=10s maxLifetime=0", 2}};
@@ -203,16 +204,16 @@ static void an_idle_timeout_must_fit_between_its_limits(void **unused)
         plain_say(world, "add client c on app-1 to=db count=1 pool=hikari");
         run_more_ms(world, 1000);
         plain_say(world, "set c minimumIdle=2");
-        plain_say(world, cases[i].set);
+        plain_say(world, cases[i].command);
         run_more_ms(world, 31000);
-        same(world, "c.pool_idle", cases[i].left);
+        same(world, "c.pool_idle", cases[i].idle_count);
         plain_say(world, "set c maxLifetime=5min idleTimeout=5min");
         logged(world, "c", "idleTimeout is close to or more than maxLifetime, disabling it.");
         close_pool_world(world);
     }
 }
 
-static void the_driver_of_mariadb_names_the_connection(void **unused)
+static void the_mariadb_driver_includes_the_connection_id(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database("add mariadb db on db-1 innodb_lock_wait_timeout=1");
@@ -224,11 +225,11 @@ static void the_driver_of_mariadb_names_the_connection(void **unused)
     close_pool_world(world);
 }
 
-static void a_leak_is_logged_and_seen(void **unused)
+static void a_leak_is_logged_and_shown_in_the_pool_status(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database("add postgres db on db-1");
-    struct pool_connection_status line;
+    struct pool_connection_status connection;
     uint32_t leaked = 0;
     plain_say(world, "add client c on app-1 to=db rate=max timeout=1min connection_leak=100% "
                      "connection-timeout=3000 leakDetectionThreshold=2s");
@@ -237,8 +238,9 @@ static void a_leak_is_logged_and_seen(void **unused)
     logged(world, "c",
            "java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, "
            "request timed out after 3000ms (total=10, active=10, idle=0, waiting=0)");
-    for (uint32_t at = 0; pool_connection_status(world, component_find(world, "c"), &at, &line);)
-        leaked += line.state == POOL_LINE_LEAKED && line.since_ns < 2 * SECOND_NS;
+    for (uint32_t at = 0;
+         pool_connection_status(world, component_find(world, "c"), &at, &connection);)
+        leaked += connection.state == POOL_CONN_LEAKED && connection.since_ns < 2 * SECOND_NS;
     assert_int_equal(leaked, 10);
     close_pool_world(world);
 }
@@ -314,7 +316,7 @@ static void a_pool_larger_than_the_database_allows_gets_an_error(void **unused)
     run_more_ms(world, 2000);
     same(world, "c.connections", 10);
     same(world, "c.failed", 0);
-    reported(world, "c", "53300  FATAL:  remaining connection slots are reserved");
+    assert_reported(world, "c", "53300  FATAL:  remaining connection slots are reserved");
     close_pool_world(world);
 }
 
@@ -343,7 +345,7 @@ static void a_worker_retries_a_message_until_its_row_is_written(void **unused)
     close_pool_world(world);
 }
 
-static void postgres_outlives_the_oom_killer_and_mysql_does_not(void **unused)
+static void postgres_survives_the_oom_killer_and_mysql_does_not(void **unused)
 {
     (void)unused;
     struct world *world = open_with_database("machine small ram=100MB");
@@ -379,7 +381,7 @@ static void lines_of_real_files_can_be_pasted(void **unused)
     close_pool_world(world);
 }
 
-static void wrong_settings_are_errors(void **unused)
+static void invalid_settings_are_rejected(void **unused)
 {
     (void)unused;
     static const struct {
@@ -440,22 +442,22 @@ static void the_gauges_stay_consistent_through_changes_and_faults(void **unused)
                                         "set c rate=200/s"};
     for (uint64_t seed = 1; seed <= 6; seed++) {
         struct world *world = open_with_database("add postgres db on db-1");
-        struct stream dice = stream_of(seed, "test", "lines");
+        struct stream rng = stream_of(seed, "test", "lines");
         plain_say(world, "add mysql other on db-2");
         plain_say(world, "add client c on app-1 to=db op=update keys=20 rate=200/s retry=1");
         for (unsigned i = 0; i < 100; i++) {
-            struct pool_connection_status line;
-            int64_t idle = 0, out = 0, connecting = 0;
-            plain_try(world, lines[stream_below(&dice, sizeof lines / sizeof lines[0])]);
-            run_more_ms(world, stream_below(&dice, 400));
+            struct pool_connection_status connection;
+            int64_t idle = 0, in_use = 0, connecting = 0;
+            plain_try(world, lines[stream_below(&rng, sizeof lines / sizeof lines[0])]);
+            run_more_ms(world, stream_below(&rng, 400));
             for (uint32_t at = 0;
-                 pool_connection_status(world, component_find(world, "c"), &at, &line);) {
-                idle += line.state == POOL_LINE_IDLE;
-                out += line.state > POOL_LINE_IDLE;
-                connecting += line.state == POOL_LINE_CONNECTING;
+                 pool_connection_status(world, component_find(world, "c"), &at, &connection);) {
+                idle += connection.state == POOL_CONN_IDLE;
+                in_use += connection.state > POOL_CONN_IDLE;
+                connecting += connection.state == POOL_CONN_CONNECTING;
             }
             same(world, "c.pool_idle", idle);
-            between(world, "c.pool_active", out, out + connecting);
+            between(world, "c.pool_active", in_use, in_use + connecting);
         }
         plain_try(world, "resume c");
         plain_say(world, "set c rate=0/s");
@@ -472,21 +474,21 @@ int main(void)
         cmocka_unit_test(each_statement_of_a_transaction_is_a_round_trip),
         cmocka_unit_test(transfers_deadlock_and_continue),
         cmocka_unit_test(the_report_agrees_with_the_counters),
-        cmocka_unit_test(only_libpq_extends_the_reason_of_pgbouncer),
+        cmocka_unit_test(only_libpq_appends_to_a_pgbouncer_error_message),
         cmocka_unit_test(idling_beyond_wait_timeout_is_reported),
         cmocka_unit_test(a_write_is_read_back_from_the_standby),
         cmocka_unit_test(durations_below_the_minimum_are_ignored),
         cmocka_unit_test(an_idle_timeout_must_fit_between_its_limits),
-        cmocka_unit_test(the_driver_of_mariadb_names_the_connection),
-        cmocka_unit_test(a_leak_is_logged_and_seen),
+        cmocka_unit_test(the_mariadb_driver_includes_the_connection_id),
+        cmocka_unit_test(a_leak_is_logged_and_shown_in_the_pool_status),
         cmocka_unit_test(a_timeout_closes_only_an_unpooled_connection),
         cmocka_unit_test(pool_size_rules_and_database_can_change_at_runtime),
         cmocka_unit_test(a_paused_pool_does_nothing_until_it_resumes),
         cmocka_unit_test(a_pool_larger_than_the_database_allows_gets_an_error),
         cmocka_unit_test(a_worker_retries_a_message_until_its_row_is_written),
-        cmocka_unit_test(postgres_outlives_the_oom_killer_and_mysql_does_not),
+        cmocka_unit_test(postgres_survives_the_oom_killer_and_mysql_does_not),
         cmocka_unit_test(lines_of_real_files_can_be_pasted),
-        cmocka_unit_test(wrong_settings_are_errors),
+        cmocka_unit_test(invalid_settings_are_rejected),
         cmocka_unit_test(the_gauges_stay_consistent_through_changes_and_faults),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -11,7 +11,7 @@ struct member {
     uint32_t id;
     struct discovery route;
     struct exchange_link link;
-    uint64_t got, first, last, confirmed;
+    uint64_t received, first_id, last_id, confirmed;
     bool ready, in_order;
 };
 
@@ -35,33 +35,38 @@ static struct world *open_chat(struct member *members, const char *broker)
     return world;
 }
 
-static void joins(struct world *world, struct member *m, bool subscribes)
+static void connect_member(struct world *world, struct member *member, bool subscribes)
 {
-    const struct connecting by = {
-        .component = m->id, .to = "mq", .via = "", .route = &m->route, .open = connector_connect};
-    m->ready = false;
-    exchange_open(world, &by, "chat", subscribes, &m->link);
+    const struct connecting connect_options = {.component = member->id,
+                                               .to = "mq",
+                                               .via = "",
+                                               .route = &member->route,
+                                               .open = connector_connect};
+    member->ready = false;
+    exchange_open(world, &connect_options, "chat", subscribes, &member->link);
     run_more_ms(world, 5);
-    exchange_socket(world, m->id, &m->link, SOCKET_CONNECTED);
+    exchange_socket(world, member->id, &member->link, SOCKET_CONNECTED);
 }
 
-static void member_receive(struct world *world, struct member *m)
+static void member_receive(struct world *world, struct member *member)
 {
-    struct exchange_link_event news;
-    while (exchange_receive(world, m->id, &m->link, &news)) {
-        m->ready = m->ready || news.what == EXCHANGE_READY;
-        m->confirmed += news.what == EXCHANGE_CONFIRMED;
-        if (news.what != EXCHANGE_MESSAGE)
+    struct exchange_link_event event;
+    while (exchange_receive(world, member->id, &member->link, &event)) {
+        member->ready = member->ready || event.type == EXCHANGE_READY;
+        member->confirmed += event.type == EXCHANGE_CONFIRMED;
+        if (event.type != EXCHANGE_MESSAGE)
             continue;
-        assert_int_equal(news.word.bytes, 120);
-        m->first = m->got++ == 0 ? news.word.id : m->first;
-        m->in_order = m->got == 1 || (m->in_order && news.word.id == m->last + 1);
-        m->last = news.word.id;
+        assert_int_equal(event.message.bytes, 120);
+        member->first_id = member->received++ == 0 ? event.message.id : member->first_id;
+        member->in_order =
+            member->received == 1 || (member->in_order && event.message.id == member->last_id + 1);
+        member->last_id = event.message.id;
     }
 }
 
 /* Lets all members except the first `stalled` read for a while. */
-static void pass(struct world *world, struct member *members, unsigned stalled, unsigned ms)
+static void run_and_receive(struct world *world, struct member *members, unsigned stalled,
+                            unsigned ms)
 {
     for (unsigned t = 0; t < ms; t++) {
         run_more_ms(world, 1);
@@ -71,15 +76,15 @@ static void pass(struct world *world, struct member *members, unsigned stalled, 
 }
 
 /* Publishes `count` messages and returns how many the kernel accepted. */
-static unsigned publishes(struct world *world, const struct member *m, uint64_t first,
-                          unsigned count)
+static unsigned publish_messages(struct world *world, const struct member *member,
+                                 uint64_t first_id, unsigned count)
 {
-    unsigned taken = 0;
+    unsigned accepted = 0;
     for (unsigned i = 0; i < count; i++) {
-        const struct exchange_message word = {.id = first + i, .bytes = 120};
-        taken += exchange_publish(world, m->id, &m->link, &word);
+        const struct exchange_message message = {.id = first_id + i, .bytes = 120};
+        accepted += exchange_publish(world, member->id, &member->link, &message);
     }
-    return taken;
+    return accepted;
 }
 
 static void each_subscriber_gets_each_message(void **unused)
@@ -88,12 +93,12 @@ static void each_subscriber_gets_each_message(void **unused)
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "");
     for (unsigned i = 0; i < MEMBERS; i++)
-        joins(world, &members[i], true);
-    pass(world, members, 0, 50);
-    assert_int_equal(publishes(world, &members[1], 100, 10), 10);
-    pass(world, members, 0, 50);
+        connect_member(world, &members[i], true);
+    run_and_receive(world, members, 0, 50);
+    assert_int_equal(publish_messages(world, &members[1], 100, 10), 10);
+    run_and_receive(world, members, 0, 50);
     for (unsigned i = 0; i < MEMBERS; i++)
-        assert_true(members[i].ready && members[i].got == 10 && members[i].in_order);
+        assert_true(members[i].ready && members[i].received == 10 && members[i].in_order);
     assert_int_equal(members[1].confirmed, 10);
     same(world, "mq.ready", 0);
     same(world, "mq.published", 0);
@@ -108,18 +113,18 @@ static void an_exclusive_queue_ends_with_its_connection(void **unused)
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "");
     for (unsigned i = 0; i < MEMBERS; i++)
-        joins(world, &members[i], true);
-    pass(world, members, 0, 50);
+        connect_member(world, &members[i], true);
+    run_and_receive(world, members, 0, 50);
     exchange_close(world, members[0].id, &members[0].link);
-    pass(world, members, 0, 50);
-    publishes(world, &members[1], 10, 10);
-    pass(world, members, 0, 50);
-    joins(world, &members[0], true);
-    pass(world, members, 0, 50);
-    publishes(world, &members[1], 20, 10);
-    pass(world, members, 0, 50);
-    assert_true(members[0].got == 10 && members[0].first == 20 && members[0].in_order);
-    assert_true(members[2].got == 20 && members[2].first == 10 && members[2].in_order);
+    run_and_receive(world, members, 0, 50);
+    publish_messages(world, &members[1], 10, 10);
+    run_and_receive(world, members, 0, 50);
+    connect_member(world, &members[0], true);
+    run_and_receive(world, members, 0, 50);
+    publish_messages(world, &members[1], 20, 10);
+    run_and_receive(world, members, 0, 50);
+    assert_true(members[0].received == 10 && members[0].first_id == 20 && members[0].in_order);
+    assert_true(members[2].received == 20 && members[2].first_id == 10 && members[2].in_order);
     assert_int_equal(members[1].confirmed, 20);
     plain_close(world);
 }
@@ -133,21 +138,21 @@ static void a_subscriber_that_reads_nothing_fills_the_brokers_memory(void **unus
     struct world *world = open_chat(members, "vm_memory_high_watermark=0.2 heartbeat=0s");
     unsigned sent = 0;
     for (unsigned i = 0; i < MEMBERS; i++)
-        joins(world, &members[i], true);
-    pass(world, members, 0, 50);
+        connect_member(world, &members[i], true);
+    run_and_receive(world, members, 0, 50);
     for (unsigned i = 0; i < 40000; i++) {
-        sent += publishes(world, &members[1], sent, 5);
-        pass(world, members, 1, 1);
+        sent += publish_messages(world, &members[1], sent, 5);
+        run_and_receive(world, members, 1, 1);
     }
     same(world, "mq.alarm", 1);
     between(world, "mq.exclusive_ready", 50000, 120000);
-    assert_int_equal(members[0].got, 0);
+    assert_int_equal(members[0].received, 0);
     assert_true(members[1].confirmed < sent);
-    assert_int_equal(members[1].got, members[1].confirmed);
-    pass(world, members, 0, 6000);
+    assert_int_equal(members[1].received, members[1].confirmed);
+    run_and_receive(world, members, 0, 6000);
     same(world, "mq.alarm", 0);
     same(world, "mq.exclusive_ready", 0);
-    assert_true(members[0].got == sent && members[0].in_order);
+    assert_true(members[0].received == sent && members[0].in_order);
     assert_int_equal(members[1].confirmed, sent);
     plain_check(world);
     plain_close(world);
@@ -160,22 +165,22 @@ static void queued_messages_are_lost_with_the_broker(void **unused)
     struct member members[MEMBERS];
     struct world *world = open_chat(members, "startup=1s");
     for (unsigned i = 0; i < MEMBERS; i++)
-        joins(world, &members[i], true);
-    pass(world, members, 0, 50);
+        connect_member(world, &members[i], true);
+    run_and_receive(world, members, 0, 50);
     for (unsigned i = 0; i < 800; i++) { /* More than the socket buffers hold. */
-        publishes(world, &members[1], 50 * i, 50);
-        pass(world, members, 1, 10);
+        publish_messages(world, &members[1], 50 * i, 50);
+        run_and_receive(world, members, 1, 10);
     }
     assert_true(plain_metric(world, "mq.exclusive_ready") > 0);
     plain_say(world, "kill mq");
     same(world, "mq.exclusive_ready", 0);
     plain_say(world, "start mq");
     run_more_ms(world, 2000);
-    joins(world, &members[2], true);
-    pass(world, members, 2, 50);
-    publishes(world, &members[2], 7000, 10);
-    pass(world, members, 2, 50);
-    assert_int_equal(members[2].last, 7009);
+    connect_member(world, &members[2], true);
+    run_and_receive(world, members, 2, 50);
+    publish_messages(world, &members[2], 7000, 10);
+    run_and_receive(world, members, 2, 50);
+    assert_int_equal(members[2].last_id, 7009);
     plain_check(world);
     plain_close(world);
 }

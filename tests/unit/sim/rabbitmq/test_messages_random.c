@@ -17,10 +17,10 @@
 #define FAULTS 12
 
 static uint64_t watched;
-static bool quorum;  /* Three brokers replicate the queue. */
-static bool cluster; /* Two brokers form a cluster, and one of them hosts the queue. */
-static bool letters; /* Dropped messages go to a dead-letter queue with its own worker. */
-static bool sure;    /* Every message confirmed to c1 is on disk. */
+static bool uses_quorum_queue; /* Three brokers replicate the queue. */
+static bool uses_cluster;      /* Two brokers form a cluster, and one of them hosts the queue. */
+static bool uses_dead_letters; /* Dropped messages go to a dead-letter queue with its own worker. */
+static bool are_confirms_durable; /* Every message confirmed to c1 is on disk. */
 
 static void build(struct world *world, uint64_t seed)
 {
@@ -28,7 +28,7 @@ static void build(struct world *world, uint64_t seed)
         "", "", " max-length=50", " max-length=50 overflow=reject-publish", " message-ttl=300ms"};
     static const char *const acks[] = {"after", "after", "before", "none"};
     static const char *const disks[] = {"ssd", "hdd", "nvme"};
-    draws = seed;
+    random_state = seed;
     say(world, "seed %u", (unsigned)seed);
     for (unsigned i = 0; i < 2; i++)
         say(world, "machine app-%u", i);
@@ -36,9 +36,9 @@ static void build(struct world *world, uint64_t seed)
     say(world, "machine work-0");
     say(world, "machine work-1");
     const char *durable = draw(5) != 0 ? "yes" : "no", *limit = ONE_OF(limits);
-    if (letters)
+    if (uses_dead_letters)
         limit = draw(2) ? " max-length=50" : " message-ttl=300ms";
-    if (quorum) {
+    if (uses_quorum_queue) {
         say(world, "add rabbitmq mq on mq-1 type=quorum startup=1s heartbeat=2s%s", limit);
         for (unsigned i = 2; i <= 3; i++) {
             say(world, "machine mq-%u disk=%s", i, ONE_OF(disks));
@@ -47,27 +47,29 @@ static void build(struct world *world, uint64_t seed)
     } else {
         say(world, "add rabbitmq mq on mq-1 durable=%s startup=1s heartbeat=2s%s", durable, limit);
     }
-    if (cluster) {
+    if (uses_cluster) {
         say(world, "machine mq-2");
         say(world, "add rabbitmq mq2 on mq-2 join=mq startup=1s heartbeat=2s");
     }
-    for (unsigned i = 1; i <= 3 && seed % 3 != 0 && (quorum || (cluster && i < 3)); i++)
+    for (unsigned i = 1; i <= 3 && seed % 3 != 0 && (uses_quorum_queue || (uses_cluster && i < 3));
+         i++)
         say(world, "set mq%s cluster_partition_handling=%s",
             i == 1   ? ""
             : i == 2 ? "2"
                      : "3",
             seed % 3 == 1 ? "pause_minority" : "autoheal");
     const uint64_t confirms[] = {draw(2), draw(2)}, persistent[] = {draw(4), draw(4)};
-    sure = !letters && confirms[1] != 0 && (quorum || (persistent[1] != 0 && durable[0] == 'y'));
+    are_confirms_durable = !uses_dead_letters && confirms[1] != 0 &&
+                           (uses_quorum_queue || (persistent[1] != 0 && durable[0] == 'y'));
     for (unsigned i = 0; i < 2; i++)
         say(world,
             "add client c%u on app-%u to=%s op=publish rate=%u/s confirms=%s persistent=%s keys=%s "
             "retry=%u retry_delay=50ms",
             i, i,
-            cluster   ? (i == 0 ? "mq2" : "mq,mq2")
-            : !quorum ? "mq"
-            : i == 0  ? "mq3,mq,mq2"
-                      : "mq2,mq3,mq",
+            uses_cluster         ? (i == 0 ? "mq2" : "mq,mq2")
+            : !uses_quorum_queue ? "mq"
+            : i == 0             ? "mq3,mq,mq2"
+                                 : "mq2,mq3,mq",
             20 + (unsigned)draw(800), confirms[i] ? "yes" : "no", persistent[i] ? "yes" : "no",
             draw(2) ? "unique" : "20", (unsigned)draw(3));
     for (unsigned i = 0; i < 2; i++)
@@ -75,11 +77,11 @@ static void build(struct world *world, uint64_t seed)
             "add worker w%u on work-%u from=%s work=%ums threads=%u prefetch=%u ack=%s "
             "recovery_interval=200ms",
             i, i,
-            quorum    ? "mq,mq2,mq3"
-            : cluster ? "mq2,mq"
-                      : "mq",
+            uses_quorum_queue ? "mq,mq2,mq3"
+            : uses_cluster    ? "mq2,mq"
+                              : "mq",
             1 + (unsigned)draw(9), 1 + (unsigned)draw(8), (unsigned)draw(40), ONE_OF(acks));
-    if (!letters)
+    if (!uses_dead_letters)
         return;
     say(world, "machine dead-1");
     say(world, "add rabbitmq dead on dead-1 startup=1s heartbeat=2s");
@@ -90,53 +92,54 @@ static void build(struct world *world, uint64_t seed)
 /* Injects a random fault. Some do not apply in the current state. */
 static void break_something(struct world *world)
 {
-    static const char *const lines[] = {"kill mq",
-                                        "kill mq",
-                                        "start mq",
-                                        "start mq",
-                                        "stop mq",
-                                        "pause mq for 3s",
-                                        "power-cut mq-1",
-                                        "power-on mq-1",
-                                        "kill w0",
-                                        "start w0",
-                                        "kill w1",
-                                        "start w1",
-                                        "stop w0",
-                                        "pause w0 for 9s",
-                                        "pause c0 for 1s",
-                                        "kill c1",
-                                        "start c1",
-                                        "isolate work-0",
-                                        "cut app-0 mq-1",
-                                        "heal all",
-                                        "restart mq",
-                                        "power-cut work-1",
-                                        "power-on work-1",
-                                        "destroy mq-1",
-                                        "set w1 ack=none",
-                                        "set w1 ack=after",
-                                        "set mq max-length=10",
-                                        "set mq max-length=0",
-                                        "set c0 confirms=yes",
-                                        "set c0 confirms=no",
-                                        "fill-disk mq-1",
-                                        "free-disk mq-1",
-                                        "set mq vm_memory_high_watermark=0.001",
-                                        "set mq vm_memory_high_watermark=0.4"};
-    static const char *const nodes[] = {
+    static const char *const common_faults[] = {"kill mq",
+                                                "kill mq",
+                                                "start mq",
+                                                "start mq",
+                                                "stop mq",
+                                                "pause mq for 3s",
+                                                "power-cut mq-1",
+                                                "power-on mq-1",
+                                                "kill w0",
+                                                "start w0",
+                                                "kill w1",
+                                                "start w1",
+                                                "stop w0",
+                                                "pause w0 for 9s",
+                                                "pause c0 for 1s",
+                                                "kill c1",
+                                                "start c1",
+                                                "isolate work-0",
+                                                "cut app-0 mq-1",
+                                                "heal all",
+                                                "restart mq",
+                                                "power-cut work-1",
+                                                "power-on work-1",
+                                                "destroy mq-1",
+                                                "set w1 ack=none",
+                                                "set w1 ack=after",
+                                                "set mq max-length=10",
+                                                "set mq max-length=0",
+                                                "set c0 confirms=yes",
+                                                "set c0 confirms=no",
+                                                "fill-disk mq-1",
+                                                "free-disk mq-1",
+                                                "set mq vm_memory_high_watermark=0.001",
+                                                "set mq vm_memory_high_watermark=0.4"};
+    static const char *const cluster_faults[] = {
         "kill mq2",         "start mq2",        "kill mq3",       "start mq3",
         "pause mq for 12s", "pause mq2 for 9s", "stop mq3",       "power-cut mq-2",
         "power-on mq-2",    "power-cut mq-3",   "power-on mq-3",  "cut mq-1 mq-2",
         "isolate mq-1",     "isolate mq-3",     "cut app-0 mq-3", "heal all"};
-    static const char *const dead[] = {
+    static const char *const dead_letter_faults[] = {
         "kill dead",       "start dead",          "pause dead for 9s",      "power-cut dead-1",
         "power-on dead-1", "stop dead",           "isolate dead-1",         "heal all",
         "kill w2",         "set mq dead-letter=", "set mq dead-letter=dead"};
-    const char *line = (quorum || cluster) && draw(2) ? ONE_OF(nodes) : ONE_OF(lines);
-    if (letters && draw(2))
-        line = ONE_OF(dead);
-    if (quorum && strstr(line, "destroy"))
+    const char *line = (uses_quorum_queue || uses_cluster) && draw(2) ? ONE_OF(cluster_faults)
+                                                                      : ONE_OF(common_faults);
+    if (uses_dead_letters && draw(2))
+        line = ONE_OF(dead_letter_faults);
+    if (uses_quorum_queue && strstr(line, "destroy"))
         return; /* Replacing disks could lose what a majority had stored. */
     const struct error_code *error = plain_try(world, line).id;
     if (seed_count == 1 && error == ERROR_NONE)
@@ -145,14 +148,14 @@ static void break_something(struct world *world)
 
 static void print_trace_record(void *user, struct world *world, const struct record *record)
 {
-    char words[200];
-    struct text text = TEXT(words);
+    char buffer[200];
+    struct text text = TEXT(buffer);
     (void)user;
     if (record->a != watched || record->what < TRACE_WRITE_SENT)
         return;
     text_clear(&text);
     trace_add(&text, world, record);
-    print_message("%s\n", words);
+    print_message("%s\n", buffer);
 }
 
 /* Ends all faults, stops publishing and lets the backlog drain. */
@@ -168,7 +171,7 @@ static void recover_from_faults(struct world *world)
         "resume mq2",        "resume mq3",      "start mq2",
         "start mq3",         "power-on dead-1", "resume dead",
         "start dead",        "start w2",        "set mq vm_memory_high_watermark=0.4"};
-    for (unsigned times = 0; times < 2; times++) {   /* A paused process exits only now. */
+    for (unsigned round = 0; round < 2; round++) {   /* A paused process exits only now. */
         plain_run(world, world->now_ns + SECOND_NS); /* Let stopping processes exit. */
         for (unsigned i = 0; i < sizeof lines / sizeof lines[0]; i++)
             plain_try(world, lines[i]);
@@ -183,27 +186,28 @@ static void recover_from_faults(struct world *world)
 static void account(struct world *world, uint64_t seed, int64_t sums[4])
 {
     uint64_t acked = 0, done = 0, lost = 0;
-    uint32_t second = component_find(world, "c1");
+    uint32_t second_client = component_find(world, "c1");
     same(world, "mq.ready", 0);
     same(world, "mq.unacked", 0);
     same(world, "w0.lag", 0);
     same(world, "w1.lag", 0);
     for (uint64_t write = 1; write <= world->writes; write++) {
-        struct ledger_life life;
-        assert_true(ledger_of(world, write, &life));
-        if (life.outcome != LEDGER_ACKED)
+        struct ledger_life write_state;
+        assert_true(ledger_of(world, write, &write_state));
+        if (write_state.outcome != LEDGER_ACKED)
             continue;
         acked++;
-        done += life.state == WRITE_DONE;
-        lost += life.state == WRITE_GONE;
-        if (sure && life.state == WRITE_GONE && life.client == second &&
-            (life.cause == LOST_KILL || life.cause == LOST_POWER || life.cause == LOST_SHUTDOWN ||
-             life.cause == LOST_BEHIND))
+        done += write_state.state == WRITE_DONE;
+        lost += write_state.state == WRITE_GONE;
+        if (are_confirms_durable && write_state.state == WRITE_GONE &&
+            write_state.client == second_client &&
+            (write_state.cause == LOST_KILL || write_state.cause == LOST_POWER ||
+             write_state.cause == LOST_SHUTDOWN || write_state.cause == LOST_BEHIND))
             fail_msg("seed %u: #%u had a confirm, and is lost by cause %u", (unsigned)seed,
-                     (unsigned)write, life.cause);
-        if (life.state != WRITE_DONE && life.state != WRITE_GONE)
+                     (unsigned)write, write_state.cause);
+        if (write_state.state != WRITE_DONE && write_state.state != WRITE_GONE)
             fail_msg("seed %u: #%u was acked, and is in state %u", (unsigned)seed, (unsigned)write,
-                     life.state);
+                     write_state.state);
     }
     assert_int_equal(acked, plain_metric(world, "c0.acked") + plain_metric(world, "c1.acked"));
     assert_int_equal(lost,
@@ -211,7 +215,7 @@ static void account(struct world *world, uint64_t seed, int64_t sums[4])
     assert_true(plain_metric(world, "c0.done") + plain_metric(world, "c1.done") >= (int64_t)done);
     assert_int_equal(plain_metric(world, "c0.done") + plain_metric(world, "c1.done"),
                      plain_metric(world, "w0.done") + plain_metric(world, "w1.done") +
-                         (letters ? plain_metric(world, "w2.done") : 0));
+                         (uses_dead_letters ? plain_metric(world, "w2.done") : 0));
     same(world, "c0.unreachable", 0);
     sums[0] += (int64_t)acked;
     sums[1] += (int64_t)done;
@@ -219,7 +223,7 @@ static void account(struct world *world, uint64_t seed, int64_t sums[4])
     sums[3] += plain_metric(world, "c0.done_twice") + plain_metric(world, "c1.done_twice");
 }
 
-static void count_all(void)
+static void check_all_seeds(void)
 {
     int64_t sums[4] = {0};
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
@@ -246,44 +250,45 @@ static void count_all(void)
     print_message("acked %lld done %lld lost %lld done twice %lld\n", (long long)sums[0],
                   (long long)sums[1], (long long)sums[2], (long long)sums[3]);
     if (seed_count >= MANY)
-        assert_true(sums[1] > 4000 && (quorum || sums[2] > 200) && sums[3] > (quorum ? 20 : 50));
+        assert_true(sums[1] > 4000 && (uses_quorum_queue || sums[2] > 200) &&
+                    sums[3] > (uses_quorum_queue ? 20 : 50));
 }
 
 static void no_message_is_unaccounted_for(void **unused)
 {
     (void)unused;
-    count_all();
+    check_all_seeds();
 }
 
 static void no_message_of_a_quorum_queue_is_unaccounted_for(void **unused)
 {
     (void)unused;
-    quorum = true;
-    count_all();
-    quorum = false;
+    uses_quorum_queue = true;
+    check_all_seeds();
+    uses_quorum_queue = false;
 }
 
 static void no_message_routed_through_another_broker_is_unaccounted_for(void **unused)
 {
     (void)unused;
-    cluster = true;
-    count_all();
-    cluster = false;
+    uses_cluster = true;
+    check_all_seeds();
+    uses_cluster = false;
 }
 
 static void no_dead_letter_is_unaccounted_for(void **unused)
 {
     (void)unused;
-    letters = true;
-    count_all();
-    quorum = true;
-    count_all();
-    letters = quorum = false;
+    uses_dead_letters = true;
+    check_all_seeds();
+    uses_quorum_queue = true;
+    check_all_seeds();
+    uses_dead_letters = uses_quorum_queue = false;
 }
 
 int main(int argc, char **argv)
 {
-    seeds_read(argc, argv);
+    parse_seed_arguments(argc, argv);
     if (argc > 3)
         watched = strtoull(argv[3], NULL, 10);
     const struct CMUnitTest tests[] = {

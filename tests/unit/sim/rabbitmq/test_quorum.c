@@ -34,7 +34,7 @@ static void assert_text_metric(struct world *world, const char *name, const char
 }
 
 /* Returns how long no confirm arrives, measured from now. */
-static int64_t silence_ms(struct world *world, int64_t max_ms)
+static int64_t measure_confirm_gap_ms(struct world *world, int64_t max_ms)
 {
     int64_t acked = plain_metric(world, "orders.acked"), ms = 0;
     while (ms < max_ms && plain_metric(world, "orders.acked") <= acked + 1) {
@@ -63,13 +63,13 @@ static void the_first_node_leads_and_all_nodes_have_all_messages(void **unused)
     plain_close(world);
 }
 
-static void a_killed_leader_is_replaced_in_moments(void **unused)
+static void a_killed_leader_is_replaced_quickly(void **unused)
 {
     (void)unused;
     struct world *world = open_three("");
     plain_run_ms(world, 6000);
     plain_say(world, "kill mq");
-    int64_t ms = silence_ms(world, 5000);
+    int64_t ms = measure_confirm_gap_ms(world, 5000);
     assert_true(ms >= 100 && ms < 1500);
     plain_run_ms(world, 12000);
     same(world, "orders.refused", 0);
@@ -91,7 +91,7 @@ static void a_frozen_node_is_detected_by_polling(void **unused)
     struct world *world = open_three("");
     plain_run_ms(world, 6000);
     plain_say(world, "pause mq");
-    int64_t ms = silence_ms(world, 30000);
+    int64_t ms = measure_confirm_gap_ms(world, 30000);
     assert_true(ms >= 8000 && ms < 15000);
     plain_say(world, "resume mq");
     plain_run(world, world->now_ns + 5 * SECOND_NS);
@@ -128,7 +128,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_first_node_leads_and_all_nodes_have_all_messages),
-        cmocka_unit_test(a_killed_leader_is_replaced_in_moments),
+        cmocka_unit_test(a_killed_leader_is_replaced_quickly),
         cmocka_unit_test(a_frozen_node_is_detected_by_polling),
         cmocka_unit_test(without_a_majority_publishers_get_no_response),
     };

@@ -27,13 +27,13 @@ static struct world *open_three(const char *queue, const char *client)
     return world;
 }
 
-static void close_all(struct world *world)
+static void check_and_close(struct world *world)
 {
     plain_check(world);
     plain_close(world);
 }
 
-static void all_nodes(struct world *world, const char *metric, int64_t value)
+static void assert_on_all_nodes(struct world *world, const char *metric, int64_t value)
 {
     static const char *const names[] = {"mq", "mq2", "mq3"};
     for (unsigned i = 0; i < 3; i++) {
@@ -51,12 +51,12 @@ static void drop_head_keeps_the_newest(void **unused)
     plain_run_ms(world, 4000);
     same(world, "orders.acked", 15);
     same(world, "orders.acked_lost", 5);
-    all_nodes(world, "ready", 10);
-    all_nodes(world, "dropped", 5);
+    assert_on_all_nodes(world, "ready", 10);
+    assert_on_all_nodes(world, "dropped", 5);
     plain_say(world, "set mq max-length=4");
     plain_run_ms(world, 6000);
-    all_nodes(world, "ready", 4);
-    close_all(world);
+    assert_on_all_nodes(world, "ready", 4);
+    check_and_close(world);
 }
 
 /* Once the queue exceeds its limit, publishing is rejected until a fifth of the limit is free
@@ -69,7 +69,7 @@ static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
     plain_run_ms(world, 7000);
     same(world, "orders.acked", 11);
     same(world, "orders.refused", 19);
-    all_nodes(world, "ready", 11);
+    assert_on_all_nodes(world, "ready", 11);
     plain_say(world, "add worker mail on mail-1 from=mq work=1h prefetch=2 threads=2");
     plain_run_ms(world, 8000);
     plain_say(world, "set orders count=32");
@@ -77,11 +77,11 @@ static void reject_publish_refuses_until_a_fifth_is_free(void **unused)
     same(world, "orders.acked", 11);
     plain_say(world, "set mail prefetch=3");
     plain_run_ms(world, 10000);
-    all_nodes(world, "ready", 8);
+    assert_on_all_nodes(world, "ready", 8);
     plain_say(world, "set orders count=33");
     plain_run_ms(world, 11000);
     same(world, "orders.acked", 12);
-    close_all(world);
+    check_and_close(world);
 }
 
 static void messages_expire_after_their_ttl(void **unused)
@@ -89,11 +89,11 @@ static void messages_expire_after_their_ttl(void **unused)
     (void)unused;
     struct world *world = open_three("message-ttl=500ms", "rate=1000/s count=5");
     plain_run_ms(world, 3480);
-    all_nodes(world, "ready", 5);
+    assert_on_all_nodes(world, "ready", 5);
     plain_run_ms(world, 3600);
-    all_nodes(world, "ready", 0);
+    assert_on_all_nodes(world, "ready", 0);
     same(world, "orders.acked_lost", 5);
-    close_all(world);
+    check_and_close(world);
 }
 
 static void dead_letters_are_forwarded_by_the_leader(void **unused)
@@ -101,11 +101,11 @@ static void dead_letters_are_forwarded_by_the_leader(void **unused)
     (void)unused;
     struct world *world = open_three("max-length=2 dead-letter=dead", "rate=100/s count=10");
     plain_run_ms(world, 4000);
-    all_nodes(world, "ready", 2);
+    assert_on_all_nodes(world, "ready", 2);
     same(world, "dead.ready", 8);
     same(world, "orders.acked_lost", 0);
     same(world, "mq.dropped", 0);
-    close_all(world);
+    check_and_close(world);
 }
 
 /* Processed messages leave the log, so a node that was away gets a snapshot instead. */
@@ -121,15 +121,15 @@ static void the_log_is_truncated(void **unused)
     plain_say(world, "start mq2");
     plain_run_ms(world, 40000);
     between(world, "mail.done", 59990, 60000); /* Some were in flight to mq2 when it died. */
-    all_nodes(world, "ready", 0);
-    all_nodes(world, "unacked", 0);
+    assert_on_all_nodes(world, "ready", 0);
+    assert_on_all_nodes(world, "unacked", 0);
     assert_true(world->region.arena_live < live + 8000000);
     plain_say(world, "kill mq");
     plain_say(world, "set orders count=60100");
     plain_run_ms(world, 50000);
     between(world, "mail.done", 60080, 60100);
     same(world, "orders.acked_lost", 0);
-    close_all(world);
+    check_and_close(world);
 }
 
 /* Bodies are on disk. Only 32 bytes per message stay in memory, plus the log's current file
@@ -144,7 +144,7 @@ static void memory_follows_the_log_and_not_the_queue(void **unused)
     plain_say(world, "set orders count=20010");
     plain_run_ms(world, 22000);
     between(world, "mq-1.disk_used", 400000000, 700000000);
-    close_all(world);
+    check_and_close(world);
 }
 
 static void queue_settings_are_set_on_the_first_broker(void **unused)
@@ -154,7 +154,7 @@ static void queue_settings_are_set_on_the_first_broker(void **unused)
     assert_int_equal(plain_try(world, "set mq2 max-length=5").id, ERROR_QUEUE_OF);
     plain_say(world, "set mq2 max-length=10");
     plain_say(world, "set mq2 heartbeat=5s");
-    close_all(world);
+    check_and_close(world);
 }
 
 int main(void)

@@ -95,7 +95,7 @@ static void a_worker_that_never_acks_loses_its_channel(void **unused)
 }
 
 /* Its acks reach the broker before it exits, so nothing is processed twice. */
-static void a_worker_that_is_stopped_finishes_what_it_began(void **unused)
+static void a_stopped_worker_finishes_its_current_messages(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("", "rate=500/s count=1000", "work=20ms threads=4");
@@ -112,7 +112,7 @@ static void a_worker_that_is_stopped_finishes_what_it_began(void **unused)
 }
 
 /* rabbit.alarm.1: there is no error, publishers block, consumers continue and nothing is lost. */
-static void an_alarm_blocks_publishers_and_nobody_else(void **unused)
+static void an_alarm_blocks_only_publishers(void **unused)
 {
     (void)unused;
     struct world *world = open_queue("", "rate=200/s confirms=yes timeout=1h", "work=10ms");
@@ -159,17 +159,17 @@ static void expired_messages_go_to_the_dead_letter_queue(void **unused)
 static void the_index_is_written_when_the_queue_is_idle(void **unused)
 {
     (void)unused;
-    for (unsigned rest = 0; rest < 2; rest++) {
+    for (unsigned was_idle = 0; was_idle < 2; was_idle++) {
         struct world *world = open_queue("", "rate=1000/s count=1000", NULL);
-        plain_run_ms(world, rest != 0 ? 1300 : 1010);
+        plain_run_ms(world, was_idle != 0 ? 1300 : 1010);
         plain_say(world, "kill mq");
-        same(world, "orders.acked_lost", rest != 0 ? 0 : 1000);
-        same(world, "orders.unreachable", rest != 0 ? 1000 : 0);
+        same(world, "orders.acked_lost", was_idle != 0 ? 0 : 1000);
+        same(world, "orders.unreachable", was_idle != 0 ? 1000 : 0);
         plain_say(world, "start mq");
         plain_run_ms(world, 10900);
         same(world, "mq.ready", 0);
         plain_run_ms(world, 12000);
-        same(world, "mq.ready", rest != 0 ? 1000 : 0);
+        same(world, "mq.ready", was_idle != 0 ? 1000 : 0);
         close_queue(world);
     }
 }
@@ -177,18 +177,18 @@ static void the_index_is_written_when_the_queue_is_idle(void **unused)
 static void rabbitmqctl_lists_the_queue(void **unused)
 {
     (void)unused;
-    char words[400];
-    struct text answer = TEXT(words);
+    char output[400];
+    struct text text = TEXT(output);
     struct command command;
     struct error error;
     struct world *world = open_queue("", "rate=100/s count=30", "work=1h prefetch=10");
     plain_run_ms(world, 1000);
-    text_clear(&answer);
+    text_clear(&text);
     plain_command(&command, "tell mq rabbitmqctl list_queues name messages_ready "
                             "messages_unacknowledged consumers");
-    assert_true(world_command(world, &command, &answer, &error));
-    assert_non_null(strstr(words, "name\tmessages_ready\tmessages_unacknowledged\tconsumers\n"
-                                  "mq\t20\t10\t1\n"));
+    assert_true(world_command(world, &command, &text, &error));
+    assert_non_null(strstr(output, "name\tmessages_ready\tmessages_unacknowledged\tconsumers\n"
+                                   "mq\t20\t10\t1\n"));
     assert_int_equal(plain_try(world, "tell mq rabbitmqctl reset").id, ERROR_NOT_A_CHOICE);
     assert_int_equal(plain_try(world, "tell mq list_queues colour").id, ERROR_NOT_A_CHOICE);
     close_queue(world);
@@ -216,9 +216,9 @@ static void at_risk_predicts_what_a_kill_loses(void **unused)
     for (unsigned ms = 300; ms < 1500; ms += 170) {
         struct world *world = open_queue("", "rate=900/s count=900", NULL);
         plain_run_ms(world, ms);
-        int64_t risk = plain_metric(world, "mq.at_risk_kill");
+        int64_t at_risk = plain_metric(world, "mq.at_risk_kill");
         plain_say(world, "kill mq");
-        between(world, "orders.acked_lost", risk, risk + 2); /* plus those in its socket */
+        between(world, "orders.acked_lost", at_risk, at_risk + 2); /* plus those in its socket */
         same(world, "mq.at_risk_kill", 0);
         close_queue(world);
     }
@@ -231,8 +231,8 @@ int main(void)
         cmocka_unit_test(without_a_prefetch_limit_one_worker_holds_all_messages),
         cmocka_unit_test(a_frozen_worker_is_detected_by_its_heartbeat),
         cmocka_unit_test(a_worker_that_never_acks_loses_its_channel),
-        cmocka_unit_test(a_worker_that_is_stopped_finishes_what_it_began),
-        cmocka_unit_test(an_alarm_blocks_publishers_and_nobody_else),
+        cmocka_unit_test(a_stopped_worker_finishes_its_current_messages),
+        cmocka_unit_test(an_alarm_blocks_only_publishers),
         cmocka_unit_test(expired_messages_go_to_the_dead_letter_queue),
         cmocka_unit_test(the_index_is_written_when_the_queue_is_idle),
         cmocka_unit_test(rabbitmqctl_lists_the_queue),

@@ -32,23 +32,23 @@ static void close_cluster(struct world *world)
     plain_close(world);
 }
 
-static void run_on_node(struct world *world, const char *what, unsigned node)
+static void run_on_node(struct world *world, const char *command_prefix, unsigned node)
 {
     char line[80];
-    snprintf(line, sizeof line, "%s%u", what, node);
+    snprintf(line, sizeof line, "%s%u", command_prefix, node);
     plain_say(world, line);
 }
 
 /* Returns a bit mask of the serving nodes: 1 for mq1, 2 for mq2 and 4 for mq3. */
 static unsigned serving_nodes(const struct world *world)
 {
-    unsigned who = 0;
+    unsigned mask = 0;
     char name[8];
     for (unsigned i = 0; i < NODES; i++) {
         snprintf(name, sizeof name, "mq%u", i + 1);
-        who |= (unsigned)broker_serves(broker_of(world, component_find(world, name))) << i;
+        mask |= (unsigned)broker_is_serving(broker_of(world, component_find(world, name))) << i;
     }
-    return who;
+    return mask;
 }
 
 static bool runs(const struct world *world, const char *name)
@@ -63,20 +63,21 @@ static const unsigned orders[6][NODES] = {{1, 2, 3}, {1, 3, 2}, {2, 1, 3},
 
 /* Only the last node to stop may start alone. The others wait for it and then start without
  * intervention. */
-static void the_last_to_stop_starts_first(void **unused)
+static void the_last_node_to_stop_must_start_first(void **unused)
 {
-    static const char *const ends[] = {"stop mq", "kill mq", "power-cut host-"};
+    static const char *const stop_commands[] = {"stop mq", "kill mq", "power-cut host-"};
     (void)unused;
     for (unsigned i = 0; i < 6 * 3; i++) {
         const unsigned *order = orders[i % 6];
-        bool cut = i / 6 == 2;
+        bool is_power_cut = i / 6 == 2;
         struct world *world = open_cluster(i % 2 != 0 ? "classic" : "quorum");
         for (unsigned n = 0; n < NODES; n++) {
-            run_on_node(world, ends[i / 6], order[n]);
-            run_more_ms(world, cut ? 76000 : 500); /* A power cut takes longer to detect. */
+            run_on_node(world, stop_commands[i / 6], order[n]);
+            run_more_ms(world,
+                        is_power_cut ? 76000 : 500); /* A power cut takes longer to detect. */
         }
         for (unsigned n = 0; n < NODES; n++) {
-            run_on_node(world, cut ? "power-on host-" : "start mq", order[n]);
+            run_on_node(world, is_power_cut ? "power-on host-" : "start mq", order[n]);
             run_more_ms(world, 20000);
             assert_int_equal(serving_nodes(world), n < NODES - 1 ? 0 : 7);
         }
@@ -112,7 +113,7 @@ static void after_a_total_power_cut_each_node_waits_for_the_others(void **unused
 }
 
 /* A node makes ten attempts of 30 s if it reaches another node, and twenty if it reaches none. */
-static void a_node_that_waits_in_vain_exits(void **unused)
+static void a_node_exits_when_its_wait_for_the_others_times_out(void **unused)
 {
     (void)unused;
     struct world *world = open_cluster("classic");
@@ -179,7 +180,7 @@ static int64_t confirmed_messages_lost(struct world *world, const char *client)
     return plain_metric(world, metric) - before;
 }
 
-static struct world *open_shops(const char *type)
+static struct world *open_with_publishers(const char *type)
 {
     struct world *world = open_cluster(type);
     char line[200];
@@ -194,7 +195,7 @@ static struct world *open_shops(const char *type)
     return world;
 }
 
-static void cut_off(struct world *world, uint64_t ms)
+static void partition_first_node(struct world *world, uint64_t ms)
 {
     plain_say(world, "cut host-1 host-2");
     plain_say(world, "cut host-1 host-3");
@@ -202,11 +203,11 @@ static void cut_off(struct world *world, uint64_t ms)
     plain_say(world, "heal all");
 }
 
-static void a_short_fault_leaves_nothing_behind(void **unused)
+static void a_short_fault_leaves_no_partition(void **unused)
 {
     (void)unused;
-    struct world *world = open_shops("classic");
-    cut_off(world, 40000);
+    struct world *world = open_with_publishers("classic");
+    partition_first_node(world, 40000);
     run_more_ms(world, 60000);
     same(world, "mq1.partitions", 0);
     same(world, "c2.acked_lost", 0);
@@ -220,8 +221,8 @@ static void after_a_long_fault_the_cluster_stays_split(void **unused)
 {
     (void)unused;
     for (unsigned node = 1; node <= NODES; node++) {
-        struct world *world = open_shops("classic");
-        cut_off(world, 100000);
+        struct world *world = open_with_publishers("classic");
+        partition_first_node(world, 100000);
         run_more_ms(world, 20000);
         same(world, "mq1.partitions", 2);
         same(world, "mq2.partitions", 1);
@@ -240,15 +241,15 @@ static void after_a_long_fault_the_cluster_stays_split(void **unused)
 static void a_node_that_was_frozen_for_long_is_partitioned_too(void **unused)
 {
     (void)unused;
-    for (unsigned s = 40; s <= 100; s += 60) {
-        struct world *world = open_shops("classic");
+    for (unsigned pause_s = 40; pause_s <= 100; pause_s += 60) {
+        struct world *world = open_with_publishers("classic");
         char line[40];
-        snprintf(line, sizeof line, "pause mq1 for %us", s);
+        snprintf(line, sizeof line, "pause mq1 for %us", pause_s);
         plain_say(world, line);
-        run_more_ms(world, s * 1000 + 20000);
-        same(world, "mq1.partitions", s > 75 ? 2 : 0);
-        same(world, "mq3.partitions", s > 75 ? 1 : 0);
-        assert_int_equal(confirmed_messages_lost(world, "c2"), s > 75 ? 100 : 0);
+        run_more_ms(world, pause_s * 1000 + 20000);
+        same(world, "mq1.partitions", pause_s > 75 ? 2 : 0);
+        same(world, "mq3.partitions", pause_s > 75 ? 1 : 0);
+        assert_int_equal(confirmed_messages_lost(world, "c2"), pause_s > 75 ? 100 : 0);
         close_cluster(world);
     }
 }
@@ -258,7 +259,7 @@ static void a_node_that_was_frozen_for_long_is_partitioned_too(void **unused)
 static void one_lost_connection_partitions_three_nodes(void **unused)
 {
     (void)unused;
-    struct world *world = open_shops("classic");
+    struct world *world = open_with_publishers("classic");
     plain_say(world, "cut host-1 host-2");
     run_more_ms(world, 80000);
     assert_int_equal(plain_metric(world, "mq3.partitions"), 1);
@@ -278,8 +279,8 @@ static void one_lost_connection_partitions_three_nodes(void **unused)
 static void a_quorum_queue_heals_by_itself(void **unused)
 {
     (void)unused;
-    struct world *world = open_shops("quorum");
-    cut_off(world, 150000);
+    struct world *world = open_with_publishers("quorum");
+    partition_first_node(world, 150000);
     run_more_ms(world, 10000);
     same(world, "mq1.partitions", 2);
     int64_t acked = plain_metric(world, "c1.acked");
@@ -297,11 +298,11 @@ static void a_quorum_queue_heals_by_itself(void **unused)
 
 /* --- cluster_partition_handling --------------------------------------------------------------- */
 
-static void set_partition_handling(struct world *world, const char *how)
+static void set_partition_handling(struct world *world, const char *mode)
 {
     char line[80];
     for (unsigned i = 1; i <= NODES; i++) {
-        snprintf(line, sizeof line, "set mq%u cluster_partition_handling=%s", i, how);
+        snprintf(line, sizeof line, "set mq%u cluster_partition_handling=%s", i, mode);
         plain_say(world, line);
     }
 }
@@ -311,9 +312,9 @@ static void the_minority_pauses(void **unused)
 {
     (void)unused;
     for (unsigned quorum = 0; quorum < 2; quorum++) {
-        struct world *world = open_shops(quorum != 0 ? "quorum" : "classic");
+        struct world *world = open_with_publishers(quorum != 0 ? "quorum" : "classic");
         set_partition_handling(world, "pause_minority");
-        cut_off(world, 100000);
+        partition_first_node(world, 100000);
         assert_int_equal(serving_nodes(world), 6);
         assert_true(runs(world, "mq1"));
         int64_t refused = plain_metric(world, "c1.refused");
@@ -330,7 +331,7 @@ static void the_minority_pauses(void **unused)
 }
 
 /* One node of two is not a majority. */
-static void of_two_nodes_both_pause(void **unused)
+static void pause_minority_pauses_the_survivor_of_two_nodes(void **unused)
 {
     (void)unused;
     struct world *world = open_cluster("classic");
@@ -341,8 +342,8 @@ static void of_two_nodes_both_pause(void **unused)
     assert_int_equal(broker_of(world, component_find(world, "mq1"))->state, BROKER_PAUSED);
     plain_say(world, "start mq2");
     run_more_ms(world, 10000);
-    assert_true(broker_serves(broker_of(world, component_find(world, "mq1"))));
-    assert_true(broker_serves(broker_of(world, component_find(world, "mq2"))));
+    assert_true(broker_is_serving(broker_of(world, component_find(world, "mq1"))));
+    assert_true(broker_is_serving(broker_of(world, component_find(world, "mq2"))));
     close_cluster(world);
 }
 
@@ -350,20 +351,20 @@ static void of_two_nodes_both_pause(void **unused)
 static void autoheal_restarts_the_smaller_partition(void **unused)
 {
     (void)unused;
-    for (unsigned more = 0; more < 2; more++) {
-        struct world *world = open_shops("classic");
+    for (unsigned has_extra_clients = 0; has_extra_clients < 2; has_extra_clients++) {
+        struct world *world = open_with_publishers("classic");
         set_partition_handling(world, "autoheal");
-        for (unsigned i = 0; i < 2 * more; i++)
+        for (unsigned i = 0; i < 2 * has_extra_clients; i++)
             plain_say(world, i != 0 ? "add client c4 on shop to=mq1 op=publish rate=1/s"
                                     : "add client c5 on shop to=mq1 op=publish rate=1/s");
-        cut_off(world, 100000);
+        partition_first_node(world, 100000);
         assert_int_equal(serving_nodes(world), 7);
-        unsigned always = 7;
+        unsigned always_serving = 7;
         for (unsigned i = 0; i < 200; i++) {
             run_more_ms(world, 100);
-            always &= serving_nodes(world);
+            always_serving &= serving_nodes(world);
         }
-        assert_int_equal(always, more != 0 ? 1 : 6);
+        assert_int_equal(always_serving, has_extra_clients != 0 ? 1 : 6);
         assert_int_equal(serving_nodes(world), 7);
         for (unsigned i = 1; i <= NODES; i++) {
             char metric[40];
@@ -381,8 +382,8 @@ static void autoheal_restarts_the_smaller_partition(void **unused)
 static void stop_app_and_start_app_repair_a_partition(void **unused)
 {
     (void)unused;
-    struct world *world = open_shops("classic");
-    cut_off(world, 100000);
+    struct world *world = open_with_publishers("classic");
+    partition_first_node(world, 100000);
     run_more_ms(world, 10000);
     plain_answer(world, "tell mq2 rabbitmqctl stop_app");
     run_more_ms(world, 10000);
@@ -398,17 +399,17 @@ static void stop_app_and_start_app_repair_a_partition(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_last_to_stop_starts_first),
+        cmocka_unit_test(the_last_node_to_stop_must_start_first),
         cmocka_unit_test(after_a_total_power_cut_each_node_waits_for_the_others),
-        cmocka_unit_test(a_node_that_waits_in_vain_exits),
+        cmocka_unit_test(a_node_exits_when_its_wait_for_the_others_times_out),
         cmocka_unit_test(force_boot_starts_a_waiting_node),
-        cmocka_unit_test(a_short_fault_leaves_nothing_behind),
+        cmocka_unit_test(a_short_fault_leaves_no_partition),
         cmocka_unit_test(after_a_long_fault_the_cluster_stays_split),
         cmocka_unit_test(a_node_that_was_frozen_for_long_is_partitioned_too),
         cmocka_unit_test(one_lost_connection_partitions_three_nodes),
         cmocka_unit_test(a_quorum_queue_heals_by_itself),
         cmocka_unit_test(the_minority_pauses),
-        cmocka_unit_test(of_two_nodes_both_pause),
+        cmocka_unit_test(pause_minority_pauses_the_survivor_of_two_nodes),
         cmocka_unit_test(autoheal_restarts_the_smaller_partition),
         cmocka_unit_test(stop_app_and_start_app_repair_a_partition),
     };

@@ -5,12 +5,12 @@
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* Opens `cache` with the replica `copy`, runs `command`, and waits for the initial sync. */
-static struct world *open_replicated_world(const char *more)
+static struct world *open_replicated_world(const char *command)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
-    plain_say(world, more);
+    plain_say(world, command);
     run_more_ms(world, 3000);
     same(world, "copy.master_link_status", 0);
     return world;
@@ -121,11 +121,11 @@ static void a_killed_client_reconnects(void **unused)
 }
 
 /* The expected values are the growth of `used_memory` in redis-server 7.0.15 after each push. */
-static void a_list_takes_the_memory_that_it_takes_in_redis(void **unused)
+static void a_list_uses_as_much_memory_as_in_redis(void **unused)
 {
     static const struct {
         int elements;
-        const char *begin;
+        const char *prefix;
         int64_t usage, used;
     } rows[] = {{1, "a", 144, 168}, {100, "", 352, 376}, {1000, "el1", 8320, 8344}};
     (void)unused;
@@ -134,11 +134,11 @@ static void a_list_takes_the_memory_that_it_takes_in_redis(void **unused)
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         int64_t before = plain_metric(world, "cache.used_memory");
         for (int n = 0; n < rows[i].elements; n++) {
-            char words[60];
-            snprintf(words, sizeof words,
+            char command[60];
+            snprintf(command, sizeof command,
                      rows[i].elements == 1000 ? "RPUSH abc %s%03d" : "RPUSH abc %s%d",
-                     rows[i].begin, n + (rows[i].elements == 100));
-            ask(world, words);
+                     rows[i].prefix, n + (rows[i].elements == 100));
+            ask(world, command);
         }
         char usage[40];
         snprintf(usage, sizeof usage, "(integer) %lld", (long long)rows[i].usage);
@@ -210,15 +210,16 @@ static void a_reconfigured_sentinel_keeps_its_new_master(void **unused)
 
 static void slow_operations_are_recorded(void **unused)
 {
-    static const char slow[] = "1) 1) (integer) 0\n   2) (integer) 1\n   3) (integer) 20000\n"
-                               "   4) 1) \"DEBUG\"\n      2) \"SLEEP\"\n      3) \"0.02\"\n"
-                               "   5) \"127.0.0.1:0\"\n   6) \"\"";
+    static const char expected_slowlog[] =
+        "1) 1) (integer) 0\n   2) (integer) 1\n   3) (integer) 20000\n"
+        "   4) 1) \"DEBUG\"\n      2) \"SLEEP\"\n      3) \"0.02\"\n"
+        "   5) \"127.0.0.1:0\"\n   6) \"\"";
     (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes appendfsync=always");
     run_more_ms(world, 1000);
     answers(world, "CONFIG SET latency-monitor-threshold 5", "OK");
     answers(world, "DEBUG SLEEP 0.02", "OK");
-    answers(world, "SLOWLOG GET", slow);
+    answers(world, "SLOWLOG GET", expected_slowlog);
     answers(world, "LATENCY LATEST",
             "1) 1) \"command\"\n   2) (integer) 1\n   3) (integer) 20\n   4) (integer) 20");
     run_more_ms(world, 1000);
@@ -250,7 +251,7 @@ int main(void)
         cmocka_unit_test(a_killed_client_reconnects),
         cmocka_unit_test(a_reconfigured_sentinel_keeps_its_new_master),
         cmocka_unit_test(slow_operations_are_recorded),
-        cmocka_unit_test(a_list_takes_the_memory_that_it_takes_in_redis),
+        cmocka_unit_test(a_list_uses_as_much_memory_as_in_redis),
         cmocka_unit_test(a_queue_is_persisted_replicated_and_rejected_when_full),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

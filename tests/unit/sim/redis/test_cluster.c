@@ -18,11 +18,13 @@ static void clients_spread_their_keys_and_follow_redirects(void **unused)
     between(world, "n2.keys", 1900, 2300);
     /* With to=, the client knows no other node, so MOVED is an error. */
     between(world, "lost.refused", 180, 220);
-    assert_true(word_is(world, "n5", "replicaof", "n2") && word_is(world, "n2", "replicaof", ""));
+    assert_true(text_metric_is(world, "n5", "replicaof", "n2") &&
+                text_metric_is(world, "n2", "replicaof", ""));
     plain_say(world, "tell n5 CLUSTER FAILOVER");
     run_more_ms(world, 1000);
     assert_true(role_is(world, "n5", "master") && role_is(world, "n2", "replica"));
-    assert_true(word_is(world, "n2", "replicaof", "n5") && word_is(world, "n5", "replicaof", ""));
+    assert_true(text_metric_is(world, "n2", "replicaof", "n5") &&
+                text_metric_is(world, "n5", "replicaof", ""));
     run_more_ms(world, 5000);
     between(world, "orders.moved", 1, 200); /* Until it has the new slot map. */
     same(world, "orders.refused", 0);
@@ -54,12 +56,12 @@ static void servers_find_the_node_of_each_key(void **unused)
     plain_close(world);
 }
 
-static bool role_after(struct world *world, const char *order, const char *role)
+static bool has_role_after_failover(struct world *world, const char *option, const char *role)
 {
     char line[80];
-    snprintf(line, sizeof line, "tell n4 CLUSTER FAILOVER %s", order);
+    snprintf(line, sizeof line, "tell n4 CLUSTER FAILOVER %s", option);
     assert_string_equal(plain_answer(world, line), "OK");
-    snprintf(line, sizeof line, "tell n5 CLUSTER FAILOVER %s", order);
+    snprintf(line, sizeof line, "tell n5 CLUSTER FAILOVER %s", option);
     assert_string_equal(plain_answer(world, line), "OK");
     run_more_ms(world, 8000);
     return role_is(world, "n4", role) && role_is(world, "n5", role);
@@ -77,11 +79,11 @@ static void a_takeover_needs_no_votes(void **unused)
     plain_say(world, "power-cut redis-2");
     run_more_ms(world, 20000);
     assert_true(role_is(world, "n4", "replica") && role_is(world, "n5", "replica"));
-    assert_true(role_after(world, "FORCE", "replica"));
+    assert_true(has_role_after_failover(world, "FORCE", "replica"));
     same(world, "n3.cluster_state", 0);
     assert_string_equal(plain_answer(world, "tell n4 CLUSTER FAILOVER NOW"),
                         "(error) ERR syntax error");
-    assert_true(role_after(world, "TAKEOVER", "master"));
+    assert_true(has_role_after_failover(world, "TAKEOVER", "master"));
     same(world, "n3.cluster_state", 1);
     between(world, "orders.throughput", 250, 350);
     assert_string_equal(plain_answer(world, "tell n4 CLUSTER FAILOVER TAKEOVER"),
@@ -122,7 +124,7 @@ static void writes_stay_paused_until_both_reasons_end(void **unused)
 
 /* An isolated master keeps responding until cluster-node-timeout, and the writes that it accepts
  * until then are lost. */
-static void a_master_that_is_cut_off_stops(void **unused)
+static void an_isolated_master_stops_serving(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(3, "cluster-node-timeout=2000 appendonly=yes");
@@ -151,7 +153,7 @@ static void a_master_that_is_cut_off_stops(void **unused)
     plain_close(world);
 }
 
-static void a_start_reads_nodes_conf(void **unused)
+static void a_restarted_node_reads_nodes_conf(void **unused)
 {
     (void)unused;
     struct world *world = cluster_world(4, "cluster-node-timeout=2000 appendonly=yes");
@@ -256,8 +258,8 @@ int main(void)
         cmocka_unit_test(servers_find_the_node_of_each_key),
         cmocka_unit_test(a_takeover_needs_no_votes),
         cmocka_unit_test(writes_stay_paused_until_both_reasons_end),
-        cmocka_unit_test(a_master_that_is_cut_off_stops),
-        cmocka_unit_test(a_start_reads_nodes_conf),
+        cmocka_unit_test(an_isolated_master_stops_serving),
+        cmocka_unit_test(a_restarted_node_reads_nodes_conf),
         cmocka_unit_test(a_spare_replica_migrates_to_an_orphaned_master),
         cmocka_unit_test(mistakes_are_reported),
     };

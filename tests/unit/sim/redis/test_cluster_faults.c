@@ -13,24 +13,26 @@
 #include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/plain_world.h"
 
-#define SEEDS      4
-#define HOUR_NS    (3600 * SECOND_NS)
-#define ACTION_S   30u
-#define LOOK_MS    250u
-#define NODES      6u
-#define LINE_BYTES 160
+#define SEEDS            4
+#define HOUR_NS          (3600 * SECOND_NS)
+#define MEAN_FAULT_GAP_S 30u
+#define LOOK_MS          250u
+#define NODES            6u
+#define LINE_BYTES       160
 
 static uint64_t first_seed = 1, seed_count = SEEDS;
 
-static struct world *build(uint64_t seed, uint64_t *draws, uint64_t *timeout_ms)
+static struct world *build(uint64_t seed, uint64_t *rng_state, uint64_t *timeout_ms)
 {
-    static const char *const kept[] = {"save=\"\" appendonly=yes", "save=\"\"", "save=\"60 10\""};
-    static const char *const cover[] = {"", "cluster-require-full-coverage=no"};
+    static const char *const persistence_choices[] = {"save=\"\" appendonly=yes", "save=\"\"",
+                                                      "save=\"60 10\""};
+    static const char *const coverage_choices[] = {"", "cluster-require-full-coverage=no"};
     static const uint64_t timeouts[] = {1000, 2000, 5000};
-    const char *files = kept[draws_next(draws, 3)], *gaps = cover[draws_next(draws, 2)];
+    const char *persistence = persistence_choices[draws_next(rng_state, 3)],
+               *coverage = coverage_choices[draws_next(rng_state, 2)];
     char line[300];
     struct world *world = plain_open();
-    *timeout_ms = timeouts[draws_next(draws, 3)];
+    *timeout_ms = timeouts[draws_next(rng_state, 3)];
     snprintf(line, sizeof line, "seed %llu", (unsigned long long)seed);
     plain_say(world, line);
     plain_say(world, "network latency=0.5ms");
@@ -40,7 +42,7 @@ static struct world *build(uint64_t seed, uint64_t *draws, uint64_t *timeout_ms)
         plain_say(world, line);
         snprintf(line, sizeof line,
                  "add store n%u on redis-%u cluster-enabled=yes cluster-node-timeout=%llu %s %s", i,
-                 i, (unsigned long long)*timeout_ms, files, gaps);
+                 i, (unsigned long long)*timeout_ms, persistence, coverage);
         plain_say(world, line);
     }
     plain_run_ms(world, 100);
@@ -51,20 +53,20 @@ static struct world *build(uint64_t seed, uint64_t *draws, uint64_t *timeout_ms)
     return world;
 }
 
-static void write_fault(char *line, uint64_t *draws)
+static void write_fault(char *line, uint64_t *rng_state)
 {
-    unsigned node = 1 + (unsigned)draws_next(draws, NODES),
-             other = 1 + (unsigned)draws_next(draws, NODES);
-    unsigned long long s = 1 + draws_next(draws, 30);
-    switch (draws_next(draws, 14)) {
+    unsigned node = 1 + (unsigned)draws_next(rng_state, NODES),
+             other = 1 + (unsigned)draws_next(rng_state, NODES);
+    unsigned long long seconds = 1 + draws_next(rng_state, 30);
+    switch (draws_next(rng_state, 14)) {
     case 0:
     case 1:
     case 2:
-        snprintf(line, LINE_BYTES, "restart n%u after %llus", node, s);
+        snprintf(line, LINE_BYTES, "restart n%u after %llus", node, seconds);
         break;
     case 3:
     case 4:
-        snprintf(line, LINE_BYTES, "pause n%u for %llus", node, s);
+        snprintf(line, LINE_BYTES, "pause n%u for %llus", node, seconds);
         break;
     case 5:
         snprintf(line, LINE_BYTES, "power-cut redis-%u", node);
@@ -77,8 +79,8 @@ static void write_fault(char *line, uint64_t *draws)
         snprintf(line, LINE_BYTES, "cut redis-%u redis-%u", node, other);
         break;
     case 9:
-        snprintf(line, LINE_BYTES, "cut zone=%c zone=%c", 'a' + (char)(s % 3),
-                 'a' + (char)((s + 1) % 3));
+        snprintf(line, LINE_BYTES, "cut zone=%c zone=%c", 'a' + (char)(seconds % 3),
+                 'a' + (char)((seconds + 1) % 3));
         break;
     case 10:
     case 11:
@@ -98,24 +100,24 @@ static void run_to(struct world *world, uint64_t until_ns)
     for (;;) {
         struct command command;
         struct error error;
-        struct text none = {.at = (char[8]){0}, .bytes = 8};
+        struct text ignored_output = {.at = (char[8]){0}, .bytes = 8};
         enum world_stop stop = world_run(world, until_ns, UINT64_MAX);
         if (stop == WORLD_TIME)
             return;
         assert_int_not_equal(stop, WORLD_FULL);
         if (stop == WORLD_DUE && world_due(world, &command))
-            world_command(world, &command, &none, &error);
+            world_command(world, &command, &ignored_output, &error);
     }
 }
 
 /* --- Two masters for one slot ----------------------------------------------------------------- */
 
-static bool serves(const struct world *world, uint32_t id, uint32_t slot)
+static bool serves_slot(const struct world *world, uint32_t id, uint32_t slot)
 {
-    uint32_t to;
+    uint32_t redirect_target;
     const struct component *node = component_at(world, id);
     return node->up && !node->paused && store_at(world, id)->loading == LOADING_NO &&
-           cluster_check_slot(world, id, slot, false, false, &to) == RESP_OK;
+           cluster_check_slot(world, id, slot, false, false, &redirect_target) == RESP_OK;
 }
 
 /* Tracks how many milliseconds a slot has had two masters, sampling one slot in each third of
@@ -127,26 +129,27 @@ static void track_split_brain(struct world *world, uint32_t *split_ms, uint32_t 
         for (unsigned i = 1; i <= NODES; i++) {
             char name[8];
             snprintf(name, sizeof name, "n%u", i);
-            count += serves(world, component_find(world, name), third * 5461 + 100);
+            count += serves_slot(world, component_find(world, name), third * 5461 + 100);
         }
         split_ms[third] = count > 1 ? split_ms[third] + LOOK_MS : 0;
         *longest_ms = split_ms[third] > *longest_ms ? split_ms[third] : *longest_ms;
     }
 }
 
-static uint32_t run_faults(struct world *world, uint64_t draws, uint64_t until_ns)
+static uint32_t run_faults(struct world *world, uint64_t rng_state, uint64_t until_ns)
 {
-    uint32_t split_ms[3] = {0}, longest_ms = 0, looks = 0;
+    uint32_t split_ms[3] = {0}, longest_ms = 0, samples = 0;
     while (world->now_ns < until_ns) {
         char line[LINE_BYTES];
-        uint64_t next_ns = world->now_ns + (1 + draws_next(&draws, 2 * ACTION_S)) * SECOND_NS;
+        uint64_t next_ns =
+            world->now_ns + (1 + draws_next(&rng_state, 2 * MEAN_FAULT_GAP_S)) * SECOND_NS;
         while (world->now_ns < next_ns) {
             run_to(world, world->now_ns + LOOK_MS * MS_NS);
             track_split_brain(world, split_ms, &longest_ms);
-            if (++looks % 256 == 0)
+            if (++samples % 256 == 0)
                 plain_check(world);
         }
-        write_fault(line, &draws);
+        write_fault(line, &rng_state);
         plain_try(world, line);
     }
     return longest_ms;
@@ -173,7 +176,7 @@ static void heal(struct world *world)
     run_to(world, world->now_ns + 90 * SECOND_NS);
 }
 
-static int64_t sum_of(struct world *world, const char *metric)
+static int64_t sum_over_clients(struct world *world, const char *metric)
 {
     static const char *const clients[] = {"orders", "batch"};
     int64_t sum = 0;
@@ -194,32 +197,33 @@ static void assert_settled(struct world *world, unsigned long long seed)
         if (plain_metric(world, name) != 1)
             fail_msg("seed %llu: n%u does not answer", seed, i);
         snprintf(name, sizeof name, "n%u", i);
-        const struct store *store = store_at(world, component_find(world, name));
-        masters += store->repl.master == 0;
-        keys += store->repl.master == 0 ? (int64_t)store->keys.keys : 0;
+        const struct store *redis = store_at(world, component_find(world, name));
+        masters += redis->repl.master == 0;
+        keys += redis->repl.master == 0 ? (int64_t)redis->keys.keys : 0;
     }
-    int64_t counted =
-        sum_of(world, "acked") - sum_of(world, "acked_lost") + sum_of(world, "unacked_kept");
-    if (masters != 3 || keys != counted)
+    int64_t expected_keys = sum_over_clients(world, "acked") -
+                            sum_over_clients(world, "acked_lost") +
+                            sum_over_clients(world, "unacked_kept");
+    if (masters != 3 || keys != expected_keys)
         fail_msg("seed %llu: %lld masters have %lld keys, the ledger says %lld", seed,
-                 (long long)masters, (long long)keys, (long long)counted);
+                 (long long)masters, (long long)keys, (long long)expected_keys);
 }
 
-static void an_hour_of_faults_adds_up(void **unused)
+static void the_ledger_adds_up_after_an_hour_of_faults(void **unused)
 {
     (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
-        uint64_t draws = seed * 0x2545F4914F6CDD1Dull, timeout_ms;
-        struct world *world = build(seed, &draws, &timeout_ms), *copy = plain_open();
-        uint32_t twins_ms = run_faults(world, draws, HOUR_NS - 300 * SECOND_NS);
+        uint64_t rng_state = seed * 0x2545F4914F6CDD1Dull, timeout_ms;
+        struct world *world = build(seed, &rng_state, &timeout_ms), *copy = plain_open();
+        uint32_t split_brain_ms = run_faults(world, rng_state, HOUR_NS - 300 * SECOND_NS);
         world_copy(copy, world);
-        run_faults(world, draws + 1, HOUR_NS);
-        run_faults(copy, draws + 1, HOUR_NS);
+        run_faults(world, rng_state + 1, HOUR_NS);
+        run_faults(copy, rng_state + 1, HOUR_NS);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %llu: another run", (unsigned long long)seed);
-        if (twins_ms > timeout_ms + 1000)
+        if (split_brain_ms > timeout_ms + 1000)
             fail_msg("seed %llu: two masters for %u ms with a timeout of %llu",
-                     (unsigned long long)seed, twins_ms, (unsigned long long)timeout_ms);
+                     (unsigned long long)seed, split_brain_ms, (unsigned long long)timeout_ms);
         heal(world);
         plain_check(world);
         assert_settled(world, seed);
@@ -230,7 +234,8 @@ static void an_hour_of_faults_adds_up(void **unused)
 
 int main(int count, char **words)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(an_hour_of_faults_adds_up)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_ledger_adds_up_after_an_hour_of_faults)};
     if (count > 1)
         seed_count = strtoull(words[1], NULL, 10);
     if (count > 2)

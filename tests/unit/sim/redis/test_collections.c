@@ -10,19 +10,19 @@
 
 /* --- The hash table --------------------------------------------------------------------------- */
 
-#define WORDS 3000u
+#define MAX_MEMBERS 3000u
 
 /* The reference model, with every possible member and its value. */
 struct model {
     struct region *region;
     struct dict dict;
-    bool is[WORDS];
-    uint64_t values[WORDS];
-    uint32_t order[WORDS]; /* The present members, in insertion order. */
+    bool is_present[MAX_MEMBERS];
+    uint64_t values[MAX_MEMBERS];
+    uint32_t order[MAX_MEMBERS]; /* The present members, in insertion order. */
     uint32_t count;
 };
 
-static struct string word_of(uint32_t i, char name[16])
+static struct string member_name(uint32_t i, char name[16])
 {
     snprintf(name, 16, "word-%u", i);
     return string_of(name);
@@ -31,27 +31,28 @@ static struct string word_of(uint32_t i, char name[16])
 static void model_put(struct model *model, uint32_t i, uint64_t value)
 {
     char name[16];
-    bool made;
-    struct dict_row *row = dict_put(model->region, &model->dict, word_of(i, name), &made);
+    bool was_created;
+    struct dict_entry *row =
+        dict_put(model->region, &model->dict, member_name(i, name), &was_created);
     assert_non_null(row);
-    assert_int_equal(made, !model->is[i]);
-    assert_true(made || row->value == model->values[i]);
+    assert_int_equal(was_created, !model->is_present[i]);
+    assert_true(was_created || row->value == model->values[i]);
     row->value = model->values[i] = value;
-    if (made)
+    if (was_created)
         model->order[model->count++] = i;
-    model->is[i] = true;
+    model->is_present[i] = true;
 }
 
 static void model_remove(struct model *model, uint32_t i)
 {
     char name[16];
-    struct dict_row *row = dict_find(model->region, &model->dict, word_of(i, name));
-    assert_int_equal(row != NULL, model->is[i]);
+    struct dict_entry *row = dict_find(model->region, &model->dict, member_name(i, name));
+    assert_int_equal(row != NULL, model->is_present[i]);
     if (row == NULL)
         return;
     assert_true(row->value == model->values[i]);
     dict_remove(model->region, &model->dict, row);
-    model->is[i] = false;
+    model->is_present[i] = false;
     uint32_t at = 0;
     while (model->order[at] != i)
         at++;
@@ -63,30 +64,30 @@ static void model_check(const struct model *model)
     char name[16];
     assert_int_equal(model->dict.rows.count, model->count);
     for (uint32_t i = 0; i < model->count; i++) {
-        uint32_t place = model->dict.ordered != 0 ? i : UINT32_MAX;
-        struct string word = word_of(model->order[i], name);
-        const struct dict_row *row = dict_find(model->region, &model->dict, word);
+        uint32_t index = model->dict.ordered != 0 ? i : UINT32_MAX;
+        struct string member = member_name(model->order[i], name);
+        const struct dict_entry *row = dict_find(model->region, &model->dict, member);
         assert_non_null(row);
-        assert_true(place == UINT32_MAX || row == dict_at(model->region, &model->dict, place));
+        assert_true(index == UINT32_MAX || row == dict_at(model->region, &model->dict, index));
     }
 }
 
 /* Alternately fills and empties the table, so that it grows and shrinks. */
-static void model_run(struct region *region, uint64_t seed, uint32_t words, bool ordered)
+static void model_run(struct region *region, uint64_t seed, uint32_t member_count, bool ordered)
 {
     static struct model model;
-    struct dice dice = {seed};
+    struct dice rng = {seed};
     uint64_t live = region->arena_live;
     memset(&model, 0, sizeof model);
     model.region = region;
     model.dict.ordered = ordered;
-    for (uint32_t step = 0; step < 8 * words; step++) {
-        uint32_t i = draw(&dice, words);
-        if (draw(&dice, 8) < (step / words % 2 == 0 ? 7u : 1u))
+    for (uint32_t step = 0; step < 8 * member_count; step++) {
+        uint32_t i = draw(&rng, member_count);
+        if (draw(&rng, 8) < (step / member_count % 2 == 0 ? 7u : 1u))
             model_put(&model, i, step);
         else
             model_remove(&model, i);
-        if (step % words == words / 2)
+        if (step % member_count == member_count / 2)
             model_check(&model);
     }
     model_check(&model);
@@ -96,12 +97,12 @@ static void model_run(struct region *region, uint64_t seed, uint32_t words, bool
     assert_true(region->arena_live == live); /* All memory was freed. */
 }
 
-static void a_table_holds_what_an_array_holds(void **unused)
+static void the_hash_table_matches_the_reference_model(void **unused)
 {
     (void)unused;
     struct world *world = plain_open();
     for (uint64_t seed = 1; seed <= 4; seed++) {
-        model_run(&world->region, seed, WORDS, false);
+        model_run(&world->region, seed, MAX_MEMBERS, false);
         model_run(&world->region, seed, 200, true);
     }
     plain_close(world);
@@ -111,11 +112,11 @@ static void a_table_holds_what_an_array_holds(void **unused)
  */
 
 /* Records the fields of an HSCAN reply and returns its cursor. */
-static uint32_t note_seen(const char *answer, bool seen[WORDS])
+static uint32_t record_scanned_fields(const char *reply, bool seen[MAX_MEMBERS])
 {
     unsigned cursor = 0;
-    assert_int_equal(sscanf(answer, "1) \"%u\"", &cursor), 1);
-    for (const char *at = answer; (at = strstr(at, "\"f")) != NULL; at++)
+    assert_int_equal(sscanf(reply, "1) \"%u\"", &cursor), 1);
+    for (const char *at = reply; (at = strstr(at, "\"f")) != NULL; at++)
         seen[strtoul(at + 2, NULL, 10)] = true;
     return cursor;
 }
@@ -125,22 +126,22 @@ static void a_scan_misses_no_field_that_stays(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\" appendonly=no");
-    struct dice dice = {7};
-    char words[200];
-    bool seen[WORDS] = {false};
+    struct dice rng = {7};
+    char command[200];
+    bool seen[MAX_MEMBERS] = {false};
     uint32_t cursor = 0, steps = 0;
     for (uint32_t i = 0; i < 900; i++) {
-        snprintf(words, sizeof words, "HSET h f%u %u", i * 7 % 900, i);
-        ask(world, words);
+        snprintf(command, sizeof command, "HSET h f%u %u", i * 7 % 900, i);
+        ask(world, command);
     }
     do {
-        snprintf(words, sizeof words, "HSCAN h %u COUNT 25", cursor);
-        cursor = note_seen(ask(world, words), seen);
+        snprintf(command, sizeof command, "HSCAN h %u COUNT 25", cursor);
+        cursor = record_scanned_fields(ask(world, command), seen);
         for (uint32_t i = 0; i < 12; i++) {
-            uint32_t field = 600 + draw(&dice, 600);
-            bool comes = draw(&dice, 3) == 0;
-            snprintf(words, sizeof words, comes ? "HSET h f%u 1" : "HDEL h f%u", field);
-            ask(world, words);
+            uint32_t field = 600 + draw(&rng, 600);
+            bool is_added = draw(&rng, 3) == 0;
+            snprintf(command, sizeof command, is_added ? "HSET h f%u 1" : "HDEL h f%u", field);
+            ask(world, command);
         }
     } while (cursor != 0 && ++steps < 100);
     assert_true(steps > 20 && steps < 100);
@@ -178,27 +179,27 @@ static const struct measured rows[] = {
     {"SADD", 513, 1, "#", "", 24712, 28832, 1419, 4724},
     {"SADD", 3, 0, "f#" LONG, "", 544, 584, 318, 353}};
 
-static void numbered_add(struct text *text, const char *words, uint32_t number)
+static void append_numbered(struct text *text, const char *pattern, uint32_t number)
 {
-    for (; *words != '\0'; words++)
-        if (*words == '#')
+    for (; *pattern != '\0'; pattern++)
+        if (*pattern == '#')
             text_add_u64(text, number);
         else
-            text_add_char(text, *words);
+            text_add_char(text, *pattern);
     text_add_char(text, ' ');
 }
 
 static void fill(struct world *world, const struct measured *row)
 {
-    char words[400];
-    struct text text = TEXT(words);
+    char command[400];
+    struct text text = TEXT(command);
     for (uint32_t i = row->first; i < row->first + row->count; i++) {
         text_clear(&text);
         text_add(&text, row->command);
         text_add(&text, " abc ");
-        numbered_add(&text, row->member, i);
-        numbered_add(&text, row->value, i);
-        answers(world, words, "(integer) 1");
+        append_numbered(&text, row->member, i);
+        append_numbered(&text, row->value, i);
+        answers(world, command, "(integer) 1");
     }
 }
 
@@ -243,24 +244,24 @@ static void collections_have_the_same_sizes_as_in_redis(void **unused)
 
 static void collections_are_persisted_and_replicated(void **unused)
 {
-    static const char *const asked[] = {"HGETALL h", "SMEMBERS s", "SMEMBERS drawn", "SMEMBERS i",
-                                        "SCARD moved"};
-    static const char *const said[] = {"HSET h a 1 b 2 c 3",
-                                       "HINCRBYFLOAT h a 0.5",
-                                       "HDEL h b",
-                                       "HSET h b 4",
-                                       "SADD s x y z",
-                                       "SREM s y",
-                                       "SADD drawn 1 2 3 4 5 6 7 8 9",
-                                       "SPOP drawn",
-                                       "SPOP drawn 3",
-                                       "SADD i 5 4 3",
-                                       "SMOVE i moved 4",
-                                       "SUNIONSTORE i i s",
-                                       "SADD gone 1",
-                                       "SPOP gone",
-                                       "SADD gone 1 2",
-                                       "SPOP gone 2"};
+    static const char *const queries[] = {"HGETALL h", "SMEMBERS s", "SMEMBERS drawn", "SMEMBERS i",
+                                          "SCARD moved"};
+    static const char *const writes[] = {"HSET h a 1 b 2 c 3",
+                                         "HINCRBYFLOAT h a 0.5",
+                                         "HDEL h b",
+                                         "HSET h b 4",
+                                         "SADD s x y z",
+                                         "SREM s y",
+                                         "SADD drawn 1 2 3 4 5 6 7 8 9",
+                                         "SPOP drawn",
+                                         "SPOP drawn 3",
+                                         "SADD i 5 4 3",
+                                         "SMOVE i moved 4",
+                                         "SUNIONSTORE i i s",
+                                         "SADD gone 1",
+                                         "SPOP gone",
+                                         "SADD gone 1 2",
+                                         "SPOP gone 2"};
     char before[5][400];
     (void)unused;
     struct world *world =
@@ -268,21 +269,21 @@ static void collections_are_persisted_and_replicated(void **unused)
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
     run_more_ms(world, 3000);
-    for (unsigned i = 0; i < sizeof said / sizeof said[0]; i++)
-        ask(world, said[i]);
+    for (unsigned i = 0; i < sizeof writes / sizeof writes[0]; i++)
+        ask(world, writes[i]);
     answers(world, "SCARD drawn", "(integer) 5");
     answers(world, "EXISTS gone", "(integer) 0");
     run_more_ms(world, 1000);
     for (unsigned i = 0; i < 5; i++) {
-        char words[100];
-        snprintf(before[i], sizeof before[i], "%s", ask(world, asked[i]));
-        snprintf(words, sizeof words, "tell copy %s", asked[i]);
-        assert_string_equal(plain_answer(world, words), before[i]);
+        char command[100];
+        snprintf(before[i], sizeof before[i], "%s", ask(world, queries[i]));
+        snprintf(command, sizeof command, "tell copy %s", queries[i]);
+        assert_string_equal(plain_answer(world, command), before[i]);
     }
     plain_say(world, "kill cache");
     back_again(world);
     for (unsigned i = 0; i < 5; i++)
-        answers(world, asked[i], before[i]);
+        answers(world, queries[i], before[i]);
     answers(world, "EXISTS gone", "(integer) 0");
     answers(world, "CONFIG SET maxmemory 1", "OK");
     answers(world, "HSET h a 1", "(error) OOM command not allowed when used memory > 'maxmemory'.");
@@ -294,7 +295,7 @@ static void collections_are_persisted_and_replicated(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_table_holds_what_an_array_holds),
+        cmocka_unit_test(the_hash_table_matches_the_reference_model),
         cmocka_unit_test(a_scan_misses_no_field_that_stays),
         cmocka_unit_test(collections_have_the_same_sizes_as_in_redis),
         cmocka_unit_test(collections_are_persisted_and_replicated),

@@ -6,8 +6,9 @@
 
 #define SEEDS 12
 
-static void say(struct world *world, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static void say(struct world *world, const char *format, ...)
+static void run_formatted(struct world *world, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+static void run_formatted(struct world *world, const char *format, ...)
 {
     char line[256] = "";
     va_list list;
@@ -23,7 +24,8 @@ static struct world *open_store(const char *settings)
     plain_say(world, "machine redis-1");
     plain_say(world, "machine redis-2");
     plain_say(world, "machine app-1");
-    say(world, "add store cache on redis-1 save=\"\" auto-aof-rewrite-percentage=0 %s", settings);
+    run_formatted(world, "add store cache on redis-1 save=\"\" auto-aof-rewrite-percentage=0 %s",
+                  settings);
     run_more_ms(world, 500);
     return world;
 }
@@ -33,51 +35,51 @@ struct twins {
     unsigned keys, value_bytes;
 };
 
-static void run_twins(const struct twins *twins, const char *line, uint64_t ms)
+static void run_on_both(const struct twins *pair, const char *line, uint64_t ms)
 {
-    plain_say(twins->counted, line);
-    plain_say(twins->stored, line);
-    run_more_ms(twins->counted, ms);
-    run_more_ms(twins->stored, ms);
+    plain_say(pair->counted, line);
+    plain_say(pair->stored, line);
+    run_more_ms(pair->counted, ms);
+    run_more_ms(pair->stored, ms);
 }
 
 /* Both start with their keys in a snapshot and in the base of their AOF. */
-static struct twins open_twins(struct stream *random, bool has_aof)
+static struct twins open_pair(struct stream *random, bool has_aof)
 {
-    struct twins twins = {.value_bytes = 50U << stream_below(random, 7)};
+    struct twins pair = {.value_bytes = 50U << stream_below(random, 7)};
     const char *aof = has_aof ? "appendonly=yes" : "appendonly=no";
     char settings[128] = "";
     text_printf(&TEXT(settings), "%s dataset=%uKB dataset_value=%uB", aof,
-                (twins.value_bytes + 100) * (4 + (unsigned)stream_below(random, 8)),
-                twins.value_bytes);
-    twins.counted = open_store(settings);
-    twins.stored = open_store(aof);
-    twins.keys = (unsigned)plain_metric(twins.counted, "cache.keys");
-    say(twins.stored, "tell cache DEBUG POPULATE %u k %u", twins.keys, twins.value_bytes);
-    run_twins(&twins, "tell cache BGSAVE", 1000);
+                (pair.value_bytes + 100) * (4 + (unsigned)stream_below(random, 8)),
+                pair.value_bytes);
+    pair.counted = open_store(settings);
+    pair.stored = open_store(aof);
+    pair.keys = (unsigned)plain_metric(pair.counted, "cache.keys");
+    run_formatted(pair.stored, "tell cache DEBUG POPULATE %u k %u", pair.keys, pair.value_bytes);
+    run_on_both(&pair, "tell cache BGSAVE", 1000);
     if (has_aof)
-        run_twins(&twins, "tell cache BGREWRITEAOF", 1000);
-    return twins;
+        run_on_both(&pair, "tell cache BGREWRITEAOF", 1000);
+    return pair;
 }
 
-static void close_twins(const struct twins *twins)
+static void close_pair(const struct twins *pair)
 {
-    plain_check(twins->counted);
-    plain_close(twins->counted);
-    plain_close(twins->stored);
+    plain_check(pair->counted);
+    plain_close(pair->counted);
+    plain_close(pair->stored);
 }
 
-static void assert_alike(const struct twins *twins, const char *metric, int64_t percent)
+static void assert_metric_close(const struct twins *pair, const char *metric, int64_t percent)
 {
-    int64_t stored = plain_metric(twins->stored, metric), margin = stored * percent / 100;
-    between(twins->counted, metric, stored - margin, stored + margin);
+    int64_t stored = plain_metric(pair->stored, metric), margin = stored * percent / 100;
+    between(pair->counted, metric, stored - margin, stored + margin);
 }
 
-static void assert_same_reply(const struct twins *twins, const char *line)
+static void assert_same_reply(const struct twins *pair, const char *line)
 {
     static char counted[65536];
-    text_add(&TEXT_CLEARED(counted), plain_answer(twins->counted, line));
-    if (strcmp(counted, plain_answer(twins->stored, line)) != 0)
+    text_add(&TEXT_CLEARED(counted), plain_answer(pair->counted, line));
+    if (strcmp(counted, plain_answer(pair->stored, line)) != 0)
         fail_msg("`%s` gave `%.80s` on the counted keys", line, counted);
 }
 
@@ -91,48 +93,49 @@ static void commands_and_restarts_give_the_same_replies(void **state)
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stream random = stream_of(seed, "dataset", "commands");
-        const struct twins twins = open_twins(&random, seed % 2);
+        const struct twins pair = open_pair(&random, seed % 2);
         for (int step = 1; step <= 200; step++) {
             const char *const *command = commands[stream_below(&random, 8)];
             /* A few keys at the end of the range are used again and again, and some are missing. */
-            unsigned key = twins.keys - 20 + (unsigned)stream_below(&random, 25);
+            unsigned key = pair.keys - 20 + (unsigned)stream_below(&random, 25);
             char line[64] = "";
             text_printf(&TEXT(line), "tell cache %s k:%u%s", command[0], key, command[1]);
-            assert_same_reply(&twins, line);
+            assert_same_reply(&pair, line);
             if (step % 25 == 0)
-                run_twins(&twins, events[stream_below(&random, 4)], 3000);
-            assert_same_reply(&twins, "tell cache DBSIZE");
+                run_on_both(&pair, events[stream_below(&random, 4)], 3000);
+            assert_same_reply(&pair, "tell cache DBSIZE");
         }
-        assert_alike(&twins, "cache.used_memory", 5);
-        run_twins(&twins, "tell cache FLUSHALL", 100);
-        same(twins.counted, "cache.keys", 0);
-        close_twins(&twins);
+        assert_metric_close(&pair, "cache.used_memory", 5);
+        run_on_both(&pair, "tell cache FLUSHALL", 100);
+        same(pair.counted, "cache.keys", 0);
+        close_pair(&pair);
     }
 }
 
-static void counted_overwrites_cost_what_a_client_does(void **state)
+static void counted_overwrites_cost_the_same_as_a_clients(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct stream random = stream_of(seed, "dataset", "overwrites");
-        const struct twins twins = open_twins(&random, true);
+        const struct twins pair = open_pair(&random, true);
         unsigned rate = 500 + (unsigned)stream_below(&random, 1500);
-        say(twins.counted, "set cache overwrites=%u/s", rate);
-        say(twins.stored,
+        run_formatted(pair.counted, "set cache overwrites=%u/s", rate);
+        run_formatted(
+            pair.stored,
             "add client app on app-1 to=cache op=set rate=%u/s arrival=constant keys=%u value=%uB",
-            rate, twins.keys - 1, twins.value_bytes);
-        run_twins(&twins, "set redis-1 cpu-speed=5%", 1000);
-        run_twins(&twins, "tell cache BGSAVE", 3400);
-        assert_alike(&twins, "cache.rdb_last_cow_size", 20);
-        assert_alike(&twins, "cache.aof_current_size", 3);
-        assert_alike(&twins, "cache.at_risk_power", 15);
-        run_twins(&twins, "power-cut redis-1", 100);
-        plain_say(twins.stored, "stop app");
-        run_twins(&twins, "power-on redis-1", 5000);
-        assert_alike(&twins, "cache.keys", 0);
-        assert_alike(&twins, "cache.load_time", 5);
-        assert_alike(&twins, "cache.restart_lost_writes", 15);
-        close_twins(&twins);
+            rate, pair.keys - 1, pair.value_bytes);
+        run_on_both(&pair, "set redis-1 cpu-speed=5%", 1000);
+        run_on_both(&pair, "tell cache BGSAVE", 3400);
+        assert_metric_close(&pair, "cache.rdb_last_cow_size", 20);
+        assert_metric_close(&pair, "cache.aof_current_size", 3);
+        assert_metric_close(&pair, "cache.at_risk_power", 15);
+        run_on_both(&pair, "power-cut redis-1", 100);
+        plain_say(pair.stored, "stop app");
+        run_on_both(&pair, "power-on redis-1", 5000);
+        assert_metric_close(&pair, "cache.keys", 0);
+        assert_metric_close(&pair, "cache.load_time", 5);
+        assert_metric_close(&pair, "cache.restart_lost_writes", 15);
+        close_pair(&pair);
     }
 }
 
@@ -178,7 +181,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_and_restarts_give_the_same_replies),
-        cmocka_unit_test(counted_overwrites_cost_what_a_client_does),
+        cmocka_unit_test(counted_overwrites_cost_the_same_as_a_clients),
         cmocka_unit_test(a_replica_receives_the_whole_range),
         cmocka_unit_test(a_restart_without_persistence_reports_the_lost_keys),
         cmocka_unit_test(one_set_applies_all_its_settings_to_the_dataset),

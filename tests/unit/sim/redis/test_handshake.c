@@ -12,24 +12,25 @@
 static void a_connection_chooses_its_protocol(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    gets(world, 1, "HELLO", GREETING("*14", "2", "3", "$6\r\nmaster"));
-    gets(world, 1, "GET none", "$-1\r\n");
-    gets(world, 1, "HELLO 4", "-NOPROTO unsupported protocol version\r\n");
-    gets(world, 1, "HELLO 3 FOO", "-ERR Syntax error in HELLO option 'FOO'\r\n");
-    gets(world, 1, "HELLO 3 AUTH default any SETNAME shop",
-         GREETING("%7", "3", "3", "$6\r\nmaster"));
-    gets(world, 1, "GET none", "_\r\n");
-    gets(world, 1, "CLIENT GETNAME", "$4\r\nshop\r\n");
-    gets(world, 2, "GET none", "$-1\r\n"); /* Another connection has its own protocol. */
-    gets(world, 2, "CLIENT ID", ":4\r\n");
-    gets(world, 1, "RESET", "+RESET\r\n");
-    gets(world, 1, "CLIENT GETNAME", "$-1\r\n");
+    struct world *world = external_app_world("save=");
+    assert_app_reply(world, 1, "HELLO", GREETING("*14", "2", "3", "$6\r\nmaster"));
+    assert_app_reply(world, 1, "GET none", "$-1\r\n");
+    assert_app_reply(world, 1, "HELLO 4", "-NOPROTO unsupported protocol version\r\n");
+    assert_app_reply(world, 1, "HELLO 3 FOO", "-ERR Syntax error in HELLO option 'FOO'\r\n");
+    assert_app_reply(world, 1, "HELLO 3 AUTH default any SETNAME shop",
+                     GREETING("%7", "3", "3", "$6\r\nmaster"));
+    assert_app_reply(world, 1, "GET none", "_\r\n");
+    assert_app_reply(world, 1, "CLIENT GETNAME", "$4\r\nshop\r\n");
+    assert_app_reply(world, 2, "GET none",
+                     "$-1\r\n"); /* Another connection has its own protocol. */
+    assert_app_reply(world, 2, "CLIENT ID", ":4\r\n");
+    assert_app_reply(world, 1, "RESET", "+RESET\r\n");
+    assert_app_reply(world, 1, "CLIENT GETNAME", "$-1\r\n");
     plain_check(world);
     plain_close(world);
 }
 
-static void there_is_one_user_and_one_database(void **unused)
+static void auth_select_and_client_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
     static const char *const rows[][2] = {
@@ -49,9 +50,9 @@ static void there_is_one_user_and_one_database(void **unused)
         {"COMMAND GETKEYS lmpop 2 a b left", "*2\r\n$1\r\na\r\n$1\r\nb\r\n"},
         {"COMMAND GETKEYS memory usage a", "*1\r\n$1\r\na\r\n"},
         {"COMMAND GETKEYS ping x", "-ERR The command has no key arguments\r\n"}};
-    struct world *world = guest_world("save=");
+    struct world *world = external_app_world("save=");
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
-        gets(world, 1, rows[i][0], rows[i][1]);
+        assert_app_reply(world, 1, rows[i][0], rows[i][1]);
     plain_close(world);
 }
 
@@ -59,14 +60,14 @@ static void there_is_one_user_and_one_database(void **unused)
 static void replies_can_be_turned_off(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    sends(world, 1, "CLIENT REPLY SKIP");
-    sends(world, 1, "SET a 1");
-    gets(world, 1, "GET a", "$1\r\n1\r\n");
-    sends(world, 1, "CLIENT REPLY OFF");
-    sends(world, 1, "SET a 2");
-    gets(world, 1, "CLIENT REPLY ON", "+OK\r\n");
-    gets(world, 1, "GET a", "$1\r\n2\r\n");
+    struct world *world = external_app_world("save=");
+    app_send(world, 1, "CLIENT REPLY SKIP");
+    app_send(world, 1, "SET a 1");
+    assert_app_reply(world, 1, "GET a", "$1\r\n1\r\n");
+    app_send(world, 1, "CLIENT REPLY OFF");
+    app_send(world, 1, "SET a 2");
+    assert_app_reply(world, 1, "CLIENT REPLY ON", "+OK\r\n");
+    assert_app_reply(world, 1, "GET a", "$1\r\n2\r\n");
     same(world, "app.in_flight", 0); /* It does not wait for suppressed replies. */
     plain_close(world);
 }
@@ -75,20 +76,20 @@ static void replies_can_be_turned_off(void **unused)
 static void a_connection_closes_after_its_last_reply(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    sends(world, 1, "QUIT");
-    sends(world, 1, "SET a 1");
-    assert_string_equal(hears(world, 1, 100), "+OK\r\n");
+    struct world *world = external_app_world("save=");
+    app_send(world, 1, "QUIT");
+    app_send(world, 1, "SET a 1");
+    assert_string_equal(app_receive(world, 1, 100), "+OK\r\n");
     run_more_ms(world, 10);
-    assert_true(guest_heard[1].closed);
-    gets(world, 2, "GET a", "$-1\r\n");
-    gets(world, 3, "CLIENT KILL TYPE normal", ":1\r\n"); /* It does not kill itself. */
+    assert_true(app_connections[1].closed);
+    assert_app_reply(world, 2, "GET a", "$-1\r\n");
+    assert_app_reply(world, 3, "CLIENT KILL TYPE normal", ":1\r\n"); /* It does not kill itself. */
     run_more_ms(world, 10);
-    assert_true(guest_heard[2].closed && !guest_heard[3].closed);
-    gets(world, 3, "CLIENT KILL ID 5", ":0\r\n");
-    gets(world, 3, "CLIENT KILL ID 5 SKIPME no", ":1\r\n");
+    assert_true(app_connections[2].closed && !app_connections[3].closed);
+    assert_app_reply(world, 3, "CLIENT KILL ID 5", ":0\r\n");
+    assert_app_reply(world, 3, "CLIENT KILL ID 5 SKIPME no", ":1\r\n");
     run_more_ms(world, 10);
-    assert_true(guest_heard[3].closed);
+    assert_true(app_connections[3].closed);
     plain_check(world);
     plain_close(world);
 }
@@ -96,12 +97,12 @@ static void a_connection_closes_after_its_last_reply(void **unused)
 static void connections_are_listed_with_their_names(void **unused)
 {
     (void)unused;
-    struct world *world = guest_world("save=");
-    gets(world, 1, "CLIENT SETNAME shop", "+OK\r\n");
-    assert_non_null(strstr(says(world, 2, "CLIENT LIST"), " name=shop "));
+    struct world *world = external_app_world("save=");
+    assert_app_reply(world, 1, "CLIENT SETNAME shop", "+OK\r\n");
+    assert_non_null(strstr(app_request(world, 2, "CLIENT LIST"), " name=shop "));
     assert_non_null(strstr(ask(world, "CLIENT LIST"), " name=shop "));
-    assert_null(strstr(says(world, 2, "CLIENT INFO"), " name=shop "));
-    assert_non_null(strstr(guest_heard[2].at, " cmd=client|info "));
+    assert_null(strstr(app_request(world, 2, "CLIENT INFO"), " name=shop "));
+    assert_non_null(strstr(app_connections[2].at, " cmd=client|info "));
     plain_close(world);
 }
 
@@ -109,7 +110,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_connection_chooses_its_protocol),
-        cmocka_unit_test(there_is_one_user_and_one_database),
+        cmocka_unit_test(auth_select_and_client_commands_reply_as_in_redis),
         cmocka_unit_test(replies_can_be_turned_off),
         cmocka_unit_test(a_connection_closes_after_its_last_reply),
         cmocka_unit_test(connections_are_listed_with_their_names),

@@ -10,7 +10,7 @@
 
 /* Opens a chat with SERVERS servers and `publishers` clients. Each client sends to its own room,
  * whose messages all subscribers receive. */
-static struct world *chat(unsigned speakers, const char *rate)
+static struct world *chat(unsigned publishers, const char *rate)
 {
     char line[200];
     struct world *world = plain_open();
@@ -26,7 +26,7 @@ static struct world *chat(unsigned speakers, const char *rate)
         snprintf(line, sizeof line, "set v%u subscribe=hub", i);
         plain_say(world, line);
     }
-    for (unsigned i = 0; i < speakers; i++) {
+    for (unsigned i = 0; i < publishers; i++) {
         snprintf(line, sizeof line, "add client c%u on app-1 to=p op=ws connections=1 send=%s", i,
                  rate);
         plain_say(world, line);
@@ -34,57 +34,57 @@ static struct world *chat(unsigned speakers, const char *rate)
     return world;
 }
 
-struct served {
+struct send_order {
     uint32_t hub, count, to[SERVERS + 1];
 };
 
-static void note_served(void *user, struct world *world, const struct wire_segment *segment)
+static void record_recipient(void *user, struct world *world, const struct wire_segment *segment)
 {
-    struct served *served = user;
+    struct send_order *send_order = user;
     (void)world;
-    if (segment->from != served->hub || segment->fate != WIRE_LEFT || segment->length == 0 ||
-        segment->again || served->count > SERVERS)
+    if (segment->from != send_order->hub || segment->fate != WIRE_LEFT || segment->length == 0 ||
+        segment->again || send_order->count > SERVERS)
         return;
-    served->to[served->count++] = segment->to;
+    send_order->to[send_order->count++] = segment->to;
 }
 
 /* "queue.pubsub.serving-order.1": the publisher is served first, then the subscribers from the
  * newest to the oldest. */
-static void the_last_that_subscribed_is_served_first(void **unused)
+static void the_newest_subscriber_is_served_first(void **unused)
 {
     (void)unused;
     struct world *world = chat(1, "0/s");
     run_more_ms(world, 100);
-    struct served served = {.hub = component_find(world, "hub")};
-    wire_listen(world, note_served, &served);
+    struct send_order send_order = {.hub = component_find(world, "hub")};
+    wire_listen(world, record_recipient, &send_order);
     plain_say(world, "set c0 send=10/s");
-    while (served.count <= SERVERS)
+    while (send_order.count <= SERVERS)
         run_more_ms(world, 10);
-    assert_int_equal(served.to[0], component_find(world, "p"));
+    assert_int_equal(send_order.to[0], component_find(world, "p"));
     for (unsigned i = 0; i < SERVERS; i++) {
         char name[8];
         snprintf(name, sizeof name, "v%u", SERVERS - 1 - i);
-        assert_int_equal(served.to[1 + i], component_find(world, name));
+        assert_int_equal(send_order.to[1 + i], component_find(world, name));
     }
     plain_close(world);
 }
 
-#define HEARD 4000u
-struct heard {
+#define MAX_DELIVERIES 4000u
+struct deliveries {
     uint32_t first; /* The component ID of v0. */
     uint32_t count[SERVERS];
-    uint64_t message[SERVERS][HEARD];
+    uint64_t message[SERVERS][MAX_DELIVERIES];
 };
 
 static void record_delivery(void *user, struct world *world, const struct record *record)
 {
-    struct heard *heard = user;
+    struct deliveries *deliveries = user;
     const char *name = component_at(world, record->who)->name;
     if (record->what != TRACE_BUS_HEARD || name[0] != 'v')
         return;
     unsigned i = (unsigned)strtoul(name + 1, NULL, 10);
-    if (heard->count[i] < HEARD)
-        heard->message[i][heard->count[i]++] = record->a << 32 | record->b;
+    if (deliveries->count[i] < MAX_DELIVERIES)
+        deliveries->message[i][deliveries->count[i]++] = record->a << 32 | record->b;
 }
 
 /* "queue.pubsub.order.1": the messages of four publishers reach all subscribers in the same
@@ -92,9 +92,9 @@ static void record_delivery(void *user, struct world *world, const struct record
 static void all_subscribers_see_the_same_order(void **unused)
 {
     (void)unused;
-    static struct heard heard;
+    static struct deliveries deliveries;
     struct world *world = chat(4, "500/s");
-    trace_listen(world, record_delivery, &heard);
+    trace_listen(world, record_delivery, &deliveries);
     run_more_ms(world, 2000);
     for (unsigned c = 0; c < 4; c++) {
         char line[40];
@@ -102,15 +102,15 @@ static void all_subscribers_see_the_same_order(void **unused)
         plain_say(world, line);
     }
     run_more_ms(world, 1000);
-    assert_true(heard.count[0] > 3000);
+    assert_true(deliveries.count[0] > 3000);
     unsigned switches = 0;
-    for (unsigned i = 1; i < heard.count[0]; i++)
-        switches += (uint32_t)heard.message[0][i] != (uint32_t)heard.message[0][i - 1];
+    for (unsigned i = 1; i < deliveries.count[0]; i++)
+        switches += (uint32_t)deliveries.message[0][i] != (uint32_t)deliveries.message[0][i - 1];
     assert_true(switches > 500); /* The publishers really do interleave. */
     for (unsigned i = 1; i < SERVERS; i++) {
-        assert_int_equal(heard.count[i], heard.count[0]);
-        assert_memory_equal(heard.message[i], heard.message[0],
-                            heard.count[0] * sizeof heard.message[0][0]);
+        assert_int_equal(deliveries.count[i], deliveries.count[0]);
+        assert_memory_equal(deliveries.message[i], deliveries.message[0],
+                            deliveries.count[0] * sizeof deliveries.message[0][0]);
     }
     plain_close(world);
 }
@@ -118,7 +118,7 @@ static void all_subscribers_see_the_same_order(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_last_that_subscribed_is_served_first),
+        cmocka_unit_test(the_newest_subscriber_is_served_first),
         cmocka_unit_test(all_subscribers_see_the_same_order),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

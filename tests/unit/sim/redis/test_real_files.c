@@ -7,20 +7,20 @@
 
 #include "sim/redis/real_files.h"
 
-struct written {
+struct exported_file {
     char bytes[1 << 20];
     size_t count;
 };
 
 static void collect_file_bytes(void *user, const char *bytes, size_t count)
 {
-    struct written *written = user;
-    assert_true(written->count + count <= sizeof written->bytes);
-    memcpy(written->bytes + written->count, bytes, count);
-    written->count += count;
+    struct exported_file *exported_file = user;
+    assert_true(exported_file->count + count <= sizeof exported_file->bytes);
+    memcpy(exported_file->bytes + exported_file->count, bytes, count);
+    exported_file->count += count;
 }
 
-static void *packed(const struct world *world)
+static void *pack_world(const struct world *world)
 {
     void *bytes = malloc(region_used(&world->region));
     assert_non_null(bytes);
@@ -29,55 +29,55 @@ static void *packed(const struct world *world)
 }
 
 /* Returns the bytes of a file, and checks that exporting it leaves the world unchanged. */
-static const struct written *file_of(struct world *world, const char *name)
+static const struct exported_file *export_file(struct world *world, const char *name)
 {
-    static struct written written;
+    static struct exported_file exported_file;
     uint32_t file = file_find(world, component_find(world, "cache"), name);
-    void *before = packed(world);
-    written.count = 0;
+    void *before = pack_world(world);
+    exported_file.count = 0;
     assert_int_not_equal(file, 0);
-    assert_true(real_file_write(world, file, 1700000000000, collect_file_bytes, &written));
-    void *after = packed(world);
+    assert_true(real_file_write(world, file, 1700000000000, collect_file_bytes, &exported_file));
+    void *after = pack_world(world);
     assert_memory_equal(before, after, region_used(&world->region));
     free(before);
     free(after);
-    return &written;
+    return &exported_file;
 }
 
 static void assert_simulated_length(struct world *world, const char *name)
 {
-    assert_int_equal((int64_t)file_of(world, name)->count, file_length(world, name));
+    assert_int_equal((int64_t)export_file(world, name)->count, file_length(world, name));
 }
 
-static bool has(const struct written *written, const char *words)
+static bool file_contains(const struct exported_file *exported_file, const char *text)
 {
-    return memmem(written->bytes, written->count, words, strlen(words)) != NULL;
+    return memmem(exported_file->bytes, exported_file->count, text, strlen(text)) != NULL;
 }
 
 /* Writes values of each type in both encodings. */
 static void fill(struct world *world)
 {
-    static const char *const said[] = {"SET number -70000",
-                                       "SET word tea",
-                                       "SET short 7 EX 100",
-                                       "APPEND word cup",
-                                       "SET count 17",
-                                       "APPEND count 0",
-                                       "HSET h a 1 b 4095 c x",
-                                       "ZADD z 1.5 a 3 b -70000 c",
-                                       "SADD numbers 1 2 3",
-                                       "SADD words a 17 b",
-                                       "RPUSH l 1 -2 300 70000 9000000000 x"};
-    char words[200];
-    for (unsigned i = 0; i < sizeof said / sizeof said[0]; i++)
-        ask(world, said[i]);
+    static const char *const commands[] = {"SET number -70000",
+                                           "SET word tea",
+                                           "SET short 7 EX 100",
+                                           "APPEND word cup",
+                                           "SET count 17",
+                                           "APPEND count 0",
+                                           "HSET h a 1 b 4095 c x",
+                                           "ZADD z 1.5 a 3 b -70000 c",
+                                           "SADD numbers 1 2 3",
+                                           "SADD words a 17 b",
+                                           "RPUSH l 1 -2 300 70000 9000000000 x"};
+    char command[200];
+    for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++)
+        ask(world, commands[i]);
     for (unsigned i = 0; i < 600; i++) {
-        snprintf(words, sizeof words, "HSET hash f%u %u", i, i * 1000);
-        ask(world, words);
-        snprintf(words, sizeof words, "ZADD scores %u.25 m%u", i, i);
-        ask(world, words);
-        snprintf(words, sizeof words, "RPUSH list element-%u-%0100u", i, i);
-        ask(world, words);
+        snprintf(command, sizeof command, "HSET hash f%u %u", i, i * 1000);
+        ask(world, command);
+        snprintf(command, sizeof command, "ZADD scores %u.25 m%u", i, i);
+        ask(world, command);
+        snprintf(command, sizeof command, "RPUSH list element-%u-%0100u", i, i);
+        ask(world, command);
     }
 }
 
@@ -98,7 +98,7 @@ static void files_are_as_long_as_the_simulated_ones(void **unused)
     answers(world, "BGREWRITEAOF", "Background append only file rewriting started");
     run_more_ms(world, 1000);
     assert_simulated_length(world, "appendonly.aof.3.base.aof");
-    const struct written *manifest = file_of(world, "appendonly.aof.manifest");
+    const struct exported_file *manifest = export_file(world, "appendonly.aof.manifest");
     assert_int_equal(manifest->count, 88);
     assert_memory_equal(manifest->bytes,
                         "file appendonly.aof.3.base.aof seq 3 type b\n"
@@ -118,33 +118,33 @@ static void a_snapshot_has_the_values_from_when_it_was_taken(void **unused)
     answers(world, "SAVE", "OK");
     run_more_ms(world, 200);
     write_some(world, "late", "1", 20, "op=set value=60B");
-    const struct written *dump = file_of(world, "dump.rdb");
+    const struct exported_file *dump = export_file(world, "dump.rdb");
     assert_memory_equal(dump->bytes, "REDIS0010", 9);
-    assert_true(has(dump, "k:0"));
-    assert_true(has(dump, "write 20 "));
+    assert_true(file_contains(dump, "k:0"));
+    assert_true(file_contains(dump, "write 20 "));
     assert_non_null(strstr(ask(world, "GET k:0"), "write 40 "));
     plain_close(world);
 }
 
-static void torn_and_damaged_files_are_exported_that_way(void **unused)
+static void exported_files_keep_their_truncation_and_corruption(void **unused)
 {
     (void)unused;
-    static struct written whole;
+    static struct exported_file original;
     struct world *world = store_world("save=\"\" appendonly=yes");
     const char *name = "appendonly.aof.1.incr.aof";
     write_some(world, "orders", "100", 100, "op=set value=60B");
     plain_say(world, "kill cache");
-    whole = *file_of(world, name);
+    original = *export_file(world, name);
     plain_say(world, "truncate-file cache aof 5000");
     plain_say(world, "flip-file cache aof 333");
     plain_say(world, "zero-file cache aof 700 3");
     plain_say(world, "zero-file cache aof 5000 10");
-    const struct written *left = file_of(world, name);
-    assert_int_equal(left->count, 5010);
-    whole.bytes[333] = (char)~whole.bytes[333];
-    memset(whole.bytes + 700, 0, 3);
-    memset(whole.bytes + 5000, 0, 10);
-    assert_memory_equal(left->bytes, whole.bytes, 5010);
+    const struct exported_file *damaged = export_file(world, name);
+    assert_int_equal(damaged->count, 5010);
+    original.bytes[333] = (char)~original.bytes[333];
+    memset(original.bytes + 700, 0, 3);
+    memset(original.bytes + 5000, 0, 10);
+    assert_memory_equal(damaged->bytes, original.bytes, 5010);
     plain_close(world);
 }
 
@@ -153,7 +153,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(files_are_as_long_as_the_simulated_ones),
         cmocka_unit_test(a_snapshot_has_the_values_from_when_it_was_taken),
-        cmocka_unit_test(torn_and_damaged_files_are_exported_that_way),
+        cmocka_unit_test(exported_files_keep_their_truncation_and_corruption),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /*
- * Tests the exact replies of `tell`. tests/redis_replies contains the replies of redis-server
+ * Tests the exact replies of `run_tell`. tests/redis_replies contains the replies of redis-server
  * 7.0.15 and its Sentinel to the same commands in the same order, and
  * tests/redis_replies/compare-with-redis runs them against the real programs again.
  */
@@ -7,24 +7,25 @@
 
 #include "sim/redis/commands/query.h"
 
-static void tell(struct world *world, const char *part, const char *words, struct text *answer)
+static void run_tell(struct world *world, const char *component, const char *arguments,
+                     struct text *reply)
 {
     char line[COMMAND_BYTES];
     struct command command;
     struct error error;
-    snprintf(line, sizeof line, "tell %s %s", part, words);
+    snprintf(line, sizeof line, "tell %s %s", component, arguments);
     plain_command(&command, line);
-    if (!world_command(world, &command, answer, &error))
+    if (!world_command(world, &command, reply, &error))
         fail_msg("`%s` is an error of the lab", line);
 }
 
 /* Runs each "> COMMAND" of the file and compares the reply with the lines that follow it. */
-static void assert_replies_match_file(const char *name, struct world *world, const char *part)
+static void assert_replies_match_file(const char *name, struct world *world, const char *component)
 {
-    static char expected[1 << 16], said[1 << 16];
+    static char expected[1 << 16], actual[1 << 16];
     char path[512], line[1000];
-    struct text text = TEXT(said);
-    unsigned asked = 0;
+    struct text text = TEXT(actual);
+    unsigned command_count = 0;
     snprintf(path, sizeof path, "%s/tests/redis_replies/%s", OUTAGE_SOURCE_DIR, name);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
@@ -36,21 +37,21 @@ static void assert_replies_match_file(const char *name, struct world *world, con
             continue;
         }
         line[strcspn(line, "\n")] = '\0';
-        assert_string_equal(said, expected);
+        assert_string_equal(actual, expected);
         text_clear(&text);
         snprintf(expected, sizeof expected, "%s\n", line);
         text_add(&text, expected);
-        tell(world, part, line + 2, &text);
-        asked++;
+        run_tell(world, component, line + 2, &text);
+        command_count++;
     }
-    assert_string_equal(said, expected);
-    assert_true(asked > 20);
+    assert_string_equal(actual, expected);
+    assert_true(command_count > 20);
     fclose(file);
     plain_check(world);
     plain_close(world);
 }
 
-static struct world *guarded_world(void)
+static struct world *open_default_redis(void)
 {
     struct world *world =
         store_world("save= enable-debug-command=no config-file=/etc/redis/redis.conf");
@@ -58,110 +59,110 @@ static struct world *guarded_world(void)
     return world;
 }
 
-static void pubsub_answers_as_redis_does(void **unused)
+static void pubsub_replies_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("pubsub.txt", guarded_world(), "cache");
+    assert_replies_match_file("pubsub.txt", open_default_redis(), "cache");
 }
 
-static void transactions_answer_as_in_redis(void **unused)
+static void transactions_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("transactions.txt", guarded_world(), "cache");
+    assert_replies_match_file("transactions.txt", open_default_redis(), "cache");
 }
 
 static void settings_are_accepted_and_rejected_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("config.txt", guarded_world(), "cache");
+    assert_replies_match_file("config.txt", open_default_redis(), "cache");
 }
 
 static void key_and_expiry_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("keys.txt", guarded_world(), "cache");
+    assert_replies_match_file("keys.txt", open_default_redis(), "cache");
 }
 
 static void client_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("clients.txt", guarded_world(), "cache");
+    assert_replies_match_file("clients.txt", open_default_redis(), "cache");
 }
 
 static void connection_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("connection.txt", guarded_world(), "cache");
+    assert_replies_match_file("connection.txt", open_default_redis(), "cache");
 }
 
-static void lists_answer_as_in_redis(void **unused)
+static void list_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("lists.txt", guarded_world(), "cache");
-    assert_replies_match_file("list-edits.txt", guarded_world(), "cache");
+    assert_replies_match_file("lists.txt", open_default_redis(), "cache");
+    assert_replies_match_file("list-edits.txt", open_default_redis(), "cache");
 }
 
-static void hashes_answer_as_in_redis(void **unused)
+static void hash_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("hashes.txt", guarded_world(), "cache");
+    assert_replies_match_file("hashes.txt", open_default_redis(), "cache");
 }
 
-static void sets_answer_as_in_redis(void **unused)
+static void set_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("sets.txt", guarded_world(), "cache");
+    assert_replies_match_file("sets.txt", open_default_redis(), "cache");
 }
 
-static void sorted_sets_answer_as_in_redis(void **unused)
+static void sorted_set_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("zsets.txt", guarded_world(), "cache");
+    assert_replies_match_file("zsets.txt", open_default_redis(), "cache");
 }
 
-static void strings_and_numbers_answer_as_in_redis(void **unused)
+static void string_and_number_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("strings.txt", guarded_world(), "cache");
+    assert_replies_match_file("strings.txt", open_default_redis(), "cache");
 }
 
 static void keys_are_renamed_and_found_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("names.txt", guarded_world(), "cache");
+    assert_replies_match_file("names.txt", open_default_redis(), "cache");
 }
 
 static void elements_are_sorted_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("sort.txt", guarded_world(), "cache");
+    assert_replies_match_file("sort.txt", open_default_redis(), "cache");
 }
 
 static void slow_command_diagnostics_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("slow.txt", guarded_world(), "cache");
+    assert_replies_match_file("slow.txt", open_default_redis(), "cache");
 }
 
-static void the_server_answers_as_redis(void **unused)
+static void server_commands_reply_as_in_redis(void **unused)
 {
     (void)unused;
-    assert_replies_match_file("server.txt", guarded_world(), "cache");
+    assert_replies_match_file("server.txt", open_default_redis(), "cache");
 }
 
-static void a_sentinel_answers_as_the_real_one(void **unused)
+static void a_sentinel_replies_like_the_real_one(void **unused)
 {
     (void)unused;
-    struct world *world = guarded_world();
+    struct world *world = open_default_redis();
     plain_say(world, "add sentinel s1 on app-1 watch=cache");
     run_more_ms(world, 1000);
     assert_replies_match_file("sentinel.txt", world, "s1");
 }
 
-static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
+static void a_sentinel_monitors_another_master_like_the_real_one(void **unused)
 {
     (void)unused;
-    struct world *world = guarded_world();
+    struct world *world = open_default_redis();
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1");
     run_more_ms(world, 1000);
     assert_replies_match_file("monitor.txt", world, "s1");
@@ -171,13 +172,13 @@ static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
 static void unsimulated_commands_are_reported_as_such(void **unused)
 {
     (void)unused;
-    static const char *const asked[] = {"MODULE LIST", "CONFIG SET hz 100", "CONFIG GET tls-port",
-                                        "CONFIG SET tls-port 1"};
-    struct world *world = guarded_world();
-    for (unsigned i = 0; i < sizeof asked / sizeof asked[0]; i++) {
-        const char *said = ask(world, asked[i]);
-        assert_non_null(strstr(said, "but is not simulated"));
-        assert_non_null(strstr(said, "시뮬레이터는 지원하지 않습니다"));
+    static const char *const commands[] = {"MODULE LIST", "CONFIG SET hz 100",
+                                           "CONFIG GET tls-port", "CONFIG SET tls-port 1"};
+    struct world *world = open_default_redis();
+    for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        const char *actual = ask(world, commands[i]);
+        assert_non_null(strstr(actual, "but is not simulated"));
+        assert_non_null(strstr(actual, "시뮬레이터는 지원하지 않습니다"));
     }
     answers(world, "CONFIG GET maxmemory-policy", "1) \"maxmemory-policy\"\n2) \"noeviction\"");
     plain_close(world);
@@ -186,7 +187,7 @@ static void unsimulated_commands_are_reported_as_such(void **unused)
 static void an_expiry_may_exceed_the_simulated_time_range(void **unused)
 {
     (void)unused;
-    struct world *world = guarded_world();
+    struct world *world = open_default_redis();
     answers(world, "SET a 1 PXAT 99999999999999", "OK");
     answers(world, "PEXPIRETIME a", "(integer) 99999999999999");
     answers(world, "SET a 2 KEEPTTL", "OK");
@@ -215,23 +216,23 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_command_is_found_by_its_name),
-        cmocka_unit_test(pubsub_answers_as_redis_does),
-        cmocka_unit_test(transactions_answer_as_in_redis),
+        cmocka_unit_test(pubsub_replies_as_in_redis),
+        cmocka_unit_test(transactions_reply_as_in_redis),
         cmocka_unit_test(settings_are_accepted_and_rejected_as_in_redis),
         cmocka_unit_test(key_and_expiry_commands_reply_as_in_redis),
         cmocka_unit_test(client_commands_reply_as_in_redis),
         cmocka_unit_test(connection_commands_reply_as_in_redis),
-        cmocka_unit_test(lists_answer_as_in_redis),
-        cmocka_unit_test(hashes_answer_as_in_redis),
-        cmocka_unit_test(sets_answer_as_in_redis),
-        cmocka_unit_test(sorted_sets_answer_as_in_redis),
-        cmocka_unit_test(strings_and_numbers_answer_as_in_redis),
+        cmocka_unit_test(list_commands_reply_as_in_redis),
+        cmocka_unit_test(hash_commands_reply_as_in_redis),
+        cmocka_unit_test(set_commands_reply_as_in_redis),
+        cmocka_unit_test(sorted_set_commands_reply_as_in_redis),
+        cmocka_unit_test(string_and_number_commands_reply_as_in_redis),
         cmocka_unit_test(keys_are_renamed_and_found_as_in_redis),
         cmocka_unit_test(elements_are_sorted_as_in_redis),
         cmocka_unit_test(slow_command_diagnostics_reply_as_in_redis),
-        cmocka_unit_test(the_server_answers_as_redis),
-        cmocka_unit_test(a_sentinel_answers_as_the_real_one),
-        cmocka_unit_test(a_sentinel_watches_another_master_as_the_real_one),
+        cmocka_unit_test(server_commands_reply_as_in_redis),
+        cmocka_unit_test(a_sentinel_replies_like_the_real_one),
+        cmocka_unit_test(a_sentinel_monitors_another_master_like_the_real_one),
         cmocka_unit_test(unsimulated_commands_are_reported_as_such),
         cmocka_unit_test(an_expiry_may_exceed_the_simulated_time_range),
     };

@@ -3,13 +3,13 @@
 
 static const char next_job[] = "XREADGROUP GROUP g ann COUNT 1 STREAMS jobs >";
 
-static void assert_contains(const char *said, const char *words)
+static void assert_contains(const char *text, const char *expected)
 {
-    if (strstr(said, words) == NULL)
-        fail_msg("`%s` is not in: %s", words, said);
+    if (strstr(text, expected) == NULL)
+        fail_msg("`%s` is not in: %s", expected, text);
 }
 
-static void three_jobs(struct world *world)
+static void add_three_jobs(struct world *world)
 {
     answers(world, "XGROUP CREATE jobs g 0 MKSTREAM", "OK");
     answers(world, "XADD jobs 1-* job one", "\"1-0\"");
@@ -29,7 +29,7 @@ static void a_delivery_that_was_not_saved_happens_again(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\"");
-    three_jobs(world);
+    add_three_jobs(world);
     assert_contains(ask(world, next_job), "one");
     answers(world, "SAVE", "OK");
     run_more_ms(world, 40000);
@@ -49,7 +49,7 @@ static void a_synced_aof_keeps_deliveries_and_copies(void **unused)
     static char before[8192];
     (void)unused;
     struct world *world = store_world("save=\"\" appendonly=yes appendfsync=always");
-    three_jobs(world);
+    add_three_jobs(world);
     assert_contains(ask(world, "XREADGROUP GROUP g ann COUNT 2 STREAMS jobs >"), "two");
     assert_contains(ask(world, "XCLAIM jobs g bob 0 2-0"), "two");
     answers(world, "XDEL jobs 1-0", "(integer) 1");
@@ -73,7 +73,7 @@ static void a_new_master_repeats_deliveries_that_were_not_replicated(void **unus
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
     run_more_ms(world, 2000);
-    three_jobs(world);
+    add_three_jobs(world);
     assert_contains(ask(world, next_job), "one");
     run_more_ms(world, 1000);
     plain_say(world, "tell copy REPLICAOF NO ONE");
@@ -89,7 +89,7 @@ static void readers_wait_for_new_entries(void **unused)
 {
     (void)unused;
     struct world *world = store_world("save=\"\"");
-    three_jobs(world);
+    add_three_jobs(world);
     answers(world, "XGROUP SETID jobs g $", "OK");
     ask(world, "XREAD BLOCK 0 STREAMS jobs $");
     ask(world, "XREADGROUP GROUP g ann BLOCK 0 STREAMS jobs >");

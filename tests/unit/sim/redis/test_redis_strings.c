@@ -8,43 +8,43 @@
 
 /* A command and a size in bytes that was measured on redis-server 7.0.15. In `aof_growth`, it is
  * the growth of the AOF. */
-struct logged {
-    const char *words;
+struct measured_command {
+    const char *command;
     int64_t bytes;
 };
 
-static const struct logged said[] = {{"SET warm 1", 53},
-                                     {"APPEND new hello", 36},
-                                     {"APPEND new \" world\"", 37},
-                                     {"SETRANGE pad 10 abc", 44},
-                                     {"SETRANGE pad 0 x", 41},
-                                     {"INCR n", 21},
-                                     {"INCRBY n 41", 31},
-                                     {"DECR n", 21},
-                                     {"DECRBY n 100", 32},
-                                     {"INCRBYFLOAT f 1.5", 42},
-                                     {"INCRBYFLOAT f 1", 42},
-                                     {"SETNX q 1", 29},
-                                     {"MSETNX r 1 s 2", 44},
-                                     {"GETSET r 5", 27},
-                                     {"GETEX r EX 1000", 46},
-                                     {"GETEX r PERSIST", 24},
-                                     {"RENAME new old", 34},
-                                     {"RENAME pad old", 34},
-                                     {"EXPIRE old 1000", 48},
-                                     {"RENAME old older", 36},
-                                     {"RENAMENX older oldest", 41},
-                                     {"COPY oldest copy", 36},
-                                     {"COPY n m", 28},
-                                     {"COPY copy m REPLACE", 44},
-                                     {"RPUSH list a b c", 46},
-                                     {"RENAME list line", 36},
-                                     {"COPY line list", 34},
-                                     {"GETDEL q", 20}};
+static const struct measured_command aof_growth[] = {{"SET warm 1", 53},
+                                                     {"APPEND new hello", 36},
+                                                     {"APPEND new \" world\"", 37},
+                                                     {"SETRANGE pad 10 abc", 44},
+                                                     {"SETRANGE pad 0 x", 41},
+                                                     {"INCR n", 21},
+                                                     {"INCRBY n 41", 31},
+                                                     {"DECR n", 21},
+                                                     {"DECRBY n 100", 32},
+                                                     {"INCRBYFLOAT f 1.5", 42},
+                                                     {"INCRBYFLOAT f 1", 42},
+                                                     {"SETNX q 1", 29},
+                                                     {"MSETNX r 1 s 2", 44},
+                                                     {"GETSET r 5", 27},
+                                                     {"GETEX r EX 1000", 46},
+                                                     {"GETEX r PERSIST", 24},
+                                                     {"RENAME new old", 34},
+                                                     {"RENAME pad old", 34},
+                                                     {"EXPIRE old 1000", 48},
+                                                     {"RENAME old older", 36},
+                                                     {"RENAMENX older oldest", 41},
+                                                     {"COPY oldest copy", 36},
+                                                     {"COPY n m", 28},
+                                                     {"COPY copy m REPLACE", 44},
+                                                     {"RPUSH list a b c", 46},
+                                                     {"RENAME list line", 36},
+                                                     {"COPY line list", 34},
+                                                     {"GETDEL q", 20}};
 
-static void assert_expected_values(struct world *world, const char *part)
+static void assert_expected_values(struct world *world, const char *component)
 {
-    static const char *const asked[][2] = {
+    static const char *const queries[][2] = {
         {"GET oldest", "\"x\\x00\\x00\\x00\\x00\\x00\\x00\\x00"
                        "\\x00\\x00abc\""},
         {"STRLEN m", "(integer) 13"},
@@ -56,17 +56,17 @@ static void assert_expected_values(struct world *world, const char *part)
         {"TTL r", "(integer) -1"},
         {"EXISTS new old older pad", "(integer) 0"},
         {"DBSIZE", "(integer) 10"}};
-    for (unsigned i = 0; i < sizeof asked / sizeof *asked; i++) {
+    for (unsigned i = 0; i < sizeof queries / sizeof *queries; i++) {
         char line[100];
-        if (i == 3 && strcmp(part, "copy") == 0)
+        if (i == 3 && strcmp(component, "copy") == 0)
             continue; /* A replica does not accept writes. */
-        snprintf(line, sizeof line, "tell %s %s", part, asked[i][0]);
-        assert_string_equal(plain_answer(world, line), asked[i][1]);
+        snprintf(line, sizeof line, "tell %s %s", component, queries[i][0]);
+        assert_string_equal(plain_answer(world, line), queries[i][1]);
     }
     char line[60];
-    static const char *const timed[] = {"oldest", "copy", "m"};
+    static const char *const keys_with_ttl[] = {"oldest", "copy", "m"};
     for (unsigned i = 0; i < 3; i++) {
-        snprintf(line, sizeof line, "tell %s TTL %s", part, timed[i]);
+        snprintf(line, sizeof line, "tell %s TTL %s", component, keys_with_ttl[i]);
         assert_non_null(strstr(plain_answer(world, line), "(integer) 99"));
     }
 }
@@ -80,13 +80,13 @@ static void each_command_is_written_to_the_aof_and_restored(void **unused)
     plain_say(world, "add store copy on redis-2 replicaof=cache save=\"\"");
     run_more_ms(world, 3000);
     int64_t before = 0;
-    for (unsigned i = 0; i < sizeof said / sizeof *said; i++) {
-        ask(world, said[i].words);
+    for (unsigned i = 0; i < sizeof aof_growth / sizeof *aof_growth; i++) {
+        ask(world, aof_growth[i].command);
         run_more_ms(world, 20);
-        int64_t now = file_length(world, "appendonly.aof.1.incr.aof");
-        if (now - before != said[i].bytes)
-            fail_msg("`%s` takes %lld bytes", said[i].words, (long long)(now - before));
-        before = now;
+        int64_t length = file_length(world, "appendonly.aof.1.incr.aof");
+        if (length - before != aof_growth[i].bytes)
+            fail_msg("`%s` takes %lld bytes", aof_growth[i].command, (long long)(length - before));
+        before = length;
     }
     run_more_ms(world, 1500);
     assert_expected_values(world, "copy");
@@ -104,7 +104,7 @@ static void each_command_is_written_to_the_aof_and_restored(void **unused)
 /* The expected values are MEMORY USAGE in redis-server 7.0.15 after each command. */
 static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
 {
-    static const struct logged rows[] = {
+    static const struct measured_command rows[] = {
         {"SETRANGE a 3 vv", 56},
         {"SETRANGE a 300 vv", 688},
         {"COPY a b", 688},
@@ -133,7 +133,7 @@ static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
     struct world *world = store_world("save=\"\"");
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
         char expected[40];
-        ask(world, rows[i].words);
+        ask(world, rows[i].command);
         snprintf(expected, sizeof expected, "(integer) %lld", (long long)rows[i].bytes);
         answers(world, "MEMORY USAGE a", expected);
     }
@@ -144,10 +144,10 @@ static void a_growing_string_uses_the_same_memory_as_in_redis(void **unused)
 /* The expected values are the growth of the snapshot of redis-server 7.0.15. */
 static void a_string_that_grew_is_saved_as_in_redis(void **unused)
 {
-    static const struct logged rows[] = {{"APPEND num 12", 7},     {"APPEND num 3", 0},
-                                         {"APPEND num 0000", 3},   {"APPEND text hello", 12},
-                                         {"APPEND text hello", 5}, {"SETRANGE long 299 x", 308},
-                                         {"COPY num num2", 11}};
+    static const struct measured_command rows[] = {
+        {"APPEND num 12", 7},      {"APPEND num 3", 0},      {"APPEND num 0000", 3},
+        {"APPEND text hello", 12}, {"APPEND text hello", 5}, {"SETRANGE long 299 x", 308},
+        {"COPY num num2", 11}};
     (void)unused;
     struct world *world = store_world("save=\"\"");
     answers(world, "SET a 1", "OK");
@@ -155,12 +155,12 @@ static void a_string_that_grew_is_saved_as_in_redis(void **unused)
     run_more_ms(world, 1000);
     int64_t before = file_length(world, "dump.rdb");
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
-        ask(world, rows[i].words);
+        ask(world, rows[i].command);
         answers(world, "SAVE", "OK");
         run_more_ms(world, 1000);
-        int64_t now = file_length(world, "dump.rdb");
-        assert_int_equal(now - before, rows[i].bytes);
-        before = now;
+        int64_t length = file_length(world, "dump.rdb");
+        assert_int_equal(length - before, rows[i].bytes);
+        before = length;
     }
     plain_close(world);
 }
@@ -200,7 +200,7 @@ static void a_scan_misses_no_key(void **unused)
 }
 
 /* Compares with the C library's strtold and printf, which Redis uses. */
-static void decimals_are_those_of_a_long_double(void **unused)
+static void decimals_match_long_double_arithmetic(void **unused)
 {
     static const char *const rows[][3] = {{"10.5", "0.1", "10.6"},
                                           {"1234.56", "0", "1234.56000000000000005"},
@@ -211,22 +211,22 @@ static void decimals_are_those_of_a_long_double(void **unused)
                                           {"1e-30", "-1e-30", "0"},
                                           {"-0", "-0", "0"},
                                           {"1e4000", "-1e4000", "0"}};
-    static const char *const wrong[] = {"",   ".",  "-",   "1e",      "1 ",      " 1",
-                                        "1x", "0x", "nan", "1e99999", "1e-9999", "--1"};
-    char words[DECIMAL_BYTES];
-    struct text text = TEXT(words);
-    struct decimal one, other;
+    static const char *const invalid[] = {"",   ".",  "-",   "1e",      "1 ",      " 1",
+                                          "1x", "0x", "nan", "1e99999", "1e-9999", "--1"};
+    char buffer[DECIMAL_BYTES];
+    struct text text = TEXT(buffer);
+    struct decimal first, second;
     (void)unused;
     for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
-        assert_true(decimal_read(string_of(rows[i][0]), &one));
-        assert_true(decimal_read(string_of(rows[i][1]), &other));
+        assert_true(decimal_parse(string_of(rows[i][0]), &first));
+        assert_true(decimal_parse(string_of(rows[i][1]), &second));
         text_clear(&text);
-        decimal_write(&text, decimal_sum(one, other));
-        assert_string_equal(words, rows[i][2]);
+        decimal_write(&text, decimal_sum(first, second));
+        assert_string_equal(buffer, rows[i][2]);
     }
-    for (unsigned i = 0; i < sizeof wrong / sizeof *wrong; i++)
-        assert_false(decimal_read(string_of(wrong[i]), &one));
-    assert_true(decimal_read(string_of("-inf"), &one) && one.infinite && one.negative);
+    for (unsigned i = 0; i < sizeof invalid / sizeof *invalid; i++)
+        assert_false(decimal_parse(string_of(invalid[i]), &first));
+    assert_true(decimal_parse(string_of("-inf"), &first) && first.infinite && first.negative);
 }
 
 static void an_escaped_bracket_does_not_end_a_character_class(void **unused)
@@ -245,7 +245,7 @@ int main(void)
         cmocka_unit_test(a_growing_string_uses_the_same_memory_as_in_redis),
         cmocka_unit_test(a_string_that_grew_is_saved_as_in_redis),
         cmocka_unit_test(a_scan_misses_no_key),
-        cmocka_unit_test(decimals_are_those_of_a_long_double),
+        cmocka_unit_test(decimals_match_long_double_arithmetic),
         cmocka_unit_test(an_escaped_bracket_does_not_end_a_character_class),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

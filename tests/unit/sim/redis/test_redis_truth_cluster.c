@@ -8,7 +8,7 @@
 #define SEEDS 12u
 
 /* "redis.cluster-slots.1" */
-static void keys_fall_into_their_slots(void **unused)
+static void keys_hash_to_the_same_slots_as_in_redis(void **unused)
 {
     static const struct {
         const char *key;
@@ -50,7 +50,7 @@ static void keys_fall_into_their_slots(void **unused)
 /* "redis.cluster-slots.1" */
 static void nodes_reply_with_the_same_text_as_redis(void **unused)
 {
-    static const char *const says[][2] = {
+    static const char *const cases[][2] = {
         {"tell n1 SET foo 1", "(error) MOVED 12182 10.0.0.4:6379"},
         {"tell n2 SET foo 1", "(error) MOVED 12182 10.0.0.4:6379"},
         {"tell n3 SET foo 1", "OK"},
@@ -65,10 +65,10 @@ static void nodes_reply_with_the_same_text_as_redis(void **unused)
     };
     (void)unused;
     struct world *world = cluster_world(1, "");
-    for (size_t i = 0; i < sizeof says / sizeof says[0]; i++) {
-        const char *said = plain_answer(world, says[i][0]);
-        if (strcmp(said, says[i][1]) != 0)
-            fail_msg("%s: %s, not %s", says[i][0], said, says[i][1]);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *reply = plain_answer(world, cases[i][0]);
+        if (strcmp(reply, cases[i][1]) != 0)
+            fail_msg("%s: %s, not %s", cases[i][0], reply, cases[i][1]);
         run_more_ms(world, 10);
     }
     assert_non_null(strstr(plain_answer(world, "tell n1 CLUSTER NODES"), "connected 0-5460"));
@@ -86,18 +86,18 @@ static int by_number(const void *a, const void *b)
 /* Asserts that a killed master's replica takes over between `min_ms` and `max_ms` after
  * cluster-node-timeout, with a median of at most `max_median_ms`, and that the other nodes
  * report the cluster as up. */
-static void assert_failover_time(const char *each, uint64_t timeout_ms)
+static void assert_failover_time(const char *node_settings, uint64_t timeout_ms)
 {
-    const uint64_t min_ms = 500, middle_ms = 3500, max_ms = 4500;
-    uint64_t took_ms[SEEDS];
+    const uint64_t min_ms = 500, max_median_ms = 3500, max_ms = 4500;
+    uint64_t failover_ms[SEEDS];
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        struct world *world = cluster_world(seed, each);
+        struct world *world = cluster_world(seed, node_settings);
         run_more_ms(world, 1000 + seed * 137);
         plain_say(world, "kill n2");
         uint64_t killed_ns = world->now_ns;
         while (!role_is(world, "n5", "master") && world->now_ns - killed_ns < 20 * SECOND_NS)
             run_more_ms(world, 10);
-        took_ms[seed - 1] = (world->now_ns - killed_ns) / MS_NS;
+        failover_ms[seed - 1] = (world->now_ns - killed_ns) / MS_NS;
         run_more_ms(world, 500);
         for (unsigned i = 1; i <= NODES; i++) {
             char name[32];
@@ -107,15 +107,17 @@ static void assert_failover_time(const char *each, uint64_t timeout_ms)
         }
         plain_close(world);
     }
-    qsort(took_ms, SEEDS, sizeof took_ms[0], by_number);
-    if (took_ms[0] < timeout_ms + min_ms || took_ms[SEEDS / 2] > timeout_ms + middle_ms ||
-        took_ms[SEEDS - 1] > timeout_ms + max_ms)
-        fail_msg("%s: from %llu ms over %llu to %llu", each, (unsigned long long)took_ms[0],
-                 (unsigned long long)took_ms[SEEDS / 2], (unsigned long long)took_ms[SEEDS - 1]);
+    qsort(failover_ms, SEEDS, sizeof failover_ms[0], by_number);
+    if (failover_ms[0] < timeout_ms + min_ms ||
+        failover_ms[SEEDS / 2] > timeout_ms + max_median_ms ||
+        failover_ms[SEEDS - 1] > timeout_ms + max_ms)
+        fail_msg("%s: from %llu ms over %llu to %llu", node_settings,
+                 (unsigned long long)failover_ms[0], (unsigned long long)failover_ms[SEEDS / 2],
+                 (unsigned long long)failover_ms[SEEDS - 1]);
 }
 
 /* "redis.cluster-failover.nt2000" "redis.cluster-failover.nt5000" */
-static void a_replica_takes_over_in_time(void **unused)
+static void a_replica_is_promoted_within_the_measured_time(void **unused)
 {
     (void)unused;
     assert_failover_time("cluster-node-timeout=2000", 2000);
@@ -126,30 +128,30 @@ static void a_replica_takes_over_in_time(void **unused)
 static void uncovered_slots_stop_the_cluster_or_only_their_keys(void **unused)
 {
     (void)unused;
-    struct world *all =
+    struct world *full_coverage =
         cluster_world(3, "cluster-node-timeout=2000 cluster-replica-no-failover=yes");
-    plain_say(all, "kill n2");
-    run_more_ms(all, 10);
-    assert_string_equal(plain_answer(all, "tell n1 SET hello 1"), "OK");
-    run_more_ms(all, 4000);
-    assert_string_equal(plain_answer(all, "tell n1 SET hello 1"),
+    plain_say(full_coverage, "kill n2");
+    run_more_ms(full_coverage, 10);
+    assert_string_equal(plain_answer(full_coverage, "tell n1 SET hello 1"), "OK");
+    run_more_ms(full_coverage, 4000);
+    assert_string_equal(plain_answer(full_coverage, "tell n1 SET hello 1"),
                         "(error) CLUSTERDOWN The cluster is down");
-    assert_string_equal(plain_answer(all, "tell n1 GET hello"),
+    assert_string_equal(plain_answer(full_coverage, "tell n1 GET hello"),
                         "(error) CLUSTERDOWN The cluster is down");
-    same(all, "n1.cluster_slots_ok", 10922);
-    same(all, "n1.cluster_slots_fail", 5462);
-    plain_close(all);
+    same(full_coverage, "n1.cluster_slots_ok", 10922);
+    same(full_coverage, "n1.cluster_slots_fail", 5462);
+    plain_close(full_coverage);
 
-    struct world *part = cluster_world(3, "cluster-node-timeout=2000 "
-                                          "cluster-replica-no-failover=yes "
-                                          "cluster-require-full-coverage=no");
-    plain_say(part, "kill n2");
-    run_more_ms(part, 12000);
-    assert_string_equal(plain_answer(part, "tell n1 SET hello 1"), "OK");
-    assert_string_equal(plain_answer(part, "tell n1 GET key:1"),
+    struct world *partial_coverage = cluster_world(3, "cluster-node-timeout=2000 "
+                                                      "cluster-replica-no-failover=yes "
+                                                      "cluster-require-full-coverage=no");
+    plain_say(partial_coverage, "kill n2");
+    run_more_ms(partial_coverage, 12000);
+    assert_string_equal(plain_answer(partial_coverage, "tell n1 SET hello 1"), "OK");
+    assert_string_equal(plain_answer(partial_coverage, "tell n1 GET key:1"),
                         "(error) MOVED 6657 10.0.0.3:6379");
-    same(part, "n1.cluster_state", 1);
-    plain_close(part);
+    same(partial_coverage, "n1.cluster_state", 1);
+    plain_close(partial_coverage);
 }
 
 /* "redis.cluster-coverage.1": no election can reach a majority. */
@@ -180,12 +182,12 @@ static void a_resumed_master_learns_of_its_demotion_at_once(void **unused)
         run_more_ms(world, 7000);
         assert_true(role_is(world, "n5", "master"));
         plain_say(world, "resume n2");
-        uint64_t awake_ns = world->now_ns;
-        while (role_is(world, "n2", "master") && world->now_ns - awake_ns < SECOND_NS)
+        uint64_t resumed_ns = world->now_ns;
+        while (role_is(world, "n2", "master") && world->now_ns - resumed_ns < SECOND_NS)
             run_more_ms(world, 1);
-        if (world->now_ns - awake_ns > 200 * MS_NS)
+        if (world->now_ns - resumed_ns > 200 * MS_NS)
             fail_msg("seed %llu: it took %llu ms", (unsigned long long)seed,
-                     (unsigned long long)((world->now_ns - awake_ns) / MS_NS));
+                     (unsigned long long)((world->now_ns - resumed_ns) / MS_NS));
         plain_close(world);
     }
 }
@@ -193,9 +195,9 @@ static void a_resumed_master_learns_of_its_demotion_at_once(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(keys_fall_into_their_slots),
+        cmocka_unit_test(keys_hash_to_the_same_slots_as_in_redis),
         cmocka_unit_test(nodes_reply_with_the_same_text_as_redis),
-        cmocka_unit_test(a_replica_takes_over_in_time),
+        cmocka_unit_test(a_replica_is_promoted_within_the_measured_time),
         cmocka_unit_test(uncovered_slots_stop_the_cluster_or_only_their_keys),
         cmocka_unit_test(losing_two_of_three_masters_prevents_failover),
         cmocka_unit_test(a_resumed_master_learns_of_its_demotion_at_once),

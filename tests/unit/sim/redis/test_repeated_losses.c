@@ -19,7 +19,7 @@ static struct world *open_world_with_revived_writes(void)
     return world;
 }
 
-static void each_loss_of_a_chain_takes_the_revived_writes_too(void **state)
+static void each_repeated_loss_includes_the_revived_writes(void **state)
 {
     (void)state;
     struct world *world = open_world_with_revived_writes();
@@ -67,7 +67,7 @@ static void a_read_skips_the_history_that_a_snapshot_holds(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_loss_of_a_chain_takes_the_revived_writes_too),
+        cmocka_unit_test(each_repeated_loss_includes_the_revived_writes),
         cmocka_unit_test(a_loss_finds_a_revived_write_without_a_search),
         cmocka_unit_test(a_read_skips_the_history_that_a_snapshot_holds),
     };

@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/store_fixture.h"
 
 /* Opens a world whose replica is frozen, so that `cache` has to wait for it. */
-static struct world *waiting_world(void)
+static struct world *open_with_frozen_replica(void)
 {
     struct world *world = store_world("save=\"\" repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
@@ -20,16 +20,16 @@ static void shutdown_waits_for_a_replica_depending_on_its_options(void **unused)
 {
     (void)unused;
     static const struct {
-        const char *words;
-        int after_1s, after_11s;
+        const char *command;
+        int up_after_1s, up_after_11s;
     } rows[] = {{"SHUTDOWN", 1, 0}, {"SHUTDOWN NOSAVE", 1, 0}, {"SHUTDOWN NOW", 0, 0}};
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct world *world = waiting_world();
-        answers(world, rows[i].words, "Connection closed");
+        struct world *world = open_with_frozen_replica();
+        answers(world, rows[i].command, "Connection closed");
         run_more_ms(world, 1000);
-        same(world, "cache.up", rows[i].after_1s);
+        same(world, "cache.up", rows[i].up_after_1s);
         run_more_ms(world, 10000);
-        same(world, "cache.up", rows[i].after_11s);
+        same(world, "cache.up", rows[i].up_after_11s);
         plain_close(world);
     }
 }
@@ -38,7 +38,7 @@ static void shutdown_waits_for_a_replica_depending_on_its_options(void **unused)
 static void an_abort_lets_redis_continue(void **unused)
 {
     (void)unused;
-    struct world *world = waiting_world();
+    struct world *world = open_with_frozen_replica();
     answers(world, "SHUTDOWN", "Connection closed");
     plain_say(world, "add client c on app-1 to=cache op=set rate=100/s count=50 timeout=30s");
     run_more_ms(world, 2000);

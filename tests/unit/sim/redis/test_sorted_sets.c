@@ -14,34 +14,34 @@
 
 /* --- Scores ----------------------------------------------------------------------------------- */
 
-static void reads_as_strtod(const char *text)
+static void assert_parses_like_strtod(const char *text)
 {
-    uint64_t read = 0, bits;
+    uint64_t parsed = 0, bits;
     char *end;
     errno = 0;
     double number = strtod(text, &end);
-    bool good = end != text && *end == '\0' && !isnan(number) &&
-                (errno != ERANGE || (number != 0 && !isinf(number)));
+    bool is_valid = end != text && *end == '\0' && !isnan(number) &&
+                    (errno != ERANGE || (number != 0 && !isinf(number)));
     memcpy(&bits, &number, sizeof bits);
-    if (score_read(string_of(text), &read) != good || (good && read != bits))
+    if (score_parse(string_of(text), &parsed) != is_valid || (is_valid && parsed != bits))
         fail_msg("`%s` is %016llx, and was read as %016llx", text, (unsigned long long)bits,
-                 (unsigned long long)read);
+                 (unsigned long long)parsed);
 }
 
-static void writes_as_printf(uint64_t bits)
+static void assert_formats_like_printf(uint64_t bits)
 {
-    char written[SCORE_BYTES], expected[SCORE_BYTES];
+    char actual[SCORE_BYTES], expected[SCORE_BYTES];
     double number;
     memcpy(&number, &bits, sizeof number);
     if (isnan(number))
         return;
     snprintf(expected, sizeof expected, "%.17g", number);
-    assert_int_equal(score_write(written, bits), strlen(expected));
-    assert_string_equal(written, expected);
-    reads_as_strtod(expected);
+    assert_int_equal(score_write(actual, bits), strlen(expected));
+    assert_string_equal(actual, expected);
+    assert_parses_like_strtod(expected);
 }
 
-static void single_scores_are_read_as_strtod_does(void **unused)
+static void edge_case_scores_parse_like_strtod(void **unused)
 {
     static const char *const texts[] = {"0",
                                         "-0",
@@ -92,54 +92,55 @@ static void single_scores_are_read_as_strtod_does(void **unused)
                                         "123456789012345678901234567890"};
     (void)unused;
     for (unsigned i = 0; i < sizeof texts / sizeof texts[0]; i++)
-        reads_as_strtod(texts[i]);
+        assert_parses_like_strtod(texts[i]);
 }
 
 /* Generates digits with a decimal point and an optional exponent. */
-static void random_text(struct dice *dice, char text[64])
+static void random_text(struct dice *rng, char text[64])
 {
-    uint32_t digits = 1 + draw(dice, 40), point = draw(dice, digits), used = 0;
+    uint32_t digits = 1 + draw(rng, 40), point = draw(rng, digits), used = 0;
     for (uint32_t i = 0; i < digits; i++) {
         if (i == point)
             text[used++] = '.';
-        text[used++] = (char)('0' + draw(dice, 10));
+        text[used++] = (char)('0' + draw(rng, 10));
     }
     text[used] = '\0';
-    if (draw(dice, 2) == 0)
-        snprintf(text + used, 64 - used, "e%d", (int)draw(dice, 700) - 350);
+    if (draw(rng, 2) == 0)
+        snprintf(text + used, 64 - used, "e%d", (int)draw(rng, 700) - 350);
 }
 
 /* Parses values halfway between two doubles, and slightly above that. */
-static void reads_halves(struct dice *dice)
+static void check_halfway_values(struct dice *rng)
 {
     static char text[1500];
-    uint64_t bits = 0x3ff0000000000000u + draw(dice, 1u << 30);
+    uint64_t bits = 0x3ff0000000000000u + draw(rng, 1u << 30);
     double low, high;
     memcpy(&low, &bits, sizeof low);
     bits++;
     memcpy(&high, &bits, sizeof high);
     snprintf(text, sizeof text, "%.200Lf", ((long double)low + high) / 2);
-    reads_as_strtod(text);
+    assert_parses_like_strtod(text);
     text[strlen(text) - 1] = '1';
-    reads_as_strtod(text);
+    assert_parses_like_strtod(text);
 }
 
 static void scores_are_exact_to_the_last_digit(void **unused)
 {
-    struct dice dice = {7};
+    struct dice rng = {7};
     char text[64];
     (void)unused;
     for (int i = 0; i < 3000; i++) {
-        uint64_t bits = (uint64_t)draw(&dice, UINT32_MAX) << 32 | draw(&dice, UINT32_MAX);
-        double decimals = draw(&dice, UINT32_MAX) / 1000.0;
-        writes_as_printf(bits);
-        writes_as_printf(bits >> draw(&dice, 63)); /* Small values, down to the smallest. */
+        uint64_t bits = (uint64_t)draw(&rng, UINT32_MAX) << 32 | draw(&rng, UINT32_MAX);
+        double decimals = draw(&rng, UINT32_MAX) / 1000.0;
+        assert_formats_like_printf(bits);
+        assert_formats_like_printf(bits >>
+                                   draw(&rng, 63)); /* Small values, down to the smallest. */
         memcpy(&bits, &decimals, sizeof bits);
-        writes_as_printf(bits);
-        random_text(&dice, text);
-        reads_as_strtod(text);
+        assert_formats_like_printf(bits);
+        random_text(&rng, text);
+        assert_parses_like_strtod(text);
         if (i % 20 == 0)
-            reads_halves(&dice);
+            check_halfway_values(&rng);
     }
 }
 
@@ -148,7 +149,7 @@ static void scores_are_exact_to_the_last_digit(void **unused)
 #define WORDS 1500u
 
 struct model {
-    bool is[WORDS];
+    bool is_present[WORDS];
     int64_t scores[WORDS];
 };
 
@@ -158,39 +159,39 @@ static struct string word_of(uint32_t i, char name[16])
     return string_of(name);
 }
 
-static void order_check(const struct region *region, const struct object *zset,
+static void check_order(const struct region *region, const struct object *zset,
                         const struct model *model)
 {
     char name[16];
-    struct sequence_place place = {0};
-    const struct member *before = NULL;
+    struct sequence_position position = {0};
+    const struct member *previous = NULL;
     uint32_t count = 0;
-    for (uint32_t i = 0; i < zset->order.count; i++, zset_step(region, zset, &place, false)) {
-        const struct member *member = zset_member(region, zset, place);
-        struct string word = member_word(region, member);
-        const struct cut cut = {
-            .by_score = true, .by_word = true, .score = member->score, .word = word};
-        assert_int_equal(zset_before(region, zset, &cut), i);
-        if (before != NULL && before->score == member->score)
-            assert_true(string_compare(member_word(region, before), word) < 0);
-        else if (before != NULL)
-            assert_true(score_rank(before->score) < score_rank(member->score));
-        before = member;
+    for (uint32_t i = 0; i < zset->order.count; i++, zset_step(region, zset, &position, false)) {
+        const struct member *member = zset_member(region, zset, position);
+        struct string member_text = zset_member_string(region, member);
+        const struct zset_bound cut = {
+            .by_score = true, .by_element = true, .score = member->score, .element = member_text};
+        assert_int_equal(zset_count_before(region, zset, &cut), i);
+        if (previous != NULL && previous->score == member->score)
+            assert_true(string_compare(zset_member_string(region, previous), member_text) < 0);
+        else if (previous != NULL)
+            assert_true(score_rank(previous->score) < score_rank(member->score));
+        previous = member;
     }
     for (uint32_t i = 0; i < WORDS; i++) {
         uint64_t score = 0;
-        count += model->is[i];
-        assert_int_equal(zset_score(region, zset, word_of(i, name), &score), model->is[i]);
-        assert_true(!model->is[i] || score == score_of(model->scores[i]));
+        count += model->is_present[i];
+        assert_int_equal(zset_score(region, zset, word_of(i, name), &score), model->is_present[i]);
+        assert_true(!model->is_present[i] || score == score_of(model->scores[i]));
     }
     assert_int_equal(zset->order.count, count);
 }
 
-static void remove_word(struct region *region, struct object *zset, struct string word)
+static void remove_member(struct region *region, struct object *zset, struct string member_text)
 {
     char packed[32];
-    edit_pack(packed, EDIT_ZREM, &word, 1);
-    const struct edit edit = edit_unpack(packed, edit_packed_bytes(&word, 1));
+    edit_pack(packed, EDIT_ZREM, &member_text, 1);
+    const struct edit edit = edit_unpack(packed, edit_packed_bytes(&member_text, 1));
     zset_kind.edit(region, zset, &edit);
 }
 
@@ -201,24 +202,24 @@ static void members_stay_sorted(void **unused)
     struct world *world = plain_open();
     struct region *region = &world->region;
     struct object zset = {.type = OBJECT_ZSET};
-    struct dice dice = {3};
+    struct dice rng = {3};
     uint64_t live = region->arena_live;
     char name[16];
     (void)unused;
     for (uint32_t step = 0; step < 6 * WORDS; step++) {
-        uint32_t i = draw(&dice, WORDS);
-        if (draw(&dice, 8) < (step / (2 * WORDS) % 2 == 0 ? 7u : 1u)) {
-            model.is[i] = true;
-            model.scores[i] = (int64_t)draw(&dice, 50) - 25;
+        uint32_t i = draw(&rng, WORDS);
+        if (draw(&rng, 8) < (step / (2 * WORDS) % 2 == 0 ? 7u : 1u)) {
+            model.is_present[i] = true;
+            model.scores[i] = (int64_t)draw(&rng, 50) - 25;
             zset_put(region, &zset, score_of(model.scores[i]), word_of(i, name));
         } else {
-            model.is[i] = false;
-            remove_word(region, &zset, word_of(i, name));
+            model.is_present[i] = false;
+            remove_member(region, &zset, word_of(i, name));
         }
         if (step == 100 || step % (2 * WORDS) == WORDS)
-            order_check(region, &zset, &model);
+            check_order(region, &zset, &model);
     }
-    order_check(region, &zset, &model);
+    check_order(region, &zset, &model);
     zset_clear(region, &zset);
     assert_true(region->arena_live == live); /* All memory was freed. */
     plain_close(world);
@@ -227,15 +228,15 @@ static void members_stay_sorted(void **unused)
 /* --- Sizes ------------------------------------------------------------------------------------ */
 
 /* Adds value-0, value-1, ... with the scores 0, 1, ... or 0.1, 1.1, ... */
-static void fill(struct world *world, int members, bool decimals)
+static void fill(struct world *world, int members, bool has_decimals)
 {
-    char words[COMMAND_BYTES];
+    char command[COMMAND_BYTES];
     for (int i = 0; i < members;) {
-        int used = snprintf(words, sizeof words, "ZADD key");
+        int used = snprintf(command, sizeof command, "ZADD key");
         for (int n = 0; n < 20 && i < members; n++, i++)
-            used += snprintf(words + used, sizeof words - (size_t)used,
-                             decimals ? " %d.1 value-%d" : " %d value-%d", i, i);
-        ask(world, words);
+            used += snprintf(command + used, sizeof command - (size_t)used,
+                             has_decimals ? " %d.1 value-%d" : " %d value-%d", i, i);
+        ask(world, command);
     }
 }
 
@@ -245,7 +246,7 @@ static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
     static const struct {
         int members;
         bool decimals;
-        int64_t usage, spread, rdb, aof;
+        int64_t usage, tolerance, rdb, aof;
     } rows[] = {{1, false, 80, 0, 118, 66},
                 {1, true, 96, 0, 137, 85},
                 {10, false, 176, 0, 218, 247},
@@ -260,7 +261,8 @@ static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
         long long usage = 0;
         fill(world, rows[i].members, rows[i].decimals);
         sscanf(ask(world, "MEMORY USAGE key SAMPLES 0"), "(integer) %lld", &usage);
-        assert_in_range(usage, rows[i].usage - rows[i].spread, rows[i].usage + rows[i].spread);
+        assert_in_range(usage, rows[i].usage - rows[i].tolerance,
+                        rows[i].usage + rows[i].tolerance);
         answers(world, "SAVE", "OK");
         answers(world, "BGREWRITEAOF", "Background append only file rewriting started");
         run_more_ms(world, 1000);
@@ -278,7 +280,7 @@ static void sorted_sets_have_the_same_sizes_as_in_redis(void **unused)
 static void sorted_sets_are_persisted_and_replicated(void **unused)
 {
     static char before[8192];
-    static const char all[] = "ZRANGE key 100 -1 WITHSCORES";
+    static const char range_query[] = "ZRANGE key 100 -1 WITHSCORES";
     (void)unused;
     struct world *world =
         store_world("save=\"\" appendonly=yes appendfsync=always repl-diskless-sync-delay=0");
@@ -291,13 +293,13 @@ static void sorted_sets_are_persisted_and_replicated(void **unused)
     answers(world, "ZPOPMAX key", "1) \"value-122\"\n2) \"500\"");
     answers(world, "ZREMRANGEBYRANK key 0 9", "(integer) 10");
     answers(world, "ZUNIONSTORE other 1 key WEIGHTS 2", "(integer) 129");
-    snprintf(before, sizeof before, "%s", ask(world, all));
+    snprintf(before, sizeof before, "%s", ask(world, range_query));
     assert_non_null(strstr(before, "value-139"));
     run_more_ms(world, 1000);
     assert_string_equal(plain_answer(world, "tell copy ZRANGE key 100 -1 WITHSCORES"), before);
     plain_say(world, "kill cache");
     back_again(world);
-    answers(world, all, before);
+    answers(world, range_query, before);
     answers(world, "ZSCORE other value-100", "\"200.19999999999999\"");
     answers(world, "ZREMRANGEBYSCORE key -inf +inf", "(integer) 129");
     answers(world, "EXISTS key", "(integer) 0");
@@ -322,7 +324,7 @@ static void a_blocked_client_gets_a_new_member(void **unused)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(single_scores_are_read_as_strtod_does),
+        cmocka_unit_test(edge_case_scores_parse_like_strtod),
         cmocka_unit_test(scores_are_exact_to_the_last_digit),
         cmocka_unit_test(members_stay_sorted),
         cmocka_unit_test(sorted_sets_have_the_same_sizes_as_in_redis),

@@ -20,11 +20,12 @@ static struct world *open_store(const char *parameters)
 }
 
 /* Sets `count` keys with a TTL. */
-static void set_keys(struct world *world, const char *prefix, unsigned count, const char *until)
+static void set_keys(struct world *world, const char *prefix, unsigned count,
+                     const char *ttl_option)
 {
     for (unsigned i = 0; i < count; i++) {
         char line[80];
-        snprintf(line, sizeof line, "tell cache SET %s%u x %s", prefix, i, until);
+        snprintf(line, sizeof line, "tell cache SET %s%u x %s", prefix, i, ttl_option);
         plain_say(world, line);
     }
 }
@@ -141,13 +142,13 @@ static bool has_long_ttl(unsigned key)
 
 /* Sends one command per 20 keys, which is faster. TOUCH counts as a GET of each key. */
 static void run_on_keys(struct world *world, const char *command, const char *value,
-                        bool (*chosen)(unsigned key))
+                        bool (*is_selected)(unsigned key))
 {
     char line[COMMAND_BYTES];
     size_t used = 0;
     unsigned keys = 0;
     for (unsigned key = 0; key < KEYS; key++) {
-        if (!chosen(key))
+        if (!is_selected(key))
             continue;
         if (keys == 0)
             used = (size_t)snprintf(line, sizeof line, "tell cache %s", command);
@@ -159,15 +160,15 @@ static void run_on_keys(struct world *world, const char *command, const char *va
     assert_int_equal(keys, 0);
 }
 
-static unsigned percent_left(const struct world *world, bool (*chosen)(unsigned key))
+static unsigned percent_remaining(const struct world *world, bool (*is_selected)(unsigned key))
 {
-    const struct store *store = store_at(world, component_find(world, "cache"));
-    unsigned left = 0, all = 0;
+    const struct store *redis = store_at(world, component_find(world, "cache"));
+    unsigned remaining = 0, total = 0;
     for (unsigned key = 0; key < KEYS; key++) {
-        all += chosen(key);
-        left += chosen(key) && key_row(world, &store->keys, key)->holds != 0;
+        total += is_selected(key);
+        remaining += is_selected(key) && key_row(world, &redis->keys, key)->holds != 0;
     }
-    return left * 100 / all;
+    return remaining * 100 / total;
 }
 
 /* Reads the hot keys ten times and, two seconds later, all others once. Then lowers maxmemory by
@@ -199,14 +200,14 @@ static struct world *open_with_hot_keys(const char *policy)
 
 /* The expected values are how many of every 100 keys in each group Redis 7.0.15 keeps (the
  * median of 25 runs). */
-static void each_policy_keeps_what_redis_keeps(void **unused)
+static void each_policy_keeps_the_same_keys_as_redis(void **unused)
 {
     (void)unused;
     static bool (*const groups[])(unsigned key) = {is_hot, is_cold, has_no_ttl, has_short_ttl,
                                                    has_long_ttl};
     static const struct {
         const char *policy;
-        unsigned left[5];
+        unsigned remaining[5];
     } rows[] = {
         {"allkeys-lru", {24, 83, 72, 71, 72}},    {"volatile-lru", {53, 79, 100, 47, 47}},
         {"allkeys-lfu", {86, 67, 71, 72, 70}},    {"volatile-lfu", {88, 69, 100, 47, 45}},
@@ -216,10 +217,11 @@ static void each_policy_keeps_what_redis_keeps(void **unused)
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct world *world = open_with_hot_keys(rows[i].policy);
         for (unsigned group = 0; group < 5; group++) {
-            unsigned left = percent_left(world, groups[group]), real = rows[i].left[group];
-            if (left + 7 < real || left > real + 7)
+            unsigned left = percent_remaining(world, groups[group]),
+                     measured = rows[i].remaining[group];
+            if (left + 7 < measured || left > measured + 7)
                 fail_msg("%s, group %u: %u of 100 are left, not %u", rows[i].policy, group, left,
-                         real);
+                         measured);
         }
         plain_check(world);
         plain_close(world);
@@ -387,7 +389,7 @@ int main(void)
         cmocka_unit_test(an_expired_key_is_deleted_on_access),
         cmocka_unit_test(a_lowered_limit_evicts_at_once),
         cmocka_unit_test(a_lowered_limit_refuses_writes),
-        cmocka_unit_test(each_policy_keeps_what_redis_keeps),
+        cmocka_unit_test(each_policy_keeps_the_same_keys_as_redis),
         cmocka_unit_test(the_lfu_counter_grows_slowly_and_decays),
         cmocka_unit_test(unread_replies_use_memory),
         cmocka_unit_test(a_buffer_limit_drops_a_client_that_does_not_read),

@@ -14,13 +14,13 @@
 /* The test's state is the command that selects the Redis client. */
 static struct session *start(void **state)
 {
-    story[0] = '\0';
-    struct session *session = opened(SYSTEM);
+    step_log[0] = '\0';
+    struct session *session = open_built_session(SYSTEM);
     type(session, *state);
     return session;
 }
 
-static void request(struct session *session)
+static void send_request(struct session *session)
 {
     type(session, "rush users 1 within 1ms");
     type(session, "run 2s");
@@ -29,7 +29,7 @@ static void request(struct session *session)
 static void each_command_is_a_write_and_the_last_reply_is_the_result(void **state)
 {
     struct session *session = start(state);
-    request(session);
+    send_request(session);
     assert_int_equal(figure(session, "job.last"), 1);
     assert_int_equal(figure(session, "redis.keys"), 50);
     type(session, "restart redis after 1s");
@@ -42,7 +42,7 @@ static void an_empty_list_sends_nothing(void **state)
 {
     struct session *session = start(state);
     type(session, "edit job replace 1 \"list = select none limit 50\"");
-    request(session);
+    send_request(session);
     assert_int_equal(figure(session, "job.ok"), 1);
     assert_int_equal(figure(session, "redis.total_commands_processed"), 0);
     session_close(session);
@@ -53,17 +53,17 @@ static void errors_retries_and_timeouts_cover_the_batch(void **state)
     struct session *session = start(state);
     type(session, "tell redis MSET c:3 text c:4 text");
     type(session, "set a retry=1");
-    request(session);
+    send_request(session);
     assert_int_equal(figure(session, "job.refused"), 1);
     assert_int_equal(figure(session, "job.retries"), 1);
     assert_int_equal(figure(session, "redis.keys"), 50);
     type(session, "pause redis");
-    request(session);
+    send_request(session);
     assert_int_equal(figure(session, "job.timeout"), 1);
     session_close(session);
 }
 
-static void nothing_is_left_after_faults(void **state)
+static void nothing_leaks_after_faults(void **state)
 {
     static const char *const faults[][2] = {
         {"kill a", "start a"},
@@ -72,18 +72,18 @@ static void nothing_is_left_after_faults(void **state)
         {"cut app-1 redis-1", "heal app-1 redis-1"},
         {"tell redis CLIENT KILL TYPE normal", "set a retry=1"}};
     for (uint64_t seed = 1; seed <= 6; seed++) {
-        struct dice dice = {seed};
+        struct dice rng = {seed};
         struct session *session = start(state);
         char text[300];
         type(session, "set users rate=200/s");
         for (unsigned i = 0; i < 6; i++) {
-            const char *const *fault = faults[draw(&dice, sizeof faults / sizeof *faults)];
-            for (unsigned half = 0; half < 2; half++) {
-                snprintf(text, sizeof text, "run %ums", 1 + draw(&dice, 300));
+            const char *const *fault = faults[draw(&rng, sizeof faults / sizeof *faults)];
+            for (unsigned phase = 0; phase < 2; phase++) {
+                snprintf(text, sizeof text, "run %ums", 1 + draw(&rng, 300));
                 type(session, text);
-                type(session, fault[half]);
+                type(session, fault[phase]);
                 if (!world_check(world_of(session), &TEXT(text)))
-                    fail_msg("%s\n%s", story, text);
+                    fail_msg("%s\n%s", step_log, text);
             }
         }
         type(session, "set users rate=0/s");
@@ -104,6 +104,6 @@ int main(void)
         WITH_BOTH_CLIENTS(each_command_is_a_write_and_the_last_reply_is_the_result),
         WITH_BOTH_CLIENTS(an_empty_list_sends_nothing),
         WITH_BOTH_CLIENTS(errors_retries_and_timeouts_cover_the_batch),
-        WITH_BOTH_CLIENTS(nothing_is_left_after_faults)};
+        WITH_BOTH_CLIENTS(nothing_leaks_after_faults)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

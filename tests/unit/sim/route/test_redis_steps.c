@@ -22,15 +22,15 @@
 
 static void assert_consistent(struct session *session)
 {
-    char why[300] = "";
-    if (!world_check(world_of(session), &TEXT(why)))
-        fail_msg("%s\n%s", story, why);
+    char error_text[300] = "";
+    if (!world_check(world_of(session), &TEXT(error_text)))
+        fail_msg("%s\n%s", step_log, error_text);
 }
 
 static void each_update_is_in_the_value_or_counted_as_lost(void **state)
 {
     (void)state;
-    struct session *session = opened(
+    struct session *session = open_built_session(
         SYSTEM "route job \"n = get redis views; if key == 1 sleep 30ms; "
                "if key != 3 set redis views = n + 1; if key == 3 incr redis views\"\n" CLIENTS);
     int64_t views = 0;
@@ -59,33 +59,33 @@ static void nothing_is_left_after_faults(void **state)
         {"break job incr pause for 300ms", "break job set sleep 1s"}};
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        struct dice dice = {seed};
+        struct dice rng = {seed};
         char wait[32];
-        story[0] = '\0';
-        struct session *session = opened(
+        step_log[0] = '\0';
+        struct session *session = open_built_session(
             SYSTEM
             "route job \"v = get redis prices:key sync=yes; if v == nil w = select prices key; "
             "if v == nil set redis prices:key = w ttl=100ms; lock {a}seat:key in redis; "
             "incr redis sold ttl=1s; sleep 5ms; unlock {a}seat:key\"\n" CLIENTS "run 1s\n");
         for (unsigned i = 0; i < 4; i++) {
-            const char *const *fault = faults[draw(&dice, sizeof faults / sizeof *faults)];
-            for (unsigned half = 0; half < 2; half++) {
-                snprintf(wait, sizeof wait, "run %ums", 1 + draw(&dice, 900));
+            const char *const *fault = faults[draw(&rng, sizeof faults / sizeof *faults)];
+            for (unsigned phase = 0; phase < 2; phase++) {
+                snprintf(wait, sizeof wait, "run %ums", 1 + draw(&rng, 900));
                 type(session, wait);
-                type(session, fault[half]);
+                type(session, fault[phase]);
                 assert_consistent(session);
             }
         }
         type(session, "run 4min");
         if (figure(session, "job.running") != 0 || figure(session, "redis.keys") != 0)
-            fail_msg("%s\na run or a key is left", story);
+            fail_msg("%s\na run or a key is left", step_log);
         assert_consistent(session);
         session_close(session);
     }
 }
 
 /* Commands wait for their retries, and locks for their replica, while processes and hosts fail. */
-static void nothing_is_left_after_the_retries_of_redisson(void **state)
+static void nothing_leaks_after_redisson_retries(void **state)
 {
     static const char *const faults[][2] = {{"kill a", "start a"},
                                             {"pause b", "resume b"},
@@ -97,27 +97,27 @@ static void nothing_is_left_after_the_retries_of_redisson(void **state)
                                             {"set a retryAttempts=0", "set a retryAttempts=4"}};
     (void)state;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        struct dice dice = {seed};
+        struct dice rng = {seed};
         char wait[32];
-        story[0] = '\0';
-        struct session *session =
-            opened(SYSTEM "add store replica on db-1 replicaof=redis repl-diskless-sync-delay=0\n"
-                          "set a retryAttempts=4\nset b retryAttempts=4\n"
-                          "route job \"get redis prices:key; lock seat:key in redis "
-                          "replicas=connected; set redis last = id ttl=1s; sleep 5ms\"\n" CLIENTS
-                          "run 1s\n");
+        step_log[0] = '\0';
+        struct session *session = open_built_session(
+            SYSTEM "add store replica on db-1 replicaof=redis repl-diskless-sync-delay=0\n"
+                   "set a retryAttempts=4\nset b retryAttempts=4\n"
+                   "route job \"get redis prices:key; lock seat:key in redis "
+                   "replicas=connected; set redis last = id ttl=1s; sleep 5ms\"\n" CLIENTS
+                   "run 1s\n");
         for (unsigned i = 0; i < 4; i++) {
-            const char *const *fault = faults[draw(&dice, sizeof faults / sizeof *faults)];
-            for (unsigned half = 0; half < 2; half++) {
-                snprintf(wait, sizeof wait, "run %ums", 1 + draw(&dice, half == 0 ? 500 : 3000));
+            const char *const *fault = faults[draw(&rng, sizeof faults / sizeof *faults)];
+            for (unsigned phase = 0; phase < 2; phase++) {
+                snprintf(wait, sizeof wait, "run %ums", 1 + draw(&rng, phase == 0 ? 500 : 3000));
                 type(session, wait);
-                type(session, fault[half]);
+                type(session, fault[phase]);
                 assert_consistent(session);
             }
         }
         type(session, "run 4min");
         if (figure(session, "job.running") != 0 || figure(session, "redis.keys") != 0)
-            fail_msg("%s\na run or a key is left", story);
+            fail_msg("%s\na run or a key is left", step_log);
         assert_consistent(session);
         session_close(session);
     }
@@ -128,6 +128,6 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_update_is_in_the_value_or_counted_as_lost),
         cmocka_unit_test(nothing_is_left_after_faults),
-        cmocka_unit_test(nothing_is_left_after_the_retries_of_redisson)};
+        cmocka_unit_test(nothing_leaks_after_redisson_retries)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

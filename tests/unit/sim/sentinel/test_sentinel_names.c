@@ -6,7 +6,7 @@
 
 /* Opens a master, two replicas and three Sentinels, which have all discovered each other after
  * 15 s. */
-static struct world *watched_world(const char *parameters)
+static struct world *open_sentinel_world(const char *parameters)
 {
     static const char *const machines[] = {"m-1", "m-2", "m-3", "s-1", "s-2", "s-3"};
     struct world *world = plain_open();
@@ -33,19 +33,19 @@ static struct world *watched_world(const char *parameters)
     return world;
 }
 
-static const char *tell_reply(struct world *world, const char *words)
+static const char *tell_reply(struct world *world, const char *arguments)
 {
-    static char said[65536];
+    static char buffer[65536];
     char line[300];
-    struct text answer = TEXT(said);
+    struct text reply = TEXT(buffer);
     struct command command;
     struct error error;
-    text_clear(&answer);
-    snprintf(line, sizeof line, "tell %s", words);
+    text_clear(&reply);
+    snprintf(line, sizeof line, "tell %s", arguments);
     plain_command(&command, line);
-    if (!world_command(world, &command, &answer, &error))
+    if (!world_command(world, &command, &reply, &error))
         fail_msg("%s failed", line);
-    return said;
+    return buffer;
 }
 
 /* Asserts that the Sentinels report the master at `address` under its original name, in every
@@ -73,7 +73,7 @@ static void assert_master_named(struct world *world, const char *address)
 static void a_master_keeps_its_name_over_failovers(void **unused)
 {
     (void)unused;
-    struct world *world = watched_world("");
+    struct world *world = open_sentinel_world("");
     assert_master_named(world, "10.0.0.1");
     plain_say(world, "kill r1");
     run_more_ms(world, 15000);
@@ -94,7 +94,7 @@ static void a_master_keeps_its_name_over_failovers(void **unused)
 static void a_reset_rediscovers_all_instances(void **unused)
 {
     (void)unused;
-    struct world *world = watched_world("");
+    struct world *world = open_sentinel_world("");
     assert_string_equal(tell_reply(world, "s1 SENTINEL RESET x*"), "(integer) 0\n");
     same(world, "s1.slaves", 2);
     assert_string_equal(tell_reply(world, "s1 SENTINEL RESET r?"), "(integer) 1\n");
@@ -111,9 +111,9 @@ static void a_reset_rediscovers_all_instances(void **unused)
 
 /* Performs a failover and then restarts all Redis servers from their files, with no Sentinel to
  * correct them. */
-static struct world *restarted_world(const char *parameters)
+static struct world *fail_over_and_restart(const char *parameters)
 {
-    struct world *world = watched_world(parameters);
+    struct world *world = open_sentinel_world(parameters);
     for (unsigned i = 1; i <= 3; i++) {
         char line[60];
         snprintf(line, sizeof line, "r%u CONFIG SET maxmemory 1gb", i);
@@ -137,7 +137,7 @@ static struct world *restarted_world(const char *parameters)
 static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
 {
     (void)unused;
-    struct world *world = restarted_world("config-file=/etc/redis/redis.conf");
+    struct world *world = fail_over_and_restart("config-file=/etc/redis/redis.conf");
     assert_string_equal(tell_reply(world, "r1 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
     assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
@@ -151,7 +151,7 @@ static void a_failover_rewrites_the_files_of_reconfigured_servers(void **unused)
 static void without_a_file_only_the_master_is_kept(void **unused)
 {
     (void)unused;
-    struct world *world = restarted_world("");
+    struct world *world = fail_over_and_restart("");
     assert_string_equal(tell_reply(world, "r2 CONFIG GET replicaof maxmemory"),
                         "1) \"maxmemory\"\n2) \"0\"\n3) \"replicaof\"\n4) \"\"\n");
     assert_string_equal(tell_reply(world, "r3 CONFIG GET replicaof maxmemory"),
@@ -160,7 +160,7 @@ static void without_a_file_only_the_master_is_kept(void **unused)
 }
 
 /* Returns true if these texts appear in order in the log of one of the Sentinels. */
-static bool log_has_in_order(struct world *world, const char *const *words)
+static bool log_has_in_order(struct world *world, const char *const *expected)
 {
     static char log[65536];
     for (unsigned i = 1; i <= 3; i++) {
@@ -169,10 +169,10 @@ static bool log_has_in_order(struct world *world, const char *const *words)
         text_clear(&text);
         snprintf(name, sizeof name, "s%u", i);
         component_log_add(world, component_find(world, name), &text, COMPONENT_LOG_LINES);
-        const char *at = log;
-        for (unsigned w = 0; words[w] != NULL && at != NULL; w++)
-            at = strstr(at, words[w]);
-        if (at != NULL)
+        const char *cursor = log;
+        for (unsigned w = 0; expected[w] != NULL && cursor != NULL; w++)
+            cursor = strstr(cursor, expected[w]);
+        if (cursor != NULL)
             return true;
     }
     return false;
@@ -197,7 +197,7 @@ static void a_failover_that_times_out_still_ends(void **unused)
                                         "+failover-end master r1",
                                         "+switch-master master r1 to r2",
                                         NULL};
-    struct world *world = watched_world("");
+    struct world *world = open_sentinel_world("");
     for (unsigned i = 1; i <= 3; i++) {
         char line[60];
         snprintf(line, sizeof line, "set s%u failover-timeout=8000", i);

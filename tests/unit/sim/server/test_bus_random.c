@@ -16,33 +16,36 @@
 
 #define FAULTS 14
 
-enum bus { BY_STORE, BY_SENTINELS, BY_CLUSTER, BY_REPLICA, BY_EXCHANGE, BY_TOPIC, BUSES };
+enum bus { BUS_REDIS, BUS_SENTINELS, BUS_CLUSTER, BUS_REPLICA, BUS_EXCHANGE, BUS_TOPIC, BUS_COUNT };
 
 /* Adds hub, hub2 and hub3 as one Redis, a master with replicas, or a cluster. */
 static const char *build_bus(struct world *world, enum bus bus)
 {
-    static const char *const names[BUSES] = {"hub", "s1,s2,s3", "hub2",
-                                             "hub", "hub",      "hub,hub2,hub3"};
-    static const char *const more[BUSES] = {"", "replicaof=hub", "", "replicaof=hub", "", ""};
-    const char *nodes = bus == BY_CLUSTER ? "cluster-enabled=yes cluster-node-timeout=2s" : "";
+    static const char *const names[BUS_COUNT] = {"hub", "s1,s2,s3", "hub2",
+                                                 "hub", "hub",      "hub,hub2,hub3"};
+    static const char *const extra_settings[BUS_COUNT] = {
+        "", "replicaof=hub", "", "replicaof=hub", "", ""};
+    const char *cluster_settings =
+        bus == BUS_CLUSTER ? "cluster-enabled=yes cluster-node-timeout=2s" : "";
     for (unsigned i = 1; i <= 3; i++)
         say(world, "machine r-%u", i);
-    for (unsigned i = 1; bus == BY_TOPIC && i <= 3; i++)
+    for (unsigned i = 1; bus == BUS_TOPIC && i <= 3; i++)
         say(world,
             i == 1 ? "add kafka hub on r-1 startup=1s partitions=2 replication.factor=3"
                    : "add kafka hub%u on r-%u startup=1s join=hub",
             i, i);
-    if (bus == BY_TOPIC)
+    if (bus == BUS_TOPIC)
         return names[bus];
-    if (bus == BY_EXCHANGE)
+    if (bus == BUS_EXCHANGE)
         say(world, "add rabbitmq hub on r-1 heartbeat=2s startup=1s");
     else
-        say(world, "add store hub on r-1 save= %s", nodes);
-    for (unsigned i = 2; i <= 3 && bus != BY_EXCHANGE; i++)
-        say(world, "add store hub%u on r-%u save= %s %s", i, i, nodes, more[bus]);
-    if (bus == BY_CLUSTER)
+        say(world, "add store hub on r-1 save= %s", cluster_settings);
+    for (unsigned i = 2; i <= 3 && bus != BUS_EXCHANGE; i++)
+        say(world, "add store hub%u on r-%u save= %s %s", i, i, cluster_settings,
+            extra_settings[bus]);
+    if (bus == BUS_CLUSTER)
         say(world, "cluster create hub,hub2,hub3");
-    for (unsigned i = 1; bus == BY_SENTINELS && i <= 3; i++)
+    for (unsigned i = 1; bus == BUS_SENTINELS && i <= 3; i++)
         say(world, "add sentinel s%u on r-%u watch=hub quorum=2 down-after-milliseconds=1000", i,
             i);
     return names[bus];
@@ -51,25 +54,26 @@ static const char *build_bus(struct world *world, enum bus bus)
 static void build(struct world *world, uint64_t seed, enum bus *bus)
 {
     static const char *const stacks[] = {"tomcat", "netty", "node"};
-    static const char *const slow[] = {"block", "drop", "close", "grow"};
-    draws = seed;
-    *bus = (enum bus)draw(BUSES);
+    static const char *const slow_consumer_policies[] = {"block", "drop", "close", "grow"};
+    random_state = seed;
+    *bus = (enum bus)draw(BUS_COUNT);
     say(world, "seed %u", (unsigned)seed);
     say(world, "machine users-1");
     say(world, "machine edge-1");
     say(world, "machine m-1");
     const char *names = build_bus(world, *bus);
-    bool split = draw(3) == 0;
-    if (split)
+    bool is_two_tier = draw(3) == 0;
+    if (is_two_tier)
         say(world, "add server msg on m-1 publish=%s", names);
     for (unsigned i = 1; i <= 3; i++) {
-        const char *heard = *bus == BY_REPLICA ? i == 1 ? "hub2" : "hub3" : names;
+        const char *subscribe_target = *bus == BUS_REPLICA ? i == 1 ? "hub2" : "hub3" : names;
         say(world, "machine chat-%u", i);
         say(world, "add server v%u on chat-%u stack=%s websocket=yes ping=10s slow_consumer=%s", i,
-            i, ONE_OF(stacks), ONE_OF(slow));
-        say(world, "set v%u so_keepalive=%s tcp_keepidle=5s", i, *bus < BY_EXCHANGE ? "yes" : "no");
-        say(world, "set v%u subscribe=%s %s=%s", i, heard, split ? "calls" : "publish",
-            split ? "msg" : names);
+            i, ONE_OF(stacks), ONE_OF(slow_consumer_policies));
+        say(world, "set v%u so_keepalive=%s tcp_keepidle=5s", i,
+            *bus < BUS_EXCHANGE ? "yes" : "no");
+        say(world, "set v%u subscribe=%s %s=%s", i, subscribe_target,
+            is_two_tier ? "calls" : "publish", is_two_tier ? "msg" : names);
     }
     say(world, "add balancer lb on edge-1 to=v1,v2,v3 policy=%s",
         draw(2) ? "leastconn" : "roundrobin");
@@ -152,8 +156,8 @@ static void recover_from_faults(struct world *world)
 
 static void stop_sending_and_drain(struct world *world)
 {
-    char words[4000];
-    struct text text = TEXT(words);
+    char report[4000];
+    struct text text = TEXT(report);
     plain_say(world, "set c0 send=0/s");
     plain_say(world, "set c1 send=0/s");
     /* Long enough for waits on a machine that vanished silently to time out. */
@@ -162,7 +166,7 @@ static void stop_sending_and_drain(struct world *world)
     text_clear(&text);
     deliveries_report(world, &text, LANGUAGE_EN);
     if (seed_count == 1)
-        print_message("%s", words);
+        print_message("%s", report);
 }
 
 /* Asserts that each due delivery was either made or missed, and returns the number missed. */
@@ -182,7 +186,7 @@ static int64_t account(struct world *world)
 static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
 {
     (void)unused;
-    int64_t missed = 0, heard = 0;
+    int64_t missed = 0, delivered = 0;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
         struct world *world = plain_open();
         enum bus bus;
@@ -193,7 +197,7 @@ static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
             break_something(world);
         }
         recover_from_faults(world);
-        if (bus == BY_SENTINELS) /* hub may no longer be the master. */
+        if (bus == BUS_SENTINELS) /* hub may no longer be the master. */
             plain_try(world, "set v1 subscribe=s1,s2,s3");
         run_more_ms(world, 60000);
         stop_sending_and_drain(world);
@@ -205,16 +209,16 @@ static void every_delivery_ends_once_whatever_happens_to_the_bus(void **unused)
         if (account(world) != before)
             fail_msg("seed %llu, bus %d: a message is missed when all is well",
                      (unsigned long long)seed, bus);
-        heard += plain_metric(world, "c0.deliveries");
+        delivered += plain_metric(world, "c0.deliveries");
         plain_close(world);
     }
-    print_message("missed %lld, heard %lld\n", (long long)missed, (long long)heard);
-    assert_true(seed_count < 8 || (heard > 500 && missed > 20));
+    print_message("missed %lld, heard %lld\n", (long long)missed, (long long)delivered);
+    assert_true(seed_count < 8 || (delivered > 500 && missed > 20));
 }
 
 int main(int argc, char **argv)
 {
-    seeds_read(argc, argv);
+    parse_seed_arguments(argc, argv);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_delivery_ends_once_whatever_happens_to_the_bus),
     };

@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/plain_world.h"
 
-static const char *const begin[] = {
+static const char *const setup_commands[] = {
     "network latency=1ms",
     "machine users-1",
     "machine app-1",
@@ -55,23 +55,23 @@ static const char *const events[] = {
 
 static void assert_counters_consistent(struct world *world, uint64_t seed)
 {
-    char words[400] = "";
-    struct text why = TEXT(words);
-    if (!world_check(world, &why))
-        fail_msg("seed %llu: %s", (unsigned long long)seed, words);
+    char buffer[400] = "";
+    struct text error_text = TEXT(buffer);
+    if (!world_check(world, &error_text))
+        fail_msg("seed %llu: %s", (unsigned long long)seed, buffer);
 }
 
 static void one_world(uint64_t seed)
 {
-    struct dice dice = {seed};
+    struct dice rng = {seed};
     struct world *world = plain_open();
-    for (size_t i = 0; i < sizeof begin / sizeof *begin; i++)
-        plain_say(world, begin[i]);
+    for (size_t i = 0; i < sizeof setup_commands / sizeof *setup_commands; i++)
+        plain_say(world, setup_commands[i]);
     if (seed % 2 != 0)
         plain_say(world, "set shop model=eventloop");
     for (int i = 0; i < 40; i++) {
-        plain_try(world, events[draw(&dice, sizeof events / sizeof *events)]);
-        run_more_ms(world, draw(&dice, 400));
+        plain_try(world, events[draw(&rng, sizeof events / sizeof *events)]);
+        run_more_ms(world, draw(&rng, 400));
         assert_counters_consistent(world, seed);
     }
     run_more_ms(world, 3000);

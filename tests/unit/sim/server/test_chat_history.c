@@ -15,13 +15,15 @@ static void say_with(struct world *world, const char *format, const char *argume
     plain_say(world, line);
 }
 
-/* `talker` has seat 1 on the server `a`, and `phone` has seat 2 on `b`.  Both are connected. */
-static struct world *chat_open(const char *send, const char *sync, const char *phone)
+/* `talker` has seat 1 on the server `a`, and `phone_settings` has seat 2 on `b`.  Both are
+ * connected. */
+static struct world *chat_open(const char *send_route, const char *sync_route,
+                               const char *phone_settings)
 {
     static const char *const machines[] = {"talker-1", "phone-1", "chat-1",
                                            "chat-2",   "db-1",    "redis-1"};
-    static const char *const server = "websocket=yes bus=hub route=send history=messages "
-                                      "history_route=sync";
+    static const char *const server_settings = "websocket=yes bus=hub route=send history=messages "
+                                               "history_route=sync";
     struct world *world = plain_open();
     for (size_t i = 0; i < sizeof machines / sizeof *machines; i++)
         say_with(world, "machine %s", machines[i]);
@@ -29,28 +31,28 @@ static struct world *chat_open(const char *send, const char *sync, const char *p
     plain_say(world, "add table messages on db");
     plain_say(world, "add table notes on db");
     plain_say(world, "add store hub on redis-1");
-    say_with(world, "route send \"%s\"", send);
-    say_with(world, "route sync \"%s\"", sync);
-    say_with(world, "add server a on chat-1 %s", server);
-    say_with(world, "add server b on chat-2 %s", server);
+    say_with(world, "route send \"%s\"", send_route);
+    say_with(world, "route sync \"%s\"", sync_route);
+    say_with(world, "add server a on chat-1 %s", server_settings);
+    say_with(world, "add server b on chat-2 %s", server_settings);
     plain_say(world, "add client talker on talker-1 to=a op=ws connections=1 room=2 send=0/s "
                      "timeout=1s retry=unlimited retry_delay=100ms");
     say_with(world,
              "add client phone on phone-1 to=b op=ws join=talker connections=1 send=0/s "
              "retry=unlimited retry_delay=100ms %s",
-             phone);
+             phone_settings);
     run_more_ms(world, 1000);
     return world;
 }
 
-static void chat_close(struct world *world)
+static void close_chat(struct world *world)
 {
     plain_check(world);
     plain_close(world);
 }
 
 /* Returns 100 ms after the talker has sent exactly this many more messages. */
-static void talk(struct world *world, int64_t count)
+static void send_messages(struct world *world, int64_t count)
 {
     const int64_t sent = plain_metric(world, "talker.sent") + count;
     plain_say(world, "set talker send=50/s");
@@ -62,21 +64,21 @@ static void talk(struct world *world, int64_t count)
 }
 
 /* The phone's process is down while the messages are sent. */
-static void talk_offline(struct world *world, int64_t count)
+static void send_while_phone_offline(struct world *world, int64_t count)
 {
     plain_say(world, "kill phone");
-    talk(world, count);
+    send_messages(world, count);
 }
 
-static void say_and_wait(struct world *world, const char *line)
+static void run_and_wait(struct world *world, const char *line)
 {
     plain_say(world, line);
     run_more_ms(world, 2000);
 }
 
-static struct history_receipt phone_receipt(const struct world *world, uint64_t number)
+static struct history_receipt phone_receipt(const struct world *world, uint64_t message_number)
 {
-    return history_receipt_of(world, component_find(world, "talker"), number, 2);
+    return history_receipt_of(world, component_find(world, "talker"), message_number, 2);
 }
 
 static struct history_gap phone_gap(const struct world *world)
@@ -92,17 +94,17 @@ static void a_full_page_is_followed_by_another_request(void **unused)
     static const int64_t rows[][2] = {{99, 1}, {100, 2}, {250, 3}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct world *world = chat_open(INSERT, SELECT, "catch_up=reconnect");
-        talk(world, 5); /* The phone keeps these IDs across its restart. */
-        talk_offline(world, rows[i][0]);
+        send_messages(world, 5); /* The phone keeps these IDs across its restart. */
+        send_while_phone_offline(world, rows[i][0]);
         same(world, "talker.missed", rows[i][0]);
-        say_and_wait(world, "start phone");
+        run_and_wait(world, "start phone");
         same(world, "sync.runs", 1 + rows[i][1]);
         same(world, "b.deliveries", 5 + rows[i][0]);
         same(world, "talker.recovered", rows[i][0]);
         same(world, "talker.missed", 0);
         same(world, "talker.duplicated", 0);
         same(world, "talker.availability", 100 * PERCENT_ONE);
-        chat_close(world);
+        close_chat(world);
     }
 }
 
@@ -111,21 +113,21 @@ static void only_a_later_message_reveals_a_gap(void **unused)
     (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "kill hub");
-    talk(world, 3);
-    say_and_wait(world, "start hub");
+    send_messages(world, 3);
+    run_and_wait(world, "start hub");
     run_more_ms(world, 30000);
     same(world, "talker.missed", 6);
-    assert_false(phone_receipt(world, 1).shown);
-    talk(world, 1);
+    assert_false(phone_receipt(world, 1).is_displayed);
+    send_messages(world, 1);
     same(world, "talker.missed", 3); /* The talker does not catch up. */
     same(world, "talker.out_of_order", 3);
     assert_true(phone_receipt(world, 1).recovered);
     assert_int_equal(phone_receipt(world, 1).recovered_by, HISTORY_CATCH_UP);
     assert_false(phone_receipt(world, 4).recovered);
     assert_int_equal(phone_receipt(world, 4).id, 4);
-    assert_int_equal(history_gap_of(world, component_find(world, "talker"), 1).open, 3);
-    assert_int_equal(phone_gap(world).open, 0);
-    chat_close(world);
+    assert_int_equal(history_gap_of(world, component_find(world, "talker"), 1).missing, 3);
+    assert_int_equal(phone_gap(world).missing, 0);
+    close_chat(world);
 }
 
 static void one_request_is_open_at_a_time(void **unused)
@@ -133,13 +135,13 @@ static void one_request_is_open_at_a_time(void **unused)
     (void)unused;
     struct world *world = chat_open(INSERT, "sleep 500ms", "catch_up=gap");
     plain_say(world, "kill hub");
-    talk(world, 3);
-    say_and_wait(world, "start hub");
-    talk(world, 10);
+    send_messages(world, 3);
+    run_and_wait(world, "start hub");
+    send_messages(world, 10);
     run_more_ms(world, 5000);
     same(world, "sync.runs", 2);
     same(world, "talker.recovered", 3);
-    chat_close(world);
+    close_chat(world);
 }
 
 static void a_failed_route_closes_the_connection(void **unused)
@@ -151,7 +153,7 @@ static void a_failed_route_closes_the_connection(void **unused)
     plain_say(world, "set phone retry=0");
     run_more_ms(world, 1000);
     same(world, "phone.gave_up", 1);
-    chat_close(world);
+    close_chat(world);
 }
 
 static void a_page_that_does_not_fit_closes_the_connection(void **unused)
@@ -160,13 +162,13 @@ static void a_page_that_does_not_fit_closes_the_connection(void **unused)
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "set talker value=10KB");
     plain_say(world, "set chat-2 tcp_wmem=64KB");
-    talk_offline(world, 20);
-    say_and_wait(world, "start phone");
+    send_while_phone_offline(world, 20);
+    run_and_wait(world, "start phone");
     same(world, "talker.recovered", 0);
     between(world, "b.closed_slow", 5, 20);
-    say_and_wait(world, "set b send_buffer=1MB");
+    run_and_wait(world, "set b send_buffer=1MB");
     same(world, "talker.recovered", 20);
-    chat_close(world);
+    close_chat(world);
 }
 
 static void without_a_route_the_page_is_empty_and_closes_the_gap(void **unused)
@@ -174,13 +176,13 @@ static void without_a_route_the_page_is_empty_and_closes_the_gap(void **unused)
     (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "set b history_route=\"\"");
-    talk_offline(world, 3);
-    say_and_wait(world, "start phone");
-    talk(world, 1);
+    send_while_phone_offline(world, 3);
+    run_and_wait(world, "start phone");
+    send_messages(world, 1);
     same(world, "talker.missed", 3);
     same(world, "phone.connections", 1);
-    assert_int_equal(phone_gap(world).open, 0);
-    chat_close(world);
+    assert_int_equal(phone_gap(world).missing, 0);
+    close_chat(world);
 }
 
 static void deleted_rows_are_skipped_and_keep_their_ids(void **unused)
@@ -188,43 +190,43 @@ static void deleted_rows_are_skipped_and_keep_their_ids(void **unused)
     (void)unused;
     struct world *world = chat_open(
         INSERT "; n = incr hub sent; if n > 2 return; delete messages id", SELECT, "catch_up=gap");
-    talk_offline(world, 5);
-    say_and_wait(world, "start phone");
+    send_while_phone_offline(world, 5);
+    run_and_wait(world, "start phone");
     same(world, "talker.recovered", 3);
     same(world, "talker.missed", 2);
     assert_int_equal(phone_gap(world).highest, 5);
-    assert_int_equal(phone_gap(world).open, 0);
+    assert_int_equal(phone_gap(world).missing, 0);
     same(world, "sync.runs", 2);
-    chat_close(world);
+    close_chat(world);
 }
 
 static void the_ids_of_lost_rows_are_not_reused(void **unused)
 {
     (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
-    talk_offline(world, 2);
+    send_while_phone_offline(world, 2);
     plain_say(world, "set db synchronous_commit=off wal_writer_delay=10000");
     run_more_ms(world, 1000);
-    talk(world, 3);
+    send_messages(world, 3);
     plain_say(world, "power-cut db-1");
     plain_say(world, "power-on db-1");
     plain_say(world, "start db if-needed");
     run_more_ms(world, 30000);
     same(world, "messages.rows", 2);
-    talk(world, 1);
-    say_and_wait(world, "start phone");
+    send_messages(world, 1);
+    run_and_wait(world, "start phone");
     same(world, "talker.recovered", 3);
-    assert_false(phone_receipt(world, 3).shown);
+    assert_false(phone_receipt(world, 3).is_displayed);
     assert_int_equal(phone_receipt(world, 6).id, 6);
-    chat_close(world);
+    close_chat(world);
 }
 
-static void a_late_original_takes_the_recovery_back(void **unused)
+static void a_late_original_is_not_counted_as_recovered(void **unused)
 {
     (void)unused;
     struct world *world = chat_open(INSERT "; sleep 5s", SELECT, "catch_up=reconnect");
-    talk(world, 1);
-    say_and_wait(world, "restart phone");
+    send_messages(world, 1);
+    run_and_wait(world, "restart phone");
     same(world, "talker.recovered", 1);
     same(world, "talker.missed", 0);
     same(world, "talker.deliveries", 1);
@@ -232,7 +234,7 @@ static void a_late_original_takes_the_recovery_back(void **unused)
     same(world, "talker.recovered", 0);
     same(world, "talker.deliveries", 2);
     same(world, "talker.duplicated", 0);
-    chat_close(world);
+    close_chat(world);
 }
 
 static void routes_get_the_room_and_the_member(void **unused)
@@ -241,12 +243,12 @@ static void routes_get_the_room_and_the_member(void **unused)
     struct world *world = chat_open("n = key * 100; insert notes id = n + user",
                                     "n = key * 10000; insert notes id = n + user", "");
     plain_say(world, "set talker room=1");
-    talk(world, 1);
+    send_messages(world, 1);
     same(world, "notes.sum", 101);
     plain_say(world, "set phone catch_up=gap");
-    say_and_wait(world, "restart phone");
+    run_and_wait(world, "restart phone");
     same(world, "notes.sum", 101 + 20002);
-    chat_close(world);
+    close_chat(world);
 }
 
 /* --- Resending -------------------------------------------------------------------------------- */
@@ -270,7 +272,7 @@ static void the_next_message_waits_for_the_acknowledgment(void **unused)
     same(world, "talker.recovered", 2);
     assert_int_equal(phone_receipt(world, 1).recovered_by, HISTORY_RESEND);
     between(world, "talker.sent", 90, 105); /* No burst makes up for the wait. */
-    chat_close(world);
+    close_chat(world);
 }
 
 static void a_named_return_acknowledges_without_a_broadcast(void **unused)
@@ -278,26 +280,26 @@ static void a_named_return_acknowledges_without_a_broadcast(void **unused)
     (void)unused;
     struct world *world = chat_open("return blocked", SELECT, "");
     plain_say(world, "set talker resend=yes");
-    talk(world, 5);
+    send_messages(world, 5);
     run_more_ms(world, 3000);
     same(world, "talker.resends", 0);
     same(world, "talker.missed", 10);
-    chat_close(world);
+    close_chat(world);
 }
 
-static void a_message_without_a_row_has_no_id_to_drop_it_by(void **unused)
+static void a_message_without_a_row_cannot_be_deduplicated(void **unused)
 {
     (void)unused;
     struct world *world = chat_open("sleep 1500ms", SELECT, "catch_up=gap");
     plain_say(world, "set talker resend=yes");
-    talk(world, 1);
+    send_messages(world, 1);
     run_more_ms(world, 5000);
     same(world, "talker.resends", 1);
     same(world, "talker.deliveries", 2);
     same(world, "talker.duplicated", 2);
     assert_int_equal(phone_receipt(world, 1).id, 0);
     assert_int_equal(phone_receipt(world, 1).duplicates, 1);
-    chat_close(world);
+    close_chat(world);
 }
 
 /* --- Settings and metrics --------------------------------------------------------------------- */
@@ -326,12 +328,12 @@ static void wrong_targets_are_errors(void **unused)
     plain_say(world, "set a history=\"\" history_route=\"\"");
     plain_say(world, "set b history=notes");
     plain_say(world, "remove messages");
-    chat_close(world);
+    close_chat(world);
 }
 
-static int64_t exported(struct world *world, const char *name)
+static int64_t exported_value(struct world *world, const char *name)
 {
-    struct exported values[EXPORTED_VALUES_MAX];
+    struct exported_value values[EXPORTED_VALUES_MAX];
     const uint32_t id = component_find(world, "talker");
     const uint32_t count = exporter_values(world, id, values);
     for (uint32_t i = 0; i < count; i++)
@@ -345,17 +347,17 @@ static void the_exported_counter_keeps_first_misses(void **unused)
     (void)unused;
     struct world *world = chat_open(INSERT, SELECT, "catch_up=gap");
     plain_say(world, "add monitor prom on db-1");
-    talk_offline(world, 7);
-    say_and_wait(world, "start phone");
+    send_while_phone_offline(world, 7);
+    run_and_wait(world, "start phone");
     same(world, "talker.missed", 0);
-    assert_int_equal(exported(world, "missed"), 7);
-    assert_int_equal(exported(world, "recovered"), 7);
+    assert_int_equal(exported_value(world, "missed"), 7);
+    assert_int_equal(exported_value(world, "recovered"), 7);
     char report[1024];
     deliveries_report(world, &TEXT(report), LANGUAGE_EN);
     assert_non_null(strstr(report, "7  recovered"));
-    say_and_wait(world, "restart talker");
-    assert_int_equal(exported(world, "missed"), 0);
-    chat_close(world);
+    run_and_wait(world, "restart talker");
+    assert_int_equal(exported_value(world, "missed"), 0);
+    close_chat(world);
 }
 
 /* Returns how much memory 2,000 messages take. */
@@ -365,11 +367,11 @@ static uint64_t growth_bytes(const char *connections)
     plain_say(world, "set talker room=1000");
     say_with(world, "set phone connections=%s", connections);
     run_more_ms(world, 2000);
-    talk(world, 100);
+    send_messages(world, 100);
     const uint64_t before = region_used(&world->region);
-    talk(world, 2000);
+    send_messages(world, 2000);
     const uint64_t after = region_used(&world->region);
-    chat_close(world);
+    close_chat(world);
     return after - before;
 }
 
@@ -390,11 +392,11 @@ int main(void)
         cmocka_unit_test(without_a_route_the_page_is_empty_and_closes_the_gap),
         cmocka_unit_test(deleted_rows_are_skipped_and_keep_their_ids),
         cmocka_unit_test(the_ids_of_lost_rows_are_not_reused),
-        cmocka_unit_test(a_late_original_takes_the_recovery_back),
+        cmocka_unit_test(a_late_original_is_not_counted_as_recovered),
         cmocka_unit_test(routes_get_the_room_and_the_member),
         cmocka_unit_test(the_next_message_waits_for_the_acknowledgment),
         cmocka_unit_test(a_named_return_acknowledges_without_a_broadcast),
-        cmocka_unit_test(a_message_without_a_row_has_no_id_to_drop_it_by),
+        cmocka_unit_test(a_message_without_a_row_cannot_be_deduplicated),
         cmocka_unit_test(wrong_targets_are_errors),
         cmocka_unit_test(the_exported_counter_keeps_first_misses),
         cmocka_unit_test(a_delivery_takes_less_than_a_byte),

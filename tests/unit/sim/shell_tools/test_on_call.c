@@ -121,20 +121,20 @@ static void users_see_the_servers_errors_and_the_balancers(void **unused)
 
 /* --- Logs and tools --------------------------------------------------------------------------- */
 
-static void assert_output_has(struct world *world, const char *line, const char *words)
+static void assert_output_has(struct world *world, const char *line, const char *expected)
 {
-    const char *answer = plain_answer(world, line);
-    if (strstr(answer, words) == NULL)
-        fail_msg("`%s` says no `%s`:\n%s", line, words, answer);
+    const char *output = plain_answer(world, line);
+    if (strstr(output, expected) == NULL)
+        fail_msg("`%s` says no `%s`:\n%s", line, expected, output);
 }
 
 /* Returns how many lines of a component's log contain this text. */
-static unsigned logged(struct world *world, const char *name, const char *words)
+static unsigned count_log_lines(struct world *world, const char *name, const char *text)
 {
     struct log_line line;
     unsigned count = 0;
     for (uint32_t i = 0; component_log_line(world, component_find(world, name), i, &line); i++)
-        count += strstr(line.words, words) != NULL;
+        count += strstr(line.words, text) != NULL;
     return count;
 }
 
@@ -144,16 +144,16 @@ static void apps_log_the_real_error_once(void **unused)
     struct world *world = open_redis_and_app();
     plain_say(world, "add client users on app-1 to=cache rate=500/s");
     plain_run_ms(world, 1000);
-    assert_int_equal(logged(world, "users", ""), 0); /* Nothing failed. */
+    assert_int_equal(count_log_lines(world, "users", ""), 0); /* Nothing failed. */
     plain_say(world, "tell cache CONFIG SET maxmemory 1mb");
     plain_run_ms(world, 3000);
-    assert_int_equal(logged(world, "users", "OOM command not allowed"), 1);
+    assert_int_equal(count_log_lines(world, "users", "OOM command not allowed"), 1);
     plain_say(world, "kill cache");
     plain_run_ms(world, 5000);
-    assert_int_equal(logged(world, "users", "Error 111 connecting to redis-1:6379."), 1);
+    assert_int_equal(count_log_lines(world, "users", "Error 111 connecting to redis-1:6379."), 1);
     plain_say(world, "power-cut redis-1");
     plain_run_ms(world, 8000);
-    assert_int_equal(logged(world, "users", "Timeout connecting to redis-1:6379"), 1);
+    assert_int_equal(count_log_lines(world, "users", "Timeout connecting to redis-1:6379"), 1);
     plain_close(world);
 }
 
@@ -214,11 +214,11 @@ static void a_balancer_queues_requests_above_maxconn(void **unused)
     between(world, "users.throughput", 35, 65);
     plain_say(world, "kill api");
     plain_run_ms(world, 20000);
-    assert_int_equal(logged(world, "lb",
-                            "Server back/api is DOWN, reason: Layer4 connection problem, "
-                            "info: \"Connection refused\""),
+    assert_int_equal(count_log_lines(world, "lb",
+                                     "Server back/api is DOWN, reason: Layer4 connection problem, "
+                                     "info: \"Connection refused\""),
                      1);
-    assert_int_equal(logged(world, "lb", "backend back has no server available!"), 1);
+    assert_int_equal(count_log_lines(world, "lb", "backend back has no server available!"), 1);
     plain_close(world);
 }
 

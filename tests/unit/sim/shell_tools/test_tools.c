@@ -8,7 +8,7 @@
 
 /* As in tests/shell_output/record, host-2 responds, host-3 has no power and host-4 is
  * partitioned. */
-static struct world *four_hosts(void)
+static struct world *open_test_hosts(void)
 {
     static const char *const lines[] = {"network latency=1ms",
                                         "machine host-1",
@@ -33,27 +33,27 @@ static struct world *four_hosts(void)
 
 /* Normalizes output: each number becomes #, runs of spaces become one, and the date and the
  * lines that curl prints only to a pipe are removed. */
-static void mask(const char *from, char *to)
+static void normalize_output(const char *input, char *output)
 {
-    for (const char *begin = to; *from != 0;)
-        if (strncmp(from, ";; WHEN", 7) == 0 || strncmp(from, "{ [", 3) == 0 ||
-            strncmp(from, "* Connection #0", 15) == 0 || strncmp(from, "Linux ", 6) == 0) {
-            from += strcspn(from, "\n");
-        } else if (strncmp(from, "redis   ", 8) == 0) { /* `make` starts Redis as root. */
-            memcpy(to, "root", 4);
-            to += 4;
-            from += 5;
-        } else if (isdigit((unsigned char)*from)) {
-            from += strspn(from, "0123456789.");
-            *to++ = '#';
-        } else if (isspace((unsigned char)*from)) {
-            from += strspn(from, " \t\r\n");
-            if (to != begin && to[-1] != ' ')
-                *to++ = ' ';
+    for (const char *begin = output; *input != 0;)
+        if (strncmp(input, ";; WHEN", 7) == 0 || strncmp(input, "{ [", 3) == 0 ||
+            strncmp(input, "* Connection #0", 15) == 0 || strncmp(input, "Linux ", 6) == 0) {
+            input += strcspn(input, "\n");
+        } else if (strncmp(input, "redis   ", 8) == 0) { /* `make` starts Redis as root. */
+            memcpy(output, "root", 4);
+            output += 4;
+            input += 5;
+        } else if (isdigit((unsigned char)*input)) {
+            input += strspn(input, "0123456789.");
+            *output++ = '#';
+        } else if (isspace((unsigned char)*input)) {
+            input += strspn(input, " \t\r\n");
+            if (output != begin && output[-1] != ' ')
+                *output++ = ' ';
         } else {
-            *to++ = *from++;
+            *output++ = *input++;
         }
-    *to = 0;
+    *output = 0;
 }
 
 /* Asserts that the output starts with the first `lines` lines of a real tool's output, or equals
@@ -61,30 +61,30 @@ static void mask(const char *from, char *to)
 static void assert_matches_real_output(struct world *world, const char *name, const char *line,
                                        unsigned lines)
 {
-    static char path[4096], read[8192], real[8192], said[8192];
+    static char path[4096], buffer[8192], expected[8192], actual[8192];
     snprintf(path, sizeof path, "%s/tests/shell_output/%s.txt", OUTAGE_SOURCE_DIR, name);
     FILE *file = fopen(path, "r");
     assert_non_null(file);
-    read[fread(read, 1, sizeof read - 1, file)] = 0;
+    buffer[fread(buffer, 1, sizeof buffer - 1, file)] = 0;
     fclose(file);
-    char *end = read;
+    char *end = buffer;
     for (unsigned i = 0; i < lines; i++)
         end += strcspn(end, "\n") + 1;
     if (lines != 0)
         *end = 0;
-    mask(read, real);
-    snprintf(read, sizeof read, "%s\n", plain_answer(world, line));
-    mask(read, said);
+    normalize_output(buffer, expected);
+    snprintf(buffer, sizeof buffer, "%s\n", plain_answer(world, line));
+    normalize_output(buffer, actual);
     if (lines != 0)
-        said[strlen(real)] = 0;
-    assert_string_equal(said, real);
+        actual[strlen(expected)] = 0;
+    assert_string_equal(actual, expected);
 }
 
-static void assert_output_has(struct world *world, const char *line, const char *words)
+static void assert_output_has(struct world *world, const char *line, const char *expected)
 {
-    const char *said = plain_answer(world, line);
-    if (strstr(said, words) == NULL)
-        fail_msg("%s: no `%s` in\n%s", line, words, said);
+    const char *output = plain_answer(world, line);
+    if (strstr(output, expected) == NULL)
+        fail_msg("%s: no `%s` in\n%s", line, expected, output);
 }
 
 static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
@@ -118,7 +118,7 @@ static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
                                           {"tail-missing", "tail /var/log/nothing.log"},
                                           {"iostat", "iostat"},
                                           {"iostat-x", "iostat -x 1"}};
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char line[100];
@@ -139,7 +139,7 @@ static void the_tools_print_the_same_text_as_the_real_ones(void **unused)
 
 static void curl_follows_a_request(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     assert_output_has(world, "tell host-1 curl -I lb", "HTTP/1.1 200 OK");
     plain_say(world, "pause cache");
@@ -169,7 +169,7 @@ static void curl_follows_a_request(void **unused)
 
 static void a_full_accept_queue_drops_new_connections(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     plain_say(world, "add server small on far acceptCount=2");
     run_more_ms(world, 20000);
@@ -184,7 +184,7 @@ static void a_full_accept_queue_drops_new_connections(void **unused)
 
 static void ping_measures_the_link_without_changing_the_world(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     assert_output_has(world, "tell host-1 ping cache", "time=2.00 ms");
     assert_output_has(world, "tell host-4 ping host-2", " 0% packet loss");
@@ -193,21 +193,21 @@ static void ping_measures_the_link_without_changing_the_world(void **unused)
     plain_say(world, "cut host-5 -> host-1");
     assert_output_has(world, "tell host-1 ping host-5", "100% packet loss");
     plain_say(world, "set host-1~host-2 loss=30%");
-    uint64_t digest = trace_digest(world), ways = world->links.count;
-    const char *said = strstr(plain_answer(world, "tell host-1 ping -qc 1000 host-2"), "ted, ");
-    assert_in_range(strtoul(said + 5, NULL, 10), 430, 550); /* 0.7 each way gives about 49%. */
+    uint64_t digest = trace_digest(world), link_count = world->links.count;
+    const char *summary = strstr(plain_answer(world, "tell host-1 ping -qc 1000 host-2"), "ted, ");
+    assert_in_range(strtoul(summary + 5, NULL, 10), 430, 550); /* 0.7 each way gives about 49%. */
     assert_output_has(world, "tell host-4 redis-cli -h cache PING", "PONG");
     assert_int_equal(trace_digest(world), digest);
-    assert_int_equal(world->links.count, ways);
+    assert_int_equal(world->links.count, link_count);
     assert_int_equal(plain_try(world, "tell host-2 redis-cli FLUSHALL").id, ERROR_TOOL_ONLY_LOOKS);
     assert_int_equal(plain_try(world, "tell host-1 ping -c 1001 far").id, ERROR_TOOL_WORDS);
     assert_int_equal(plain_try(world, "tell host-1 curl --").id, ERROR_TOOL_WORDS);
     plain_close(world);
 }
 
-static void systemctl_knows_how_a_process_ended(void **unused)
+static void systemctl_reports_how_a_process_ended(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     assert_output_has(world, "tell host-2 systemctl status still",
                       "Active: active (running) since Thu ");
@@ -234,7 +234,7 @@ static void systemctl_knows_how_a_process_ended(void **unused)
 
 static void backoffs_are_logged_as_go_durations(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     plain_say(world, "add server pod on host-1 restart_by=kubernetes");
     plain_say(world, "add server box on host-1 restart=always restart_by=docker");
@@ -252,14 +252,14 @@ static void backoffs_are_logged_as_go_durations(void **unused)
 
 static void iostat_counts_the_last_second(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     plain_say(world, "add client users on host-1 to=cache rate=100/s value=10KB arrival=constant");
     run_more_ms(world, 10500);
-    char *at = strstr(plain_answer(world, "tell host-2 iostat -d 1"), "vda") + 3;
-    assert_true(strtod(at, &at) >= 1);
-    assert_true(strtod(at, &at) == 0);
-    assert_in_range((unsigned)strtod(at, &at), 900, 1100);
+    char *cursor = strstr(plain_answer(world, "tell host-2 iostat -d 1"), "vda") + 3;
+    assert_true(strtod(cursor, &cursor) >= 1);
+    assert_true(strtod(cursor, &cursor) == 0);
+    assert_in_range((unsigned)strtod(cursor, &cursor), 900, 1100);
     plain_say(world, "kill users");
     run_more_ms(world, 60000);
     assert_output_has(world, "tell host-2 iostat -d 1",
@@ -267,24 +267,24 @@ static void iostat_counts_the_last_second(void **unused)
     plain_close(world);
 }
 
-static void assert_output_lacks(struct world *world, const char *line, const char *words)
+static void assert_output_lacks(struct world *world, const char *line, const char *unexpected)
 {
-    const char *said = plain_answer(world, line);
-    if (strstr(said, words) != NULL)
-        fail_msg("%s: `%s` in\n%s", line, words, said);
+    const char *output = plain_answer(world, line);
+    if (strstr(output, unexpected) != NULL)
+        fail_msg("%s: `%s` in\n%s", line, unexpected, output);
 }
 
 static void assert_output_order(struct world *world, const char *line, const char *first,
                                 const char *second)
 {
-    const char *said = plain_answer(world, line), *at = strstr(said, first);
-    if (at == NULL || strstr(at, second) == NULL)
-        fail_msg("%s: no `%s` before `%s` in\n%s", line, first, second, said);
+    const char *output = plain_answer(world, line), *match = strstr(output, first);
+    if (match == NULL || strstr(match, second) == NULL)
+        fail_msg("%s: no `%s` before `%s` in\n%s", line, first, second, output);
 }
 
 static void a_machine_has_its_own_processes_and_a_boot(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     assert_output_order(world, "tell host-2 ps aux", "/sbin/init\n", "redis-server *:6379\n");
     assert_output_order(world, "tell host-2 ps -ef", " -bash\n", " ps -ef");
@@ -318,7 +318,7 @@ static void a_machine_has_its_own_processes_and_a_boot(void **unused)
 
 static void log_lines_have_the_prefixes_of_their_programs(void **unused)
 {
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     plain_say(world, "tell cache BGSAVE");
     run_more_ms(world, 1000);
@@ -346,16 +346,16 @@ static void log_lines_have_the_prefixes_of_their_programs(void **unused)
 /* The counts of the first part are those of redis-server 7.0.15 after the same commands. */
 static void info_counts_commands_and_errors(void **unused)
 {
-    static const char *const said[] = {
+    static const char *const commands[] = {
         "SET a b", "GET a", "GET", "INCR a", "LPUSH a 1", "NOPE", "CONFIG GET port", "CONFIG NOPE"};
-    struct world *world = four_hosts();
+    struct world *world = open_test_hosts();
     (void)unused;
     plain_say(world, "kill api");
     run_more_ms(world, 100);
     plain_say(world, "tell cache CONFIG RESETSTAT");
-    for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         char line[60];
-        snprintf(line, sizeof line, "tell cache %s", said[i]);
+        snprintf(line, sizeof line, "tell cache %s", commands[i]);
         plain_try(world, line);
     }
     const char *stats = "tell cache INFO commandstats";
@@ -400,7 +400,7 @@ int main(void)
         cmocka_unit_test(curl_follows_a_request),
         cmocka_unit_test(a_full_accept_queue_drops_new_connections),
         cmocka_unit_test(ping_measures_the_link_without_changing_the_world),
-        cmocka_unit_test(systemctl_knows_how_a_process_ended),
+        cmocka_unit_test(systemctl_reports_how_a_process_ended),
         cmocka_unit_test(backoffs_are_logged_as_go_durations),
         cmocka_unit_test(iostat_counts_the_last_second)};
     return cmocka_run_group_tests(tests, NULL, NULL);

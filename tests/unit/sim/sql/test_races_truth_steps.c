@@ -21,7 +21,7 @@ static uint32_t app;
 static struct session {
     uint32_t socket;
     unsigned step; /* The 1-based index of the step that is waiting for its reply. */
-    bool stopped, returns_key;
+    bool is_stopped, returns_key;
     char variable;
 } sessions[SESSIONS];
 static struct sql_value variables[128];
@@ -29,14 +29,14 @@ static struct sql_value variables[128];
 static void connect_all(void)
 {
     for (struct session *s = sessions; s < sessions + SESSIONS; s++) {
-        struct message answer;
+        struct message reply;
         *s = (struct session){.socket = tcp_connect(world, app, component_find(world, "db"),
                                                     &(struct tcp_options){.nodelay = true})};
         sql_login_begin(world, s->socket, app);
         do {
             run_more_ms(world, 5);
-            assert_true(tcp_receive(world, s->socket, app, &answer));
-        } while (sql_login_step(world, s->socket, app, &answer) == SQL_LOGIN_IN_PROGRESS);
+            assert_true(tcp_receive(world, s->socket, app, &reply));
+        } while (sql_login_step(world, s->socket, app, &reply) == SQL_LOGIN_IN_PROGRESS);
     }
 }
 
@@ -65,98 +65,98 @@ static int64_t metric_of(const char *component, const char *name)
 
 /* --- Steps as text ---------------------------------------------------------------------------- */
 
-static char *word, *rest;
+static char *current_token, *tokenizer_state;
 
-static char *next_word(void)
+static char *next_token(void)
 {
-    char *taken = word;
-    word = strtok_r(NULL, " ", &rest);
-    return taken;
+    char *token = current_token;
+    current_token = strtok_r(NULL, " ", &tokenizer_state);
+    return token;
 }
 
-static bool takes(const char *expected)
+static bool accept_token(const char *expected)
 {
-    return word != NULL && strcmp(word, expected) == 0 && next_word() != NULL;
+    return current_token != NULL && strcmp(current_token, expected) == 0 && next_token() != NULL;
 }
 
 static struct sql_value term(void)
 {
-    if (takes("value"))
+    if (accept_token("value"))
         return (struct sql_value){.type = SQL_COLUMN};
-    const char *text = next_word();
+    const char *text = next_token();
     return text[0] >= 'a' ? variables[(int)text[0]] : sql_number(strtoll(text, NULL, 10));
 }
 
 static struct sql_expression expression(void)
 {
-    static const char *const signs[] = {"",   "+",  "-", "*",  "/", "%",
-                                        "==", "!=", "<", "<=", ">", ">="};
+    static const char *const operators[] = {"",   "+",  "-", "*",  "/", "%",
+                                            "==", "!=", "<", "<=", ">", ">="};
     struct sql_expression result = {.left = term()};
     for (unsigned op = SQL_PLUS; op <= SQL_GREATER_OR_EQUAL && result.op == 0; op++)
-        if (takes(signs[op])) {
+        if (accept_token(operators[op])) {
             result.op = op;
             result.right = term();
         }
     return result;
 }
 
-static void query_read(struct message *message, bool counts)
+static void parse_query(struct message *message, bool is_count)
 {
-    message->sql.table = table_number(world, component_find(world, next_word()));
+    message->sql.table = table_number(world, component_find(world, next_token()));
     struct sql_query *query = sql_query_write(world, message, 2);
-    query->counts = counts;
-    query->scope = takes("all")     ? SQL_ALL
-                   : takes("first") ? SQL_FIRST
-                   : takes("1,2")   ? SQL_BY_LIST
-                                    : SQL_BY_KEY;
+    query->is_count = is_count;
+    query->scope = accept_token("all")     ? SQL_ALL
+                   : accept_token("first") ? SQL_FIRST
+                   : accept_token("1,2")   ? SQL_BY_LIST
+                                           : SQL_BY_KEY;
     query->count = query->scope == SQL_FIRST ? 1 : 2;
     query->keys[0] = 1;
     query->keys[1] = 2;
     if (query->scope == SQL_BY_KEY)
         message->sql.key = (uint64_t)term().number;
-    if (takes("offset"))
+    if (accept_token("offset"))
         query->offset = (uint64_t)term().number;
-    if (takes("for"))
-        query->locking = takes("share")    ? SQL_FOR_SHARE
-                         : takes("no-key") ? SQL_FOR_NO_KEY_UPDATE
-                                           : SQL_FOR_UPDATE;
-    takes("update");
-    query->skips_locked = takes("skip");
-    if (takes("="))
+    if (accept_token("for"))
+        query->locking = accept_token("share")    ? SQL_FOR_SHARE
+                         : accept_token("no-key") ? SQL_FOR_NO_KEY_UPDATE
+                                                  : SQL_FOR_UPDATE;
+    accept_token("update");
+    query->skip_locked = accept_token("skip");
+    if (accept_token("="))
         query->value = expression();
-    if (takes("where"))
+    if (accept_token("where"))
         query->where = expression();
-    takes("unindexed");
+    accept_token("unindexed");
 }
 
 /* Returns false if the step's `if` is false. */
-static bool step_send(struct session *s, const char *step)
+static bool send_step(struct session *s, const char *step)
 {
     char line[LINE_BYTES];
     snprintf(line, sizeof line, "%s", step);
-    word = strtok_r(line, " ", &rest);
-    takes("try");
-    if (takes("if")) {
+    current_token = strtok_r(line, " ", &tokenizer_state);
+    accept_token("try");
+    if (accept_token("if")) {
         const struct sql_expression condition = expression();
         if (!sql_is_true(&condition, NULL))
             return false;
     }
-    const bool counts = takes("count");
-    const enum sql_type type = counts || takes("select") ? SQL_SELECT
-                               : takes("insert")         ? SQL_INSERT
-                               : takes("update")         ? SQL_UPDATE
-                               : takes("delete")         ? SQL_DELETE
-                               : takes("begin")          ? SQL_BEGIN
-                               : takes("commit")         ? SQL_COMMIT
-                                                         : SQL_ROLLBACK;
+    const bool is_count = accept_token("count");
+    const enum sql_type type = is_count || accept_token("select") ? SQL_SELECT
+                               : accept_token("insert")           ? SQL_INSERT
+                               : accept_token("update")           ? SQL_UPDATE
+                               : accept_token("delete")           ? SQL_DELETE
+                               : accept_token("begin")            ? SQL_BEGIN
+                               : accept_token("commit")           ? SQL_COMMIT
+                                                                  : SQL_ROLLBACK;
     if (strstr(step, "unindexed") != NULL)
         plain_say(world, "set t index=no");
     struct message message = sql_message(SQL_POSTGRES, type);
-    if (!takes("rollback") && word != NULL)
-        query_read(&message, counts);
-    s->variable = *(takes("->") ? next_word() : "");
+    if (!accept_token("rollback") && current_token != NULL)
+        parse_query(&message, is_count);
+    s->variable = *(accept_token("->") ? next_token() : "");
     s->returns_key = strstr(step, "first") != NULL;
-    assert_null(word);
+    assert_null(current_token);
     message.sql.tag = type;
     assert_true(tcp_send(world, s->socket, app, &message));
     run_more_ms(world, 10);
@@ -166,35 +166,36 @@ static bool step_send(struct session *s, const char *step)
 }
 
 /* Returns NULL if no reply has arrived. */
-static const char *answer_take(const struct session *s)
+static const char *receive_reply(const struct session *s)
 {
     static char text[32];
-    struct message answer;
-    if (!tcp_receive(world, s->socket, app, &answer))
+    struct message reply;
+    if (!tcp_receive(world, s->socket, app, &reply))
         return NULL;
-    const struct sql_result *result = sql_result_of(world, &answer);
-    if (answer.type == SQL_ERROR) {
+    const struct sql_result *result = sql_result_of(world, &reply);
+    if (reply.type == SQL_ERROR) {
         snprintf(text, sizeof text, "!%s",
-                 sql_error_code(sql_dialect_in(&answer), answer.sql.error));
+                 sql_error_code(sql_message_dialect(&reply), reply.sql.error));
         return text;
     }
     if (result == NULL)
-        return answer.sql.tag == SQL_COMMIT && (answer.flags & SQL_UNDONE) != 0 ? "undone" : "ok";
+        return reply.sql.tag == SQL_COMMIT && (reply.flags & SQL_ROLLED_BACK) != 0 ? "undone"
+                                                                                   : "ok";
     variables[(int)s->variable] = result->value;
     if (s->returns_key ? result->rows == 0 : result->value.type == SQL_NULL)
         return "nil";
     snprintf(text, sizeof text, "%" PRId64,
-             s->returns_key                 ? result->keys[0]
-             : answer.sql.tag == SQL_INSERT ? (int64_t)result->rows
-                                            : result->value.number);
+             s->returns_key                ? result->keys[0]
+             : reply.sql.tag == SQL_INSERT ? (int64_t)result->rows
+                                           : result->value.number);
     return text;
 }
 
 static const char *ask(struct session *s, const char *step)
 {
-    step_send(s, step);
-    const char *answer = answer_take(s);
-    return answer != NULL ? answer : "waits";
+    send_step(s, step);
+    const char *reply = receive_reply(s);
+    return reply != NULL ? reply : "waits";
 }
 
 /* --- Measured interleavings ------------------------------------------------------------------- */
@@ -205,7 +206,7 @@ struct script {
     unsigned table_count, step_count;
 };
 
-static void answers_collect(const struct script *script, unsigned current, char results[][32])
+static void collect_replies(const struct script *script, unsigned current, char results[][32])
 {
     unsigned waiting = 0;
     for (struct session *s = sessions; s < sessions + SESSIONS; s++)
@@ -213,60 +214,62 @@ static void answers_collect(const struct script *script, unsigned current, char 
     if (waiting > 1) /* This gives PostgreSQL's deadlock_timeout time to expire. */
         run_more_ms(world, 1100);
     for (struct session *s = sessions; s < sessions + SESSIONS; s++) {
-        const char *answer = s->step != 0 ? answer_take(s) : NULL;
-        if (answer == NULL)
+        const char *reply = s->step != 0 ? receive_reply(s) : NULL;
+        if (reply == NULL)
             continue;
         if (s->step == current)
-            snprintf(results[s->step - 1], 32, "%s", answer);
+            snprintf(results[s->step - 1], 32, "%s", reply);
         else
-            snprintf(results[s->step - 1], 32, "%u:%s", current, answer);
-        s->stopped = answer[0] == '!' && strstr(script->steps[s->step - 1], "try") == NULL;
+            snprintf(results[s->step - 1], 32, "%u:%s", current, reply);
+        s->is_stopped = reply[0] == '!' && strstr(script->steps[s->step - 1], "try") == NULL;
         s->step = 0;
-        if (s->stopped)
+        if (s->is_stopped)
             assert_string_equal(ask(s, "rollback"), "ok");
     }
 }
 
 static void script_run(const struct script *script, struct text *outcome)
 {
-    char results[MAX_STEPS][32] = {0}, setup[LINE_BYTES], *place;
+    char results[MAX_STEPS][32] = {0}, setup[LINE_BYTES], *save_pointer;
     for (unsigned i = 0; i < script->table_count; i++)
         plain_say(world, script->tables[i]);
     snprintf(setup, sizeof setup, "%s", script->setup);
-    for (char *step = strtok_r(setup, ";", &place); step; step = strtok_r(NULL, ";", &place))
+    for (char *step = strtok_r(setup, ";", &save_pointer); step;
+         step = strtok_r(NULL, ";", &save_pointer))
         assert_string_equal(ask(sessions, step), "1");
     for (unsigned i = 0; i < script->step_count; i++) {
         struct session *s = &sessions[script->steps[i][1] - 'A'];
         if (results[i][0] != 0 || s->step != 0)
             continue;
         strcpy(results[i], "-");
-        if (s->stopped || !step_send(s, script->steps[i] + 2))
+        if (s->is_stopped || !send_step(s, script->steps[i] + 2))
             continue;
         s->step = i + 1;
-        answers_collect(script, i + 1, results);
+        collect_replies(script, i + 1, results);
         i = UINT32_MAX; /* A session that waited may have earlier steps left. */
     }
     for (unsigned i = 0; i < script->step_count; i++)
         text_printf(outcome, "%s%s", i != 0 ? " " : "", results[i]);
 }
 
-static void script_check(const struct script *script, const char *where, const char *expected)
+static void script_check(const struct script *script, const char *configuration,
+                         const char *expected)
 {
     char settings[64], outcome[LINE_BYTES] = "";
     const char table[2] = {strchr(expected, ';')[2], 0};
     struct text text = TEXT(outcome);
     snprintf(settings, sizeof settings, "transaction_isolation=%s",
-             strstr(where, "RC")   ? "read-committed"
-             : strstr(where, "RR") ? "repeatable-read"
-                                   : "serializable");
-    open_database(where[0] == 'p' ? "postgres" : "mysql", settings);
+             strstr(configuration, "RC")   ? "read-committed"
+             : strstr(configuration, "RR") ? "repeatable-read"
+                                           : "serializable");
+    open_database(configuration[0] == 'p' ? "postgres" : "mysql", settings);
     script_run(script, &text);
     text_printf(&text, "; %s %" PRId64 " %" PRId64, table, metric_of(table, "rows"),
                 metric_of(table, "sum"));
     if (strcmp(outcome, expected) != 0)
-        fail_msg("%s at %s:\n%s\nbut the real database gave\n%s", script->id, where, outcome,
-                 expected);
-    assert_int_equal(sql_of(world, component_find(world, "db"))->locks.thing_count, 0);
+        fail_msg("%s at %s:\n%s\nbut the real database gave\n%s", script->id, configuration,
+                 outcome, expected);
+    assert_int_equal(sql_of(world, component_find(world, "db"))->locks.object_count, 0);
     plain_check(world);
     plain_close(world);
 }
@@ -276,7 +279,7 @@ static void measured_interleavings_give_the_same_results(void **unused)
     (void)unused;
     FILE *file = fopen(OUTAGE_SOURCE_DIR "/tests/truth/races/steps.txt", "r");
     struct script script = {0};
-    char line[LINE_BYTES], *place;
+    char line[LINE_BYTES], *save_pointer;
     unsigned runs = 0;
     assert_non_null(file);
     while (fgets(line, sizeof line, file) != NULL) {
@@ -290,13 +293,14 @@ static void measured_interleavings_give_the_same_results(void **unused)
             strcpy(script.setup, line + 6);
         } else if (strncmp(line, "steps ", 6) == 0) {
             strcpy(script.text, line + 5);
-            for (char *s = strtok_r(script.text, ";", &place); s; s = strtok_r(NULL, ";", &place))
+            for (char *s = strtok_r(script.text, ";", &save_pointer); s;
+                 s = strtok_r(NULL, ";", &save_pointer))
                 script.steps[script.step_count++] = s;
         } else if (strncmp(line, "gives ", 6) == 0) {
             char *expected = strchr(line + 6, ' ');
             *expected++ = 0;
-            for (char *w = strtok_r(line + 6, ",", &place); w;
-                 w = strtok_r(NULL, ",", &place), runs++)
+            for (char *w = strtok_r(line + 6, ",", &save_pointer); w;
+                 w = strtok_r(NULL, ",", &save_pointer), runs++)
                 script_check(&script, w, expected);
         }
     }
@@ -306,39 +310,40 @@ static void measured_interleavings_give_the_same_results(void **unused)
 
 /* --- Cases that were not measured ------------------------------------------------------------- */
 
-#define ASK(session, step, expected) assert_string_equal(ask(&sessions[session], step), expected)
+#define ASSERT_STEP(session, step, expected)                                                       \
+    assert_string_equal(ask(&sessions[session], step), expected)
 
 static void a_dead_waiter_leaves_no_lock(void **unused)
 {
     (void)unused;
     open_database("mysql", "");
     plain_say(world, "add table t on db");
-    ASK(0, "begin", "ok");
-    ASK(0, "insert t 7 = 1", "1");
-    ASK(1, "begin", "ok");
-    ASK(1, "insert t 7 = 2", "waits");
+    ASSERT_STEP(0, "begin", "ok");
+    ASSERT_STEP(0, "insert t 7 = 1", "1");
+    ASSERT_STEP(1, "begin", "ok");
+    ASSERT_STEP(1, "insert t 7 = 2", "waits");
     tcp_abort(world, sessions[1].socket, app);
-    ASK(0, "rollback", "ok");
-    ASK(2, "insert t 7 = 3", "1");
+    ASSERT_STEP(0, "rollback", "ok");
+    ASSERT_STEP(2, "insert t 7 = 3", "1");
     assert_int_equal(metric_of("t", "sum"), 3);
-    assert_int_equal(sql_of(world, component_find(world, "db"))->locks.thing_count, 0);
+    assert_int_equal(sql_of(world, component_find(world, "db"))->locks.object_count, 0);
     plain_close(world);
 }
 
-static void a_failed_statement_is_undone_alone(void **unused)
+static void only_the_failed_statement_is_rolled_back(void **unused)
 {
     (void)unused;
     open_database("mariadb", "innodb_lock_wait_timeout=1");
     plain_say(world, "add table t on db rows=2 value=5");
-    ASK(0, "begin", "ok");
-    ASK(0, "select t 2 for share", "5");
-    ASK(1, "begin", "ok");
-    ASK(1, "update t 1 = 6", "1");
-    ASK(1, "delete t 1,2", "waits");
+    ASSERT_STEP(0, "begin", "ok");
+    ASSERT_STEP(0, "select t 2 for share", "5");
+    ASSERT_STEP(1, "begin", "ok");
+    ASSERT_STEP(1, "update t 1 = 6", "1");
+    ASSERT_STEP(1, "delete t 1,2", "waits");
     run_more_ms(world, 1000);
-    assert_string_equal(answer_take(&sessions[1]), "!1205");
-    ASK(1, "select t 1", "6");
-    ASK(1, "commit", "ok");
+    assert_string_equal(receive_reply(&sessions[1]), "!1205");
+    ASSERT_STEP(1, "select t 1", "6");
+    ASSERT_STEP(1, "commit", "ok");
     assert_int_equal(metric_of("t", "sum"), 11);
     plain_close(world);
 }
@@ -346,20 +351,20 @@ static void a_failed_statement_is_undone_alone(void **unused)
 static void foreign_keys_protect_both_sides(void **unused)
 {
     (void)unused;
-    for (unsigned postgres = 0; postgres < 2; postgres++) {
-        open_database(postgres ? "postgres" : "mysql", "");
+    for (unsigned is_postgres = 0; is_postgres < 2; is_postgres++) {
+        open_database(is_postgres ? "postgres" : "mysql", "");
         plain_say(world, "add table t on db rows=3");
         plain_say(world, "add table c on db rows=1 value=1 references=t");
-        ASK(0, "insert c 2 = 4", postgres ? "!23503" : "!1452");
-        ASK(0, "update c 1 = 4", postgres ? "!23503" : "!1452");
-        ASK(0, "delete t 1", postgres ? "!23503" : "!1451");
-        ASK(0, "begin", "ok");
-        ASK(0, "update c 1 = 2", "1");
-        ASK(0, "delete t 1", "1");
-        ASK(1, "delete t 2", "waits");
-        ASK(0, "commit", "ok");
-        assert_string_equal(answer_take(&sessions[1]), postgres ? "!23503" : "!1451");
-        ASK(1, "delete t 3", "1");
+        ASSERT_STEP(0, "insert c 2 = 4", is_postgres ? "!23503" : "!1452");
+        ASSERT_STEP(0, "update c 1 = 4", is_postgres ? "!23503" : "!1452");
+        ASSERT_STEP(0, "delete t 1", is_postgres ? "!23503" : "!1451");
+        ASSERT_STEP(0, "begin", "ok");
+        ASSERT_STEP(0, "update c 1 = 2", "1");
+        ASSERT_STEP(0, "delete t 1", "1");
+        ASSERT_STEP(1, "delete t 2", "waits");
+        ASSERT_STEP(0, "commit", "ok");
+        assert_string_equal(receive_reply(&sessions[1]), is_postgres ? "!23503" : "!1451");
+        ASSERT_STEP(1, "delete t 3", "1");
         plain_close(world);
     }
 }
@@ -383,9 +388,9 @@ static void copy_from_log(struct copy *copy)
     memset(rows, 0, sizeof rows);
     for (int key = 1; key <= INITIAL_ROWS; key++)
         rows[key - MIN_KEY][0] = sql_number(3);
-    for (uint32_t place = 1; place <= db->log.records.count; place++) {
-        const struct sql_record *record = sql_record(world, db, place);
-        if (record->row == 0 || (record->flags & RECORD_SHOWN) == 0)
+    for (uint32_t position = 1; position <= db->log.records.count; position++) {
+        const struct sql_record *record = sql_record(world, db, position);
+        if (record->row == 0 || (record->flags & RECORD_VISIBLE) == 0)
             continue;
         assert_true(record_serial(record) < MAX_SERIALS);
         rows[(int64_t)record->key - MIN_KEY][record_serial(record)] =
@@ -405,16 +410,16 @@ static void copy_from_log(struct copy *copy)
 }
 
 /* Checks the metrics, and that session 0 still sees the snapshot that it took last time. */
-static void snapshot_check(struct copy *copy, bool has_snapshot)
+static void check_snapshot(struct copy *copy, bool has_snapshot)
 {
     char step[64], expected[32];
     for (int64_t offset = 0; has_snapshot && offset <= copy->count; offset++) {
         snprintf(step, sizeof step, "select t first offset %" PRId64, offset);
         snprintf(expected, sizeof expected, "%" PRId64, copy->keys[offset]);
-        ASK(0, step, offset < copy->count ? expected : "nil");
+        ASSERT_STEP(0, step, offset < copy->count ? expected : "nil");
     }
-    ASK(0, "commit", "ok");
-    ASK(0, "begin", "ok");
+    ASSERT_STEP(0, "commit", "ok");
+    ASSERT_STEP(0, "begin", "ok");
     copy_from_log(copy);
     assert_int_equal(metric_of("t", "rows"), copy->count);
     assert_int_equal(metric_of("t", "sum"), copy->sum);
@@ -424,7 +429,7 @@ static void snapshot_check(struct copy *copy, bool has_snapshot)
     assert_int_equal(strtoll(ask(sessions, "count t all"), NULL, 10), copy->count);
 }
 
-static void random_steps(struct stream *random, bool postgres)
+static void run_random_steps(struct stream *rng, bool is_postgres)
 {
     static const char *const steps[][2] = {{"insert t", "= 4"},
                                            {"insert t", "= -1"},
@@ -433,29 +438,29 @@ static void random_steps(struct stream *random, bool postgres)
                                            {"select t", "for share"},
                                            {"select t", "for update"},
                                            {"update t", "= value - 2 where value > 0"}};
-    for (unsigned turn = 0; turn < 40; turn++) {
+    for (unsigned iteration = 0; iteration < 40; iteration++) {
         unsigned waiting = 0;
         for (struct session *s = sessions + 1; s < sessions + SESSIONS; s++)
-            waiting += s->step = s->step != 0 && answer_take(s) == NULL;
-        if (waiting == SESSIONS - 1 && postgres)
+            waiting += s->step = s->step != 0 && receive_reply(s) == NULL;
+        if (waiting == SESSIONS - 1 && is_postgres)
             run_more_ms(world, 1100);
-        struct session *s = &sessions[1 + stream_below(random, SESSIONS - 1)];
+        struct session *s = &sessions[1 + stream_below(rng, SESSIONS - 1)];
         unsigned tries = 0;
-        for (; s->step != 0 && answer_take(s) == NULL; tries++) {
+        for (; s->step != 0 && receive_reply(s) == NULL; tries++) {
             assert_true(tries < SESSIONS); /* Otherwise a deadlock went undetected. */
             s = s + 1 < sessions + SESSIONS ? s + 1 : sessions + 1;
         }
-        const uint64_t choice = stream_below(random, 13);
+        const uint64_t choice = stream_below(rng, 13);
         char step[64];
         if (choice < 7)
             snprintf(step, sizeof step, "%s %d %s", steps[choice][0],
-                     (int)stream_below(random, KEYS) + MIN_KEY, steps[choice][1]);
+                     (int)stream_below(rng, KEYS) + MIN_KEY, steps[choice][1]);
         else
             strcpy(step, choice < 10    ? "begin"
                          : choice == 10 ? "commit"
                          : choice == 11 ? "rollback"
                                         : "select t first for skip");
-        s->step = step_send(s, step);
+        s->step = send_step(s, step);
     }
     run_more_ms(world, 3300); /* Afterwards no statement can finish while the table is checked. */
 }
@@ -465,17 +470,18 @@ static void random_interleavings_match_the_log(void **unused)
     (void)unused;
     static struct copy copy;
     for (unsigned seed = 0; seed < 12; seed++) {
-        const bool postgres = seed % 2;
-        struct stream random = stream_of(seed, "test", "steps");
-        open_database(postgres ? "postgres" : "mysql",
-                      postgres ? "transaction_isolation=repeatable-read fsync=off"
-                               : "innodb_flush_log_at_trx_commit=2 innodb_lock_wait_timeout=9999");
+        const bool is_postgres = seed % 2;
+        struct stream rng = stream_of(seed, "test", "steps");
+        open_database(is_postgres ? "postgres" : "mysql",
+                      is_postgres
+                          ? "transaction_isolation=repeatable-read fsync=off"
+                          : "innodb_flush_log_at_trx_commit=2 innodb_lock_wait_timeout=9999");
         plain_say(world, seed % 3 == 0   ? "add table t on db rows=6 value=3"
                          : seed % 3 == 1 ? "add table t on db rows=6 value=3 unique=no"
                                          : "add table t on db rows=6 value=3 index=no");
         for (unsigned round = 0; round < 12; round++) {
-            snapshot_check(&copy, round % 4 != 0);
-            random_steps(&random, postgres);
+            check_snapshot(&copy, round % 4 != 0);
+            run_random_steps(&rng, is_postgres);
             if (round % 4 != 3)
                 continue;
             plain_say(world, "power-cut db-1");
@@ -493,7 +499,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(measured_interleavings_give_the_same_results),
         cmocka_unit_test(a_dead_waiter_leaves_no_lock),
-        cmocka_unit_test(a_failed_statement_is_undone_alone),
+        cmocka_unit_test(only_the_failed_statement_is_rolled_back),
         cmocka_unit_test(foreign_keys_protect_both_sides),
         cmocka_unit_test(random_interleavings_match_the_log)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,23 +4,23 @@
 #include "sim/sql/sql.h"
 #include "sim/sql/console/console.h"
 
-static struct world *open_with(const char *kind, const char *more)
+static struct world *open_with(const char *kind, const char *settings)
 {
     char line[200];
     struct world *world = plain_open();
     plain_say(world, "machine m");
     plain_say(world, "machine n");
-    snprintf(line, sizeof line, "add %s db on m %s", kind, more);
+    snprintf(line, sizeof line, "add %s db on m %s", kind, settings);
     plain_say(world, line);
     return world;
 }
 
 /* Sessions 1 to 3 belong to the users, 4 is a report, and 5 is an ALTER queued behind it. All
  * have been waiting for 2 s. */
-static struct world *open_stuck(const char *kind)
+static struct world *open_with_lock_queue(const char *kind)
 {
     struct world *world = open_with(kind, "");
-    sql_of(world, component_find(world, "db"))->pids = 0;
+    sql_of(world, component_find(world, "db"))->last_pid = 0;
     plain_say(world, "add client users on n to=db op=select keys=1 rate=100/s connections=3 "
                      "query_time=50ms timeout=1h");
     run_more_ms(world, 1000);
@@ -39,16 +39,16 @@ static const char *told(struct world *world, const char *sql)
     return plain_answer(world, line);
 }
 
-static void assert_sql_output_has(struct world *world, const char *sql, const char *part)
+static void assert_sql_output_has(struct world *world, const char *sql, const char *expected)
 {
-    const char *answer = told(world, sql);
-    if (strstr(answer, part) == NULL)
-        fail_msg("%s\n%s\nlacks: %s", sql, answer, part);
+    const char *output = told(world, sql);
+    if (strstr(output, expected) == NULL)
+        fail_msg("%s\n%s\nlacks: %s", sql, output, expected);
 }
 
 static void psql_shows_who_waits_for_whom(void **state)
 {
-    struct world *world = open_stuck("postgres");
+    struct world *world = open_with_lock_queue("postgres");
     (void)state;
     assert_string_equal(told(world, "select state, COUNT(*) from pg_stat_activity group by 1 "
                                     "order by count desc;"),
@@ -89,7 +89,7 @@ static void psql_shows_who_waits_for_whom(void **state)
 
 static void mysql_shows_who_waits(void **state)
 {
-    struct world *world = open_stuck("mysql");
+    struct world *world = open_with_lock_queue("mysql");
     (void)state;
     assert_string_equal(told(world, "SELECT id, time, state FROM information_schema.PROCESSLIST "
                                     "WHERE user = 'ROOT' AND id < 6"),
@@ -145,7 +145,7 @@ static void either_the_report_or_the_alter_can_be_ended(void **state)
         {"mariadb", "kill 4;", 1, 3}};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct world *world = open_stuck(cases[i].kind);
+        struct world *world = open_with_lock_queue(cases[i].kind);
         /* Session 4 is idle, so this has no effect. */
         told(world, i < 3 ? "SELECT pg_cancel_backend(4)" : "KILL QUERY 4");
         run_more_ms(world, 100);
@@ -213,10 +213,10 @@ static void errors_are_the_real_ones(void **state)
         {"SELECT pid, count(*) FROM pg_stat_activity", "must appear in the GROUP BY",
          "ERROR 1146"}};
     (void)state;
-    for (int mysql = 0; mysql < 2; mysql++) {
-        struct world *world = open_with(mysql ? "mysql" : "postgres", "");
+    for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
+        struct world *world = open_with(is_mysql ? "mysql" : "postgres", "");
         for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
-            assert_sql_output_has(world, cases[i][0], cases[i][1 + mysql]);
+            assert_sql_output_has(world, cases[i][0], cases[i][1 + is_mysql]);
         assert_int_equal(plain_try(world, "tell db DELETE FROM data").id, ERROR_SQL_NOT_SIMULATED);
         assert_int_equal(plain_try(world, "tell db SELECT coalesce(1, 2)").id,
                          ERROR_SQL_NOT_SIMULATED);
@@ -229,21 +229,22 @@ static void errors_are_the_real_ones(void **state)
 static void the_console_is_refused_like_any_other_client(void **state)
 {
     (void)state;
-    for (int mysql = 0; mysql < 2; mysql++) {
-        struct world *world = open_with(mysql ? "mysql" : "postgres", "max_connections=5");
-        for (int i = 0; i < 5 + mysql; i++) {
+    for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
+        struct world *world = open_with(is_mysql ? "mysql" : "postgres", "max_connections=5");
+        for (int i = 0; i < 5 + is_mysql; i++) {
             assert_sql_output_has(world, "SELECT 1", "1 row");
             plain_say(world, "long-transaction db");
         }
         assert_sql_output_has(world, "SELECT 1",
-                              mysql ? "ERROR 1040 (HY000): Too many" : "sorry, too many clients");
+                              is_mysql ? "ERROR 1040 (HY000): Too many"
+                                       : "sorry, too many clients");
         plain_say(world, "kill db");
         assert_sql_output_has(world, "SELECT 1",
-                              mysql ? "ERROR 2002" : "Is the server running locally");
+                              is_mysql ? "ERROR 2002" : "Is the server running locally");
         assert_non_null(strstr(plain_answer(world, "alter-table db"), "socket"));
         plain_say(world, "start db");
         assert_sql_output_has(world, "SELECT 1",
-                              mysql ? "ERROR 2002" : "FATAL:  the database system is");
+                              is_mysql ? "ERROR 2002" : "FATAL:  the database system is");
         run_more_ms(world, 9000);
         assert_sql_output_has(world, "SELECT 1", "1 row");
         same(world, "db.connections", 0);
@@ -304,12 +305,13 @@ static void slots_and_standbys_are_listed(void **state)
 static void every_statement_in_the_help_works(void **state)
 {
     (void)state;
-    for (int mysql = 0; mysql < 2; mysql++) {
-        struct world *world = open_with(mysql ? "mysql" : "postgres", "");
-        for (const char *at = mysql ? MYSQL_TELLS : POSTGRES_TELLS; *at != 0; at += *at == '|') {
+    for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
+        struct world *world = open_with(is_mysql ? "mysql" : "postgres", "");
+        for (const char *cursor = is_mysql ? MYSQL_EXAMPLE_STATEMENTS : POSTGRES_EXAMPLE_STATEMENTS;
+             *cursor != 0; cursor += *cursor == '|') {
             char sql[200];
-            snprintf(sql, sizeof sql, "%.*s", (int)strcspn(at, "|"), at);
-            at += strlen(sql);
+            snprintf(sql, sizeof sql, "%.*s", (int)strcspn(cursor, "|"), cursor);
+            cursor += strlen(sql);
             bool needs_more = strstr(sql, "ID") || strstr(sql, "NAME") || strstr(sql, "promote") ||
                               strstr(sql, "START REPLICA");
             if (!needs_more && strstr(told(world, sql), "ERROR") != NULL)
@@ -319,77 +321,77 @@ static void every_statement_in_the_help_works(void **state)
     }
 }
 
-static const char *const words[] = {"SELECT",
-                                    "SHOW",
-                                    "SET",
-                                    "*",
-                                    ",",
-                                    "(",
-                                    ")",
-                                    "FROM",
-                                    "WHERE",
-                                    "pid",
-                                    "id",
-                                    "state",
-                                    "count(*)",
-                                    "max(",
-                                    "pg_stat_activity",
-                                    "processlist",
-                                    "pg_locks",
-                                    "data",
-                                    "GROUP BY",
-                                    "ORDER BY",
-                                    "1",
-                                    "0",
-                                    "99999999999999999999",
-                                    "'",
-                                    "''",
-                                    "'%_\\'",
-                                    "`",
-                                    "=",
-                                    "<>",
-                                    "-",
-                                    "+",
-                                    "AND",
-                                    "NOT",
-                                    "IN (",
-                                    "IS NULL",
-                                    "LIKE",
-                                    "LIMIT",
-                                    ";",
-                                    "\\G",
-                                    "@@",
-                                    "::",
-                                    ".",
-                                    "NULL",
-                                    "interval '9:9:9'",
-                                    "now()",
-                                    "가",
-                                    "AS",
-                                    "GLOBAL",
-                                    "lock_timeout",
-                                    "pg_blocking_pids(",
-                                    "pg_size_pretty(",
-                                    "--"};
+static const char *const sql_tokens[] = {"SELECT",
+                                         "SHOW",
+                                         "SET",
+                                         "*",
+                                         ",",
+                                         "(",
+                                         ")",
+                                         "FROM",
+                                         "WHERE",
+                                         "pid",
+                                         "id",
+                                         "state",
+                                         "count(*)",
+                                         "max(",
+                                         "pg_stat_activity",
+                                         "processlist",
+                                         "pg_locks",
+                                         "data",
+                                         "GROUP BY",
+                                         "ORDER BY",
+                                         "1",
+                                         "0",
+                                         "99999999999999999999",
+                                         "'",
+                                         "''",
+                                         "'%_\\'",
+                                         "`",
+                                         "=",
+                                         "<>",
+                                         "-",
+                                         "+",
+                                         "AND",
+                                         "NOT",
+                                         "IN (",
+                                         "IS NULL",
+                                         "LIKE",
+                                         "LIMIT",
+                                         ";",
+                                         "\\G",
+                                         "@@",
+                                         "::",
+                                         ".",
+                                         "NULL",
+                                         "interval '9:9:9'",
+                                         "now()",
+                                         "가",
+                                         "AS",
+                                         "GLOBAL",
+                                         "lock_timeout",
+                                         "pg_blocking_pids(",
+                                         "pg_size_pretty(",
+                                         "--"};
 
 /* Shuffles the words of valid statements, and then tries very long and deeply nested ones. */
-static void odd_statements_get_an_answer_or_an_error(void **state)
+static void malformed_statements_get_a_result_or_an_error(void **state)
 {
-    static const char *const beginnings[] = {"", "SELECT", "SELECT * FROM pg_stat_activity WHERE",
-                                             "SELECT id FROM processlist", "ALTER SYSTEM SET"};
+    static const char *const prefixes[] = {"", "SELECT", "SELECT * FROM pg_stat_activity WHERE",
+                                           "SELECT id FROM processlist", "ALTER SYSTEM SET"};
     static const char *const repeated[] = {"(", "1+", "1,", "가", "-", "(1)IN(", ";", "'"};
-    struct dice dice = {33};
+    struct dice rng = {33};
     char line[COMMAND_BYTES - 40];
     (void)state;
-    for (int mysql = 0; mysql < 2; mysql++) {
-        struct world *world = open_stuck(mysql ? "mariadb" : "postgres");
+    for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
+        struct world *world = open_with_lock_queue(is_mysql ? "mariadb" : "postgres");
         for (unsigned n = 0; n < 8000; n++) {
             struct text text = TEXT(line);
             text_add(&text, "tell db ");
-            text_add(&text, beginnings[draw(&dice, sizeof beginnings / sizeof beginnings[0])]);
-            for (unsigned count = 1 + draw(&dice, 7); count != 0; count--) {
-                text_add(&text, draw(&dice, 5) != 0 ? " " : "");
-                text_add(&text, words[draw(&dice, sizeof words / sizeof words[0])]);
+            text_add(&text, prefixes[draw(&rng, sizeof prefixes / sizeof prefixes[0])]);
+            for (unsigned count = 1 + draw(&rng, 7); count != 0; count--) {
+                text_add(&text, draw(&rng, 5) != 0 ? " " : "");
+                text_add(&text, sql_tokens[draw(&rng, sizeof sql_tokens / sizeof sql_tokens[0])]);
             }
             for (unsigned i = 0; n % 50 == 0 && i < 600; i++)
                 text_add(&text, repeated[n / 50 % (sizeof repeated / sizeof repeated[0])]);
@@ -462,6 +464,6 @@ int main(void)
         cmocka_unit_test(tables_are_counted_altered_and_dropped),
         cmocka_unit_test(slots_and_standbys_are_listed),
         cmocka_unit_test(every_statement_in_the_help_works),
-        cmocka_unit_test(odd_statements_get_an_answer_or_an_error)};
+        cmocka_unit_test(malformed_statements_get_a_result_or_an_error)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -12,18 +12,18 @@
 struct bench {
     struct world *world;
     uint32_t id;
-    uint8_t has[SESSIONS][LOCKABLES]; /* enum lock_mode */
+    uint8_t held_modes[SESSIONS][LOCKABLES]; /* enum lock_mode */
     struct {
         uint8_t mode; /* 0 if the session is not waiting. */
-        uint32_t thing;
+        uint32_t lockable;
         uint64_t since_ns, order;
-    } wants[SESSIONS];
+    } requests[SESSIONS];
     bool must_end[SESSIONS];
-    uint8_t last_end[SESSIONS];
-    uint64_t asked, timeout_ns, ends[LOCK_DEADLOCK + 1];
+    uint8_t last_outcome[SESSIONS];
+    uint64_t request_count, timeout_ns, outcome_counts[LOCK_DEADLOCK + 1];
 };
 
-static void bench_open(struct bench *bench, const char *line)
+static void open_bench(struct bench *bench, const char *line)
 {
     *bench = (struct bench){.world = plain_open()};
     plain_say(bench->world, "machine m");
@@ -31,25 +31,27 @@ static void bench_open(struct bench *bench, const char *line)
     bench->id = component_find(bench->world, "db");
 }
 
-static void record_lock_grant(struct bench *bench, uint32_t session, uint32_t thing, uint8_t mode)
+static void record_lock_grant(struct bench *bench, uint32_t session, uint32_t lockable,
+                              uint8_t mode)
 {
     const bool is_fifo = sql_dialect_of(bench->world, bench->id) != SQL_MYSQL;
     for (uint32_t other = 1; other < SESSIONS; other++) {
-        uint8_t has = other != session ? bench->has[other][thing] : 0;
-        assert_true(has == 0 || (has <= LOCK_WRITE && mode <= LOCK_WRITE));
-        if (mode == LOCK_ROW && is_fifo && other != session && bench->has[session][thing] == 0 &&
-            bench->wants[other].mode != 0 && bench->wants[other].thing == thing)
-            assert_true(bench->wants[other].order > bench->wants[session].order);
+        uint8_t held_mode = other != session ? bench->held_modes[other][lockable] : 0;
+        assert_true(held_mode == 0 || (held_mode <= LOCK_WRITE && mode <= LOCK_WRITE));
+        if (mode == LOCK_ROW && is_fifo && other != session &&
+            bench->held_modes[session][lockable] == 0 && bench->requests[other].mode != 0 &&
+            bench->requests[other].lockable == lockable)
+            assert_true(bench->requests[other].order > bench->requests[session].order);
     }
-    if (mode > bench->has[session][thing])
-        bench->has[session][thing] = mode;
+    if (mode > bench->held_modes[session][lockable])
+        bench->held_modes[session][lockable] = mode;
 }
 
 static bool waits_for(const struct bench *bench, uint32_t from, uint32_t to, unsigned steps)
 {
-    for (uint32_t other = 1; other < SESSIONS && steps != 0 && bench->wants[from].mode != 0;
+    for (uint32_t other = 1; other < SESSIONS && steps != 0 && bench->requests[from].mode != 0;
          other++)
-        if (bench->has[other][bench->wants[from].thing] != 0 &&
+        if (bench->held_modes[other][bench->requests[from].lockable] != 0 &&
             (other == to || waits_for(bench, other, to, steps - 1)))
             return true;
     return false;
@@ -58,33 +60,36 @@ static bool waits_for(const struct bench *bench, uint32_t from, uint32_t to, uns
 /* PostgreSQL also aborts a session that is queued for a row ahead of a member of the cycle. */
 static bool is_in_cycle(const struct bench *bench, uint32_t session)
 {
-    const uint32_t thing = bench->wants[session].thing;
+    const uint32_t lockable = bench->requests[session].lockable;
     for (uint32_t other = 1; other < SESSIONS; other++)
         if (sql_dialect_of(bench->world, bench->id) == SQL_POSTGRES &&
-            bench->wants[other].mode == LOCK_ROW && bench->wants[other].thing == thing &&
-            bench->wants[other].order > bench->wants[session].order &&
+            bench->requests[other].mode == LOCK_ROW &&
+            bench->requests[other].lockable == lockable &&
+            bench->requests[other].order > bench->requests[session].order &&
             waits_for(bench, other, other, SESSIONS))
             return true;
     return waits_for(bench, session, session, SESSIONS);
 }
 
-static void wait_ends(struct bench *bench, uint32_t session, enum lock_end end)
+static void record_wait_outcome(struct bench *bench, uint32_t session, enum lock_result end)
 {
-    assert_int_not_equal(bench->wants[session].mode, 0);
+    assert_int_not_equal(bench->requests[session].mode, 0);
     if (end == LOCK_GRANTED)
-        record_lock_grant(bench, session, bench->wants[session].thing, bench->wants[session].mode);
+        record_lock_grant(bench, session, bench->requests[session].lockable,
+                          bench->requests[session].mode);
     else if (end == LOCK_DEADLOCK)
         assert_true(is_in_cycle(bench, session));
-    else if (bench->wants[session].mode == LOCK_ROW &&
+    else if (bench->requests[session].mode == LOCK_ROW &&
              sql_dialect_of(bench->world, bench->id) ==
                  SQL_POSTGRES) /* Each step of the wait has its own timer. */
-        assert_true(bench->world->now_ns - bench->wants[session].since_ns >= bench->timeout_ns);
+        assert_true(bench->world->now_ns - bench->requests[session].since_ns >= bench->timeout_ns);
     else
-        assert_int_equal(bench->world->now_ns - bench->wants[session].since_ns, bench->timeout_ns);
-    bench->wants[session].mode = 0;
+        assert_int_equal(bench->world->now_ns - bench->requests[session].since_ns,
+                         bench->timeout_ns);
+    bench->requests[session].mode = 0;
     bench->must_end[session] = end == LOCK_DEADLOCK;
-    bench->last_end[session] = (uint8_t)end;
-    bench->ends[end]++;
+    bench->last_outcome[session] = (uint8_t)end;
+    bench->outcome_counts[end]++;
 }
 
 /* Advances time for the lock manager only, because the test owns the sessions. */
@@ -98,9 +103,9 @@ static void advance_lock_time(struct bench *bench, uint64_t ns)
         world->now_ns = event.time_ns;
         if (event.who != bench->id || event_what(&event) != LOCKS_EVENT)
             continue;
-        enum lock_end end = locks_event(world, bench->id, &event, &session);
+        enum lock_result end = locks_handle_event(world, bench->id, &event, &session);
         if (end != 0)
-            wait_ends(bench, session, end);
+            record_wait_outcome(bench, session, end);
     }
     world->now_ns = until_ns;
 }
@@ -108,63 +113,63 @@ static void advance_lock_time(struct bench *bench, uint64_t ns)
 static bool request_lock(struct bench *bench, uint32_t session, uint32_t table, uint32_t key,
                          uint8_t mode)
 {
-    uint32_t thing = table * (KEYS + 1) + (mode == LOCK_ROW ? 1 + key : 0);
-    bench->wants[session].order = ++bench->asked;
+    uint32_t lockable = table * (KEYS + 1) + (mode == LOCK_ROW ? 1 + key : 0);
+    bench->requests[session].order = ++bench->request_count;
     if (mode == LOCK_ROW ? lock_row(bench->world, bench->id, session, table, key)
                          : lock_table(bench->world, bench->id, session, table, mode)) {
-        record_lock_grant(bench, session, thing, mode);
+        record_lock_grant(bench, session, lockable, mode);
         return true;
     }
-    bench->wants[session].mode = mode;
-    bench->wants[session].thing = thing;
-    bench->wants[session].since_ns = bench->world->now_ns;
+    bench->requests[session].mode = mode;
+    bench->requests[session].lockable = lockable;
+    bench->requests[session].since_ns = bench->world->now_ns;
     advance_lock_time(bench, 0);
     return false;
 }
 
-static void ends(struct bench *bench, uint32_t session)
+static void end_transaction(struct bench *bench, uint32_t session)
 {
     locks_release(bench->world, bench->id, session);
-    memset(bench->has[session], 0, LOCKABLES);
-    bench->wants[session].mode = 0;
+    memset(bench->held_modes[session], 0, LOCKABLES);
+    bench->requests[session].mode = 0;
     bench->must_end[session] = false;
     advance_lock_time(bench, 0);
 }
 
-static void step(struct bench *bench, struct dice *dice)
+static void run_random_step(struct bench *bench, struct dice *rng)
 {
-    uint32_t session = 1 + draw(dice, SESSIONS - 1), what = draw(dice, 40), waiting = 0;
-    if (bench->must_end[session] || what < 5) {
-        ends(bench, session);
-    } else if (what == 5) {
+    uint32_t session = 1 + draw(rng, SESSIONS - 1), choice = draw(rng, 40), waiting = 0;
+    if (bench->must_end[session] || choice < 5) {
+        end_transaction(bench, session);
+    } else if (choice == 5) {
         locks_cancel_wait(bench->world, bench->id, session);
-        bench->wants[session].mode = 0;
-    } else if (bench->wants[session].mode == 0) {
-        request_lock(bench, session, draw(dice, TABLES), draw(dice, 1 + draw(dice, KEYS)),
-                     (uint8_t)(what < 8    ? LOCK_EXCLUSIVE
-                               : what < 18 ? LOCK_READ + what % 2
-                                           : LOCK_ROW));
+        bench->requests[session].mode = 0;
+    } else if (bench->requests[session].mode == 0) {
+        request_lock(bench, session, draw(rng, TABLES), draw(rng, 1 + draw(rng, KEYS)),
+                     (uint8_t)(choice < 8    ? LOCK_EXCLUSIVE
+                               : choice < 18 ? LOCK_READ + choice % 2
+                                             : LOCK_ROW));
     }
-    advance_lock_time(bench, draw(dice, 300) * MS_NS);
+    advance_lock_time(bench, draw(rng, 300) * MS_NS);
     for (session = 1; session < SESSIONS; session++)
-        waiting += bench->wants[session].mode != 0;
+        waiting += bench->requests[session].mode != 0;
     assert_int_equal(sql_of(bench->world, bench->id)->locks.waiting, waiting);
 }
 
 /* Finishes every session that can proceed and asserts that none is left waiting, so no wakeup or
  * deadlock was missed. */
-static void all_finish(struct bench *bench)
+static void finish_all_sessions(struct bench *bench)
 {
     const struct locks *locks = &sql_of(bench->world, bench->id)->locks;
     for (unsigned round = 0; round < 2 * SESSIONS; round++) {
         advance_lock_time(bench, SECOND_NS);
         for (uint32_t session = 1; session < SESSIONS; session++)
-            if (bench->wants[session].mode == 0)
-                ends(bench, session);
+            if (bench->requests[session].mode == 0)
+                end_transaction(bench, session);
     }
-    assert_int_equal(locks->waiting + locks->row_waiting + locks->thing_count, 0);
-    assert_int_equal(locks->deadlocks, bench->ends[LOCK_DEADLOCK]);
-    assert_int_equal(locks->timeouts, bench->ends[LOCK_TIMED_OUT]);
+    assert_int_equal(locks->waiting + locks->row_waiting + locks->object_count, 0);
+    assert_int_equal(locks->deadlocks, bench->outcome_counts[LOCK_DEADLOCK]);
+    assert_int_equal(locks->timeouts, bench->outcome_counts[LOCK_TIMED_OUT]);
 }
 
 static void random_sessions_never_share_and_never_hang(void **state)
@@ -176,16 +181,17 @@ static void random_sessions_never_share_and_never_hang(void **state)
     struct bench bench;
     (void)state;
     for (unsigned i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        bench_open(&bench, lines[i]);
+        open_bench(&bench, lines[i]);
         bench.timeout_ns = i < 2 ? 0 : 2 * SECOND_NS;
         for (uint64_t seed = 1; seed <= 100; seed++) {
-            struct dice dice = {seed};
+            struct dice rng = {seed};
             for (unsigned n = 0; n < 200; n++)
-                step(&bench, &dice);
-            all_finish(&bench);
+                run_random_step(&bench, &rng);
+            finish_all_sessions(&bench);
         }
-        assert_true(bench.ends[LOCK_GRANTED] > 100 && bench.ends[LOCK_DEADLOCK] > 20);
-        assert_int_equal(bench.ends[LOCK_TIMED_OUT] != 0, bench.timeout_ns != 0);
+        assert_true(bench.outcome_counts[LOCK_GRANTED] > 100 &&
+                    bench.outcome_counts[LOCK_DEADLOCK] > 20);
+        assert_int_equal(bench.outcome_counts[LOCK_TIMED_OUT] != 0, bench.timeout_ns != 0);
         plain_close(bench.world);
     }
 }
@@ -196,7 +202,7 @@ static void deadlocks_have_the_measured_victims(void **state)
     enum { A = 1, B };
     static const struct {
         const char *line;
-        uint32_t later_ms, heavy, victim, after_ms;
+        uint32_t later_ms, heavy_session, victim, after_ms;
     } cases[] = {
         {"add postgres db on m", 300, 0, A, 700}, {"add postgres db on m", 1500, 0, B, 1000},
         {"add postgres db on m", 300, A, A, 700}, {"add postgres db on m", 300, B, A, 700},
@@ -206,9 +212,9 @@ static void deadlocks_have_the_measured_victims(void **state)
     struct bench bench;
     (void)state;
     for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        bench_open(&bench, cases[i].line);
-        for (uint32_t key = 0; key < KEYS && cases[i].heavy != 0; key++)
-            request_lock(&bench, cases[i].heavy, 1, key, LOCK_ROW);
+        open_bench(&bench, cases[i].line);
+        for (uint32_t key = 0; key < KEYS && cases[i].heavy_session != 0; key++)
+            request_lock(&bench, cases[i].heavy_session, 1, key, LOCK_ROW);
         assert_true(request_lock(&bench, A, 0, 1, LOCK_ROW) &&
                     request_lock(&bench, B, 0, 2, LOCK_ROW));
         assert_false(request_lock(&bench, A, 0, 2, LOCK_ROW));
@@ -216,12 +222,12 @@ static void deadlocks_have_the_measured_victims(void **state)
         assert_false(request_lock(&bench, B, 0, 1, LOCK_ROW));
         if (cases[i].after_ms != 0) {
             advance_lock_time(&bench, cases[i].after_ms * MS_NS - 1);
-            assert_int_equal(bench.ends[LOCK_DEADLOCK], 0);
+            assert_int_equal(bench.outcome_counts[LOCK_DEADLOCK], 0);
             advance_lock_time(&bench, 1);
         }
-        assert_int_equal(bench.last_end[cases[i].victim], LOCK_DEADLOCK);
-        ends(&bench, cases[i].victim);
-        assert_int_equal(bench.last_end[A + B - cases[i].victim], LOCK_GRANTED);
+        assert_int_equal(bench.last_outcome[cases[i].victim], LOCK_DEADLOCK);
+        end_transaction(&bench, cases[i].victim);
+        assert_int_equal(bench.last_outcome[A + B - cases[i].victim], LOCK_GRANTED);
         plain_close(bench.world);
     }
 }
@@ -231,46 +237,47 @@ static void mysql_lets_a_later_alter_go_first(void **state)
 {
     struct bench bench;
     (void)state;
-    for (int mysql = 0; mysql < 2; mysql++) {
-        bench_open(&bench, mysql ? "add mysql db on m" : "add postgres db on m");
+    for (int is_mysql = 0; is_mysql < 2; is_mysql++) {
+        open_bench(&bench, is_mysql ? "add mysql db on m" : "add postgres db on m");
         assert_true(request_lock(&bench, 1, 0, 0, LOCK_READ));
         assert_false(request_lock(&bench, 2, 0, 0, LOCK_EXCLUSIVE));
         assert_false(request_lock(&bench, 3, 0, 0, LOCK_READ));
         assert_false(request_lock(&bench, 4, 0, 0, LOCK_EXCLUSIVE));
         assert_true(request_lock(&bench, 1, 0, 0, LOCK_READ) &&
                     request_lock(&bench, 5, 1, 0, LOCK_READ));
-        ends(&bench, 2);
-        assert_int_equal(bench.last_end[3], mysql ? 0 : LOCK_GRANTED);
+        end_transaction(&bench, 2);
+        assert_int_equal(bench.last_outcome[3], is_mysql ? 0 : LOCK_GRANTED);
         plain_close(bench.world);
     }
 }
 
-static void screens_see_who_waits_for_whom(void **state)
+static void the_lock_view_shows_holders_and_waiters(void **state)
 {
     struct world *world = plain_open();
-    struct lock_queue_snapshot line;
+    struct lock_queue_snapshot queue;
     (void)state;
     plain_say(world, "machine m");
     plain_say(world, "add mysql db on m");
     plain_say(world, "add client users on m to=db op=select rate=100/s connections=40");
     uint32_t id = component_find(world, "db");
-    assert_false(lock_view_longest_queue(world, component_find(world, "users"), &line));
+    assert_false(lock_view_longest_queue(world, component_find(world, "users"), &queue));
     run_more_ms(world, 1000);
     plain_say(world, "long-transaction db for 5s");
     run_more_ms(world, 1000);
     plain_say(world, "alter-table db takes=30ms");
     run_more_ms(world, 900);
-    assert_true(lock_view_longest_queue(world, id, &line));
-    assert_string_equal(line.table, "data");
-    assert_true(line.holders == 1 && line.waiters == 41);
-    assert_true(line.holder[0].doing == LOCK_DOING_LONG_TRANSACTION &&
-                line.holder[0].since_ns == SECOND_NS && line.holder[0].waits_for == 0);
-    assert_true(line.waiter[0].doing == LOCK_DOING_ALTER && line.waiter[0].work_ns == 30 * MS_NS &&
-                line.waiter[0].waits_for == line.holder[0].pid);
+    assert_true(lock_view_longest_queue(world, id, &queue));
+    assert_string_equal(queue.table, "data");
+    assert_true(queue.holders == 1 && queue.waiters == 41);
+    assert_true(queue.holder[0].activity == LOCK_ACTIVITY_LONG_TRANSACTION &&
+                queue.holder[0].since_ns == SECOND_NS && queue.holder[0].blocker_pid == 0);
+    assert_true(queue.waiter[0].activity == LOCK_ACTIVITY_ALTER &&
+                queue.waiter[0].work_ns == 30 * MS_NS &&
+                queue.waiter[0].blocker_pid == queue.holder[0].pid);
     for (unsigned i = 1; i < LOCK_VIEW_WAITERS; i++)
-        assert_true(line.waiter[i].doing == LOCK_DOING_SELECT &&
-                    line.waiter[i].waits_for == line.waiter[0].pid &&
-                    line.waiter[i].since_ns >= line.waiter[i - 1].since_ns);
+        assert_true(queue.waiter[i].activity == LOCK_ACTIVITY_SELECT &&
+                    queue.waiter[i].blocker_pid == queue.waiter[0].pid &&
+                    queue.waiter[i].since_ns >= queue.waiter[i - 1].since_ns);
     plain_close(world);
 }
 
@@ -301,21 +308,21 @@ static void lock_holding_commands_leave_no_locks_behind(void **state)
         "tell db SELECT pg_cancel_backend(pid) FROM pg_locks"};
     (void)state;
     for (uint64_t seed = 0; seed < 30; seed++) {
-        struct dice dice = {seed};
+        struct dice rng = {seed};
         struct bench bench;
-        bench_open(&bench, kinds[seed % 3]);
+        open_bench(&bench, kinds[seed % 3]);
         struct world *world = bench.world;
         plain_say(world, "add client shop on m to=db op=transfer keys=3 rate=40/s connections=4 "
                          "in_transaction=20ms");
         for (unsigned n = 0; n < 60; n++) {
-            plain_try(world, lines[draw(&dice, sizeof lines / sizeof lines[0])]);
-            run_more_ms(world, draw(&dice, 2) * draw(&dice, 1500));
+            plain_try(world, lines[draw(&rng, sizeof lines / sizeof lines[0])]);
+            run_more_ms(world, draw(&rng, 2) * draw(&rng, 1500));
             plain_check(world);
         }
         plain_say(world, "kill shop");
         run_more_ms(world, 30000);
         const struct sql *db = sql_of(world, bench.id);
-        assert_int_equal(db->connections + db->locks.waiting + db->locks.thing_count, 0);
+        assert_int_equal(db->connections + db->locks.waiting + db->locks.object_count, 0);
         same(world, "shop.acked_lost", 0);
         plain_close(world);
     }
@@ -328,6 +335,6 @@ int main(void)
         cmocka_unit_test(deadlocks_have_the_measured_victims),
         cmocka_unit_test(mysql_lets_a_later_alter_go_first),
         cmocka_unit_test(lock_holding_commands_leave_no_locks_behind),
-        cmocka_unit_test(screens_see_who_waits_for_whom)};
+        cmocka_unit_test(the_lock_view_shows_holders_and_waiters)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

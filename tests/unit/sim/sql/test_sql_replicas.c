@@ -36,16 +36,16 @@ static uint64_t rows(struct world *world, const char *name)
     return sql_table_of(world, component_find(world, name), 0).rows;
 }
 
-static bool logged(struct world *world, const char *name, const char *words)
+static bool logged(struct world *world, const char *name, const char *text)
 {
     struct log_line line;
     for (uint32_t i = 0; component_log_line(world, component_find(world, name), i, &line); i++)
-        if (strstr(line.words, words) != NULL)
+        if (strstr(line.words, text) != NULL)
             return true;
     return false;
 }
 
-static bool commits(struct world *world)
+static bool is_committing(struct world *world)
 {
     int64_t before = plain_metric(world, "w.acked");
     run_more_ms(world, 500);
@@ -70,7 +70,7 @@ static void a_new_standby_stays_down_until_it_has_a_base_copy(void **unused)
     plain_close(world);
 }
 
-static void first_waits_for_the_first_and_any_for_any(void **unused)
+static void commits_wait_for_first_or_any_synchronous_standby(void **unused)
 {
     (void)unused;
     struct world *world =
@@ -78,17 +78,17 @@ static void first_waits_for_the_first_and_any_for_any(void **unused)
     plain_say(world, "add postgres x on b replicaof=db");
     run_command_and_wait(world, "add postgres y on c replicaof=db", 1000);
     run_command_and_wait(world, "cut a b", 100);
-    assert_false(commits(world));
+    assert_false(is_committing(world));
     run_command_and_wait(world, "set db synchronous_standby_names=\"ANY 1 (x, y)\"", 0);
-    assert_true(commits(world));
+    assert_true(is_committing(world));
     run_command_and_wait(world, "set db synchronous_standby_names=x,y", 100);
-    assert_false(commits(world));
+    assert_false(is_committing(world));
     run_more_ms(world, 61000); /* wal_sender_timeout */
-    assert_true(commits(world));
+    assert_true(is_committing(world));
     run_command_and_wait(world, "set db synchronous_standby_names=\"ANY 2 (*)\"", 100);
-    assert_false(commits(world));
+    assert_false(is_committing(world));
     run_command_and_wait(world, "heal all", 20000);
-    assert_true(commits(world));
+    assert_true(is_committing(world));
     assert_int_equal(plain_try(world, "set db synchronous_standby_names=\"ANY (x\"").id,
                      ERROR_NOT_A_CHOICE);
     assert_int_equal(plain_try(world, "set db replicaof=w").id, ERROR_COPY_OTHER_KIND);
@@ -142,12 +142,12 @@ static void mariadb_without_a_binary_log_has_no_replica(void **unused)
 static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
 {
     (void)unused;
-    for (int slot = 0; slot < 2; slot++) {
+    for (int has_slot = 0; has_slot < 2; has_slot++) {
         struct world *world = open_database_world("postgres db", "max_wal_size=32MB");
         uint32_t db = component_find(world, "db");
         run_command_and_wait(world, "add postgres db-2 on b replicaof=db", 100);
-        if (slot) {
-            assert_int_equal(replication_slot_create(world, db, "db_2"), SLOT_DONE);
+        if (has_slot) {
+            assert_int_equal(replication_slot_create(world, db, "db_2"), SLOT_OK);
             assert_int_equal(replication_slot_drop(world, db, "db_2"), SLOT_ACTIVE);
         }
         plain_say(world, "kill db-2");
@@ -156,8 +156,8 @@ static void only_a_slot_keeps_the_log_for_a_standby_that_is_away(void **unused)
             3000);
         plain_say(world, "set big rate=0/s");
         run_command_and_wait(world, "start db-2", 8000);
-        same(world, "db.replicas", slot);
-        assert_int_equal(logged(world, "db-2", "has already been removed"), !slot);
+        same(world, "db.replicas", has_slot);
+        assert_int_equal(logged(world, "db-2", "has already been removed"), !has_slot);
         between(world, "db.slot_wal", 0, 1000);
         plain_close(world);
     }
@@ -226,7 +226,7 @@ static void archive_timeout_bounds_the_loss(void **unused)
     struct world *world =
         open_database_world("postgres db", "archive_mode=on archive_to=vault archive_timeout=5s");
     run_command_and_wait(world, "base-backup db", 18000);
-    assert_int_equal(backup_archiver(world, component_find(world, "db")).archived, 3);
+    assert_int_equal(backup_archiver_stats(world, component_find(world, "db")).archived, 3);
     run_command_and_wait(world, "set w rate=0/s", 100);
     plain_say(world, "destroy a");
     plain_say(world, "power-on a");
@@ -258,7 +258,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_new_standby_stays_down_until_it_has_a_base_copy),
-        cmocka_unit_test(first_waits_for_the_first_and_any_for_any),
+        cmocka_unit_test(commits_wait_for_first_or_any_synchronous_standby),
         cmocka_unit_test(a_standby_follows_the_promoted_one),
         cmocka_unit_test(postgres_stops_only_once_its_standby_has_caught_up),
         cmocka_unit_test(mariadb_without_a_binary_log_has_no_replica),

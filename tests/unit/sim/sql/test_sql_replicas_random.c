@@ -29,18 +29,18 @@ static enum sql_dialect dialect;
             print_message("at %.3fs %s\n", (double)(world)->now_ns / 1e9, tried_line);             \
     } while (0)
 
-static void settings_draw(char *words, size_t bytes)
+static void format_random_settings(char *buffer, size_t bytes)
 {
     static const char *const levels[] = {"off", "local", "remote_write", "on", "remote_apply"};
     static const char *const names[] = {"", "", "*", "FIRST 1 (d1, d2)", "ANY 2 (*)"};
     if (dialect == SQL_POSTGRES)
-        snprintf(words, bytes,
+        snprintf(buffer, bytes,
                  "synchronous_commit=%s synchronous_standby_names=\"%s\" fsync=%s archive_mode=on "
                  "archive_to=vault archive_timeout=%us max_standby_streaming_delay=1s",
                  safe ? "on" : ONE_OF(levels), safe ? "ANY 1 (d1, d2)" : ONE_OF(names),
                  safe || draw(5) ? "on" : "off", (unsigned)draw(3) * 4);
     else
-        snprintf(words, bytes,
+        snprintf(buffer, bytes,
                  "log_bin=yes sync_binlog=%u innodb_flush_log_at_trx_commit=%u "
                  "rpl_semi_sync_source_enabled=%s rpl_semi_sync_source_timeout=%s",
                  safe ? 1 : (unsigned)draw(3), safe ? 1 : (unsigned)draw(3),
@@ -53,14 +53,14 @@ static void build(struct world *world, uint64_t seed)
     static const char *const disks[] = {"ssd", "hdd", "nvme"};
     static const char *const pools[] = {"hikari", "plain", "no"};
     char settings[220];
-    draws = seed;
+    random_state = seed;
     safe = seed % 2 != 0 && seed % 12 < 6;
     dialect = (enum sql_dialect)(seed % SQL_DIALECTS);
     say(world, "seed %u", (unsigned)seed);
     say(world, "machine app");
     say(world, "machine vault");
     for (unsigned i = 0; i < DATABASES; i++) {
-        settings_draw(settings, sizeof settings);
+        format_random_settings(settings, sizeof settings);
         say(world, "machine m%u disk=%s dirty_expire=3s dirty_writeback=1s", i, ONE_OF(disks));
         say(world, "add %s d%u on m%u %s %s", kinds[dialect], i, i, settings,
             i == 0                           ? ""
@@ -78,24 +78,24 @@ static void build(struct world *world, uint64_t seed)
     say(world, "add client users on app to=shop op=http rate=15/s timeout=3s");
 }
 
-static void point(struct world *world, unsigned to)
+static void point_clients_at(struct world *world, unsigned target)
 {
-    try(world, "set rows to=d%u", to);
-    try(world, "set bank to=d%u", to);
-    try(world, "set shop calls=d%u", to);
+    try(world, "set rows to=d%u", target);
+    try(world, "set bank to=d%u", target);
+    try(world, "set shop calls=d%u", target);
 }
 
 /* Tries a command in which @ stands for one database's number and & for another's. Some do not
  * apply in the current state. */
-static void try_drawn(struct world *world, const char *line, unsigned one)
+static void try_template(struct world *world, const char *line, unsigned index)
 {
-    char words[120];
-    unsigned other = (one + 1 + (unsigned)draw(DATABASES - 1)) % DATABASES;
-    snprintf(words, sizeof words, "%s", line);
-    for (char *at = words; *at != 0; at++)
-        if (*at == '@' || *at == '&')
-            *at = (char)('0' + (*at == '@' ? one : other));
-    try(world, "%s", words);
+    char command[120];
+    unsigned other = (index + 1 + (unsigned)draw(DATABASES - 1)) % DATABASES;
+    snprintf(command, sizeof command, "%s", line);
+    for (char *cursor = command; *cursor != 0; cursor++)
+        if (*cursor == '@' || *cursor == '&')
+            *cursor = (char)('0' + (*cursor == '@' ? index : other));
+    try(world, "%s", command);
 }
 
 static void break_something(struct world *world)
@@ -120,42 +120,42 @@ static void break_something(struct world *world)
                                          "long-transaction d@ accounts for 3s",
                                          "restart shop",
                                          "dump d@ to=vault"};
-    static const char *const cures[] = {
+    static const char *const repairs[] = {
         "start d@", "power-on m@",    "free-disk m@",    "mend-disk m@",
         "heal all", "power-on vault", "free-disk vault", "tell d@ START REPLICA"};
-    static const char *const drastic[] = {"promote d@",
-                                          "set d@ replicaof=d&",
-                                          "set d@ replicaof=\"\"",
-                                          "destroy m@",
-                                          "drop-table d@",
-                                          "drop-table d@ orders",
-                                          "dump d@ to=vault",
-                                          "dump d@",
-                                          "base-backup d@",
-                                          "restore d@ from=dump",
-                                          "restore d@ from=dump",
-                                          "restore d@ from=archive",
-                                          "restore d@ from=archive until=20s",
-                                          "restore d@ from=primary",
-                                          "power-cut vault",
-                                          "fill-disk vault",
-                                          "set d@ synchronous_standby_names=\"\"",
-                                          "set d@ rpl_semi_sync_source_enabled=off"};
-    unsigned one = (unsigned)draw(DATABASES), what = (unsigned)draw(safe ? 4 : 9);
-    const char *line = what < 2 ? ONE_OF(faults) : ONE_OF(drastic);
+    static const char *const unsafe_commands[] = {"promote d@",
+                                                  "set d@ replicaof=d&",
+                                                  "set d@ replicaof=\"\"",
+                                                  "destroy m@",
+                                                  "drop-table d@",
+                                                  "drop-table d@ orders",
+                                                  "dump d@ to=vault",
+                                                  "dump d@",
+                                                  "base-backup d@",
+                                                  "restore d@ from=dump",
+                                                  "restore d@ from=dump",
+                                                  "restore d@ from=archive",
+                                                  "restore d@ from=archive until=20s",
+                                                  "restore d@ from=primary",
+                                                  "power-cut vault",
+                                                  "fill-disk vault",
+                                                  "set d@ synchronous_standby_names=\"\"",
+                                                  "set d@ rpl_semi_sync_source_enabled=off"};
+    unsigned index = (unsigned)draw(DATABASES), choice = (unsigned)draw(safe ? 4 : 9);
+    const char *line = choice < 2 ? ONE_OF(faults) : ONE_OF(unsafe_commands);
     /* Semi-sync waits for the replica's page cache only. */
     if (safe && dialect != SQL_POSTGRES && strstr(line, "power-cut") != NULL)
-        one = 0;
-    if (what == 2 || what == 3)
+        index = 0;
+    if (choice == 2 || choice == 3)
         for (unsigned i = 0; i < 6; i++)
-            try_drawn(world, ONE_OF(cures), (unsigned)draw(DATABASES));
-    else if (what == 4)
-        point(world, one);
+            try_template(world, ONE_OF(repairs), (unsigned)draw(DATABASES));
+    else if (choice == 4)
+        point_clients_at(world, index);
     else
-        try_drawn(world, line, one);
+        try_template(world, line, index);
 }
 
-static uint32_t database(const struct world *world, unsigned i)
+static uint32_t database_id(const struct world *world, unsigned i)
 {
     const char name[] = {'d', (char)('0' + i), 0};
     return component_find(world, name);
@@ -166,44 +166,47 @@ static uint32_t database(const struct world *world, unsigned i)
 static void assert_ledger_matches_log(struct world *world, uint64_t seed, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
-    bool *has = calloc(world->writes + 1, sizeof *has), dropped[4] = {0};
-    struct ledger_life life;
-    assert_non_null(has);
-    for (uint32_t place = db->log.records.count; place != 0; place--) {
-        const struct sql_record *record = sql_record(world, db, place);
-        dropped[record->table] |= record->change == CHANGE_DROP && (record->flags & RECORD_SHOWN);
-        has[record->write] |= !dropped[record->table] && !(record->flags & RECORD_BINLOG_ONLY);
+    bool *has_write = calloc(world->writes + 1, sizeof *has_write), dropped[4] = {0};
+    struct ledger_life write_state;
+    assert_non_null(has_write);
+    for (uint32_t position = db->log.records.count; position != 0; position--) {
+        const struct sql_record *record = sql_record(world, db, position);
+        dropped[record->table] |= record->change == CHANGE_DROP && (record->flags & RECORD_VISIBLE);
+        has_write[record->write] |=
+            !dropped[record->table] && !(record->flags & RECORD_BINLOG_ONLY);
     }
     const struct relay *relay = &replication_state_of(world, id)->relay;
     for (uint32_t place = relay_received(world, id, NULL); place > relay_committed(world, id);
          place--)
-        has[relay_record(world, relay, place)->write] = true;
+        has_write[relay_record(world, relay, place)->write] = true;
     for (uint64_t write = 1; write <= world->writes; write++) {
-        assert_true(ledger_of(world, write, &life));
-        if (life.outcome == LEDGER_ACKED && life.service == id && life.lost == has[write])
+        assert_true(ledger_of(world, write, &write_state));
+        if (write_state.outcome == LEDGER_ACKED && write_state.service == id &&
+            write_state.lost == has_write[write])
             fail_msg("seed %u: %s has #%u: %d; the ledger says lost: %d", (unsigned)seed,
-                     component_at(world, id)->name, (unsigned)write, has[write], life.lost);
+                     component_at(world, id)->name, (unsigned)write, has_write[write],
+                     write_state.lost);
     }
-    free(has);
+    free(has_write);
 }
 
-static void all_start(struct world *world, unsigned from)
+static void start_all(struct world *world, unsigned first_index)
 {
     try(world, "heal all");
-    for (unsigned i = from; i < DATABASES; i++) {
+    for (unsigned i = first_index; i < DATABASES; i++) {
         try(world, "power-on m%u", i);
         try(world, "free-disk m%u", i);
         try(world, "mend-disk m%u", i);
         try(world, "resume d%u", i);
     }
     run_more_ms(world, 3000);
-    for (unsigned i = from; i < DATABASES; i++) {
-        const struct sql *db = sql_of(world, database(world, i));
+    for (unsigned i = first_index; i < DATABASES; i++) {
+        const struct sql *db = sql_of(world, database_id(world, i));
         /* Waiting for space or a standby takes up to a minute. */
-        if (db->log.stalled || db->phase == SQL_ENDS)
+        if (db->log.stalled || db->phase == SQL_STOPPING)
             run_more_ms(world, 61000);
     }
-    for (unsigned i = from; i < DATABASES; i++)
+    for (unsigned i = first_index; i < DATABASES; i++)
         try(world, "start d%u", i);
     run_more_ms(world, 8000);
 }
@@ -213,15 +216,15 @@ static unsigned recover_from_faults(struct world *world, unsigned promoted)
 {
     if (safe)
         try(world, "destroy m0");
-    all_start(world, safe);
+    start_all(world, safe);
     if (safe)
-        promoted = 1u + (relay_received(world, database(world, 2), NULL) >
-                         relay_received(world, database(world, 1), NULL));
+        promoted = 1u + (relay_received(world, database_id(world, 2), NULL) >
+                         relay_received(world, database_id(world, 1), NULL));
     try(world, "set d%u replicaof=\"\"", promoted);
-    point(world, promoted);
-    all_start(world, 0);
-    for (unsigned s = 0; s < 600 && sql_of(world, database(world, promoted))->replication.standby;
-         s++)
+    point_clients_at(world, promoted);
+    start_all(world, 0);
+    for (unsigned s = 0;
+         s < 600 && sql_of(world, database_id(world, promoted))->replication.standby; s++)
         run_more_ms(world, 1000); /* It applies its relay log first. */
     for (unsigned i = 0; i < DATABASES; i++) {
         if (i == promoted)
@@ -235,7 +238,7 @@ static unsigned recover_from_faults(struct world *world, unsigned promoted)
     try(world, "set bank rate=0/s");
     try(world, "set users rate=0/s");
     run_more_ms(world, 130000); /* Let TCP retransmit what a partition held back. */
-    for (unsigned s = 0; s < 600 && replication_lag(world, database(world, promoted)).bytes != 0;
+    for (unsigned s = 0; s < 600 && replication_lag(world, database_id(world, promoted)).bytes != 0;
          s++)
         run_more_ms(world, 1000); /* A MySQL replica on a slow disk is still catching up. */
     return promoted;
@@ -250,29 +253,29 @@ static int64_t rows_of(struct world *world, uint32_t id, const char *table)
 static int64_t count_duplicate_rows(struct world *world, uint32_t id, const char *table)
 {
     const struct sql *db = sql_of(world, id);
-    bool *has = calloc(world->writes + 1, sizeof *has);
-    int64_t again = 0;
-    assert_non_null(has);
-    for (uint32_t place = 1; place <= db->log.records.count; place++) {
-        const struct sql_record *record = sql_record(world, db, place);
+    bool *has_write = calloc(world->writes + 1, sizeof *has_write);
+    int64_t duplicates = 0;
+    assert_non_null(has_write);
+    for (uint32_t position = 1; position <= db->log.records.count; position++) {
+        const struct sql_record *record = sql_record(world, db, position);
         if (record->change != CHANGE_INSERT || record->table != sql_table(world, table) ||
             (record->flags & RECORD_BINLOG_ONLY) != 0)
             continue;
-        again += has[record->write];
-        has[record->write] = true;
+        duplicates += has_write[record->write];
+        has_write[record->write] = true;
     }
-    free(has);
-    return rows_of(world, id, table) == 0 ? 0 : again;
+    free(has_write);
+    return rows_of(world, id, table) == 0 ? 0 : duplicates;
 }
 
-static void rows_add_up(struct world *world, uint64_t seed, uint32_t id, const char *table,
-                        const char *writer)
+static void check_row_count(struct world *world, uint64_t seed, uint32_t id, const char *table,
+                            const char *writer)
 {
     uint32_t client = component_find(world, writer);
     int64_t acked = 0, rows = rows_of(world, id, table) - count_duplicate_rows(world, id, table);
-    struct ledger_life life;
-    for (uint64_t write = 1; ledger_of(world, write, &life); write++)
-        acked += life.client == client && life.outcome == LEDGER_ACKED;
+    struct ledger_life write_state;
+    for (uint64_t write = 1; ledger_of(world, write, &write_state); write++)
+        acked += write_state.client == client && write_state.outcome == LEDGER_ACKED;
     int64_t lost = (int64_t)ledger_acked_lost(world, client);
     int64_t unacked = (int64_t)ledger_unacked_kept(world, client);
     if (rows != acked - lost + unacked || (safe && lost != 0))
@@ -284,23 +287,24 @@ static void rows_add_up(struct world *world, uint64_t seed, uint32_t id, const c
 static void account(struct world *world, uint64_t seed, unsigned promoted)
 {
     static const char *const tables[] = {"data", "orders", "accounts"};
-    uint32_t id = database(world, promoted);
-    if (replication_replicas(world, id) != DATABASES - 1 || replication_lag(world, id).bytes != 0)
+    uint32_t id = database_id(world, promoted);
+    if (replication_replica_count(world, id) != DATABASES - 1 ||
+        replication_lag(world, id).bytes != 0)
         fail_msg("seed %u: %u follow d%u, %u bytes behind", (unsigned)seed,
-                 replication_replicas(world, id), promoted,
+                 replication_replica_count(world, id), promoted,
                  (unsigned)replication_lag(world, id).bytes);
     for (unsigned i = 0; i < DATABASES; i++) {
-        assert_ledger_matches_log(world, seed, database(world, i));
+        assert_ledger_matches_log(world, seed, database_id(world, i));
         for (unsigned t = 0; t < 3; t++) {
-            int64_t lacks =
-                rows_of(world, id, tables[t]) - rows_of(world, database(world, i), tables[t]);
+            int64_t missing_rows =
+                rows_of(world, id, tables[t]) - rows_of(world, database_id(world, i), tables[t]);
             /* A binary log that is not synced may lose what the tables keep. */
-            if (lacks != 0 && (lacks < 0 || safe || dialect == SQL_POSTGRES))
+            if (missing_rows != 0 && (missing_rows < 0 || safe || dialect == SQL_POSTGRES))
                 fail_msg("seed %u: d%u has other rows in %s", (unsigned)seed, i, tables[t]);
         }
     }
-    rows_add_up(world, seed, id, "data", "rows");
-    rows_add_up(world, seed, id, "orders", "shop");
+    check_row_count(world, seed, id, "data", "rows");
+    check_row_count(world, seed, id, "orders", "shop");
     if (safe)
         same(world, "world.acked_lost", 0);
 }
@@ -323,12 +327,12 @@ static void no_commit_is_unaccounted_for(void **unused)
             break_something(world);
             plain_check(world);
             for (unsigned d = 0; d < DATABASES; d++)
-                assert_ledger_matches_log(world, seed, database(world, d));
+                assert_ledger_matches_log(world, seed, database_id(world, d));
         }
-        unsigned wish = (unsigned)draw(DATABASES);
+        unsigned preferred_primary = (unsigned)draw(DATABASES);
         world_copy(copy, world);
-        unsigned promoted = recover_from_faults(world, wish);
-        recover_from_faults(copy, wish);
+        unsigned promoted = recover_from_faults(world, preferred_primary);
+        recover_from_faults(copy, preferred_primary);
         plain_check(world);
         if (trace_digest(world) != trace_digest(copy))
             fail_msg("seed %u: a copy goes another way", (unsigned)seed);
@@ -344,7 +348,7 @@ static void no_commit_is_unaccounted_for(void **unused)
 
 int main(int argc, char **argv)
 {
-    seeds_read(argc, argv);
+    parse_seed_arguments(argc, argv);
     const struct CMUnitTest tests[] = {cmocka_unit_test(no_commit_is_unaccounted_for)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -14,7 +14,7 @@
 static struct world *world_with_route(uint64_t seed)
 {
     struct world *world = plain_open();
-    draws = seed;
+    random_state = seed;
     say(world, "seed %u", (unsigned)seed);
     say(world, "network latency=0.5ms");
     say(world, "machine app-1");
@@ -49,7 +49,7 @@ static void inject_faults(struct world *world, const char *const *faults, size_t
     plain_check(world);
 }
 
-static int64_t of_workers(struct world *world, const char *metric)
+static int64_t sum_over_workers(struct world *world, const char *metric)
 {
     char first[40], second[40];
     snprintf(first, sizeof first, "w0.%s", metric);
@@ -91,12 +91,15 @@ static void kafka_records_are_processed_or_skipped(void **unused)
         same(world, "w0.busy", 0);
         same(world, "orders.acked_lost", 0);
         assert_true(skipped > 0);
-        assert_int_equal(of_workers(world, "done") + skipped, plain_metric(world, "orders.acked"));
+        assert_int_equal(sum_over_workers(world, "done") + skipped,
+                         plain_metric(world, "orders.acked"));
         if (strcmp(commit, "before") != 0)
-            assert_true(of_workers(world, "given_up") >= skipped);
+            assert_true(sum_over_workers(world, "given_up") >= skipped);
         if (has_topic) {
-            assert_int_equal(of_workers(world, "dead_lettered"), of_workers(world, "given_up"));
-            assert_true(plain_metric(world, "audit.done") >= of_workers(world, "dead_lettered"));
+            assert_int_equal(sum_over_workers(world, "dead_lettered"),
+                             sum_over_workers(world, "given_up"));
+            assert_true(plain_metric(world, "audit.done") >=
+                        sum_over_workers(world, "dead_lettered"));
         }
         plain_close(world);
     }
@@ -136,18 +139,18 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
         same(world, "mq.ready", 0);
         same(world, "mq.unacked", 0);
         for (uint64_t write = 1; write <= world->writes; write++) {
-            struct ledger_life life;
-            assert_true(ledger_of(world, write, &life));
-            if (life.outcome != LEDGER_ACKED || life.state == WRITE_DONE)
+            struct ledger_life write_state;
+            assert_true(ledger_of(world, write, &write_state));
+            if (write_state.outcome != LEDGER_ACKED || write_state.state == WRITE_DONE)
                 continue;
-            assert_int_equal(life.state, WRITE_GONE);
+            assert_int_equal(write_state.state, WRITE_GONE);
             /* The ledger records how the last copy was lost, which may be in a broken
              * connection. */
             if (seed % 3 != 0)
-                assert_true(life.cause == LOST_REJECTED || life.cause == LOST_SOCKET);
+                assert_true(write_state.cause == LOST_REJECTED || write_state.cause == LOST_SOCKET);
             else
-                assert_int_not_equal(life.cause, LOST_WORKER);
-            rejected += life.cause == LOST_REJECTED;
+                assert_int_not_equal(write_state.cause, LOST_WORKER);
+            rejected += write_state.cause == LOST_REJECTED;
         }
         plain_close(world);
     }
@@ -240,7 +243,7 @@ static void dead_letters_need_another_kafka(void **unused)
 
 int main(int argc, char **argv)
 {
-    seeds_read(argc, argv);
+    parse_seed_arguments(argc, argv);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(kafka_records_are_processed_or_skipped),
         cmocka_unit_test(rabbitmq_messages_are_processed_or_lost_with_a_cause),

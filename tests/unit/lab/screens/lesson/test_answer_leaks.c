@@ -9,31 +9,31 @@
 #include "lab/app/commands/command.h"
 
 /* Formats the amount currently at risk in the ways that screens, commands and files write it. */
-static void answer_of(struct lab *lab, char grouped[40], char plain[40])
+static void format_answer(struct lab *lab, char grouped[40], char plain[40])
 {
     struct metric_ref metric;
     struct error error;
     struct value value = {0};
     struct world *world = model_world(&lab->model);
-    struct text with = {grouped, 40, 0, false}, without = {plain, 40, 0, false};
+    struct text grouped_text = {grouped, 40, 0, false}, plain_text = {plain, 40, 0, false};
     assert_true(world_metric(world, "cache.at_risk_power", &metric, &error));
     assert_true(world_read(world, metric, &value));
     assert_true(value.number > 1000);
-    text_clear(&with);
-    text_add_grouped(&with, (uint64_t)value.number);
-    text_clear(&without);
-    text_add_u64(&without, (uint64_t)value.number);
+    text_clear(&grouped_text);
+    text_add_grouped(&grouped_text, (uint64_t)value.number);
+    text_clear(&plain_text);
+    text_add_u64(&plain_text, (uint64_t)value.number);
 }
 
-static void assert_not_given_away(struct lab *lab, const char *way)
+static void assert_answer_hidden(struct lab *lab, const char *source)
 {
     char grouped[40], plain[40];
-    answer_of(lab, grouped, plain);
-    bool shown = shows(lab, grouped) || shows(lab, plain) || strstr(lab->model.answer, grouped) ||
-                 strstr(lab->model.answer, plain) || strstr(lab->model.message, grouped) ||
-                 strstr(lab->model.message, plain);
-    if (shown)
-        fail_msg("given away by: %s", way);
+    format_answer(lab, grouped, plain);
+    bool is_visible = shows(lab, grouped) || shows(lab, plain) ||
+                      strstr(lab->model.answer, grouped) || strstr(lab->model.answer, plain) ||
+                      strstr(lab->model.message, grouped) || strstr(lab->model.message, plain);
+    if (is_visible)
+        fail_msg("given away by: %s", source);
 }
 
 static const char *const ways[] = {"print cache.at_risk_power",
@@ -69,21 +69,21 @@ static void nothing_reveals_the_second_lessons_answer(void **state)
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
         model_command(&lab->model, ways[i]);
         drive_play(&lab->model, false);
-        assert_not_given_away(lab, ways[i]);
+        assert_answer_hidden(lab, ways[i]);
         lab->model.overlay = OVERLAY_NONE;
-        assert_not_given_away(lab, ways[i]);
+        assert_answer_hidden(lab, ways[i]);
     }
     for (const char *key = "?Lhvsilmt.]PP"; *key; key++) {
-        char one[2] = {*key, 0};
-        type(lab, one);
-        assert_not_given_away(lab, one);
+        char key_text[2] = {*key, 0};
+        type(lab, key_text);
+        assert_answer_hidden(lab, key_text);
         lab->model.overlay = OVERLAY_NONE;
     }
     /* The same check finds the answer once it is no longer hidden. */
     char grouped[40], plain[40];
     session_hide(lab->model.session, NULL);
     assert_true(model_command(&lab->model, "print cache.at_risk_power"));
-    answer_of(lab, grouped, plain);
+    format_answer(lab, grouped, plain);
     assert_shows(lab, grouped);
     close_lab(lab);
 }
@@ -97,7 +97,7 @@ static void a_shared_run_does_not_contain_the_answer(void **state)
     assert_true(file >= 0);
     skip_to_question(lab, 1);
     run_to(lab, 171230);
-    answer_of(lab, grouped, plain);
+    format_answer(lab, grouped, plain);
     snprintf(line, sizeof line, "share %s", path);
     assert_true(model_command(&lab->model, line));
     close(file);

@@ -4,7 +4,7 @@
 #include "lab/app/messenger/paste_preview.h"
 #include "lab/app/input/mouse.h"
 
-static struct lab *at_the_guess_of(const char *lesson)
+static struct lab *open_meeting_at_guess(const char *lesson)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.wall_ms = meeting_wall_ms;
@@ -27,9 +27,9 @@ static void assert_fields(struct lab *lab, const char *a, const char *b, const c
 static void each_chat_format_yields_choices(void **state)
 {
     (void)state;
-    struct lab *lab = at_the_guess_of("09-connections");
-    for (size_t form = 0; form < FORMS; form++) {
-        paste_three(lab, form, "ㅠ", "1번", "I think c");
+    struct lab *lab = open_meeting_at_guess("09-connections");
+    for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
+        paste_three(lab, format, "ㅠ", "1번", "I think c");
         assert_shows(lab, "3 used");
         press(lab, KEY_CODE_ESCAPE);
         assert_fields(lab, "", "", "");
@@ -54,10 +54,11 @@ static void each_chat_format_yields_choices(void **state)
 static void each_chat_format_yields_guesses_and_takeaways(void **state)
 {
     (void)state;
-    struct lab *lab = at_the_guess_of("01-plug");
-    for (size_t form = 0; form < FORMS; form++) {
-        paste_three(lab, form, "4만2천", "한 3만?", "about 20k I think");
-        assert_shows(lab, strstr(forms[form], "ㅋㅋ") ? "3 used, 3 skipped" : "3 used, 0 skipped");
+    struct lab *lab = open_meeting_at_guess("01-plug");
+    for (size_t format = 0; format < CHAT_FORMAT_COUNT; format++) {
+        paste_three(lab, format, "4만2천", "한 3만?", "about 20k I think");
+        assert_shows(lab,
+                     strstr(forms[format], "ㅋㅋ") ? "3 used, 3 skipped" : "3 used, 0 skipped");
         assert_shows(lab, "42,000 orders");
         press(lab, KEY_CODE_ESCAPE);
         assert_fields(lab, "", "", "");
@@ -71,7 +72,7 @@ static void each_chat_format_yields_guesses_and_takeaways(void **state)
     press(lab, KEY_CODE_ENTER);
     assert_fields(lab, "5만", "0", "2만");
     go_on_to(lab, &takeaway_screen);
-    for (size_t form = 0; form < FORMS; form++) {
+    for (size_t form = 0; form < CHAT_FORMAT_COUNT; form++) {
         paste_three(lab, form, "다 사라졌다", "OK is no promise", "디스크가 비었다");
         assert_shows(lab, "3 used");
     }
@@ -82,16 +83,16 @@ static void each_chat_format_yields_guesses_and_takeaways(void **state)
     close_lab(lab);
 }
 
-static void click_on(struct lab *lab, const char *words)
+static void click_on(struct lab *lab, const char *label)
 {
     char row[1024];
-    assert_shows(lab, words);
+    assert_shows(lab, label);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
-        char *found = strstr(row, words);
+        char *found = strstr(row, label);
         if (found) {
             *found = 0;
-            mouse_or_key(
+            mouse_handle_input(
                 &lab->model, &lab->canvas,
                 &(struct key){.code = KEY_CODE_CLICK, .row = i, .column = canvas_width(row)});
             return;
@@ -112,7 +113,7 @@ static void a_click_on_the_button_uses_the_guesses(void **state)
 }
 
 /* Where no field accepts a chat, its letters, digits and newlines must not act as keys. */
-static void assert_presses_nothing(struct lab *lab)
+static void assert_paste_triggers_no_key(struct lab *lab)
 {
     const struct screen *screen = lab->model.screen;
     uint64_t before_ns = now_ns(lab);
@@ -122,17 +123,17 @@ static void assert_presses_nothing(struct lab *lab)
     assert_true(!lab->model.quit && !drive_moving(&lab->model.drive) && now_ns(lab) == before_ns);
 }
 
-static void a_chat_between_the_fields_presses_no_key(void **state)
+static void a_chat_pasted_outside_a_field_triggers_no_key(void **state)
 {
     (void)state;
-    struct lab *lab = at_the_guess_of(SHORT_TOPIC);
+    struct lab *lab = open_meeting_at_guess(SHORT_TOPIC);
     paste_three(lab, 0, "5", "5", "5");
     press(lab, KEY_CODE_ENTER);
     press(lab, KEY_CODE_ENTER);
     finish_run(lab);
-    assert_presses_nothing(lab);
+    assert_paste_triggers_no_key(lab);
     go_on_to(lab, screen_named(&lab->model, "explain"));
-    assert_presses_nothing(lab);
+    assert_paste_triggers_no_key(lab);
     type(lab, "n");
     paste(lab, "[민수] [오후 3:41] look\nq\n");
     assert_contains(lab->model.field.text, "look q");
@@ -151,7 +152,7 @@ static void a_name_is_asked_once_and_a_line_used_once(void **state)
     static const char chat[] =
         "[김민수] [오후 3:25] 1\n[김민수] [오후 3:25] 2\033[201~q\n[봇] [오후 3:25] 3\n"
         "[김민수] [오후 3:26] 40k";
-    struct lab *lab = at_the_guess_of("01-plug");
+    struct lab *lab = open_meeting_at_guess("01-plug");
     paste(lab, chat);
     assert_fits_everywhere(lab);
     click_on(lab, "Enter  민수");
@@ -180,28 +181,28 @@ static void a_name_is_asked_once_and_a_line_used_once(void **state)
 static void a_long_chat_scrolls_and_a_huge_one_is_refused(void **state)
 {
     (void)state;
-    static char many[2000], huge[PASTE_BYTES + 2];
-    struct text text = TEXT(many);
-    struct lab *lab = at_the_guess_of("01-plug");
+    static char long_chat[2000], huge_chat[PASTE_BYTES + 2];
+    struct text text = TEXT(long_chat);
+    struct lab *lab = open_meeting_at_guess("01-plug");
     for (int i = 0; i < 60; i++)
         text_printf(&text, "[영수] [오후 4:%02d] %d\n", i, 100 + i);
-    paste(lab, many);
+    paste(lab, long_chat);
     for (int i = 0; i < 60; i++)
         press(lab, KEY_CODE_DOWN);
     assert_shows(lab, "159");
     assert_shows(lab, "Who is 영수?");
     press(lab, KEY_CODE_ESCAPE);
-    memset(huge, 'q', sizeof huge - 1);
-    paste(lab, huge);
+    memset(huge_chat, 'q', sizeof huge_chat - 1);
+    paste(lab, huge_chat);
     assert_shows(lab, "exceeds 16 KiB");
     assert_false(lab->model.quit);
     close_lab(lab);
 }
 
-static void a_similar_name_may_be_somebody_else(void **state)
+static void a_similar_name_can_be_a_different_participant(void **state)
 {
     (void)state;
-    struct lab *lab = at_the_guess_of("01-plug");
+    struct lab *lab = open_meeting_at_guess("01-plug");
     meeting_of(&lab->model)->agenda.names[1][0] = 0;
     paste(lab, "[김민수] [오후 3:25] 7");
     click_on(lab, "2  Somebody else");
@@ -217,8 +218,8 @@ int main(void)
         cmocka_unit_test(each_chat_format_yields_guesses_and_takeaways),
         cmocka_unit_test(each_chat_format_yields_choices),
         cmocka_unit_test(a_click_on_the_button_uses_the_guesses),
-        cmocka_unit_test(a_chat_between_the_fields_presses_no_key),
-        cmocka_unit_test(a_similar_name_may_be_somebody_else),
+        cmocka_unit_test(a_chat_pasted_outside_a_field_triggers_no_key),
+        cmocka_unit_test(a_similar_name_can_be_a_different_participant),
         cmocka_unit_test(a_long_chat_scrolls_and_a_huge_one_is_refused),
         cmocka_unit_test(a_name_is_asked_once_and_a_line_used_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);

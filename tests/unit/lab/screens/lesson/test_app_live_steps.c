@@ -5,11 +5,11 @@
 #include "tests/unit/fixtures/fix_fixture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
-enum { PLUG = 1, COPY = 4, SECOND_SERVER = 11 };
+enum { POWER_CUT_LESSON = 1, REPLICATION_LESSON = 4, SECOND_SERVER_LESSON = 11 };
 
 static void a_replay_shows_the_change_in_the_picture(void **state)
 {
-    struct lab *lab = open_fix(SECOND_SERVER, 120, 40);
+    struct lab *lab = open_fix(SECOND_SERVER_LESSON, 120, 40);
     (void)state;
     type(lab, "4v"); /* This option adds a third server. */
     drive_rush(&lab->model, 5 * SECOND_NS);
@@ -26,11 +26,11 @@ static void a_replay_shows_the_change_in_the_picture(void **state)
 
 static void the_step_before_the_next_question_is_the_explanation(void **state)
 {
-    struct lab *lab = open_at(LANGUAGE_EN, COPY);
+    struct lab *lab = open_at(LANGUAGE_EN, REPLICATION_LESSON);
     (void)state;
     guess(lab, "1");
     pass_all(lab);
-    to_question(lab);
+    advance_to_question(lab);
     assert_int_equal(flow_of(&lab->model)->act, 1);
     type(lab, "[");
     pass_all(lab);
@@ -42,10 +42,10 @@ static void the_step_before_the_next_question_is_the_explanation(void **state)
 
 static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
 {
-    struct lab *lab = open_at(LANGUAGE_EN, PLUG);
+    struct lab *lab = open_at(LANGUAGE_EN, POWER_CUT_LESSON);
     (void)state;
-    reach(lab, PLUG, 0, AT_WHY);
-    to_question(lab);
+    reach(lab, POWER_CUT_LESSON, 0, AT_WHY);
+    advance_to_question(lab);
     guess(lab, "0");
     to_its_end(lab);
     press(lab, KEY_CODE_ENTER);
@@ -60,9 +60,9 @@ static void fix_keeps_its_rows_across_a_visit_to_why(void **state)
 }
 
 /* The verdict stays, but the large number follows the clock again. */
-static void a_run_that_is_watched_again_counts_again(void **state)
+static void replaying_a_run_restarts_its_counter(void **state)
 {
-    struct lab *lab = open_at(LANGUAGE_EN, PLUG);
+    struct lab *lab = open_at(LANGUAGE_EN, POWER_CUT_LESSON);
     (void)state;
     guess(lab, "42000");
     to_its_end(lab);
@@ -79,7 +79,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_replay_shows_the_change_in_the_picture),
         cmocka_unit_test(the_step_before_the_next_question_is_the_explanation),
-        cmocka_unit_test(a_run_that_is_watched_again_counts_again),
+        cmocka_unit_test(replaying_a_run_restarts_its_counter),
         cmocka_unit_test(fix_keeps_its_rows_across_a_visit_to_why),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

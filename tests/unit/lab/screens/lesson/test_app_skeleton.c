@@ -6,21 +6,21 @@
 #include "lab/app/commands/command.h"
 
 /* Asserts that no line of the lesson's files is reported as invalid and no command is rejected. */
-static void assert_no_trouble(struct lab *lab)
+static void assert_no_error(struct lab *lab)
 {
     if (strstr(lab->model.message, ".lab:") || strstr(lab->model.message, ".md:"))
         fail_msg("step %d: %s", (int)flow_of(&lab->model)->step, lab->model.message);
     assert_string_equal(lab->model.message, "");
 }
 
-static void play(enum language language)
+static void play_lesson(enum language language)
 {
     struct lab *lab = open_lab(language);
     open_first(lab);
     pass(lab, 5 * SECOND_NS);
     for (enum lesson_step step = STEP_PREDICT; step <= STEP_WORK; step++) {
         to_step(lab, step);
-        assert_no_trouble(lab);
+        assert_no_error(lab);
     }
     enter(lab);
     assert_int_equal(lab->model.screen, PLACE_HOME);
@@ -32,8 +32,8 @@ static void the_skeleton_is_played_to_its_end(void **state)
 {
     (void)state;
     struct folder folder = folder_open_skeleton();
-    play(LANGUAGE_EN);
-    play(LANGUAGE_KO);
+    play_lesson(LANGUAGE_EN);
+    play_lesson(LANGUAGE_KO);
     folder_close(&folder);
 }
 
@@ -50,7 +50,7 @@ static void a_worlds_own_lines_neither_reveal_the_answer_nor_stop_the_run(void *
     struct lab *lab = open_lab(LANGUAGE_EN);
     open_first(lab);
     pass(lab, 6 * SECOND_NS);
-    assert_no_trouble(lab);
+    assert_no_error(lab);
     assert_true(now_ns(lab) > 5 * SECOND_NS);
     assert_string_equal(lab->model.answer, "");
     assert_false(model_command(&lab->model, "print cache.keys"));

@@ -21,31 +21,31 @@ static void open_work(struct lab *lab, uint32_t index)
 }
 
 /* Appends the ASCII characters of a text that are not spaces. */
-static void add_squeezed(struct text *to, const char *text)
+static void append_without_spaces(struct text *out, const char *text)
 {
     for (; *text; text++)
         if (*text > ' ' && *text < 127)
-            text_add_char(to, *text);
+            text_add_char(out, *text);
 }
 
 /* Reads the whole page by scrolling one row at a time, and looks for every block in it. */
-static void assert_code_is_whole(struct lab *lab)
+static void assert_all_code_visible(struct lab *lab)
 {
     static char page[16384], code[4096];
-    struct text seen = TEXT(page);
+    struct text page_text = TEXT(page);
     char row[1024];
     const struct block *block;
-    uint32_t max = view_render(&lab->model, &lab->canvas);
+    uint32_t max_scroll = view_render(&lab->model, &lab->canvas);
     int top = 3;
-    for (lab->model.scroll = 0; lab->model.scroll <= max; lab->model.scroll++) {
+    for (lab->model.scroll = 0; lab->model.scroll <= max_scroll; lab->model.scroll++) {
         view_render(&lab->model, &lab->canvas);
-        for (int i = top; i < (lab->model.scroll < max ? top + 1 : lab->canvas.rows); i++) {
+        for (int i = top; i < (lab->model.scroll < max_scroll ? top + 1 : lab->canvas.rows); i++) {
             canvas_row(&lab->canvas, i, row, sizeof row);
-            add_squeezed(&seen, row);
+            append_without_spaces(&page_text, row);
         }
     }
     for (uint32_t i = 0; (block = work_block(&lab->model, i)) != NULL; i++) {
-        add_squeezed(&TEXT(code), block->words);
+        append_without_spaces(&TEXT(code), block->words);
         assert_contains(page, code);
     }
 }
@@ -60,7 +60,7 @@ static void no_line_of_any_lesson_is_cut(void **state)
             continue;
         open_work(lab, i);
         assert_fits_everywhere(lab);
-        assert_code_is_whole(lab);
+        assert_all_code_visible(lab);
         assert_fits_everywhere(lab);
     }
     close_lab(lab);
@@ -111,29 +111,29 @@ static void a_block_is_copied_and_enter_opens_the_next_lesson(void **state)
 static void saving_overwrites_nothing_and_reports_a_full_disk(void **state)
 {
     (void)state;
-    struct where place = place_make();
+    struct where location = place_make();
     struct lab *lab = open_lab(LANGUAGE_EN);
     struct rlimit limit;
     open_work(lab, 0);
-    assert_true(chdir(place.folder) == 0 && getrlimit(RLIMIT_FSIZE, &limit) == 0);
+    assert_true(chdir(location.folder) == 0 && getrlimit(RLIMIT_FSIZE, &limit) == 0);
     signal(SIGXFSZ, SIG_IGN);
     setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, limit.rlim_max});
     type(lab, "w");
     setrlimit(RLIMIT_FSIZE, &limit);
     assert_contains(lab->model.message, strerror(EFBIG));
-    assert_int_equal(place_files(&place, "01-plug", false), 0);
+    assert_int_equal(place_files(&location, "01-plug", false), 0);
     assert_int_equal(fclose(fopen("01-plug-at-work.md", "w")), 0);
     type(lab, "w");
-    char *kept = read_whole("01-plug-at-work.md"), *page = read_whole("01-plug-at-work-2.md");
-    assert_string_equal(kept, "");
+    char *existing = read_whole("01-plug-at-work.md"), *page = read_whole("01-plug-at-work-2.md");
+    assert_string_equal(existing, "");
     assert_contains(page, "```sh\n");
     assert_contains(page, work_block(&lab->model, 0)->words);
     assert_null(strpbrk(page, "\x01\x02\x03\x04"));
-    free(kept);
+    free(existing);
     free(page);
     assert_int_equal(chdir("/"), 0);
     close_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void the_recommended_code_is_ready_to_be_copied(void **state)
@@ -157,14 +157,14 @@ static void a_heading_is_never_the_last_row_of_a_phone(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     set_size(lab, 40, 33);
     open_work(lab, 0);
-    uint32_t max = view_render(&lab->model, &lab->canvas), seen = 0;
-    for (lab->model.scroll = 0; lab->model.scroll <= max; lab->model.scroll++) {
+    uint32_t max_scroll = view_render(&lab->model, &lab->canvas), visible_count = 0;
+    for (lab->model.scroll = 0; lab->model.scroll <= max_scroll; lab->model.scroll++) {
         if (!shows(lab, "Terms to know"))
             continue;
         assert_shows(lab, work_term(&lab->model, 0)->text);
-        seen++;
+        visible_count++;
     }
-    assert_true(seen > 0);
+    assert_true(visible_count > 0);
     close_lab(lab);
 }
 

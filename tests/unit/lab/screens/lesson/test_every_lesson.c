@@ -9,9 +9,9 @@
 #include "tests/unit/fixtures/why_checks.h"
 
 /* The checks of pictures and of lost writes apply to the lessons up to this one. */
-enum { LAST_PICTURE = 18 };
+enum { LAST_LESSON_WITH_PICTURE = 18 };
 
-static void describe_result(struct text *to, struct lab *lab)
+static void describe_result(struct text *out, struct lab *lab)
 {
     static struct frame_context frame;
     const struct model *model = &lab->model;
@@ -19,28 +19,29 @@ static void describe_result(struct text *to, struct lab *lab)
     for (uint32_t i = 0; i < flow_question_count(model); i++) {
         if (!flow_asks(model, i))
             continue;
-        struct tally tally = flow_tally(&frame, i);
-        text_printf(to, "question %u: verdict %d, known %d, style %d, total %d\n", i,
+        struct running_count tally = flow_tally(&frame, i);
+        text_printf(out, "question %u: verdict %d, known %d, style %d, total %d\n", i,
                     (int)flow_judge(model, i, flow_of(model)->guesses[i][0].number), tally.known,
                     (int)tally.style, flow_counts_total(flow_question_at(model, i)));
     }
 }
 
-static void describe_trial(struct text *to, struct lab *lab)
+static void describe_trial(struct text *out, struct lab *lab)
 {
     const struct fix_table *table = table_of(lab);
     const struct trial *trial = fix_selected(&lab->model);
     assert_true(trial_has_result(trial));
-    text_printf(to, "fix: state %d, variant %u, frozen at %" PRIu64 "\n", (int)trial->state,
-                trial->shown, trial->recordings[trial->shown].snapshot->look.now_ns);
+    text_printf(out, "fix: state %d, variant %u, frozen at %" PRIu64 "\n", (int)trial->state,
+                trial->shown_variant,
+                trial->recordings[trial->shown_variant].snapshot->current.now_ns);
     for (uint32_t i = 0; i < table->column_count; i++)
-        text_printf(to, "column %u: state %d, met %d, failing %d\n", i,
+        text_printf(out, "column %u: state %d, met %d, failing %d\n", i,
                     (int)trial->measurements[i].state, trial->measurements[i].met,
                     trial->measurements[i].failing);
 }
 
 /* Plays every question with a wrong guess, and then the unchanged row of Fix. */
-static void describe_lesson(struct text *to, struct lab *lab, uint32_t index)
+static void describe_lesson(struct text *out, struct lab *lab, uint32_t index)
 {
     const struct flow *flow = flow_of(&lab->model);
     open_lesson_at_guess(lab, index);
@@ -55,12 +56,12 @@ static void describe_lesson(struct text *to, struct lab *lab, uint32_t index)
             pass_all(lab);
             assert_true(flow->ended);
             assert_string_equal(lab->model.message, "");
-            describe_result(to, lab);
+            describe_result(out, lab);
         }
         flow_next(&lab->model);
     }
     assert_int_equal(flow->step, STEP_VARY);
-    describe_trial(to, lab);
+    describe_trial(out, lab);
 }
 
 static bool is_same_when_renamed(struct lab *lab, const char *original)
@@ -81,7 +82,7 @@ static bool is_same_when_renamed(struct lab *lab, const char *original)
     return same;
 }
 
-static void assert_picture_agrees_with_explanation(struct lab *lab)
+static void assert_picture_matches_why(struct lab *lab)
 {
     static const struct {
         uint32_t lesson, act;
@@ -105,35 +106,36 @@ static void assert_picture_agrees_with_explanation(struct lab *lab)
     }
 }
 
-static void check_guess(struct lab *lab, struct offscreen *guessed)
+static void check_guess(struct lab *lab, struct offscreen *guess_sketch)
 {
     assert_lesson_numbers_agree(lab);
     run_to(lab, lab->model.drive.halt_ns / 2 / MS_NS);
-    sizes_check(lab, guess_check);
-    sketch_take(guessed, lab);
+    check_at_all_sizes(lab, check_guess_picture);
+    draw_offscreen(guess_sketch, lab);
 }
 
-static void check_result(struct lab *lab, const struct offscreen *guessed)
+static void check_result(struct lab *lab, const struct offscreen *guess_sketch)
 {
-    static struct offscreen explained;
+    static struct offscreen result_sketch;
     const struct flow *flow = flow_of(&lab->model);
     assert_lesson_numbers_agree(lab);
-    sizes_check(lab, why_check);
-    sketch_take(&explained, lab);
+    check_at_all_sizes(lab, check_why_picture);
+    draw_offscreen(&result_sketch, lab);
     /* In `view: waits` the delays are the answer, so the Guess step draws different boxes. */
-    if (current_stage(lab)->picture != &picture_waits && has_moved_box(guessed, &explained))
+    if (current_frame(lab)->picture != &picture_waits &&
+        has_moved_box(guess_sketch, &result_sketch))
         fail_msg("%s, act %u: a box has moved since Guess", flow->lesson->id, flow->act + 1);
-    offscreen_release(&explained);
+    offscreen_release(&result_sketch);
 }
 
 /* Plays the open act from Guess to Why, and appends its result to `description`. */
 static void check_act(struct text *description, struct lab *lab)
 {
-    static struct offscreen guessed;
+    static struct offscreen guess_sketch;
     const struct flow *flow = flow_of(&lab->model);
-    const bool has_picture = flow->lesson->number <= LAST_PICTURE;
+    const bool has_picture = flow->lesson->number <= LAST_LESSON_WITH_PICTURE;
     if (has_picture)
-        check_guess(lab, &guessed);
+        check_guess(lab, &guess_sketch);
     while (flow_open_question(&lab->model))
         guess_wrong(lab);
     pass(lab, 3 * FRAME_NS);
@@ -143,8 +145,8 @@ static void check_act(struct text *description, struct lab *lab)
     assert_string_equal(lab->model.message, "");
     describe_result(description, lab);
     if (has_picture)
-        check_result(lab, &guessed);
-    offscreen_release(&guessed);
+        check_result(lab, &guess_sketch);
+    offscreen_release(&guess_sketch);
 
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
@@ -152,32 +154,32 @@ static void check_act(struct text *description, struct lab *lab)
     if (has_picture)
         assert_lesson_numbers_agree(lab);
     set_size(lab, 120, 40);
-    assert_picture_agrees_with_explanation(lab);
-    assert_every_size_is_whole(lab);
+    assert_picture_matches_why(lab);
+    assert_complete_at_every_size(lab);
 }
 
 /* Appends the same text as describe_lesson(). */
 static void check_lesson(struct text *description, struct lab *lab)
 {
-    unsigned offered = 0;
+    unsigned offer_count = 0;
     for (uint32_t act = 0; act < flow_acts(&lab->model); act++) {
         check_act(description, lab);
-        if (values_offered(&lab->model) && offered++ == 0)
+        if (values_are_available(&lab->model) && offer_count++ == 0)
             assert_original_values_repeat_the_result(lab);
         press(lab, KEY_CODE_ENTER);
     }
-    assert_true(offered > 0);
+    assert_true(offer_count > 0);
     assert_int_equal(flow_of(&lab->model)->step, STEP_VARY);
-    look_at_all_sizes(lab);
+    check_numbers_at_all_sizes(lab);
     describe_trial(description, lab);
 }
 
-static void every_lesson_is_whole_and_names_change_no_verdict(void **state)
+static void every_lesson_plays_through_and_renaming_changes_no_verdict(void **state)
 {
     (void)state;
-    struct lab *list = open_lab(LANGUAGE_EN);
-    const struct home *home = home_of(&list->model);
-    unsigned different = 0;
+    struct lab *home_lab = open_lab(LANGUAGE_EN);
+    const struct home *home = home_of(&home_lab->model);
+    unsigned mismatches = 0;
     assert_true(home->lesson_count >= 30);
     for (uint32_t i = 0; i < home->lesson_count; i++) {
         if (!is_lesson_tested(home->lessons[i]->number))
@@ -185,11 +187,11 @@ static void every_lesson_is_whole_and_names_change_no_verdict(void **state)
         char description[4096] = "";
         struct lab *lab = lab_in_lesson(home->lessons[i]->number);
         check_lesson(&TEXT(description), lab);
-        different += !is_same_when_renamed(lab, description);
+        mismatches += !is_same_when_renamed(lab, description);
         close_lab(lab);
     }
-    close_lab(list);
-    assert_int_equal(different, 0);
+    close_lab(home_lab);
+    assert_int_equal(mismatches, 0);
     assert_int_equal(first_page_failures, 0);
     assert_true(losses_seen > 0 || !is_lesson_tested(1));
 }
@@ -197,6 +199,6 @@ static void every_lesson_is_whole_and_names_change_no_verdict(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_lesson_is_whole_and_names_change_no_verdict)};
+        cmocka_unit_test(every_lesson_plays_through_and_renaming_changes_no_verdict)};
     return cmocka_run_group_tests(tests, NULL, canvas_close);
 }

@@ -4,7 +4,7 @@
 #include "lab/app/commands/command.h"
 #include "lab/course/lesson/run.h"
 
-static const char *lost_in(struct lab *lab, uint32_t row)
+static const char *format_lost_count(struct lab *lab, uint32_t row)
 {
     static struct label text;
     text = fix_value(&table_of(lab)->trials[row].measurements[0].value, LANGUAGE_EN);
@@ -20,22 +20,22 @@ static void each_option_runs_alone(void **state)
     assert_row(lab, AOF, "○ ");
     type(lab, "1");
     assert_row(lab, AOF, "✓ ");
-    assert_row(lab, AOF, lost_in(lab, 1));
+    assert_row(lab, AOF, format_lost_count(lab, 1));
     assert_row(lab, "✓ Pass", "The AOF reaches the disk");
     assert_hides(lab, "{orders");
-    assert_row(lab, "No change", lost_in(lab, 0));
+    assert_row(lab, "No change", format_lost_count(lab, 0));
     assert_hides(lab, "set cache appendonly=yes");
     type(lab, "e");
     assert_shows(lab, "set cache appendonly=yes");
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "2");
     assert_row(lab, RDB, "× ");
-    assert_row(lab, RDB, lost_in(lab, 0));
+    assert_row(lab, RDB, format_lost_count(lab, 0));
     close_lab(lab);
 }
 
 /* Returns the rows of the picture at 120x40.  The caller frees them. */
-static char *picture_of(struct lab *lab)
+static char *capture_picture(struct lab *lab)
 {
     char rows[8192] = "";
     struct text text = TEXT(rows);
@@ -49,18 +49,18 @@ static void the_arrows_switch_between_pictures_without_running_again(void **stat
     struct lab *lab = open_fix(1, 120, 40);
     char *pictures[5];
     (void)state;
-    pictures[0] = picture_of(lab);
+    pictures[0] = capture_picture(lab);
     type(lab, "1");
-    pictures[1] = picture_of(lab);
+    pictures[1] = capture_picture(lab);
     lab->model.slices = true;
     press(lab, KEY_CODE_DOWN);
-    pictures[2] = picture_of(lab);
+    pictures[2] = capture_picture(lab);
     assert_hides(lab, "Fail"); /* An untried row has no verdict. */
     assert_hides(lab, "Pass");
     press(lab, KEY_CODE_UP);
-    pictures[3] = picture_of(lab);
+    pictures[3] = capture_picture(lab);
     press(lab, KEY_CODE_UP);
-    pictures[4] = picture_of(lab);
+    pictures[4] = capture_picture(lab);
     assert_false(update_wants_frames(&lab->model));
     assert_string_not_equal(pictures[1], pictures[0]);
     assert_string_equal(pictures[2], pictures[0]);
@@ -77,14 +77,14 @@ static void every_picture_freezes_at_the_worst_moment_of_vary(void **state)
     remove_lines("worst-moment ");
     folder_change_both(&skeleton, "price disk", "worst-moment 10.25s\nprice disk");
     struct lab *lab = open_fix(1, 120, 40);
-    assert_int_equal(look_of_row(lab)->now_ns, 10250 * MS_NS);
+    assert_int_equal(selected_row_snapshot(lab)->now_ns, 10250 * MS_NS);
     type(lab, "1");
-    assert_int_equal(look_of_row(lab)->now_ns, 10250 * MS_NS);
+    assert_int_equal(selected_row_snapshot(lab)->now_ns, 10250 * MS_NS);
     assert_true(fix_selected(&lab->model)->now_ns > 12 * SECOND_NS);
     close_lab(lab);
 }
 
-static void the_code_in_a_missed_goal_is_marked(void **state)
+static void inline_code_in_a_missed_goal_has_no_backticks(void **state)
 {
     (void)state;
     folder_change(&skeleton, "en.md", "were not on disk", "were not in `dump.rdb`");
@@ -93,14 +93,14 @@ static void the_code_in_a_missed_goal_is_marked(void **state)
     close_lab(lab);
 }
 
-static void the_default_moment_is_that_of_watch(void **state)
+static void the_worst_moment_defaults_to_the_one_in_watch(void **state)
 {
     (void)state;
     remove_lines("worst-moment ");
     assert_no_change_agrees_with_watch();
 }
 
-static void a_picture_of_packets_shows_those_of_its_row(void **state)
+static void the_packet_picture_shows_the_selected_rows_packets(void **state)
 {
     (void)state;
     /* Only the packets may contain the text SET. */
@@ -115,7 +115,7 @@ static void a_picture_of_packets_shows_those_of_its_row(void **state)
     close_lab(lab);
 }
 
-static void real_lines_have_a_column_or_appear_beside_the_verdict(void **state)
+static void config_lines_appear_in_a_column_or_next_to_the_verdict(void **state)
 {
     (void)state;
     remove_lines("real ");
@@ -135,7 +135,7 @@ static void real_lines_have_a_column_or_appear_beside_the_verdict(void **state)
     close_lab(lab);
 }
 
-static int bar_cells(struct lab *lab, const char *label)
+static int count_bar_cells(struct lab *lab, const char *label)
 {
     int cells = 0, row = 0;
     while (!strstr(page_row(lab, row), label))
@@ -151,12 +151,12 @@ static void the_bars_keep_the_scale_of_no_change(void **state)
 {
     struct lab *lab = open_fix(1, 120, 40);
     (void)state;
-    assert_int_equal(bar_cells(lab, "No change"), 8);
+    assert_int_equal(count_bar_cells(lab, "No change"), 8);
     submit(lab, ":set orders rate=2000/s");
     assert_row(lab, "set orders rate=2000/s", "━━━━━━━━━▶");
     type(lab, "1");
-    assert_int_equal(bar_cells(lab, "No change"), 8);
-    assert_int_equal(bar_cells(lab, AOF), 1);
+    assert_int_equal(count_bar_cells(lab, "No change"), 8);
+    assert_int_equal(count_bar_cells(lab, AOF), 1);
     close_lab(lab);
 }
 
@@ -166,7 +166,7 @@ static void a_time_is_rounded_but_never_onto_its_limit(void **state)
         const char *metric;
         char *condition;
         int64_t time_ns;
-        const char *shown;
+        const char *expected;
     } cases[] = {{"a.latency_p50", NULL, 2113000, "2.1 ms"},
                  {"a.latency_max", NULL, 7776000, "7.78 ms"},
                  {"a.latency_p99", "a.latency_p99 < 5ms", 4996000, "4.99 ms"},
@@ -179,7 +179,7 @@ static void a_time_is_rounded_but_never_onto_its_limit(void **state)
         assert_true(!column.condition || goal_parse(&column.goal, column.condition));
         struct measurement time = {.state = MEASURED,
                                    .value = {.unit = UNIT_DURATION, .number = cases[i].time_ns}};
-        assert_string_equal(fix_cell(&column, &trial, &time, LANGUAGE_EN).text, cases[i].shown);
+        assert_string_equal(fix_cell(&column, &trial, &time, LANGUAGE_EN).text, cases[i].expected);
     }
 }
 
@@ -203,16 +203,16 @@ static void enter_tries_the_next_option_until_one_passes(void **state)
 static void a_row_plays_its_fault_and_then_needs_no_frames(void **state)
 {
     struct lab *lab = open_fix(1, 120, 40);
-    uint64_t moment_ns = look_of_row(lab)->now_ns;
+    uint64_t moment_ns = selected_row_snapshot(lab)->now_ns;
     (void)state;
     lab->model.slices = true;
     type(lab, "1");
     page_wait(lab, SECOND_NS);
     assert_shows(lab, "Running");
-    assert_in_range(look_of_row(lab)->now_ns, 9 * SECOND_NS, moment_ns - 1);
+    assert_in_range(selected_row_snapshot(lab)->now_ns, 9 * SECOND_NS, moment_ns - 1);
     page_wait(lab, 3 * SECOND_NS);
     assert_shows(lab, "✓ Pass");
-    assert_int_equal(look_of_row(lab)->now_ns, moment_ns);
+    assert_int_equal(selected_row_snapshot(lab)->now_ns, moment_ns);
     assert_false(update_wants_frames(&lab->model));
     type(lab, "3");
     type(lab, "q"); /* Leaving frees a run that is under way. */
@@ -276,7 +276,7 @@ static void a_typed_change_becomes_a_row(void **state)
     close_lab(lab);
 }
 
-static void removing_the_fault_or_the_recovery_is_no_pass(void **state)
+static void removing_the_fault_or_the_recovery_does_not_pass(void **state)
 {
     struct lab *lab = open_fix(1, 120, 40);
     (void)state;
@@ -299,11 +299,11 @@ static void a_latency_without_responses_is_not_zero(void **state)
     submit(lab, ":set cache appendonly=yes appendfsync=always");
     assert_row(lab, "▌", "no response");
     /* The writes failed, so none was lost. */
-    assert_int_equal(look_of_row(lab)->status.values[STATUS_LOST], 0);
+    assert_int_equal(selected_row_snapshot(lab)->status.values[STATUS_LOST], 0);
     close_lab(lab);
 }
 
-static void of_many_variants_the_picture_shows_one_that_fails(void **state)
+static void with_many_variants_the_picture_shows_a_failing_one(void **state)
 {
     (void)state;
     folder_change(&skeleton, "en.md", "## vary\n",
@@ -439,10 +439,10 @@ int main(void)
         ON_SKELETON(each_option_runs_alone),
         ON_SKELETON(the_arrows_switch_between_pictures_without_running_again),
         ON_SKELETON(every_picture_freezes_at_the_worst_moment_of_vary),
-        ON_SKELETON(the_code_in_a_missed_goal_is_marked),
-        ON_SKELETON(the_default_moment_is_that_of_watch),
-        ON_SKELETON(a_picture_of_packets_shows_those_of_its_row),
-        ON_SKELETON(real_lines_have_a_column_or_appear_beside_the_verdict),
+        ON_SKELETON(inline_code_in_a_missed_goal_has_no_backticks),
+        ON_SKELETON(the_worst_moment_defaults_to_the_one_in_watch),
+        ON_SKELETON(the_packet_picture_shows_the_selected_rows_packets),
+        ON_SKELETON(config_lines_appear_in_a_column_or_next_to_the_verdict),
         ON_SKELETON(the_bars_keep_the_scale_of_no_change),
         cmocka_unit_test(a_time_is_rounded_but_never_onto_its_limit),
         ON_SKELETON(enter_tries_the_next_option_until_one_passes),
@@ -450,9 +450,9 @@ int main(void)
         ON_SKELETON(enter_skips_to_a_result_that_counts_from_the_mark),
         ON_SKELETON(a_refused_option_works_in_a_combination),
         ON_SKELETON(a_typed_change_becomes_a_row),
-        ON_SKELETON(removing_the_fault_or_the_recovery_is_no_pass),
+        ON_SKELETON(removing_the_fault_or_the_recovery_does_not_pass),
         ON_SKELETON(a_latency_without_responses_is_not_zero),
-        ON_SKELETON(of_many_variants_the_picture_shows_one_that_fails),
+        ON_SKELETON(with_many_variants_the_picture_shows_a_failing_one),
         ON_SKELETON(hints_come_before_the_solution),
         ON_SKELETON(a_replay_ends_with_the_numbers_of_its_row),
         ON_SKELETON(the_log_the_inspector_and_the_limit_use_the_selected_row),

@@ -13,54 +13,55 @@
 #define WORD_BUDGET 150
 
 /* All problems are listed before the test fails, because most of them are in the lesson files. */
-static unsigned faults;
+static unsigned problem_count;
 
-static void report(struct lab *lab, const char *fault, const char *text)
+static void report_problem(struct lab *lab, const char *problem, const char *text)
 {
     print_message("%s, row %u, %dx%d, %s: %s: %s\n", flow_of(&lab->model)->lesson->id,
                   fix_of(&lab->model)->selected, lab->canvas.columns, lab->canvas.rows,
-                  tr(lab->model.language, "en", "ko"), fault, text);
-    faults++;
+                  tr(lab->model.language, "en", "ko"), problem, text);
+    problem_count++;
 }
 
 /* The screen's text without blanks, so that a sentence is found wherever it wraps. */
 struct screen_text {
     char packed[16384];
-    unsigned words;
+    unsigned word_count;
 };
 
-static void add_packed(struct text *to, const char *text)
+static void add_packed(struct text *out, const char *text)
 {
     for (; *text; text++)
         if (*text != ' ' && *text != '\n')
-            text_add_char(to, *text);
+            text_add_char(out, *text);
 }
 
 /* A word is a run of characters with a letter or a digit, as `outage check` counts them. */
-static void screen_read(struct screen_text *screen, const struct canvas *canvas)
+static void read_screen(struct screen_text *screen, const struct canvas *canvas)
 {
     struct text packed = TEXT_CLEARED(screen->packed);
-    screen->words = 0;
+    screen->word_count = 0;
     for (int row = 0; row < canvas->rows; row++) {
         char line[1024];
-        bool counted = false;
+        bool is_word_counted = false;
         canvas_row(canvas, row, line, sizeof line);
         add_packed(&packed, line);
         for (const char *at = line; *at; at++) {
             bool is_alphanumeric = (unsigned char)*at < 0x80 && isalnum((unsigned char)*at);
-            screen->words += is_alphanumeric && !counted;
-            counted = *at != ' ' && (counted || is_alphanumeric);
+            screen->word_count += is_alphanumeric && !is_word_counted;
+            is_word_counted = *at != ' ' && (is_word_counted || is_alphanumeric);
         }
     }
 }
 
-static void check_shown(struct lab *lab, const struct screen_text *screen, const char *styled)
+static void check_text_visible(struct lab *lab, const struct screen_text *screen,
+                               const char *styled)
 {
     char plain[4096], packed[4096] = "";
     ui_unstyled(plain, sizeof plain, styled);
     add_packed(&TEXT(packed), plain);
     if (!strstr(screen->packed, packed))
-        report(lab, "cut", plain);
+        report_problem(lab, "cut", plain);
 }
 
 /* The budget is for the screen of a learner who has tried the selected row first.  Each further
@@ -78,9 +79,9 @@ static void check_word_budget(struct lab *lab)
     view_render(&lab->model, &lab->canvas);
     for (uint32_t i = 1; i < table->trial_count; i++)
         table->trials[i].state = states[i];
-    screen_read(&screen, &lab->canvas);
-    if (screen.words > WORD_BUDGET)
-        report(lab, "too many words", GROUPED(screen.words));
+    read_screen(&screen, &lab->canvas);
+    if (screen.word_count > WORD_BUDGET)
+        report_problem(lab, "too many words", GROUPED(screen.word_count));
 }
 
 static void check_screen(struct lab *lab)
@@ -90,15 +91,15 @@ static void check_screen(struct lab *lab)
     const struct trial *trial = fix_selected(model);
     char goal[4096] = "", reason[4096] = "";
     page_assert_nothing_cut(lab);
-    screen_read(&screen, &lab->canvas);
+    read_screen(&screen, &lab->canvas);
     fix_add_goal(&TEXT(goal), model);
     fix_add_reason(&TEXT(reason), model, trial);
-    check_shown(lab, &screen, goal);
-    check_shown(lab, &screen, reason);
-    check_shown(lab, &screen, fix_real(model, &trial->change));
-    check_shown(lab, &screen, fix_label(model, &trial->change).text);
+    check_text_visible(lab, &screen, goal);
+    check_text_visible(lab, &screen, reason);
+    check_text_visible(lab, &screen, fix_config_text(model, &trial->change));
+    check_text_visible(lab, &screen, fix_label(model, &trial->change).text);
     if (!lab->canvas.phone)
-        check_shown(lab, &screen, fix_cost(model, trial).text);
+        check_text_visible(lab, &screen, fix_cost(model, trial).text);
     if (lab->canvas.large && model->language == LANGUAGE_EN)
         check_word_budget(lab);
 }
@@ -106,7 +107,7 @@ static void check_screen(struct lab *lab)
 static void check_at_every_size(struct lab *lab)
 {
     static const int sizes[][2] = {{PHONE_COLUMNS, PHONE_ROWS}, {80, 23}, {120, 40}};
-    for (int turn = 0; turn < LANGUAGES; turn++) {
+    for (int language = 0; language < LANGUAGES; language++) {
         model_set_language(&lab->model, (enum language) !lab->model.language);
         for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
             page_resize(lab, sizes[i][0], sizes[i][1]);
@@ -122,25 +123,25 @@ static void assert_explained(struct lab *lab)
     const struct fix_table *table = table_of(lab);
     const struct trial *trial = fix_selected(&lab->model);
     char commentary[4096] = "";
-    bool misses = false;
+    bool misses_goal = false;
     fix_commentary(&TEXT(commentary), &lab->model, table, trial);
     for (uint32_t i = 0; i < table->column_count; i++)
-        misses |= table->columns[i].condition && !trial->measurements[i].met;
-    if (!trial_has_result(trial) || trial->error.id || misses != (trial->state == TRIAL_FAILED) ||
-        strpbrk(commentary, "{?"))
+        misses_goal |= table->columns[i].condition && !trial->measurements[i].met;
+    if (!trial_has_result(trial) || trial->error.id ||
+        misses_goal != (trial->state == TRIAL_FAILED) || strpbrk(commentary, "{?"))
         fail_msg("%s, row %u: %s", flow_of(&lab->model)->lesson->id, fix_of(&lab->model)->selected,
                  commentary);
 }
 
 /* Each row's picture is frozen at the same time as the "No change" row, unless its run ends
  * earlier. */
-static void assert_frozen_with_no_change(struct lab *lab)
+static void assert_frozen_at_baseline_time(struct lab *lab)
 {
     const struct trial *trial = fix_selected(&lab->model), *unchanged = table_of(lab)->trials;
     uint32_t variant = table_shown_variant(table_of(lab), trial);
-    uint64_t moment_ns = unchanged->recordings[variant].snapshot->look.now_ns;
+    uint64_t moment_ns = unchanged->recordings[variant].snapshot->current.now_ns;
     assert_true(moment_ns > 0);
-    assert_int_equal(look_of_row(lab)->now_ns,
+    assert_int_equal(selected_row_snapshot(lab)->now_ns,
                      trial->now_ns < moment_ns ? trial->now_ns : moment_ns);
 }
 
@@ -149,11 +150,11 @@ static void check_plain_option(struct lab *lab, uint32_t option)
 {
     FILE *out = stdout;
     stdout = fopen("/dev/null", "w");
-    plain_fix_take_line(&lab->model, GROUPED(option));
+    plain_fix_handle_line(&lab->model, GROUPED(option));
     fclose(stdout);
     stdout = out;
     if (fix_run_stored_commands(&lab->model) != &table_of(lab)->trials[option])
-        report(lab, "--plain judges another row than option", GROUPED(option));
+        report_problem(lab, "--plain judges another row than option", GROUPED(option));
 }
 
 /* Tries every option after every other option. Then plays one option in full, whose replay must
@@ -170,24 +171,24 @@ static void check_plain(struct lab *lab)
             check_plain_option(lab, before);
         }
     ASSERT_PLAIN_PRINTS(lab, "1\n\n", first->state == TRIAL_PASSED ? "\nPassed.\n" : "\nFailed.\n");
-    trial_judge(&replayed, table, lab->model.session);
+    trial_evaluate(&replayed, table, lab->model.session);
     for (uint32_t i = 0; i < table->column_count; i++)
         if (replayed.measurements[i].value.number != first->measurements[i].value.number)
-            report(lab, "the replay differs", table->columns[i].metric.path);
+            report_problem(lab, "the replay differs", table->columns[i].metric.path);
 }
 
 /* An `expect` does not affect the verdict, so it is read from the replay. */
-static void check_expects_of_row(struct lab *lab)
+static void check_row_expectations(struct lab *lab)
 {
     free(play_plain(lab, "\n"));
     assert_true(session_expectations(lab->model.session) > 0);
     for (uint32_t i = 0; i < session_expectations(lab->model.session); i++)
         if (!session_expectation(lab->model.session, i)->held)
-            report(lab, "an expect fails", flow_of(&lab->model)->changes[0]);
+            report_problem(lab, "an expect fails", flow_of(&lab->model)->changes[0]);
 }
 
 /* Runs the open lesson's rows of fixes.tsv, and returns their count.  `total` counts all rows. */
-static unsigned check_ways(struct lab *lab, unsigned *total)
+static unsigned check_listed_fixes(struct lab *lab, unsigned *total)
 {
     struct flow *flow = flow_of(&lab->model);
     const struct block *world = lesson_script_fence(flow_text(&lab->model), STEP_VARY, 0);
@@ -195,7 +196,7 @@ static unsigned check_ways(struct lab *lab, unsigned *total)
         reading_file(OUTAGE_SOURCE_DIR "/tests/lesson_fixes/fixes.tsv", NULL, &(struct error){0});
     unsigned count = *total = 0;
     for (char *rest = file, *line; (line = strsep(&rest, "\n")) != NULL;) {
-        const char *lesson = strsep(&line, "\t"), *wanted = strsep(&line, "\t");
+        const char *lesson = strsep(&line, "\t"), *expected = strsep(&line, "\t");
         *total += lesson[0] && lesson[0] != '#';
         if (strcmp(lesson, flow->lesson->id) != 0)
             continue;
@@ -206,11 +207,12 @@ static unsigned check_ways(struct lab *lab, unsigned *total)
         }
         const struct trial *row = fix_run_stored_commands(&lab->model);
         assert_explained(lab);
-        if (strcmp(wanted, row->state == TRIAL_PASSED ? "passes" : "fails") != 0)
-            report(lab, "fixes.tsv disagrees", fix_change_list(&lab->model, &row->change).text);
+        if (strcmp(expected, row->state == TRIAL_PASSED ? "passes" : "fails") != 0)
+            report_problem(lab, "fixes.tsv disagrees",
+                           fix_change_list(&lab->model, &row->change).text);
         if (has_expect ||
             (row->state == TRIAL_PASSED && world && strstr(world->words, "\nexpect ")))
-            check_expects_of_row(lab);
+            check_row_expectations(lab);
         count++;
     }
     free(file);
@@ -238,7 +240,7 @@ static void assert_position_predicts_nothing(const unsigned passes[POSITIONS], u
 static void every_option_runs_and_the_solution_passes(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
-    unsigned passes[POSITIONS] = {0}, tested = 0, ways = 0, all_ways = 0;
+    unsigned passes[POSITIONS] = {0}, tested = 0, listed_fixes = 0, total_listed_fixes = 0;
     (void)state;
     assert_true(home_of(&lab->model)->lesson_count >= 18);
     for (uint32_t lesson = 0; lesson < home_of(&lab->model)->lesson_count; lesson++) {
@@ -246,34 +248,34 @@ static void every_option_runs_and_the_solution_passes(void **state)
             continue;
         skip_to_fix(lab, lesson);
         assert_int_equal(fix_selected(&lab->model)->state, TRIAL_FAILED);
-        assert_in_range(table_of(lab)->option_count, 2, FIX_NUMBERED);
+        assert_in_range(table_of(lab)->option_count, 2, FIX_MAX_NUMBERED);
         check_at_every_size(lab);
         for (uint32_t option = 1; option <= table_of(lab)->option_count; option++) {
             type(lab, (char[]){(char)('0' + option), 0});
             assert_explained(lab);
-            assert_frozen_with_no_change(lab);
+            assert_frozen_at_baseline_time(lab);
             check_at_every_size(lab);
         }
         count_passing_positions(passes, table_of(lab));
         tested++;
         do
             type(lab, "h");
-        while (fix_of(&lab->model)->hint_open);
+        while (fix_of(&lab->model)->is_hint_open);
         assert_int_equal(fix_selected(&lab->model)->state, TRIAL_PASSED);
         check_at_every_size(lab);
         check_plain(lab);
-        ways += check_ways(lab, &all_ways);
+        listed_fixes += check_listed_fixes(lab, &total_listed_fixes);
         model_home(&lab->model);
     }
     if (tested == home_of(&lab->model)->lesson_count) {
         assert_position_predicts_nothing(passes, tested);
-        assert_int_equal(ways, all_ways);
+        assert_int_equal(listed_fixes, total_listed_fixes);
     }
     close_lab(lab);
-    assert_int_equal(faults, 0);
+    assert_int_equal(problem_count, 0);
 }
 
-static void plain_tries_an_option_without_the_previous_one(void **state)
+static void plain_mode_tries_an_option_without_the_previous_one(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -284,7 +286,7 @@ static void plain_tries_an_option_without_the_previous_one(void **state)
     close_lab(lab);
 }
 
-static void a_dead_store_passes_if_no_goal_counts_its_loss(void **state)
+static void a_dead_redis_passes_if_no_goal_counts_its_loss(void **state)
 {
     struct lab *lab = open_lab(LANGUAGE_EN);
     (void)state;
@@ -295,7 +297,7 @@ static void a_dead_store_passes_if_no_goal_counts_its_loss(void **state)
     close_lab(lab);
 }
 
-static void a_downtime_that_has_not_ended_says_so(void **state)
+static void ongoing_downtime_is_shown_as_a_lower_bound(void **state)
 {
     struct lab *lab = open_fix(18, 80, 24);
     (void)state;
@@ -303,7 +305,7 @@ static void a_downtime_that_has_not_ended_says_so(void **state)
     close_lab(lab);
 }
 
-static void a_dead_store_does_not_extend_a_failed_downtime(void **state)
+static void a_dead_redis_does_not_extend_a_failed_downtime(void **state)
 {
     struct lab *lab = open_fix(12, 80, 24);
     (void)state;
@@ -324,7 +326,7 @@ static void the_picture_names_its_scenario(void **state)
 }
 
 /* Lesson 1 has a script of its own in Vary, and a `worst-moment` only in Watch. */
-static void no_change_shows_the_figures_of_watch(void **state)
+static void the_no_change_row_matches_the_watch_step(void **state)
 {
     (void)state;
     assert_no_change_agrees_with_watch();
@@ -334,12 +336,12 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_option_runs_and_the_solution_passes),
-        cmocka_unit_test(plain_tries_an_option_without_the_previous_one),
-        cmocka_unit_test(a_dead_store_passes_if_no_goal_counts_its_loss),
-        cmocka_unit_test(a_downtime_that_has_not_ended_says_so),
-        cmocka_unit_test(a_dead_store_does_not_extend_a_failed_downtime),
+        cmocka_unit_test(plain_mode_tries_an_option_without_the_previous_one),
+        cmocka_unit_test(a_dead_redis_passes_if_no_goal_counts_its_loss),
+        cmocka_unit_test(ongoing_downtime_is_shown_as_a_lower_bound),
+        cmocka_unit_test(a_dead_redis_does_not_extend_a_failed_downtime),
         cmocka_unit_test(the_picture_names_its_scenario),
-        cmocka_unit_test(no_change_shows_the_figures_of_watch),
+        cmocka_unit_test(the_no_change_row_matches_the_watch_step),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

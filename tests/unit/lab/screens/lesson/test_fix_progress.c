@@ -13,10 +13,10 @@ static uint64_t fixed_clock(void)
     return NOW;
 }
 
-static struct lab *open_with_progress(const struct where *place)
+static struct lab *open_with_progress(const struct where *location)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    save_open(&lab->model, progress_open(place->file, NOW), fixed_clock);
+    save_open(&lab->model, progress_open(location->file, NOW), fixed_clock);
     return lab;
 }
 
@@ -26,17 +26,17 @@ static void close_with_progress(struct lab *lab)
     close_lab(lab);
 }
 
-static void tried_rows_come_back_and_stored_commands_still_add_up(void **state)
+static void tried_rows_are_restored_and_stored_commands_still_accumulate(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
     submit(lab, "2a3");
     submit(lab, ":set cache save=\"1 1\"");
     close_with_progress(lab);
 
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     char *output = play_plain(lab, "1\nset cache appendfsync=no\n9\n");
     assert_non_null(
@@ -44,7 +44,7 @@ static void tried_rows_come_back_and_stored_commands_still_add_up(void **state)
     free(output);
     close_with_progress(lab);
 
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     assert_row(lab, AOF, "○ ");
     assert_row(lab, RDB, "× ");
@@ -52,13 +52,13 @@ static void tried_rows_come_back_and_stored_commands_still_add_up(void **state)
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
     assert_row(lab, "Your earlier changes", "× ");
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void a_stored_row_never_comes_back_as_another_option(void **state)
+static void a_stored_row_is_never_restored_as_a_different_option(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
     submit(lab, "123a2");
@@ -67,7 +67,7 @@ static void a_stored_row_never_comes_back_as_another_option(void **state)
     folder_change_both(&skeleton, "set cache appendonly=yes  #",
                        "set redis-1 cores=2  # New option\nset cache appendonly=yes  #");
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "set cache save=\"1 1\"");
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     assert_row(lab, "No change", "▌");
     assert_row(lab, "New option", "○ ");
@@ -76,29 +76,29 @@ static void a_stored_row_never_comes_back_as_another_option(void **state)
     assert_row(lab, MEMORY, "× ");
     assert_int_equal(table_of(lab)->trial_count, 5); /* The combination has lost an option. */
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void a_named_option_outlasts_a_change_of_its_commands(void **state)
+static void a_named_option_survives_a_change_to_its_commands(void **state)
 {
-    struct where place = place_make();
+    struct where location = place_make();
     (void)state;
     folder_change_both(&skeleton, "set cache appendonly=yes  #",
                        "set redis-1 cores=2  # Cores\nname cores\n"
                        "set redis-1 fsync=2ms  # Disk\nname disk\nset cache appendonly=yes  #");
-    struct lab *lab = open_with_progress(&place);
+    struct lab *lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
     submit(lab, "1a3");
     close_with_progress(lab);
 
     folder_change_both(&skeleton, "cores=2  #", "cores=3  #");
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     assert_row(lab, "Cores", "× ");
     assert_row(lab, "Options 1 + 3", "✓ ");
     close_with_progress(lab);
 
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     char *output = play_plain(lab, "option disk+cores\noption core\n9\n");
     assert_non_null(
@@ -106,19 +106,19 @@ static void a_named_option_outlasts_a_change_of_its_commands(void **state)
     assert_non_null(strstr(output, "Changes: set redis-1 cores=3, set redis-1 fsync=2ms\n"));
     free(output);
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 /* Both options set `save`, so the one that applies last decides the verdict. */
 static void a_stored_combination_keeps_its_order_when_options_move(void **state)
 {
     static const char frequent[] = "set cache save=\"1 1\"  # Frequent\n";
-    struct where place = place_make();
+    struct where location = place_make();
     char line[LINE_BYTES];
     (void)state;
     text_printf(&TEXT(line), "%sset cache appendonly=yes  #", frequent);
     folder_change_both(&skeleton, "set cache appendonly=yes  #", line);
-    struct lab *lab = open_with_progress(&place);
+    struct lab *lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
     submit(lab, "1a3");
     assert_row(lab, "Options 1 + 3", "× ");
@@ -126,7 +126,7 @@ static void a_stored_combination_keeps_its_order_when_options_move(void **state)
 
     folder_change_both(&skeleton, "save=\"60 1\"  #", "save=\"1 1\"  #");
     folder_change_both(&skeleton, frequent, "set cache save=\"60 1\"  # Rare\n");
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     const struct trial *combined = &table_of(lab)->trials[5];
     char *commands = table_commands(table_of(lab), &combined->change);
@@ -134,20 +134,20 @@ static void a_stored_combination_keeps_its_order_when_options_move(void **state)
     assert_int_equal(combined->state, TRIAL_FAILED);
     free(commands);
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 /* The file has three tried options, of which the lesson still offers only the first. */
-static void the_rows_of_a_released_file_are_the_same_options_today(void **state)
+static void rows_saved_by_a_released_version_map_to_the_same_options(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
-    char why[LINE_BYTES] = "";
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
+    char error_text[LINE_BYTES] = "";
     char *file = reading_file(OUTAGE_SOURCE_DIR "/tests/released/progress-0.8.0.txt", NULL,
                               &(struct error){0});
     (void)state;
     assert_true(progress_import(lab->model.progress, file, strlen(file), &(uint32_t){0},
-                                LANGUAGE_EN, &TEXT(why)));
+                                LANGUAGE_EN, &TEXT(error_text)));
     free(file);
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
@@ -155,14 +155,14 @@ static void the_rows_of_a_released_file_are_the_same_options_today(void **state)
     assert_row(lab, "AOF, to disk every second", "○ ");
     assert_row(lab, "AOF, to disk before each OK", "○ ");
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 /* 0.7.0 stored option numbers, which may mean other options now. */
 static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
     struct saved_attempt attempt = {.started_ms = NOW,
                                     .step = STEP_VARY,
                                     .lines = "# tried 2,1+3,0 set cache save=\"1 1\"\n"
@@ -176,13 +176,13 @@ static void only_the_typed_rows_of_0_7_0_are_restored(void **state)
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
     assert_int_equal(table_of(lab)->trial_count, 5);
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_custom_fix_outlives_the_attempt(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
     submit(lab, "2:set cache save=\"1 1\"");
@@ -191,16 +191,16 @@ static void a_custom_fix_outlives_the_attempt(void **state)
     assert_true(flow_of(&lab->model)->completed);
     close_with_progress(lab);
 
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     skip_to_fix(lab, 0);
     assert_row(lab, RDB, "○ ");
     assert_row(lab, "set cache save=\"1 1\"", "✓ ");
     assert_hides(lab, "cores=2");
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void plain_prints_the_real_lines(void **state)
+static void plain_mode_prints_the_config_lines(void **state)
 {
     (void)state;
     remove_lines("real ");
@@ -213,7 +213,7 @@ static void plain_prints_the_real_lines(void **state)
     close_lab(lab);
 }
 
-static void in_plain_changes_add_up_and_an_empty_line_runs_them(void **state)
+static void plain_mode_accumulates_changes_and_runs_them_on_an_empty_line(void **state)
 {
     struct lab *lab = open_fix(1, 80, 24);
     (void)state;
@@ -226,10 +226,10 @@ static void in_plain_changes_add_up_and_an_empty_line_runs_them(void **state)
     close_lab(lab);
 }
 
-static void plain_combines_options_and_stores_its_rows(void **state)
+static void plain_mode_combines_options_and_stores_its_rows(void **state)
 {
-    struct where place = place_make();
-    struct lab *lab = open_with_progress(&place);
+    struct where location = place_make();
+    struct lab *lab = open_with_progress(&location);
     (void)state;
     skip_to_fix(lab, 0);
     ASSERT_PLAIN_PRINTS(lab, "1+7\n2 + 1\n\n1\n2\n\n", "There is no option 7.",
@@ -237,16 +237,16 @@ static void plain_combines_options_and_stores_its_rows(void **state)
                         "Changes: set cache save=\"60 1\"\nFailed.");
     close_with_progress(lab);
 
-    lab = open_with_progress(&place);
+    lab = open_with_progress(&location);
     flow_open(&lab->model, 0);
     assert_row(lab, AOF, "○ ");
     assert_row(lab, RDB, "× ");
     assert_row(lab, "Options 1 + 2", "✓ ");
     close_with_progress(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void plain_explains_a_refused_option_as_the_screen_does(void **state)
+static void plain_mode_explains_a_refused_option_as_the_screen_does(void **state)
 {
     (void)state;
     folder_change_both(&skeleton, "set cache save=\"60 1\"", "machine spare");
@@ -260,17 +260,17 @@ static void plain_explains_a_refused_option_as_the_screen_does(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_rows_of_a_released_file_are_the_same_options_today),
+        cmocka_unit_test(rows_saved_by_a_released_version_map_to_the_same_options),
         ON_SKELETON(a_stored_combination_keeps_its_order_when_options_move),
-        ON_SKELETON(tried_rows_come_back_and_stored_commands_still_add_up),
-        ON_SKELETON(a_stored_row_never_comes_back_as_another_option),
-        ON_SKELETON(a_named_option_outlasts_a_change_of_its_commands),
+        ON_SKELETON(tried_rows_are_restored_and_stored_commands_still_accumulate),
+        ON_SKELETON(a_stored_row_is_never_restored_as_a_different_option),
+        ON_SKELETON(a_named_option_survives_a_change_to_its_commands),
         ON_SKELETON(only_the_typed_rows_of_0_7_0_are_restored),
         ON_SKELETON(a_custom_fix_outlives_the_attempt),
-        ON_SKELETON(plain_prints_the_real_lines),
-        ON_SKELETON(plain_combines_options_and_stores_its_rows),
-        ON_SKELETON(plain_explains_a_refused_option_as_the_screen_does),
-        ON_SKELETON(in_plain_changes_add_up_and_an_empty_line_runs_them),
+        ON_SKELETON(plain_mode_prints_the_config_lines),
+        ON_SKELETON(plain_mode_combines_options_and_stores_its_rows),
+        ON_SKELETON(plain_mode_explains_a_refused_option_as_the_screen_does),
+        ON_SKELETON(plain_mode_accumulates_changes_and_runs_them_on_an_empty_line),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -5,9 +5,9 @@
 #include "tests/unit/fixtures/live_fixture.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-enum { CACHE = 15, POOL, COMMIT };
+enum { CACHE_LESSON = 15, POOL_LESSON, COMMIT };
 
-static int64_t answer(struct lab *lab, uint32_t question)
+static int64_t final_answer(struct lab *lab, uint32_t question)
 {
     int64_t number;
     assert_true(flow_tally_final(&lab->model, question, &number));
@@ -17,7 +17,7 @@ static int64_t answer(struct lab *lab, uint32_t question)
 static void a_cold_cache_refills(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, CACHE);
+    struct lab *lab = open_at(LANGUAGE_EN, CACHE_LESSON);
     assert_shows(lab, "? waiting");
     guess(lab, "3");
     run_to(lab, 15000);
@@ -32,14 +32,14 @@ static void a_cold_cache_refills(void **state)
     assert_shows(lab, "━ 100%");
     assert_shows(lab, "GET, SET"); /* The shop fills Redis, and MySQL does not. */
     to_its_end(lab);
-    assert_in_range(answer(lab, 0), 36, 44);
+    assert_in_range(final_answer(lab, 0), 36, 44);
     close_lab(lab);
 }
 
 static void a_hot_key_expires(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, CACHE);
+    struct lab *lab = open_at(LANGUAGE_EN, CACHE_LESSON);
     skip_to_question(lab, 2);
     guess(lab, "1");
     run_to(lab, 10500);
@@ -53,30 +53,31 @@ static void a_hot_key_expires(void **state)
     assert_shows(lab, "│────▶│"); /* No dots move toward an idle pool. */
     to_its_end(lab);
     assert_shows(lab, "seconds (slowest)");
-    assert_int_equal(answer(lab, 2), 9);
+    assert_int_equal(final_answer(lab, 2), 9);
     close_lab(lab);
 }
 
 static void the_pool_shows_its_use_and_its_peak(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, POOL);
+    struct lab *lab = open_at(LANGUAGE_EN, POOL_LESSON);
     assert_shows(lab, "? of 10 in use");
     assert_hides(lab, "peak");
     guess(lab, "1");
     run_to(lab, 12000);
     assert_counts(lab, " ", metric(lab, "shop.pool_active"), " of 10 in use");
     to_its_end(lab);
-    assert_in_range(answer(lab, 0), 1, 2);
-    assert_counts(lab, " ", answer(lab, 0), " of 10 in use"); /* The result pauses at the peak. */
-    assert_counts(lab, "peak ", answer(lab, 0), " ");
+    assert_in_range(final_answer(lab, 0), 1, 2);
+    assert_counts(lab, " ", final_answer(lab, 0),
+                  " of 10 in use"); /* The result pauses at the peak. */
+    assert_counts(lab, "peak ", final_answer(lab, 0), " ");
     close_lab(lab);
 }
 
 static void alter_table_blocks_the_pool(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, POOL);
+    struct lab *lab = open_at(LANGUAGE_EN, POOL_LESSON);
     skip_to_question(lab, 2);
     assert_hides(lab, "LOCKED");
     guess(lab, "1");
@@ -92,7 +93,7 @@ static void alter_table_blocks_the_pool(void **state)
     assert_shows(lab, "all blocked");
     assert_shows(lab, "━   0%");
     to_its_end(lab);
-    assert_counts(lab, "waiting ", answer(lab, 2), " s");
+    assert_counts(lab, "waiting ", final_answer(lab, 2), " s");
     run_to(lab, 89000);
     assert_hides(lab, "LOCKED");
     close_lab(lab);
@@ -123,7 +124,7 @@ static void a_power_cut_wipes_the_page_cache(void **state)
     run_to(lab, 30500);
     assert_counts(lab, " ", 0, " at risk");
     assert_counts(lab, " ", metric(lab, "two:db.at_risk_power"), " at risk");
-    const int64_t lost = 865;                          /* The orders since the fsync at 30 s. */
+    const int64_t lost = 865; /* The orders since the fsync at 30 s. */
     /* The host is off, then boots and recovers. */
     for (uint64_t ms = 31000; ms < 36000; ms += 500) {
         run_to(lab, ms);

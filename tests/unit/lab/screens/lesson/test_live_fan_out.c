@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/explore_picture.h"
 #include "tests/unit/fixtures/live_fixture.h"
 
-enum { NEWS_FEED = 30, CELEBRITY_QUESTION = 1 };
+enum { NEWS_FEED_LESSON = 30, CELEBRITY_QUESTION = 1 };
 
 /* The names deliberately do not indicate what a client or a route is for. */
 static const char feed_world[] =
@@ -44,7 +44,7 @@ static void push_fans_out_the_writes(void **state)
     assert_text_count(17 + 1, "▼");
 }
 
-static void a_switch_to_pull_moves_the_fan_to_the_reads(void **state)
+static void a_switch_to_pull_moves_the_fan_out_to_the_reads(void **state)
 {
     (void)state;
     open_run(
@@ -67,7 +67,7 @@ static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
     shown.in_lesson = true;
     run_until(8000);
     draw_picture_at_all_sizes();
-    assert_int_equal(shown.stage.looks[0]->fan_out.posts.commands, 30);
+    assert_int_equal(shown.frame.looks[0]->fan_out.posts.commands, 30);
     expect_text("24 posts waiting");
     expect_text("1 OF 2 BUSY");
     assert_text_count(1, "busy with one post");
@@ -112,8 +112,8 @@ static void a_short_picture_keeps_the_busy_consumer(void **state)
 static void the_guess_hides_the_buffers_and_the_result_counts_them(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, NEWS_FEED);
-    reach(lab, NEWS_FEED, CELEBRITY_QUESTION, AT_GUESS);
+    struct lab *lab = open_at(LANGUAGE_EN, NEWS_FEED_LESSON);
+    reach(lab, NEWS_FEED_LESSON, CELEBRITY_QUESTION, AT_GUESS);
     assert_shows(lab, "consumers");
     assert_hides(lab, "waiting");
     guess_wrong(lab);
@@ -126,7 +126,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(push_fans_out_the_writes),
-        cmocka_unit_test(a_switch_to_pull_moves_the_fan_to_the_reads),
+        cmocka_unit_test(a_switch_to_pull_moves_the_fan_out_to_the_reads),
         cmocka_unit_test(posts_wait_in_a_busy_consumer_up_to_its_prefetch),
         cmocka_unit_test(posts_in_the_broker_do_not_count_for_each_consumer),
         cmocka_unit_test(a_short_picture_keeps_the_busy_consumer),

@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/network_pictures.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-static void the_ports_run_out(struct lab *lab)
+static void check_port_exhaustion(struct lab *lab)
 {
     assert_draws(lab, "? connected");
     assert_omits(lab, "TIME_WAIT");
@@ -30,11 +30,11 @@ static void the_tcp_handshake_pictures_match_the_run(void **state)
     assert_int_equal(large_number(lab), 200);
     assert_int_equal(times_drawn(lab, "SYN-ACK"), 2);
     skip_to_question(lab, 2);
-    the_ports_run_out(lab);
+    check_port_exhaustion(lab);
     close_lab(lab);
 }
 
-static void a_request_crosses_the_fin(struct lab *lab)
+static void check_request_crosses_fin(struct lab *lab)
 {
     watch_until(lab, 2200);
     assert_draws(lab, "1.00 of 1.95 s");
@@ -53,7 +53,7 @@ static void a_request_crosses_the_fin(struct lab *lab)
     assert_int_equal(large_number(lab), 1);
 }
 
-static void the_header_saves_no_handshake(struct lab *lab)
+static void check_header_saves_no_handshake(struct lab *lab)
 {
     assert_omits(lab, "TCP");
     skip_to_result(lab);
@@ -68,9 +68,9 @@ static void the_keep_alive_pictures_match_the_run(void **state)
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 8);
     skip_to_question(lab, 1);
-    the_header_saves_no_handshake(lab);
+    check_header_saves_no_handshake(lab);
     next_question(lab);
-    a_request_crosses_the_fin(lab);
+    check_request_crosses_fin(lab);
     close_lab(lab);
 }
 

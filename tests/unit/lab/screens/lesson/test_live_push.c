@@ -3,7 +3,7 @@
  */
 #include "tests/unit/fixtures/network_pictures.h"
 
-enum { TAXI = 10, SECOND_SERVER = 11 };
+enum { TAXI_LESSON = 10, SECOND_SERVER = 11 };
 
 static struct canvas canvas;
 
@@ -13,7 +13,7 @@ static enum style find_style(struct frame_context *frame, const char *text)
     int style = -1;
     assert_true(canvas_resize(&canvas, 9, 114));
     canvas_clear(&canvas);
-    picture_draw_stage(frame, &canvas);
+    picture_draw_frame(frame, &canvas);
     for (int cell = 0; cell + (int)strlen(text) <= canvas.rows * canvas.columns; cell++) {
         int length = 0;
         while (text[length] && canvas.cells[cell + length].bytes[0] == text[length])
@@ -27,7 +27,7 @@ static enum style find_style(struct frame_context *frame, const char *text)
 static void cases_with_one_transport_have_their_own_names(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, TAXI);
+    struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     assert_draws(lab, "At night");
     assert_omits(lab, "Polling");
     skip_to_result(lab);
@@ -41,27 +41,27 @@ static void cases_with_one_transport_have_their_own_names(void **state)
     close_lab(lab);
 }
 
-static void only_the_map_that_gave_up_is_red(void **state)
+static void only_the_client_that_stopped_reconnecting_is_red(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, TAXI);
+    struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     skip_to_question(lab, 2);
     watch_until(lab, 3500);
-    assert_int_equal(find_style(current_stage(lab), "TAXI"), STYLE_FLOW);
+    assert_int_equal(find_style(current_frame(lab), "TAXI"), STYLE_FLOW);
     watch_until(lab, 12500);
     assert_int_equal(times_drawn(lab, "not reconnecting"), 1);
     assert_int_equal(times_drawn(lab, "up to date"), 1);
-    assert_int_equal(find_style(current_stage(lab), "TAXI"), STYLE_BAD);
+    assert_int_equal(find_style(current_frame(lab), "TAXI"), STYLE_BAD);
     close_lab(lab);
 }
 
 static void only_a_websocket_has_an_upgrade(void **state)
 {
     (void)state;
-    struct lab *lab = open_at(LANGUAGE_EN, TAXI);
+    struct lab *lab = open_at(LANGUAGE_EN, TAXI_LESSON);
     skip_to_question(lab, 2);
     watch_until(lab, 3500);
-    struct frame_context *frame = current_stage(lab);
+    struct frame_context *frame = current_frame(lab);
     frame->detail = "upgrade";
     assert_int_equal(find_style(frame, "101 Switching Protocols"), STYLE_TEXT);
     assert_int_equal(find_style(frame, "TAXI"), STYLE_FLOW);
@@ -87,9 +87,9 @@ static void a_server_with_most_users_is_amber(void **state)
     struct lab *lab = open_at(LANGUAGE_EN, SECOND_SERVER);
     skip_to_question(lab, 2);
     watch_until(lab, 10000);
-    assert_int_equal(find_style(current_stage(lab), "1,000"), STYLE_STRONG);
+    assert_int_equal(find_style(current_frame(lab), "1,000"), STYLE_STRONG);
     watch_until(lab, 38000);
-    assert_int_equal(find_style(current_stage(lab), "2,000"), STYLE_WARN);
+    assert_int_equal(find_style(current_frame(lab), "2,000"), STYLE_WARN);
     close_lab(lab);
 }
 
@@ -104,7 +104,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(cases_with_one_transport_have_their_own_names),
-        cmocka_unit_test(only_the_map_that_gave_up_is_red),
+        cmocka_unit_test(only_the_client_that_stopped_reconnecting_is_red),
         cmocka_unit_test(only_a_websocket_has_an_upgrade),
         cmocka_unit_test(a_crashed_server_is_not_blamed_on_redis),
         cmocka_unit_test(a_server_with_most_users_is_amber),

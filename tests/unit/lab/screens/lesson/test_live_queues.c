@@ -8,7 +8,7 @@
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/picture.h"
 
-enum { QUEUE = 13, ALARM, CACHE, POOL, COMMIT, STORM };
+enum { QUEUE = 13, ALARM, CACHE, POOL, COMMIT, STORM_LESSON };
 
 static void orders_are_in_memory_or_on_disk(void **state)
 {
@@ -170,54 +170,65 @@ static void an_alert_resolves_while_redis_is_down(void **state)
     close_lab(lab);
 }
 
-static bool draws_the_map(struct frame_context *frame, const struct picture *picture, int rows,
-                          int columns)
+static bool falls_back_to_map(struct frame_context *frame, const struct picture *picture, int rows,
+                              int columns)
 {
-    struct canvas own, map;
-    char own_row[1024], map_row[1024];
+    struct canvas picture_canvas, map;
+    char picture_row[1024], map_row[1024];
     bool same = true;
-    assert_true(canvas_init(&own, rows, columns) && canvas_init(&map, rows, columns));
+    assert_true(canvas_init(&picture_canvas, rows, columns) && canvas_init(&map, rows, columns));
     frame_context_rewind(frame, 0);
-    picture->draw(frame, 0, &own);
+    picture->draw(frame, 0, &picture_canvas);
     picture_map.draw(frame, 0, &map);
     for (int row = 0; row < rows; row++) {
-        canvas_row(&own, row, own_row, sizeof own_row);
+        canvas_row(&picture_canvas, row, picture_row, sizeof picture_row);
         canvas_row(&map, row, map_row, sizeof map_row);
-        same = same && strcmp(own_row, map_row) == 0;
+        same = same && strcmp(picture_row, map_row) == 0;
     }
-    canvas_release(&own);
+    canvas_release(&picture_canvas);
     canvas_release(&map);
     return same;
 }
 
-#define IN(lesson) (1u << ((lesson)-QUEUE))
+#define LESSON_BIT(lesson) (1u << ((lesson)-QUEUE))
 
 /* A lesson file may name any picture, whatever its system has. */
 static void a_picture_without_its_components_draws_the_map(void **state)
 {
     (void)state;
-    enum { SERVERS = IN(ALARM) | IN(CACHE) | IN(POOL) | IN(STORM), SHOPS = IN(CACHE) | IN(POOL) };
+    enum {
+        LESSONS_WITH_SERVER =
+            LESSON_BIT(ALARM) | LESSON_BIT(CACHE) | LESSON_BIT(POOL) | LESSON_BIT(STORM_LESSON),
+        LESSONS_WITH_SHOP = LESSON_BIT(CACHE) | LESSON_BIT(POOL)
+    };
     static struct frame_context frame;
     static const struct {
         const struct picture *picture;
         unsigned lessons; /* The lessons whose first system has the picture's components. */
-    } rows[] = {{&picture_orders, IN(QUEUE)},    {&picture_mails, IN(QUEUE)},
-                {&picture_queue, IN(QUEUE)},     {&picture_readers, 0},
-                {&picture_waits, IN(ALARM)},     {&picture_resolved, IN(ALARM)},
-                {&picture_lanes, SERVERS},       {&picture_storm, SERVERS},
-                {&picture_refill, IN(CACHE)},    {&picture_pool, SHOPS},
-                {&picture_locks, SHOPS},         {&picture_commits, SHOPS | IN(COMMIT)},
-                {&picture_semi_sync, IN(COMMIT)}};
-    for (uint32_t lesson = QUEUE; lesson <= STORM; lesson++) {
+    } rows[] = {{&picture_orders, LESSON_BIT(QUEUE)},
+                {&picture_mails, LESSON_BIT(QUEUE)},
+                {&picture_queue, LESSON_BIT(QUEUE)},
+                {&picture_readers, 0},
+                {&picture_waits, LESSON_BIT(ALARM)},
+                {&picture_resolved, LESSON_BIT(ALARM)},
+                {&picture_lanes, LESSONS_WITH_SERVER},
+                {&picture_storm, LESSONS_WITH_SERVER},
+                {&picture_refill, LESSON_BIT(CACHE)},
+                {&picture_pool, LESSONS_WITH_SHOP},
+                {&picture_locks, LESSONS_WITH_SHOP},
+                {&picture_commits, LESSONS_WITH_SHOP | LESSON_BIT(COMMIT)},
+                {&picture_semi_sync, LESSON_BIT(COMMIT)}};
+    for (uint32_t lesson = QUEUE; lesson <= STORM_LESSON; lesson++) {
         struct lab *lab = open_at(LANGUAGE_KO, lesson);
         guess(lab, "1");
         run_to(lab, 3000);
         flow_stage(&frame, &lab->model);
         for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-            bool fits = rows[i].lessons & IN(lesson);
-            assert_int_equal(draws_the_map(&frame, rows[i].picture, 9, 114), !fits);
+            bool has_components = rows[i].lessons & LESSON_BIT(lesson);
+            assert_int_equal(falls_back_to_map(&frame, rows[i].picture, 9, 114), !has_components);
             for (int size = 1; size < 12; size++)
-                assert_true(draws_the_map(&frame, rows[i].picture, size, size * size) || fits);
+                assert_true(falls_back_to_map(&frame, rows[i].picture, size, size * size) ||
+                            has_components);
         }
         close_lab(lab);
     }

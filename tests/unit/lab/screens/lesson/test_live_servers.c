@@ -4,7 +4,7 @@
 
 #include "lab/app/pictures/map.h"
 
-static void command(struct lab *lab, const char *line)
+static void apply_command(struct lab *lab, const char *line)
 {
     struct error error;
     assert_true(flow_redo(&lab->model, line, &error));
@@ -13,7 +13,7 @@ static void command(struct lab *lab, const char *line)
 
 /* --- Lesson 9 --------------------------------------------------------------------------------- */
 
-static void tomcat_stops_accepting(struct lab *lab)
+static void check_tomcat_stops_accepting(struct lab *lab)
 {
     pass(lab, SECOND_NS);
     assert_draws(lab, "? connected");
@@ -33,7 +33,7 @@ static void tomcat_stops_accepting(struct lab *lab)
     assert_draws_metric(lab, "crowd.gave_up", "timed out");
     assert_int_equal(metric(lab, "crowd.connections") + metric(lab, "crowd.connecting") +
                          metric(lab, "crowd.gave_up"),
-                     lab->model.look.crowd.came);
+                     lab->model.look.crowd.started_count);
     assert_in_range(metric(lab, "crowd.waits"), 9990 * MS_NS, 10 * SECOND_NS);
     assert_int_equal(metric(lab, "crowd.last_connects"), 0);
     skip_to_result(lab);
@@ -44,7 +44,7 @@ static void tomcat_stops_accepting(struct lab *lab)
     assert_draws(lab, "51,808 timed out");
 }
 
-static void the_queue_grows(struct lab *lab)
+static void check_queue_grows(struct lab *lab)
 {
     assert_draws(lab, "?");
     assert_omits(lab, "queue");
@@ -70,9 +70,9 @@ static void the_connection_limit_pictures_match_the_run(void **state)
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 9);
     skip_to_question(lab, 1);
-    tomcat_stops_accepting(lab);
+    check_tomcat_stops_accepting(lab);
     next_question(lab);
-    the_queue_grows(lab);
+    check_queue_grows(lab);
     close_lab(lab);
 }
 
@@ -84,7 +84,7 @@ static const struct scenario polling = {.lesson = "10-taxi",
                                         .answer = "riders.delay_mean",
                                         .unit = "ms"};
 
-static void one_phone_shows_what_the_metrics_count(void **state)
+static void a_single_phone_agrees_with_the_metrics(void **state)
 {
     (void)state;
     static const char *const modes[] = {"set riders interval=4s", "set riders mode=longpoll",
@@ -93,21 +93,21 @@ static void one_phone_shows_what_the_metrics_count(void **state)
         struct lab *lab = scenario_open(&polling);
         const struct phone_snapshot *phone = &lab->model.look.crowd.phone;
         watch_until(lab, 0);
-        command(lab, modes[i]);
+        apply_command(lab, modes[i]);
         watch_until(lab, 18000);
         int64_t seen = metric(lab, "riders.updates_seen");
         int64_t missed = metric(lab, "riders.updates_missed");
         assert_true(seen > 2);
-        assert_int_equal(phone->moves - phone->first, metric(lab, "riders.updates"));
-        assert_int_equal(__builtin_popcountll(phone->shown) - 1, seen);
-        assert_int_equal(phone->shows - phone->first, seen + missed);
+        assert_int_equal(phone->moves - phone->first_move, metric(lab, "riders.updates"));
+        assert_int_equal(__builtin_popcountll(phone->shown_moves_mask) - 1, seen);
+        assert_int_equal(phone->current_move - phone->first_move, seen + missed);
         assert_int_equal(missed > 0, i == 0);
-        assert_in_range(phone->late_ns, 25 * MS_NS, metric(lab, "riders.delay_max"));
+        assert_in_range(phone->last_delay_ns, 25 * MS_NS, metric(lab, "riders.delay_max"));
         close_lab(lab);
     }
 }
 
-static void polling_is_late_skips_and_costs_traffic(void **state)
+static void polling_delays_and_skips_updates_and_costs_traffic(void **state)
 {
     (void)state;
     struct lab *lab = scenario_open(&polling);
@@ -118,7 +118,7 @@ static void polling_is_late_skips_and_costs_traffic(void **state)
     assert_int_equal(times_drawn(lab, "TAXI"), 2);
     assert_int_equal(large_number(lab), metric(lab, "riders.delay_mean") / (int64_t)MS_NS);
     assert_omits(lab, "╌○╌");
-    command(lab, "set riders interval=10s");
+    apply_command(lab, "set riders interval=10s");
     watch_until(lab, 57000);
     assert_draws(lab, "○╌╌╌╌╌○");
     close_lab(lab);
@@ -145,7 +145,7 @@ static const struct scenario without_a_broker = {.lesson = "11-second-server",
                                                  .hides = "users.deliveries,users.missed",
                                                  .watch = "worst-moment 30s\n"};
 
-static void nobody_gets_anything_without_redis(struct lab *lab)
+static void check_no_delivery_without_redis(struct lab *lab)
 {
     watch_until(lab, 9900);
     assert_int_equal(times_drawn(lab, "│hi!│"), 5);
@@ -161,16 +161,17 @@ static void nobody_gets_anything_without_redis(struct lab *lab)
     assert_int_equal(times_drawn(lab, "│ × │"), 6);
 }
 
-static void a_deployment_empties_one_server(struct lab *lab)
+static void check_deployment_empties_server(struct lab *lab)
 {
     assert_int_equal(times_drawn(lab, "? users"), 3);
     assert_draws(lab, "? users offline");
     watch_until(lab, 31000);
     assert_draws_metric(lab, "b.connections", "users");
     assert_in_range(metric(lab, "users.connecting"), 300, 700);
-    char rest[40];
-    snprintf(rest, sizeof rest, "%d users offline", 2000 - (int)metric(lab, "b.connections"));
-    assert_draws(lab, rest);
+    char offline_text[40];
+    snprintf(offline_text, sizeof offline_text, "%d users offline",
+             2000 - (int)metric(lab, "b.connections"));
+    assert_draws(lab, offline_text);
     watch_until(lab, 38000);
     assert_int_equal(large_number(lab), 2000);
     watch_until(lab, 40501);
@@ -184,9 +185,9 @@ static void the_scale_out_pictures_match_the_run(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 11);
-    nobody_gets_anything_without_redis(lab);
+    check_no_delivery_without_redis(lab);
     skip_to_question(lab, 2);
-    a_deployment_empties_one_server(lab);
+    check_deployment_empties_server(lab);
     close_lab(lab);
 }
 
@@ -196,7 +197,7 @@ static void a_message_that_may_still_arrive_is_not_missed(void **state)
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 11);
     watch_until(lab, 4000);
-    command(lab, "pause hub");
+    apply_command(lab, "pause hub");
     watch_until(lab, 8000);
     assert_int_equal(times_drawn(lab, "│...│"), 6);
     close_lab(lab);
@@ -207,11 +208,11 @@ static void a_third_server_and_a_larger_room_are_drawn(void **state)
     (void)state;
     struct lab *lab = scenario_open(&without_a_broker);
     watch_until(lab, 0);
-    command(lab, "machine chat-3");
-    command(lab, "add server c on chat-3 stack=netty websocket=yes");
-    command(lab, "set lb to=a,b,c");
-    command(lab, "set users room=12");
-    command(lab, "restart users");
+    apply_command(lab, "machine chat-3");
+    apply_command(lab, "add server c on chat-3 stack=netty websocket=yes");
+    apply_command(lab, "set lb to=a,b,c");
+    apply_command(lab, "set users room=12");
+    apply_command(lab, "restart users");
     watch_until(lab, 29000);
     assert_draws(lab, "server c");
     assert_int_equal(times_drawn(lab, "hi!"), 3);
@@ -222,7 +223,7 @@ static void a_third_server_and_a_larger_room_are_drawn(void **state)
 
 /* --- Lesson 12 -------------------------------------------------------------------------------- */
 
-static void checks_fail_at_once_or_by_timeout(struct lab *lab)
+static void check_health_check_failures(struct lab *lab)
 {
     watch_until(lab, 23000);
     assert_draws_metric(lab, "killed:lb.checks_failed", "of 3 checks failed");
@@ -237,7 +238,7 @@ static void checks_fail_at_once_or_by_timeout(struct lab *lab)
     assert_int_equal(large_number(lab), 12);
 }
 
-static void requests_wait_for_the_connect_timeout(struct lab *lab)
+static void check_connect_timeout_delay(struct lab *lab)
 {
     watch_until(lab, 21300);
     assert_int_equal(metric(lab, "unplugged:lb.redispatched"), 0);
@@ -251,7 +252,7 @@ static void requests_wait_for_the_connect_timeout(struct lab *lab)
                      metric(lab, "unplugged:users.latency_max") / (int64_t)MS_NS);
 }
 
-static void health_checks_notice_a_dead_server(void **state)
+static void health_checks_detect_a_dead_server(void **state)
 {
     (void)state;
     struct scenario scenario = {.lesson = "12-spof",
@@ -268,27 +269,27 @@ static void health_checks_notice_a_dead_server(void **state)
                                 .unit = "s",
                                 .watch = "worst-moment 33s\n"};
     struct lab *lab = scenario_open(&scenario);
-    checks_fail_at_once_or_by_timeout(lab);
+    check_health_check_failures(lab);
     close_lab(lab);
     scenario.answer = "unplugged:users.latency_max";
     scenario.unit = "ms";
     lab = scenario_open(&scenario);
-    requests_wait_for_the_connect_timeout(lab);
+    check_connect_timeout_delay(lab);
     close_lab(lab);
 }
 
 /* --- Other systems ---------------------------------------------------------------------------- */
 
-static void draw_as_text(struct lab *lab, const struct picture *picture, char *to, size_t bytes)
+static void draw_as_text(struct lab *lab, const struct picture *picture, char *out, size_t bytes)
 {
     canvas_clear(&lab->canvas);
-    picture->draw(current_stage(lab), 0, &lab->canvas);
-    to[0] = 0;
+    picture->draw(current_frame(lab), 0, &lab->canvas);
+    out[0] = 0;
     for (int i = 0; i < lab->canvas.rows; i++)
-        canvas_row(&lab->canvas, i, to + strlen(to), bytes - strlen(to));
+        canvas_row(&lab->canvas, i, out + strlen(out), bytes - strlen(out));
 }
 
-static void without_its_components_a_picture_is_the_default_one(void **state)
+static void a_picture_without_its_components_falls_back_to_the_map(void **state)
 {
     (void)state;
     static char drawn[16384], expected[16384];
@@ -356,7 +357,7 @@ static void event_loops_keep_up_where_threads_run_out(void **state)
     close_lab(lab);
 }
 
-static void half_of_the_room_gets_nothing(void **state)
+static void half_of_the_room_receives_nothing_without_a_broker(void **state)
 {
     (void)state;
     struct lab *lab = scenario_open(&without_a_broker);
@@ -404,16 +405,16 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_connection_limit_pictures_match_the_run),
-        cmocka_unit_test(one_phone_shows_what_the_metrics_count),
-        cmocka_unit_test(polling_is_late_skips_and_costs_traffic),
+        cmocka_unit_test(a_single_phone_agrees_with_the_metrics),
+        cmocka_unit_test(polling_delays_and_skips_updates_and_costs_traffic),
         cmocka_unit_test(the_scale_out_pictures_match_the_run),
         cmocka_unit_test(a_message_that_may_still_arrive_is_not_missed),
         cmocka_unit_test(a_third_server_and_a_larger_room_are_drawn),
-        cmocka_unit_test(health_checks_notice_a_dead_server),
-        cmocka_unit_test(without_its_components_a_picture_is_the_default_one),
+        cmocka_unit_test(health_checks_detect_a_dead_server),
+        cmocka_unit_test(a_picture_without_its_components_falls_back_to_the_map),
         cmocka_unit_test(only_tomcat_runs_out_of_memory),
         cmocka_unit_test(event_loops_keep_up_where_threads_run_out),
-        cmocka_unit_test(half_of_the_room_gets_nothing),
+        cmocka_unit_test(half_of_the_room_receives_nothing_without_a_broker),
         cmocka_unit_test(producers_hold_the_messages_while_kafka_is_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -27,9 +27,9 @@ static void the_storm_outlasts_the_spike(void **state)
     assert_true(metric(lab, "shop.queued") > 0);
     assert_counts(lab, " ", metric(lab, "shop.queued"), " waiting");
     assert_counts(lab, " ", metric(lab, "users.throughput"), " succeeded/s");
-    assert_int_equal(lab->model.look.waits.queue.queued_left, 0);
+    assert_int_equal(lab->model.look.waits.queue.queued_abandoned, 0);
     run_to(lab, 28000);
-    int64_t abandoned = lab->model.look.waits.queue.queued_left;
+    int64_t abandoned = lab->model.look.waits.queue.queued_abandoned;
     assert_in_range(metric(lab, "shop.queued") - abandoned, 450, metric(lab, "users.in_flight"));
     assert_counts(lab, " ", abandoned, " of them abandoned");
     run_to(lab, 60000);

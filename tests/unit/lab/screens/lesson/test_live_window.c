@@ -7,11 +7,11 @@
 
 #include "lab/app/history/request_log.h"
 
-enum { RATE_LIMIT = 25, BURST_QUESTION = 2 };
+enum { RATE_LIMIT_LESSON = 25, BURST_QUESTION = 2 };
 
 static struct lab *open_question(uint32_t question)
 {
-    struct lab *lab = open_at(LANGUAGE_EN, RATE_LIMIT);
+    struct lab *lab = open_at(LANGUAGE_EN, RATE_LIMIT_LESSON);
     skip_to_question(lab, question);
     return lab;
 }
@@ -29,7 +29,7 @@ static void assert_burst_is_counted(struct lab *lab)
     const struct request_log *log = request_log_of(&lab->model, 0);
     assert_counts(lab, "", metric(lab, "script.acked"), " passed");
     assert_counts(lab, "", metric(lab, "script.failed"), " rejected");
-    assert_int_equal(binned_count(log, RESULT_PASSED),
+    assert_int_equal(binned_count(log, RESULT_SUCCEEDED),
                      metric(lab, "first.acked") + metric(lab, "script.acked"));
     assert_int_equal(binned_count(log, RESULT_REJECTED), metric(lab, "script.failed"));
 }
@@ -99,7 +99,7 @@ static void explore_counts_each_window(void **state)
     run_in_explore(LIMITER("10s", "100"), "");
     assert_text_count(2, "100 passed");
     assert_text_count(1, "key expires");
-    const struct request_log *log = shown.stage.requests;
+    const struct request_log *log = shown.frame.requests;
     assert_int_equal(log->windows[0][RESULT_REJECTED] + log->windows[1][RESULT_REJECTED],
                      read_metric("user.failed"));
     expect_number("%s rejected", log->windows[1][RESULT_REJECTED]);
@@ -120,7 +120,7 @@ static void narrow_windows_have_one_total_and_no_lines(void **state)
 {
     (void)state;
     run_in_explore(LIMITER("2s", "20"), "");
-    assert_int_equal(shown.stage.requests->expiry_count, 9);
+    assert_int_equal(shown.frame.requests->expiry_count, 9);
     assert_text_count(1, "20 passed");
     draw_picture(38, 9);
     expect_number("%s passed", read_metric("user.acked"));

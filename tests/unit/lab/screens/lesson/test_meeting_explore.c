@@ -8,10 +8,10 @@
 
 #include "lab/screens.h"
 
-static struct lab *start_meeting(const struct where *place, const char *ids)
+static struct lab *start_meeting(const struct where *location, const char *ids)
 {
     meeting_clock_ms = NOW;
-    struct lab *lab = start_with_progress(place, LANGUAGE_EN);
+    struct lab *lab = start_with_progress(location, LANGUAGE_EN);
     set_size(lab, 120, 40);
     plan_lessons(lab, ids);
     press(lab, KEY_CODE_ENTER);
@@ -40,8 +40,8 @@ static const struct lesson_record *get_first_lesson_record(struct lab *lab)
 static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_meeting(&place, "01-plug:restart");
+    struct where location = place_make();
+    struct lab *lab = start_meeting(&location, "01-plug:restart");
     const struct flow *flow = flow_of(&lab->model);
     assert_true(explore_is_touring(explore_get_state(&lab->model)));
     wait_for_table(lab);
@@ -56,24 +56,24 @@ static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **stat
     assert_fits_everywhere(lab);
     kill_lab(lab);
 
-    lab = resume_meeting(&place);
+    lab = resume_meeting(&location);
     assert_ptr_equal(lab->model.screen, &group_guess_screen);
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void only_the_explore_after_watch_shows_everything(void **state)
 {
-    static const struct experiment_mask nothing;
+    static const struct experiment_mask empty_mask;
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     const struct explore *explore = explore_get_state(&lab->model);
     home_of(&lab->model)->done[lesson_numbered(lab, 1)] = true;
     plan_lessons(lab, "01-plug");
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(explore->hidden.actions & explore->tour->later.actions,
-                     explore->tour->later.actions);
+    assert_int_equal(explore->hidden.actions & explore->tour->deferred.actions,
+                     explore->tour->deferred.actions);
     type(lab, "]");
     const struct screen *const steps[] = {&explain_screen, &takeaway_screen};
     for (size_t i = 0; i < 2; i++) {
@@ -83,7 +83,7 @@ static void only_the_explore_after_watch_shows_everything(void **state)
         assert_shows(lab, "w what if");
         type(lab, "w");
         wait_for_table(lab);
-        assert_memory_equal(&explore->hidden, &nothing, sizeof nothing);
+        assert_memory_equal(&explore->hidden, &empty_mask, sizeof empty_mask);
         assert_shows(lab, "AOF fsync");
         assert_fits_everywhere(lab);
         press(lab, KEY_CODE_ESCAPE);
@@ -92,15 +92,15 @@ static void only_the_explore_after_watch_shows_everything(void **state)
         assert_fits_everywhere(lab);
     }
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void **state)
 {
     static char page[65536];
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_meeting(&place, "01-plug");
+    struct where location = place_make();
+    struct lab *lab = start_meeting(&location, "01-plug");
     finish_tour(lab);
     assert_int_equal(get_first_lesson_record(lab)->comparison_count, 0);
     go_on_to(lab, &explain_screen);
@@ -112,23 +112,23 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     wait_for_table(lab);
     kill_lab(lab);
 
-    lab = resume_meeting(&place);
+    lab = resume_meeting(&location);
     assert_int_equal(get_first_lesson_record(lab)->comparison_count, 2);
     meeting_finish(&lab->model);
     type(lab, "y");
-    assert_int_equal(place_outage(&place, "retro --lang en", page, sizeof page), 0);
+    assert_int_equal(place_outage(&location, "retro --lang en", page, sizeof page), 0);
     assert_contains(page, "### Comparisons\n\nPersistence · Power cut at 42.6 s\n\n```text\n");
     assert_contains(page, "8,520");
     assert_contains(page, "AOF fsync · Persistence: AOF · Power cut at 42.6 s");
     const char *link = "#explore=persistence,persistence=aof,p@42.6s,@48.6s&compare=fsync";
     assert_contains(page, link);
     assert_contains(host.copied, link);
-    assert_int_equal(place_outage(&place, "retro --lang ko", page, sizeof page), 0);
-    assert_true(go_to(lab, link));
+    assert_int_equal(place_outage(&location, "retro --lang ko", page, sizeof page), 0);
+    assert_true(open_url(lab, link));
     wait_for_result(lab);
     assert_shows(lab, "everysec");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_guest_starts_at_the_question(void **state)
@@ -136,7 +136,7 @@ static void a_guest_starts_at_the_question(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
     lab->model.slices = true;
-    assert_true(go_to(lab, "#meeting=01-plug:restart"));
+    assert_true(open_url(lab, "#meeting=01-plug:restart"));
     submit_words(lab, "Minsu");
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
     assert_false(flow_has_previous(&lab->model));

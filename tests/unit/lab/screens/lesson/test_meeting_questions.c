@@ -15,10 +15,10 @@ static const char group_questions[] = "1. " REDIS_QUESTION "\n"
                                       "3. Keep-Alive 헤더란 무엇인가요?\n"
                                       "4. SPOF란 무엇이고 어떻게 해결하나요?\n";
 
-static unsigned count_occurrences(const char *text, const char *part)
+static unsigned count_occurrences(const char *text, const char *needle)
 {
     unsigned count = 0;
-    for (; (text = strstr(text, part)) != NULL; text++)
+    for (; (text = strstr(text, needle)) != NULL; text++)
         count++;
     return count;
 }
@@ -43,11 +43,12 @@ static unsigned play_with_pasted_guesses(struct lab *lab)
     return clicks;
 }
 
-static void assert_short_summary_with_answers(const struct where *place)
+static void assert_summary_has_answers(const struct where *location)
 {
     char output[1024], path[1024];
-    assert_int_equal(place_outage(place, "retro summary.md --lang ko", output, sizeof output), 0);
-    text_printf(&TEXT(path), "%s/summary.md", place->folder);
+    assert_int_equal(place_outage(location, "retro summary.md --lang ko", output, sizeof output),
+                     0);
+    text_printf(&TEXT(path), "%s/summary.md", location->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
     assert_contains(page, "Spring 기본 설정으로는 약 3,500명부터");
@@ -62,40 +63,40 @@ static void assert_short_summary_with_answers(const struct where *place)
 
 static void four_pasted_questions_are_answered(void **state)
 {
-    char words[AGENDA_LIST_BYTES];
+    char buffer[AGENDA_LIST_BYTES];
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_KO);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "g");
     paste(lab, group_questions);
     assert_fits_everywhere(lab);
     press(lab, KEY_CODE_ENTER);
     kill_lab(lab);
 
-    lab = start_with_progress(&place, LANGUAGE_KO);
+    lab = start_with_progress(&location, LANGUAGE_KO);
     set_size(lab, 80, 24);
     type(lab, "g");
-    agenda_list_add(&TEXT_CLEARED(words), &meeting_of(&lab->model)->plan, 0);
+    agenda_list_add(&TEXT_CLEARED(buffer), &meeting_of(&lab->model)->plan, 0);
     assert_string_equal(
-        words, "01-plug:restart,09-connections:fewer,08-keep-alive:idle-header,12-spof:master");
+        buffer, "01-plug:restart,09-connections:fewer,08-keep-alive:idle-header,12-spof:master");
     assert_shows(lab, "질문 4개, 27분");
     /* Three more clicks open the planner, accept the questions and save the summary. */
     unsigned clicks = play_with_pasted_guesses(lab) + 3;
     print_message("The meeting took %u clicks.\n", clicks);
     assert_in_range(clicks, 1, MAX_CLICKS);
     kill_lab(lab);
-    assert_short_summary_with_answers(&place);
+    assert_summary_has_answers(&location);
 
-    lab = start_with_progress(&place, LANGUAGE_KO);
+    lab = start_with_progress(&location, LANGUAGE_KO);
     type(lab, "gry");
     assert_fits_everywhere(lab);
     assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: 모든 쓰기를 기록하는 AOF를");
     assert_contains(meeting_of(&lab->model)->takeaways[2], "Sentinel");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void questions_in_other_words_find_their_lessons(void **state)
+static void reworded_questions_match_their_lessons(void **state)
 {
     static const char *const rows[][2] = {
         {"레디스 죽으면 데이터 다 날라가는 거 아니에요?", "01-plug"},
@@ -129,24 +130,24 @@ static void questions_in_other_words_find_their_lessons(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct home *home = home_of(&lab->model);
-    unsigned wrong = 0;
+    unsigned mismatches = 0;
     type(lab, "g");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t index = planner_match_question(&lab->model, rows[i][0]).lesson;
         const char *id = index < home->lesson_count ? home->lessons[index]->id : "";
         if (strcmp(id, rows[i][1]) != 0) {
             print_message("%s: %s\n", rows[i][0], id);
-            wrong++;
+            mismatches++;
         }
     }
-    assert_int_equal(wrong, 0);
+    assert_int_equal(mismatches, 0);
     type(lab, "/");
     submit_words(lab, "웹소켓");
     assert_string_equal(home->lessons[meeting_of(&lab->model)->cursor]->id, "09-connections");
     close_lab(lab);
 }
 
-static void a_paste_gives_questions_or_names(void **state)
+static void a_paste_is_read_as_questions_or_names(void **state)
 {
     static const char *const pastes[] = {
         "Ha\nMina", "SPOF가 뭔가요?",
@@ -182,22 +183,22 @@ static void questions_are_read_in_any_layout(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     const struct agenda *plan = &meeting_of(&lab->model)->plan;
-    char words[4 * ASKED_BYTES];
+    char buffer[4 * ASKED_BYTES];
     type(lab, "g");
     for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
         paste_and_accept(lab, pastes[i]);
-        agenda_list_add(&TEXT_CLEARED(words), plan, 0);
-        assert_string_equal(words, "01-plug:restart,08-keep-alive:idle-header,12-spof:master");
+        agenda_list_add(&TEXT_CLEARED(buffer), plan, 0);
+        assert_string_equal(buffer, "01-plug:restart,08-keep-alive:idle-header,12-spof:master");
         assert_int_equal(plan->discussions.count, 0);
         assert_string_equal(plan->names[0], "");
     }
     assert_string_equal(plan->questions[0], "Redis는 데이터를 잃나요?");
     assert_string_equal(plan->questions[2], "SPOF는 어떻게 없애나요?");
-    struct text text = TEXT_CLEARED(words);
+    struct text text = TEXT_CLEARED(buffer);
     text_add(&text, "센티널은 왜 3대인가요?");
     for (int i = 0; i < 20; i++)
         text_add(&text, " 책을 읽다가 궁금해졌습니다.");
-    paste_and_accept(lab, words);
+    paste_and_accept(lab, buffer);
     assert_string_equal(plan->lessons[3], "05-referees");
     assert_string_equal(plan->answers[3], "sentinels");
     close_lab(lab);
@@ -207,8 +208,8 @@ static void a_question_without_a_lesson_is_discussed(void **state)
 {
     char output[1024], path[1024];
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct where location = place_make();
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "g/");
     submit_words(lab, "Do we need a CDN?");
     assert_shows(lab, "1 question in 3 min");
@@ -219,26 +220,26 @@ static void a_question_without_a_lesson_is_discussed(void **state)
     update_time(&lab->model, FRAME_NS);
     kill_lab(lab);
 
-    lab = resume_meeting(&place);
+    lab = resume_meeting(&location);
     assert_shows(lab, "Only for *images*");
     press(lab, KEY_CODE_ENTER);
     assert_ptr_equal(lab->model.screen, &summary_screen);
     assert_shows(lab, "Do we need a CDN?");
     kill_lab(lab);
-    assert_int_equal(place_outage(&place, "retro summary.md", output, sizeof output), 0);
-    text_printf(&TEXT(path), "%s/summary.md", place.folder);
+    assert_int_equal(place_outage(&location, "retro summary.md", output, sizeof output), 0);
+    text_printf(&TEXT(path), "%s/summary.md", location.folder);
     char *page = read_whole(path);
     assert_contains(page, "## Do we need a CDN?\n\nOnly for \\*images\\*\n");
     free(page);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_note_on_the_table_has_the_selected_row(void **state)
 {
     struct saved_note note;
     (void)state;
-    struct where place = place_make();
-    struct lab *lab = begin_meeting(&place, "01-plug:restart");
+    struct where location = place_make();
+    struct lab *lab = begin_meeting(&location, "01-plug:restart");
     paste_and_accept(lab, "A: 전부 날아갈 듯요\nB: 하나도 안 날아가요\nC: 전부 남아요");
     assert_string_equal(rounds_guess(&lab->model, 0)->field.text, "40000");
     assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "0");
@@ -253,10 +254,10 @@ static void a_note_on_the_table_has_the_selected_row(void **state)
     assert_contains(note.words, "AOF is enough (AOF");
     assert_contains(note.words, ": 119");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
-static void circled_numbers_and_words_for_all_are_guesses(void **state)
+static void circled_numbers_and_words_meaning_all_count_as_guesses(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
@@ -278,12 +279,12 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(four_pasted_questions_are_answered),
-        cmocka_unit_test(questions_in_other_words_find_their_lessons),
-        cmocka_unit_test(a_paste_gives_questions_or_names),
+        cmocka_unit_test(reworded_questions_match_their_lessons),
+        cmocka_unit_test(a_paste_is_read_as_questions_or_names),
         cmocka_unit_test(questions_are_read_in_any_layout),
         cmocka_unit_test(a_question_without_a_lesson_is_discussed),
         cmocka_unit_test(a_note_on_the_table_has_the_selected_row),
-        cmocka_unit_test(circled_numbers_and_words_for_all_are_guesses),
+        cmocka_unit_test(circled_numbers_and_words_meaning_all_count_as_guesses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

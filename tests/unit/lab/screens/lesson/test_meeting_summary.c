@@ -9,9 +9,9 @@
 #include <signal.h>
 #include <sys/resource.h>
 
-static struct lab *play_one_question(const struct where *place)
+static struct lab *play_one_question(const struct where *location)
 {
-    struct lab *lab = begin_meeting(place, "01-plug");
+    struct lab *lab = begin_meeting(location, "01-plug");
     guess_of_three(lab, "0", "20000", "42300");
     press(lab, KEY_CODE_TAB);
     submit_words(lab, "4만");
@@ -52,48 +52,48 @@ static void the_summary_needs_no_progress_file(void **state)
     close_lab(lab);
 }
 
-static void save_to_a_full_disk(struct lab *lab, const struct where *place)
+static void save_to_a_full_disk(struct lab *lab, const struct where *location)
 {
     struct rlimit limit;
     assert_int_equal(getrlimit(RLIMIT_FSIZE, &limit), 0);
     signal(SIGXFSZ, SIG_IGN);
-    unsigned files = place_files(place, "", false);
-    for (rlim_t room = 0; room <= 2048; room += 1024) {
-        setrlimit(RLIMIT_FSIZE, &(struct rlimit){room, limit.rlim_max});
+    unsigned files = place_files(location, "", false);
+    for (rlim_t max_bytes = 0; max_bytes <= 2048; max_bytes += 1024) {
+        setrlimit(RLIMIT_FSIZE, &(struct rlimit){max_bytes, limit.rlim_max});
         type(lab, "w");
         setrlimit(RLIMIT_FSIZE, &limit);
         assert_contains(lab->model.message, strerror(EFBIG));
         assert_shows(lab, "Nothing was saved");
-        assert_int_equal(place_files(place, "", false), files);
+        assert_int_equal(place_files(location, "", false), files);
     }
 }
 
 static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **state)
 {
     (void)state;
-    static const char *const parts[] = {"B: 20,000 orders → 40,000 orders (4만)",
-                                        "Result: **42,274 orders**", "- C: third\n",
-                                        "outage meeting-1-2-01-plug.lab"};
-    struct where place = place_make();
-    struct lab *lab = play_one_question(&place);
+    static const char *const expected[] = {"B: 20,000 orders → 40,000 orders (4만)",
+                                           "Result: **42,274 orders**", "- C: third\n",
+                                           "outage meeting-1-2-01-plug.lab"};
+    struct where location = place_make();
+    struct lab *lab = play_one_question(&location);
     char output[8192];
-    assert_int_equal(chdir(place.folder), 0);
-    save_to_a_full_disk(lab, &place);
+    assert_int_equal(chdir(location.folder), 0);
+    save_to_a_full_disk(lab, &location);
     assert_int_equal(fclose(fopen("meeting-1.md", "w")), 0);
     type(lab, "ww");
     assert_contains(lab->model.message, "/meeting-1-2.md");
-    assert_int_equal(place_files(&place, "meeting-1", false), 4);
+    assert_int_equal(place_files(&location, "meeting-1", false), 4);
     char *page = read_whole("meeting-1-2.md");
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        assert_contains(page, parts[i]);
+    for (size_t i = 0; i < sizeof expected / sizeof *expected; i++)
+        assert_contains(page, expected[i]);
     free(page);
     assert_int_equal(
-        place_outage(&place, "run meeting-1-2-01-plug.lab --quiet", output, sizeof output), 0);
-    assert_int_equal(place_outage(&place, "retro page.md", output, sizeof output), 0);
+        place_outage(&location, "run meeting-1-2-01-plug.lab --quiet", output, sizeof output), 0);
+    assert_int_equal(place_outage(&location, "retro page.md", output, sizeof output), 0);
     assert_int_equal(unlink("page.md"), 0);
-    assert_int_equal(place_outage(&place, "retro page.md", output, sizeof output), 2);
+    assert_int_equal(place_outage(&location, "retro page.md", output, sizeof output), 2);
     assert_contains(output, "page-01-plug.lab");
-    assert_int_equal(place_files(&place, "page.md", false), 0);
+    assert_int_equal(place_files(&location, "page.md", false), 0);
     host.is_page = true; /* A browser gets only the Markdown. */
     setenv("OUTAGE_PAGE", "https://example.org/lab/#old", 1);
     press(lab, KEY_CODE_ENTER);
@@ -104,10 +104,10 @@ static void saving_overwrites_nothing_and_leaves_nothing_after_an_error(void **s
     assert_null(strstr(page, "outage 01-plug"));
     free(page);
     assert_string_equal(host.file, "meeting-1.md");
-    assert_int_equal(place_files(&place, "meeting-1", false), 4);
+    assert_int_equal(place_files(&location, "meeting-1", false), 4);
     assert_int_equal(chdir("/"), 0);
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void a_meeting_moves_to_another_machine_as_text(void **state)
@@ -115,38 +115,39 @@ static void a_meeting_moves_to_another_machine_as_text(void **state)
     (void)state;
     struct where from = place_make(), to = place_make();
     struct lab *lab = play_one_question(&from);
-    struct progress *other = open_good(&to);
-    char why[600] = "", *text = text_of(lab->model.progress);
+    struct progress *imported = open_good(&to);
+    char error_text[600] = "", *text = text_of(lab->model.progress);
     uint32_t added;
-    if (!progress_import(other, text, strlen(text), &added, LANGUAGE_EN, &TEXT(why)))
-        fail_msg("%s", why);
-    char *again = text_of(other);
-    assert_string_equal(text, again);
+    if (!progress_import(imported, text, strlen(text), &added, LANGUAGE_EN, &TEXT(error_text)))
+        fail_msg("%s", error_text);
+    char *reexported = text_of(imported);
+    assert_string_equal(text, reexported);
     assert_contains(text, "\nagenda ");
     assert_contains(text, "\nrun ");
     free(text);
-    free(again);
-    progress_close(other);
+    free(reexported);
+    progress_close(imported);
     kill_lab(lab);
     place_remove(&from);
     place_remove(&to);
 }
 
 /* Lesson 1 used to ask how many orders are left, where 0 was right. */
-static void store_old_meeting(const struct where *place)
+static void store_old_meeting(const struct where *location)
 {
-    struct progress *progress = open_good(place);
+    struct progress *progress = open_good(location);
     struct saved_attempt attempt = attempt_of(LESSON, NOW);
-    struct saved_counted left = {LESSON, NOW, "kept", "How many are left?", "orders", false, 0};
+    struct saved_counted old_result = {LESSON,   NOW,   "kept", "How many are left?",
+                                       "orders", false, 0};
     struct saved_agenda agenda = {
         .meeting_ms = NOW, .people = 2, .lesson_count = 1, .lessons = {LESSON}};
     attempt.meeting_ms = NOW;
     attempt.step = STEP_EXPLAIN;
     assert_true(progress_meeting(progress, &(struct saved_meeting){.started_ms = NOW}, NOW) &&
                 progress_agenda(progress, &agenda, NOW) && progress_save(progress, &attempt, NOW) &&
-                progress_counted(progress, &left, NOW));
-    for (uint32_t person = 0; person < 2; person++) {
-        struct saved_guess guess = guess_of(person, 42274);
+                progress_counted(progress, &old_result, NOW));
+    for (uint32_t participant = 0; participant < 2; participant++) {
+        struct saved_guess guess = guess_of(participant, 42274);
         assert_string_equal(guess.question, "kept");
         assert_true(progress_guess(progress, &guess));
     }
@@ -156,11 +157,11 @@ static void store_old_meeting(const struct where *place)
 static void a_replaced_question_is_not_confused_with_its_successor(void **state)
 {
     (void)state;
-    struct where place = place_make();
+    struct where location = place_make();
     char output[8192];
     meeting_clock_ms = NOW;
-    store_old_meeting(&place);
-    struct lab *lab = resume_meeting(&place);
+    store_old_meeting(&location);
+    struct lab *lab = resume_meeting(&location);
     assert_ptr_equal(lab->model.screen, &group_guess_screen);
     assert_int_equal(rounds_field(&lab->model)->used, 0);
     submit_words(lab, "5");
@@ -169,18 +170,18 @@ static void a_replaced_question_is_not_confused_with_its_successor(void **state)
     assert_shows(lab, "How many are left?");
     assert_shows(lab, "Result: 0 orders");
     assert_shows(lab, "0 of your 1 guess");
-    assert_int_equal(place_outage(&place, "retro", output, sizeof output), 0);
+    assert_int_equal(place_outage(&location, "retro", output, sizeof output), 0);
     assert_contains(output, "for 2 s: how many are left?\n\n- Result");
     assert_contains(output, "Result: **0 orders** · Closest guess: A, B (42,274 orders off)");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
 {
     (void)state;
-    struct where place = place_make();
-    struct progress *progress = open_good(&place);
+    struct where location = place_make();
+    struct progress *progress = open_good(&location);
     struct saved_attempt attempt = attempt_of("09-connections", NOW);
     struct saved_guess guess = guess_of(0, 2);
     char output[8192];
@@ -193,14 +194,14 @@ static void the_retro_keeps_the_choices_of_a_retired_question(void **state)
         .meeting_ms = NOW, .people = 2, .lesson_count = 1, .lessons = {"09-connections"}};
     assert_true(progress_agenda(progress, &agenda, NOW));
     progress_close(progress);
-    assert_int_equal(place_outage(&place, "retro --lang en", output, sizeof output), 0);
+    assert_int_equal(place_outage(&location, "retro --lang en", output, sizeof output), 0);
     assert_contains(output, "A: (3) 8,192\n");
-    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    struct lab *lab = start_with_progress(&location, LANGUAGE_EN);
     type(lab, "gfy");
     assert_contains(host.copied, "How many get in?\n1. All 60,000\n");
     assert_contains(host.copied, "- A: (3) 8,192\n");
     kill_lab(lab);
-    place_remove(&place);
+    place_remove(&location);
 }
 
 int main(void)

@@ -18,14 +18,14 @@ static void a_hidden_rate_is_not_shown_as_zero(void **state)
     close_lab(lab);
 }
 
-static void assert_cases_are_named(struct lab *lab, bool named)
+static void assert_cases_are_named(struct lab *lab, bool are_named)
 {
     assert_int_equal(session_variants(lab->model.session), 2);
     for (uint32_t i = 0; i < 2; i++) {
         char heading[LINE_BYTES];
         snprintf(heading, sizeof heading, "%s ─",
                  flow_case(&lab->model, session_variant(lab->model.session, i)->name));
-        assert_int_equal(shows(lab, heading), named);
+        assert_int_equal(shows(lab, heading), are_named);
     }
 }
 

@@ -13,7 +13,7 @@
 
 #define SLICES 12 /* Slices of work between two pauses. */
 
-static struct lab *watch(uint32_t lesson, uint32_t question)
+static struct lab *open_at_watch(uint32_t lesson, uint32_t question)
 {
     struct lab *lab = open_at(LANGUAGE_EN, lesson);
     skip_to_question(lab, question);
@@ -26,7 +26,7 @@ static int64_t large_number(struct lab *lab)
 {
     static struct frame_context frame;
     flow_stage(&frame, &lab->model);
-    struct tally tally = flow_tally(&frame, flow_first_question(&lab->model));
+    struct running_count tally = flow_tally(&frame, flow_first_question(&lab->model));
     assert_true(tally.known);
     return tally.number;
 }
@@ -61,17 +61,18 @@ static int64_t writes_lost_by_fault(struct lab *lab, uint32_t variant, const cha
 #define IN_FLIGHT_ACKS 3 /* OKs still in flight, which arrive after the fault. */
 #define BACK           "run until orders.unreachable == 0 max 1min"
 
-static void the_orders_at_risk_are_those_that_the_fault_loses(void **state)
+static void the_orders_at_risk_equal_the_orders_lost_by_the_fault(void **state)
 {
     (void)state;
     static const char *const power_cut[] = {"power-cut redis-1", "power-on redis-1", BACK, NULL};
     for (uint32_t lesson = 1; lesson <= 3; lesson++) {
-        struct lab *lab = watch(lesson, lesson == 1 ? 0 : 1);
+        struct lab *lab = open_at_watch(lesson, lesson == 1 ? 0 : 1);
         uint64_t fault_ms = flow_of(&lab->model)->fault_ns / MS_NS;
         for (uint64_t ms = 3100; ms < fault_ms; ms += fault_ms / 5) {
             run_to(lab, ms);
-            int64_t shown = large_number(lab);
-            assert_in_range(writes_lost_by_fault(lab, 0, power_cut), shown, shown + IN_FLIGHT_ACKS);
+            int64_t displayed = large_number(lab);
+            assert_in_range(writes_lost_by_fault(lab, 0, power_cut), displayed,
+                            displayed + IN_FLIGHT_ACKS);
         }
         close_lab(lab);
     }
@@ -81,7 +82,7 @@ static void the_orders_at_risk_are_those_that_the_fault_loses(void **state)
 static void the_count_is_never_zero_while_redis_loads(void **state)
 {
     (void)state;
-    struct lab *lab = watch(3, 1);
+    struct lab *lab = open_at_watch(3, 1);
     for (uint64_t ms = 30600; !flow_of(&lab->model)->ended; ms += ms < 33400 ? 700 : 20) {
         run_to(lab, ms);
         assert_int_equal(large_number(lab), 3941);
@@ -94,7 +95,7 @@ static void the_count_is_never_zero_while_redis_loads(void **state)
 static void a_pause_causes_no_spike(void **state)
 {
     (void)state;
-    struct lab *lab = watch(3, 1);
+    struct lab *lab = open_at_watch(3, 1);
     for (int i = 0; now_ns(lab) < 29 * SECOND_NS; i++) {
         pause_mid_frame(lab);
         if (i % 2)
@@ -102,23 +103,23 @@ static void a_pause_causes_no_spike(void **state)
         pause_mid_frame(lab);
         drive_rush(&lab->model, flow_of(&lab->model)->script.fault_ns - SECOND_NS);
     }
-    const struct look *look = &lab->model.look;
+    const struct look *snapshot = &lab->model.look;
     struct track track;
-    int64_t most = 0, value;
+    int64_t peak = 0, value;
     unsigned row = 0;
-    const struct part *cache = look_part(look, "cache");
+    const struct part *cache = look_part(snapshot, "cache");
     while (strcmp(catalog[cache->kind]->over_time[row].metric, "total_commands_processed") != 0)
         row++;
-    assert_true(track_of(look, cache, row, &track));
+    assert_true(track_of(snapshot, cache, row, &track));
     for (uint32_t i = 0; i < track.chart->count; i++)
-        if (track_at(&track, i, &value) && value > most)
-            most = value;
-    assert_in_range(most, 1000, 1200);
+        if (track_at(&track, i, &value) && value > peak)
+            peak = value;
+    assert_in_range(peak, 1000, 1200);
     close_lab(lab);
 }
 
 /* Each write waits for an fsync that takes longer than the app's timeout. */
-static void an_outage_does_not_look_calm(void **state)
+static void an_outage_is_not_shown_as_healthy(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -149,17 +150,17 @@ static void no_loss_is_reported_if_no_acknowledged_write_was_lost(void **state)
         "appendonly=yes appendfsync=%s\nadd client orders on app-1 to=cache "
         "op=set rate=1000/s\nat 5300ms power-cut redis-1\n"
         "at 7s power-on redis-1\n";
-    for (int always = 0; always < 2; always++) {
-        char words[sizeof script + 20];
+    for (int fsync_always = 0; fsync_always < 2; fsync_always++) {
+        char source[sizeof script + 20];
         struct lab *lab = open_lab(LANGUAGE_EN);
-        snprintf(words, sizeof words, script, always ? "always" : "everysec");
-        assert_true(model_open_script(&lab->model, "x.lab", words, strlen(words)));
+        snprintf(source, sizeof source, script, fsync_always ? "always" : "everysec");
+        assert_true(model_open_script(&lab->model, "x.lab", source, strlen(source)));
         model_show(&lab->model, PLACE_WORLD);
         assert_true(model_command(&lab->model, "run 9s"));
         pass_all(lab);
         assert_hides(lab, "NO POWER");
         assert_shows(lab, "This power cut lost ");
-        assert_int_equal(shows(lab, "This power cut lost no writes."), always);
+        assert_int_equal(shows(lab, "This power cut lost no writes."), fsync_always);
         close_lab(lab);
     }
 }
@@ -172,16 +173,17 @@ static void a_goal_reports_the_worst_variant(void **state)
     static const char script[] = "machine a\nmachine b\nadd store s on a\n"
                                  "add client c on b to=s rate=100/s arrival=constant\n"
                                  "variant one\nvariant two at 1s kill s\nvariant three\n";
-    struct value found;
+    struct value measured;
     struct error error;
-    bool held;
+    bool passed;
     assert_true(model_open_script(&lab->model, "x.lab", script, strlen(script)));
     assert_true(model_command(&lab->model, "run 2s"));
     pass_all(lab);
-    assert_true(session_holds(lab->model.session, "c.availability >= 10%", &held, &found, &error));
-    assert_true(held && found.number < 60 * (int64_t)PERCENT_ONE);
-    assert_true(session_holds(lab->model.session, "c.refused <= 1000", &held, &found, &error));
-    assert_true(held && found.number > 50);
+    assert_true(
+        session_holds(lab->model.session, "c.availability >= 10%", &passed, &measured, &error));
+    assert_true(passed && measured.number < 60 * (int64_t)PERCENT_ONE);
+    assert_true(session_holds(lab->model.session, "c.refused <= 1000", &passed, &measured, &error));
+    assert_true(passed && measured.number > 50);
     close_lab(lab);
 }
 
@@ -297,13 +299,13 @@ static void the_timeline_is_amber_for_a_fault_that_users_do_not_notice(void **st
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_orders_at_risk_are_those_that_the_fault_loses),
+        cmocka_unit_test(the_orders_at_risk_equal_the_orders_lost_by_the_fault),
         cmocka_unit_test(the_count_is_never_zero_while_redis_loads),
         cmocka_unit_test(a_pause_causes_no_spike),
         cmocka_unit_test(the_timeline_is_red_only_for_an_outage_that_has_happened),
         cmocka_unit_test(the_status_bar_names_each_of_three_cases),
         cmocka_unit_test(why_marks_the_data_loss_window_of_each_case),
-        cmocka_unit_test(an_outage_does_not_look_calm),
+        cmocka_unit_test(an_outage_is_not_shown_as_healthy),
         cmocka_unit_test(no_loss_is_reported_if_no_acknowledged_write_was_lost),
         cmocka_unit_test(a_goal_reports_the_worst_variant),
         cmocka_unit_test(the_timeline_is_red_until_sentinel_replaces_a_dead_master),

@@ -2,31 +2,31 @@
 #include "tests/unit/fixtures/picture_checks.h"
 #include "tests/unit/fixtures/scenario_fixture.h"
 
-enum { PLUG = 1, LOG = 3, CONNECTIONS = 9, CACHE = 15 };
-enum { SLOW_DISK = 1 }; /* The index of a question in AOF_LESSON. */
+enum { PLUG = 1, AOF_LESSON = 3, CONNECTIONS_LESSON = 9, CACHE = 15 };
+enum { SLOW_DISK_QUESTION = 1 }; /* The index of a question in AOF_LESSON. */
 
-static const struct cell *drawn(const char *text)
+static const struct cell *require_cell(const char *text)
 {
-    static const struct cell none;
+    static const struct cell empty_cell;
     const struct cell *cell = cell_of(text);
     if (cell)
         return cell;
-    canvas_show();
+    print_canvas();
     fail_msg("not drawn: %s", text);
-    return &none;
+    return &empty_cell;
 }
 
 static int row_of(const char *text)
 {
-    return (int)(drawn(text) - canvas.cells) / canvas.columns;
+    return (int)(require_cell(text) - canvas.cells) / canvas.columns;
 }
 
 static int column_of(const char *text)
 {
-    return (int)(drawn(text) - canvas.cells) % canvas.columns;
+    return (int)(require_cell(text) - canvas.cells) % canvas.columns;
 }
 
-static struct lab *lab_at(uint32_t lesson, uint32_t question, enum lesson_moment moment)
+static struct lab *open_at_moment(uint32_t lesson, uint32_t question, enum lesson_moment moment)
 {
     struct lab *lab = open_at(LANGUAGE_EN, lesson);
     reach(lab, lesson, question, moment);
@@ -45,7 +45,7 @@ static void callouts_appear_under_their_regions(void **state)
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
-    struct frame_context *frame = current_stage(lab);
+    struct frame_context *frame = current_frame(lab);
     const struct picture_callout callouts[] = {
         {variant_of(frame, 0), "page-cache", "Waiting for a slow fsync."},
         {NULL, "buffer", "Held during each fsync. Even a kill loses them."}};
@@ -58,11 +58,11 @@ static void callouts_appear_under_their_regions(void **state)
     assert_int_equal(column_of("▲"), column_of("AOF buffer"));
     assert_int_equal(column_of("1  Held"), column_of("AOF buffer"));
     assert_int_equal(column_of("2  Waiting"), column_of("page cache"));
-    assert_int_equal(drawn("1  Held")->background, STYLE_STRONG);
-    assert_int_equal(drawn("1,480 lost")->style, STYLE_BAD);
-    assert_int_equal(drawn("page cache")->style, STYLE_STRONG);
-    assert_int_equal(drawn("26,480 kept")->style, STYLE_MUTED);
-    assert_int_equal(drawn("order app")->style, STYLE_MUTED);
+    assert_int_equal(require_cell("1  Held")->background, STYLE_STRONG);
+    assert_int_equal(require_cell("1,480 lost")->style, STYLE_BAD);
+    assert_int_equal(require_cell("page cache")->style, STYLE_STRONG);
+    assert_int_equal(require_cell("26,480 kept")->style, STYLE_MUTED);
+    assert_int_equal(require_cell("order app")->style, STYLE_MUTED);
 
     area = canvas_open(&phone);
     assert_true(picture_draw_callouts(frame, &canvas, area, callouts, 2).all_found);
@@ -76,8 +76,8 @@ static void callouts_appear_under_their_regions(void **state)
 static void two_cases_are_drawn_only_if_both_are_named(void **state)
 {
     (void)state;
-    struct lab *lab = lab_at(CACHE, 2, AT_RESULT);
-    struct frame_context *frame = current_stage(lab);
+    struct lab *lab = open_at_moment(CACHE, 2, AT_RESULT);
+    struct frame_context *frame = current_frame(lab);
     const struct picture_callout callouts[] = {{variant_of(frame, 1), "pool", "Second."},
                                                {variant_of(frame, 0), "pool", "First."}};
     assert_true(picture_draw_callouts(frame, &canvas, canvas_open(&large), callouts, 2).all_found);
@@ -92,10 +92,10 @@ static void two_cases_are_drawn_only_if_both_are_named(void **state)
 static void a_missing_region_is_reported_and_keeps_its_sentence(void **state)
 {
     (void)state;
-    struct lab *lab = lab_at(PLUG, 0, AT_RESULT);
+    struct lab *lab = open_at_moment(PLUG, 0, AT_RESULT);
     const struct picture_callout callout = {NULL, "page-cache", "Not in this picture."};
     assert_false(
-        picture_draw_callouts(current_stage(lab), &canvas, canvas_open(&large), &callout, 1)
+        picture_draw_callouts(current_frame(lab), &canvas, canvas_open(&large), &callout, 1)
             .all_found);
     assert_true(row_of("1  Not in this picture.") > row_of("Redis memory"));
     assert_null(cell_of("▲"));
@@ -107,30 +107,30 @@ static void a_missing_region_is_reported_and_keeps_its_sentence(void **state)
 /* --- Comparison ------------------------------------------------------------------------------- */
 
 /* The two cases of the scenario stand in for "No change" and an option. */
-static void compare(struct lab *lab, unsigned before, const struct size *size)
+static void draw_comparison(struct lab *lab, unsigned baseline_side, const struct size *size)
 {
-    static struct frame_context stages[2];
+    static struct frame_context frames[2];
     for (unsigned i = 0; i < 2; i++) {
-        unsigned side = i ? !before : before;
-        flow_stage(&stages[i], &lab->model);
-        stages[i].looks[0] = stages[i].looks[side];
-        stages[i].before[0] = stages[i].before[side];
-        stages[i].variants[0] = stages[i].variants[side];
+        unsigned side = i ? !baseline_side : baseline_side;
+        flow_stage(&frames[i], &lab->model);
+        frames[i].looks[0] = frames[i].looks[side];
+        frames[i].pre_fault[0] = frames[i].pre_fault[side];
+        frames[i].variants[0] = frames[i].variants[side];
     }
     struct rect area = canvas_open(size);
-    assert_int_equal(picture_draw_compared(&stages[1], &stages[0], 0, &canvas, area),
-                     picture_compared_rows(&stages[1], &stages[0], 0, &canvas, area));
+    assert_int_equal(picture_draw_compared(&frames[1], &frames[0], 0, &canvas, area),
+                     picture_compared_rows(&frames[1], &frames[0], 0, &canvas, area));
     assert_false(has_flaw());
 }
 
 static void a_power_cut_empties_both_layers_at_once(void **state)
 {
     (void)state;
-    struct lab *lab = lab_at(LOG, SLOW_DISK, AT_RESULT);
+    struct lab *lab = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
     run_to(lab, 30500);
-    picture_draw_compared(current_stage(lab), NULL, 0, &canvas, canvas_open(&large));
-    assert_int_equal(drawn("1,480 lost")->style, STYLE_BAD);
-    assert_int_equal(drawn("2,461 lost")->style, STYLE_BAD);
+    picture_draw_compared(current_frame(lab), NULL, 0, &canvas, canvas_open(&large));
+    assert_int_equal(require_cell("1,480 lost")->style, STYLE_BAD);
+    assert_int_equal(require_cell("2,461 lost")->style, STYLE_BAD);
     close_lab(lab);
 }
 
@@ -139,11 +139,11 @@ static void red_amounts_are_compared(void **state)
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_RESULT);
-    compare(lab, 0, &large);
-    assert_int_equal(drawn("2,461 → 0 lost")[8].style, STYLE_GOOD);
-    assert_int_equal(drawn("1,480 lost")->style, STYLE_BAD); /* It has not changed. */
-    assert_int_equal(drawn("26,480 kept")->style, STYLE_MUTED);
-    compare(lab, 0, &phone);
+    draw_comparison(lab, 0, &large);
+    assert_int_equal(require_cell("2,461 → 0 lost")[8].style, STYLE_GOOD);
+    assert_int_equal(require_cell("1,480 lost")->style, STYLE_BAD); /* It has not changed. */
+    assert_int_equal(require_cell("26,480 kept")->style, STYLE_MUTED);
+    draw_comparison(lab, 0, &phone);
     assert_int_equal(row_of("2,461 → 0 lost"), row_of("page cache"));
     close_lab(lab);
 }
@@ -152,20 +152,20 @@ static void a_worse_amount_is_red_and_dots_keep_their_scale(void **state)
 {
     (void)state;
     static struct frame_context baseline;
-    struct lab *early = lab_at(CONNECTIONS, 2, AT_MID_RUN),
-               *late = lab_at(CONNECTIONS, 2, AT_RESULT);
+    struct lab *early = open_at_moment(CONNECTIONS_LESSON, 2, AT_MID_RUN),
+               *late = open_at_moment(CONNECTIONS_LESSON, 2, AT_RESULT);
     char change[64];
     flow_stage(&baseline, &early->model);
     int64_t before = metric(early, "chat.queued"), after = metric(late, "chat.queued");
     assert_true(before > 0 && before < 1000 && after > before);
     text_printf(&TEXT(change), "%d → %s", (int)before, GROUPED((uint64_t)after));
-    picture_draw_compared(current_stage(late), &baseline, 0, &canvas, canvas_open(&large));
-    assert_int_equal(drawn(change)[6].style, STYLE_BAD);
-    assert_int_equal(drawn("server")->style, STYLE_STRONG); /* Its threads are used up. */
-    assert_int_equal(drawn("users")->style, STYLE_MUTED);
+    picture_draw_compared(current_frame(late), &baseline, 0, &canvas, canvas_open(&large));
+    assert_int_equal(require_cell(change)[6].style, STYLE_BAD);
+    assert_int_equal(require_cell("server")->style, STYLE_STRONG); /* Its threads are used up. */
+    assert_int_equal(require_cell("users")->style, STYLE_MUTED);
     picture_draw_compared(&baseline, NULL, 0, &canvas, canvas_open(&small));
     int column = column_of("server");
-    picture_draw_compared(current_stage(late), &baseline, 0, &canvas, canvas_open(&small));
+    picture_draw_compared(current_frame(late), &baseline, 0, &canvas, canvas_open(&small));
     assert_int_equal(column_of("server"), column);
     close_lab(early);
     close_lab(late);
@@ -175,13 +175,14 @@ static void an_option_is_drawn_on_the_picture_of_no_change(void **state)
 {
     (void)state;
     static struct frame_context baseline;
-    struct lab *plain = lab_at(PLUG, 0, AT_RESULT), *logged = lab_at(LOG, SLOW_DISK, AT_RESULT);
-    flow_stage(&baseline, &plain->model);
-    picture_draw_compared(current_stage(logged), &baseline, 0, &canvas, canvas_open(&large));
-    assert_int_equal(drawn("42,274 → 3,941 lost")[9].style, STYLE_WARN);
+    struct lab *without_aof = open_at_moment(PLUG, 0, AT_RESULT),
+               *with_aof = open_at_moment(AOF_LESSON, SLOW_DISK_QUESTION, AT_RESULT);
+    flow_stage(&baseline, &without_aof->model);
+    picture_draw_compared(current_frame(with_aof), &baseline, 0, &canvas, canvas_open(&large));
+    assert_int_equal(require_cell("42,274 → 3,941 lost")[9].style, STYLE_WARN);
     assert_null(cell_of("AOF buffer"));
-    close_lab(plain);
-    close_lab(logged);
+    close_lab(without_aof);
+    close_lab(with_aof);
 }
 
 /* --- Guess ------------------------------------------------------------------------------------ */
@@ -191,7 +192,7 @@ static void cases_that_look_alike_are_drawn_once(void **state)
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
     reach(lab, 1, 0, AT_GUESS);
-    struct frame_context *frame = current_stage(lab);
+    struct frame_context *frame = current_frame(lab);
     frame_context_init_comparison(frame);
     assert_int_equal(frame->sides, 2);
     assert_true(picture_cases_look_alike(frame));
@@ -199,11 +200,11 @@ static void cases_that_look_alike_are_drawn_once(void **state)
     assert_int_equal(row_of("order app"), 0);
     assert_null(cell_of("acknowledged"));
     reach(lab, 1, 0, AT_RESULT);
-    assert_false(picture_cases_look_alike(current_stage(lab)));
+    assert_false(picture_cases_look_alike(current_frame(lab)));
     close_lab(lab);
 }
 
-static void a_master_that_restarted_empty_says_so(void **state)
+static void a_master_that_restarted_empty_shows_a_full_resync(void **state)
 {
     (void)state;
     struct lab *lab = open_at(LANGUAGE_EN, 4);
@@ -215,7 +216,7 @@ static void a_master_that_restarted_empty_says_so(void **state)
     int resyncing = 0;
     for (uint64_t ms = flow_of(&lab->model)->fault_ns / MS_NS; ms < 28000; ms += 250) {
         run_to(lab, ms);
-        const struct part *master = frame_context_store(current_stage(lab), 0);
+        const struct part *master = frame_context_data_store(current_frame(lab), 0);
         if (!master->up || !master->stopped_ns)
             continue;
         assert_omits(lab, "initial sync");
@@ -237,7 +238,7 @@ int main(void)
         cmocka_unit_test(a_worse_amount_is_red_and_dots_keep_their_scale),
         cmocka_unit_test(an_option_is_drawn_on_the_picture_of_no_change),
         cmocka_unit_test(cases_that_look_alike_are_drawn_once),
-        cmocka_unit_test(a_master_that_restarted_empty_says_so),
+        cmocka_unit_test(a_master_that_restarted_empty_shows_a_full_resync),
     };
     return cmocka_run_group_tests(tests, NULL, canvas_close);
 }

@@ -18,29 +18,29 @@ static const int sizes[][2] = {{23, 80}, {PHONE_ROWS, PHONE_COLUMNS}, {40, 120}}
 
 /* Appends the text without spaces, style marks and borders, so that wrapped text can still be
  * found. */
-static void append_visible_characters(char *to, size_t *used, const char *text)
+static void append_visible_characters(char *out, size_t *used, const char *text)
 {
     for (; *text; text++)
         if (strncmp(text, "│", 3) == 0)
             text += 2;
         else if ((unsigned char)*text > ' ' && !strchr("`*", *text) && *used + 1 < SCREEN_BYTES)
-            to[(*used)++] = *text;
-    to[*used] = 0;
+            out[(*used)++] = *text;
+    out[*used] = 0;
 }
 
 static bool shows_prose(struct lab *lab, const char *prose)
 {
-    static char screen[SCREEN_BYTES], wanted[SCREEN_BYTES];
+    static char screen[SCREEN_BYTES], expected[SCREEN_BYTES];
     char row[1024], filled[PROSE_BYTES];
-    size_t used = 0, wanted_used = 0;
+    size_t used = 0, expected_used = 0;
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         canvas_row(&lab->canvas, i, row, sizeof row);
         append_visible_characters(screen, &used, row);
     }
     prose_add(&TEXT(filled), &lab->model, prose);
-    append_visible_characters(wanted, &wanted_used, filled);
-    return strstr(screen, wanted) != NULL;
+    append_visible_characters(expected, &expected_used, filled);
+    return strstr(screen, expected) != NULL;
 }
 
 /* A phone's page scrolls, so the text only has to be fully visible at one scroll position. */
@@ -62,7 +62,7 @@ static void assert_prose(struct lab *lab, const char *prose)
         assert_shows(lab, prose);
 }
 
-static void assert_question_is_whole(struct lab *lab)
+static void assert_question_fully_visible(struct lab *lab)
 {
     const struct question *question = flow_question(&lab->model);
     char facts[PROSE_BYTES] = "";
@@ -82,17 +82,17 @@ static void assert_question_is_whole(struct lab *lab)
 }
 
 /* A word is anything between blanks that has a letter or a digit, so borders do not count. */
-static unsigned words_on_screen(struct lab *lab)
+static unsigned count_screen_words(struct lab *lab)
 {
     unsigned count = 0;
     view_render(&lab->model, &lab->canvas);
     for (int i = 0; i < lab->canvas.rows; i++) {
         char row[1024];
-        bool counted = false;
+        bool is_word_counted = false;
         canvas_row(&lab->canvas, i, row, sizeof row);
         for (const char *at = row; *at; at++) {
-            count += !counted && isalnum((unsigned char)*at);
-            counted = *at != ' ' && (counted || isalnum((unsigned char)*at));
+            count += !is_word_counted && isalnum((unsigned char)*at);
+            is_word_counted = *at != ' ' && (is_word_counted || isalnum((unsigned char)*at));
         }
     }
     return count;
@@ -101,8 +101,8 @@ static unsigned words_on_screen(struct lab *lab)
 /* Prints an error instead of failing, so that one run lists every question that is too long. */
 static bool is_within_budget(struct lab *lab)
 {
-    film_size(lab, 40, 120, LANGUAGE_EN);
-    unsigned words = words_on_screen(lab);
+    film_resize(lab, 40, 120, LANGUAGE_EN);
+    unsigned words = count_screen_words(lab);
     const char *view = flow_view(&lab->model);
     unsigned max_words = MAX_GUESS_WORDS + (view && strcmp(view, "code") == 0 ? CODE_WORDS : 0);
     if (words > max_words)
@@ -111,7 +111,7 @@ static bool is_within_budget(struct lab *lab)
     return words <= max_words;
 }
 
-static void every_question_is_whole_with_its_facts(void **state)
+static void every_question_is_fully_visible_with_its_facts(void **state)
 {
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_EN);
@@ -125,9 +125,9 @@ static void every_question_is_whole_with_its_facts(void **state)
         for (uint32_t i = 0; i < flow_question_count(model); i++) {
             skip_to_question(lab, i);
             for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
-                film_size(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1],
-                          (enum language)(k % LANGUAGES));
-                assert_question_is_whole(lab);
+                film_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1],
+                            (enum language)(k % LANGUAGES));
+                assert_question_fully_visible(lab);
             }
             too_long += !is_within_budget(lab);
         }
@@ -140,7 +140,7 @@ static void every_question_is_whole_with_its_facts(void **state)
 static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
 {
     (void)state;
-    static const char *const places[] = {"Are those orders", "About 5,000 orders"};
+    static const char *const anchors[] = {"Are those orders", "About 5,000 orders"};
     for (size_t k = 0; k < 8; k++) {
         struct folder folder = folder_open();
         char text[PROSE_BYTES];
@@ -149,10 +149,10 @@ static void long_text_takes_rows_from_the_picture_and_then_scrolls(void **state)
         bool in_question = k & 2;
         for (int i = 0; i < (in_question ? sentences / 2 : sentences); i++)
             text_printf(&longer, "This is sentence %d here. ", i);
-        text_printf(&longer, "Lastword. %s", places[in_question]);
-        folder_change(&folder, "en.md", places[in_question], text);
+        text_printf(&longer, "Lastword. %s", anchors[in_question]);
+        folder_change(&folder, "en.md", anchors[in_question], text);
         struct lab *lab = open_at(LANGUAGE_EN, 1);
-        film_size(lab, sizes[k / 4][0], sizes[k / 4][1], LANGUAGE_EN);
+        film_resize(lab, sizes[k / 4][0], sizes[k / 4][1], LANGUAGE_EN);
         for (int i = 0;
              i < 60 && !(has_prose(lab, "Lastword.") && has_prose(lab, "How many are gone?")); i++)
             press(lab, KEY_CODE_PAGE_DOWN);
@@ -180,7 +180,7 @@ static void an_act_may_have_a_picture_of_its_own(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_question_is_whole_with_its_facts),
+        cmocka_unit_test(every_question_is_fully_visible_with_its_facts),
         cmocka_unit_test(long_text_takes_rows_from_the_picture_and_then_scrolls),
         cmocka_unit_test(an_act_may_have_a_picture_of_its_own),
     };

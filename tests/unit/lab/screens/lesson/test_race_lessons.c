@@ -18,7 +18,7 @@ static struct lab *open_first_result(uint32_t number, enum language language)
     return lab;
 }
 
-static void the_result_leaves_the_cause_to_why_and_both_show_sql(void **state)
+static void only_the_why_step_shows_the_cause_and_both_steps_show_sql(void **state)
 {
     struct lab *lab = open_first_result(19, LANGUAGE_EN);
     (void)state;
@@ -62,7 +62,7 @@ static void fix_shows_the_commit_and_enter_leads_through_all_options_to_the_tabl
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_result_leaves_the_cause_to_why_and_both_show_sql),
+        cmocka_unit_test(only_the_why_step_shows_the_cause_and_both_steps_show_sql),
         cmocka_unit_test(why_shows_the_lines_that_its_callout_describes),
         cmocka_unit_test(fix_shows_the_commit_and_enter_leads_through_all_options_to_the_table),
     };

@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/why_checks.h"
 
 /* Tests the pages of the Why step, and runs with the user's own values. */
-static void without_callouts_all_cases_show_and_charts_are_detail(void **state)
+static void without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages(void **state)
 {
     (void)state;
     struct lab *lab = scenario_open_power_cut_and_kill();
@@ -39,7 +39,7 @@ static void a_chart_with_a_limit_is_on_a_large_first_page(void **state)
     struct folder folder = folder_open_skeleton();
     struct lab *lab = lab_in_lesson(1);
     next_why(lab, "7");
-    assert_every_size_is_whole(lab);
+    assert_complete_at_every_size(lab);
     assert_int_equal(first_page_failures, 0);
     lab->model.scroll = 0;
     assert_shows(lab, "one second of orders");
@@ -92,7 +92,7 @@ static void a_preview_skips_the_setup_in_every_loop(void **state)
     close_lab(lab);
 }
 
-static void a_caption_has_the_count_of_the_picture(void **state)
+static void a_caption_shows_the_same_count_as_the_picture(void **state)
 {
     (void)state;
     struct lab *lab = lab_in_lesson(19);
@@ -168,12 +168,12 @@ static void custom_values_appear_beside_a_numeric_guess(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(without_callouts_all_cases_show_and_charts_are_detail),
+        cmocka_unit_test(without_callouts_all_cases_are_shown_and_charts_are_on_detail_pages),
         cmocka_unit_test(a_chart_with_a_limit_is_on_a_large_first_page),
         cmocka_unit_test(a_collision_has_its_minor_steps_and_times_in_the_detail),
         cmocka_unit_test(a_rate_that_only_stops_the_load_is_not_offered),
         cmocka_unit_test(custom_values_appear_beside_the_lesson),
-        cmocka_unit_test(a_caption_has_the_count_of_the_picture),
+        cmocka_unit_test(a_caption_shows_the_same_count_as_the_picture),
         cmocka_unit_test(a_preview_skips_the_setup_in_every_loop),
         cmocka_unit_test(custom_values_appear_beside_a_numeric_guess),
     };
